@@ -19,7 +19,7 @@ use wasm_bindgen_futures::spawn_local;
 use wasm_split_helpers::SplitLoaderError;
 use yew::prelude::*;
 
-pub(crate) use protocols::{expect, hunter_in, point_at, with_protocols};
+pub(crate) use protocols::{expect, point_at, with_protocols};
 
 /// How long after the start the rest is fetched, in milliseconds: nobody should wait for it, and it should not make
 /// anybody wait.
@@ -109,7 +109,6 @@ mod borders {
         Ok(match piece {
             Piece::Dials => |page| Box::new(Dials::new(page)),
             Piece::Flights => |_| Box::new(FlightList),
-            Piece::Rules => |page| Box::new(Rules::new(page)),
             Piece::Protocols => |_| Box::<Protocols>::default(),
             Piece::Scenarios => |_| Box::<Scenarios>::default(),
             Piece::Caption => |page| Box::new(Caption::new(page)),
@@ -126,6 +125,7 @@ mod borders {
             | Piece::Compare
             | Piece::Versus
             | Piece::Why
+            | Piece::Rules
             | Piece::Crowd => |page| Box::new(Announcer::new(page)),
         })
     }
@@ -158,6 +158,11 @@ mod borders {
     #[wasm_split(why, fallible)]
     pub(super) fn why() -> Result<Make, SplitLoaderError> {
         Ok(|_| Box::new(Answers::default()))
+    }
+
+    #[wasm_split(rules, fallible)]
+    pub(super) fn rules() -> Result<Make, SplitLoaderError> {
+        Ok(|page| Box::new(Rules::new(page)))
     }
 
     #[wasm_split(crowd, fallible)]
@@ -212,6 +217,7 @@ fn make_of(piece: Piece) -> Coming<Make> {
         Piece::Compare => Box::pin(borders::compare()),
         Piece::Versus => Box::pin(borders::versus()),
         Piece::Why => Box::pin(borders::why()),
+        Piece::Rules => Box::pin(borders::rules()),
         Piece::Crowd => Box::pin(borders::crowd()),
         _ => Box::pin(borders::tool(piece)),
     }

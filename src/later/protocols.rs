@@ -2,49 +2,41 @@
 //! what readers ask of them.
 
 use super::Coming;
-use consistory_lab::{Hunter, folders};
-use consistory_session::{Driver, Lack, Problem, check_learned, learn, learn_opener};
+use consistory_session::{Lack, Problem, folders, learn_answers, learn_spec, learned};
 use gloo::timers::callback::Timeout;
-use std::cell::{Cell, RefCell};
+use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
-
-/// What readers ask of a protocol, and what begins a hunt in it.
-type Kit = (Driver, Begin);
-
-/// Begins a hunt in a protocol without these rules.
-type Begin = fn(&[&str]) -> Box<dyn Hunter>;
 
 /// Two borders for each protocol: what it takes to show its runs, and what readers ask of them.
 macro_rules! protocol_borders {
     ($($folder:ident)*) => {
         mod protocol_borders {
-            use super::{Coming, Kit};
-            use consistory_lab::kits;
-            use consistory_session::Opener;
+            use super::Coming;
+            use consistory_session::{AnyAnswers, AnySpec, kits};
             use pastey::paste;
             use wasm_split_helpers::{SplitLoaderError, wasm_split};
 
             paste! {
                 $(
                     #[wasm_split($folder, fallible)]
-                    fn $folder() -> Result<Opener, SplitLoaderError> {
-                        Ok(kits::$folder::opener())
+                    fn $folder() -> Result<&'static AnySpec, SplitLoaderError> {
+                        Ok(&kits::$folder::SPEC)
                     }
 
                     #[wasm_split([<$folder _asked>], fallible)]
-                    fn [<$folder _asked>]() -> Result<Kit, SplitLoaderError> {
-                        Ok((kits::$folder::driver(), kits::$folder::hunter))
+                    fn [<$folder _asked>]() -> Result<&'static AnyAnswers, SplitLoaderError> {
+                        Ok(&kits::$folder::ANSWERS)
                     }
                 )*
 
-                pub(super) fn opener_of(id: &str) -> Option<Coming<Opener>> {
+                pub(super) fn spec_of(id: &str) -> Option<Coming<&'static AnySpec>> {
                     $(if id == kits::$folder::ID {
                         return Some(Box::pin($folder()));
                     })*
                     None
                 }
 
-                pub(super) fn kit_of(id: &str) -> Option<Coming<Kit>> {
+                pub(super) fn answers_of(id: &str) -> Option<Coming<&'static AnyAnswers>> {
                     $(if id == kits::$folder::ID {
                         return Some(Box::pin([<$folder _asked>]()));
                     })*
@@ -56,35 +48,16 @@ macro_rules! protocol_borders {
 }
 folders!(protocol_borders);
 
-thread_local! {
-    /// What begins a hunt in each protocol that was loaded.
-    static HUNTERS: RefCell<Vec<(&'static str, Begin)>> = const { RefCell::new(Vec::new()) };
-}
-
-/// A hunt in a protocol without these rules; `None` where the protocol is not there.
-pub(crate) fn hunter_in(protocol: &str, off: &[&str]) -> Option<Box<dyn Hunter>> {
-    let begin = HUNTERS.with_borrow(|known| known.iter().find(|(id, _)| *id == protocol).map(|(_, begin)| *begin));
-    begin.map(|begin| begin(off))
-}
-
 /// Loads what is lacking; false where it cannot be had.
 async fn fetch(lack: Lack) -> bool {
     match lack {
-        Lack::Opener(id) => {
-            let Some(coming) = protocol_borders::opener_of(id) else { return false };
-            coming.await.map(learn_opener).is_ok()
+        Lack::Spec(id) => {
+            let Some(coming) = protocol_borders::spec_of(id) else { return false };
+            coming.await.map(learn_spec).is_ok()
         }
-        Lack::Driver(id) => {
-            let Some(coming) = protocol_borders::kit_of(id) else { return false };
-            let Ok((driver, hunter)) = coming.await else { return false };
-            learn(driver);
-            // Several may have waited for it.
-            HUNTERS.with_borrow_mut(|known| {
-                if known.iter().all(|(other, _)| *other != id) {
-                    known.push((id, hunter));
-                }
-            });
-            true
+        Lack::Answers(id) => {
+            let Some(coming) = protocol_borders::answers_of(id) else { return false };
+            coming.await.map(learn_answers).is_ok()
         }
     }
 }
@@ -110,7 +83,7 @@ pub(crate) fn point_at(protocols: &'static [&'static str]) {
 /// Begins to load what it takes to open these protocols, which somebody will probably do.
 pub(crate) fn expect(protocols: &[&'static str]) {
     for id in protocols {
-        fetch_all(check_learned(id).err().map(|problem| problem.lacks).unwrap_or_default());
+        fetch_all(learned(id).err().map(|problem| problem.lacks).unwrap_or_default());
     }
 }
 

@@ -4,7 +4,7 @@ use super::{Notice, NoticeKind, Store, ViewChange};
 use crate::later::{self, Library};
 use crate::router::{self, Address};
 use consistory_scene::Text;
-use consistory_session::{Opened, Problem, ViewState, check_learned, needs_more, open_text};
+use consistory_session::{Opened, Problem, ViewState, learned, needs_more, open_text};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
@@ -167,7 +167,7 @@ impl Store {
         // What is loaded with it asks more of the run than it takes to show it.
         later::expect(&[self.read(|session| session.protocol())]);
         let library = later::library().await;
-        let is_known = later::with_protocols(|| check_learned(self.read(|session| session.protocol()))).await.is_ok();
+        let is_known = later::with_protocols(|| learned(self.read(|session| session.protocol()))).await.is_ok();
         let library = library.filter(|_| is_known);
         self.0.library.set(library);
         self.keep_link();

@@ -3,9 +3,8 @@
 use crate::arguments::Bench as Arguments;
 use crate::output::{Complaint, Status, number, print, print_json};
 use consistory_checks::{self as checks, Budget, Call, Case, History, Model, Object, Recorder, judge};
-use consistory_kernel::{Chooser, MS, Moment, ProcessId, Protocol, Purpose, Time, Timeline};
+use consistory_kernel::{Chooser, MS, Moment, ProcessId, Purpose, Time, Timeline};
 use consistory_lab::workload;
-use consistory_protocols::raft::Raft;
 use consistory_session::{Command, Disk, EditCommand, Session, ViewState, codec, gallery, open};
 use serde_json::{Map, Value, json};
 use std::time::Instant;
@@ -146,7 +145,7 @@ fn linearizable_ms() -> Vec<Figure> {
 }
 
 /// The run that is recorded and scrubbed.
-fn recorded() -> Timeline<Raft> {
+fn recorded() -> Timeline {
     workload::recorded(EVENTS)
 }
 
@@ -167,7 +166,7 @@ fn seek_ms() -> Vec<Figure> {
 }
 
 /// The median and the worst time in milliseconds to come to so many random moments of a run.
-fn seek_times<P: Protocol>(timeline: &mut Timeline<P>, seeks: usize) -> (f64, f64) {
+fn seek_times(timeline: &mut Timeline, seeks: usize) -> (f64, f64) {
     let until = timeline.tip().time();
     let mut dice = Chooser::seeded(1);
     let mut times = Vec::new();

@@ -2,11 +2,10 @@
 
 use crate::arguments::Explore as Arguments;
 use crate::output::{self, Complaint, Status, number, print, print_json};
-use consistory_kernel::Setup;
 use consistory_lab::explore::models::{MODELS, ModelInfo, Parameter, Values};
 use consistory_lab::explore::{Bounds, Explored, Finding, Progress, Worlds, explore_worlds};
 use consistory_lab::link_of;
-use consistory_protocols::{IDS, Spec, Visitor, visit};
+use consistory_protocols::{AnySetup, AnySpec, IDS, spec_of};
 use consistory_session::parameters;
 use consistory_session::words::{Language, sentence};
 use serde_json::{Value, json};
@@ -28,7 +27,7 @@ pub(crate) fn perform(arguments: &Arguments) -> Result<Status, Complaint> {
         return of_model(model, arguments);
     }
     let protocol = id.strip_prefix(OF_PROTOCOLS).unwrap_or(id);
-    visit(protocol, OfProtocol(arguments)).unwrap_or_else(|| Err(no_model(id)))
+    of_protocol(spec_of(protocol).ok_or_else(|| no_model(id))?, arguments)
 }
 
 fn no_model(id: &str) -> Complaint {
@@ -46,24 +45,18 @@ fn of_model(model: &ModelInfo, arguments: &Arguments) -> Result<Status, Complain
 }
 
 /// Explores a protocol as it runs.
-struct OfProtocol<'a>(&'a Arguments);
-
-impl Visitor for OfProtocol<'_> {
-    type Output = Result<Status, Complaint>;
-
-    fn visit<P: Spec>(self) -> Self::Output {
-        let (bounds, setup) = bounded::<P>(self.0)?;
-        report(self.0, |max_states, go_on| {
-            let Worlds { explored, scenario } = explore_worlds(setup, bounds, max_states.min(WORLDS), go_on);
-            (explored, scenario)
-        })
-    }
+fn of_protocol(spec: &'static AnySpec, arguments: &Arguments) -> Result<Status, Complaint> {
+    let (bounds, setup) = bounded(spec, arguments)?;
+    report(arguments, |max_states, go_on| {
+        let Worlds { explored, scenario } = explore_worlds(setup, bounds, max_states.min(WORLDS), go_on);
+        (explored, scenario)
+    })
 }
 
 /// The bounds and the setup that `--set` asks for: names of bounds, `mutant`, and the parameters of a run.
-fn bounded<P: Spec>(arguments: &Arguments) -> Result<(Bounds, Setup<P>), Complaint> {
+fn bounded(spec: &'static AnySpec, arguments: &Arguments) -> Result<(Bounds, AnySetup), Complaint> {
     let mut bounds = Bounds::default();
-    let mut setup = P::defaults();
+    let mut setup = spec.defaults();
     // The smallest cluster that has majorities is where most mistakes show.
     setup.nodes = setup.nodes.min(3);
     setup.clients = 1;
@@ -80,8 +73,8 @@ fn bounded<P: Spec>(arguments: &Arguments) -> Result<(Bounds, Setup<P>), Complai
             "operations" => bounds.operations = small(20)?,
             "messages" => bounds.messages = number(1_000)?,
             "mutant" => {
-                let place = P::MUTANTS.iter().position(|mutant| mutant.id == value).ok_or_else(|| {
-                    let known = P::MUTANTS.iter().map(|mutant| mutant.id).collect::<Vec<_>>().join(", ");
+                let place = spec.mutants.iter().position(|mutant| mutant.id == value).ok_or_else(|| {
+                    let known = spec.mutants.iter().map(|mutant| mutant.id).collect::<Vec<_>>().join(", ");
                     wrong(&format!("there is no such rule to switch off; known are {known}."))
                 })?;
                 setup.mutants |= 1 << place;

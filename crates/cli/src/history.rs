@@ -1,13 +1,13 @@
 //! The history of the clients' operations, one JSON object a line, as the contract has it.
 
 use consistory_checks::{Action, Call, Value};
-use consistory_kernel::{StepId, Timeline};
-use consistory_protocols::Spec;
+use consistory_kernel::StepId;
+use consistory_protocols::Recording;
 use consistory_session::history::{Stage, Turn, turns};
 use serde_json::{Value as Json, json};
 
 /// The lines of the current branch.
-pub(crate) fn lines<P: Spec>(timeline: &Timeline<P>) -> String {
+pub(crate) fn lines(timeline: &Recording) -> String {
     let lines = turns(timeline, StepId::NONE).into_iter().map(|turn| format!("{}\n", line(&turn)));
     lines.collect()
 }

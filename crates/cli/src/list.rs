@@ -3,8 +3,8 @@
 use crate::arguments::List;
 use crate::explore;
 use crate::output::{Complaint, Status, print, print_json};
-use consistory_kernel::{Journal, World};
-use consistory_protocols::{IDS, Spec, Visitor, visit};
+use consistory_kernel::Journal;
+use consistory_protocols::{AnySpec, SPECS};
 use consistory_scene::{Expectation, Text};
 use consistory_session::metrics::COMMON;
 use consistory_session::words::{Language, sentence};
@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 use std::fmt::Write;
 
 pub(crate) fn perform(arguments: &List) -> Result<Status, Complaint> {
-    let protocols: Vec<Value> = IDS.iter().filter_map(|id| visit(id, Describe)).collect();
+    let protocols: Vec<Value> = SPECS.iter().map(|spec| describe(spec)).collect();
     let models = explore::models();
     if arguments.json {
         print_json(&json!({"protocols": protocols, "models": models}))?;
@@ -24,31 +24,25 @@ pub(crate) fn perform(arguments: &List) -> Result<Status, Complaint> {
     Ok(Status::Fine)
 }
 
-struct Describe;
-
-impl Visitor for Describe {
-    type Output = Value;
-
-    fn visit<P: Spec>(self) -> Value {
-        let title = |language| sentence(language, &Text::key(P::TITLE), &|id| id.to_string());
-        let setup = P::defaults();
-        let world = World::new(&setup, &mut Journal::off()).expect("a protocol can run with its defaults");
-        let dials = parameters::dials(&setup, &world);
-        let properties =
-            P::PROPERTIES.iter().map(|property| json!({"id": property.id, "expect": expect(property.expectation)}));
-        let mutants = P::MUTANTS.iter().map(|mutant| json!({"id": mutant.id, "breaks": mutant.breaks}));
-        let scenarios = gallery().iter().filter(|item| item.protocol == P::ID).map(|item| item.id);
-        let metrics = COMMON.into_iter().chain(P::METRICS.iter().map(|metric| metric.name));
-        json!({
-            "id": P::ID,
-            "title": {"en": title(Language::English), "zh": title(Language::Chinese)},
-            "params": dials.iter().map(parameter).collect::<Vec<_>>(),
-            "properties": properties.collect::<Vec<_>>(),
-            "mutants": mutants.collect::<Vec<_>>(),
-            "scenarios": scenarios.collect::<Vec<_>>(),
-            "metrics": metrics.collect::<Vec<_>>(),
-        })
-    }
+fn describe(spec: &'static AnySpec) -> Value {
+    let title = |language| sentence(language, &Text::key(spec.title), &|id| id.to_string());
+    let setup = spec.defaults();
+    let world = setup.world(&mut Journal::off()).expect("a protocol can run with its defaults");
+    let dials = parameters::dials(&setup, &world);
+    let properties =
+        spec.properties.iter().map(|property| json!({"id": property.id, "expect": expect(property.expectation)}));
+    let mutants = spec.mutants.iter().map(|mutant| json!({"id": mutant.id, "breaks": mutant.breaks}));
+    let scenarios = gallery().iter().filter(|item| item.protocol == spec.id).map(|item| item.id);
+    let metrics = COMMON.into_iter().chain(spec.instruments().metrics().iter().map(|metric| metric.name));
+    json!({
+        "id": spec.id,
+        "title": {"en": title(Language::English), "zh": title(Language::Chinese)},
+        "params": dials.iter().map(parameter).collect::<Vec<_>>(),
+        "properties": properties.collect::<Vec<_>>(),
+        "mutants": mutants.collect::<Vec<_>>(),
+        "scenarios": scenarios.collect::<Vec<_>>(),
+        "metrics": metrics.collect::<Vec<_>>(),
+    })
 }
 
 fn expect(expectation: Expectation) -> &'static str {

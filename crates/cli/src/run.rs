@@ -4,12 +4,11 @@ use crate::arguments::{Run, Scenario};
 use crate::output::{Complaint, Status, number, print, print_json, words};
 use crate::{grade, history, source};
 use consistory_kernel::{ProcessId, StepId};
-use consistory_protocols::{Spec, names_of};
 use consistory_scene::{Arg, Field};
 use consistory_session::metrics::{Measured, measure};
 use consistory_session::scenario::Own;
 use consistory_session::words::{Language, sentence};
-use consistory_session::{Command, LiveRun, Opened, RunVisitor, Session, ViewState, codec, open_with, visit_run};
+use consistory_session::{Command, LiveRun, Opened, Session, ViewState, codec, open_run, open_with};
 use serde_json::{Map, Value, json};
 use std::fmt::Write;
 use std::path::Path;
@@ -21,7 +20,7 @@ pub(crate) fn perform(arguments: &Run) -> Result<Status, Complaint> {
     let loaded = source::load(&arguments.course.scenario.name)?;
     let overrides = source::overrides_of(&arguments.course);
     let report = Report { trace: arguments.trace.is_some(), history: arguments.history.is_some() };
-    let reported = visit_run(loaded.source(), &overrides, report);
+    let reported = open_run(loaded.source(), &overrides).map(|opened| report.of(opened));
     let reported = reported.map_err(|problem| loaded.complaint(&problem, &overrides))?;
     write(arguments.trace.as_deref(), &reported.trace)?;
     write(arguments.history.as_deref(), &reported.history)?;
@@ -59,10 +58,8 @@ struct Reported {
     is_fine: bool,
 }
 
-impl RunVisitor for Report {
-    type Output = Reported;
-
-    fn visit<P: Spec>(self, opened: Opened<LiveRun<P>>) -> Reported {
+impl Report {
+    fn of(&self, opened: Opened<LiveRun>) -> Reported {
         let Opened { session: mut run, notice, unmet, .. } = opened;
         // The end of the run; a session has no limit there that it could refuse.
         let _ = run.apply(Command::SeekStep { step: StepId::NONE });
@@ -74,17 +71,17 @@ impl RunVisitor for Report {
     }
 }
 
-fn summary<P: Spec>(run: &LiveRun<P>, told: &[String]) -> Value {
+fn summary(run: &LiveRun, told: &[String]) -> Value {
     let world = run.timeline().tip();
     let counters = world.counters();
-    let name = |id: ProcessId| names_of(world).name(id);
+    let name = |id: ProcessId| run.setup().spec.names_of(world).name(id);
     let findings = run.findings().into_iter().map(|finding| {
         let nodes: Vec<String> = finding.nodes.iter().map(|id| name(*id)).collect();
         json!({"property": finding.property, "at_us": finding.time, "nodes": nodes})
     });
     let nodes = (0..world.node_count()).map(|node| self::node(run, ProcessId(node)));
     let mut value = json!({
-        "protocol": P::ID,
+        "protocol": run.setup().spec.id,
         "seed": run.seed(),
         "until_us": world.time(),
         "events": world.steps().0,
@@ -119,13 +116,15 @@ fn metrics(measured: &[Measured]) -> Map<String, Value> {
     measured.iter().map(|measured| (measured.name.to_owned(), value(measured))).collect()
 }
 
-fn node<P: Spec>(run: &LiveRun<P>, id: ProcessId) -> Value {
+fn node(run: &LiveRun, id: ProcessId) -> Value {
     let world = run.timeline().tip();
-    let node = world.node(id);
-    let fields = node.map(|node| P::node_fields(world, id, node)).unwrap_or_default();
-    let named = |id: ProcessId| names_of(world).name(id);
-    let fields: Map<String, Value> =
-        fields.iter().map(|field| (field_name(P::ID, field), field_value(field, &named))).collect();
+    let node = run.setup().spec.answers().node_fields(world, id);
+    let named = |id: ProcessId| run.setup().spec.names_of(world).name(id);
+    let fields: Map<String, Value> = node
+        .iter()
+        .flatten()
+        .map(|field| (field_name(run.setup().spec.id, field), field_value(field, &named)))
+        .collect();
     json!({"id": named(id), "up": node.is_some(), "fields": fields})
 }
 

@@ -5,7 +5,7 @@ use crate::hunt::no_protocol;
 use crate::output::{self, Complaint, Status, print, print_json};
 use crate::parallel::in_order;
 use consistory_lab::{Soaked, link_of, soak};
-use consistory_protocols::{IDS, Spec, Visitor, visit};
+use consistory_protocols::{AnySpec, IDS, spec_of};
 use consistory_scene::Expectation;
 use serde_json::{Value, json};
 use std::fmt::Write;
@@ -17,8 +17,8 @@ pub(crate) fn perform(arguments: &Arguments) -> Result<Status, Complaint> {
     };
     let mut told = Vec::new();
     for id in ids {
-        let one = visit(id, Soak(arguments.seeds)).ok_or_else(|| no_protocol("--protocol", id))?;
-        told.push(one);
+        let spec = spec_of(id).ok_or_else(|| no_protocol("--protocol", id))?;
+        told.push(storms(spec, arguments.seeds));
     }
     let failed = told.iter().any(|one| !one["failure"].is_null());
     if arguments.json {
@@ -28,8 +28,6 @@ pub(crate) fn perform(arguments: &Arguments) -> Result<Status, Complaint> {
     }
     Ok(if failed { Status::Violated } else { Status::Fine })
 }
-
-struct Soak(Seeds);
 
 /// A storm that did harm, in words, so that it can leave its thread.
 struct Failed {
@@ -61,47 +59,42 @@ impl Total {
     }
 }
 
-impl Visitor for Soak {
-    type Output = Value;
-
-    fn visit<P: Spec>(self) -> Value {
-        let Seeds { first, last } = self.0;
-        let mut total = Total::default();
-        let work = |seed| {
-            let failed = |failure: consistory_lab::Failure<P>| Failed {
-                seed,
-                trouble: failure.trouble.to_string(),
-                scenario: failure.run.text(),
-            };
-            soak::<P>(seed, 0).map_err(failed)
+fn storms(spec: &'static AnySpec, Seeds { first, last }: Seeds) -> Value {
+    let mut total = Total::default();
+    let work = |seed| {
+        let failed = |failure: consistory_lab::Failure| Failed {
+            seed,
+            trouble: failure.trouble.to_string(),
+            scenario: failure.run.text(),
         };
-        let ended = in_order(first..=last, work, |result| {
-            total.add(&result?);
-            if total.runs.is_multiple_of(256) {
-                output::progress(&format!("{}: {} of {} storms", P::ID, total.runs, last - first + 1));
-            }
-            Ok(())
-        });
-        output::progress_done();
-        let failure = ended.err().map(|Failed { seed, trouble, scenario }| {
-            let link = link_of(&scenario).unwrap_or_default();
-            json!({"seed": seed, "trouble": trouble, "scenario": scenario, "link": link})
-        });
-        let sometimes =
-            P::PROPERTIES.iter().enumerate().filter(|(_, property)| property.expectation == Expectation::Sometimes);
-        let reached = sometimes.filter(|(number, _)| total.reached >> number & 1 == 1).map(|(_, property)| property.id);
-        json!({
-            "protocol": P::ID,
-            "runs": total.runs,
-            "events": total.events,
-            "edits": total.edits,
-            "operations_ok": total.ok,
-            "operations_failed": total.failed,
-            "operations_unknown": total.unknown,
-            "reached": reached.collect::<Vec<_>>(),
-            "failure": failure,
-        })
-    }
+        soak(spec, seed, 0).map_err(failed)
+    };
+    let ended = in_order(first..=last, work, |result| {
+        total.add(&result?);
+        if total.runs.is_multiple_of(256) {
+            output::progress(&format!("{}: {} of {} storms", spec.id, total.runs, last - first + 1));
+        }
+        Ok(())
+    });
+    output::progress_done();
+    let failure = ended.err().map(|Failed { seed, trouble, scenario }| {
+        let link = link_of(&scenario).unwrap_or_default();
+        json!({"seed": seed, "trouble": trouble, "scenario": scenario, "link": link})
+    });
+    let sometimes =
+        spec.properties.iter().enumerate().filter(|(_, property)| property.expectation == Expectation::Sometimes);
+    let reached = sometimes.filter(|(number, _)| total.reached >> number & 1 == 1).map(|(_, property)| property.id);
+    json!({
+        "protocol": spec.id,
+        "runs": total.runs,
+        "events": total.events,
+        "edits": total.edits,
+        "operations_ok": total.ok,
+        "operations_failed": total.failed,
+        "operations_unknown": total.unknown,
+        "reached": reached.collect::<Vec<_>>(),
+        "failure": failure,
+    })
 }
 
 fn in_words(told: &Value) -> String {

@@ -1,6 +1,6 @@
 //! Clients: each asks one operation at a time, retries, follows redirects, and gives up.
 
-use crate::{MS, ProcessId, Protocol, StepId, Time, Workload};
+use crate::{MS, Opaque, ProcessId, StepId, Time, Workload};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -21,7 +21,7 @@ impl Default for ClientPolicy {
 
 /// A client.
 #[derive(Clone, Debug)]
-pub struct ClientState<P: Protocol> {
+pub struct ClientState {
     /// The node that it asks next.
     pub target: ProcessId,
     /// The serial number of its last operation; 0 before the first.
@@ -29,13 +29,13 @@ pub struct ClientState<P: Protocol> {
     /// The serial number of the last operation that it knows to be done; 0 before the first.
     pub answered: u32,
     /// The operation it waits for.
-    pub pending: Option<Pending<P>>,
+    pub pending: Option<Pending>,
     /// The node that it turned to last by itself, rather than by a redirect.
     pub(crate) chosen: ProcessId,
     /// The nodes that gave no answer in time since somebody did, once for each time; more than twice makes no difference.
     pub(crate) silent: Vec<ProcessId>,
     /// Operations that it will invoke afterwards, with the node to ask first.
-    pub queue: VecDeque<(P::Op, Option<ProcessId>)>,
+    pub queue: VecDeque<(Opaque, Option<ProcessId>)>,
     /// How patient it is.
     pub policy: ClientPolicy,
     /// What it does by itself.
@@ -44,11 +44,9 @@ pub struct ClientState<P: Protocol> {
     pub left: Option<u32>,
     /// The queue entry of its workload's next operation.
     pub(crate) arrival: u32,
-    /// What it has kept of what it was told.
-    pub memory: P::Memory,
 }
 
-impl<P: Protocol> ClientState<P> {
+impl ClientState {
     /// How often a node gave no answer in time since somebody did.
     pub(crate) fn silences(&self, node: ProcessId) -> usize {
         self.silent.iter().filter(|silent| **silent == node).count()
@@ -57,9 +55,9 @@ impl<P: Protocol> ClientState<P> {
 
 /// An operation that waits for its answer.
 #[derive(Clone, Debug)]
-pub struct Pending<P: Protocol> {
+pub struct Pending {
     /// The operation.
-    pub op: P::Op,
+    pub op: Opaque,
     /// When it was invoked.
     pub invoked_at: Time,
     /// How often it was sent.
@@ -83,4 +81,15 @@ pub enum Outcome<R> {
     Failed,
     /// It may have taken effect, or may yet.
     Unknown,
+}
+
+impl Outcome<Opaque> {
+    /// The same with the reply as the protocol has it.
+    pub fn typed<R: Clone + 'static>(&self) -> Outcome<R> {
+        match self {
+            Self::Ok(reply) => Outcome::Ok(reply.get::<R>().clone()),
+            Self::Failed => Outcome::Failed,
+            Self::Unknown => Outcome::Unknown,
+        }
+    }
 }

@@ -201,6 +201,16 @@ impl Core {
         }
     }
 
+    /// When the writes will be done that a node forces now.
+    pub(crate) fn begin_writing(&mut self, id: ProcessId) -> Time {
+        let now = self.time;
+        if self.processes[id].disk_delay > 0 {
+            let process = self.process_mut(id);
+            process.writes_until = now.max(process.writes_until) + process.disk_delay;
+        }
+        now.max(self.processes[id].writes_until)
+    }
+
     /// Decides how a message travels; `own` is how long such messages do.
     #[inline]
     pub(crate) fn transit(&mut self, from: ProcessId, to: ProcessId, bytes: u32, own: Option<&Latency>) -> Transit {

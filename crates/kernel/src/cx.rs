@@ -2,7 +2,7 @@
 
 use crate::core::Core;
 use crate::journal::{Fact, Journal, MarkKind};
-use crate::{Answer, ProcessId, ProcessStatus, Protocol, Purpose, Time};
+use crate::{Answer, Body, Opaque, ProcessId, ProcessStatus, Protocol, Purpose, Time};
 use core::ops::RangeInclusive;
 
 /// The context of one step at one node. Effects are collected here and applied when the step returns.
@@ -10,29 +10,18 @@ pub struct Cx<'a, P: Protocol> {
     pub(crate) me: ProcessId,
     pub(crate) config: &'a P::Config,
     pub(crate) core: &'a mut Core,
-    pub(crate) outbox: &'a mut Outbox<P>,
-    pub(crate) journal: &'a mut Journal<P>,
-}
-
-/// The collected effects; its buffers are reused from step to step.
-pub(crate) struct Outbox<P: Protocol> {
-    pub(crate) writes: Vec<P::Write>,
+    pub(crate) writes: &'a mut Vec<P::Write>,
     /// A timer and when it fires; `None` cancels it.
-    pub(crate) timers: Vec<(P::Timer, Option<Time>)>,
-    pub(crate) sends: Vec<(ProcessId, P::Message)>,
-    pub(crate) replies: Vec<(ProcessId, u32, Answer<P::Reply>)>,
+    pub(crate) timers: &'a mut Vec<(P::Timer, Option<Time>)>,
+    pub(crate) outbox: &'a mut Outbox,
+    pub(crate) journal: &'a mut Journal,
 }
 
-impl<P: Protocol> Default for Outbox<P> {
-    fn default() -> Self {
-        Self { writes: Vec::new(), timers: Vec::new(), sends: Vec::new(), replies: Vec::new() }
-    }
-}
-
-impl<P: Protocol> Outbox<P> {
-    pub(crate) fn len(&self) -> usize {
-        self.writes.len() + self.timers.len() + self.sends.len() + self.replies.len()
-    }
+/// What a step sends, and to whom; the buffers are reused from step to step.
+#[derive(Default)]
+pub(crate) struct Outbox {
+    pub(crate) sends: Vec<(ProcessId, Body)>,
+    pub(crate) replies: Vec<(ProcessId, Body)>,
 }
 
 impl<P: Protocol> Cx<'_, P> {
@@ -40,14 +29,20 @@ impl<P: Protocol> Cx<'_, P> {
     #[inline]
     pub fn send(&mut self, to: ProcessId, message: P::Message) {
         assert!(to.0 < self.core.nodes, "{} sends to {to}, which is no node", self.me);
-        self.outbox.sends.push((to, message));
+        let (kind, size) = (P::kind(&message), P::size(&message));
+        self.outbox.sends.push((to, Body::Peer { kind, size, message: Opaque::new(message) }));
     }
 
     /// Answers a client's request; a client that does not exist is a mistake of the protocol.
     pub fn reply(&mut self, client: ProcessId, serial: u32, answer: Answer<P::Reply>) {
         let is_client = client.0 >= self.core.nodes && client.index() < self.core.processes.len();
         assert!(is_client, "{} answers {client}, which is no client", self.me);
-        self.outbox.replies.push((client, serial, answer));
+        let answer = match answer {
+            Answer::Done(reply) => Answer::Done(Opaque::new(reply)),
+            Answer::Redirect(hint) => Answer::Redirect(hint),
+            Answer::Failed => Answer::Failed,
+        };
+        self.outbox.replies.push((client, Body::Response { serial, answer }));
     }
 
     /// Arms a timer to fire after a duration of this node's own clock that somebody else draws from the range.
@@ -55,17 +50,17 @@ impl<P: Protocol> Cx<'_, P> {
     pub fn set_timer(&mut self, timer: P::Timer, after: RangeInclusive<Time>) {
         let local = self.core.chooser.range(Purpose::Timers, *after.start(), *after.end());
         let real = self.core.processes[self.me].real_duration(local);
-        self.outbox.timers.push((timer, Some(self.core.time.saturating_add(real))));
+        self.timers.push((timer, Some(self.core.time.saturating_add(real))));
     }
 
     /// Disarms a timer.
     pub fn cancel_timer(&mut self, timer: P::Timer) {
-        self.outbox.timers.push((timer, None));
+        self.timers.push((timer, None));
     }
 
     /// Forces a write to stable storage. It is done before anything that this step sends leaves the node.
     pub fn persist(&mut self, write: P::Write) {
-        self.outbox.writes.push(write);
+        self.writes.push(write);
     }
 
     /// One of `options` ways to go on, numbered from 0; somebody else decides.

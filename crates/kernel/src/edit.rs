@@ -1,14 +1,14 @@
 //! What somebody does to a run.
 
-use core::hash::{Hash, Hasher};
+use core::hash::Hash;
 use core::mem::discriminant;
 
-use crate::{ClientPolicy, Latency, MessageId, Ppm, ProcessId, Protocol, ScriptedChoice, Storm, Time, Workload};
+use crate::{ClientPolicy, Digest, Latency, MessageId, Opaque, Ppm, ProcessId, ScriptedChoice, Storm, Time, Workload};
 use std::rc::Rc;
 
 /// Something that is done to a world from outside, at a moment of its run.
 #[derive(Clone, Debug)]
-pub enum Edit<P: Protocol> {
+pub enum Edit {
     /// Stops a node: what it had not persisted is gone.
     Crash(ProcessId, DiskFate),
     /// Boots a crashed node from its disk.
@@ -19,7 +19,7 @@ pub enum Edit<P: Protocol> {
     Resume(ProcessId),
     /// Sets a node's clock rate to real time plus that many parts per million.
     Skew(ProcessId, i32),
-    /// Makes the timer that matters most to a node fire that long from now: see [`Protocol::times_out`].
+    /// Makes the timer that matters most to a node fire that long from now: see [`crate::Protocol::times_out`].
     Rearm(ProcessId, Time),
     /// Cuts one direction of a link.
     Cut(ProcessId, ProcessId),
@@ -48,7 +48,7 @@ pub enum Edit<P: Protocol> {
         from: ProcessId,
         /// Receiver.
         to: ProcessId,
-        /// The kind, as [`Protocol::kind`] numbers it; `None` for any.
+        /// The kind, as [`crate::Protocol::kind`] numbers it; `None` for any.
         kind: Option<u8>,
         /// What to do.
         act: MessageAct,
@@ -58,7 +58,7 @@ pub enum Edit<P: Protocol> {
         /// Which client.
         client: ProcessId,
         /// The operation.
-        op: P::Op,
+        op: Opaque,
         /// The node it asks first; `None` for the one it asked last.
         target: Option<ProcessId>,
     },
@@ -91,11 +91,11 @@ pub enum Edit<P: Protocol> {
     Workload(ProcessId, Option<Rc<Workload>>),
     /// Sets how patient a client is.
     Patience(ProcessId, ClientPolicy),
-    /// Puts off every message between nodes whose arrival would decide, or ends that: see [`Protocol::DECIDED`].
+    /// Puts off every message between nodes whose arrival would decide, or ends that: see [`crate::Protocol::DECIDED`].
     Adversary(bool),
     /// Switches a rule of the protocol off, or on again, by the number of its mutant.
     Rule(u8, RuleState),
-    /// A node takes part no longer; what it knew goes with it. See [`Protocol::IS_OPEN`]. A client may leave any protocol.
+    /// A node takes part no longer; what it knew goes with it. See [`crate::Protocol::IS_OPEN`]. A client may leave any protocol.
     Leave(ProcessId),
     /// A new node takes the place of one that has left; a client comes back, or comes late.
     Join(ProcessId),
@@ -110,9 +110,14 @@ pub enum RuleState {
     Off,
 }
 
-impl<P: Protocol> Hash for Edit<P> {
-    /// By hand, because a derived one would ask for a protocol that can be hashed.
-    fn hash<H: Hasher>(&self, state: &mut H) {
+impl Edit {
+    /// A client invokes an operation of the protocol: see [`Edit::Invoke`].
+    pub fn invoke<Op: Hash + 'static>(client: ProcessId, op: Op, target: Option<ProcessId>) -> Self {
+        Self::Invoke { client, op: Opaque::new(op), target }
+    }
+
+    /// Folds it into the digest of a run.
+    pub(crate) fn fold(&self, state: &mut Digest) {
         discriminant(self).hash(state);
         match self {
             Self::Crash(node, disk) => (node, disk).hash(state),
@@ -130,7 +135,11 @@ impl<P: Protocol> Hash for Edit<P> {
             Self::Tune(parameter, setting) => (parameter, setting).hash(state),
             Self::Message(id, act) => (id, act).hash(state),
             Self::NextMessage { from, to, kind, act } => (from, to, kind, act).hash(state),
-            Self::Invoke { client, op, target } => (client, op, target).hash(state),
+            Self::Invoke { client, op, target } => {
+                client.hash(state);
+                op.fold(state);
+                target.hash(state);
+            }
             Self::Answer(choice) => choice.hash(state),
             Self::Slow(node, time) | Self::SlowDisk(node, time) => (node, time).hash(state),
             Self::Jump(node, by) => (node, by).hash(state),

@@ -1,6 +1,6 @@
 //! What is recorded of a run: steps, facts with their reasons, operations. Flat vectors, no allocation per step.
 
-use crate::{Outcome, ProcessId, Protocol, StepId, Time};
+use crate::{Opaque, Outcome, ProcessId, StepId, Time};
 
 /// What kind of step it was.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -96,7 +96,7 @@ pub enum MarkKind {
 
 /// A turn in the life of an operation.
 #[derive(Clone, Debug)]
-pub struct OperationEvent<P: Protocol> {
+pub struct OperationEvent {
     /// In which step.
     pub step: StepId,
     /// When.
@@ -108,21 +108,21 @@ pub struct OperationEvent<P: Protocol> {
     /// Message delays between nodes on the way from the request to the answer; 0 where it begins.
     pub delays: u16,
     /// What happened.
-    pub stage: OperationStage<P>,
+    pub stage: OperationStage,
 }
 
 /// What happened to an operation.
 #[derive(Clone, Debug)]
-pub enum OperationStage<P: Protocol> {
+pub enum OperationStage {
     /// It was invoked.
-    Invoked(P::Op),
+    Invoked(Opaque),
     /// It ended.
-    Ended(Outcome<P::Reply>),
+    Ended(Outcome<Opaque>),
 }
 
 /// The record of a stretch of a run.
 #[derive(Clone, Debug)]
-pub struct Journal<P: Protocol> {
+pub struct Journal {
     on: bool,
     first: u32,
     steps: Vec<StepRecord>,
@@ -130,12 +130,12 @@ pub struct Journal<P: Protocol> {
     facts: Vec<(&'static str, Fact)>,
     /// Indices of the notes that carry a mark.
     marks: Vec<u32>,
-    operations: Vec<OperationEvent<P>>,
+    operations: Vec<OperationEvent>,
     /// Where a new highest epoch was reached.
     epochs: Vec<(Time, StepId, u64)>,
 }
 
-impl<P: Protocol> Journal<P> {
+impl Journal {
     /// A journal whose first step will have that number.
     pub fn from_step(first: StepId) -> Self {
         Self {
@@ -191,7 +191,7 @@ impl<P: Protocol> Journal<P> {
         self.notes.push(NoteRecord { key, step, actor, mark, facts_start, facts_end });
     }
 
-    pub(crate) fn operation(&mut self, event: OperationEvent<P>) {
+    pub(crate) fn operation(&mut self, event: OperationEvent) {
         if self.on {
             self.operations.push(event);
         }
@@ -266,7 +266,7 @@ impl<P: Protocol> Journal<P> {
     }
 
     /// The operations' turns, in order.
-    pub fn operations(&self) -> &[OperationEvent<P>] {
+    pub fn operations(&self) -> &[OperationEvent] {
         &self.operations
     }
 

@@ -2,7 +2,7 @@
 //!
 //! A [`Protocol`] is a state machine that asks for everything it needs through [`Cx`]. A [`World`] holds
 //! the nodes, the network, the clocks and the clients of one run and processes one event per
-//! [`World::step`]. A [`Timeline`] records a world so that it can be scrubbed, and grows a branch when
+//! [`AnyWorld::step`]. A [`Timeline`] records a world so that it can be scrubbed, and grows a branch when
 //! somebody acts in the past. There is no wall clock, no global state and no randomness outside
 //! [`Chooser`]: the same [`Setup`] and the same edits give the same run on every target.
 
@@ -19,7 +19,9 @@ mod edit;
 mod ids;
 mod journal;
 mod latency;
+mod machines;
 mod network;
+mod opaque;
 mod parameter;
 mod process;
 mod protocol;
@@ -41,7 +43,9 @@ pub use edit::{DiskFate, Edit, MessageAct, RuleState, Setting};
 pub use ids::{MS, MessageId, Moment, PPM, Ppm, ProcessId, StepId, Time};
 pub use journal::{Fact, Journal, MarkKind, NoteRecord, OperationEvent, OperationStage, StepKind, StepRecord};
 pub use latency::Latency;
+pub use machines::{Alarm, ArmedTimer};
 pub use network::Network;
+pub use opaque::Opaque;
 pub use parameter::{Choice, Chosen, Field, Parameter, ParameterKind, Slot};
 pub use process::{Process, ProcessStatus};
 pub use protocol::{Answer, Event, Observation, Protocol, Request, Verdict};
@@ -50,4 +54,4 @@ pub use sorted::{Entry, Map, Set};
 pub use storm::Storm;
 pub use timeline::{BranchId, BranchInfo, Segment, Timeline};
 pub use workload::{OpKind, Pace, Target, Workload};
-pub use world::{ArmedTimer, EditError, Setup, SetupError, World};
+pub use world::{AnyWorld, EditError, Setup, SetupError, World};

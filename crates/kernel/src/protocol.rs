@@ -132,7 +132,7 @@ pub struct Observation<'a, P: Protocol> {
     /// The nodes; `None` for those that are down.
     pub nodes: &'a [Option<Rc<P::Node>>],
     pub(crate) processes: &'a Processes,
-    pub(crate) clients: &'a [ClientState<P>],
+    pub(crate) clients: &'a [ClientState],
     /// The node that the step changed.
     pub changed: ProcessId,
     /// Virtual time.

@@ -1,10 +1,12 @@
 //! Messages in flight.
 
-use crate::{Answer, Latency, MessageId, ProcessId, Protocol, Request, StepId, Time};
+use crate::{Answer, Digest, MessageId, Opaque, ProcessId, StepId, Time};
+use core::hash::Hash;
+use core::mem::discriminant;
 
 /// A message on its way.
 #[derive(Clone, Debug)]
-pub struct Flight<P: Protocol> {
+pub struct Flight {
     /// Its number.
     pub id: MessageId,
     /// The message that it is a copy of, if the network or somebody duplicated it.
@@ -26,7 +28,7 @@ pub struct Flight<P: Protocol> {
     /// What becomes of it.
     pub fate: Fate,
     /// What it carries.
-    pub body: Body<P>,
+    pub body: Body,
     /// The queue entry that is about it; older entries are stale.
     pub(crate) sequence: u32,
     /// Whether the adversary has put it off.
@@ -54,64 +56,86 @@ pub enum Fate {
 
 /// What a message carries.
 #[derive(Clone, Debug)]
-pub enum Body<P: Protocol> {
+pub enum Body {
     /// From node to node.
-    Peer(P::Message),
+    Peer {
+        /// Its kind, as the protocol numbers them.
+        kind: u8,
+        /// Its size on the wire, in bytes.
+        size: u32,
+        /// The message.
+        message: Opaque,
+    },
     /// From client to node.
-    Request(Request<P>),
+    Request {
+        /// The number of the operation at its client.
+        serial: u32,
+        /// The operation.
+        op: Opaque,
+    },
     /// From node to client.
     Response {
         /// Which operation of the client it answers.
         serial: u32,
         /// The answer.
-        answer: Answer<P::Reply>,
+        answer: Answer<Opaque>,
     },
 }
 
-impl<P: Protocol> Body<P> {
+impl Body {
     /// The kind of a request or response in journals; peers' kinds are the protocol's.
     pub const CLIENT_KIND: u8 = 255;
 
-    /// The kind, as [`Protocol::kind`] numbers it, or [`Body::CLIENT_KIND`].
+    /// The kind, as [`crate::Protocol::kind`] numbers it, or [`Body::CLIENT_KIND`].
     pub fn kind(&self) -> u8 {
         match self {
-            Self::Peer(message) => P::kind(message),
-            Self::Request(_) | Self::Response { .. } => Self::CLIENT_KIND,
+            Self::Peer { kind, .. } => *kind,
+            Self::Request { .. } | Self::Response { .. } => Self::CLIENT_KIND,
         }
     }
 
     /// Bytes on the wire; requests and responses count as a small fixed frame.
     pub fn size(&self) -> u32 {
         match self {
-            Self::Peer(message) => P::size(message),
-            Self::Request(_) | Self::Response { .. } => 64,
+            Self::Peer { size, .. } => *size,
+            Self::Request { .. } | Self::Response { .. } => 64,
         }
     }
 
-    /// How long such messages travel, where the protocol says so; see [`Protocol::latency`].
+    /// What a node says to another; nothing of clients.
     #[inline]
-    pub(crate) fn latency<'a>(&self, config: &'a P::Config) -> Option<&'a Latency> {
+    pub fn message(&self) -> Option<&Opaque> {
         match self {
-            Self::Peer(message) => P::latency(config, message),
-            Self::Request(_) | Self::Response { .. } => None,
+            Self::Peer { message, .. } => Some(message),
+            Self::Request { .. } | Self::Response { .. } => None,
+        }
+    }
+
+    /// Folds the message, the operation or the answer into a digest.
+    #[inline]
+    pub(crate) fn fold(&self, digest: &mut Digest) {
+        match self {
+            Self::Peer { message: value, .. } | Self::Request { op: value, .. } => value.fold(digest),
+            Self::Response { answer, .. } => {
+                discriminant(answer).hash(digest);
+                match answer {
+                    Answer::Done(reply) => reply.fold(digest),
+                    Answer::Redirect(hint) => hint.hash(digest),
+                    Answer::Failed => {}
+                }
+            }
         }
     }
 }
 
 /// The flights, in slots that are reused.
-#[derive(Clone, Debug)]
-pub(crate) struct Slab<P: Protocol> {
-    slots: Vec<Option<Flight<P>>>,
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Slab {
+    slots: Vec<Option<Flight>>,
     free: Vec<u32>,
 }
 
-impl<P: Protocol> Default for Slab<P> {
-    fn default() -> Self {
-        Self { slots: Vec::new(), free: Vec::new() }
-    }
-}
-
-impl<P: Protocol> Slab<P> {
+impl Slab {
     /// The slot that the next insertion takes.
     #[inline]
     pub(crate) fn vacancy(&mut self) -> u32 {
@@ -122,32 +146,32 @@ impl<P: Protocol> Slab<P> {
     }
 
     #[inline]
-    pub(crate) fn fill(&mut self, slot: u32, flight: Flight<P>) {
+    pub(crate) fn fill(&mut self, slot: u32, flight: Flight) {
         self.slots[slot as usize] = Some(flight);
     }
 
     #[inline]
-    pub(crate) fn get(&self, slot: u32) -> Option<&Flight<P>> {
+    pub(crate) fn get(&self, slot: u32) -> Option<&Flight> {
         self.slots.get(slot as usize)?.as_ref()
     }
 
-    pub(crate) fn get_mut(&mut self, slot: u32) -> Option<&mut Flight<P>> {
+    pub(crate) fn get_mut(&mut self, slot: u32) -> Option<&mut Flight> {
         self.slots.get_mut(slot as usize)?.as_mut()
     }
 
     #[inline]
-    pub(crate) fn take(&mut self, slot: u32) -> Option<Flight<P>> {
+    pub(crate) fn take(&mut self, slot: u32) -> Option<Flight> {
         let flight = self.slots.get_mut(slot as usize)?.take()?;
         self.free.push(slot);
         Some(flight)
     }
 
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &Flight<P>> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &Flight> {
         self.slots.iter().flatten()
     }
 
     /// The slot of a message.
-    pub(crate) fn find(&self, wanted: impl Fn(&Flight<P>) -> bool) -> Option<u32> {
+    pub(crate) fn find(&self, wanted: impl Fn(&Flight) -> bool) -> Option<u32> {
         let best = (0_u32..)
             .zip(&self.slots)
             .filter_map(|(slot, flight)| flight.as_ref().map(|flight| (slot, flight)))

@@ -8,7 +8,7 @@ mod recorded;
 pub use recorded::{BranchInfo, Segment};
 
 use crate::journal::{Journal, StepKind};
-use crate::{Chooser, Edit, EditError, Moment, Protocol, Question, Setup, SetupError, StepId, Time, World};
+use crate::{AnyWorld, Chooser, Edit, EditError, Moment, Protocol, Question, Setup, SetupError, StepId, Time, World};
 
 /// The number of a branch; 0 is the run as it was first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -23,11 +23,11 @@ const INTERVAL_OF_NODE: u32 = 4;
 const BUDGET: usize = 192 << 20;
 
 /// A recorded run.
-pub struct Timeline<P: Protocol> {
-    branches: Vec<Branch<P>>,
+pub struct Timeline {
+    branches: Vec<Branch>,
     current: BranchId,
     /// The world at the cursor; `None` while the cursor is at the tip of its branch.
-    here: Option<World<P>>,
+    here: Option<AnyWorld>,
     interval: u32,
     budget: usize,
     weight: usize,
@@ -35,52 +35,50 @@ pub struct Timeline<P: Protocol> {
     asked: Option<Question>,
 }
 
-struct Branch<P: Protocol> {
+struct Branch {
     /// The branch that it left, and the number of its own first step.
     parent: Option<(BranchId, StepId)>,
     forked_at: Time,
-    journal: Journal<P>,
-    edits: Vec<Recorded<P>>,
-    keyframes: Vec<World<P>>,
-    tip: World<P>,
+    journal: Journal,
+    edits: Vec<Recorded>,
+    keyframes: Vec<AnyWorld>,
+    tip: AnyWorld,
 }
 
 #[derive(Clone, Debug)]
-struct Recorded<P: Protocol> {
+struct Recorded {
     step: StepId,
     moment: Moment,
-    edit: Edit<P>,
+    edit: Edit,
 }
 
-impl<P: Protocol> Timeline<P> {
+impl Timeline {
     /// A run at its start.
-    pub fn new(setup: &Setup<P>) -> Result<Self, SetupError> {
+    pub fn new<P: Protocol>(setup: &Setup<P>) -> Result<Self, SetupError> {
         Self::with_chooser(setup, Chooser::seeded(setup.seed))
     }
 
     /// As [`Timeline::new`], with keyframes every `interval` steps at first, and fewer once they weigh more than
     /// `budget` bytes by a rough measure. Seeks give the same worlds with any of them; only their speed differs.
-    pub fn with_budget(setup: &Setup<P>, interval: u32, budget: usize) -> Result<Self, SetupError> {
+    pub fn with_budget<P: Protocol>(setup: &Setup<P>, interval: u32, budget: usize) -> Result<Self, SetupError> {
         Ok(Self { interval: interval.max(1), budget, ..Self::new(setup)? })
     }
 
     /// A run at its start, with another source of decisions. If a person decides, the run stands still before a step
     /// that asks, until [`Timeline::asked`] is answered by [`Edit::Answer`].
-    pub fn with_chooser(setup: &Setup<P>, chooser: Chooser) -> Result<Self, SetupError> {
+    pub fn with_chooser<P: Protocol>(setup: &Setup<P>, chooser: Chooser) -> Result<Self, SetupError> {
         let mut journal = Journal::from_step(StepId(0));
         let tip = World::with_chooser(setup, chooser, &mut journal)?;
+        Ok(Self::of(tip.into_any(), journal))
+    }
+
+    /// A run whose nodes have just booted, with the journal of that.
+    pub fn of(tip: AnyWorld, journal: Journal) -> Self {
+        let interval = INTERVAL.max(INTERVAL_OF_NODE * u32::from(tip.node_count()));
         let keyframes = vec![tip.clone()];
         let weight = tip.weight();
         let root = Branch { parent: None, forked_at: 0, journal, edits: Vec::new(), keyframes, tip };
-        Ok(Self {
-            branches: vec![root],
-            current: BranchId(0),
-            here: None,
-            interval: INTERVAL.max(INTERVAL_OF_NODE * u32::from(setup.nodes)),
-            budget: BUDGET,
-            weight,
-            asked: None,
-        })
+        Self { branches: vec![root], current: BranchId(0), here: None, interval, budget: BUDGET, weight, asked: None }
     }
 
     /// Moves the cursor forward to a time, simulating what is not known yet.
@@ -149,7 +147,7 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// Does something at the cursor. If the branch goes on after it, a new branch begins here.
-    pub fn edit(&mut self, edit: Edit<P>) -> Result<(), EditError> {
+    pub fn edit(&mut self, edit: Edit) -> Result<(), EditError> {
         self.world().check(&edit)?;
         if let Some(here) = self.here.take() {
             if here.steps() == self.tip().steps() {
@@ -166,7 +164,7 @@ impl<P: Protocol> Timeline<P> {
         Ok(())
     }
 
-    fn fork(&mut self, here: World<P>) {
+    fn fork(&mut self, here: AnyWorld) {
         let first = here.steps();
         // The cursor may stand before the first step of the current branch.
         let parent = BranchId(count(self.owner(self.current, StepId(first.0.saturating_sub(1)))));
@@ -265,7 +263,7 @@ impl<P: Protocol> Timeline<P> {
         if !branch.tip.step(&mut branch.journal) {
             return false;
         }
-        let last = branch.keyframes.last().map_or(branch.journal.first(), World::steps);
+        let last = branch.keyframes.last().map_or(branch.journal.first(), AnyWorld::steps);
         if branch.tip.steps().0 - last.0 >= interval {
             let keyframe = branch.tip.clone();
             let weight = keyframe.weight();
@@ -288,11 +286,11 @@ impl<P: Protocol> Timeline<P> {
                 number % 2 == 1
             });
         }
-        self.weight = self.branches.iter().flat_map(|branch| &branch.keyframes).map(World::weight).sum();
+        self.weight = self.branches.iter().flat_map(|branch| &branch.keyframes).map(AnyWorld::weight).sum();
     }
 
     /// Performs the next step of a branch's path on a world of that path.
-    fn replay_one(&self, branch: BranchId, world: &mut World<P>) -> bool {
+    fn replay_one(&self, branch: BranchId, world: &mut AnyWorld) -> bool {
         let mut journal = Journal::off();
         match self.edit_at(branch, world.steps()) {
             Some(recorded) => {
@@ -303,7 +301,7 @@ impl<P: Protocol> Timeline<P> {
         }
     }
 
-    fn is_next_due(&self, world: &World<P>, moment: Moment) -> bool {
+    fn is_next_due(&self, world: &AnyWorld, moment: Moment) -> bool {
         match self.edit_at(self.current, world.steps()) {
             Some(recorded) => {
                 let time = recorded.moment.time;
@@ -314,7 +312,7 @@ impl<P: Protocol> Timeline<P> {
         }
     }
 
-    fn edit_at(&self, branch: BranchId, step: StepId) -> Option<&Recorded<P>> {
+    fn edit_at(&self, branch: BranchId, step: StepId) -> Option<&Recorded> {
         let edits = &self.branches[self.owner(branch, step)].edits;
         let position = edits.partition_point(|recorded| recorded.step < step);
         edits.get(position).filter(|recorded| recorded.step == step)
@@ -332,7 +330,7 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// The last keyframe of a branch's path that is not past a position.
-    fn keyframe_before(&self, branch: BranchId, steps: StepId, time: Time) -> Option<&World<P>> {
+    fn keyframe_before(&self, branch: BranchId, steps: StepId, time: Time) -> Option<&AnyWorld> {
         let mut index = branch.0 as usize;
         let mut limit = steps;
         loop {
@@ -359,7 +357,7 @@ impl<P: Protocol> Timeline<P> {
                 break;
             }
         }
-        let known = self.tip_of(branch).map_or(StepId(0), World::steps);
+        let known = self.tip_of(branch).map_or(StepId(0), AnyWorld::steps);
         let at_time = |step: StepId| self.journal_on(branch, step).and_then(|journal| journal.step(step));
         let same_time = || {
             let records = (before..known.0).map_while(|step| at_time(StepId(step)));
@@ -372,23 +370,23 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// The world at the cursor.
-    pub fn world(&self) -> &World<P> {
+    pub fn world(&self) -> &AnyWorld {
         self.here.as_ref().unwrap_or_else(|| self.tip())
     }
 
     /// The end of the current branch, as far as it is known.
-    pub fn tip(&self) -> &World<P> {
+    pub fn tip(&self) -> &AnyWorld {
         &self.branches[self.current.0 as usize].tip
     }
 
     /// The end of a branch, as far as it is known; `None` where there is no such branch.
-    pub fn tip_of(&self, branch: BranchId) -> Option<&World<P>> {
+    pub fn tip_of(&self, branch: BranchId) -> Option<&AnyWorld> {
         self.branches.get(branch.0 as usize).map(|branch| &branch.tip)
     }
 
     /// The world as it was at a moment of a branch; `None` where there is no such branch or the moment is past its end.
     /// The cursor stays where it is, and nothing is recorded.
-    pub fn world_at(&self, branch: BranchId, moment: Moment) -> Option<World<P>> {
+    pub fn world_at(&self, branch: BranchId, moment: Moment) -> Option<AnyWorld> {
         let tip = self.tip_of(branch).filter(|tip| moment.time <= tip.time())?;
         let steps = self.steps_before(branch, moment).max(StepId(self.boots()));
         if steps >= tip.steps() && moment.time >= tip.time() {
@@ -401,18 +399,18 @@ impl<P: Protocol> Timeline<P> {
 
     /// The world just after a step of the current branch; `None` where there is no such step. The cursor stays where it
     /// is, and nothing is recorded.
-    pub fn world_after(&self, step: StepId) -> Option<World<P>> {
+    pub fn world_after(&self, step: StepId) -> Option<AnyWorld> {
         let time = self.record(step)?.time;
         self.replayed(self.current, StepId(step.0 + 1), time)
     }
 
-    fn replayed(&self, branch: BranchId, steps: StepId, time: Time) -> Option<World<P>> {
+    fn replayed(&self, branch: BranchId, steps: StepId, time: Time) -> Option<AnyWorld> {
         let mut world = self.keyframe_before(branch, steps, time)?.clone();
         while world.steps() < steps && self.replay_one(branch, &mut world) {}
         Some(world)
     }
 
-    fn branch_mut(&mut self) -> &mut Branch<P> {
+    fn branch_mut(&mut self) -> &mut Branch {
         &mut self.branches[self.current.0 as usize]
     }
 

@@ -2,8 +2,8 @@
 
 use crate::shrink::{Shrinking, is_broken};
 use crate::{Disks, Run, Storm};
-use consistory_kernel::World;
-use consistory_protocols::Spec;
+use consistory_kernel::AnyWorld;
+use consistory_protocols::AnySpec;
 use consistory_scene::Expectation;
 
 /// What is hunted.
@@ -19,49 +19,49 @@ pub struct Quarry {
 
 impl Quarry {
     /// What goes wrong without these rules: what one prevents is known, and of several any may matter.
-    pub fn without<P: Spec>(mutants: u32, disks: Disks) -> Self {
-        let off = P::MUTANTS.iter().enumerate().filter(|(number, _)| mutants >> number & 1 == 1);
+    pub fn without(spec: &'static AnySpec, mutants: u32, disks: Disks) -> Self {
+        let off = spec.mutants.iter().enumerate().filter(|(number, _)| mutants >> number & 1 == 1);
         let breaks = off.map(|(_, mutant)| mutant.breaks).next().filter(|_| mutants.is_power_of_two());
-        let property = (0..).zip(P::PROPERTIES).find(|(_, property)| Some(property.id) == breaks);
+        let property = (0..).zip(spec.properties).find(|(_, property)| Some(property.id) == breaks);
         Self { mutants, property: property.map(|(number, _)| number), disks }
     }
 }
 
 /// What a hunt came to.
 #[derive(Clone)]
-pub struct Hunted<P: Spec> {
+pub struct Hunted {
     /// The violation, if one was found.
-    pub catch: Option<Catch<P>>,
+    pub catch: Option<Catch>,
     /// Runs that were tried.
     pub runs: u64,
 }
 
 /// A violation that was found.
 #[derive(Clone)]
-pub struct Catch<P: Spec> {
+pub struct Catch {
     /// The number of the property.
     pub property: u8,
     /// The seed whose storm broke it.
     pub seed: u64,
     /// The run, as small as could be found. It ends when the property breaks.
-    pub run: Run<P>,
+    pub run: Run,
     /// Events of that run.
     pub steps: u32,
     /// Edits of the run before it was made small.
     pub edits_before: usize,
 }
 
-impl<P: Spec> Catch<P> {
+impl Catch {
     /// The run in the scenario language, with what it is to show.
     pub fn text(&self) -> String {
-        let property = P::PROPERTIES[usize::from(self.property)].id;
+        let property = self.run.setup.spec.properties[usize::from(self.property)].id;
         format!("# Found by a hunt, seed {}.\n{}expect {property} violated\n", self.seed, self.run.text())
     }
 }
 
 /// Tries the storms of the seeds 1, 2, …, as long as `go_on` agrees; it is told how many runs there were.
-pub fn hunt<P: Spec>(quarry: Quarry, mut go_on: impl FnMut(u64) -> bool) -> Hunted<P> {
-    let mut hunting = Hunting::new(quarry);
+pub fn hunt(spec: &'static AnySpec, quarry: Quarry, mut go_on: impl FnMut(u64) -> bool) -> Hunted {
+    let mut hunting = Hunting::new(spec, quarry);
     loop {
         if hunting.found.is_none() && !go_on(hunting.runs) {
             return Hunted { catch: None, runs: hunting.runs };
@@ -73,23 +73,24 @@ pub fn hunt<P: Spec>(quarry: Quarry, mut go_on: impl FnMut(u64) -> bool) -> Hunt
 }
 
 /// A hunt, one run after the other.
-pub struct Hunting<P: Spec> {
+pub struct Hunting {
+    spec: &'static AnySpec,
     quarry: Quarry,
     runs: u64,
-    found: Option<Found<P>>,
+    found: Option<Found>,
 }
 
 /// A violation that is being made small.
-struct Found<P: Spec> {
+struct Found {
     property: u8,
     edits: usize,
-    shrinking: Shrinking<P>,
+    shrinking: Shrinking,
 }
 
-impl<P: Spec> Hunting<P> {
+impl Hunting {
     /// Nothing was tried yet.
-    pub fn new(quarry: Quarry) -> Self {
-        Self { quarry, runs: 0, found: None }
+    pub fn new(spec: &'static AnySpec, quarry: Quarry) -> Self {
+        Self { spec, quarry, runs: 0, found: None }
     }
 
     /// Storms that were tried.
@@ -103,10 +104,10 @@ impl<P: Spec> Hunting<P> {
     }
 
     /// Tries one run; the violation, once there is one that cannot be made smaller.
-    pub fn go_on(&mut self) -> Option<Catch<P>> {
+    pub fn go_on(&mut self) -> Option<Catch> {
         let Some(mut found) = self.found.take() else {
             self.runs += 1;
-            self.found = try_seed(self.quarry, self.runs);
+            self.found = try_seed(self.spec, self.quarry, self.runs);
             return None;
         };
         if found.shrinking.go_on() {
@@ -119,22 +120,22 @@ impl<P: Spec> Hunting<P> {
     }
 }
 
-fn try_seed<P: Spec>(quarry: Quarry, seed: u64) -> Option<Found<P>> {
-    let broken = |world: &World<P>| match quarry.property {
+fn try_seed(spec: &'static AnySpec, quarry: Quarry, seed: u64) -> Option<Found> {
+    let broken = |world: &AnyWorld| match quarry.property {
         Some(property) => is_broken(world, property),
-        None => first_broken(world).is_some(),
+        None => first_broken(spec, world).is_some(),
     };
-    let mut storm = Storm::new(seed, quarry.mutants, quarry.disks);
+    let mut storm = Storm::new(spec, seed, quarry.mutants, quarry.disks);
     storm.rage(&broken);
-    let property = quarry.property.or_else(|| first_broken(storm.world()));
+    let property = quarry.property.or_else(|| first_broken(spec, storm.world()));
     let property = property.filter(|property| is_broken(storm.world(), *property))?;
     let run = storm.into_run();
     Some(Found { property, edits: run.edits.len(), shrinking: Shrinking::new(&run, property) })
 }
 
-fn first_broken<P: Spec>(world: &World<P>) -> Option<u8> {
+fn first_broken(spec: &'static AnySpec, world: &AnyWorld) -> Option<u8> {
     let always = |property: u8| {
-        let known = P::PROPERTIES.get(usize::from(property));
+        let known = spec.properties.get(usize::from(property));
         known.is_some_and(|property| property.expectation == Expectation::Always)
     };
     world.findings().iter().map(|finding| finding.property).find(|property| always(*property))

@@ -1,13 +1,10 @@
-//! A hunt for those who know a protocol only by its id, and cannot wait for its end.
+//! A hunt for those who cannot wait for its end.
 
 use crate::{Disks, Hunting, Quarry};
-use consistory_protocols::Spec;
+use consistory_protocols::AnySpec;
 
 /// A hunt that goes on a run at a time.
-pub trait Hunter {
-    /// Tries one more run: about a millisecond.
-    fn go_on(&mut self) -> Progress;
-}
+pub struct Hunter(Hunting);
 
 /// How far a hunt is.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,18 +17,19 @@ pub enum Progress {
     Caught(String),
 }
 
-/// Begins a hunt in a protocol without these rules, by the ids of their mutants.
-pub fn hunter<P: Spec>(off: &[&str]) -> Box<dyn Hunter> {
-    let off = P::MUTANTS.iter().enumerate().filter(|(_, mutant)| off.contains(&mutant.id));
-    let mutants = off.fold(0, |mutants, (number, _)| mutants | 1 << number);
-    Box::new(Hunting::<P>::new(Quarry::without::<P>(mutants, Disks::Kept)))
-}
+impl Hunter {
+    /// Begins a hunt in a protocol without these rules, by the ids of their mutants.
+    pub fn new(spec: &'static AnySpec, off: &[&str]) -> Self {
+        let off = spec.mutants.iter().enumerate().filter(|(_, mutant)| off.contains(&mutant.id));
+        let mutants = off.fold(0, |mutants, (number, _)| mutants | 1 << number);
+        Self(Hunting::new(spec, Quarry::without(spec, mutants, Disks::Kept)))
+    }
 
-impl<P: Spec> Hunter for Hunting<P> {
-    fn go_on(&mut self) -> Progress {
-        match Hunting::go_on(self) {
+    /// Tries one more run: about a millisecond.
+    pub fn go_on(&mut self) -> Progress {
+        match self.0.go_on() {
             Some(catch) => Progress::Caught(catch.text()),
-            None => self.edits().map_or(Progress::Searching(self.runs()), Progress::Shrinking),
+            None => self.0.edits().map_or(Progress::Searching(self.0.runs()), Progress::Shrinking),
         }
     }
 }

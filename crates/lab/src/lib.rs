@@ -1,6 +1,6 @@
 //! Many runs: soaks under random faults, hunts for violations with shrinking, sweeps over seeds, exhaustive exploration.
 //!
-//! Everything is generic over the protocol and the same source natively and in a page: no clock, no thread, no file. A
+//! Everything works with any protocol and is the same source natively and in a page: no clock, no thread, no file. A
 //! caller that wants a time budget passes a closure that says when to stop; one that wants threads gives each thread
 //! seeds of its own.
 
@@ -10,7 +10,6 @@ mod dice;
 pub mod explore;
 mod hunt;
 mod hunter;
-pub mod kits;
 mod run;
 mod shrink;
 mod soak;
@@ -20,10 +19,8 @@ mod sweep;
 mod temper;
 pub mod workload;
 
-// The names of the kits, for a macro.
-pub use consistory_protocols::folders;
 pub use hunt::{Catch, Hunted, Hunting, Quarry, hunt};
-pub use hunter::{Hunter, Progress, hunter};
+pub use hunter::{Hunter, Progress};
 pub use run::{Run, link_of};
 pub use shrink::shrink;
 pub use soak::{Failure, Soaked, Trouble, soak};

@@ -1,7 +1,7 @@
 //! A run as a value: what it starts from, what is done to it, and when it ends.
 
-use consistory_kernel::{Chooser, Edit, Journal, Moment, Setup, Time, Timeline, World};
-use consistory_protocols::Spec;
+use consistory_kernel::{AnyWorld, Chooser, Edit, Journal, Moment, Time};
+use consistory_protocols::{AnySetup, Recording};
 use consistory_session::{Problem, ViewState, codec, open_scenario, scenario};
 
 /// Setups come from storms and from opened scenarios.
@@ -9,26 +9,26 @@ const CAN_RUN: &str = "a run has a setup that can run";
 
 /// A run. Everything else about it is a function of this value.
 #[derive(Clone)]
-pub struct Run<P: Spec> {
+pub struct Run {
     /// What it starts from.
-    pub setup: Setup<P>,
+    pub setup: AnySetup,
     /// What is done to it, in order.
-    pub edits: Vec<(Moment, Edit<P>)>,
+    pub edits: Vec<(Moment, Edit)>,
     /// When it ends, in microseconds; what happens at that very time happens.
     pub until: Time,
 }
 
-impl<P: Spec> Run<P> {
+impl Run {
     /// Performs the run to its end, or until `stop` is so after a step. Returns the world, and the run as it was
     /// performed: edits that cannot be applied are left out, and its end is where it stopped.
-    pub fn perform(&self, stop: impl Fn(&World<P>) -> bool) -> (World<P>, Self) {
+    pub fn perform(&self, stop: impl Fn(&AnyWorld) -> bool) -> (AnyWorld, Self) {
         self.perform_with(Chooser::seeded(self.setup.seed), stop)
     }
 
     /// As [`Run::perform`], with another source of decisions.
-    pub fn perform_with(&self, chooser: Chooser, stop: impl Fn(&World<P>) -> bool) -> (World<P>, Self) {
+    pub fn perform_with(&self, chooser: Chooser, stop: impl Fn(&AnyWorld) -> bool) -> (AnyWorld, Self) {
         let mut journal = Journal::off();
-        let mut world = World::with_chooser(&self.setup, chooser, &mut journal).expect(CAN_RUN);
+        let mut world = self.setup.spec.boot(&self.setup, chooser, &mut journal).expect(CAN_RUN);
         let mut edits = Vec::with_capacity(self.edits.len());
         let end = (Moment::after(self.until), None);
         let edits_and_end = self.edits.iter().map(|(moment, edit)| (*moment, Some(edit))).chain([end]);
@@ -54,8 +54,8 @@ impl<P: Spec> Run<P> {
     }
 
     /// The run, recorded, with its cursor at the end.
-    pub fn timeline(&self) -> Timeline<P> {
-        let mut timeline = Timeline::new(&self.setup).expect(CAN_RUN);
+    pub fn timeline(&self) -> Recording {
+        let mut timeline = self.setup.record().expect(CAN_RUN);
         for (moment, edit) in &self.edits {
             timeline.seek(*moment);
             // One that cannot be applied changes nothing, here as in `perform`.

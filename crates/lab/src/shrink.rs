@@ -1,8 +1,7 @@
 //! Makes a violating run small: fewer edits, a plainer setup, an earlier end.
 
 use crate::Run;
-use consistory_kernel::{Latency, MS, Moment, Time, World};
-use consistory_protocols::Spec;
+use consistory_kernel::{AnyWorld, Latency, MS, Moment, Time};
 
 /// At most so many runs are tried; a run of a storm takes about a millisecond.
 const ATTEMPTS: u32 = 3_000;
@@ -15,24 +14,24 @@ const SEEDS: u64 = 4;
 const GAP_MIN: Time = MS;
 
 /// Whether a property was broken.
-pub(crate) fn is_broken<P: Spec>(world: &World<P>, property: u8) -> bool {
+pub(crate) fn is_broken(world: &AnyWorld, property: u8) -> bool {
     world.findings().iter().any(|finding| finding.property == property)
 }
 
 /// The smallest run found that still breaks the property; it ends when the property breaks.
-pub fn shrink<P: Spec>(run: &Run<P>, property: u8) -> Run<P> {
+pub fn shrink(run: &Run, property: u8) -> Run {
     let mut shrinking = Shrinking::new(run, property);
     while shrinking.go_on() {}
     shrinking.best
 }
 
 /// Whether a run is better than another one.
-type Better<P> = fn(&Run<P>, &Run<P>) -> bool;
+type Better = fn(&Run, &Run) -> bool;
 
 /// The making small of a run, one attempt after the other.
-pub(crate) struct Shrinking<P: Spec> {
+pub(crate) struct Shrinking {
     /// The smallest so far.
-    pub(crate) best: Run<P>,
+    pub(crate) best: Run,
     property: u8,
     left: u32,
     place: Place,
@@ -56,9 +55,9 @@ enum Place {
 /// The parts of the setup that every protocol has; its parameters come after them.
 const PARTS: usize = 5;
 
-impl<P: Spec> Shrinking<P> {
+impl Shrinking {
     /// Begins with a run that breaks the property; it ends there.
-    pub(crate) fn new(run: &Run<P>, property: u8) -> Self {
+    pub(crate) fn new(run: &Run, property: u8) -> Self {
         let (_, best) = run.perform(|world| is_broken(world, property));
         let before = (best.edits.len(), best.until);
         Self { best, property, left: ATTEMPTS - 1, place: Place::Setup(0), seeds: 0, before }
@@ -85,7 +84,7 @@ impl<P: Spec> Shrinking<P> {
     }
 
     /// What could be better at this place.
-    fn candidate(&self) -> Option<(Run<P>, Better<P>)> {
+    fn candidate(&self) -> Option<(Run, Better)> {
         let mut run = self.best.clone();
         match self.place {
             Place::Setup(part) => make_plainer(&mut run, part).then_some((run, has_no_more_edits)),
@@ -112,7 +111,7 @@ impl<P: Spec> Shrinking<P> {
         self.seeds = 0;
         let edits = self.best.edits.len();
         self.place = match self.place {
-            Place::Setup(part) if part + 1 < PARTS + P::PARAMETERS.len() => Place::Setup(part + 1),
+            Place::Setup(part) if part + 1 < PARTS + self.best.setup.spec.parameters().len() => Place::Setup(part + 1),
             Place::Setup(_) => Place::Edits { size: edits.div_ceil(2), from: 0 },
             Place::Edits { size, from } => Place::Edits { size, from: if is_taken { from } else { from + size } },
             Place::Gap(place) => Place::Gap(if is_taken { place } else { place + 1 }),
@@ -136,8 +135,8 @@ impl<P: Spec> Shrinking<P> {
 
 /// Sets a part of the setup to what the protocol starts with by default; or, better, to a network that draws nothing
 /// at random. `false` where it is so already.
-fn make_plainer<P: Spec>(run: &mut Run<P>, part: usize) -> bool {
-    let defaults = P::defaults();
+fn make_plainer(run: &mut Run, part: usize) -> bool {
+    let defaults = run.setup.spec.defaults();
     let steady = Latency::Constant(10 * MS);
     let setup = &mut run.setup;
     match part {
@@ -149,21 +148,21 @@ fn make_plainer<P: Spec>(run: &mut Run<P>, part: usize) -> bool {
         }
         4 => std::mem::replace(&mut setup.policy, defaults.policy) != defaults.policy,
         _ => {
-            let parameter = &P::PARAMETERS[part - PARTS];
+            let parameter = &setup.spec.parameters()[part - PARTS];
             let plain = parameter.get(&defaults.config);
             parameter.get(&setup.config) != plain && parameter.set(&mut setup.config, &plain)
         }
     }
 }
 
-fn has_no_more_edits<P: Spec>(new: &Run<P>, old: &Run<P>) -> bool {
+fn has_no_more_edits(new: &Run, old: &Run) -> bool {
     new.edits.len() <= old.edits.len()
 }
 
-fn has_fewer_edits<P: Spec>(new: &Run<P>, old: &Run<P>) -> bool {
+fn has_fewer_edits(new: &Run, old: &Run) -> bool {
     new.edits.len() < old.edits.len()
 }
 
-fn is_earlier<P: Spec>(new: &Run<P>, old: &Run<P>) -> bool {
+fn is_earlier(new: &Run, old: &Run) -> bool {
     new.edits.len() <= old.edits.len() && new.until < old.until
 }

@@ -1,8 +1,8 @@
 //! One storm, then calm: nothing may break, and everything must come to an end.
 
 use crate::{Disks, Run, Storm};
-use consistory_kernel::{Counters, Limit, MS, Time, World};
-use consistory_protocols::{Property, Spec, names_of};
+use consistory_kernel::{AnyWorld, Counters, Limit, MS, Time};
+use consistory_protocols::{AnySpec, Property};
 use consistory_scene::Expectation;
 use core::fmt;
 
@@ -25,13 +25,13 @@ pub struct Soaked {
 
 /// A storm that did harm.
 #[derive(Clone)]
-pub struct Failure<P: Spec> {
+pub struct Failure {
     /// Its seed.
     pub seed: u64,
     /// What went wrong.
     pub trouble: Trouble,
     /// Its run.
-    pub run: Box<Run<P>>,
+    pub run: Box<Run>,
 }
 
 /// What can go wrong.
@@ -67,8 +67,8 @@ impl fmt::Display for Trouble {
 }
 
 /// The storm of a seed on the protocol, with rules switched off as their bits say.
-pub fn soak<P: Spec>(seed: u64, mutants: u32) -> Result<Soaked, Failure<P>> {
-    let mut storm = Storm::new(seed, mutants, Disks::Kept);
+pub fn soak(spec: &'static AnySpec, seed: u64, mutants: u32) -> Result<Soaked, Failure> {
+    let mut storm = Storm::new(spec, seed, mutants, Disks::Kept);
     match weather(&mut storm) {
         Ok(()) => {
             let world = storm.world();
@@ -79,26 +79,28 @@ pub fn soak<P: Spec>(seed: u64, mutants: u32) -> Result<Soaked, Failure<P>> {
     }
 }
 
-fn weather<P: Spec>(storm: &mut Storm<P>) -> Result<(), Trouble> {
-    storm.rage(&|world| broken(world).is_some());
-    unbroken(storm.world())?;
+fn weather(storm: &mut Storm) -> Result<(), Trouble> {
+    let spec = storm.spec();
+    storm.rage(&|world| broken(spec, world).is_some());
+    unbroken(spec, storm.world())?;
     storm.calm();
-    if !storm.run_until(CALM, |world| waiting(world).is_none()) {
-        return Err(Trouble::Waits(waiting(storm.world()).unwrap_or_default()));
+    if !storm.run_until(CALM, |world| waiting(spec, world).is_none()) {
+        return Err(Trouble::Waits(waiting(spec, storm.world()).unwrap_or_default()));
     }
-    let is_live = P::PROPERTIES.iter().all(|property| !is_eventual(property) || property.beyond.is_none());
+    let is_live = spec.properties.iter().all(|property| !is_eventual(property) || property.beyond.is_none());
     if is_live {
         // What was asked before may be lost with those who heard it, and then nothing is decided.
         write(storm)?;
     }
     eventually(storm)?;
     do_without(storm)?;
-    unbroken(storm.world())
+    unbroken(spec, storm.world())
 }
 
 /// Cuts off the leader with as many others as can be missed: a client that reaches them all is answered by the rest.
-fn do_without<P: Spec>(storm: &mut Storm<P>) -> Result<(), Trouble> {
-    let missed = P::dispensable(storm.world());
+fn do_without(storm: &mut Storm) -> Result<(), Trouble> {
+    let spec = storm.spec();
+    let missed = spec.instruments().dispensable(storm.world());
     if missed.is_empty() {
         return Ok(());
     }
@@ -107,24 +109,26 @@ fn do_without<P: Spec>(storm: &mut Storm<P>) -> Result<(), Trouble> {
 }
 
 /// Writes until a write succeeds. One may fail: a timer that was armed under the storm's parameters may yet end a term.
-fn write<P: Spec>(storm: &mut Storm<P>) -> Result<(), Trouble> {
+fn write(storm: &mut Storm) -> Result<(), Trouble> {
+    let spec = storm.spec();
     let deadline = storm.world().time() + CALM;
     let before = storm.world().counters().operations_ok;
     while storm.world().counters().operations_ok == before {
         if !storm.write() || storm.world().time() > deadline {
             return Err(Trouble::WriteFailed);
         }
-        storm.run_until(CALM, |world| waiting(world).is_none());
-        unbroken(storm.world())?;
+        storm.run_until(CALM, |world| waiting(spec, world).is_none());
+        unbroken(spec, storm.world())?;
     }
     Ok(())
 }
 
 /// Waits for each `Eventually` property.
-fn eventually<P: Spec>(storm: &mut Storm<P>) -> Result<(), Trouble> {
-    for (number, property) in P::PROPERTIES.iter().enumerate() {
+fn eventually(storm: &mut Storm) -> Result<(), Trouble> {
+    let spec = storm.spec();
+    for (number, property) in spec.properties.iter().enumerate() {
         let is_promised = is_eventual(property) && property.beyond.is_none();
-        if is_promised && !storm.run_until(CALM, |world| P::eventually(world, number)) {
+        if is_promised && !storm.run_until(CALM, |world| spec.eventually(world, number)) {
             return Err(Trouble::NeverReached(property.id));
         }
     }
@@ -135,20 +139,20 @@ fn is_eventual(property: &Property) -> bool {
     property.expectation == Expectation::Eventually
 }
 
-fn unbroken<P: Spec>(world: &World<P>) -> Result<(), Trouble> {
-    match broken(world) {
+fn unbroken(spec: &'static AnySpec, world: &AnyWorld) -> Result<(), Trouble> {
+    match broken(spec, world) {
         Some(trouble) => Err(trouble),
         None => Ok(()),
     }
 }
 
-fn broken<P: Spec>(world: &World<P>) -> Option<Trouble> {
-    let property = world.findings().first().map(|finding| P::PROPERTIES[usize::from(finding.property)].id);
+fn broken(spec: &'static AnySpec, world: &AnyWorld) -> Option<Trouble> {
+    let property = world.findings().first().map(|finding| spec.properties[usize::from(finding.property)].id);
     property.map(Trouble::Violated).or_else(|| world.halted().map(Trouble::Halted))
 }
 
 /// The first client that waits for an answer.
-fn waiting<P: Spec>(world: &World<P>) -> Option<String> {
+fn waiting(spec: &'static AnySpec, world: &AnyWorld) -> Option<String> {
     let waits = |id: &_| world.client(*id).is_some_and(|client| client.pending.is_some());
-    world.process_ids().find(waits).map(|id| names_of(world).name(id))
+    world.process_ids().find(waits).map(|id| spec.names_of(world).name(id))
 }

@@ -8,10 +8,10 @@ use crate::Run;
 use crate::dice::Dice;
 use crate::temper::{self, Act, Style, Temper};
 use consistory_kernel::{
-    DiskFate, Edit, Fate, Journal, MS, MarkKind, MessageAct, Moment, OpKind, ProcessId, ProcessStatus, Setup, StepId,
-    Time, World,
+    AnyWorld, DiskFate, Edit, Fate, Journal, MS, MarkKind, MessageAct, Moment, OpKind, Opaque, ProcessId,
+    ProcessStatus, StepId, Time,
 };
-use consistory_protocols::{Bears, Spec};
+use consistory_protocols::{AnySetup, AnySpec, Bears};
 
 /// What crashes do to disks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,11 +26,11 @@ pub enum Disks {
 const LEADER_WAIT: Time = 400 * MS;
 
 /// A run under random faults.
-pub struct Storm<P: Spec> {
-    setup: Setup<P>,
-    world: World<P>,
-    journal: Journal<P>,
-    edits: Vec<(Moment, Edit<P>)>,
+pub struct Storm {
+    setup: AnySetup,
+    world: AnyWorld,
+    journal: Journal,
+    edits: Vec<(Moment, Edit)>,
     dice: Dice,
     temper: Temper,
     disks: Disks,
@@ -40,25 +40,25 @@ pub struct Storm<P: Spec> {
     rivals: [ProcessId; 2],
 }
 
-impl<P: Spec> Storm<P> {
+impl Storm {
     /// The storm of a seed, before it begins.
-    pub fn new(seed: u64, mutants: u32, disks: Disks) -> Self {
+    pub fn new(spec: &'static AnySpec, seed: u64, mutants: u32, disks: Disks) -> Self {
         let mut dice = Dice::new(seed);
         let temper = Temper::draw(&mut dice);
-        let setup = temper::cluster(seed, mutants, temper.style, &mut dice);
+        let setup = temper::cluster(spec, seed, mutants, temper.style, &mut dice);
         let mut journal = Journal::from_step(StepId(0));
-        let world = World::new(&setup, &mut journal).expect("storms hit clusters that can run");
+        let world = setup.world(&mut journal).expect("storms hit clusters that can run");
         Self { setup, world, journal, edits: Vec::new(), dice, temper, disks, value: 0, rivals: [ProcessId(0); 2] }
     }
 
     /// Lets it rage, until its faults are spent or `stop` is so after a step.
-    pub fn rage(&mut self, stop: &impl Fn(&World<P>) -> bool) {
+    pub fn rage(&mut self, stop: &impl Fn(&AnyWorld) -> bool) {
         for _ in 0..self.temper.acts {
             if !self.wait(stop) {
                 return;
             }
             let act = self.temper.act(&mut self.dice);
-            self.act(borne::<P>(act));
+            self.act(borne(self.setup.spec, act));
             if stop(&self.world) {
                 return;
             }
@@ -68,7 +68,7 @@ impl<P: Spec> Storm<P> {
     /// Ends every fault: links and partitions, nodes and clocks, the network and the parameters as the protocol's
     /// defaults have them.
     pub fn calm(&mut self) {
-        let defaults = P::defaults();
+        let defaults = self.setup.spec.defaults();
         self.apply(Edit::Calm);
         let latency = defaults.network.latency.clone();
         let slow: Vec<_> = self.world.network().link_latency.keys().copied().collect();
@@ -79,9 +79,9 @@ impl<P: Spec> Storm<P> {
         self.apply(Edit::Loss(defaults.network.loss));
         self.apply(Edit::Duplication(defaults.network.duplicate));
         self.apply(Edit::Reordering(defaults.network.reorder));
-        for (number, parameter) in (0_u8..).zip(P::PARAMETERS) {
+        for (number, parameter) in (0_u8..).zip(self.setup.spec.parameters()) {
             let setting = parameter.get(&defaults.config);
-            if parameter.live && parameter.get(self.world.config()) != setting {
+            if parameter.live && parameter.get(&self.world.any_config()) != setting {
                 self.apply(Edit::Tune(number, setting));
             }
         }
@@ -93,7 +93,7 @@ impl<P: Spec> Storm<P> {
     }
 
     /// Runs until `so` after a step; `false` if it is not so within that time.
-    pub fn run_until(&mut self, within: Time, so: impl Fn(&World<P>) -> bool) -> bool {
+    pub fn run_until(&mut self, within: Time, so: impl Fn(&AnyWorld) -> bool) -> bool {
         let deadline = self.world.time() + within;
         loop {
             if so(&self.world) {
@@ -110,7 +110,7 @@ impl<P: Spec> Storm<P> {
     /// The first client invokes an operation that changes the state.
     pub fn write(&mut self) -> bool {
         self.value += 1;
-        let Some(op) = P::operation(OpKind::Write, 0, self.value) else { return false };
+        let Some(op) = self.world.operation(OpKind::Write, 0, self.value) else { return false };
         self.apply(Edit::Invoke { client: ProcessId(self.setup.nodes), op, target: None })
     }
 
@@ -120,18 +120,23 @@ impl<P: Spec> Storm<P> {
         self.apply(Edit::Partition(vec![nodes, others]));
     }
 
+    /// Its protocol.
+    pub fn spec(&self) -> &'static AnySpec {
+        self.setup.spec
+    }
+
     /// The run as it is now.
-    pub fn world(&self) -> &World<P> {
+    pub fn world(&self) -> &AnyWorld {
         &self.world
     }
 
     /// What was done so far, as a run that ends now.
-    pub fn into_run(self) -> Run<P> {
+    pub fn into_run(self) -> Run {
         Run { until: self.world.time(), setup: self.setup, edits: self.edits }
     }
 
     /// Lets time pass until the next act; `false` when `stop` was so.
-    fn wait(&mut self, stop: &impl Fn(&World<P>) -> bool) -> bool {
+    fn wait(&mut self, stop: &impl Fn(&AnyWorld) -> bool) -> bool {
         if self.dice.percent(self.temper.patience) {
             let before = self.last_leader().map(|(step, _)| step);
             let deadline = self.world.time() + LEADER_WAIT;
@@ -149,7 +154,7 @@ impl<P: Spec> Storm<P> {
     }
 
     /// Lets time pass up to a moment, or until `enough`; `false` when `stop` was so.
-    fn pass(&mut self, to: Time, stop: &impl Fn(&World<P>) -> bool, enough: impl Fn(&Self) -> bool) -> bool {
+    fn pass(&mut self, to: Time, stop: &impl Fn(&AnyWorld) -> bool, enough: impl Fn(&Self) -> bool) -> bool {
         while self.world.next_time().is_some_and(|next| next <= to) && self.world.step(&mut self.journal) {
             if stop(&self.world) {
                 return false;
@@ -245,7 +250,7 @@ impl<P: Spec> Storm<P> {
         let Some(client) = self.dice.pick_any(&idle) else { return };
         self.value += 1;
         let (kind, key) = (self.dice.between(0, 3), self.dice.between(0, 3));
-        let Some(op) = some_operation::<P>(kind, key, self.value) else { return };
+        let Some(op) = some_operation(&self.world, kind, key, self.value) else { return };
         // The leader, or anybody.
         let target =
             if self.dice.percent(60) { self.last_leader().map(|(_, node)| node) } else { Some(self.any_node()) };
@@ -383,7 +388,7 @@ impl<P: Spec> Storm<P> {
     }
 
     /// Applies an edit and records it; one that is not possible now is left out.
-    fn apply(&mut self, edit: Edit<P>) -> bool {
+    fn apply(&mut self, edit: Edit) -> bool {
         let moment = self.world.moment();
         let applied = self.world.apply(&edit, &mut self.journal).is_ok();
         if applied {
@@ -392,7 +397,7 @@ impl<P: Spec> Storm<P> {
         applied
     }
 
-    fn apply_any(&mut self, edit: Option<Edit<P>>) {
+    fn apply_any(&mut self, edit: Option<Edit>) {
         if let Some(edit) = edit {
             self.apply(edit);
         }
@@ -441,8 +446,8 @@ impl<P: Spec> Storm<P> {
 }
 
 /// The act, or what comes nearest to it among those that the protocol bears.
-fn borne<P: Spec>(act: Act) -> Act {
-    match (P::BEARS, act) {
+fn borne(spec: &'static AnySpec, act: Act) -> Act {
+    match (spec.bears, act) {
         (Bears::Everything, _)
         | (_, Act::Invoke)
         | (Bears::Crashes, Act::Crash | Act::Restart | Act::Bounce | Act::Blackout) => act,
@@ -453,7 +458,7 @@ fn borne<P: Spec>(act: Act) -> Act {
 }
 
 /// An operation of one of four kinds on one of two objects; where the protocol has no such kind, a read or a write.
-fn some_operation<P: Spec>(kind: u64, key: u64, value: i64) -> Option<P::Op> {
+fn some_operation(world: &AnyWorld, kind: u64, key: u64, value: i64) -> Option<Opaque> {
     let wanted = match kind {
         0 => OpKind::Write,
         1 if key < 2 => OpKind::Read,
@@ -463,5 +468,5 @@ fn some_operation<P: Spec>(kind: u64, key: u64, value: i64) -> Option<P::Op> {
     };
     let plain = if kind.is_multiple_of(2) { OpKind::Write } else { OpKind::Read };
     let number = u32::try_from(key % 2).unwrap_or(0);
-    P::operation(wanted, number, value).or_else(|| P::operation(plain, number, value))
+    world.operation(wanted, number, value).or_else(|| world.operation(plain, number, value))
 }

@@ -1,9 +1,8 @@
 //! A scenario over a range of seeds, and what its metrics come to.
 
 use crate::Pool;
-use consistory_protocols::Spec;
-use consistory_session::metrics::{Measured, measure};
-use consistory_session::{LiveRun, Opened, Overrides, Problem, RunVisitor, Source, visit_run};
+use consistory_session::metrics::measure;
+use consistory_session::{Overrides, Problem, Source, open_run};
 
 /// What one run measured: the values of each metric that was asked for, in that order.
 #[derive(Clone, Debug, PartialEq)]
@@ -42,7 +41,7 @@ impl Sweep {
 pub fn sample(source: Source<'_>, overrides: &Overrides, seed: u64, metrics: &[String]) -> Result<Sample, Problem> {
     let mut overrides = overrides.clone();
     overrides.settings.push(("seed".to_owned(), seed.to_string()));
-    let measured = visit_run(source, &overrides, Measure)?;
+    let measured = measure(open_run(source, &overrides)?.session.timeline());
     let values = |name: &String| {
         let found = measured.iter().find(|measured| measured.name == name);
         found.map(|measured| measured.values.clone()).unwrap_or_default()
@@ -52,16 +51,6 @@ pub fn sample(source: Source<'_>, overrides: &Overrides, seed: u64, metrics: &[S
 
 /// The names of the metrics that a run can be measured by.
 pub fn metrics_of(source: Source<'_>, overrides: &Overrides) -> Result<Vec<&'static str>, Problem> {
-    let measured = visit_run(source, overrides, Measure)?;
+    let measured = measure(open_run(source, overrides)?.session.timeline());
     Ok(measured.into_iter().map(|measured| measured.name).collect())
-}
-
-struct Measure;
-
-impl RunVisitor for Measure {
-    type Output = Vec<Measured>;
-
-    fn visit<P: Spec>(self, opened: Opened<LiveRun<P>>) -> Vec<Measured> {
-        measure(opened.session.timeline())
-    }
 }

@@ -4,8 +4,8 @@
 //! of everything does not.
 
 use crate::dice::Dice;
-use consistory_kernel::{ClientPolicy, Latency, MS, ParameterKind, Setting, Setup, Time};
-use consistory_protocols::{Bears, Spec};
+use consistory_kernel::{ClientPolicy, Latency, MS, ParameterKind, Setting, Time};
+use consistory_protocols::{AnySetup, AnySpec, Bears};
 
 /// A kind of thing that a storm does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -162,11 +162,11 @@ impl Temper {
 }
 
 /// The cluster that a storm hits.
-pub(crate) fn cluster<P: Spec>(seed: u64, mutants: u32, style: Style, dice: &mut Dice) -> Setup<P> {
-    let mut setup = P::defaults();
+pub(crate) fn cluster(spec: &'static AnySpec, seed: u64, mutants: u32, style: Style, dice: &mut Dice) -> AnySetup {
+    let mut setup = spec.defaults();
     setup.seed = seed;
     setup.mutants = mutants;
-    setup.nodes = dice.pick(&[3, 3, 3, 3, 5, 5, 5, 4, 2, 7]).min(P::NODES_MAX);
+    setup.nodes = dice.pick(&[3, 3, 3, 3, 5, 5, 5, 4, 2, 7]).min(spec.nodes_max);
     setup.clients = dice.pick(&[1, 2, 3]);
     setup.policy =
         ClientPolicy { retry_after: dice.pick(&[50, 100, 250]) * MS, give_up_after: dice.pick(&[500, 2_000]) * MS };
@@ -180,20 +180,20 @@ pub(crate) fn cluster<P: Spec>(seed: u64, mutants: u32, style: Style, dice: &mut
         setup.network.duplicate = dice.pick(&[0, 200_000]);
         setup.network.loss = 0;
     }
-    if P::BEARS != Bears::Everything {
-        setup.network = P::defaults().network;
-        setup.policy = P::defaults().policy;
+    if spec.bears != Bears::Everything {
+        setup.network = spec.defaults().network;
+        setup.policy = spec.defaults().policy;
         return setup;
     }
-    if !P::promises(&setup) {
-        setup.policy.retry_after = P::defaults().policy.retry_after;
+    if !spec.promises(&setup) {
+        setup.policy.retry_after = spec.defaults().policy.retry_after;
     }
     let scale = dice.pick(&[100, 100, 100, 50, 25, 200]);
-    for parameter in P::PARAMETERS {
+    for parameter in spec.parameters() {
         let scale = if dice.percent(12) { dice.pick(&[10, 50, 300]) } else { scale };
         let setting = parameter.get(&setup.config);
         let drawn = drawn_setting(dice, parameter.kind, &setting, scale);
-        if parameter.set(&mut setup.config, &drawn) && !P::promises(&setup) {
+        if parameter.set(&mut setup.config, &drawn) && !spec.promises(&setup) {
             parameter.set(&mut setup.config, &setting);
         }
     }

@@ -1,16 +1,16 @@
 //! The runs that are measured, natively and in a page.
 
-use consistory_kernel::{Edit, MS, OpKind, ProcessId, Protocol, Timeline};
+use consistory_kernel::{Edit, MS, OpKind, ProcessId, Timeline};
 use consistory_protocols::epidemics::{Direction, Epidemics, Rounds, Spread};
 use consistory_protocols::raft::Raft;
-use consistory_protocols::{ClientOp, Spec};
+use consistory_protocols::{Spec, kits};
 
 /// Operations that each client is given at a time.
 const LOAD: i64 = 2_000;
 
 /// Five servers under the load of two clients that never pause, for so many events at least, recorded as the page records
 /// them.
-pub fn recorded(events: u32) -> Timeline<Raft> {
+pub fn recorded(events: u32) -> Timeline {
     let setup = Raft::defaults();
     let mut timeline = Timeline::new(&setup).expect("a protocol can run with its defaults");
     let mut value = 0;
@@ -21,7 +21,7 @@ pub fn recorded(events: u32) -> Timeline<Raft> {
                 value += 1;
                 let kind =
                     [OpKind::Write, OpKind::Read, OpKind::CompareAndSet][usize::try_from(value % 3).unwrap_or(0)];
-                let Some(op) = Raft::operation(kind, u32::from(kind == OpKind::Read), value) else { continue };
+                let Some(op) = timeline.tip().operation(kind, u32::from(kind == OpKind::Read), value) else { continue };
                 // The client exists, and its queue has room.
                 let _ = timeline.edit(Edit::Invoke { client, op, target: None });
             }
@@ -33,13 +33,13 @@ pub fn recorded(events: u32) -> Timeline<Raft> {
 }
 
 /// Ten thousand nodes that compare what they have, each at times of its own, for so many events at least.
-pub fn crowd(events: u32) -> Timeline<Epidemics> {
+pub fn crowd(events: u32) -> Timeline {
     let mut setup = Epidemics::defaults();
     (setup.nodes, setup.clients) = (Epidemics::NODES_MAX, 1);
     (setup.config.spread, setup.config.direction) = (Spread::AntiEntropy, Direction::Pull);
     setup.config.rounds = Rounds::Continuous;
     let mut timeline = Timeline::new(&setup).expect("a protocol can run with its defaults");
-    if let Some(op) = ClientOp::parse("write x 1") {
+    if let Some(op) = kits::epidemics::SPEC.parse_op("write x 1") {
         // The client exists, and is idle.
         let _ = timeline.edit(Edit::Invoke { client: ProcessId(setup.nodes), op, target: None });
     }

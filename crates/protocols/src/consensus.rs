@@ -227,7 +227,7 @@ pub fn knows(id: ProcessId, value: i64) -> Text {
 #[cfg(test)]
 mod tests {
     use super::{Consensus, Decided, Propose, Rules, Standing};
-    use crate::spec::{ClientOp, Part, Spec, Visitor};
+    use crate::spec::{ClientOp, Part};
     use consistory_checks::{Call, Value};
     use consistory_kernel::{ProcessId, Verdict};
 
@@ -303,22 +303,16 @@ mod tests {
     }
 
     /// The parts of consensus among a protocol's properties, in order.
-    struct Parts;
-
-    impl Visitor for Parts {
-        type Output = Vec<Part>;
-
-        fn visit<P: Spec>(self) -> Vec<Part> {
-            let mut parts: Vec<Part> = P::PROPERTIES.iter().filter_map(|property| property.part).collect();
-            parts.sort();
-            parts
-        }
+    fn parts(spec: &crate::AnySpec) -> Vec<Part> {
+        let mut parts: Vec<Part> = spec.properties.iter().filter_map(|property| property.part).collect();
+        parts.sort();
+        parts
     }
 
     #[test]
     fn every_consensus_protocol_promises_all_of_it() {
         let all = [Part::Validity, Part::Agreement, Part::Integrity, Part::Termination];
-        let parts = crate::IDS.iter().filter_map(|id| crate::visit(id, Parts).map(|parts| (*id, parts)));
+        let parts = crate::SPECS.iter().map(|spec| (spec.id, parts(spec)));
         let solving: Vec<&str> = parts
             .filter(|(_, parts)| !parts.is_empty())
             .map(|(id, parts)| {

@@ -7,11 +7,10 @@
 
 pub mod abd;
 pub mod acknowledged;
+mod any;
 pub mod applied;
-pub mod asking;
 pub mod consensus;
 pub mod epidemics;
-pub mod feed;
 pub mod kv;
 pub mod logs;
 pub mod looks;
@@ -43,34 +42,75 @@ pub mod two_phase_commit;
 pub mod why;
 pub mod words;
 
+pub use any::{AnyAnswers, AnyParameter, AnySetup, AnySpec, Explained, Instruments, Recording, Shown};
 pub use spec::{
-    Bears, ClientOp, Glyph, Group, Metric, MutantInfo, Names, Part, Picture, Property, Spec, Visitor, beyond,
-    message_name, names_of, parse_process, process_name,
+    Bears, ClientOp, Glyph, Group, Metric, MutantInfo, Names, Part, Picture, Property, Spec, message_name, names_of,
+    parse_process, process_name,
 };
 
 /// Registers the protocol folders. Each folder exports its protocol as `Registered`.
 ///
-/// The first is part of a page's first load. The code of the others comes with those who name it: [`visit`], and whoever
-/// makes something of the list of `folders!`.
+/// The first is part of a page's first load. The code of the others comes with those who name it: their [`kits`], or a list
+/// of all.
 macro_rules! registry {
     ($first:ident $($other:ident)*) => {
         /// The protocol that a page has at once.
-        pub type First = $first::Registered;
+        pub static FIRST: &AnySpec = &kits::$first::SPEC;
 
         registry! { @all $first $($other)* }
     };
     (@all $($folder:ident)*) => {
         /// The ids of all protocols, in the order of teaching.
-        pub const IDS: &[&str] = &[$(<$folder::Registered as Spec>::ID),*];
+        pub const IDS: &[&str] = &[$(kits::$folder::ID),*];
 
-        /// Calls the visitor with the protocol of that id; `None` when there is none.
-        pub fn visit<V: Visitor>(id: &str, visitor: V) -> Option<V::Output> {
-            $(if id == <$folder::Registered as Spec>::ID {
-                return Some(visitor.visit::<$folder::Registered>());
-            })*
-            None
+        /// The word keys of the name of each, and of a sentence about it.
+        pub const TITLES: &[(&str, &str)] = &[$(($folder::Registered::TITLE, $folder::Registered::SUMMARY)),*];
+
+        /// All protocols.
+        pub static SPECS: &[&AnySpec] = &[$(&kits::$folder::SPEC),*];
+
+        static ANSWERS: &[&AnyAnswers] = &[$(&kits::$folder::ANSWERS),*];
+        static INSTRUMENTS: &[&dyn Instruments] = &[$(&any::Of::<$folder::Registered>::TABLE),*];
+
+        /// Each protocol as a page loads it, by the name of its folder: whoever names one names no other.
+        pub mod kits {
+            $(
+                #[doc = concat!("The protocol of the folder `", stringify!($folder), "`.")]
+                pub mod $folder {
+                    use crate::{AnyAnswers, AnySpec, Spec, $folder::Registered};
+
+                    /// Its id.
+                    pub const ID: &str = Registered::ID;
+                    /// What it takes to show its runs.
+                    pub static SPEC: AnySpec = AnySpec::of::<Registered>();
+                    /// What readers ask of them.
+                    pub static ANSWERS: AnyAnswers = AnyAnswers::of::<Registered>();
+                }
+            )*
         }
     };
+}
+
+/// The protocol of that id.
+pub fn spec_of(id: &str) -> Option<&'static AnySpec> {
+    SPECS.iter().find(|spec| spec.id == id).copied()
+}
+
+/// These two bring the code of every protocol along: a page does without them.
+impl AnySpec {
+    /// What it answers.
+    pub fn answers(&self) -> &'static AnyAnswers {
+        ANSWERS[self.place()]
+    }
+
+    /// What measures its runs.
+    pub fn instruments(&self) -> &'static dyn Instruments {
+        INSTRUMENTS[self.place()]
+    }
+
+    fn place(&self) -> usize {
+        IDS.iter().position(|id| *id == self.id).expect("the protocol is registered")
+    }
 }
 
 /// Hands the names of the protocol folders to a macro, in the order of teaching.

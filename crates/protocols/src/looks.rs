@@ -1,6 +1,6 @@
 //! How messages look, and what each of them says: a row for each look, from which the stage and the legend are drawn.
 
-use crate::spec::{Glyph, Picture, Spec};
+use crate::{AnySpec, Glyph, Picture};
 use consistory_scene::{MessageSign, Shape, Sign, Text, Tone};
 
 /// How messages of a kind look, and what they say.
@@ -51,39 +51,24 @@ impl MessageLook {
     }
 }
 
-/// The name of a kind of messages between nodes, by its number.
-pub fn kind_name<P: Picture>(kind: u8) -> Option<&'static str> {
-    P::MESSAGES.get(usize::from(kind)).map(|look| look.name)
-}
-
 /// Every message of a protocol, with those of clients.
-pub fn messages<P: Spec>() -> Vec<MessageSign> {
+pub fn messages(spec: &AnySpec) -> Vec<MessageSign> {
     let name = |look: &MessageLook| Text::plain(look.name);
     let of_clients = [(REQUEST, "message.request"), (RESPONSE, "message.response")];
     let of_clients = of_clients.map(|(look, name)| look.explained(Text::key(name), Tone::Client));
-    P::MESSAGES.iter().map(|look| look.explained(name(look), Tone::Neutral)).chain(of_clients).collect()
+    spec.messages.iter().map(|look| look.explained(name(look), Tone::Neutral)).chain(of_clients).collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{MessageLook, messages};
-    use crate::{IDS, Spec, Visitor, visit, words};
+    use super::messages;
+    use crate::{SPECS, words};
     use consistory_scene::MessageSign;
-
-    struct Looks;
-
-    impl Visitor for Looks {
-        type Output = (&'static [MessageLook], Vec<MessageSign>);
-
-        fn visit<P: Spec>(self) -> Self::Output {
-            (P::MESSAGES, messages::<P>())
-        }
-    }
 
     #[test]
     fn every_kind_of_message_is_explained_in_both_languages() {
-        for id in IDS {
-            let (looks, signs) = visit(id, Looks).expect("a protocol");
+        for spec in SPECS {
+            let (id, looks, signs) = (spec.id, spec.messages, messages(spec));
             assert_eq!(signs.len(), looks.len() + 2, "{id}: clients send two kinds");
             for sign in &signs {
                 assert!(!sign.name.args.is_empty() || words::template("en", sign.name.key).is_some(), "{id}: {sign:?}");
@@ -97,8 +82,8 @@ mod tests {
     /// No two messages of a protocol look alike, so that what is on the stage can be looked up.
     #[test]
     fn every_look_has_one_meaning() {
-        for id in IDS {
-            let (_, signs) = visit(id, Looks).expect("a protocol");
+        for spec in SPECS {
+            let (id, signs) = (spec.id, messages(spec));
             for (position, sign) in signs.iter().enumerate() {
                 let same = |other: &&MessageSign| {
                     (other.letter, other.shape, other.filled) == (sign.letter, sign.shape, sign.filled)

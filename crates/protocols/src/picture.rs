@@ -1,7 +1,7 @@
 //! What the pictures of protocols have in common: a card to begin with, timers, dots, and fields for the inspector.
 
 use crate::kv::Store;
-use crate::spec::{Spec, names_of};
+use crate::spec::{Names, Spec, names_of};
 use consistory_kernel::{ArmedTimer, ProcessId, Protocol, Time, World};
 use consistory_scene::{Arg, Card, Cell, Dots, Emphasis, Field, Health, Sign, Status, Strip, Text, TimerArc, Tone};
 use core::fmt::Display;
@@ -11,9 +11,14 @@ pub const LISTED: usize = 6;
 
 /// A card with nothing on it but what the node is.
 pub fn plain_card<P: Spec>(world: &World<P>, id: ProcessId, role: &'static str, emphasis: Emphasis) -> Card {
+    named_card(names_of(world), id, role, emphasis)
+}
+
+/// The same in a world whose processes have these names.
+pub(crate) fn named_card(names: Names, id: ProcessId, role: &'static str, emphasis: Emphasis) -> Card {
     Card {
         id,
-        name: names_of(world).name(id),
+        name: names.name(id),
         status: Status::Up,
         role: Text::key(role),
         emphasis,

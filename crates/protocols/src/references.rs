@@ -69,7 +69,7 @@ fn surname(name: &str) -> &str {
 #[cfg(test)]
 mod tests {
     use super::cited;
-    use crate::{IDS, Spec, Visitor, visit};
+    use crate::{IDS, spec_of};
     use std::path::Path;
 
     #[test]
@@ -92,16 +92,6 @@ mod tests {
         assert_eq!(cited("nobody", "§5.2"), None);
     }
 
-    struct Sources;
-
-    impl Visitor for Sources {
-        type Output = Vec<&'static str>;
-
-        fn visit<P: Spec>(self) -> Self::Output {
-            P::PROPERTIES.iter().map(|property| property.source).collect()
-        }
-    }
-
     /// The sources that the files of a folder name: literals that end with a year, or go on with a place after it.
     fn quoted(folder: &Path) -> Vec<String> {
         let mut sources = Vec::new();
@@ -122,7 +112,7 @@ mod tests {
     fn every_source_is_a_work_of_its_protocol() {
         for id in IDS {
             let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(id.replace('-', "_"));
-            let of_properties = visit(id, Sources).expect("a protocol").into_iter().map(str::to_owned);
+            let of_properties = spec_of(id).expect("a protocol").properties.iter().map(|one| one.source.to_owned());
             let names_a_work = |source: &String| super::year(source).is_some() || super::is_place(source);
             for source in of_properties.chain(quoted(&folder)).filter(names_a_work) {
                 assert!(cited(id, &source).is_some(), "{id}: the references lack {source:?}");

@@ -16,7 +16,7 @@ pub struct Property {
     /// What it promises.
     pub expectation: Expectation,
     /// The word key of a sentence that says when the protocol does not keep it, by design; none if it always does as long
-    /// as no disk forgets. A run is told of it only where it is so: see [`beyond`].
+    /// as no disk forgets. A run is told of it only where it is so: see [`crate::AnySpec::beyond`].
     pub beyond: Option<&'static str>,
     /// Which part of consensus it is, for protocols that solve that.
     pub part: Option<Part>,
@@ -73,7 +73,7 @@ impl Property {
         Self { harm: Some(harm), ..self }
     }
 
-    /// The same, but for runs that this word key is about: see [`beyond`](crate::beyond).
+    /// The same, but for runs that this word key is about: see [`crate::AnySpec::beyond`].
     #[must_use]
     pub const fn unless(self, beyond: Option<&'static str>) -> Self {
         Self { beyond, ..self }

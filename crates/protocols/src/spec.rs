@@ -183,24 +183,6 @@ impl Bears {
     }
 }
 
-/// Why a property need not hold in a run, as a word key: its parameters or its faults are outside what the protocol
-/// promises. None where they are not, and a violation is one.
-pub fn beyond<P: Spec>(world: &World<P>, property: &Property, suffered: Suffered) -> Option<&'static str> {
-    if suffered.amnesia {
-        return Some("kernel.beyond.disks");
-    }
-    let defaults = P::defaults();
-    let client = world.process_ids().find_map(|id| world.client(id));
-    let promised = Setup {
-        nodes: world.node_count(),
-        policy: client.map_or(defaults.policy, |client| client.policy),
-        config: world.config().clone(),
-        network: world.network().clone(),
-        ..defaults
-    };
-    property.beyond.filter(|_| !P::BEARS.covers(suffered) || !P::promises(&promised))
-}
-
 /// A measurement of a run.
 #[derive(Clone, Copy, Debug)]
 pub struct Metric {
@@ -221,14 +203,6 @@ pub struct Glyph {
     pub sign: Sign,
     /// Its term.
     pub tone: Tone,
-}
-
-/// Something that is done with a protocol whose type is known only by its id.
-pub trait Visitor {
-    /// What comes of it.
-    type Output;
-    /// Does it.
-    fn visit<P: Spec>(self) -> Self::Output;
 }
 
 /// The name of a message in scripts, picture and words alike.

@@ -1,7 +1,7 @@
 //! What answers to "why" have in common, whatever the protocol: who can reach whom, what is under way, how it is put.
 
-use crate::spec::{ClientOp, Spec, names_of};
-use consistory_kernel::{Body, ClientState, Fate, Flight, ProcessId, ProcessStatus, Protocol, StepId, World};
+use crate::spec::{ClientOp, Names, Spec, names_of};
+use consistory_kernel::{AnyWorld, Body, ClientState, Fate, Flight, ProcessId, ProcessStatus, Protocol, StepId, World};
 use consistory_scene::{Arg, Text, Why};
 use core::iter::once;
 
@@ -17,7 +17,7 @@ pub enum Obstacle {
 }
 
 /// What keeps a process from an answer of a node now; `None` if nothing does.
-pub fn obstacle<P: Protocol>(world: &World<P>, from: ProcessId, to: ProcessId) -> Option<Obstacle> {
+pub fn obstacle(world: &AnyWorld, from: ProcessId, to: ProcessId) -> Option<Obstacle> {
     match world.process(to)?.status {
         ProcessStatus::Crashed | ProcessStatus::Absent => Some(Obstacle::Down),
         ProcessStatus::Paused => Some(Obstacle::Paused),
@@ -31,20 +31,25 @@ pub fn obstacle<P: Protocol>(world: &World<P>, from: ProcessId, to: ProcessId) -
 
 /// One sentence for each kind of obstacle between a process and some nodes.
 pub fn obstacles<P: Spec>(world: &World<P>, from: ProcessId, among: &[ProcessId]) -> Vec<Text> {
+    obstacles_by(names_of(world), world, from, among)
+}
+
+/// The same in a world of any protocol, whose processes have these names.
+pub fn obstacles_by(names: Names, world: &AnyWorld, from: ProcessId, among: &[ProcessId]) -> Vec<Text> {
     let kinds = [("why.down", Obstacle::Down), ("why.paused", Obstacle::Paused), ("why.cut_off", Obstacle::CutOff)];
     let sentence = |(key, kind): (&'static str, Obstacle)| {
         let stopped = among.iter().copied().filter(|to| obstacle(world, from, *to) == Some(kind));
         let stopped: Vec<ProcessId> = stopped.collect();
-        (!stopped.is_empty()).then(|| about(key, from).with("nodes", names(world, &stopped)))
+        (!stopped.is_empty()).then(|| about(key, from).with("nodes", listed(stopped.iter().map(|id| names.name(*id)))))
     };
     kinds.into_iter().filter_map(sentence).collect()
 }
 
 /// The last message about an operation that is under way, answers before requests, and the step that sent it.
-fn under_way<P: Protocol>(world: &World<P>, client: ProcessId, serial: u32) -> Option<(Text, StepId)> {
-    let is_meant = |flight: &&Flight<P>| match &flight.body {
-        Body::Peer(_) => false,
-        Body::Request(request) => request.client == client && request.serial == serial,
+fn under_way(world: &AnyWorld, client: ProcessId, serial: u32) -> Option<(Text, StepId)> {
+    let is_meant = |flight: &&Flight| match &flight.body {
+        Body::Peer { .. } => false,
+        Body::Request { serial: asked, .. } => flight.from == client && *asked == serial,
         Body::Response { serial: answered, .. } => flight.to == client && *answered == serial,
     };
     let flight = world.flights().filter(is_meant).max_by_key(|flight| (flight.to == client, flight.id))?;
@@ -64,7 +69,7 @@ pub struct Waiting<'w, P: Protocol> {
     /// The client.
     pub client: ProcessId,
     /// What it keeps.
-    pub state: &'w ClientState<P>,
+    pub state: &'w ClientState,
     /// What it has asked for.
     pub op: &'w P::Op,
     /// That it has no answer.
@@ -87,12 +92,13 @@ impl<P: Protocol> Waiting<'_, P> {
 pub fn waiting<P: Spec>(world: &World<P>, client: ProcessId) -> Option<Waiting<'_, P>> {
     let state = world.client(client)?;
     let pending = state.pending.as_ref()?;
+    let op: &P::Op = pending.op.get();
     let asked = of_client("why.asked", client).with("target", Arg::Process(state.target));
     let asked = asked.with("time", Arg::Time(pending.invoked_at)).with("attempts", number(pending.attempts));
     let (text, since) = under_way(world, client, state.serial).unzip();
-    let claim = of_client("why.no_answer", client).with("operation", Arg::Text(Box::new(pending.op.label())));
+    let claim = of_client("why.no_answer", client).with("operation", Arg::Text(Box::new(op.label())));
     let facts = once(asked).chain(text).collect();
-    Some(Waiting { client, state, op: &pending.op, claim, facts, since })
+    Some(Waiting { client, state, op, claim, facts, since })
 }
 
 fn of_client(key: &'static str, client: ProcessId) -> Text {
@@ -100,7 +106,7 @@ fn of_client(key: &'static str, client: ProcessId) -> Text {
 }
 
 /// Every node.
-pub fn nodes<P: Protocol>(world: &World<P>) -> impl Iterator<Item = ProcessId> + use<P> {
+pub fn nodes(world: &AnyWorld) -> impl Iterator<Item = ProcessId> + use<> {
     (0..world.node_count()).map(ProcessId)
 }
 
@@ -110,7 +116,7 @@ pub fn alive<P: Protocol>(world: &World<P>) -> impl Iterator<Item = (ProcessId, 
 }
 
 /// Whether a node is paused.
-pub fn is_paused<P: Protocol>(world: &World<P>, id: ProcessId) -> bool {
+pub fn is_paused(world: &AnyWorld, id: ProcessId) -> bool {
     world.process(id).is_some_and(|process| process.status == ProcessStatus::Paused)
 }
 

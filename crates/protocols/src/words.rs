@@ -1,7 +1,6 @@
 //! Words of the protocols, in English and Chinese.
 
-use crate::spec::{Spec, Visitor};
-use crate::{IDS, visit};
+use crate::SPECS;
 
 pub use consistory_words::Words;
 
@@ -32,21 +31,6 @@ pub(crate) use answers;
 
 /// The template of a word key in a language (`en` or `zh`), with its `%{name}` holes; `None` when there is no such key.
 pub fn template(language: &str, key: &str) -> Option<&'static str> {
-    let of_protocol = |id: &&str| visit(id, Template { language, key })?;
-    let tables = [WORDS, LATER, GALLERY];
-    tables.iter().find_map(|words| words.template(language, key)).or_else(|| IDS.iter().find_map(of_protocol))
-}
-
-/// The template among the words of a protocol.
-struct Template<'a> {
-    language: &'a str,
-    key: &'a str,
-}
-
-impl Visitor for Template<'_> {
-    type Output = Option<&'static str>;
-
-    fn visit<P: Spec>(self) -> Self::Output {
-        P::WORDS.iter().chain(P::ANSWERS).find_map(|words| words.template(self.language, self.key))
-    }
+    let own = SPECS.iter().flat_map(|spec| spec.words.iter().chain(spec.answers().words));
+    [WORDS, LATER, GALLERY].iter().chain(own).find_map(|words| words.template(language, key))
 }

@@ -13,7 +13,7 @@ fn after_a_crash(setup: &Setup<Newcomer>) -> World<Newcomer> {
     let mut world = World::new(setup, &mut journal).expect("a setup that can run");
     let op = Op::parse("write x 1").expect("an operation");
     let client = ProcessId(setup.nodes);
-    world.apply(&Edit::Invoke { client, op, target: None }, &mut journal).expect("c1 is idle");
+    world.apply(&Edit::invoke(client, op, None), &mut journal).expect("c1 is idle");
     world.run_to(Moment::after(1_000 * MS), &mut journal);
     assert_eq!(world.counters().operations_ok, 1);
     assert_eq!(Newcomer::condition(&world, &["copied"]), Some(true));

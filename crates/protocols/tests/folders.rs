@@ -1,17 +1,11 @@
 //! The protocol folders: each is registered, and of its scenarios everything is bundled that is performed, and no transcript.
 
 use consistory_protocols::scenarios::{self, ScenarioFile};
-use consistory_protocols::{IDS, Spec, Visitor, visit};
+use consistory_protocols::{AnySpec, IDS, spec_of};
 use std::path::Path;
 
-struct Bundled;
-
-impl Visitor for Bundled {
-    type Output = Vec<(ScenarioFile, &'static str)>;
-
-    fn visit<P: Spec>(self) -> Self::Output {
-        scenarios::of(P::ID).copied().zip(P::SCENARIOS.iter().copied()).collect()
-    }
+fn bundled(spec: &AnySpec) -> Vec<(ScenarioFile, &'static str)> {
+    scenarios::of(spec.id).copied().zip(spec.scenarios.iter().copied()).collect()
 }
 
 /// A folder that nobody registered would compile into words and scenarios that nobody can reach.
@@ -38,7 +32,7 @@ fn scenarios_are_bundled_in_order_and_without_their_transcripts() {
         let files = std::fs::read_dir(&folder).expect("the protocol has scenarios");
         let mut files: Vec<_> = files.map(|file| file.expect("a readable folder").path()).collect();
         files.sort();
-        let bundled = visit(id, Bundled).expect("it is registered");
+        let bundled = spec_of(id).map(bundled).expect("it is registered");
         assert_eq!(bundled.len(), files.len(), "{id}");
         for (file, (ScenarioFile { protocol, name }, text)) in files.iter().zip(bundled) {
             let whole = std::fs::read_to_string(file).expect("a text file");

@@ -1,8 +1,8 @@
 //! Every word key is defined once, in both languages and with the same holes; it is used; and what is used is defined.
 //! Chinese texts have one word for one thing.
 
-use consistory_kernel::{Choice, Parameter, ParameterKind};
-use consistory_protocols::{IDS, Spec, Visitor, visit, words};
+use consistory_kernel::{Choice, ParameterKind};
+use consistory_protocols::{AnyParameter, AnySpec, IDS, SPECS, words};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -205,26 +205,20 @@ fn sources() -> String {
 }
 
 /// The keys that rows are made with: those of parameters, with the values to choose from, of properties, and of rules.
-struct OfRows;
-
-impl Visitor for OfRows {
-    type Output = Vec<&'static str>;
-
-    fn visit<P: Spec>(self) -> Self::Output {
-        let of_choice = |choice: &Choice| choice.label;
-        let of_parameter = |parameter: &Parameter<P::Config>| {
-            let choices: &[Choice] = if let ParameterKind::Choice(choices) = parameter.kind { choices } else { &[] };
-            choices.iter().map(of_choice).chain([parameter.label])
-        };
-        let of_properties = P::PROPERTIES.iter().flat_map(|property| [property.name, property.says]);
-        let of_rules = P::MUTANTS.iter().map(|mutant| mutant.says);
-        P::PARAMETERS.iter().flat_map(of_parameter).chain(of_properties).chain(of_rules).collect()
-    }
+fn of_rows(spec: &AnySpec) -> Vec<&'static str> {
+    let of_choice = |choice: &Choice| choice.label;
+    let of_parameter = |parameter: &AnyParameter| {
+        let choices: &[Choice] = if let ParameterKind::Choice(choices) = parameter.kind { choices } else { &[] };
+        choices.iter().map(of_choice).chain([parameter.label])
+    };
+    let of_properties = spec.properties.iter().flat_map(|property| [property.name, property.says]);
+    let of_rules = spec.mutants.iter().map(|mutant| mutant.says);
+    spec.parameters().iter().flat_map(of_parameter).chain(of_properties).chain(of_rules).collect()
 }
 
 /// The keys that no literal of the sources names: those of scenarios and of rows.
 fn all_shown() -> BTreeSet<String> {
-    let rows = IDS.iter().flat_map(|id| visit(id, OfRows).expect("a protocol"));
+    let rows = SPECS.iter().flat_map(|spec| of_rows(spec));
     let mut keys: BTreeSet<String> = rows.map(str::to_owned).collect();
     for id in IDS {
         let folder = crates().join("protocols/src").join(id.replace('-', "_")).join("scenarios");

@@ -3,10 +3,10 @@
 //! What needs a protocol's types is little, because every protocol has it once more. The rest works on plain values.
 
 use crate::history::{self, Stage, Turn};
-use crate::metrics;
+use crate::{feed, known, metrics};
 use consistory_checks::Object;
-use consistory_kernel::{BranchId, Counters, Moment, ProcessId, Segment, StepId, Time, Timeline, World};
-use consistory_protocols::{ClientOp, Spec, feed, stage};
+use consistory_kernel::{AnyWorld, BranchId, Counters, Moment, ProcessId, Segment, StepId, Time};
+use consistory_protocols::{AnySpec, Recording, stage};
 use consistory_scene::{Card, Cell, FeedLine, Field, Status, Strip, Text};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -230,7 +230,7 @@ pub(crate) fn unavailable(turns: &[Turn], until: Time) -> Option<Time> {
 }
 
 /// Where the cursor stands.
-pub(crate) fn here<P: Spec>(timeline: &Timeline<P>) -> Instant {
+pub(crate) fn here(timeline: &Recording) -> Instant {
     let world = timeline.world();
     // Not the world's own moment: that does not tell an event from an edit that was made right after it.
     let moment = Moment { time: world.time(), ties: world.ties_at(world.time()) };
@@ -238,28 +238,29 @@ pub(crate) fn here<P: Spec>(timeline: &Timeline<P>) -> Instant {
 }
 
 /// What the nodes know at an instant; `None` where there is no such branch, or it is not known so far.
-pub(crate) fn states<P: Spec>(timeline: &Timeline<P>, at: Instant) -> Option<Vec<NodeState>> {
+pub(crate) fn states(timeline: &Recording, at: Instant) -> Option<Vec<NodeState>> {
     if at == here(timeline) {
-        return Some(states_of(timeline.world()));
+        return Some(states_of(timeline.spec, timeline.world()));
     }
-    timeline.world_at(BranchId(at.branch), at.moment).map(|world| states_of(&world))
+    timeline.world_at(BranchId(at.branch), at.moment).map(|world| states_of(timeline.spec, &world))
 }
 
-fn states_of<P: Spec>(world: &World<P>) -> Vec<NodeState> {
+fn states_of(spec: &'static AnySpec, world: &AnyWorld) -> Vec<NodeState> {
     let state = |card: Card| {
-        let known = world.node(card.id).map(|node| P::node_fields(world, card.id, node));
+        let known = known::answers(spec.id).and_then(|answers| answers.node_fields(world, card.id));
         NodeState::of(card, known.unwrap_or_default())
     };
-    stage::scene(world).cards.into_iter().map(state).collect()
+    stage::scene(spec, world).cards.into_iter().map(state).collect()
 }
 
 /// Two branches side by side; `None` where one does not exist.
-pub(crate) fn compare<P: Spec>(timeline: &Timeline<P>, one: BranchId, other: BranchId) -> Option<Comparison> {
+pub(crate) fn compare(timeline: &Recording, one: BranchId, other: BranchId) -> Option<Comparison> {
     let moment = Moment::after(timeline.tip_of(one)?.time().min(timeline.tip_of(other)?.time()));
     let parted = first_difference(timeline, one, other);
     let follow = |branch: BranchId| {
         let world = timeline.world_at(branch, moment)?;
-        let violated = world.findings().iter().filter_map(|finding| P::PROPERTIES.get(usize::from(finding.property)));
+        let violated =
+            world.findings().iter().filter_map(|finding| timeline.spec.properties.get(usize::from(finding.property)));
         Some(Future {
             end: Instant { branch: branch.0, moment },
             parting: parted.and_then(|step| gist(feed::of_step_on(timeline, branch, step))),
@@ -270,12 +271,12 @@ pub(crate) fn compare<P: Spec>(timeline: &Timeline<P>, one: BranchId, other: Bra
     };
     let (one, other) = (follow(one)?, follow(other)?);
     let parts_at = one.parting.iter().chain(&other.parting).map(|line| line.time).min();
-    Some(Comparison { parts_at, object: P::Op::OBJECT, one, other })
+    Some(Comparison { parts_at, object: timeline.spec.object, one, other })
 }
 
 /// The first step that the two branches tell differently, as far as both are known. It may come after the step where
 /// they were divided: somebody may have done the same thing twice.
-fn first_difference<P: Spec>(timeline: &Timeline<P>, one: BranchId, other: BranchId) -> Option<StepId> {
+fn first_difference(timeline: &Recording, one: BranchId, other: BranchId) -> Option<StepId> {
     let paths = [timeline.path_of(one), timeline.path_of(other)];
     let known = paths.iter().filter_map(|path| path.last()).map(|segment| segment.until.0).min()?;
     let tell = |branch: BranchId, step: StepId| feed::of_step_on(timeline, branch, step);
@@ -283,7 +284,7 @@ fn first_difference<P: Spec>(timeline: &Timeline<P>, one: BranchId, other: Branc
 }
 
 /// The first step that two paths do not have in common.
-fn divided_at<P: Spec>([one, other]: &[Vec<Segment<'_, P>>; 2]) -> StepId {
+fn divided_at([one, other]: &[Vec<Segment<'_>>; 2]) -> StepId {
     let common = one.iter().zip(other).take_while(|(one, other)| std::ptr::eq(one.journal, other.journal));
     common.last().map_or(StepId(0), |(one, other)| one.until.min(other.until))
 }

@@ -5,20 +5,16 @@ use crate::error::Problem;
 use crate::parameters;
 use crate::scenario;
 use consistory_kernel::{
-    DiskFate, Edit, EditError, MS, MessageAct, OpKind, ProcessId, ProcessStatus, Setup, SetupError, World,
+    AnyWorld, DiskFate, Edit, EditError, MS, MessageAct, OpKind, Opaque, ProcessId, ProcessStatus, SetupError,
 };
-use consistory_protocols::{ClientOp, Spec};
+use consistory_protocols::{AnySetup, AnySpec};
 use consistory_scene::{Arg, Text};
 
 /// How far apart "spread timers" arms them: longer than a round trip of the default latency.
 const SPREAD: u64 = 80 * MS;
 
 /// The edits that a command stands for, at this instant.
-pub(crate) fn of_command<P: Spec>(
-    command: EditCommand,
-    setup: &Setup<P>,
-    world: &World<P>,
-) -> Result<Vec<Edit<P>>, Problem> {
+pub(crate) fn of_command(command: EditCommand, setup: &AnySetup, world: &AnyWorld) -> Result<Vec<Edit>, Problem> {
     let edit = match command {
         EditCommand::Crash(node, Disk::Kept) => Edit::Crash(node, DiskFate::Kept),
         EditCommand::Crash(node, Disk::Lost) => Edit::Crash(node, DiskFate::Lost),
@@ -42,28 +38,28 @@ pub(crate) fn of_command<P: Spec>(
         EditCommand::Deliver(id) => Edit::Message(id, MessageAct::Deliver),
         EditCommand::Duplicate(id) => Edit::Message(id, MessageAct::Duplicate),
         EditCommand::Invoke { client, operation, target } => {
-            Edit::Invoke { client, op: operation_of::<P>(&operation)?, target }
+            Edit::Invoke { client, op: operation_of(setup.spec, &operation)?, target }
         }
-        EditCommand::Set { name, value } => parameters::turn(&name, &value)?,
+        EditCommand::Set { name, value } => parameters::turn(setup.spec, &name, &value)?,
         EditCommand::Statement(text) => return scenario::edits_of_statement(setup, &text),
     };
     Ok(vec![edit])
 }
 
 /// Parses a client's operation.
-pub(crate) fn operation_of<P: Spec>(text: &str) -> Result<P::Op, Problem> {
-    P::Op::parse(text).ok_or_else(|| {
+pub(crate) fn operation_of(spec: &'static AnySpec, text: &str) -> Result<Opaque, Problem> {
+    spec.parse_op(text).ok_or_else(|| {
         let text = Text::key("problem.operation").with("operation", Arg::Plain(text.trim().to_owned()));
-        Problem::new(text.with("forms", Arg::Plain(P::Op::FORMS.join(", "))))
+        Problem::new(text.with("forms", Arg::Plain(spec.forms.join(", "))))
     })
 }
 
 /// The nodes that wait for a time-out, by when theirs comes.
-fn waiting<P: Spec>(world: &World<P>) -> Vec<(u64, ProcessId)> {
+fn waiting(world: &AnyWorld) -> Vec<(u64, ProcessId)> {
     let nodes = (0..world.node_count()).map(ProcessId);
     let up = nodes.filter(|id| world.process(*id).is_some_and(|process| process.status == ProcessStatus::Up));
     let timer = |id: ProcessId| {
-        let armed = world.timers(id).iter().filter(|armed| P::times_out(armed.timer));
+        let armed = world.alarms(id).filter(|armed| armed.times_out);
         armed.map(|armed| armed.fires_at).min().map(|fires_at| (fires_at, id))
     };
     let mut waiting: Vec<_> = up.filter_map(timer).collect();
@@ -72,14 +68,14 @@ fn waiting<P: Spec>(world: &World<P>) -> Vec<(u64, ProcessId)> {
 }
 
 /// Arms the time-outs far apart, in their present order.
-pub(crate) fn spread<P: Spec>(world: &World<P>) -> Vec<Edit<P>> {
+pub(crate) fn spread(world: &AnyWorld) -> Vec<Edit> {
     let waiting = waiting(world);
     let first = waiting.first().map_or(0, |(fires_at, _)| fires_at.saturating_sub(world.time()));
     (0..).zip(waiting).map(|(place, (_, id))| Edit::Rearm(id, first + place * SPREAD)).collect()
 }
 
 /// Arms the time-outs for the instant of the first of them.
-pub(crate) fn align<P: Spec>(world: &World<P>) -> Vec<Edit<P>> {
+pub(crate) fn align(world: &AnyWorld) -> Vec<Edit> {
     let waiting = waiting(world);
     let first = waiting.first().map_or(0, |(fires_at, _)| fires_at.saturating_sub(world.time()));
     waiting.into_iter().map(|(_, id)| Edit::Rearm(id, first)).collect()
@@ -95,7 +91,7 @@ pub(crate) fn unfit(error: SetupError) -> Problem {
 }
 
 /// The word key of the limits that an edit's values have.
-pub(crate) fn limits<P: Spec>(edit: &Edit<P>) -> &'static str {
+pub(crate) fn limits(edit: &Edit) -> &'static str {
     match edit {
         Edit::Storm(_) => "range.storm",
         Edit::Skew(..) => "range.skew",

@@ -1,6 +1,6 @@
 //! What bad input gets: one sentence that names the place and the remedy, as a word key.
 
-use crate::driver::Lack;
+use crate::known::Lack;
 use consistory_scene::Text;
 
 /// Something from outside that cannot be used: a link, a scenario, a parameter, a command.

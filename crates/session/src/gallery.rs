@@ -1,8 +1,8 @@
 //! The gallery: the scenarios of every protocol.
 
-use crate::driver;
+use crate::known;
 use consistory_protocols::scenarios::{self, ScenarioFile};
-use consistory_protocols::{IDS, Spec, Visitor, visit};
+use consistory_protocols::{AnySpec, IDS, TITLES};
 use consistory_scene::Text;
 use std::sync::OnceLock;
 
@@ -28,14 +28,16 @@ pub struct GalleryItem {
 impl GalleryItem {
     /// Its text, without the transcript that its file ends with; nothing as long as its protocol is not there.
     pub fn text(&self) -> &'static str {
-        driver::opener_of(self.protocol).map(|opener| opener.text_of(self)).unwrap_or_default()
+        known::shown(self.protocol).ok().and_then(|spec| spec.scenario(self.name)).unwrap_or_default()
     }
 }
 
 /// Every scenario of every protocol, in the order of teaching.
 pub fn gallery() -> &'static [GalleryItem] {
     static GALLERY: OnceLock<Vec<GalleryItem>> = OnceLock::new();
-    GALLERY.get_or_init(|| IDS.iter().filter_map(|id| visit(id, Items)).flatten().collect())
+    GALLERY.get_or_init(|| {
+        IDS.iter().zip(TITLES).flat_map(|(id, (title, _))| scenarios::of(id).map(|file| item(*file, title))).collect()
+    })
 }
 
 /// The scenario of that id; a protocol's id alone names its first one.
@@ -45,24 +47,7 @@ pub fn find(id: &str) -> Option<&'static GalleryItem> {
 
 /// What a protocol is, in a sentence.
 pub fn summary_of(protocol: &str) -> Option<Text> {
-    struct Summary;
-    impl Visitor for Summary {
-        type Output = Text;
-        fn visit<P: Spec>(self) -> Text {
-            Text::key(P::SUMMARY)
-        }
-    }
-    visit(protocol, Summary)
-}
-
-struct Items;
-
-impl Visitor for Items {
-    type Output = Vec<GalleryItem>;
-
-    fn visit<P: Spec>(self) -> Vec<GalleryItem> {
-        scenarios::of(P::ID).map(|file| item(*file, P::TITLE)).collect()
-    }
+    IDS.iter().zip(TITLES).find(|(id, _)| **id == protocol).map(|(_, (_, summary))| Text::key(summary))
 }
 
 fn item(file: ScenarioFile, protocol_title: &'static str) -> GalleryItem {
@@ -84,8 +69,8 @@ fn forever(text: String) -> &'static str {
 }
 
 /// A narration key as the protocol's scenarios spell it: a text from outside cannot name any other.
-pub(crate) fn narration<P: Spec>(key: &str) -> Option<&'static str> {
-    let lines = P::SCENARIOS.iter().flat_map(|text| text.lines());
+pub(crate) fn narration(spec: &AnySpec, key: &str) -> Option<&'static str> {
+    let lines = spec.scenarios.iter().flat_map(|text| text.lines());
     let keys = lines.filter_map(|line| line.split_once("say ").map(|(_, key)| key.trim()));
     keys.into_iter().find(|known| *known == key)
 }

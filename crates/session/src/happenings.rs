@@ -1,7 +1,8 @@
 //! The events of a run with what caused them, free of protocol types: what diagrams and exports are made of.
 
-use consistory_kernel::{Edit, MessageId, ProcessId, StepId, StepKind, Time, Timeline};
-use consistory_protocols::{Spec, feed};
+use crate::feed;
+use consistory_kernel::{Edit, MessageId, ProcessId, StepId, StepKind, Time};
+use consistory_protocols::Recording;
 use consistory_scene::Text;
 
 /// One event.
@@ -46,8 +47,8 @@ pub struct Carried {
 }
 
 /// The events of the current branch.
-pub(crate) fn happenings<P: Spec>(timeline: &Timeline<P>) -> Vec<Happening> {
-    let edits: Vec<(StepId, &Edit<P>)> = timeline.edits().map(|(step, _, edit)| (step, edit)).collect();
+pub(crate) fn happenings(timeline: &Recording) -> Vec<Happening> {
+    let edits: Vec<(StepId, &Edit)> = timeline.edits().map(|(step, _, edit)| (step, edit)).collect();
     (0..timeline.tip().steps().0).filter_map(|step| happening(timeline, &edits, StepId(step))).collect()
 }
 
@@ -64,13 +65,16 @@ pub(crate) fn told(time: Time, text: Text) -> Happening {
     }
 }
 
-fn happening<P: Spec>(timeline: &Timeline<P>, edits: &[(StepId, &Edit<P>)], step: StepId) -> Option<Happening> {
+fn happening(timeline: &Recording, edits: &[(StepId, &Edit)], step: StepId) -> Option<Happening> {
     let record = timeline.record(step)?;
     let nodes = timeline.world().node_count();
     let carried = || Carried {
         id: MessageId(record.item),
         from: record.peer,
-        name: Text { key: "plain", args: vec![("text", feed::kind_name::<P>(record.detail, record.actor.0 >= nodes))] },
+        name: Text {
+            key: "plain",
+            args: vec![("text", feed::kind_name(timeline.spec, record.detail, record.actor.0 >= nodes))],
+        },
     };
     let kind = match record.kind {
         StepKind::Deliver => HappeningKind::Received(carried()),
@@ -94,7 +98,7 @@ fn happening<P: Spec>(timeline: &Timeline<P>, edits: &[(StepId, &Edit<P>)], step
 }
 
 /// Whether an edit happens at a process, and not between processes.
-fn is_of_process<P: Spec>(edit: &Edit<P>) -> bool {
+fn is_of_process(edit: &Edit) -> bool {
     match edit {
         Edit::Crash(..)
         | Edit::Restart(_)

@@ -1,8 +1,8 @@
 //! What the clients of a run did and saw, in the form that judges take and that panels show.
 
 use consistory_checks::{Call, History, Object, Recorder, Value};
-use consistory_kernel::{BranchId, OperationStage, Outcome, ProcessId, StepId, Time, Timeline};
-use consistory_protocols::{ClientOp, Spec};
+use consistory_kernel::{BranchId, Opaque, OperationStage, Outcome, ProcessId, StepId, Time};
+use consistory_protocols::Recording;
 use consistory_scene::{OperationState, Text};
 use std::collections::BTreeMap;
 
@@ -44,17 +44,17 @@ pub enum Stage {
 }
 
 /// The turns on the current branch, up to a step.
-pub fn turns<P: Spec>(timeline: &Timeline<P>, until: StepId) -> Vec<Turn> {
+pub fn turns(timeline: &Recording, until: StepId) -> Vec<Turn> {
     turns_on(timeline, timeline.current(), until)
 }
 
 /// The turns on a branch, up to a step.
-pub fn turns_on<P: Spec>(timeline: &Timeline<P>, branch: BranchId, until: StepId) -> Vec<Turn> {
+pub fn turns_on(timeline: &Recording, branch: BranchId, until: StepId) -> Vec<Turn> {
     let world = timeline.tip();
     let nodes = world.node_count();
     let clients = world.process_ids().filter(|id| world.client(*id).is_some()).count() as u64;
     // By client: what it waits for, and how often it has gone on as a new process.
-    let mut waiting: Vec<(Option<&P::Op>, u64)> = world.process_ids().map(|_| (None, 0)).collect();
+    let mut waiting: Vec<(Option<&Opaque>, u64)> = world.process_ids().map(|_| (None, 0)).collect();
     let mut turns = Vec::new();
     for segment in timeline.path_of(branch) {
         let known = segment.until.min(until);
@@ -66,17 +66,17 @@ pub fn turns_on<P: Spec>(timeline: &Timeline<P>, branch: BranchId, until: StepId
             }
             let Some(op) = *invoked else { continue };
             let (stage, label) = match &event.stage {
-                OperationStage::Invoked(_) => (Stage::Invoked, op.label()),
-                OperationStage::Ended(Outcome::Failed) => (Stage::Failed, op.label()),
-                OperationStage::Ended(Outcome::Unknown) => (Stage::Unknown, op.label()),
+                OperationStage::Invoked(_) => (Stage::Invoked, timeline.spec.label(op)),
+                OperationStage::Ended(Outcome::Failed) => (Stage::Failed, timeline.spec.label(op)),
+                OperationStage::Ended(Outcome::Unknown) => (Stage::Unknown, timeline.spec.label(op)),
                 OperationStage::Ended(Outcome::Ok(reply)) => {
-                    (P::Op::returned(reply).map_or(Stage::Failed, Stage::Ok), op.answered(reply))
+                    (timeline.spec.returned(reply).map_or(Stage::Failed, Stage::Ok), timeline.spec.answered(op, reply))
                 }
             };
             if stage == Stage::Unknown {
                 *life += 1;
             }
-            let (key, call) = op.call();
+            let (key, call) = timeline.spec.call(op);
             let (step, time, client, delays) = (event.step, event.time, event.client, event.delays);
             turns.push(Turn { step, time, client, process, key, call, label, delays, stage });
         }
@@ -164,7 +164,7 @@ pub struct FaultTurn {
 }
 
 /// The faults that began or ended before the cursor, by hand, by a storm or by themselves.
-pub(crate) fn fault_turns<P: Spec>(timeline: &Timeline<P>) -> Vec<FaultTurn> {
+pub(crate) fn fault_turns(timeline: &Recording) -> Vec<FaultTurn> {
     let steps = timeline.world().steps();
     let mut turns = Vec::new();
     for segment in timeline.path() {

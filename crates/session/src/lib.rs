@@ -9,18 +9,20 @@ mod address;
 pub mod anomalies;
 mod api;
 mod asked;
+mod asking;
 pub mod because;
 pub mod cap;
 pub mod compare;
 pub mod contest;
-mod driver;
 mod edits;
 mod error;
 pub mod export;
+mod feed;
 pub mod figures;
 mod gallery;
 pub mod happenings;
 pub mod history;
+mod known;
 mod link;
 mod live;
 pub mod metrics;
@@ -44,26 +46,29 @@ pub use api::{
     Answered, Command, Dial, DialKind, Direction, Disk, EditCommand, FindingLine, Rule, Selection, Session, Story,
     StoryLine, Topics, ViewState,
 };
-pub use driver::{Driver, Lack, Opener, check_learned, driver, learn, learn_opener, opener};
 pub use error::Problem;
 pub use gallery::{GalleryItem, find, gallery, summary_of};
+pub use known::{Lack, learn_answers, learn_spec, learned};
 pub use link::{Codec, codec};
 pub use live::LiveRun;
 pub use whole::open_whole;
 
 pub use open::{
-    Opened, Overrides, RunVisitor, Source, check_operation, needs_more, open, open_listed, open_scenario, open_text,
-    open_with, visit_run,
+    Opened, Overrides, Source, check_operation, needs_more, open, open_listed, open_run, open_scenario, open_text,
+    open_with,
 };
 
 pub use consistory_kernel::RuleState;
+
+// Protocols as a page loads them.
+pub use consistory_protocols::{AnyAnswers, AnySpec, folders, kits};
 
 // What protocols say of their messages and of the works that they follow.
 pub use consistory_protocols::references::{Work, cited, is_place};
 
 /// What the messages of a protocol mean, with those of clients; nothing of one that is not there.
 pub fn messages(protocol: &str) -> Vec<consistory_scene::MessageSign> {
-    driver::of(protocol).map(driver::Drive::messages).unwrap_or_default()
+    learned(protocol).map(consistory_protocols::looks::messages).unwrap_or_default()
 }
 
 // The notation of values, for forms that show them in fields of their own.

@@ -1,7 +1,7 @@
 //! Measurements of a run, under the names of the command line's contract.
 
-use consistory_kernel::{MS, OperationStage, Outcome, ProcessId, Time, Timeline, World};
-use consistory_protocols::Spec;
+use consistory_kernel::{AnyWorld, MS, OperationStage, Outcome, ProcessId, Time};
+use consistory_protocols::{AnySpec, Recording};
 use std::collections::BTreeMap;
 
 /// The metrics that every protocol has, in the order of listing.
@@ -30,7 +30,7 @@ pub struct Measured {
 }
 
 /// Every metric of the run up to the tip of the current branch.
-pub fn measure<P: Spec>(timeline: &Timeline<P>) -> Vec<Measured> {
+pub fn measure(timeline: &Recording) -> Vec<Measured> {
     let world = timeline.tip();
     let counters = world.counters();
     let one = |name, value: u64| Measured { name, values: vec![number(value)] };
@@ -46,13 +46,13 @@ pub fn measure<P: Spec>(timeline: &Timeline<P>) -> Vec<Measured> {
         Measured { name: "unavailable_ms", values: unavailable_ms(&operations, world.time()) },
         Measured { name: "latency_ms", values: latencies(&operations) },
     ];
-    measured.extend(own(world));
+    measured.extend(own(timeline.spec, world));
     measured
 }
 
-fn own<P: Spec>(world: &World<P>) -> impl Iterator<Item = Measured> {
-    P::METRICS.iter().enumerate().map(|(place, metric)| {
-        let values = P::metric(world, place).into_iter();
+fn own(spec: &'static AnySpec, world: &AnyWorld) -> impl Iterator<Item = Measured> {
+    spec.instruments().metrics().iter().enumerate().map(|(place, metric)| {
+        let values = spec.instruments().metric(world, place).into_iter();
         let in_ms = metric.name.ends_with("_ms");
         let values = values.map(|value| if in_ms { milliseconds(value) } else { number(value) });
         Measured { name: metric.name, values: values.collect() }
@@ -65,7 +65,7 @@ struct Span {
     ok: bool,
 }
 
-fn operations<P: Spec>(timeline: &Timeline<P>) -> Vec<Span> {
+fn operations(timeline: &Recording) -> Vec<Span> {
     let mut open: BTreeMap<(ProcessId, u32), usize> = BTreeMap::new();
     let mut spans: Vec<Span> = Vec::new();
     for segment in timeline.path() {

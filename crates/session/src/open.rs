@@ -3,9 +3,9 @@
 use crate::address::path_of;
 use crate::api::{Command, Session, ViewState};
 use crate::contest;
-use crate::driver::{self, Open, no_protocol};
 use crate::error::Problem;
 use crate::gallery::{self, GalleryItem};
+use crate::known::{self, no_protocol};
 use crate::link::codec;
 use crate::live::LiveRun;
 use crate::payload::RunV2;
@@ -13,7 +13,7 @@ use crate::scenario::Script;
 use crate::scenario::parse::parse;
 use consistory_kernel::Time;
 use consistory_protocols::script::parse_duration;
-use consistory_protocols::{IDS, Spec, Visitor, visit};
+use consistory_protocols::{AnySpec, IDS};
 use consistory_scene::{Arg, Text};
 
 /// What an address asked for, opened.
@@ -55,14 +55,6 @@ impl Overrides {
     }
 }
 
-/// Something that is done with an opened run whose protocol is known only by its id.
-pub trait RunVisitor {
-    /// What comes of it.
-    type Output;
-    /// Does it.
-    fn visit<P: Spec>(self, opened: Opened<LiveRun<P>>) -> Self::Output;
-}
-
 /// Opens what a URL fragment names: `#/s/…`, `#/p/raft/split-vote?seed=7&t=300ms`, a contest, or nothing for the start.
 /// The value of `?s=` is accepted as well.
 pub fn open(fragment: &str) -> Result<Opened, Problem> {
@@ -91,9 +83,8 @@ pub fn open_listed(fragment: &str) -> Result<Opened, Problem> {
         Address::Unknown => return Err(Problem::new(Text::key("problem.address"))),
     };
     let listed = Listed::read(id, query, &Overrides::default())?;
-    let opener = driver::opener_of(listed.item.protocol)?;
-    let text = opener.text_of(listed.item);
-    opener.start(&listed.scripted(text)?)
+    let spec = known::shown(listed.item.protocol)?;
+    listed.scripted(spec)?.start(spec).map(Opened::boxed)
 }
 
 /// Starts what a text says: a contest, or a run in the scenario language.
@@ -111,40 +102,22 @@ pub fn open_scenario(text: &str) -> Result<Opened, Problem> {
 
 /// Opens a run of which parts are replaced.
 pub fn open_with(source: Source<'_>, overrides: &Overrides) -> Result<Opened, Problem> {
-    match Order::read(source, overrides)? {
-        Order::Script(scripted) => scripted.opener()?.start(&scripted),
-        Order::Link(link) => driver::of(&link.run.protocol)?.replay(&link, overrides),
-    }
+    open_run(source, overrides).map(Opened::boxed)
 }
 
-impl<P: Spec> Opened<LiveRun<P>> {
-    /// Forgets the type of the protocol.
+impl Opened<LiveRun> {
+    /// As any session.
     pub(crate) fn boxed(self) -> Opened {
         let Self { session, view, notice, unmet } = self;
         Opened { session: Box::new(session), view, notice, unmet }
     }
 }
 
-/// Opens a run for somebody who looks into it with its protocol's types.
-pub fn visit_run<V: RunVisitor>(source: Source<'_>, overrides: &Overrides, visitor: V) -> Result<V::Output, Problem> {
-    struct Open<'a, V>(&'a Order<'a>, &'a Overrides, V);
-    impl<V: RunVisitor> Visitor for Open<'_, V> {
-        type Output = Result<V::Output, Problem>;
-        fn visit<P: Spec>(self) -> Self::Output {
-            let Self(order, overrides, visitor) = self;
-            let opened = match order {
-                Order::Script(scripted) => scripted.start::<P>(),
-                Order::Link(link) => LiveRun::replayed(link, overrides),
-            };
-            opened.map(|opened| visitor.visit(opened))
-        }
-    }
-    let order = Order::read(source, overrides)?;
-    match &order {
-        Order::Script(scripted) => visit(scripted.script.protocol.text, Open(&order, overrides, visitor))
-            .unwrap_or_else(|| Err(scripted.no_protocol())),
-        Order::Link(link) => visit(&link.run.protocol, Open(&order, overrides, visitor))
-            .unwrap_or_else(|| Err(no_protocol(&link.run.protocol))),
+/// Opens a run for somebody who looks into its record.
+pub fn open_run(source: Source<'_>, overrides: &Overrides) -> Result<Opened<LiveRun>, Problem> {
+    match Order::read(source, overrides)? {
+        Order::Script(scripted) => scripted.start(scripted.spec()?),
+        Order::Link(link) => LiveRun::replayed(known::learned(&link.run.protocol)?, &link, overrides),
     }
 }
 
@@ -172,8 +145,8 @@ impl<'a> Order<'a> {
             Address::Contest => elsewhere(),
             Address::Gallery(id, query) => {
                 let listed = Listed::read(id, query, overrides)?;
-                let text = driver::opener_of(listed.item.protocol)?.text_of(listed.item);
-                Ok(Self::Script(listed.scripted(text)?))
+                let spec = known::shown(listed.item.protocol)?;
+                Ok(Self::Script(listed.scripted(spec)?))
             }
             Address::Unknown => Err(Problem::new(Text::key("problem.address"))),
         }
@@ -181,7 +154,7 @@ impl<'a> Order<'a> {
 }
 
 /// A script that was read, and how to start it.
-pub(crate) struct Scripted<'a> {
+struct Scripted<'a> {
     script: Script<'a>,
     item: Option<&'static GalleryItem>,
     /// Where it is opened, if not where it says.
@@ -194,15 +167,14 @@ impl Scripted<'_> {
         self.script.protocol.problem(no_protocol(self.script.protocol.text).text)
     }
 
-    /// What opens it. Whoever comes here will also ask for what the driver knows.
-    fn opener(&self) -> Result<&'static dyn Open, Problem> {
-        let id = self.script.protocol.text;
-        let found = driver::of(id).and_then(|_| driver::opener_of(id));
+    /// Its protocol. Whoever comes here will also ask what that answers.
+    fn spec(&self) -> Result<&'static AnySpec, Problem> {
+        let found = known::learned(self.script.protocol.text);
         found.map_err(|problem| if problem.lacks.is_empty() { self.no_protocol() } else { problem })
     }
 
-    pub(crate) fn start<P: Spec>(&self) -> Result<Opened<LiveRun<P>>, Problem> {
-        let (mut session, mut unmet) = LiveRun::<P>::of_script(&self.script, self.item, &self.overrides)?;
+    fn start(&self, spec: &'static AnySpec) -> Result<Opened<LiveRun>, Problem> {
+        let (mut session, mut unmet) = LiveRun::of_script(spec, &self.script, self.item, &self.overrides)?;
         if !self.overrides.is_empty() {
             // A seed or a parameter of one's own may well spoil what the scenario's author expected.
             unmet.clear();
@@ -250,7 +222,7 @@ impl<'a> Address<'a> {
 
 /// Whether a client operation in the scenario language's words is well formed for that protocol.
 pub fn check_operation(protocol: &str, operation: &str) -> Result<(), Problem> {
-    driver::of(protocol)?.check_operation(operation)
+    crate::edits::operation_of(known::learned(protocol)?, operation).map(|_| ())
 }
 
 /// A scenario of the gallery that an address names, with what the address replaces of it.
@@ -284,8 +256,13 @@ impl Listed {
         Ok(Self { item, cursor, overrides: Overrides { settings, ..overrides.clone() } })
     }
 
-    fn scripted(self, text: &str) -> Result<Scripted<'_>, Problem> {
+    fn scripted(self, spec: &AnySpec) -> Result<Scripted<'static>, Problem> {
         let Self { item, cursor, overrides } = self;
-        Ok(Scripted { script: parse(text)?, item: Some(item), cursor, overrides })
+        Ok(Scripted {
+            script: parse(spec.scenario(item.name).unwrap_or_default())?,
+            item: Some(item),
+            cursor,
+            overrides,
+        })
     }
 }

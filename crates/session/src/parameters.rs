@@ -4,12 +4,12 @@ use crate::api::{Dial, DialKind};
 use crate::error::Problem;
 use crate::open::Overrides;
 use crate::rules;
-use consistory_kernel::{Choice, Edit, Latency, MS, PPM, Parameter, ParameterKind, Setting, Setup, Time, World};
-use consistory_protocols::Spec;
+use consistory_kernel::{AnyWorld, Choice, Edit, Latency, MS, PPM, ParameterKind, Setting, Time};
 use consistory_protocols::script::{
     duration_text, latency_text, parse_duration, parse_latency, parse_own_latency, parse_range, parse_ratio,
     percent_text, setting_text,
 };
+use consistory_protocols::{AnyParameter, AnySetup, AnySpec};
 use consistory_scene::{Arg, Text};
 
 /// A run has at most so many clients.
@@ -23,11 +23,12 @@ const COMMON: [&str; 9] =
 const PATIENCE: (Time, Time) = (MS, 600_000 * MS);
 
 /// Sets a parameter before the run starts.
-pub fn set<P: Spec>(setup: &mut Setup<P>, name: &str, value: &str) -> Result<(), Problem> {
+pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), Problem> {
     let bad = |expected| bad_value(name, value, expected);
     match name {
         "nodes" => {
-            setup.nodes = count(value, 1, P::NODES_MAX).ok_or_else(|| out_of_range(name, value, 1, P::NODES_MAX))?;
+            setup.nodes = count(value, 1, setup.spec.nodes_max)
+                .ok_or_else(|| out_of_range(name, value, 1, setup.spec.nodes_max))?;
         }
         "clients" => {
             setup.clients = count(value, 0, CLIENTS_MAX).ok_or_else(|| out_of_range(name, value, 0, CLIENTS_MAX))?;
@@ -41,20 +42,20 @@ pub fn set<P: Spec>(setup: &mut Setup<P>, name: &str, value: &str) -> Result<(),
         "client_retry" => setup.policy.retry_after = patience(value).ok_or_else(|| bad("expected.duration"))?,
         "client_give_up" => setup.policy.give_up_after = patience(value).ok_or_else(|| bad("expected.duration"))?,
         _ => {
-            let (number, setting) = own::<P>(name, value)?;
-            P::PARAMETERS[usize::from(number)].set(&mut setup.config, &setting);
+            let (number, setting) = own(setup.spec, name, value)?;
+            setup.spec.parameters()[usize::from(number)].set(&mut setup.config, &setting);
         }
     }
     Ok(())
 }
 
 /// Whether runs of a protocol have a parameter of that name.
-pub(crate) fn knows<P: Spec>(name: &str) -> bool {
-    COMMON.contains(&name) || P::PARAMETERS.iter().any(|parameter| parameter.name == name)
+pub(crate) fn knows(spec: &'static AnySpec, name: &str) -> bool {
+    COMMON.contains(&name) || spec.parameters().iter().any(|parameter| parameter.name == name)
 }
 
 /// Replaces parameters and switches rules off before the run starts.
-pub(crate) fn replace<P: Spec>(setup: &mut Setup<P>, overrides: &Overrides) -> Result<(), Problem> {
+pub(crate) fn replace(setup: &mut AnySetup, overrides: &Overrides) -> Result<(), Problem> {
     for (name, value) in &overrides.settings {
         set(setup, name, value)?;
     }
@@ -65,7 +66,7 @@ pub(crate) fn replace<P: Spec>(setup: &mut Setup<P>, overrides: &Overrides) -> R
 }
 
 /// The edit that turns a dial while the run goes on.
-pub fn turn<P: Spec>(name: &str, value: &str) -> Result<Edit<P>, Problem> {
+pub fn turn(spec: &'static AnySpec, name: &str, value: &str) -> Result<Edit, Problem> {
     let bad = |expected| bad_value(name, value, expected);
     match name {
         "latency" => Ok(Edit::Latency(parse_latency(value).ok_or_else(|| bad("expected.latency"))?)),
@@ -74,8 +75,8 @@ pub fn turn<P: Spec>(name: &str, value: &str) -> Result<Edit<P>, Problem> {
         "reorder" => Ok(Edit::Reordering(parse_ratio(value).ok_or_else(|| bad("expected.ratio"))?)),
         "nodes" | "clients" | "seed" | "client_retry" | "client_give_up" => Err(fixed_parameter(name)),
         _ => {
-            let (number, setting) = own::<P>(name, value)?;
-            if !P::PARAMETERS[usize::from(number)].live {
+            let (number, setting) = own(spec, name, value)?;
+            if !spec.parameters()[usize::from(number)].live {
                 return Err(fixed_parameter(name));
             }
             Ok(Edit::Tune(number, setting))
@@ -88,11 +89,11 @@ fn fixed_parameter(name: &str) -> Problem {
 }
 
 /// A parameter of the protocol by its name, with the parsed value.
-fn own<P: Spec>(name: &str, value: &str) -> Result<(u8, Setting), Problem> {
-    let found = (0_u8..).zip(P::PARAMETERS).find(|(_, parameter)| parameter.name == name);
+fn own(spec: &'static AnySpec, name: &str, value: &str) -> Result<(u8, Setting), Problem> {
+    let found = (0_u8..).zip(spec.parameters()).find(|(_, parameter)| parameter.name == name);
     let Some((number, parameter)) = found else {
         let text = Text::key("problem.parameter.unknown").with("name", Arg::Plain(name.to_owned()));
-        return Err(Problem::new(text.with("known", Arg::Plain(known_names::<P>()))));
+        return Err(Problem::new(text.with("known", Arg::Plain(known_names(spec)))));
     };
     let (setting, expected) = match parameter.kind {
         ParameterKind::Number(..) => (value.parse().ok().map(Setting::Number), "expected.number"),
@@ -116,8 +117,8 @@ fn own<P: Spec>(name: &str, value: &str) -> Result<(u8, Setting), Problem> {
     Ok((number, setting))
 }
 
-fn known_names<P: Spec>() -> String {
-    let own = P::PARAMETERS.iter().map(|parameter| parameter.name);
+fn known_names(spec: &'static AnySpec) -> String {
+    let own = spec.parameters().into_iter().map(|parameter| parameter.name);
     COMMON.into_iter().chain(own).collect::<Vec<_>>().join(", ")
 }
 
@@ -134,8 +135,8 @@ fn limits_text(kind: ParameterKind) -> String {
 }
 
 /// What differs from the protocol's defaults, as names and values; the seed always.
-pub fn differences<P: Spec>(setup: &Setup<P>) -> Vec<(&'static str, String)> {
-    let defaults = values(&P::defaults());
+pub fn differences(setup: &AnySetup) -> Vec<(&'static str, String)> {
+    let defaults = values(&setup.spec.defaults());
     let differ = |((name, value), (_, default)): ((&'static str, String), (&'static str, String))| {
         (value != default || name == "seed").then_some((name, value))
     };
@@ -143,7 +144,7 @@ pub fn differences<P: Spec>(setup: &Setup<P>) -> Vec<(&'static str, String)> {
 }
 
 /// Every parameter with its value.
-fn values<P: Spec>(setup: &Setup<P>) -> Vec<(&'static str, String)> {
+fn values(setup: &AnySetup) -> Vec<(&'static str, String)> {
     let mut values = vec![
         ("nodes", setup.nodes.to_string()),
         ("clients", setup.clients.to_string()),
@@ -155,13 +156,13 @@ fn values<P: Spec>(setup: &Setup<P>) -> Vec<(&'static str, String)> {
         ("client_retry", duration_text(setup.policy.retry_after)),
         ("client_give_up", duration_text(setup.policy.give_up_after)),
     ];
-    let own = P::PARAMETERS.iter();
+    let own = setup.spec.parameters().into_iter();
     values.extend(own.map(|parameter| (parameter.name, value_text(parameter.kind, &parameter.get(&setup.config)))));
     values
 }
 
 /// The dials: every parameter, with its value at the cursor.
-pub fn dials<P: Spec>(setup: &Setup<P>, world: &World<P>) -> Vec<Dial> {
+pub fn dials(setup: &AnySetup, world: &AnyWorld) -> Vec<Dial> {
     let fixed = |name, label, value: String, kind| Dial { name, label: Text::key(label), value, kind, live: false };
     let live = |name, label, value: String, kind| Dial { name, label: Text::key(label), value, kind, live: true };
     let network = world.network();
@@ -172,8 +173,8 @@ pub fn dials<P: Spec>(setup: &Setup<P>, world: &World<P>) -> Vec<Dial> {
         live("duplicate", "parameter.duplicate", percent_text(network.duplicate), DialKind::Ratio { max: PPM }),
         live("reorder", "parameter.reorder", percent_text(network.reorder), DialKind::Ratio { max: PPM }),
     ];
-    dials.extend(P::PARAMETERS.iter().map(|parameter| own_dial(parameter, world.config())));
-    let nodes = DialKind::Number { min: 1, max: u32::from(P::NODES_MAX) };
+    dials.extend(setup.spec.parameters().iter().map(|parameter| own_dial(parameter, world)));
+    let nodes = DialKind::Number { min: 1, max: u32::from(setup.spec.nodes_max) };
     let clients = DialKind::Number { min: 0, max: u32::from(CLIENTS_MAX) };
     let patience = DialKind::Duration { min: least, max: most };
     dials.extend([
@@ -186,7 +187,7 @@ pub fn dials<P: Spec>(setup: &Setup<P>, world: &World<P>) -> Vec<Dial> {
     dials
 }
 
-fn own_dial<C: Clone>(parameter: &Parameter<C>, config: &C) -> Dial {
+fn own_dial(parameter: &AnyParameter, world: &AnyWorld) -> Dial {
     let kind = match parameter.kind {
         ParameterKind::Number(min, max) => DialKind::Number { min, max },
         ParameterKind::Duration(min, max) => DialKind::Duration { min, max },
@@ -195,7 +196,7 @@ fn own_dial<C: Clone>(parameter: &Parameter<C>, config: &C) -> Dial {
         ParameterKind::Choice(choices) => DialKind::Choice { choices },
         ParameterKind::Latency => DialKind::Latency,
     };
-    let (label, value) = (Text::key(parameter.label), value_text(parameter.kind, &parameter.get(config)));
+    let (label, value) = (Text::key(parameter.label), value_text(parameter.kind, &parameter.get(&world.any_config())));
     Dial { name: parameter.name, label, value, kind, live: parameter.live }
 }
 

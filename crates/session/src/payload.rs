@@ -6,10 +6,10 @@ use crate::error::Problem;
 use crate::parameters;
 use crate::scenario::{self, Narration, Own, Said, Statement};
 use consistory_kernel::{
-    DiskFate, Edit, Latency, MessageAct, MessageId, Moment, ProcessId, ScriptedChoice, Setting, Setup, Time, Timeline,
+    DiskFate, Edit, Latency, MessageAct, MessageId, Moment, ProcessId, ScriptedChoice, Setting, Time,
 };
 use consistory_protocols::script::duration_text;
-use consistory_protocols::{ClientOp, Spec};
+use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_scene::{Arg, Text};
 use serde::{Deserialize, Serialize};
 
@@ -176,9 +176,9 @@ pub(crate) fn words_in(lines: &str) -> Result<(Option<Own>, Narration), Problem>
 }
 
 /// The current branch of a timeline with its cursor, and how far it goes where neither that nor an edit says it.
-pub(crate) fn of_run<P: Spec>(
-    setup: &Setup<P>,
-    timeline: &Timeline<P>,
+pub(crate) fn of_run(
+    setup: &AnySetup,
+    timeline: &Recording,
     scenario: Option<&str>,
     end: Option<Moment>,
     view: ViewState,
@@ -186,13 +186,13 @@ pub(crate) fn of_run<P: Spec>(
     let world = timeline.world();
     let edits = edits_code(setup, timeline.edits().map(|(_, moment, edit)| (moment, edit)), end);
     let settings = parameters::differences(setup).into_iter().map(|(name, value)| (name.to_owned(), value));
-    let directive = |(node, directive): &(ProcessId, P::Directive)| {
-        let (keyword, arguments) = P::directive_text(directive);
+    let directive = |(node, directive): &(ProcessId, _)| {
+        let (keyword, arguments) = setup.spec.directive_text(directive);
         (node.0, keyword.to_owned(), arguments)
     };
     let cursor = world.moment();
     RunV1 {
-        protocol: P::ID.to_owned(),
+        protocol: setup.spec.id.to_owned(),
         scenario: scenario.unwrap_or_default().to_owned(),
         settings: settings.collect(),
         mutants: setup.mutants,
@@ -205,9 +205,9 @@ pub(crate) fn of_run<P: Spec>(
 }
 
 /// What was done, each after the one before, and how far it goes.
-pub(crate) fn edits_code<'a, P: Spec>(
-    setup: &Setup<P>,
-    edits: impl Iterator<Item = (Moment, &'a Edit<P>)>,
+pub(crate) fn edits_code<'a>(
+    setup: &AnySetup,
+    edits: impl Iterator<Item = (Moment, &'a Edit)>,
     end: Option<Moment>,
 ) -> Vec<EditV1> {
     let mut last = 0;
@@ -221,30 +221,29 @@ pub(crate) fn edits_code<'a, P: Spec>(
 }
 
 /// The setup that a run starts from.
-pub(crate) fn setup_of<P: Spec>(run: &RunV1) -> Result<Setup<P>, Problem> {
-    let mut setup = P::defaults();
+pub(crate) fn setup_of(spec: &'static AnySpec, run: &RunV1) -> Result<AnySetup, Problem> {
+    let mut setup = spec.defaults();
     for (name, value) in &run.settings {
         parameters::set(&mut setup, name, value)?;
     }
-    let known = u32::MAX >> (32 - P::MUTANTS.len().clamp(1, 32));
+    let known = u32::MAX >> (32 - spec.mutants.len().clamp(1, 32));
     if run.mutants & !known != 0 {
         return Err(unknown("mutant"));
     }
     setup.mutants = run.mutants;
     for (node, keyword, arguments) in &run.directives {
         let words: Vec<&str> = arguments.split_whitespace().collect();
-        let directive =
-            P::parse_directive(keyword, &words, P::names(setup.nodes, &setup.config)).filter(|_| *node < setup.nodes);
+        let directive = spec.parse_directive(keyword, &words, setup.names()).filter(|_| *node < setup.nodes);
         setup.directives.push((ProcessId(*node), directive.ok_or_else(|| unknown(keyword))?));
     }
     Ok(setup)
 }
 
 /// When something was done, and what; nothing where the run only ends.
-pub(crate) type Deed<P> = (Moment, Option<Edit<P>>);
+pub(crate) type Deed = (Moment, Option<Edit>);
 
 /// What was done in a run.
-pub(crate) fn edits_of<P: Spec>(setup: &Setup<P>, edits: &[EditV1]) -> Result<Vec<Deed<P>>, Problem> {
+pub(crate) fn edits_of(setup: &AnySetup, edits: &[EditV1]) -> Result<Vec<Deed>, Problem> {
     let mut time = 0_u64;
     let edit = |edit: &EditV1| {
         time = time.saturating_add(edit.after);
@@ -271,7 +270,7 @@ fn unknown(what: &str) -> Problem {
     Problem::new(Text::key("problem.link.unknown").with("what", Arg::Plain(what.to_owned())))
 }
 
-fn what_of<P: Spec>(setup: &Setup<P>, edit: &Edit<P>) -> Option<WhatV1> {
+fn what_of(setup: &AnySetup, edit: &Edit) -> Option<WhatV1> {
     Some(match edit {
         Edit::Crash(node, DiskFate::Kept) => WhatV1::Crash(node.0, false),
         Edit::Crash(node, DiskFate::Lost) => WhatV1::Crash(node.0, true),
@@ -296,7 +295,9 @@ fn what_of<P: Spec>(setup: &Setup<P>, edit: &Edit<P>) -> Option<WhatV1> {
         },
         Edit::Message(id, act) => WhatV1::Message(id.0, act_code(*act)),
         Edit::NextMessage { from, to, kind, act } => WhatV1::Next(from.0, to.0, *kind, act_code(*act)),
-        Edit::Invoke { client, op, target } => WhatV1::Invoke(client.0, op.text(), target.map(|node| node.0)),
+        Edit::Invoke { client, op, target } => {
+            WhatV1::Invoke(client.0, setup.spec.op_text(op), target.map(|node| node.0))
+        }
         Edit::Crash(_, DiskFate::Torn(_))
         | Edit::Slow(..)
         | Edit::SlowDisk(..)
@@ -316,7 +317,7 @@ fn what_of<P: Spec>(setup: &Setup<P>, edit: &Edit<P>) -> Option<WhatV1> {
     })
 }
 
-fn edit_of<P: Spec>(setup: &Setup<P>, what: &WhatV1) -> Result<Option<Edit<P>>, Problem> {
+fn edit_of(setup: &AnySetup, what: &WhatV1) -> Result<Option<Edit>, Problem> {
     let id = ProcessId;
     Ok(Some(match what {
         WhatV1::Crash(node, lost) => Edit::Crash(id(*node), if *lost { DiskFate::Lost } else { DiskFate::Kept }),
@@ -337,7 +338,7 @@ fn edit_of<P: Spec>(setup: &Setup<P>, what: &WhatV1) -> Result<Option<Edit<P>>, 
         WhatV1::Duplication(ratio) => Edit::Duplication(*ratio),
         WhatV1::Tune(parameter, setting) => {
             let setting = setting_of(*setting);
-            let kind = P::PARAMETERS.get(usize::from(*parameter)).map(|parameter| parameter.kind);
+            let kind = setup.spec.parameter(*parameter).map(|parameter| parameter.kind);
             if !kind.is_some_and(|kind| kind.accepts(&setting)) {
                 return Err(unknown("parameter"));
             }
@@ -347,9 +348,11 @@ fn edit_of<P: Spec>(setup: &Setup<P>, what: &WhatV1) -> Result<Option<Edit<P>>, 
         WhatV1::Next(from, to, kind, act) => {
             Edit::NextMessage { from: id(*from), to: id(*to), kind: *kind, act: act_of(*act) }
         }
-        WhatV1::Invoke(client, operation, target) => {
-            Edit::Invoke { client: id(*client), op: edits::operation_of::<P>(operation)?, target: target.map(id) }
-        }
+        WhatV1::Invoke(client, operation, target) => Edit::Invoke {
+            client: id(*client),
+            op: edits::operation_of(setup.spec, operation)?,
+            target: target.map(id),
+        },
         WhatV1::Statement(text) => {
             let mut edits = scenario::edits_of_statement(setup, text)?.into_iter();
             match (edits.next(), edits.next()) {

@@ -2,20 +2,20 @@
 
 use crate::api::Rule;
 use crate::error::Problem;
-use consistory_kernel::{RuleState, Setup, World};
-use consistory_protocols::Spec;
+use consistory_kernel::{AnyWorld, RuleState};
+use consistory_protocols::{AnySetup, AnySpec};
 use consistory_scene::{Arg, Text};
 
 /// The number of a rule, by the id of its mutant.
-pub(crate) fn number<P: Spec>(id: &str) -> Option<u8> {
-    (0..).zip(P::MUTANTS).find(|(_, mutant)| mutant.id == id).map(|(number, _)| number)
+pub(crate) fn number(spec: &'static AnySpec, id: &str) -> Option<u8> {
+    (0..).zip(spec.mutants).find(|(_, mutant)| mutant.id == id).map(|(number, _)| number)
 }
 
 /// Has a run begin without a rule, or, where the id follows a hyphen, with it.
-pub(crate) fn set<P: Spec>(setup: &mut Setup<P>, value: &str) -> Result<(), Problem> {
+pub(crate) fn set(setup: &mut AnySetup, value: &str) -> Result<(), Problem> {
     let (id, state) = value.strip_prefix('-').map_or((value, RuleState::Off), |id| (id, RuleState::On));
-    let number = number::<P>(id).ok_or_else(|| {
-        let known: Vec<&str> = P::MUTANTS.iter().map(|mutant| mutant.id).collect();
+    let number = number(setup.spec, id).ok_or_else(|| {
+        let known: Vec<&str> = setup.spec.mutants.iter().map(|mutant| mutant.id).collect();
         let text = Text::key("problem.mutant").with("name", Arg::Plain(id.to_owned()));
         Problem::new(text.with("known", Arg::Plain(known.join(", "))))
     })?;
@@ -27,17 +27,19 @@ pub(crate) fn set<P: Spec>(setup: &mut Setup<P>, value: &str) -> Result<(), Prob
 }
 
 /// All rules, as they are at an instant of a run.
-pub(crate) fn rules<P: Spec>(setup: &Setup<P>, world: &World<P>) -> Vec<Rule> {
+pub(crate) fn rules(setup: &AnySetup, world: &AnyWorld) -> Vec<Rule> {
     let state = |is_off| if is_off { RuleState::Off } else { RuleState::On };
     let rule = |(number, mutant): (u8, &consistory_protocols::MutantInfo)| Rule {
         id: mutant.id,
         says: Text::key(mutant.says),
-        breaks: P::PROPERTIES
+        breaks: setup
+            .spec
+            .properties
             .iter()
             .find(|property| property.id == mutant.breaks)
             .map(|property| Text::key(property.name)),
         now: state(world.is_off(number)),
         at_start: state(setup.mutants >> number & 1 == 1),
     };
-    (0..).zip(P::MUTANTS).map(rule).collect()
+    (0..).zip(setup.spec.mutants).map(rule).collect()
 }

@@ -1,8 +1,8 @@
 //! A run as points in space and time, with what happened before what: few bytes a point, for tens of thousands of them.
 
 use crate::api::Selection;
-use consistory_kernel::{Body, ProcessId, StepId, StepKind, Time, Timeline};
-use consistory_protocols::Spec;
+use consistory_kernel::{Body, ProcessId, StepId, StepKind, Time};
+use consistory_protocols::Recording;
 
 /// One event at a process, or between processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,15 +57,15 @@ pub struct Spots {
 }
 
 /// The events of the current branch from a step on.
-pub(crate) fn spots<P: Spec>(timeline: &Timeline<P>, from: StepId) -> Spots {
+pub(crate) fn spots(timeline: &Recording, from: StepId) -> Spots {
     let list = (from.0..timeline.tip().steps().0).filter_map(|step| spot(timeline, StepId(step))).collect();
     Spots { branch: timeline.current().0, list }
 }
 
-fn spot<P: Spec>(timeline: &Timeline<P>, step: StepId) -> Option<Spot> {
+fn spot(timeline: &Recording, step: StepId) -> Option<Spot> {
     let journal = timeline.journal_of(step);
     let record = journal.step(step)?;
-    let of_clients = record.detail == Body::<P>::CLIENT_KIND;
+    let of_clients = record.detail == Body::CLIENT_KIND;
     let kind = match record.kind {
         StepKind::Deliver if of_clients => SpotKind::Asked,
         StepKind::Deliver => SpotKind::Received,
@@ -182,7 +182,7 @@ impl Cone {
 }
 
 /// The event that a selection is about: itself, the send of a message, the last one at a process.
-pub(crate) fn step_of<P: Spec>(timeline: &Timeline<P>, selection: Selection) -> Option<StepId> {
+pub(crate) fn step_of(timeline: &Recording, selection: Selection) -> Option<StepId> {
     match selection {
         Selection::Step(step) => Some(step),
         Selection::Message(id) => timeline.world().flights().find(|flight| flight.id == id).map(|flight| flight.cause),

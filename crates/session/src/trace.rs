@@ -1,21 +1,20 @@
 //! Every event of a run, one JSON object a line.
 
 use crate::scenario::statement;
-use consistory_kernel::{Fact, Setup, StepId, StepKind, StepRecord, Timeline};
-use consistory_protocols::looks::kind_name;
-use consistory_protocols::{Names, Spec};
+use consistory_kernel::{Fact, StepId, StepKind, StepRecord};
+use consistory_protocols::{AnySetup, Names, Recording};
 use std::fmt::Write;
 
 /// The lines of the current branch.
-pub fn lines<P: Spec>(setup: &Setup<P>, timeline: &Timeline<P>) -> String {
-    let names = P::names(setup.nodes, &setup.config);
+pub fn lines(setup: &AnySetup, timeline: &Recording) -> String {
+    let names = setup.names();
     let mut text = String::new();
     let mut edits = timeline.edits().peekable();
     for step in (0..timeline.tip().steps().0).map(StepId) {
         let edit = edits.next_if(|(at, _, _)| *at == step).map(|(_, _, edit)| statement(setup, edit));
         let journal = timeline.journal_of(step);
         let Some(record) = journal.step(step) else { continue };
-        let message = kind_name::<P>(record.detail).unwrap_or("client");
+        let message = setup.spec.kind_name(record.detail).unwrap_or("client");
         event(&mut text, names, (step, record), message);
         if let Some(edit) = edit {
             text.push_str(",\"edit\":");

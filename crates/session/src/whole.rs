@@ -3,7 +3,7 @@
 use crate::error::Problem;
 use crate::open::Opened;
 use crate::payload::{EditV1, RunV1};
-use crate::{driver, link};
+use crate::{LiveRun, known, link};
 use serde::{Deserialize, Serialize};
 
 /// Version 1 of a whole run.
@@ -46,5 +46,5 @@ pub(crate) struct BranchV1 {
 /// Opens the text of a whole run, as [`Session::whole`](crate::Session::whole) gives it.
 pub fn open_whole(text: &str) -> Result<Opened, Problem> {
     let run = link::decode_whole(text)?;
-    driver::of(&run.run.protocol)?.resume(&run)
+    LiveRun::of_whole(known::learned(&run.run.protocol)?, &run).map(Opened::boxed)
 }

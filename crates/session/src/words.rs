@@ -1,6 +1,6 @@
 //! Words: resolves a [`Text`] to a sentence in the reader's language.
 
-use crate::driver;
+use crate::known;
 use consistory_kernel::ProcessId;
 use consistory_protocols::script::duration_text;
 use consistory_protocols::words as of_protocols;
@@ -60,7 +60,7 @@ pub fn template(language: Language, key: &str) -> Option<&'static str> {
 
 /// The template of a word that came with a protocol, as a page looks it up.
 pub fn learned(language: Language, key: &str) -> Option<&'static str> {
-    driver::word(language.tag(), key)
+    known::word(language.tag(), key)
 }
 
 /// The sentence of a text; processes get their names from `name`. An unknown key shows itself.

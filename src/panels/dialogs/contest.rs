@@ -12,7 +12,7 @@ use consistory_session::contest::{
     Contest, ContestItem, Contestant, check_setting, contests, dials_of, in_script, script_of, scripts,
     shared_settings, text_of,
 };
-use consistory_session::{Dial, Problem, check_learned, gallery};
+use consistory_session::{Dial, Problem, gallery, learned};
 use std::cell::RefCell;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
@@ -76,13 +76,13 @@ impl OwnContest {
 
     /// Loads the protocol of a contestant, whose dials are drawn once it is there.
     fn await_protocol(&self, id: &str) {
-        if check_learned(id).is_ok() || self.awaited.borrow().iter().any(|known| known == id) {
+        if learned(id).is_ok() || self.awaited.borrow().iter().any(|known| known == id) {
             return;
         }
         self.awaited.borrow_mut().push(id.to_owned());
         let (id, loaded, awaited) = (id.to_owned(), self.loaded.clone(), self.awaited.clone());
         spawn_local(async move {
-            let is_there = with_protocols(|| check_learned(&id)).await.is_ok();
+            let is_there = with_protocols(|| learned(&id)).await.is_ok();
             awaited.borrow_mut().retain(|known| *known != id);
             // Without a connection there are no dials; whoever compares is told.
             if is_there {

@@ -1,11 +1,11 @@
 //! The hunt for a run in which something goes wrong: a few milliseconds at a time, so that the page goes on.
 
-use crate::later::hunter_in;
 use crate::panels::pieces::button;
 use crate::part::{Page, State};
 use crate::store::{NoticeKind, Panel, Store, ViewChange};
 use consistory_lab::{Hunter, Progress};
 use consistory_scene::{Arg, Text};
+use consistory_session::learned;
 use consistory_session::{Command, Direction, Problem, Rule, RuleState};
 use gloo::timers::callback::Timeout;
 use js_sys::Date;
@@ -67,7 +67,7 @@ impl Hunt {
             // As things are now: the panel may not have drawn the last change yet.
             let is_on = matches!(hunt.stage.get(), Stage::On(_));
             let rules = store.read(|session| session.rules());
-            match hunter_in(protocol, &off(&rules)).filter(|_| !is_on) {
+            match learned(protocol).ok().filter(|_| !is_on).map(|spec| Hunter::new(spec, &off(&rules))) {
                 Some(hunter) => {
                     hunt.stage.set(Stage::On(Progress::Searching(0)));
                     go_on(store.clone(), hunt.stage.clone(), (Rc::downgrade(&hunt.present), number), hunter);
@@ -92,7 +92,7 @@ fn off(rules: &[Rule]) -> Vec<&'static str> {
 }
 
 /// Works for a while, and goes on later; not for a hunt that was cancelled.
-fn go_on(store: Store, stage: State<Stage>, (present, number): (Weak<Cell<u32>>, u32), mut hunter: Box<dyn Hunter>) {
+fn go_on(store: Store, stage: State<Stage>, (present, number): (Weak<Cell<u32>>, u32), mut hunter: Hunter) {
     let slice = move || {
         if present.upgrade().is_none_or(|present| present.get() != number) {
             return;

@@ -2,9 +2,8 @@
 
 use super::unknown;
 use crate::output::Complaint;
-use consistory_kernel::{Journal, Time, World};
-use consistory_protocols::Spec;
-use consistory_session::{LiveRun, Opened, RunVisitor, parameters, scenario};
+use consistory_kernel::{Journal, Time};
+use consistory_session::{LiveRun, parameters, scenario};
 use std::collections::BTreeMap;
 
 /// What a run started from, and which dials were turned in it.
@@ -24,20 +23,20 @@ pub(crate) struct Given {
 }
 
 impl Given {
-    pub(crate) fn of<P: Spec>(run: &LiveRun<P>) -> Self {
+    pub(crate) fn of(run: &LiveRun) -> Self {
         let (setup, timeline) = (run.setup(), run.timeline());
-        let world = World::new(setup, &mut Journal::off()).expect("the run has started with this setup");
+        let world = setup.world(&mut Journal::off()).expect("the run has started with this setup");
         let dials = parameters::dials(setup, &world).into_iter().map(|dial| (dial.name, dial.value));
-        let rules = P::MUTANTS.iter().enumerate().filter(|(number, _)| setup.mutants >> number & 1 == 1);
-        let names = P::names(setup.nodes, &setup.config);
+        let rules = setup.spec.mutants.iter().enumerate().filter(|(number, _)| setup.mutants >> number & 1 == 1);
+        let names = setup.names();
         let prepared = setup.directives.iter().map(|(node, directive)| {
-            let (keyword, arguments) = P::directive_text(directive);
+            let (keyword, arguments) = setup.spec.directive_text(directive);
             format!("{keyword} {} {arguments}", names.name(*node))
         });
         let is_turned = |statement: &str| statement.starts_with("set ") || statement.starts_with("mutant ");
         let statements = timeline.edits().map(|(_, moment, edit)| (moment.time, scenario::statement(setup, edit)));
         Self {
-            protocol: P::ID,
+            protocol: setup.spec.id,
             parameters: dials.chain([("seed", setup.seed.to_string())]).collect(),
             rules: rules.map(|(_, mutant)| mutant.id).collect(),
             prepared: prepared.collect(),
@@ -78,18 +77,10 @@ impl Given {
 }
 
 /// Looks at what an assignment starts from, and whether its protocol knows what is expected.
-pub(crate) struct Look<'a> {
-    pub(crate) expected: &'a [String],
-}
-
-impl RunVisitor for Look<'_> {
-    type Output = Result<Given, Complaint>;
-
-    fn visit<P: Spec>(self, opened: Opened<LiveRun<P>>) -> Self::Output {
-        for expected in self.expected {
-            let judged = scenario::expect(opened.session.timeline(), expected);
-            judged.map_err(|problem| Complaint::new(unknown(expected, &problem)))?;
-        }
-        Ok(Given::of(&opened.session))
+pub(crate) fn look(run: &LiveRun, expected: &[String]) -> Result<Given, Complaint> {
+    for expected in expected {
+        let judged = scenario::expect(run.timeline(), expected);
+        judged.map_err(|problem| Complaint::new(unknown(expected, &problem)))?;
     }
+    Ok(Given::of(run))
 }

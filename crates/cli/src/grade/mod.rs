@@ -9,11 +9,8 @@ use crate::parallel::in_order;
 use crate::source;
 use crate::table::{Line, aligned};
 use consistory_kernel::{StepId, Time};
-use consistory_protocols::Spec;
-use consistory_session::{
-    Command, LiveRun, Opened, Overrides, Problem, RunVisitor, Session, is_script, scenario, visit_run,
-};
-use given::{Given, Look};
+use consistory_session::{Command, LiveRun, Opened, Overrides, Problem, Session, is_script, open_run, scenario};
+use given::{Given, look};
 use serde_json::{Value, json};
 use submissions::{Submission, submissions};
 
@@ -72,7 +69,7 @@ fn refuse_changes(arguments: &Run) -> Result<(), Complaint> {
 fn assignment(name: &str, expected: &[String]) -> Result<Given, Complaint> {
     let loaded = source::load(name)?;
     let overrides = Overrides::default();
-    let given = visit_run(loaded.source(), &overrides, Look { expected });
+    let given = open_run(loaded.source(), &overrides).map(|opened| look(&opened.session, expected));
     let mut given = given.map_err(|problem| loaded.complaint(&problem, &overrides))??;
     if let source::Loaded::Text { text, .. } = &loaded
         && is_script(text)
@@ -111,9 +108,10 @@ struct Row<'a> {
 impl Grader<'_> {
     fn row<'s>(&self, submission: &'s Submission) -> Row<'s> {
         let overrides = Overrides { until: self.until, ..Overrides::default() };
-        let outcome = submission.source.as_ref().map_err(Clone::clone).and_then(|loaded| {
-            visit_run(loaded.source(), &overrides, self).unwrap_or_else(|problem| Err(words(&problem)))
-        });
+        let outcome =
+            submission.source.as_ref().map_err(Clone::clone).and_then(|loaded| {
+                self.grade(open_run(loaded.source(), &overrides).map_err(|problem| words(&problem))?)
+            });
         let judged = |is_asked: bool, fails: fn(&Outcome) -> &[String]| {
             outcome.as_ref().ok().filter(|_| is_asked).map(|outcome| fails(outcome).is_empty())
         };
@@ -121,12 +119,8 @@ impl Grader<'_> {
         let is_reached = judged(!self.expected.is_empty(), |outcome| &outcome.unmet);
         Row { submission, outcome, is_assigned, is_reached }
     }
-}
 
-impl RunVisitor for &Grader<'_> {
-    type Output = Result<Outcome, String>;
-
-    fn visit<P: Spec>(self, opened: Opened<LiveRun<P>>) -> Self::Output {
+    fn grade(&self, opened: Opened<LiveRun>) -> Result<Outcome, String> {
         let Opened { session: mut run, notice, .. } = opened;
         let own = Given::of(&run);
         // The end of the run, or that of the assignment; a session has no limit there that it could refuse.

@@ -2,12 +2,12 @@
 
 use super::{BranchId, Timeline};
 use crate::journal::{Journal, StepRecord};
-use crate::{Edit, Moment, Protocol, StepId, Time};
+use crate::{Edit, Moment, StepId, Time};
 
 /// A stretch of the path from the start of the run to the end of a branch.
-pub struct Segment<'a, P: Protocol> {
+pub struct Segment<'a> {
     /// Where it is recorded.
-    pub journal: &'a Journal<P>,
+    pub journal: &'a Journal,
     /// The step after its last.
     pub until: StepId,
 }
@@ -27,7 +27,7 @@ pub struct BranchInfo {
     pub until: Time,
 }
 
-impl<P: Protocol> Timeline<P> {
+impl Timeline {
     /// The branch that the cursor is on.
     pub fn current(&self) -> BranchId {
         self.current
@@ -45,23 +45,23 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// The edit with which a branch begins.
-    pub fn first_edit_of(&self, branch: BranchId) -> Option<&Edit<P>> {
+    pub fn first_edit_of(&self, branch: BranchId) -> Option<&Edit> {
         self.branches.get(branch.0 as usize)?.edits.first().map(|recorded| &recorded.edit)
     }
 
     /// The edits that a branch has of its own, in order, with their moments; none where there is no such branch.
-    pub fn own_edits(&self, branch: BranchId) -> impl Iterator<Item = (Moment, &Edit<P>)> {
+    pub fn own_edits(&self, branch: BranchId) -> impl Iterator<Item = (Moment, &Edit)> {
         let edits = self.branches.get(branch.0 as usize).map_or(&[][..], |branch| &branch.edits);
         edits.iter().map(|recorded| (recorded.moment, &recorded.edit))
     }
 
     /// The path from the start of the run to the end of the current branch.
-    pub fn path(&self) -> Vec<Segment<'_, P>> {
+    pub fn path(&self) -> Vec<Segment<'_>> {
         self.path_of(self.current)
     }
 
     /// The path from the start of the run to the end of a branch; empty where there is no such branch.
-    pub fn path_of(&self, branch: BranchId) -> Vec<Segment<'_, P>> {
+    pub fn path_of(&self, branch: BranchId) -> Vec<Segment<'_>> {
         let mut segments = Vec::new();
         let mut next = self.tip_of(branch).map(|tip| (branch, tip.steps()));
         while let Some((id, until)) = next {
@@ -79,24 +79,24 @@ impl<P: Protocol> Timeline<P> {
     }
 
     /// Where a step of the current path is recorded.
-    pub fn journal_of(&self, step: StepId) -> &Journal<P> {
+    pub fn journal_of(&self, step: StepId) -> &Journal {
         &self.branches[self.owner(self.current, step)].journal
     }
 
     /// Where a step of a branch's path is recorded; `None` where there is no such branch.
-    pub fn journal_on(&self, branch: BranchId, step: StepId) -> Option<&Journal<P>> {
+    pub fn journal_on(&self, branch: BranchId, step: StepId) -> Option<&Journal> {
         self.tip_of(branch)?;
         Some(&self.branches[self.owner(branch, step)].journal)
     }
 
     /// The edit that a step of a branch's path is, if it is one.
-    pub fn edit_on(&self, branch: BranchId, step: StepId) -> Option<&Edit<P>> {
+    pub fn edit_on(&self, branch: BranchId, step: StepId) -> Option<&Edit> {
         self.tip_of(branch)?;
         self.edit_at(branch, step).map(|recorded| &recorded.edit)
     }
 
     /// The edits of the current path, in order, with their moments and steps.
-    pub fn edits(&self) -> impl Iterator<Item = (StepId, Moment, &Edit<P>)> {
+    pub fn edits(&self) -> impl Iterator<Item = (StepId, Moment, &Edit)> {
         let mut chain = Vec::new();
         let mut index = self.current.0 as usize;
         let mut until = StepId::NONE;

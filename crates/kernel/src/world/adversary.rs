@@ -7,11 +7,11 @@
 //! What a message would do depends on nothing but the nodes. So one that was put off is tried again only after some node
 //! has changed, and of several that are alike only the first: what waits costs nothing, however long it waits.
 
-use super::World;
+use super::AnyWorld;
 use crate::journal::{Journal, StepKind};
 use crate::queue::{Scheduled, What};
 use crate::slab::Slab;
-use crate::{Body, Fact, Fate, Flight, MS, Protocol, StepId, Time};
+use crate::{Body, Fact, Fate, Flight, MS, StepId, Time};
 
 /// How long a message that would decide is put off at a time.
 const PUT_OFF: Time = 20 * MS;
@@ -27,14 +27,14 @@ pub(super) struct Withheld {
     is_due: bool,
 }
 
-impl<P: Protocol> World<P> {
+impl AnyWorld {
     /// Whether the adversary is at work.
     pub fn has_adversary(&self) -> bool {
         self.core.adversary
     }
 
     /// Puts off a message that has just come if it would decide; whether it did.
-    pub(super) fn put_off(&mut self, slot: u32, journal: &mut Journal<P>) -> bool {
+    pub(super) fn put_off(&mut self, slot: u32, journal: &mut Journal) -> bool {
         let now = self.core.time;
         if !self.withhold(slot, now) {
             return false;
@@ -111,10 +111,10 @@ impl<P: Protocol> World<P> {
     }
 
     /// Tries what the delivery of a message leads to, in a copy of the world in which nothing else travels.
-    fn would_decide(&self, flight: &Flight<P>, at: Time) -> bool {
-        let Some(decided) = P::DECIDED else { return false };
+    fn would_decide(&self, flight: &Flight, at: Time) -> bool {
+        let Some(decided) = self.manners.decided else { return false };
         let is_decided = |world: &Self| world.core.reached >> decided & 1 == 1;
-        let travels = matches!(flight.fate, Fate::Travelling) && matches!(flight.body, Body::Peer(_));
+        let travels = matches!(flight.fate, Fate::Travelling) && matches!(flight.body, Body::Peer { .. });
         if !travels || is_decided(self) {
             return false;
         }

@@ -1,13 +1,12 @@
 //! Edits: checked first, then applied whole.
 
-use super::World;
+use super::AnyWorld;
 use crate::journal::{Journal, MarkKind, StepKind};
 use crate::network::{GROUPS_MAX, Network};
 use crate::{
     ClientState, DiskFate, Edit, Fact, Fate, Latency, MessageAct, MessageId, OpKind, PPM, Ppm, ProcessId,
-    ProcessStatus, Protocol, RuleState, StepId, Target, Time, Workload,
+    ProcessStatus, RuleState, StepId, Target, Time, Workload,
 };
-use core::hash::Hash;
 use std::rc::Rc;
 
 /// Why an edit cannot be applied. Nothing has changed then.
@@ -64,23 +63,23 @@ const FAR: Time = Latency::FAR;
 /// A storm has at most so many faults.
 const FAULTS_MAX: u32 = 10_000;
 
-impl<P: Protocol> World<P> {
+impl AnyWorld {
     /// Does something to the run at this instant; the edit is a step of its own.
-    pub fn apply(&mut self, edit: &Edit<P>, journal: &mut Journal<P>) -> Result<(), EditError> {
+    pub fn apply(&mut self, edit: &Edit, journal: &mut Journal) -> Result<(), EditError> {
         self.check(edit)?;
         self.free_withheld();
         let actor = self.actor(edit);
         let number = self.core.edits;
         self.core.edits += 1;
         self.begin(journal, StepKind::Edit, StepId::NONE, actor, actor, number, 0);
-        edit.hash(&mut self.core.digest);
+        edit.fold(&mut self.core.digest);
         self.perform(edit, journal);
         self.close(journal);
         Ok(())
     }
 
     /// Whether an edit could be applied now.
-    pub fn check(&self, edit: &Edit<P>) -> Result<(), EditError> {
+    pub fn check(&self, edit: &Edit) -> Result<(), EditError> {
         if self.core.halted.is_some() {
             return Err(EditError::Halted);
         }
@@ -130,7 +129,7 @@ impl<P: Protocol> World<P> {
             }
             Edit::Loss(ratio) | Edit::Duplication(ratio) | Edit::Reordering(ratio) => probability(*ratio),
             Edit::Tune(parameter, setting) => {
-                let known = P::PARAMETERS.get(usize::from(*parameter)).filter(|known| known.kind.accepts(setting));
+                let known = self.machines.parameter(*parameter).filter(|kind| kind.accepts(setting));
                 known.map(|_| ()).ok_or(EditError::NoSuchParameter(*parameter))
             }
             Edit::Message(id, act) => self.check_message(*id, *act),
@@ -183,7 +182,7 @@ impl<P: Protocol> World<P> {
         let drawn = |(weight, kind): (&u8, OpKind)| (*weight > 0).then_some(kind);
         let mut kinds = workload.weights.iter().zip(OpKind::MIXED).filter_map(drawn).peekable();
         kinds.peek().ok_or(EditError::OutOfRange)?;
-        let missing = kinds.find(|kind| P::operation(*kind, 0, 1).is_none());
+        let missing = kinds.find(|kind| self.operation(*kind, 0, 1).is_none());
         missing.map_or(Ok(()), |kind| Err(EditError::NoSuchOperation(kind)))
     }
 
@@ -203,12 +202,12 @@ impl<P: Protocol> World<P> {
     /// Whether somebody who may leave and join takes part: clients may always, nodes where the protocol permits it.
     fn takes_part(&self, id: ProcessId) -> Result<bool, EditError> {
         let process = self.process(id).ok_or(EditError::NoSuchProcess(id))?;
-        let may = P::IS_OPEN || id.0 >= self.core.nodes;
+        let may = self.is_open() || id.0 >= self.core.nodes;
         may.then_some(process.status != ProcessStatus::Absent).ok_or(EditError::IsClosed)
     }
 
     /// A client that has not left.
-    fn present(&self, id: ProcessId) -> Result<&ClientState<P>, EditError> {
+    fn present(&self, id: ProcessId) -> Result<&ClientState, EditError> {
         let client = self.client(id).ok_or(EditError::NotAClient(id))?;
         let is_there = self.core.processes[id].status != ProcessStatus::Absent;
         is_there.then_some(client).ok_or(EditError::IsAbsent(id))
@@ -232,7 +231,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn actor(&self, edit: &Edit<P>) -> ProcessId {
+    fn actor(&self, edit: &Edit) -> ProcessId {
         match edit {
             Edit::Crash(node, _)
             | Edit::Restart(node)
@@ -272,7 +271,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn perform(&mut self, edit: &Edit<P>, journal: &mut Journal<P>) {
+    fn perform(&mut self, edit: &Edit, journal: &mut Journal) {
         match edit {
             Edit::Crash(node, disk) => self.crash(*node, *disk, journal),
             Edit::Restart(node) => self.restart(*node, journal),
@@ -315,7 +314,7 @@ impl<P: Protocol> World<P> {
                 self.invoke(*client, op.clone(), *target, journal);
             }
             Edit::Tune(parameter, setting) => {
-                P::PARAMETERS[usize::from(*parameter)].set(Rc::make_mut(&mut self.config), setting);
+                self.machines.tune(*parameter, setting);
                 self.tell(journal, MarkKind::Network, "kernel.tuned", ProcessId(0));
             }
             Edit::Message(id, act) => {
@@ -338,7 +337,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn change_network(&mut self, edit: &Edit<P>, journal: &mut Journal<P>) {
+    fn change_network(&mut self, edit: &Edit, journal: &mut Journal) {
         let (nodes, processes) = (self.core.nodes, self.core.processes.len());
         let network: &mut Network = Rc::make_mut(&mut self.core.network);
         let (key, from, to) = match edit {
@@ -406,11 +405,11 @@ impl<P: Protocol> World<P> {
         journal.note(self.core.current(), from, Some(MarkKind::Network), key, &facts);
     }
 
-    pub(super) fn tell(&mut self, journal: &mut Journal<P>, mark: MarkKind, key: &'static str, process: ProcessId) {
+    pub(super) fn tell(&mut self, journal: &mut Journal, mark: MarkKind, key: &'static str, process: ProcessId) {
         journal.note(self.core.current(), process, Some(mark), key, &[("node", Fact::Process(process))]);
     }
 
-    fn tell_message(&mut self, journal: &mut Journal<P>, act: MessageAct, id: MessageId) {
+    fn tell_message(&mut self, journal: &mut Journal, act: MessageAct, id: MessageId) {
         let key = match act {
             MessageAct::Drop => "kernel.message.dropped",
             MessageAct::Hold => "kernel.message.held",

@@ -1,17 +1,16 @@
 //! What clients do when they ask: invoke, follow redirects, retry with the same serial number, give up.
 
-use super::World;
+use super::AnyWorld;
 use crate::client::Pending;
 use crate::journal::{Journal, MarkKind, OperationEvent, OperationStage, StepKind};
 use crate::queue::What;
-use crate::{Answer, Body, Outcome, ProcessId, ProcessStatus, Protocol, Request, StepId};
-use core::hash::Hash;
+use crate::{Answer, Body, Opaque, Outcome, ProcessId, ProcessStatus, StepId};
 
 /// The queue entry of a timer that is not armed.
 pub(super) const UNARMED: u32 = u32::MAX;
 
-impl<P: Protocol> World<P> {
-    pub(super) fn pending_of(&self, client: ProcessId) -> Option<&Pending<P>> {
+impl AnyWorld {
+    pub(super) fn pending_of(&self, client: ProcessId) -> Option<&Pending> {
         self.client(client)?.pending.as_ref()
     }
 
@@ -20,9 +19,9 @@ impl<P: Protocol> World<P> {
     }
 
     /// Invokes an operation, or queues it behind the one that the client waits for.
-    pub(super) fn invoke(&mut self, client: ProcessId, op: P::Op, target: Option<ProcessId>, journal: &mut Journal<P>) {
+    pub(super) fn invoke(&mut self, client: ProcessId, op: Opaque, target: Option<ProcessId>, journal: &mut Journal) {
         let slot = self.slot(client);
-        op.hash(&mut self.core.digest);
+        op.fold(&mut self.core.digest);
         self.clients[slot].queue.push_back((op, target));
         if self.clients[slot].pending.is_none() {
             self.begin_operation(client, journal);
@@ -30,7 +29,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// A client leaves: it asks nothing more, and never learns what became of what it asked last.
-    pub(super) fn dismiss(&mut self, client: ProcessId, journal: &mut Journal<P>) {
+    pub(super) fn dismiss(&mut self, client: ProcessId, journal: &mut Journal) {
         self.set_workload(client, None);
         let slot = self.slot(client);
         self.clients[slot].queue.clear();
@@ -42,17 +41,17 @@ impl<P: Protocol> World<P> {
     }
 
     /// A client comes, or comes back.
-    pub(super) fn welcome(&mut self, client: ProcessId, journal: &mut Journal<P>) {
+    pub(super) fn welcome(&mut self, client: ProcessId, journal: &mut Journal) {
         self.core.process_mut(client).status = ProcessStatus::Up;
         self.tell(journal, MarkKind::Client, "kernel.client_joined", client);
     }
 
     /// Begins the next queued operation, if there is one.
-    fn begin_operation(&mut self, client: ProcessId, journal: &mut Journal<P>) {
+    fn begin_operation(&mut self, client: ProcessId, journal: &mut Journal) {
         let slot = self.slot(client);
         let state = &mut self.clients[slot];
-        let Some((mut op, target)) = state.queue.pop_front() else { return };
-        P::recall(&state.memory, &mut op);
+        let Some((op, target)) = state.queue.pop_front() else { return };
+        let op = self.machines.recall(slot, op);
         state.target = target.unwrap_or(state.target);
         // As long as nobody answers, the search for somebody who does goes on from one operation to the next.
         if target.is_some() || state.silent.is_empty() {
@@ -88,10 +87,10 @@ impl<P: Protocol> World<P> {
         pending.attempts += 1;
         pending.cause = self.core.current();
         pending.retry = retry;
-        let request = Request { client, serial: state.serial, op: pending.op.clone() };
+        let request = Body::Request { serial: state.serial, op: pending.op.clone() };
         let target = state.target;
         pending.asked = target;
-        self.send(client, target, Body::Request(request));
+        self.send(client, target, request);
     }
 
     /// The step that a client's patience is counted from.
@@ -114,7 +113,8 @@ impl<P: Protocol> World<P> {
         let next = self.next_target(client);
         let state = &self.clients[self.slot(client)];
         let Some(pending) = &state.pending else { return next };
-        let is_led_back = !P::HAS_ONE_SERVER && pending.asked == state.target && pending.asked != state.chosen;
+        let is_led_back =
+            !self.manners.has_one_server && pending.asked == state.target && pending.asked != state.chosen;
         let runs_in_circles = pending.redirects >= u32::from(self.core.nodes) && next == state.chosen;
         let is_stuck = is_led_back && state.silences(pending.asked) > 1 || runs_in_circles;
         if is_stuck { self.after(state.chosen) } else { next }
@@ -124,8 +124,8 @@ impl<P: Protocol> World<P> {
         &mut self,
         client: ProcessId,
         serial: u32,
-        answer: Answer<P::Reply>,
-        journal: &mut Journal<P>,
+        answer: Answer<Opaque>,
+        journal: &mut Journal,
     ) {
         let next = self.next_target(client);
         let nodes = self.core.nodes;
@@ -146,7 +146,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    pub(super) fn retry(&mut self, client: ProcessId, journal: &mut Journal<P>) {
+    pub(super) fn retry(&mut self, client: ProcessId, journal: &mut Journal) {
         let cause = self.cause_of(client);
         self.begin(journal, StepKind::Client, cause, client, client, 0, 0);
         let next = self.next_choice(client);
@@ -165,18 +165,18 @@ impl<P: Protocol> World<P> {
         self.ask(client);
     }
 
-    pub(super) fn give_up(&mut self, client: ProcessId, journal: &mut Journal<P>) {
+    pub(super) fn give_up(&mut self, client: ProcessId, journal: &mut Journal) {
         let cause = self.cause_of(client);
         self.begin(journal, StepKind::Client, cause, client, client, 1, 0);
         self.end_operation(client, Outcome::Unknown, journal);
     }
 
-    fn end_operation(&mut self, client: ProcessId, outcome: Outcome<P::Reply>, journal: &mut Journal<P>) {
+    fn end_operation(&mut self, client: ProcessId, outcome: Outcome<Opaque>, journal: &mut Journal) {
         let slot = self.slot(client);
         let state = &mut self.clients[slot];
         let ended = state.pending.take();
         if let (Outcome::Ok(reply), Some(pending)) = (&outcome, &ended) {
-            P::remember(&mut state.memory, &pending.op, reply);
+            self.machines.remember(slot, &pending.op, reply);
         }
         let serial = state.serial;
         if !matches!(outcome, Outcome::Unknown) {

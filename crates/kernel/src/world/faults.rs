@@ -1,14 +1,14 @@
 //! What befalls nodes: crashes, pauses, slowness, wrong clocks, and the end of all that.
 
-use super::World;
+use super::AnyWorld;
 use crate::journal::{Journal, MarkKind};
 use crate::queue::{Scheduled, What};
-use crate::{DiskFate, Fact, Fate, ProcessId, ProcessStatus, Protocol, Time};
+use crate::{DiskFate, Fact, Fate, ProcessId, ProcessStatus, Time};
 use std::rc::Rc;
 
-impl<P: Protocol> World<P> {
+impl AnyWorld {
     /// Drops the node, its timers, and what waited for it; the disk as ordered.
-    pub(super) fn crash(&mut self, node: ProcessId, disk: DiskFate, journal: &mut Journal<P>) {
+    pub(super) fn crash(&mut self, node: ProcessId, disk: DiskFate, journal: &mut Journal) {
         self.stop(node, ProcessStatus::Crashed, disk);
         self.core.suffered.crashes = true;
         self.core.suffered.amnesia |= disk != DiskFate::Kept;
@@ -22,7 +22,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// A node takes part no longer, and takes its disk with it.
-    pub(super) fn leave(&mut self, node: ProcessId, journal: &mut Journal<P>) {
+    pub(super) fn leave(&mut self, node: ProcessId, journal: &mut Journal) {
         self.stop(node, ProcessStatus::Absent, DiskFate::Lost);
         self.core.processes.vacate(node);
         self.tell(journal, MarkKind::Fault, "kernel.left", node);
@@ -30,7 +30,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// A new node takes part from now on.
-    pub(super) fn join(&mut self, node: ProcessId, journal: &mut Journal<P>) {
+    pub(super) fn join(&mut self, node: ProcessId, journal: &mut Journal) {
         self.core.processes.absent -= 1;
         self.core.process_mut(node).status = ProcessStatus::Up;
         self.tell(journal, MarkKind::Fault, "kernel.joined", node);
@@ -56,14 +56,12 @@ impl<P: Protocol> World<P> {
         self.drop_unfinished(node);
         let process = self.core.process_mut(node);
         (process.serves_until, process.writes_until) = (now, now);
-        self.nodes[node.index()] = None;
         self.writing.retain(|writing| writing.node != node);
-        self.timers[node.index()].clear();
-        Rc::make_mut(&mut self.disks)[node.index()].crash(disk, now);
+        self.machines.stop(node, disk, now);
     }
 
     /// Ends a pause: what waited happens now, in the order in which it came; what is not due yet happens in its time.
-    pub(super) fn resume(&mut self, node: ProcessId, journal: &mut Journal<P>) {
+    pub(super) fn resume(&mut self, node: ProcessId, journal: &mut Journal) {
         let process = self.core.process_mut(node);
         process.status = ProcessStatus::Up;
         for entry in core::mem::take(&mut process.backlog) {
@@ -73,14 +71,17 @@ impl<P: Protocol> World<P> {
     }
 
     /// Sets a clock's rate. Timers that are armed fire when the clock has advanced by what is left of them.
-    pub(super) fn skew(&mut self, node: ProcessId, ppm: i32, journal: &mut Journal<P>) {
+    pub(super) fn skew(&mut self, node: ProcessId, ppm: i32, journal: &mut Journal) {
         self.core.suffered.delays |= ppm != 0;
         let now = self.core.time;
         let process = self.core.process_mut(node);
         let before = process.clone();
         process.set_skew(now, ppm);
         let after = process.clone();
-        for armed in self.timers[node.index()].iter_mut().filter(|armed| armed.fires_at > now) {
+        for place in 0..self.alarms(node).count() {
+            let Some(armed) = self.machines.alarm_mut(node, place).filter(|armed| armed.fires_at > now) else {
+                continue;
+            };
             let left = before.local_duration(armed.fires_at - now);
             armed.fires_at = now.saturating_add(after.real_duration(left));
             armed.sequence = self.core.queue.push(armed.fires_at, What::Timer(node));
@@ -91,19 +92,16 @@ impl<P: Protocol> World<P> {
 
     /// The armed timer that "time out" means: the first to fire of those that count, or the first of all.
     pub(super) fn leading_timer(&self, node: ProcessId) -> Option<usize> {
-        let armed = self.timers(node);
-        (0..armed.len()).min_by_key(|position| {
-            let armed = &armed[*position];
-            (!P::times_out(armed.timer), armed.fires_at, armed.sequence)
-        })
+        let armed = self.alarms(node).enumerate();
+        armed.min_by_key(|(_, armed)| (!armed.times_out, armed.fires_at, armed.sequence)).map(|(place, _)| place)
     }
 
-    pub(super) fn rearm(&mut self, node: ProcessId, after: Time, journal: &mut Journal<P>) {
+    pub(super) fn rearm(&mut self, node: ProcessId, after: Time, journal: &mut Journal) {
         let Some(position) = self.leading_timer(node) else { return };
         let fires_at = self.core.time + after;
         let sequence = self.core.queue.push(fires_at, What::Timer(node));
         let cause = self.core.current();
-        let armed = &mut self.timers[node.index()][position];
+        let Some(armed) = self.machines.alarm_mut(node, position) else { return };
         armed.fires_at = fires_at;
         armed.sequence = sequence;
         armed.cause = cause;
@@ -122,19 +120,19 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    pub(super) fn restart(&mut self, node: ProcessId, journal: &mut Journal<P>) {
+    pub(super) fn restart(&mut self, node: ProcessId, journal: &mut Journal) {
         self.core.process_mut(node).status = ProcessStatus::Up;
         self.tell(journal, MarkKind::Fault, "kernel.restarted", node);
         self.start(node, journal);
     }
 
-    pub(super) fn pause(&mut self, node: ProcessId, journal: &mut Journal<P>) {
+    pub(super) fn pause(&mut self, node: ProcessId, journal: &mut Journal) {
         self.core.suffered.delays = true;
         self.core.process_mut(node).status = ProcessStatus::Paused;
         self.tell(journal, MarkKind::Fault, "kernel.paused", node);
     }
 
-    pub(super) fn slow(&mut self, node: ProcessId, time: Time, journal: &mut Journal<P>) {
+    pub(super) fn slow(&mut self, node: ProcessId, time: Time, journal: &mut Journal) {
         self.core.suffered.delays |= time > 0;
         self.core.process_mut(node).slow = time;
         self.tell_time(journal, if time == 0 { "kernel.slow.ended" } else { "kernel.slow" }, node, time);
@@ -149,10 +147,7 @@ impl<P: Protocol> World<P> {
         };
         let came_at = |entry: Scheduled| match entry.what {
             What::Flight(slot) => self.flights.get(slot).map(|flight| flight.arrives_at),
-            What::Timer(_) => {
-                let armed = self.timers[node.index()].iter().find(|armed| armed.sequence == entry.sequence);
-                armed.map(|armed| armed.fires_at)
-            }
+            What::Timer(_) => self.machines.scheduled(node, entry.sequence).map(|armed| armed.fires_at),
             What::Retry(_)
             | What::GiveUp(_)
             | What::Arrival(_)
@@ -175,13 +170,13 @@ impl<P: Protocol> World<P> {
         self.core.queue = queue;
     }
 
-    pub(super) fn slow_disk(&mut self, node: ProcessId, time: Time, journal: &mut Journal<P>) {
+    pub(super) fn slow_disk(&mut self, node: ProcessId, time: Time, journal: &mut Journal) {
         self.core.suffered.delays |= time > 0;
         self.core.process_mut(node).disk_delay = time;
         self.tell_time(journal, if time == 0 { "kernel.slow_disk.ended" } else { "kernel.slow_disk" }, node, time);
     }
 
-    pub(super) fn jump(&mut self, node: ProcessId, by: i64, journal: &mut Journal<P>) {
+    pub(super) fn jump(&mut self, node: ProcessId, by: i64, journal: &mut Journal) {
         self.core.suffered.delays = true;
         let now = self.core.time;
         self.core.process_mut(node).jump(now, by);
@@ -189,13 +184,13 @@ impl<P: Protocol> World<P> {
         self.tell_time(journal, key, node, by.unsigned_abs());
     }
 
-    fn tell_time(&mut self, journal: &mut Journal<P>, key: &'static str, node: ProcessId, time: Time) {
+    fn tell_time(&mut self, journal: &mut Journal, key: &'static str, node: ProcessId, time: Time) {
         let facts = [("node", Fact::Process(node)), ("time", Fact::Time(time))];
         journal.note(self.core.current(), node, Some(MarkKind::Fault), key, &facts);
     }
 
     /// Ends every fault. What the dials set, such as loss, stays.
-    pub(super) fn calm(&mut self, journal: &mut Journal<P>) {
+    pub(super) fn calm(&mut self, journal: &mut Journal) {
         self.set_storm(None, journal);
         self.core.adversary = false;
         Rc::make_mut(&mut self.core.network).heal();

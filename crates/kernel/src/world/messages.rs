@@ -1,11 +1,11 @@
 //! What somebody does to one message in flight.
 
-use super::World;
+use super::AnyWorld;
 use crate::queue::What;
-use crate::{Fate, MessageAct, ProcessId, Protocol, Time};
+use crate::{Fate, MessageAct, ProcessId, Time};
 use std::rc::Rc;
 
-impl<P: Protocol> World<P> {
+impl AnyWorld {
     /// Acts on the oldest such message, or on the next one sent; only one that is held can be released.
     pub(super) fn act_on_next(&mut self, from: ProcessId, to: ProcessId, kind: Option<u8>, act: MessageAct) {
         let releases = act == MessageAct::Release;
@@ -58,7 +58,7 @@ impl<P: Protocol> World<P> {
             }
             MessageAct::Duplicate => {
                 let (from, to, id, body) = (flight.from, flight.to, flight.id, flight.body.clone());
-                let transit = self.core.transit(from, to, 0, body.latency(&self.config));
+                let transit = self.transit(from, to, 0, &body);
                 self.launch(from, to, transit, Some(id), body);
             }
         }

@@ -1,4 +1,4 @@
-//! [`World`]: one run at one instant, and how it goes on.
+//! [`AnyWorld`]: one run at one instant, and how it goes on.
 
 mod adversary;
 mod apply;
@@ -9,6 +9,7 @@ mod messages;
 mod setup;
 mod step;
 mod storm;
+mod typed;
 mod workload;
 mod writing;
 
@@ -16,134 +17,109 @@ use crate::Map;
 use crate::client::ClientState;
 use crate::core::{Core, Counters, Finding, Limit, Suffered};
 use crate::cx::Outbox;
-use crate::disk::Disk;
 use crate::journal::{Journal, MarkKind};
 use crate::process::Process;
 use crate::queue::{Scheduled, What};
 use crate::slab::{Flight, Slab};
 pub use apply::EditError;
 pub use setup::{Setup, SetupError};
+pub use typed::World;
 
-use crate::{Chooser, Fact, Moment, Network, Observation, ProcessId, Protocol, Question, StepId, Time, Verdict};
-use smallvec::SmallVec;
+use crate::machines::{Machines, Writing};
+use crate::{
+    Alarm, Chooser, ClientPolicy, Fact, Moment, Network, OpKind, Opaque, ProcessId, Question, StepId, Time, Verdict,
+};
+use core::any::Any;
 use std::rc::Rc;
 
-/// A timer that is armed.
-#[derive(Clone, Copy, Debug)]
-pub struct ArmedTimer<T> {
-    /// Which.
-    pub timer: T,
-    /// When it was armed.
-    pub armed_at: Time,
-    /// When it fires.
-    pub fires_at: Time,
-    /// The step that armed it.
-    pub cause: StepId,
-    /// Message delays that led to that step: see [`Flight::delays`].
-    pub delays: u16,
-    pub(crate) sequence: u32,
-}
-
-/// The timers of a node, which seldom has more than two: those lie in the world itself, so that copies of it are quick.
-type Timers<T> = SmallVec<[ArmedTimer<T>; 2]>;
-
-/// One run at one instant.
-pub struct World<P: Protocol> {
+/// One run at one instant, whatever its protocol.
+pub struct AnyWorld {
     core: Core,
-    config: Rc<P::Config>,
-    nodes: Vec<Option<Rc<P::Node>>>,
-    /// Shared by copies of the world until somebody writes.
-    disks: Rc<Vec<Disk<P>>>,
-    timers: Vec<Timers<P::Timer>>,
-    flights: Slab<P>,
+    machines: Box<dyn Machines>,
+    manners: Manners,
+    flights: Slab,
     /// What the adversary has put off, by fingerprint.
     withheld: Map<u64, adversary::Withheld>,
-    clients: Vec<ClientState<P>>,
+    clients: Vec<ClientState>,
     /// The steps that wait for a slow disk, in order.
-    writing: Vec<writing::Writing<P>>,
-    monitor: Rc<P::Monitor>,
-    outbox: Outbox<P>,
+    writing: Vec<Writing>,
+    outbox: Outbox,
     verdict: Verdict,
 }
 
-impl<P: Protocol> Clone for World<P> {
+/// The constants of the [`crate::Protocol`].
+#[derive(Clone, Copy)]
+struct Manners {
+    decided: Option<u8>,
+    has_one_server: bool,
+    is_open: bool,
+}
+
+impl Clone for AnyWorld {
     /// Shares node states, disks and the monitor; the scratch buffers start empty.
     fn clone(&self) -> Self {
         Self { withheld: self.withheld.clone(), ..self.with_flights(self.flights.clone()) }
     }
 }
 
-impl<P: Protocol> World<P> {
+impl AnyWorld {
     /// A copy in which other messages are in flight.
-    fn with_flights(&self, flights: Slab<P>) -> Self {
+    fn with_flights(&self, flights: Slab) -> Self {
         Self {
             core: self.core.clone(),
-            config: Rc::clone(&self.config),
-            nodes: self.nodes.clone(),
-            disks: Rc::clone(&self.disks),
-            timers: self.timers.clone(),
+            machines: self.machines.copy(),
+            manners: self.manners,
             flights,
             withheld: Map::new(),
             clients: self.clients.clone(),
             writing: self.writing.clone(),
-            monitor: Rc::clone(&self.monitor),
             outbox: Outbox::default(),
             verdict: Verdict::default(),
         }
     }
-}
 
-impl<P: Protocol> World<P> {
     /// The start of a run, with every node booted; the boots are its first steps.
-    pub fn new(setup: &Setup<P>, journal: &mut Journal<P>) -> Result<Self, SetupError> {
-        Self::with_chooser(setup, Chooser::seeded(setup.seed), journal)
-    }
-
-    /// As [`World::new`], with another source of decisions.
-    pub fn with_chooser(setup: &Setup<P>, chooser: Chooser, journal: &mut Journal<P>) -> Result<Self, SetupError> {
-        setup.check()?;
-        let count = usize::from(setup.nodes);
-        let mut disks = vec![P::Durable::default(); count];
-        for (node, directive) in &setup.directives {
-            P::prepare(&mut disks[node.index()], directive);
-        }
+    fn new(
+        core: Core,
+        machines: Box<dyn Machines>,
+        manners: Manners,
+        policy: ClientPolicy,
+        journal: &mut Journal,
+    ) -> Self {
+        let (nodes, clients) = (core.nodes, core.processes.len() - usize::from(core.nodes));
         let client = |number: u16| ClientState {
-            target: ProcessId(number % setup.nodes),
+            target: ProcessId(number % nodes),
             serial: 0,
             answered: 0,
             pending: None,
-            chosen: ProcessId(number % setup.nodes),
+            chosen: ProcessId(number % nodes),
             silent: Vec::new(),
             queue: std::collections::VecDeque::new(),
-            policy: setup.policy,
+            policy,
             workload: None,
             left: None,
             arrival: clients::UNARMED,
-            memory: P::Memory::default(),
         };
         let mut world = Self {
-            core: Core::new(setup.nodes, setup.clients, setup.network.clone(), chooser, setup.mutants, setup.limits),
-            config: Rc::new(setup.config.clone()),
-            nodes: vec![None; count],
-            disks: Rc::new(disks.into_iter().map(Disk::new).collect()),
-            timers: vec![Timers::new(); count],
+            core,
+            machines,
+            manners,
             flights: Slab::default(),
             withheld: Map::new(),
-            clients: (0..setup.clients).map(client).collect(),
+            clients: (0..).take(clients).map(client).collect(),
             writing: Vec::new(),
-            monitor: Rc::default(),
             outbox: Outbox::default(),
             verdict: Verdict::default(),
         };
-        for node in (0..setup.nodes).map(ProcessId) {
+        for node in (0..nodes).map(ProcessId) {
             world.boot(node, journal);
         }
         world.close(journal);
-        Ok(world)
+        world
     }
 
     /// Processes everything up to a moment; the clock then stands at its time.
-    pub fn run_to(&mut self, moment: Moment, journal: &mut Journal<P>) {
+    pub fn run_to(&mut self, moment: Moment, journal: &mut Journal) {
         while self.is_due(moment) && self.step(journal) {}
         self.core.time = self.core.time.max(moment.time);
     }
@@ -166,7 +142,7 @@ impl<P: Protocol> World<P> {
         if self.core.last.0 == time { self.core.last.1 } else { 0 }
     }
 
-    /// The position of this instant: what [`World::run_to`] needs to come here again.
+    /// The position of this instant: what [`AnyWorld::run_to`] needs to come here again.
     pub fn moment(&self) -> Moment {
         let ties = match self.next_time() {
             Some(next) if next == self.core.time => self.ties_at(next),
@@ -230,9 +206,19 @@ impl<P: Protocol> World<P> {
         self.core.halted
     }
 
-    /// Parameters as they are now.
-    pub fn config(&self) -> &P::Config {
-        &self.config
+    /// Parameters as they are now, as the protocol's [`crate::Protocol::Config`].
+    pub fn any_config(&self) -> Rc<dyn Any> {
+        self.machines.config()
+    }
+
+    /// An operation of a workload; none if the protocol's clients cannot ask that.
+    pub fn operation(&self, kind: OpKind, key: u32, value: i64) -> Option<Opaque> {
+        self.machines.operation(kind, key, value)
+    }
+
+    /// Whether nodes may leave and join: see [`crate::Protocol::IS_OPEN`].
+    pub fn is_open(&self) -> bool {
+        self.manners.is_open
     }
 
     /// The network as it is now.
@@ -245,13 +231,13 @@ impl<P: Protocol> World<P> {
         self.core.nodes
     }
 
-    /// How many nodes take part: see [`Protocol::IS_OPEN`].
+    /// How many nodes take part: see [`crate::Protocol::IS_OPEN`].
     pub fn members(&self) -> u16 {
         self.core.nodes - self.core.processes.absent
     }
 
     /// Every process.
-    pub fn process_ids(&self) -> impl Iterator<Item = ProcessId> + use<P> {
+    pub fn process_ids(&self) -> impl Iterator<Item = ProcessId> + use<> {
         let count = u16::try_from(self.core.processes.len()).unwrap_or(u16::MAX);
         (0..count).map(ProcessId)
     }
@@ -261,41 +247,19 @@ impl<P: Protocol> World<P> {
         self.core.processes.get(id)
     }
 
-    /// A node's state, unless it is down.
-    pub fn node(&self, id: ProcessId) -> Option<&P::Node> {
-        self.nodes.get(id.index())?.as_deref()
-    }
-
-    /// A node's stable storage.
-    pub fn disk(&self, id: ProcessId) -> Option<&P::Durable> {
-        self.disks.get(id.index()).map(|disk| &**disk.contents())
-    }
-
     /// A node's armed timers.
-    pub fn timers(&self, id: ProcessId) -> &[ArmedTimer<P::Timer>] {
-        self.timers.get(id.index()).map_or(&[], SmallVec::as_slice)
+    pub fn alarms(&self, id: ProcessId) -> impl Iterator<Item = &Alarm> {
+        (0..).map_while(move |place| self.machines.alarm(id, place))
     }
 
     /// The messages in flight.
-    pub fn flights(&self) -> impl Iterator<Item = &Flight<P>> {
+    pub fn flights(&self) -> impl Iterator<Item = &Flight> {
         self.flights.iter()
     }
 
     /// A client's state.
-    pub fn client(&self, id: ProcessId) -> Option<&ClientState<P>> {
+    pub fn client(&self, id: ProcessId) -> Option<&ClientState> {
         self.clients.get(id.index().checked_sub(usize::from(self.core.nodes))?)
-    }
-
-    /// What judges the properties.
-    pub fn monitor(&self) -> &P::Monitor {
-        &self.monitor
-    }
-
-    /// The world as properties see it, as if `changed` had just made a step.
-    pub fn observation(&self, changed: ProcessId) -> Observation<'_, P> {
-        let time = self.core.time;
-        let (processes, config) = (&self.core.processes, &*self.config);
-        Observation { nodes: &self.nodes, processes, clients: &self.clients, changed, time, made_at: time, config }
     }
 
     /// Whether a rule is switched off, by its number.
@@ -320,15 +284,15 @@ impl<P: Protocol> World<P> {
 
     /// A rough size in memory, in bytes, of a copy that shares nothing.
     pub(crate) fn weight(&self) -> usize {
-        let nodes = self.nodes.len() * (size_of::<P::Node>() + size_of::<P::Durable>() + size_of::<Timers<P::Timer>>());
-        nodes + self.flights.len() * size_of::<Flight<P>>() + self.core.queue.len() * size_of::<Scheduled>() + 512
+        let nodes = self.machines.weight(self.flights.len());
+        nodes + self.flights.len() * size_of::<Flight>() + self.core.queue.len() * size_of::<Scheduled>() + 512
     }
 
     /// Whether a queue entry is no longer meant: its message was moved, its timer re-armed.
     fn is_stale(&self, entry: Scheduled) -> bool {
         match entry.what {
             What::Flight(slot) => self.flights.get(slot).is_none_or(|flight| flight.sequence != entry.sequence),
-            What::Timer(node) => !self.timers[node.index()].iter().any(|armed| armed.sequence == entry.sequence),
+            What::Timer(node) => self.machines.scheduled(node, entry.sequence).is_none(),
             What::Retry(client) => self.pending_of(client).is_none_or(|pending| pending.retry != entry.sequence),
             What::GiveUp(client) => self.pending_of(client).is_none_or(|pending| pending.give_up != entry.sequence),
             What::Arrival(client) => self.client(client).is_none_or(|state| state.arrival != entry.sequence),
@@ -388,7 +352,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Ends a step: the next event comes to the head of the queue, and a limit that was reached is told.
-    fn close(&mut self, journal: &mut Journal<P>) {
+    fn close(&mut self, journal: &mut Journal) {
         if !self.withheld.is_empty() {
             self.reconsider();
         }

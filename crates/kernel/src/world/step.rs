@@ -1,19 +1,16 @@
 //! One event: taken from the queue, handled by its process, its effects applied, its properties judged.
 
-use super::{ArmedTimer, World};
-use crate::core::{Limit, Transit};
-use crate::cx::Cx;
+use super::AnyWorld;
+use crate::core::Transit;
 use crate::journal::{Begin, Journal, MarkKind, StepKind};
+use crate::machines::{Around, Input, Seen, Writing};
 use crate::queue::What;
-use crate::{
-    Body, Event, Fact, Fate, Flight, MessageId, Observation, ProcessId, ProcessStatus, Protocol, StepId, Time,
-};
-use core::hash::Hash;
+use crate::{ArmedTimer, Body, Fact, Fate, Flight, MessageId, ProcessId, ProcessStatus, StepId};
 use std::rc::Rc;
 
-impl<P: Protocol> World<P> {
+impl AnyWorld {
     /// Processes the next event; `false` when there is none, or a limit ended the run.
-    pub fn step(&mut self, journal: &mut Journal<P>) -> bool {
+    pub fn step(&mut self, journal: &mut Journal) -> bool {
         if self.core.halted.is_some() {
             return false;
         }
@@ -36,32 +33,21 @@ impl<P: Protocol> World<P> {
     }
 
     /// Boots a node at the start of the run.
-    pub(super) fn boot(&mut self, node: ProcessId, journal: &mut Journal<P>) {
+    pub(super) fn boot(&mut self, node: ProcessId, journal: &mut Journal) {
         self.begin(journal, StepKind::Boot, StepId::NONE, node, node, u32::from(node.0), 0);
         self.start(node, journal);
         journal.end();
     }
 
     /// Runs the protocol's start on a node that is down.
-    pub(super) fn start(&mut self, id: ProcessId, journal: &mut Journal<P>) {
-        let disk = Rc::clone(self.disks[id.index()].contents());
-        let mut cx = Cx {
-            me: id,
-            config: &*self.config,
-            core: &mut self.core,
-            outbox: &mut self.outbox,
-            journal: &mut *journal,
-        };
-        let node = P::start(&mut cx, &disk);
-        drop(disk);
-        self.nodes[id.index()] = Some(Rc::new(node));
-        self.settle(id, None, journal);
+    pub(super) fn start(&mut self, id: ProcessId, journal: &mut Journal) {
+        self.handle(id, Input::Boot, journal);
     }
 
     #[expect(clippy::too_many_arguments, reason = "these are the columns of a step record")]
     pub(super) fn begin(
         &mut self,
-        journal: &mut Journal<P>,
+        journal: &mut Journal,
         kind: StepKind,
         cause: StepId,
         actor: ProcessId,
@@ -74,7 +60,7 @@ impl<P: Protocol> World<P> {
         journal.begin(Begin { time: self.core.time, cause, kind, detail, actor, peer, item });
     }
 
-    pub(super) fn end_flight(&mut self, slot: u32, journal: &mut Journal<P>) {
+    pub(super) fn end_flight(&mut self, slot: u32, journal: &mut Journal) {
         let Some(flight) = self.flights.take(slot) else { return };
         let reason = match flight.fate {
             Fate::Doomed { wall: true, .. } => Some("kernel.lost.wall"),
@@ -89,11 +75,11 @@ impl<P: Protocol> World<P> {
         self.begin(journal, StepKind::Deliver, cause, to, from, id.0, body.kind());
         self.core.counters.delivered += 1;
         match body {
-            Body::Peer(message) => {
+            Body::Peer { message, .. } => {
                 self.core.delays = delays.saturating_add(1);
-                self.handle(to, Event::Message { from, message }, journal);
+                self.handle(to, Input::Message { from, message }, journal);
             }
-            Body::Request(request) => self.handle(to, Event::Client(request), journal),
+            Body::Request { serial, op } => self.handle(to, Input::Request { client: from, serial, op }, journal),
             Body::Response { serial, answer } => {
                 self.core.delays = delays;
                 self.on_response(to, serial, answer, journal);
@@ -102,7 +88,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Why a message cannot be delivered now, although nothing stopped it when it was sent.
-    fn obstacle(&self, flight: &Flight<P>) -> Option<&'static str> {
+    fn obstacle(&self, flight: &Flight) -> Option<&'static str> {
         if !self.core.network.passes(flight.from, flight.to) {
             return Some("kernel.lost.wall");
         }
@@ -113,7 +99,7 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    pub(super) fn lose(&mut self, flight: &Flight<P>, reason: &'static str, journal: &mut Journal<P>) {
+    pub(super) fn lose(&mut self, flight: &Flight, reason: &'static str, journal: &mut Journal) {
         let (from, to) = (flight.from, flight.to);
         let is_down = matches!(self.core.processes[to].status, ProcessStatus::Crashed | ProcessStatus::Absent);
         self.core.suffered.delays |= !is_down && from.0.max(to.0) < self.core.nodes;
@@ -123,114 +109,50 @@ impl<P: Protocol> World<P> {
         journal.note(step, to, None, reason, &[("from", Fact::Process(from)), ("to", Fact::Process(to))]);
     }
 
-    fn fire(&mut self, node: ProcessId, sequence: u32, journal: &mut Journal<P>) {
-        let armed = &mut self.timers[node.index()];
-        let Some(position) = armed.iter().position(|armed| armed.sequence == sequence) else { return };
-        let ArmedTimer { timer, cause, delays, .. } = armed.swap_remove(position);
+    fn fire(&mut self, node: ProcessId, sequence: u32, journal: &mut Journal) {
+        let Some(&ArmedTimer { cause, delays, .. }) = self.machines.scheduled(node, sequence) else { return };
         self.begin(journal, StepKind::Timer, cause, node, node, 0, 0);
         self.core.delays = delays;
-        timer.hash(&mut self.core.digest);
-        self.handle(node, Event::Timer(timer), journal);
+        self.handle(node, Input::Timer(sequence), journal);
     }
 
-    #[inline]
-    fn handle(&mut self, id: ProcessId, event: Event<P>, journal: &mut Journal<P>) {
+    /// A node takes a step. Its effects are applied in the order writes, timers, messages; the properties are judged once
+    /// the writes are done.
+    fn handle(&mut self, id: ProcessId, input: Input, journal: &mut Journal) {
         let before = self.before_writing(id);
-        let Some(node) = &mut self.nodes[id.index()] else { return };
-        let mut cx = Cx {
-            me: id,
-            config: &*self.config,
-            core: &mut self.core,
-            outbox: &mut self.outbox,
-            journal: &mut *journal,
-        };
-        P::step(&mut cx, Rc::make_mut(node), event);
-        self.settle(id, before, journal);
-    }
-
-    /// Applies the effects of a step in the order write, timers, messages; judges the properties once the writes are
-    /// done. `before` is the node before the step, if its disk is slow.
-    fn settle(&mut self, id: ProcessId, before: Option<Rc<P::Node>>, journal: &mut Journal<P>) {
-        let mut outbox = core::mem::take(&mut self.outbox);
-        if outbox.len() > self.core.limits.effects as usize {
-            self.core.halted = Some(Limit::Effects);
+        self.machines.run(Around { core: &mut self.core, outbox: &mut self.outbox, journal }, id, input);
+        if !self.outbox.sends.is_empty() {
+            let mut sends = core::mem::take(&mut self.outbox.sends);
+            self.core.counters.messages += sends.len() as u64;
+            self.core.counters.bytes += sends.iter().map(|(_, body)| u64::from(body.size())).sum::<u64>();
+            self.send_all(id, &mut sends);
+            self.outbox.sends = sends;
         }
-        if !outbox.writes.is_empty() {
-            self.persist(id, &mut outbox.writes);
+        if !self.outbox.replies.is_empty() {
+            let mut replies = core::mem::take(&mut self.outbox.replies);
+            self.send_all(id, &mut replies);
+            self.outbox.replies = replies;
         }
-        for (timer, fires_at) in outbox.timers.drain(..) {
-            self.arm(id, timer, fires_at);
-        }
-        for (to, message) in outbox.sends.drain(..) {
-            message.hash(&mut self.core.digest);
-            let body = Body::Peer(message);
-            self.core.counters.messages += 1;
-            self.core.counters.bytes += u64::from(body.size());
-            self.send(id, to, body);
-        }
-        for (client, serial, answer) in outbox.replies.drain(..) {
-            answer.hash(&mut self.core.digest);
-            self.send(id, client, Body::Response { serial, answer });
-        }
-        self.outbox = outbox;
         self.judge_when_written(id, before, journal);
     }
 
-    /// Performs the writes of a step. What the step sends leaves when they are done.
-    fn persist(&mut self, id: ProcessId, writes: &mut Vec<P::Write>) {
-        let now = self.core.time;
-        if self.core.processes[id].disk_delay > 0 {
-            let process = self.core.process_mut(id);
-            process.writes_until = now.max(process.writes_until) + process.disk_delay;
-        }
-        let done = now.max(self.core.processes[id].writes_until);
-        for write in writes.drain(..) {
-            write.hash(&mut self.core.digest);
-            Rc::make_mut(&mut self.disks)[id.index()].write(write, now, done);
-            self.core.counters.forced_writes += 1;
-        }
-    }
-
-    #[inline]
-    fn arm(&mut self, id: ProcessId, timer: P::Timer, fires_at: Option<Time>) {
-        let armed = &mut self.timers[id.index()];
-        let position = armed.iter().position(|armed| armed.timer == timer);
-        let Some(fires_at) = fires_at else {
-            if let Some(position) = position {
-                armed.swap_remove(position);
-            }
-            return;
-        };
-        self.core.digest.word(fires_at);
-        let sequence = self.core.queue.push(fires_at, What::Timer(id));
-        let (cause, delays) = (self.core.current(), self.core.delays);
-        let new = ArmedTimer { timer, armed_at: self.core.time, fires_at, cause, delays, sequence };
-        match position {
-            Some(position) => armed[position] = new,
-            None => armed.push(new),
+    fn send_all(&mut self, from: ProcessId, bodies: &mut Vec<(ProcessId, Body)>) {
+        for (to, body) in bodies.drain(..) {
+            body.fold(&mut self.core.digest);
+            self.send(from, to, body);
         }
     }
 
     /// Judges the properties after a change of that node.
-    pub(super) fn judge(&mut self, changed: ProcessId, journal: &mut Journal<P>) {
-        let config = Rc::clone(&self.config);
-        self.judge_step(changed, self.core.time, &config, journal);
+    pub(super) fn judge(&mut self, changed: ProcessId, journal: &mut Journal) {
+        self.judge_step(changed, None, journal);
     }
 
-    /// Judges the properties after a step that was made at that time and with these parameters.
-    pub(super) fn judge_step(
-        &mut self,
-        changed: ProcessId,
-        made_at: Time,
-        config: &P::Config,
-        journal: &mut Journal<P>,
-    ) {
+    /// The same after a step that may have waited for its disk.
+    pub(super) fn judge_step(&mut self, changed: ProcessId, late: Option<&Writing>, journal: &mut Journal) {
         self.core.changes += 1;
-        let known = if self.writing.is_empty() { None } else { Some(self.known_nodes()) };
-        let nodes = known.as_ref().unwrap_or(&self.nodes);
-        let (clients, processes, time) = (&self.clients[..], &self.core.processes, self.core.time);
-        let seen = Observation { nodes, processes, clients, changed, time, made_at, config };
-        P::observe(Rc::make_mut(&mut self.monitor), &seen, &mut self.verdict);
+        let seen = Seen { core: &self.core, clients: &self.clients, writing: &self.writing, changed, late };
+        self.machines.observe(&seen, &mut self.verdict);
         self.core.reached |= self.verdict.reached;
         let lost = core::mem::take(&mut self.verdict.lost);
         if lost > 0 {
@@ -249,8 +171,8 @@ impl<P: Protocol> World<P> {
     }
 
     /// Puts a message on the network.
-    pub(super) fn send(&mut self, from: ProcessId, to: ProcessId, body: Body<P>) {
-        let transit = self.core.transit(from, to, body.size(), body.latency(&self.config));
+    pub(super) fn send(&mut self, from: ProcessId, to: ProcessId, body: Body) {
+        let transit = self.transit(from, to, body.size(), &body);
         self.core.counters.sent += 1;
         self.core.digest.word(u64::from(to.0) << 48 ^ transit.arrives);
         let kind = body.kind();
@@ -267,13 +189,19 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Decides how a message of so many bytes travels.
+    #[inline]
+    pub(super) fn transit(&mut self, from: ProcessId, to: ProcessId, bytes: u32, body: &Body) -> Transit {
+        self.core.transit(from, to, bytes, body.message().and_then(|message| self.machines.latency(message)))
+    }
+
     pub(super) fn launch(
         &mut self,
         from: ProcessId,
         to: ProcessId,
         transit: Transit,
         copy_of: Option<MessageId>,
-        body: Body<P>,
+        body: Body,
     ) -> MessageId {
         let id = MessageId(self.core.next_message);
         self.core.next_message += 1;

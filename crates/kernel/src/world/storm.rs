@@ -1,11 +1,11 @@
 //! Faults that come by themselves: storms, and links that come and go.
 
-use super::World;
+use super::AnyWorld;
 use crate::journal::{Journal, MarkKind, StepKind};
 use crate::network::OVER;
 use crate::queue::What;
 use crate::storm::{Raging, Trouble};
-use crate::{DiskFate, Fact, MS, ProcessId, ProcessStatus, Protocol, Purpose, StepId, Storm, Time};
+use crate::{DiskFate, Fact, MS, ProcessId, ProcessStatus, Purpose, StepId, Storm, Time};
 use std::rc::Rc;
 
 /// How many kinds of faults a storm has.
@@ -20,9 +20,9 @@ const SKEW: (u64, u64) = (20_000, 200_000);
 /// The probability of loss while a storm's rain lasts, in parts per million.
 const RAIN: (u64, u64) = (100_000, 500_000);
 
-impl<P: Protocol> World<P> {
+impl AnyWorld {
     /// Makes a link come and go, beginning with its being gone.
-    pub(super) fn flap(&mut self, from: ProcessId, to: ProcessId, up: Time, down: Time, journal: &mut Journal<P>) {
+    pub(super) fn flap(&mut self, from: ProcessId, to: ProcessId, up: Time, down: Time, journal: &mut Journal) {
         let network = Rc::make_mut(&mut self.core.network);
         let place = network.flap(from, to, up, down);
         let sequence = self.core.queue.push(self.core.time + down, What::Flap(place));
@@ -31,7 +31,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// A flapping link comes or goes.
-    pub(super) fn turn_flap(&mut self, place: u32, journal: &mut Journal<P>) {
+    pub(super) fn turn_flap(&mut self, place: u32, journal: &mut Journal) {
         let Some(flap) = self.core.network.flap_at(place).copied() else { return };
         let cause = StepId::NONE;
         self.begin(journal, StepKind::Fault, cause, flap.from, flap.to, place, 0);
@@ -46,13 +46,13 @@ impl<P: Protocol> World<P> {
         journal.note(self.core.current(), flap.from, None, key, &facts);
     }
 
-    fn tell_link(&mut self, journal: &mut Journal<P>, key: &'static str, from: ProcessId, to: ProcessId) {
+    fn tell_link(&mut self, journal: &mut Journal, key: &'static str, from: ProcessId, to: ProcessId) {
         let facts = [("from", Fact::Process(from)), ("to", Fact::Process(to))];
         journal.note(self.core.current(), from, Some(MarkKind::Network), key, &facts);
     }
 
     /// Begins a storm, or ends it at once: what it had broken is then mended, too.
-    pub(super) fn set_storm(&mut self, storm: Option<Storm>, journal: &mut Journal<P>) {
+    pub(super) fn set_storm(&mut self, storm: Option<Storm>, journal: &mut Journal) {
         for (_, trouble) in core::mem::take(&mut self.core.storm.troubles) {
             self.end_trouble(trouble, journal);
         }
@@ -77,7 +77,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// The next fault of a storm begins. Each takes the same draws, whether it is possible or not.
-    pub(super) fn next_fault(&mut self, journal: &mut Journal<P>) {
+    pub(super) fn next_fault(&mut self, journal: &mut Journal) {
         let Raging { storm, since, left, .. } = self.core.storm;
         let nodes = u64::from(self.core.nodes);
         let mut draw = |low, high| self.core.chooser.range(Purpose::Faults, low, high);
@@ -103,7 +103,7 @@ impl<P: Protocol> World<P> {
         kind: u64,
         (one, other): (ProcessId, ProcessId),
         much: u64,
-        journal: &mut Journal<P>,
+        journal: &mut Journal,
     ) -> Option<Trouble> {
         let scale = |(low, high): (u64, u64)| low + (high - low) * much / 1_000;
         let process = &self.core.processes[one];
@@ -142,14 +142,14 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    fn rain(&mut self, ratio: u32, journal: &mut Journal<P>) {
+    fn rain(&mut self, ratio: u32, journal: &mut Journal) {
         Rc::make_mut(&mut self.core.network).loss = ratio;
         let facts = [("ppm", Fact::Number(i64::from(ratio)))];
         journal.note(self.core.current(), ProcessId(0), Some(MarkKind::Network), "kernel.rain", &facts);
     }
 
     /// Sets one node apart, or with it as many others as leave a majority together.
-    fn divide_at_random(&mut self, one: ProcessId, much: u64, journal: &mut Journal<P>) -> Option<Trouble> {
+    fn divide_at_random(&mut self, one: ProcessId, much: u64, journal: &mut Journal) -> Option<Trouble> {
         let nodes = u64::from(self.core.nodes);
         let most = (nodes - 1) / 2;
         if nodes < 2 || self.core.storm.storm.spares_majority && !self.can_spare(one) {
@@ -186,7 +186,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// A fault of a storm ends.
-    pub(super) fn relieve(&mut self, sequence: u32, journal: &mut Journal<P>) {
+    pub(super) fn relieve(&mut self, sequence: u32, journal: &mut Journal) {
         let troubles = &mut self.core.storm.troubles;
         let Some(place) = troubles.iter().position(|(entry, _)| *entry == sequence) else { return };
         let (_, trouble) = troubles.swap_remove(place);
@@ -201,7 +201,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// Ends a fault of a storm, unless somebody has ended it already.
-    fn end_trouble(&mut self, trouble: Trouble, journal: &mut Journal<P>) {
+    fn end_trouble(&mut self, trouble: Trouble, journal: &mut Journal) {
         let status = |world: &Self, node: ProcessId| world.core.processes[node].status;
         match trouble {
             Trouble::Crash(node) if status(self, node) == ProcessStatus::Crashed => self.restart(node, journal),

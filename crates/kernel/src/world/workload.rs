@@ -1,13 +1,13 @@
 //! What clients do by themselves: the operations of their workloads, one after the other.
 
-use super::World;
+use super::AnyWorld;
 use super::clients::UNARMED;
 use crate::journal::{Journal, StepKind};
 use crate::queue::What;
-use crate::{ClientPolicy, OpKind, Pace, ProcessId, Protocol, Purpose, Target, Workload};
+use crate::{ClientPolicy, OpKind, Pace, ProcessId, Purpose, Target, Workload};
 use std::rc::Rc;
 
-impl<P: Protocol> World<P> {
+impl AnyWorld {
     pub(super) fn set_patience(&mut self, client: ProcessId, policy: ClientPolicy) {
         let slot = self.slot(client);
         self.clients[slot].policy = policy;
@@ -42,7 +42,7 @@ impl<P: Protocol> World<P> {
     }
 
     /// The next operation of a workload is due.
-    pub(super) fn arrive(&mut self, client: ProcessId, journal: &mut Journal<P>) {
+    pub(super) fn arrive(&mut self, client: ProcessId, journal: &mut Journal) {
         let slot = self.slot(client);
         self.clients[slot].arrival = UNARMED;
         let Some(workload) = self.clients[slot].workload.clone() else { return };
@@ -66,7 +66,7 @@ impl<P: Protocol> World<P> {
         };
         self.core.last_value += 1;
         let value = self.core.last_value;
-        if let Some(op) = P::operation(kind, u32::try_from(key).unwrap_or(0), value) {
+        if let Some(op) = self.operation(kind, u32::try_from(key).unwrap_or(0), value) {
             self.invoke(client, op, target, journal);
         }
     }

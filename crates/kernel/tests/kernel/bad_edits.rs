@@ -1,13 +1,13 @@
 //! An edit that is not possible says why, and changes nothing.
 
 use crate::bench::{Bench, NO_MESSAGE, id, letter};
-use crate::sketch::probe::{self, Order, Probe};
+use crate::sketch::probe::{self, Order};
 use consistory_kernel::{DiskFate, Edit, EditError, Latency, MS, MessageAct, PPM, ScriptedChoice, Setting, Timeline};
 
 /// Node 1 is down, node 2 is paused, letter 1 is held, letter 2 travels; process 4 is the client.
-fn edits() -> Vec<Edit<Probe>> {
+fn edits() -> Vec<Edit> {
     vec![
-        Edit::Invoke { client: id(4), op: Order::Several(vec![letter(3, 1), letter(3, 2)]), target: Some(id(0)) },
+        Edit::invoke(id(4), Order::Several(vec![letter(3, 1), letter(3, 2)]), Some(id(0))),
         Edit::Crash(id(1), DiskFate::Kept),
         Edit::Pause(id(2)),
     ]
@@ -23,7 +23,7 @@ fn bench() -> Bench {
     bench
 }
 
-fn check(edit: &Edit<Probe>, error: EditError) {
+fn check(edit: &Edit, error: EditError) {
     let mut bench = bench();
     let before = (bench.world.digest(), bench.world.steps(), bench.world.edits(), bench.journal.steps().len());
     assert_eq!(bench.world.check(edit), Err(error), "{edit:?}");
@@ -46,7 +46,7 @@ fn nobody_joins_or_leaves_a_closed_protocol() {
 
 #[test]
 fn processes_that_do_not_exist_or_are_of_the_wrong_kind() {
-    type OfNode = fn(consistory_kernel::ProcessId) -> Edit<Probe>;
+    type OfNode = fn(consistory_kernel::ProcessId) -> Edit;
     let of_node: [OfNode; 8] = [
         |node| Edit::Crash(node, DiskFate::Kept),
         Edit::Restart,
@@ -54,7 +54,7 @@ fn processes_that_do_not_exist_or_are_of_the_wrong_kind() {
         Edit::Resume,
         |node| Edit::Skew(node, 1),
         |node| Edit::Rearm(node, 1),
-        |node| Edit::Invoke { client: id(4), op: Order::Ignore, target: Some(node) },
+        |node| Edit::invoke(id(4), Order::Ignore, Some(node)),
         |node| Edit::Answer(ScriptedChoice { process: node, key: "a", option: 0 }),
     ];
     for edit in of_node {
@@ -69,8 +69,8 @@ fn processes_that_do_not_exist_or_are_of_the_wrong_kind() {
         check(&Edit::NextMessage { from: id(from), to: id(to), kind: None, act: MessageAct::Hold }, gone);
     }
     check(&Edit::Partition(vec![vec![id(0)], vec![id(1), id(9)]]), gone);
-    check(&Edit::Invoke { client: id(0), op: Order::Ignore, target: None }, EditError::NotAClient(id(0)));
-    check(&Edit::Invoke { client: id(9), op: Order::Ignore, target: None }, EditError::NotAClient(id(9)));
+    check(&Edit::invoke(id(0), Order::Ignore, None), EditError::NotAClient(id(0)));
+    check(&Edit::invoke(id(9), Order::Ignore, None), EditError::NotAClient(id(9)));
 }
 
 #[test]
@@ -108,7 +108,7 @@ fn values_out_of_range() {
         let parts: Vec<_> = weights.iter().map(|weight| (*weight, Latency::Constant(1))).collect();
         Latency::Mixture(parts.into())
     };
-    let bad: Vec<Edit<Probe>> = vec![
+    let bad: Vec<Edit> = vec![
         Edit::Skew(id(0), 500_001),
         Edit::Skew(id(0), -500_001),
         Edit::Skew(id(0), i32::MIN),

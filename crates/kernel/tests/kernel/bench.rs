@@ -1,13 +1,11 @@
 //! A world of probes on a bench: orders are obeyed at once, letters are read off the notebooks.
 
 use crate::sketch::probe::{Heard, Order, Probe};
-use consistory_kernel::{
-    Body, Chooser, Edit, Flight, Journal, MessageAct, MessageId, Moment, ProcessId, Setup, Time, World,
-};
+use consistory_kernel::{Chooser, Edit, Flight, Journal, MessageAct, MessageId, Moment, ProcessId, Setup, Time, World};
 
 pub(crate) struct Bench {
     pub(crate) world: World<Probe>,
-    pub(crate) journal: Journal<Probe>,
+    pub(crate) journal: Journal,
 }
 
 pub(crate) fn id(number: u16) -> ProcessId {
@@ -29,14 +27,14 @@ impl Bench {
         Self { world, journal }
     }
 
-    pub(crate) fn apply(&mut self, edit: &Edit<Probe>) {
+    pub(crate) fn apply(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("the edit is possible");
     }
 
     /// The first client invokes an order at a node.
     pub(crate) fn invoke(&mut self, node: u16, op: Order) {
         let client = id(self.world.node_count());
-        self.apply(&Edit::Invoke { client, op, target: Some(id(node)) });
+        self.apply(&Edit::invoke(client, op, Some(id(node))));
     }
 
     /// As `invoke`, and what happens at this very instant happens.
@@ -59,7 +57,7 @@ impl Bench {
     }
 
     /// The oldest letter with that tag that is in flight.
-    pub(crate) fn flight(&self, tag: u8) -> &Flight<Probe> {
+    pub(crate) fn flight(&self, tag: u8) -> &Flight {
         let mut letters: Vec<_> = self.world.flights().filter(|flight| tag_of(flight) == Some(tag)).collect();
         letters.sort_by_key(|flight| flight.id);
         letters.first().expect("such a letter is in flight")
@@ -95,11 +93,8 @@ impl Bench {
     }
 }
 
-pub(crate) fn tag_of(flight: &Flight<Probe>) -> Option<u8> {
-    match &flight.body {
-        Body::Peer(letter) => Some(letter.tag),
-        Body::Request(_) | Body::Response { .. } => None,
-    }
+pub(crate) fn tag_of(flight: &Flight) -> Option<u8> {
+    flight.body.message().map(|letter| letter.get::<crate::sketch::probe::Letter>().tag)
 }
 
 /// No such message: one that is never sent in a test.

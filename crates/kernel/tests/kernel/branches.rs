@@ -6,24 +6,24 @@ use consistory_kernel::{
     BranchId, DiskFate, Edit, EditError, Journal, Latency, MS, MessageAct, Moment, Setup, StepId, Timeline, World,
 };
 
-fn crash(node: u16) -> Edit<Probe> {
+fn crash(node: u16) -> Edit {
     Edit::Crash(id(node), DiskFate::Kept)
 }
 
-fn invoke(op: Order) -> Edit<Probe> {
-    Edit::Invoke { client: id(3), op, target: Some(id(0)) }
+fn invoke(op: Order) -> Edit {
+    Edit::invoke(id(3), op, Some(id(0)))
 }
 
 /// Five letters reach node 1 at 10 ms exactly; then nothing happens any more.
-fn ties() -> Timeline<Probe> {
+fn ties() -> Timeline {
     let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("a setup that can run");
     timeline.edit(invoke(Order::Several((1..=5).map(|tag| letter(1, tag)).collect()))).expect("it is possible");
     timeline.advance(40 * MS);
     timeline
 }
 
-fn read(timeline: &Timeline<Probe>) -> usize {
-    timeline.world().node(id(1)).expect("it is up").heard.len() - 1
+fn read(timeline: &Timeline) -> usize {
+    timeline.world().typed::<Probe>().node(id(1)).expect("it is up").heard.len() - 1
 }
 
 #[test]
@@ -147,7 +147,7 @@ fn acting_in_the_past_grows_a_branch_and_leaves_the_old_one_as_it_was() {
     assert_eq!((branches[0].until, branches[1].until), (300 * MS, 200 * MS));
     assert!(timeline.switch(BranchId(0)));
     assert_eq!(timeline.world().time(), 200 * MS);
-    assert!(timeline.world().node(id(1)).is_some());
+    assert!(timeline.world().typed::<Probe>().node(id(1)).is_some());
     timeline.seek(Moment::after(300 * MS));
     assert_eq!((timeline.world().digest(), timeline.world().steps()), old);
     assert!(timeline.switch(BranchId(1)));
@@ -171,8 +171,8 @@ fn a_branch_can_leave_before_the_branch_that_the_cursor_is_on_began() {
     assert_eq!(branches[2].parent, Some(BranchId(0)), "the step before it belongs to the first branch");
     for time in [250, 150, 50, 299, 0, 300] {
         timeline.seek(Moment::after(time * MS));
-        assert_eq!(timeline.world().node(id(2)).is_none(), time >= 100, "{time}");
-        assert!(timeline.world().node(id(1)).is_some());
+        assert_eq!(timeline.world().typed::<Probe>().node(id(2)).is_none(), time >= 100, "{time}");
+        assert!(timeline.world().typed::<Probe>().node(id(1)).is_some());
     }
     assert_eq!(timeline.path().len(), 2);
     assert_eq!(timeline.edits().count(), 1);
@@ -189,7 +189,7 @@ fn seeking_before_a_branch_shows_the_clock_of_the_past() {
     // The branch's first keyframe stands at 60 ms; 30 ms has as many steps before it.
     timeline.seek(Moment::after(30 * MS));
     assert_eq!(timeline.world().time(), 30 * MS);
-    assert!(timeline.world().node(id(2)).is_some());
+    assert!(timeline.world().typed::<Probe>().node(id(2)).is_some());
     assert_eq!(timeline.next_time(), Some(60 * MS), "the next thing that happens is the edit");
 }
 
@@ -202,10 +202,10 @@ fn the_next_time_sees_an_edit_that_was_made_before() {
     timeline.seek(Moment::after(50 * MS));
     assert_eq!(timeline.next_time(), Some(60 * MS));
     assert!(timeline.step_forward());
-    assert!(timeline.world().node(id(2)).is_none());
+    assert!(timeline.world().typed::<Probe>().node(id(2)).is_none());
     timeline.seek(Moment::after(50 * MS));
     timeline.advance(70 * MS);
-    assert!(timeline.world().node(id(2)).is_none(), "playing on repeats the edit");
+    assert!(timeline.world().typed::<Probe>().node(id(2)).is_none(), "playing on repeats the edit");
     assert_eq!(timeline.branches().count(), 1);
 }
 
@@ -233,7 +233,7 @@ fn an_edit_at_the_time_of_an_event_that_it_makes_happen() {
 #[test]
 fn a_cut_budget_changes_no_seek() {
     let setup = Setup { config: 2 * MS, ..probe::setup(3, 1) };
-    let digests = |mut timeline: Timeline<Probe>| {
+    let digests = |mut timeline: Timeline| {
         timeline.advance(1_000 * MS);
         let times = (0..50_u64).map(|number| number * 7_919 % 1_000);
         let digest = |time| {

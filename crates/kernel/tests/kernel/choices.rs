@@ -21,7 +21,7 @@ fn run(setup: &Setup<probe::Probe>, chooser: Chooser) -> (u64, u32, Chooser) {
     }
     bench.run_to(1_000 * MS);
     let (digest, steps) = (bench.world.digest(), bench.world.steps().0);
-    (digest, steps, bench.world.into_chooser())
+    (digest, steps, bench.world.into_any().into_chooser())
 }
 
 fn record(setup: &Setup<probe::Probe>) -> (u64, u32, Rc<[u64]>) {
@@ -110,7 +110,7 @@ fn an_answer_is_an_edit_and_leaves_a_recording_whole() {
         bench.order(2, Order::Choose("any", 1_000));
         bench.run_to(400 * MS);
         assert_eq!(chosen(&bench, 2), [17]);
-        (bench.world.digest(), bench.world.into_chooser())
+        (bench.world.digest(), bench.world.into_any().into_chooser())
     };
     let (digest, recorder) = run(Chooser::recording(5));
     let tape = recorder.into_tape().expect("it is still recording");

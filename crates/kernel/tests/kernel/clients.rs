@@ -1,13 +1,13 @@
 //! Clients ask one thing at a time, follow redirects, retry, and give up.
 
 use crate::bench::{Bench, id};
-use crate::sketch::probe::{self, Heard, Order, Probe};
+use crate::sketch::probe::{self, Heard, Order};
 use consistory_kernel::{
     ClientPolicy, DiskFate, Edit, EditError, Latency, MS, MessageAct, OperationStage, Outcome, Setup, StepKind,
 };
 
-fn invoke(client: u16, op: Order, target: Option<u16>) -> Edit<Probe> {
-    Edit::Invoke { client: id(client), op, target: target.map(id) }
+fn invoke(client: u16, op: Order, target: Option<u16>) -> Edit {
+    Edit::invoke(id(client), op, target.map(id))
 }
 
 /// The orders that a node saw: when, from whom, with which serial number.
@@ -22,7 +22,7 @@ fn orders(bench: &Bench, node: u16) -> Vec<(u64, u16, u32)> {
 /// When operations ended, of which client, with which serial number, and how.
 fn ends(bench: &Bench) -> Vec<(u64, u16, u32, Outcome<u32>)> {
     let ends = bench.journal.operations().iter().filter_map(|event| match &event.stage {
-        OperationStage::Ended(outcome) => Some((event.time, event.client.0, event.serial, outcome.clone())),
+        OperationStage::Ended(outcome) => Some((event.time, event.client.0, event.serial, outcome.typed())),
         OperationStage::Invoked(_) => None,
     });
     ends.collect()

@@ -7,7 +7,7 @@ use consistory_kernel::{
 };
 
 /// Runs and returns what every step looked like, and the digest after it.
-fn trace<P: Protocol>(setup: &Setup<P>, edits: &[(u64, Edit<P>)], until: u64) -> Vec<(String, u64)> {
+fn trace<P: Protocol>(setup: &Setup<P>, edits: &[(u64, Edit)], until: u64) -> Vec<(String, u64)> {
     let mut journal = Journal::from_step(StepId(0));
     let mut world = World::new(setup, &mut journal).expect("a setup that can run");
     let mut trace = Vec::new();
@@ -29,7 +29,7 @@ fn commits(seed: u64) -> Vec<(String, u64)> {
     let mut setup = coordinator::setup(4, seed);
     setup.network.loss = 50_000;
     setup.network.duplicate = 50_000;
-    let invoke = || Edit::Invoke { client: id(4), op: (), target: None };
+    let invoke = || Edit::invoke(id(4), (), None);
     let edits = [
         (0, invoke()),
         (300 * MS, Edit::Crash(id(0), DiskFate::Kept)),
@@ -60,7 +60,7 @@ fn another_seed_is_another_run() {
 
 #[test]
 fn every_edit_is_in_the_digest_even_before_it_has_consequences() {
-    let digest_after = |edit: &Edit<probe::Probe>| {
+    let digest_after = |edit: &Edit| {
         let mut bench = Bench::new(&probe::setup(3, 1));
         bench.run_to(5 * MS);
         bench.apply(edit);
@@ -82,8 +82,8 @@ fn every_edit_is_in_the_digest_even_before_it_has_consequences() {
         Edit::Loss(1),
         Edit::Duplication(1),
         Edit::Tune(0, consistory_kernel::Setting::Duration(7)),
-        Edit::Invoke { client: id(3), op: letter(1, 1), target: None },
-        Edit::Invoke { client: id(3), op: letter(1, 2), target: None },
+        Edit::invoke(id(3), letter(1, 1), None),
+        Edit::invoke(id(3), letter(1, 2), None),
     ];
     let digests: std::collections::BTreeSet<u64> = edits.iter().map(digest_after).collect();
     assert_eq!(digests.len(), edits.len());
@@ -154,7 +154,7 @@ fn a_rumour_reaches_a_thousand_nodes_in_the_same_way_each_time() {
     let run = |seed| {
         let mut journal = Journal::off();
         let mut world = World::new(&gossip::setup(1_000, seed), &mut journal).expect("a setup that can run");
-        let edit = Edit::Invoke { client: id(1_000), op: 7, target: None };
+        let edit = Edit::invoke(id(1_000), 7_u32, None);
         world.apply(&edit, &mut journal).expect("the client is there");
         world.run_to(Moment::after(3_000 * MS), &mut journal);
         assert_eq!(world.reached(), 1 << gossip::EVERYBODY_KNOWS, "{} know", world.monitor().count);

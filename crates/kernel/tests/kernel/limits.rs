@@ -81,7 +81,7 @@ fn effects() {
 #[test]
 fn waiting_operations_are_refused() {
     let mut bench = Bench::new(&limited(Limits { waiting: 2, ..Limits::default() }));
-    let invoke = Edit::Invoke { client: id(3), op: Order::Ignore, target: None };
+    let invoke = Edit::invoke(id(3), Order::Ignore, None);
     (0..3).for_each(|_| bench.apply(&invoke));
     let digest = bench.world.digest();
     assert_eq!(bench.world.apply(&invoke, &mut bench.journal), Err(EditError::TooManyWaiting(id(3))));

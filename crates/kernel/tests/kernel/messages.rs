@@ -101,7 +101,7 @@ fn delivering_does_not_pass_a_wall_but_saves_from_chance() {
     assert_eq!(bench.letters(1), [(MS, 2)]);
 }
 
-fn next(act: MessageAct, kind: Option<u8>) -> Edit<probe::Probe> {
+fn next(act: MessageAct, kind: Option<u8>) -> Edit {
     Edit::NextMessage { from: id(0), to: id(1), kind, act }
 }
 

@@ -4,9 +4,9 @@ use crate::bench::{Bench, id};
 use crate::sketch::probe::{self, Heard, Order, Probe};
 use consistory_kernel::{Chooser, Edit, Journal, MS, Moment, Question, ScriptedChoice, Timeline, World};
 
-fn ask(keys: &[&'static str]) -> Edit<Probe> {
+fn ask(keys: &[&'static str]) -> Edit {
     let op = Order::Several(keys.iter().map(|key| Order::Choose(key, 10)).collect());
-    Edit::Invoke { client: id(2), op, target: Some(id(0)) }
+    Edit::invoke(id(2), op, Some(id(0)))
 }
 
 fn choices(world: &World<Probe>) -> Vec<u32> {
@@ -21,7 +21,7 @@ fn question(key: &'static str) -> Question {
     Question { process: id(0), key, options: 10 }
 }
 
-fn answer(key: &'static str, option: u32) -> Edit<Probe> {
+fn answer(key: &'static str, option: u32) -> Edit {
     Edit::Answer(ScriptedChoice { process: id(0), key, option })
 }
 
@@ -73,13 +73,13 @@ fn a_timeline_stands_still_before_a_step_that_asks() {
         assert_eq!(timeline.world().time(), 10 * MS, "the clock waits for the answer too");
         assert_eq!(timeline.asked(), Some(question(key)));
         assert!(!timeline.step_forward());
-        assert!(choices(timeline.world()).is_empty());
+        assert!(choices(timeline.world().typed()).is_empty());
         timeline.edit(answer(key, option)).expect("the node is there");
         assert_eq!(timeline.asked(), None);
     }
     timeline.advance(50 * MS);
     assert_eq!((timeline.asked(), timeline.world().time()), (None, 50 * MS));
-    assert_eq!(choices(timeline.world()), [4, 5]);
+    assert_eq!(choices(timeline.world().typed()), [4, 5]);
     assert_eq!(timeline.branches().count(), 1, "answering is not acting in the past");
     let digest = timeline.world().digest();
     timeline.seek(Moment::after(0));

@@ -7,13 +7,13 @@ use consistory_kernel::{
     World,
 };
 
-fn start(setup: &Setup<Commit>, chooser: Chooser) -> (World<Commit>, Journal<Commit>) {
+fn start(setup: &Setup<Commit>, chooser: Chooser) -> (World<Commit>, Journal) {
     let mut journal = Journal::from_step(StepId(0));
     (World::with_chooser(setup, chooser, &mut journal).expect("a setup that can run"), journal)
 }
 
-fn invoke() -> Edit<Commit> {
-    Edit::Invoke { client: id(3), op: (), target: None }
+fn invoke() -> Edit {
+    Edit::invoke(id(3), (), None)
 }
 
 fn votes(options: &[u32]) -> Chooser {
@@ -21,10 +21,10 @@ fn votes(options: &[u32]) -> Chooser {
     Chooser::scripted(1, (1..).zip(options).map(vote).collect())
 }
 
-fn outcomes(journal: &Journal<Commit>) -> Vec<Outcome<()>> {
+fn outcomes(journal: &Journal) -> Vec<Outcome<()>> {
     let ended = journal.operations().iter().filter_map(|event| match &event.stage {
-        OperationStage::Ended(outcome) => Some(outcome.clone()),
-        OperationStage::Invoked(()) => None,
+        OperationStage::Ended(outcome) => Some(outcome.typed()),
+        OperationStage::Invoked(_) => None,
     });
     ended.collect()
 }
@@ -163,7 +163,7 @@ fn a_vote_that_is_not_forced_to_disk_breaks_atomicity() {
 }
 
 /// The copy of the Prepare stands still until it is wanted.
-fn hold_copy(world: &mut World<Commit>, journal: &mut Journal<Commit>) {
+fn hold_copy(world: &mut World<Commit>, journal: &mut Journal) {
     let copy = world.flights().find(|flight| {
         flight.copy_of.is_some() && flight.to == id(2) && !matches!(flight.fate, consistory_kernel::Fate::Held { .. })
     });

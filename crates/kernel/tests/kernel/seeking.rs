@@ -22,7 +22,7 @@ fn snapshot(world: &World<Probe>, time: Time) -> Snapshot {
     Snapshot { digest: world.digest(), nodes, network: world.network().clone(), time, ties: world.ties_at(time) }
 }
 
-type Edits = Vec<(StepId, Moment, Edit<Probe>)>;
+type Edits = Vec<(StepId, Moment, Edit)>;
 
 /// A fresh replay: the world after every step, by how many steps lie before it.
 fn replay(setup: &Setup<Probe>, edits: &Edits, until: Time) -> Vec<Snapshot> {
@@ -81,7 +81,7 @@ fn action() -> impl Strategy<Value = Action> {
     ]
 }
 
-fn edit(what: u8, node: u16) -> Edit<Probe> {
+fn edit(what: u8, node: u16) -> Edit {
     let (one, other) = (id(node), id((node + 1) % 4));
     let next = |act| Edit::NextMessage { from: one, to: other, kind: None, act };
     match what {
@@ -103,7 +103,7 @@ fn edit(what: u8, node: u16) -> Edit<Probe> {
         17 => Edit::SlowDisk(one, 3 * MS),
         _ => {
             let letters = (0..4).map(|tag| letter((node + 1) % 4, tag)).chain([Order::Persist(1)]).collect();
-            Edit::Invoke { client: id(4), op: Order::Several(letters), target: Some(one) }
+            Edit::invoke(id(4), Order::Several(letters), Some(one))
         }
     }
 }
@@ -111,7 +111,7 @@ fn edit(what: u8, node: u16) -> Edit<Probe> {
 /// A timeline and what is expected of it.
 struct Model {
     setup: Setup<Probe>,
-    timeline: Timeline<Probe>,
+    timeline: Timeline,
     /// The edits on the path of each branch.
     edits: Vec<Edits>,
     expected: Vec<Snapshot>,
@@ -139,7 +139,7 @@ impl Model {
             assert_eq!(world.time(), moment.time);
         }
         let expected = &self.expected[steps];
-        assert_eq!(&snapshot(world, expected.time), expected, "after {steps} steps");
+        assert_eq!(&snapshot(world.typed(), expected.time), expected, "after {steps} steps");
         assert!(world.time() >= expected.time);
     }
 
@@ -208,7 +208,7 @@ impl Model {
         self.check(None);
     }
 
-    fn edit(&mut self, edit: Edit<Probe>) {
+    fn edit(&mut self, edit: Edit) {
         let (before, known) = (self.current(), self.timeline.tip().steps());
         let (steps, moment) = (self.timeline.world().steps(), self.timeline.world().moment());
         if self.timeline.edit(edit.clone()).is_err() {
@@ -242,7 +242,7 @@ impl Model {
                 let moment = Moment { time, ties };
                 let world = self.timeline.world_at(branch, moment).expect("it is known");
                 let expected = &expected[steps_before(&expected, moment, 4).min(known)];
-                assert_eq!(&snapshot(&world, expected.time), expected, "{branch:?} {moment:?}");
+                assert_eq!(&snapshot(world.typed(), expected.time), expected, "{branch:?} {moment:?}");
                 assert_eq!(world.time(), time);
             }
         }
@@ -267,7 +267,7 @@ impl Model {
             for step in (4..known.0).step_by(37) {
                 let world = self.timeline.world_after(StepId(step)).expect("it is known");
                 let expected = &self.expected[step as usize + 1];
-                assert_eq!(&snapshot(&world, expected.time), expected, "after step {step} of {branch}");
+                assert_eq!(&snapshot(world.typed(), expected.time), expected, "after step {step} of {branch}");
             }
             assert!(self.timeline.world_after(known).is_none());
             for steps in (4..=self.timeline.tip().steps().0).rev().step_by(3) {

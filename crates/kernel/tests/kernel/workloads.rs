@@ -23,7 +23,7 @@ fn working(workload: Workload) -> Bench {
 fn invoked(bench: &Bench) -> Vec<(Time, Order)> {
     let events = bench.journal.operations().iter();
     let invoked = events.filter_map(|event| match &event.stage {
-        OperationStage::Invoked(op) => Some((event.time, op.clone())),
+        OperationStage::Invoked(op) => Some((event.time, op.get::<Order>().clone())),
         OperationStage::Ended(_) => None,
     });
     invoked.collect()
@@ -110,11 +110,11 @@ fn each_client_has_its_own_patience() {
     bench.apply(&Edit::Pause(id(0)));
     bench.apply(&Edit::Pause(id(1)));
     for client in [CLIENT, CLIENT + 1] {
-        bench.apply(&Edit::Invoke { client: id(client), op: Order::Persist(1), target: None });
+        bench.apply(&Edit::invoke(id(client), Order::Persist(1), None));
     }
     bench.run_to(100 * MS);
     let ended = bench.journal.operations().iter().filter(|event| matches!(event.stage, OperationStage::Ended(_)));
     let ended: Vec<_> = ended.map(|event| (event.client, event.time, event.stage.clone())).collect();
     let [(client, time, OperationStage::Ended(outcome))] = ended.as_slice() else { panic!("{ended:?}") };
-    assert_eq!((*client, *time, outcome), (id(CLIENT), 50 * MS, &Outcome::Unknown));
+    assert_eq!((*client, *time, outcome.typed::<u32>()), (id(CLIENT), 50 * MS, Outcome::Unknown));
 }

@@ -7,10 +7,10 @@
 use super::{Explored, Finding, Kind, Progress, Property, Space, explore};
 use crate::Run;
 use consistory_kernel::{
-    ClientPolicy, DiskFate, Edit, Journal, Latency, MS, MessageAct, OpKind, ProcessId, ProcessStatus, Setting, Setup,
-    Time, World,
+    AnyWorld, ClientPolicy, DiskFate, Edit, Journal, Latency, MS, MessageAct, OpKind, ProcessId, ProcessStatus,
+    Setting, Time,
 };
-use consistory_protocols::Spec;
+use consistory_protocols::{AnySetup, Instruments};
 use consistory_scene::Expectation;
 use consistory_session::scenario;
 use std::cell::Cell;
@@ -53,8 +53,8 @@ pub struct Worlds {
 }
 
 /// Explores a protocol from a setup; otherwise as [`explore()`].
-pub fn explore_worlds<P: Spec>(
-    mut setup: Setup<P>,
+pub fn explore_worlds(
+    mut setup: AnySetup,
     bounds: Bounds,
     max_states: u32,
     go_on: &mut dyn FnMut(Progress) -> bool,
@@ -67,9 +67,16 @@ pub fn explore_worlds<P: Spec>(
         Expectation::Sometimes => Some(Property { id: property.id, kind: Kind::Reachable }),
         Expectation::Eventually => None,
     };
-    let known = (0_u8..).zip(P::PROPERTIES);
+    let known = (0_u8..).zip(setup.spec.properties);
     let (numbers, properties) = known.filter_map(|(number, of)| Some((number, property(of)?))).unzip();
-    let space = Interleavings { setup, bounds, properties, numbers, reached: Cell::new(0) };
+    let space = Interleavings {
+        instruments: setup.spec.instruments(),
+        setup,
+        bounds,
+        properties,
+        numbers,
+        reached: Cell::new(0),
+    };
     let mut explored = explore(&space, max_states, go_on);
     space.correct(&mut explored);
     let scenario = explored.findings.first().map(|finding| space.scenario(finding));
@@ -78,15 +85,17 @@ pub fn explore_worlds<P: Spec>(
 
 /// Makes every timer of the protocol as much longer as its parameters allow, all by the same factor, so that none fires by
 /// itself while a counterexample is played.
-fn slow_timers<P: Spec>(setup: &mut Setup<P>) {
+fn slow_timers(setup: &mut AnySetup) {
     use consistory_kernel::ParameterKind;
-    let room = P::PARAMETERS.iter().filter_map(|parameter| match (parameter.kind, parameter.get(&setup.config)) {
-        (ParameterKind::Duration(_, most), Setting::Duration(time))
-        | (ParameterKind::Range(_, most), Setting::Range(_, time)) => most.checked_div(time),
-        _ => None,
+    let room = setup.spec.parameters().into_iter().filter_map(|parameter| {
+        match (parameter.kind, parameter.get(&setup.config)) {
+            (ParameterKind::Duration(_, most), Setting::Duration(time))
+            | (ParameterKind::Range(_, most), Setting::Range(_, time)) => most.checked_div(time),
+            _ => None,
+        }
     });
     let factor = room.min().unwrap_or(1).max(1);
-    for parameter in P::PARAMETERS {
+    for parameter in setup.spec.parameters() {
         let slowed = match parameter.get(&setup.config) {
             Setting::Duration(time) => Setting::Duration(time * factor),
             Setting::Range(low, high) => Setting::Range(low * factor, high * factor),
@@ -96,8 +105,9 @@ fn slow_timers<P: Spec>(setup: &mut Setup<P>) {
     }
 }
 
-struct Interleavings<P: Spec> {
-    setup: Setup<P>,
+struct Interleavings {
+    setup: AnySetup,
+    instruments: &'static dyn Instruments,
     bounds: Bounds,
     properties: Vec<Property>,
     /// For each of them its number in the protocol.
@@ -107,22 +117,22 @@ struct Interleavings<P: Spec> {
 }
 
 /// A world, and what of the bounds is used up.
-struct State<P: Spec> {
-    world: World<P>,
+struct State {
+    world: AnyWorld,
     timeouts: u8,
     crashes: u8,
     operations: u8,
 }
 
-impl<P: Spec> State<P> {
+impl State {
     fn copy(&self) -> Self {
         Self { world: self.world.clone(), ..*self }
     }
 }
 
-impl<P: Spec> Interleavings<P> {
+impl Interleavings {
     /// What becomes of a state when somebody does that, and everything that is due at once; nothing if it cannot be done.
-    fn after(&self, mut state: State<P>, edit: &Edit<P>) -> Option<State<P>> {
+    fn after(&self, mut state: State, edit: &Edit) -> Option<State> {
         let mut journal = Journal::off();
         state.world.apply(edit, &mut journal).ok()?;
         let now = state.world.time();
@@ -136,7 +146,7 @@ impl<P: Spec> Interleavings<P> {
     }
 
     /// One delivery of each message that can be told from the others; of several that cannot, the oldest.
-    fn deliveries(world: &World<P>) -> Vec<Edit<P>> {
+    fn deliveries(world: &AnyWorld) -> Vec<Edit> {
         let mut flights: Vec<_> = world.flights().collect();
         flights.sort_by_key(|flight| flight.id);
         let mut known = Vec::new();
@@ -162,14 +172,17 @@ impl<P: Spec> Interleavings<P> {
     }
 
     /// The next operation: reads and writes in turn, of the clients in turn.
-    fn operation(&self, state: &State<P>) -> Option<Edit<P>> {
+    fn operation(&self, state: &State) -> Option<Edit> {
         let clients = self.setup.clients;
         if state.operations == self.bounds.operations || clients == 0 {
             return None;
         }
         let number = state.operations;
         let kind = if number % 3 == 2 { OpKind::Read } else { OpKind::Write };
-        let op = P::operation(kind, 0, i64::from(number) + 1).or_else(|| P::operation(OpKind::Write, 0, 1))?;
+        let op = state
+            .world
+            .operation(kind, 0, i64::from(number) + 1)
+            .or_else(|| state.world.operation(OpKind::Write, 0, 1))?;
         Some(Edit::Invoke { client: ProcessId(self.setup.nodes + u16::from(number) % clients), op, target: None })
     }
 
@@ -197,21 +210,21 @@ impl<P: Spec> Interleavings<P> {
     }
 }
 
-impl<P: Spec> Space for Interleavings<P> {
-    type State = State<P>;
-    type Label = Edit<P>;
+impl Space for Interleavings {
+    type State = State;
+    type Label = Edit;
 
     fn properties(&self) -> &[Property] {
         &self.properties
     }
 
-    fn initial(&self, visit: &mut impl FnMut(State<P>)) {
-        let world = World::new(&self.setup, &mut Journal::off()).expect("whoever explores has a setup that can run");
+    fn initial(&self, visit: &mut impl FnMut(State)) {
+        let world = self.setup.world(&mut Journal::off()).expect("whoever explores has a setup that can run");
         visit(State { world, timeouts: 0, crashes: 0, operations: 0 });
     }
 
-    fn successors(&self, state: &State<P>, visit: &mut impl FnMut(Edit<P>, State<P>)) {
-        let mut go = |edit: Edit<P>, spent: fn(&mut State<P>)| {
+    fn successors(&self, state: &State, visit: &mut impl FnMut(Edit, State)) {
+        let mut go = |edit: Edit, spent: fn(&mut State)| {
             let mut next = state.copy();
             spent(&mut next);
             if let Some(next) = self.after(next, &edit) {
@@ -225,7 +238,7 @@ impl<P: Spec> Space for Interleavings<P> {
             match state.world.process(node).map(|process| process.status) {
                 Some(ProcessStatus::Crashed) => go(Edit::Restart(node), |_| {}),
                 Some(ProcessStatus::Up) => {
-                    let waits = state.world.timers(node).iter().any(|armed| P::times_out(armed.timer));
+                    let waits = state.world.alarms(node).any(|armed| armed.times_out);
                     if waits && state.timeouts < self.bounds.timeouts {
                         go(Edit::Rearm(node, 0), |next| next.timeouts += 1);
                     }
@@ -241,12 +254,12 @@ impl<P: Spec> Space for Interleavings<P> {
         }
     }
 
-    fn fingerprint(&self, state: &State<P>) -> u64 {
+    fn fingerprint(&self, state: &State) -> u64 {
         let spent = u64::from(state.timeouts) | u64::from(state.crashes) << 8 | u64::from(state.operations) << 16;
-        super::fingerprint(&[state.world.fingerprint(), spent])
+        super::fingerprint(&[self.instruments.fingerprint(&state.world), spent])
     }
 
-    fn holds(&self, state: &State<P>, property: usize) -> bool {
+    fn holds(&self, state: &State, property: usize) -> bool {
         let number = self.numbers[property];
         match self.properties[property].kind {
             Kind::Always => !state.world.findings().iter().any(|finding| finding.property == number),
@@ -254,15 +267,15 @@ impl<P: Spec> Space for Interleavings<P> {
         }
     }
 
-    fn within(&self, state: &State<P>) -> bool {
+    fn within(&self, state: &State) -> bool {
         state.world.flights().count() <= usize::from(self.bounds.messages)
     }
 
-    fn text(&self, state: &State<P>) -> String {
+    fn text(&self, state: &State) -> String {
         format!("{} messages in flight", state.world.flights().count())
     }
 
-    fn describe(&self, edit: &Edit<P>) -> String {
+    fn describe(&self, edit: &Edit) -> String {
         scenario::statement(&self.setup, edit)
     }
 }

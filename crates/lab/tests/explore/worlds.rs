@@ -1,38 +1,31 @@
 //! Protocols as they run, explored within bounds: nothing breaks, missing rules do, and what breaks is a scenario.
 
-use consistory_kernel::Setup;
 use consistory_lab::explore::{Bounds, Worlds, explore_worlds};
-use consistory_protocols::{IDS, Spec, Visitor, visit};
+use consistory_protocols::{AnySetup, AnySpec, IDS, spec_of};
 use consistory_session::open_scenario;
 
 /// Three nodes and a client, with that rule switched off.
-fn setup<P: Spec>(mutant: Option<&str>) -> Setup<P> {
-    let mut setup = P::defaults();
+fn setup(spec: &'static AnySpec, mutant: Option<&str>) -> AnySetup {
+    let mut setup = spec.defaults();
     setup.nodes = 3;
     setup.clients = 1;
     if let Some(mutant) = mutant {
-        let place = P::MUTANTS.iter().position(|known| known.id == mutant).expect("a rule of the protocol");
+        let place = spec.mutants.iter().position(|known| known.id == mutant).expect("a rule of the protocol");
         setup.mutants = 1 << place;
     }
     setup
 }
 
+#[derive(Clone, Copy)]
 struct Explore {
     mutant: Option<&'static str>,
     bounds: Bounds,
     states: u32,
 }
 
-impl Visitor for Explore {
-    type Output = Worlds;
-
-    fn visit<P: Spec>(self) -> Worlds {
-        explore_worlds::<P>(setup(self.mutant), self.bounds, self.states, &mut |_| true)
-    }
-}
-
-fn explore(id: &str, explore: Explore) -> Worlds {
-    visit(id, explore).expect("a registered protocol")
+fn explore(id: &str, Explore { mutant, bounds, states }: Explore) -> Worlds {
+    let spec = spec_of(id).expect("a registered protocol");
+    explore_worlds(setup(spec, mutant), bounds, states, &mut |_| true)
 }
 
 #[test]

@@ -5,4 +5,3 @@ mod epidemics;
 mod quorums;
 mod replays;
 mod storms;
-mod visit;

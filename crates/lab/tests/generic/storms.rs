@@ -1,8 +1,7 @@
 //! Properties under random faults: none is broken as long as every rule is on, and each rule guards one of them.
 
-use crate::visit::{Check, every_protocol};
 use consistory_lab::{Catch, Disks, Quarry, hunt, soak};
-use consistory_protocols::Spec;
+use consistory_protocols::SPECS;
 use consistory_scene::Expectation;
 use consistory_session::{gallery, open, open_scenario};
 
@@ -21,93 +20,73 @@ const FOUND: &[(&str, &[u64])] = &[
 /// Runs within which a hunt must find what a missing rule breaks.
 const HUNT: u64 = 10_000;
 
-struct NothingBreaks;
-
-impl Check for NothingBreaks {
-    fn check<P: Spec>(&self) {
+#[test]
+fn nothing_breaks_under_random_faults() {
+    for spec in SPECS {
         let (mut ok, mut edits) = (0, 0);
-        let found = FOUND.iter().filter(|(id, _)| *id == P::ID).flat_map(|(_, seeds)| *seeds);
+        let found = FOUND.iter().filter(|(id, _)| *id == spec.id).flat_map(|(_, seeds)| *seeds);
         for seed in (1..=STORMS).chain(found.copied()) {
-            match soak::<P>(seed, 0) {
+            match soak(spec, seed, 0) {
                 Ok(soaked) => {
                     ok += soaked.counters.operations_ok;
                     edits += soaked.edits;
                 }
                 Err(failure) => {
-                    panic!("{}, seed {seed}: {}\n{}", P::ID, failure.trouble, failure.run.text());
+                    panic!("{}, seed {seed}: {}\n{}", spec.id, failure.trouble, failure.run.text());
                 }
             }
         }
-        assert!(ok > 2 * STORMS, "{}: only {ok} operations succeeded, so that the storms test little", P::ID);
-        assert!(edits as u64 > 20 * STORMS, "{}: only {edits} edits, so that the storms test little", P::ID);
-    }
-}
-
-#[test]
-fn nothing_breaks_under_random_faults() {
-    every_protocol(&NothingBreaks);
-}
-
-struct MutantsAreCaught;
-
-impl Check for MutantsAreCaught {
-    fn check<P: Spec>(&self) {
-        for (number, mutant) in P::MUTANTS.iter().enumerate() {
-            let property = (0_u8..).zip(P::PROPERTIES).find(|(_, property)| property.id == mutant.breaks);
-            let (property, _) = property.unwrap_or_else(|| panic!("{} breaks {}", mutant.id, mutant.breaks));
-            let quarry = Quarry { mutants: 1 << number, property: Some(property), disks: Disks::Kept };
-            let hunted = hunt::<P>(quarry, |runs| runs < HUNT);
-            let catch = hunted.catch.unwrap_or_else(|| panic!("{}: {} breaks nothing", P::ID, mutant.id));
-            assert_eq!(catch.property, property);
-            is_small_and_again_violated(&catch, mutant.id);
-        }
+        assert!(ok > 2 * STORMS, "{}: only {ok} operations succeeded, so that the storms test little", spec.id);
+        assert!(edits as u64 > 20 * STORMS, "{}: only {edits} edits, so that the storms test little", spec.id);
     }
 }
 
 /// The text of a catch, performed by somebody who knows nothing of the hunt, breaks the property again.
-fn is_small_and_again_violated<P: Spec>(catch: &Catch<P>, mutant: &str) {
+fn is_small_and_again_violated(catch: &Catch, mutant: &str) {
     assert!(catch.run.edits.len() <= catch.edits_before, "{mutant}: shrinking made it larger");
     let text = catch.text();
     let opened = open_scenario(&text).unwrap_or_else(|problem| panic!("{mutant}: {problem:?}\n{text}"));
     assert_eq!(opened.unmet, [], "{mutant}:\n{text}");
-    let property = P::PROPERTIES[usize::from(catch.property)].id;
+    let property = catch.run.setup.spec.properties[usize::from(catch.property)].id;
     let broken = opened.session.findings().iter().any(|finding| finding.property == property);
     assert!(broken, "{mutant} does not break {property} again:\n{text}");
 }
 
 #[test]
 fn every_mutant_breaks_the_property_that_it_names() {
-    every_protocol(&MutantsAreCaught);
-}
-
-struct AlwaysCanBreak;
-
-impl Check for AlwaysCanBreak {
-    fn check<P: Spec>(&self) {
-        for property in P::PROPERTIES.iter().filter(|property| property.expectation == Expectation::Always) {
-            let is_guarded = P::MUTANTS.iter().any(|mutant| mutant.breaks == property.id);
-            assert!(
-                is_guarded,
-                "{}: no mutant breaks {}, so that nobody knows whether it is judged",
-                P::ID,
-                property.id
-            );
+    for spec in SPECS {
+        for (number, mutant) in spec.mutants.iter().enumerate() {
+            let property = (0_u8..).zip(spec.properties).find(|(_, property)| property.id == mutant.breaks);
+            let (property, _) = property.unwrap_or_else(|| panic!("{} breaks {}", mutant.id, mutant.breaks));
+            let quarry = Quarry { mutants: 1 << number, property: Some(property), disks: Disks::Kept };
+            let hunted = hunt(spec, quarry, |runs| runs < HUNT);
+            let catch = hunted.catch.unwrap_or_else(|| panic!("{}: {} breaks nothing", spec.id, mutant.id));
+            assert_eq!(catch.property, property);
+            is_small_and_again_violated(&catch, mutant.id);
         }
     }
 }
 
 #[test]
 fn every_always_property_is_broken_by_some_mutant() {
-    every_protocol(&AlwaysCanBreak);
+    for spec in SPECS {
+        for property in spec.properties.iter().filter(|property| property.expectation == Expectation::Always) {
+            let is_guarded = spec.mutants.iter().any(|mutant| mutant.breaks == property.id);
+            assert!(
+                is_guarded,
+                "{}: no mutant breaks {}, so that nobody knows whether it is judged",
+                spec.id, property.id
+            );
+        }
+    }
 }
 
-struct SometimesHappens;
-
-impl Check for SometimesHappens {
-    fn check<P: Spec>(&self) {
+#[test]
+fn every_sometimes_property_is_reached() {
+    for spec in SPECS {
         let storms =
-            (1..=60).filter_map(|seed| soak::<P>(seed, 0).ok()).fold(0, |reached, soaked| reached | soaked.reached);
-        let sometimes = P::PROPERTIES.iter().enumerate();
+            (1..=60).filter_map(|seed| soak(spec, seed, 0).ok()).fold(0, |reached, soaked| reached | soaked.reached);
+        let sometimes = spec.properties.iter().enumerate();
         let sometimes = sometimes.filter(|(_, property)| property.expectation == Expectation::Sometimes);
         for (number, property) in sometimes {
             let by_storm = storms >> number & 1 == 1;
@@ -116,13 +95,8 @@ impl Check for SometimesHappens {
                 let text = format!("{text}expect {} reached\n", property.id);
                 open_scenario(&text).expect("our own text").unmet.is_empty()
             };
-            let mut scenarios = gallery().iter().filter(|item| item.protocol == P::ID).map(|item| item.id);
-            assert!(by_storm || scenarios.any(reached), "{}: nothing reaches {}", P::ID, property.id);
+            let mut scenarios = gallery().iter().filter(|item| item.protocol == spec.id).map(|item| item.id);
+            assert!(by_storm || scenarios.any(reached), "{}: nothing reaches {}", spec.id, property.id);
         }
     }
-}
-
-#[test]
-fn every_sometimes_property_is_reached() {
-    every_protocol(&SometimesHappens);
 }

@@ -8,7 +8,7 @@ use super::properties::{ATOMICITY, UNIQUE_TAGS};
 use super::{Abd, Directive, WRITER, Writers};
 use crate::kv::Key;
 use crate::spec::{ClientOp, Names, Spec};
-use crate::stage::scene;
+use crate::stage::scene_of;
 use consistory_kernel::{
     ClientPolicy, DiskFate, Edit, Journal, MS, MessageAct, MessageId, Moment, PPM, ProcessId, Setup, StepId, World,
 };
@@ -27,7 +27,7 @@ fn version(value: i64, number: u32, writer: ProcessId) -> Version {
 /// A run, with its journal.
 struct Run {
     world: World<Abd>,
-    journal: Journal<Abd>,
+    journal: Journal,
 }
 
 impl Run {
@@ -37,32 +37,33 @@ impl Run {
         Self { world, journal }
     }
 
-    fn apply(&mut self, edit: &Edit<Abd>) {
+    fn apply(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("it can be done now");
     }
 
     fn wait(&mut self, time: u64) {
-        self.world.run_to(Moment::after(self.world.time() + time), &mut self.journal);
+        let until = Moment::after(self.world.time() + time);
+        self.world.run_to(until, &mut self.journal);
     }
 
     /// The first client invokes an operation at a replica, which gets time to complete it.
     fn invoke(&mut self, at: ProcessId, op: &str) {
         let op = Op::parse(op).expect("an operation");
-        self.apply(&Edit::Invoke { client: CLIENT, op, target: Some(at) });
+        self.apply(&Edit::invoke(CLIENT, op, Some(at)));
         self.wait(300 * MS);
     }
 
     /// Another client does.
     fn invoke_as(&mut self, client: ProcessId, at: ProcessId, op: &str) {
         let op = Op::parse(op).expect("an operation");
-        self.apply(&Edit::Invoke { client, op, target: Some(at) });
+        self.apply(&Edit::invoke(client, op, Some(at)));
         self.wait(300 * MS);
     }
 
     /// The first client invokes an operation at a replica, and a copy of its request is held back.
     fn hold_copy(&mut self, at: ProcessId, op: &str) -> MessageId {
         let op = Op::parse(op).expect("an operation");
-        self.apply(&Edit::Invoke { client: CLIENT, op, target: Some(at) });
+        self.apply(&Edit::invoke(CLIENT, op, Some(at)));
         let last = |run: &Self| run.world.flights().map(|flight| flight.id).max().expect("the request");
         self.apply(&Edit::Message(last(self), MessageAct::Duplicate));
         let copy = last(self);
@@ -166,7 +167,7 @@ fn a_coordinator_asks_again_until_a_majority_answers() {
     run.apply(&Edit::Partition(vec![minority]));
     run.invoke(coordinator, "write x 1");
     assert!(run.node(coordinator).is_querying());
-    assert_eq!(scene(&run.world).card(coordinator).expect("a card").dots.map(|dots| dots.have), Some(2));
+    assert_eq!(scene_of(&run.world).card(coordinator).expect("a card").dots.map(|dots| dots.have), Some(2));
     run.apply(&Edit::Heal);
     run.wait(300 * MS);
     assert_eq!(run.world.counters().operations_ok, 1);

@@ -139,13 +139,7 @@ fn of_operation(world: &World<Abd>, client: ProcessId) -> Vec<Why> {
 }
 
 /// What keeps a replica from serving a client; `sent` is the step that sent what is under way.
-fn unserved(
-    world: &World<Abd>,
-    client: ProcessId,
-    state: &ClientState<Abd>,
-    op: Op,
-    sent: Option<StepId>,
-) -> Vec<Text> {
+fn unserved(world: &World<Abd>, client: ProcessId, state: &ClientState, op: Op, sent: Option<StepId>) -> Vec<Text> {
     let (target, serial) = (state.target, state.serial);
     let mut facts = obstacles(world, client, &[target]);
     let told = |key| about(key, target).with("client", Arg::Process(client));

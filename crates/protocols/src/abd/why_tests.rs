@@ -20,7 +20,7 @@ const C1: ProcessId = ProcessId(5);
 
 struct Run {
     world: World<Abd>,
-    journal: Journal<Abd>,
+    journal: Journal,
 }
 
 impl Run {
@@ -35,7 +35,7 @@ impl Run {
         Self { world, journal }
     }
 
-    fn edit(&mut self, edit: &Edit<Abd>) {
+    fn edit(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("an edit that can be made");
     }
 
@@ -45,7 +45,7 @@ impl Run {
 
     fn invoke(&mut self, op: &str, target: ProcessId) {
         let op = Op::parse(op).expect("an operation");
-        self.edit(&Edit::Invoke { client: C1, op, target: Some(target) });
+        self.edit(&Edit::invoke(C1, op, Some(target)));
     }
 
     /// The answers to a question that has so many.

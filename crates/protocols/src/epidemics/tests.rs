@@ -11,7 +11,7 @@ use consistory_kernel::{
 
 struct Run {
     world: World<Epidemics>,
-    journal: Journal<Epidemics>,
+    journal: Journal,
     client: ProcessId,
 }
 
@@ -28,18 +28,19 @@ impl Run {
         Self { world, journal, client: ProcessId(nodes) }
     }
 
-    fn edit(&mut self, edit: &Edit<Epidemics>) {
+    fn edit(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("an edit that can be done");
     }
 
     fn ask(&mut self, node: u16, text: &str) {
         let op = Op::parse(text).expect("an operation");
-        self.edit(&Edit::Invoke { client: self.client, op, target: Some(ProcessId(node)) });
+        self.edit(&Edit::invoke(self.client, op, Some(ProcessId(node))));
         self.run(50 * MS);
     }
 
     fn run(&mut self, time: Time) {
-        self.world.run_to(Moment::after(self.world.time() + time), &mut self.journal);
+        let until = Moment::after(self.world.time() + time);
+        self.world.run_to(until, &mut self.journal);
     }
 
     fn is(&self, condition: &str) -> bool {
@@ -49,7 +50,7 @@ impl Run {
 
     fn last_answer(&self) -> Option<Reply> {
         let ended = self.journal.operations().iter().rev().find_map(|event| match &event.stage {
-            OperationStage::Ended(Outcome::Ok(reply)) => Some(*reply),
+            OperationStage::Ended(Outcome::Ok(reply)) => Some(*reply.get()),
             OperationStage::Ended(_) | OperationStage::Invoked(_) => None,
         });
         ended.filter(|_| self.world.client(self.client).is_some_and(|client| client.pending.is_none()))

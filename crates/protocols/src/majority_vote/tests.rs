@@ -5,7 +5,7 @@ use super::properties::{AGREEMENT, INTEGRITY, ONE_VOTE, SPLIT};
 use super::{Config, MajorityVote, Message};
 use crate::consensus::{Proposal, Propose};
 use crate::spec::{ClientOp, Picture, Spec};
-use crate::stage::scene;
+use crate::stage::scene_of;
 use consistory_kernel::{DiskFate, Edit, Journal, Latency, MS, Moment, ProcessId, Protocol, Setup, StepId, World};
 
 const N1: ProcessId = ProcessId(0);
@@ -14,7 +14,7 @@ const N3: ProcessId = ProcessId(2);
 
 struct Run {
     world: World<MajorityVote>,
-    journal: Journal<MajorityVote>,
+    journal: Journal,
 }
 
 impl Run {
@@ -33,18 +33,19 @@ impl Run {
         Self { world, journal }
     }
 
-    fn edit(&mut self, edit: &Edit<MajorityVote>) {
+    fn edit(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("an edit that can be made");
     }
 
     fn wait(&mut self, time: u64) {
-        self.world.run_to(Moment::after(self.world.time() + time), &mut self.journal);
+        let until = Moment::after(self.world.time() + time);
+        self.world.run_to(until, &mut self.journal);
     }
 
     /// A client, numbered from 0, proposes at a process.
     fn propose(&mut self, client: u16, at: ProcessId, value: i64) {
         let client = ProcessId(self.world.node_count() + client);
-        self.edit(&Edit::Invoke { client, op: Propose(value), target: Some(at) });
+        self.edit(&Edit::invoke(client, Propose(value), Some(at)));
     }
 
     fn node(&self, id: ProcessId) -> &Node {
@@ -148,7 +149,7 @@ fn lost_votes_are_asked_for() {
     run.propose(0, N1, 7);
     run.wait(100 * MS);
     assert_eq!(run.decisions(), [None; 3]);
-    assert_eq!(scene(&run.world).card(N1).expect("a card").dots.map(|dots| (dots.have, dots.quorum)), Some((1, 2)));
+    assert_eq!(scene_of(&run.world).card(N1).expect("a card").dots.map(|dots| (dots.have, dots.quorum)), Some((1, 2)));
     run.edit(&Edit::Heal);
     run.wait(600 * MS);
     assert_eq!(run.decisions(), [Some(7); 3]);

@@ -17,7 +17,7 @@ const C2: ProcessId = ProcessId(5);
 
 struct Run {
     world: World<MajorityVote>,
-    journal: Journal<MajorityVote>,
+    journal: Journal,
 }
 
 impl Run {
@@ -30,18 +30,18 @@ impl Run {
         let mut journal = Journal::from_step(StepId(0));
         let world = World::new(&setup, &mut journal).expect("a setup that can run");
         let mut run = Self { world, journal };
-        run.edit(&Edit::Invoke { client: C1, op: Propose(1), target: Some(N1) });
+        run.edit(&Edit::invoke(C1, Propose(1), Some(N1)));
         run
     }
 
     /// The same, and c2 proposes 2 at n3.
     fn split() -> Self {
         let mut run = Self::new();
-        run.edit(&Edit::Invoke { client: C2, op: Propose(2), target: Some(N3) });
+        run.edit(&Edit::invoke(C2, Propose(2), Some(N3)));
         run
     }
 
-    fn edit(&mut self, edit: &Edit<MajorityVote>) {
+    fn edit(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("an edit that can be made");
     }
 

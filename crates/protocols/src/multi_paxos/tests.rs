@@ -5,7 +5,7 @@ use super::node::Node;
 use super::{Directive, MultiPaxos};
 use crate::kv::Op;
 use crate::spec::{ClientOp, Names, Picture, Spec};
-use crate::stage::scene;
+use crate::stage::scene_of;
 use consistory_kernel::{DiskFate, Edit, Journal, Latency, MS, Moment, ProcessId, Setup, StepId, Time, World};
 
 const N1: ProcessId = ProcessId(0);
@@ -20,7 +20,7 @@ const C2: ProcessId = ProcessId(6);
 /// A run of five nodes that are 10 ms apart, with its journal.
 struct Run {
     world: World<MultiPaxos>,
-    journal: Journal<MultiPaxos>,
+    journal: Journal,
 }
 
 impl Run {
@@ -42,7 +42,7 @@ impl Run {
         run
     }
 
-    fn apply(&mut self, edit: &Edit<MultiPaxos>) {
+    fn apply(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("it can be done now");
     }
 
@@ -52,7 +52,7 @@ impl Run {
 
     fn invoke(&mut self, client: ProcessId, at: ProcessId, op: &str) {
         let op = Op::parse(op).expect("an operation");
-        self.apply(&Edit::Invoke { client, op, target: Some(at) });
+        self.apply(&Edit::invoke(client, op, Some(at)));
     }
 
     fn node(&self, id: ProcessId) -> &Node {
@@ -275,7 +275,7 @@ fn a_node_that_is_down_shows_what_its_disk_has() {
     });
     run.apply(&Edit::Crash(N2, DiskFate::Kept));
     run.apply(&Edit::Crash(N3, DiskFate::Lost));
-    let scene = scene(&run.world);
+    let scene = scene_of(&run.world);
     let shown = |id| {
         let strip = scene.card(id).and_then(|card| card.strip.as_ref()).expect("a log of every node");
         strip.cells.iter().map(|cell| (cell.label.as_str(), cell.committed)).collect::<Vec<_>>()

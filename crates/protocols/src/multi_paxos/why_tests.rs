@@ -18,7 +18,7 @@ const C2: ProcessId = ProcessId(6);
 
 struct Run {
     world: World<MultiPaxos>,
-    journal: Journal<MultiPaxos>,
+    journal: Journal,
 }
 
 impl Run {
@@ -34,7 +34,7 @@ impl Run {
         Self { world, journal }
     }
 
-    fn edit(&mut self, edit: &Edit<MultiPaxos>) {
+    fn edit(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("an edit that can be made");
     }
 
@@ -86,7 +86,7 @@ fn with_hole() -> Run {
 
 fn invoke(run: &mut Run, client: ProcessId, target: ProcessId) {
     let op = Op::parse(if client == C1 { "write x 9" } else { "write x 8" }).expect("an operation");
-    run.edit(&Edit::Invoke { client, op, target: Some(target) });
+    run.edit(&Edit::invoke(client, op, Some(target)));
 }
 
 /// The keys of the facts, without what all have in common.

@@ -6,7 +6,7 @@ use super::roles::{Quorums, Roles};
 use super::{Backoff, Config, Learning, Paxos, Placement};
 use crate::consensus::{Proposal, Propose};
 use crate::spec::{ClientOp, Picture, Spec};
-use crate::stage::scene;
+use crate::stage::scene_of;
 use consistory_kernel::{
     ClientPolicy, DiskFate, Edit, Journal, Latency, MS, MessageAct, Moment, ProcessId, Protocol, Setup, StepId, World,
 };
@@ -20,7 +20,7 @@ const ACCEPT: Option<u8> = Some(2);
 
 struct Run {
     world: World<Paxos>,
-    journal: Journal<Paxos>,
+    journal: Journal,
 }
 
 impl Run {
@@ -43,18 +43,19 @@ impl Run {
         Self { world, journal }
     }
 
-    fn edit(&mut self, edit: &Edit<Paxos>) {
+    fn edit(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("an edit that can be made");
     }
 
     fn wait(&mut self, time: u64) {
-        self.world.run_to(Moment::after(self.world.time() + time), &mut self.journal);
+        let until = Moment::after(self.world.time() + time);
+        self.world.run_to(until, &mut self.journal);
     }
 
     /// A client, numbered from 0, proposes at a node.
     fn propose(&mut self, client: u16, at: ProcessId, value: i64) {
         let client = ProcessId(self.world.node_count() + client);
-        self.edit(&Edit::Invoke { client, op: Propose(value), target: Some(at) });
+        self.edit(&Edit::invoke(client, Propose(value), Some(at)));
     }
 
     fn drop_accept(&mut self, from: ProcessId, to: ProcessId) {
@@ -354,10 +355,10 @@ fn every_card_shows_what_is_chosen() {
     let mut run = Run::new(5);
     run.propose(0, N1, 7);
     run.wait(30 * MS);
-    let dots = |run: &Run, id| scene(&run.world).card(id).expect("a card").dots.map(|dots| (dots.have, dots.quorum));
+    let dots = |run: &Run, id| scene_of(&run.world).card(id).expect("a card").dots.map(|dots| (dots.have, dots.quorum));
     assert_eq!(dots(&run, N1), Some((1, 3)), "its own acceptance");
     run.wait(10 * MS);
     let shown = |field: &consistory_scene::Field| field.name.key == "paxos.field.chosen";
-    let scene = scene(&run.world);
+    let scene = scene_of(&run.world);
     assert!(scene.cards.iter().all(|card| card.fields.iter().any(shown)));
 }

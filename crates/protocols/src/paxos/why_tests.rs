@@ -17,7 +17,7 @@ const C2: ProcessId = ProcessId(6);
 
 struct Run {
     world: World<Paxos>,
-    journal: Journal<Paxos>,
+    journal: Journal,
 }
 
 impl Run {
@@ -30,7 +30,7 @@ impl Run {
         let mut journal = Journal::from_step(StepId(0));
         let world = World::new(&setup, &mut journal).expect("a setup that can run");
         let mut run = Self { world, journal };
-        run.edit(&Edit::Invoke { client: C1, op: Propose(7), target: Some(N1) });
+        run.edit(&Edit::invoke(C1, Propose(7), Some(N1)));
         run
     }
 
@@ -40,7 +40,7 @@ impl Run {
         run
     }
 
-    fn edit(&mut self, edit: &Edit<Paxos>) {
+    fn edit(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("an edit that can be made");
     }
 
@@ -123,7 +123,7 @@ fn a_value_is_chosen_and_comes_to_be_known() {
 fn a_ballot_is_refused_and_given_up() {
     let mut run = Run::at(25);
     run.edit(&Edit::Cut(N1, N5));
-    run.edit(&Edit::Invoke { client: C2, op: Propose(9), target: Some(N5) });
+    run.edit(&Edit::invoke(C2, Propose(9), Some(N5)));
     run.until(36 * MS);
     let [preparing, ..] = run.ask::<4>(Subject::Node(N5));
     assert_eq!(claim(&preparing), "preparing");
@@ -180,7 +180,7 @@ fn every_answer_has_its_words() {
     for config in [Config::usual(), apart, Config { phase1_quorum: 1, phase2_quorum: 1, ..Config::usual() }] {
         for time in [5, 15, 35, 45, 60, 500] {
             let mut run = Run::new(config.clone());
-            run.edit(&Edit::Invoke { client: C2, op: Propose(9), target: Some(N2) });
+            run.edit(&Edit::invoke(C2, Propose(9), Some(N2)));
             run.until(time * MS);
             let subjects = run
                 .world

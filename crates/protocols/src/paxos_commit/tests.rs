@@ -5,9 +5,9 @@ use super::message::Message;
 use super::roles::{Layout, Roles};
 use super::{Begin, Config, Directive, MANAGER, PaxosCommit};
 use crate::spec::{Names, Picture, Spec};
-use crate::stage::scene;
+use crate::stage::scene_of;
 use crate::transaction::rehearsal::{Run, writes};
-use consistory_kernel::{Body, ClientPolicy, Edit, Flight, Latency, MS, MessageAct, PPM, ProcessId};
+use consistory_kernel::{ClientPolicy, Edit, Flight, Latency, MS, MessageAct, Opaque, PPM, ProcessId};
 
 const BEGINS: [Begin; 2] = [Begin::Coordinator, Begin::Participant];
 const LAYOUTS: [Layout; 3] = [Layout::Apart, Layout::Leader, Layout::Together];
@@ -246,7 +246,9 @@ fn a_resource_manager_proposes_one_value_in_ballot_0() {
     run.invoke("txn write x 1, write y 1");
     let order = |run: &Run<PaxosCommit>| {
         let mut orders = run.world.flights().filter(|flight| flight.to == rm1);
-        orders.find(|flight| matches!(flight.body, Body::Peer(Message::Prepare { .. }))).map(|flight| flight.id)
+        orders
+            .find(|flight| matches!(flight.body.message().map(Opaque::get), Some(Message::Prepare { .. })))
+            .map(|flight| flight.id)
     };
     while order(&run).is_none() {
         run.wait(MS);
@@ -260,7 +262,8 @@ fn a_resource_manager_proposes_one_value_in_ballot_0() {
     run.apply(&Edit::Message(copy, MessageAct::Release));
     for _ in 0..50 {
         run.wait(MS);
-        let proposes = |flight: &Flight<PaxosCommit>| matches!(flight.body, Body::Peer(Message::Phase2a { .. }));
+        let proposes =
+            |flight: &Flight| matches!(flight.body.message().map(Opaque::get), Some(Message::Phase2a { .. }));
         assert!(!run.world.flights().any(|flight| flight.from == rm1 && proposes(flight)), "it was prepared");
     }
 }
@@ -323,7 +326,7 @@ fn cards_show_instances() {
     run.apply(&Edit::LinkLatency(ProcessId(2), ProcessId(3), Latency::Constant(50 * MS)));
     run.invoke("txn write x 1, read y");
     run.until(52 * MS);
-    let scene = scene(&run.world);
+    let scene = scene_of(&run.world);
     let card = |id: u16| scene.card(ProcessId(id)).expect("a card of every node");
     let labels = |id: u16| {
         let strip = card(id).strip.as_ref().expect("a log of every node");

@@ -5,7 +5,7 @@ use super::node::Node;
 use super::{Config, Directive, PrimaryBackup};
 use crate::kv::Op;
 use crate::spec::{ClientOp, Picture, Spec};
-use crate::stage::scene;
+use crate::stage::scene_of;
 use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, ProcessId, Setting, Setup, StepId, Time, World};
 
 const N1: ProcessId = ProcessId(0);
@@ -17,7 +17,7 @@ const C1: ProcessId = ProcessId(3);
 /// A run of three nodes, with its journal.
 struct Run {
     world: World<PrimaryBackup>,
-    journal: Journal<PrimaryBackup>,
+    journal: Journal,
 }
 
 impl Run {
@@ -27,18 +27,19 @@ impl Run {
         Self { world, journal }
     }
 
-    fn apply(&mut self, edit: &Edit<PrimaryBackup>) {
+    fn apply(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("it can be done now");
     }
 
     fn wait(&mut self, time: Time) {
-        self.world.run_to(Moment::after(self.world.time() + time), &mut self.journal);
+        let until = Moment::after(self.world.time() + time);
+        self.world.run_to(until, &mut self.journal);
     }
 
     /// The first client invokes an operation at a node, which gets time to complete it.
     fn invoke(&mut self, at: ProcessId, op: &str) {
         let op = Op::parse(op).expect("an operation");
-        self.apply(&Edit::Invoke { client: C1, op, target: Some(at) });
+        self.apply(&Edit::invoke(C1, op, Some(at)));
         self.wait(150 * MS);
     }
 
@@ -179,7 +180,7 @@ fn a_node_that_is_down_shows_what_its_disk_has() {
     let mut run = Run::new(&setup);
     run.apply(&Edit::Crash(N2, DiskFate::Kept));
     run.apply(&Edit::Crash(N3, DiskFate::Lost));
-    let scene = scene(&run.world);
+    let scene = scene_of(&run.world);
     let shown = |id| {
         let strip = scene.card(id).and_then(|card| card.strip.as_ref()).expect("a log of every node");
         strip.cells.iter().map(|cell| (cell.label.as_str(), cell.committed)).collect::<Vec<_>>()

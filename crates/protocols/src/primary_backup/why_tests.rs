@@ -18,7 +18,7 @@ const C2: ProcessId = ProcessId(4);
 
 struct Run {
     world: World<PrimaryBackup>,
-    journal: Journal<PrimaryBackup>,
+    journal: Journal,
 }
 
 impl Run {
@@ -34,7 +34,7 @@ impl Run {
         Self { world, journal }
     }
 
-    fn edit(&mut self, edit: &Edit<PrimaryBackup>) {
+    fn edit(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("an edit that can be made");
     }
 
@@ -44,7 +44,7 @@ impl Run {
 
     fn invoke(&mut self, client: ProcessId, op: &str, target: ProcessId) {
         let op = Op::parse(op).expect("an operation");
-        self.edit(&Edit::Invoke { client, op, target: Some(target) });
+        self.edit(&Edit::invoke(client, op, Some(target)));
     }
 
     /// The answers to a question that has so many.

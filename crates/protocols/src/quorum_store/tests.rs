@@ -12,7 +12,7 @@ const MARY: ProcessId = ProcessId(6);
 
 struct Run {
     world: World<QuorumStore>,
-    journal: Journal<QuorumStore>,
+    journal: Journal,
 }
 
 impl Run {
@@ -28,15 +28,16 @@ impl Run {
         Self::new(&setup)
     }
 
-    fn apply(&mut self, edit: &Edit<QuorumStore>) {
+    fn apply(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("it can be done now");
     }
 
     /// A client asks the first owner of the key, and everything comes to rest.
     fn invoke(&mut self, client: ProcessId, op: &str) {
         let op = Op::parse(op).expect("an operation");
-        self.apply(&Edit::Invoke { client, op, target: Some(ProcessId(0)) });
-        self.world.run_to(Moment::after(self.world.time() + 300 * MS), &mut self.journal);
+        self.apply(&Edit::invoke(client, op, Some(ProcessId(0))));
+        let until = Moment::after(self.world.time() + 300 * MS);
+        self.world.run_to(until, &mut self.journal);
     }
 
     /// What each node has of the key that the first three own.
@@ -112,7 +113,8 @@ fn a_comparison_sends_what_differs() {
     run.invoke(first_client, "write c 2");
     run.apply(&Edit::Restart(second));
     let before = run.world.counters().bytes;
-    run.world.run_to(Moment::after(run.world.time() + 3_000 * MS), &mut run.journal);
+    let until = Moment::after(run.world.time() + 3_000 * MS);
+    run.world.run_to(until, &mut run.journal);
     let of_second = run.world.disk(second).expect("a node");
     assert_eq!(values(&of_second.copy(Key::parse("c").expect("a key"))), "2");
     assert!(of_second.copies.len() == keys.len() && QuorumStore::condition(&run.world, &["agreed"]) == Some(true));

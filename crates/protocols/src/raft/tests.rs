@@ -3,7 +3,7 @@
 use super::{Directive, Raft, Timer};
 use crate::kv::Op;
 use crate::spec::{ClientOp, Picture, Spec};
-use crate::stage::scene;
+use crate::stage::scene_of;
 use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, ProcessId, StepId, World};
 
 #[test]
@@ -15,7 +15,7 @@ fn five_servers_elect_a_leader_and_commit_a_write() {
     let leaders = (0..5).filter(|id| world.node(ProcessId(*id)).is_some_and(super::node::Node::is_leader)).count();
     assert_eq!(leaders, 1);
     let op = Op::parse("write x 1").expect("an operation");
-    world.apply(&Edit::Invoke { client: ProcessId(5), op, target: None }, &mut journal).expect("c1 is idle");
+    world.apply(&Edit::invoke(ProcessId(5), op, None), &mut journal).expect("c1 is idle");
     world.run_to(Moment::after(2_000 * MS), &mut journal);
     assert_eq!(world.counters().operations_ok, 1);
     for id in (0..5).map(ProcessId) {
@@ -40,7 +40,8 @@ fn a_refused_candidate_does_not_delay_its_refuser() {
     // The refuser starts in term 1, so that the candidate's second term is the higher one.
     for _ in 0..2 {
         world.apply(&Edit::Rearm(candidate, 0), &mut journal).expect("it is up");
-        world.run_to(Moment::after(world.time()), &mut journal);
+        let until = Moment::after(world.time());
+        world.run_to(until, &mut journal);
     }
     let before = (fires_at(&world, refuser), fires_at(&world, voter));
     world.run_to(Moment::after(25 * MS), &mut journal);
@@ -62,7 +63,7 @@ fn a_server_that_is_down_shows_what_its_disk_has() {
     let mut world = World::new(&setup, &mut journal).expect("a setup that can run");
     world.apply(&Edit::Crash(kept, DiskFate::Kept), &mut journal).expect("it is up");
     world.apply(&Edit::Crash(lost, DiskFate::Lost), &mut journal).expect("it is up");
-    let scene = scene(&world);
+    let scene = scene_of(&world);
     let shown = |id| {
         let strip = scene.card(id).and_then(|card| card.strip.as_ref()).expect("a log of every server");
         let cells = &strip.cells;

@@ -19,7 +19,7 @@ const C1: ProcessId = ProcessId(5);
 
 struct Run {
     world: World<Raft>,
-    journal: Journal<Raft>,
+    journal: Journal,
 }
 
 impl Run {
@@ -40,7 +40,7 @@ impl Run {
         Self::new((0..).zip(logs).map(directive).collect())
     }
 
-    fn edit(&mut self, edit: &Edit<Raft>) {
+    fn edit(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("an edit that can be made");
     }
 
@@ -98,7 +98,7 @@ fn figure_8() -> Run {
 
 fn invoke(run: &mut Run, target: ProcessId) {
     let op = Op::parse("write x 9").expect("an operation");
-    run.edit(&Edit::Invoke { client: C1, op, target: Some(target) });
+    run.edit(&Edit::invoke(C1, op, Some(target)));
 }
 
 fn keys(why: &Why) -> Vec<&'static str> {

@@ -4,7 +4,7 @@ use super::node::{Part, Report, Stage};
 use super::recovery::verdict_of_recovered;
 use super::{Config, Directive, MANAGER, ThreePhaseCommit};
 use crate::spec::{Names, Picture, Spec};
-use crate::stage::scene;
+use crate::stage::scene_of;
 use crate::transaction::Outcome;
 use crate::transaction::rehearsal::{Run, writes};
 use crate::transaction::view::Shown;
@@ -198,7 +198,7 @@ fn cards_show_how_far_they_are() {
     let mut run = run_of(2);
     run.invoke("txn write x 1, read y");
     run.until(68 * MS);
-    let scene = scene(&run.world);
+    let scene = scene_of(&run.world);
     let card = |id: u16| scene.card(ProcessId(id)).expect("a card of every node");
     let labels = |id: u16| {
         let strip = card(id).strip.as_ref().expect("a log of every node");

@@ -14,7 +14,7 @@ use consistory_scene::{Subject, Text, Why};
 /// A run, with its journal.
 pub(crate) struct Run<P: Commit> {
     pub(crate) world: World<P>,
-    journal: Journal<P>,
+    journal: Journal,
 }
 
 impl<P: Commit> Run<P> {
@@ -33,7 +33,7 @@ impl<P: Commit> Run<P> {
         Self::new(&setup)
     }
 
-    pub(crate) fn apply(&mut self, edit: &Edit<P>) {
+    pub(crate) fn apply(&mut self, edit: &Edit) {
         self.world.apply(edit, &mut self.journal).expect("it can be done now");
     }
 
@@ -58,7 +58,7 @@ impl<P: Commit> Run<P> {
     pub(crate) fn invoke_as(&mut self, client: ProcessId, op: &str) {
         let op = Transaction::parse(op).expect(op);
         let home = P::terms(self.world.config(), self.world.node_count()).home(&op);
-        self.apply(&Edit::Invoke { client, op, target: Some(home) });
+        self.apply(&Edit::invoke(client, op, Some(home)));
     }
 
     /// Copies the message that was sent last, as the network may, and holds the copy back.

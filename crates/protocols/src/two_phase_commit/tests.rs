@@ -4,7 +4,7 @@ use super::formula::formula;
 use super::node::Node;
 use super::{Begin, COORDINATOR, Config, Directive, Presume, TwoPhaseCommit};
 use crate::spec::{Names, Picture, Spec};
-use crate::stage::scene;
+use crate::stage::scene_of;
 use crate::transaction::judge::ABORTED_DESPITE_YES;
 use crate::transaction::rehearsal::{Run, writes};
 use consistory_kernel::{Edit, MS, PPM, ProcessId};
@@ -180,7 +180,7 @@ fn cards_show_logs_and_locks() {
     let mut run = run_of(Config::textbook(), 2);
     run.invoke("txn write x 1, read y");
     run.until(42 * MS);
-    let scene = scene(&run.world);
+    let scene = scene_of(&run.world);
     let card = |id: u16| scene.card(ProcessId(id)).expect("a card of every node");
     let labels = |id: u16| {
         let strip = card(id).strip.as_ref().expect("a log of every node");

@@ -5,19 +5,19 @@ use super::read::{Draft, DraftAct, Side};
 use super::run::Entry;
 use super::{Contestant, assignments};
 use crate::Problem;
-use crate::driver::{self, Drive};
+use crate::known;
 use crate::live::LiveRun;
 use crate::scenario::parse::{Setting, Statement};
 use crate::scenario::{edits_of, placed};
 use crate::{Session, edits, parameters};
-use consistory_kernel::{Edit, EditError, Moment, Setup, Timeline};
-use consistory_protocols::{Names, Spec};
+use consistory_kernel::{Edit, EditError, Moment};
+use consistory_protocols::{AnySetup, AnySpec, Names, Recording};
 use consistory_scene::{Arg, Text};
 use std::cell::RefCell;
 use std::rc::Rc;
 
 /// A contestant whose script has been performed.
-pub(crate) struct Started {
+struct Started {
     title: &'static str,
     session: Box<dyn Session>,
     /// By the draft's acts, why it could not do them.
@@ -26,14 +26,14 @@ pub(crate) struct Started {
 
 /// Performs the script on every contestant, and puts them where it is opened.
 pub(super) fn enter(draft: &Draft<'_>) -> Result<Vec<Entry>, Problem> {
-    let drivers = drivers(draft)?;
+    let specs = specs(draft)?;
     for (name, _) in &draft.settings {
-        if !drivers.iter().any(|driver| driver.knows(name.text)) {
+        if !specs.iter().any(|spec| parameters::knows(spec, name.text)) {
             let unknown = Arg::Plain(name.text.to_owned());
             return Err(name.problem(Text::key("problem.contest.parameter").with("name", unknown)));
         }
     }
-    let started = draft.sides.iter().zip(drivers).map(|(side, driver)| driver.enter(draft, side));
+    let started = draft.sides.iter().zip(specs).map(|(side, spec)| start(spec, draft, side));
     let started = started.collect::<Result<Vec<_>, _>>()?;
     for place in 0..draft.acts.len() {
         let mut reasons = started.iter().map(|one| one.refused[place].as_ref());
@@ -65,29 +65,29 @@ fn entry(side: &Side<'_>, started: Started) -> Entry {
     }
 }
 
-/// The drivers of the contestants; else all that are lacking, so that they can be fetched together.
-fn drivers(draft: &Draft<'_>) -> Result<Vec<&'static dyn Drive>, Problem> {
-    let (mut drivers, mut lacks) = (Vec::new(), Vec::new());
+/// The protocols of the contestants; else all that are lacking, so that they can be fetched together.
+fn specs(draft: &Draft<'_>) -> Result<Vec<&'static AnySpec>, Problem> {
+    let (mut specs, mut lacks) = (Vec::new(), Vec::new());
     for side in &draft.sides {
-        match driver::of(side.protocol.text) {
-            Ok(driver) => drivers.push(driver),
+        match known::learned(side.protocol.text) {
+            Ok(spec) => specs.push(spec),
             Err(problem) if problem.lacks.is_empty() => return Err(side.protocol.problem(problem.text)),
             Err(problem) => lacks.extend(problem.lacks),
         }
     }
-    if lacks.is_empty() { Ok(drivers) } else { Err(Problem::lacking(lacks)) }
+    if lacks.is_empty() { Ok(specs) } else { Err(Problem::lacking(lacks)) }
 }
 
 /// Starts a contestant, and performs the script.
-pub(crate) fn start<P: Spec>(draft: &Draft<'_>, side: &Side<'_>) -> Result<Started, Problem> {
-    let mut setup = P::defaults();
-    let shared = draft.settings.iter().filter(|(name, _)| parameters::knows::<P>(name.text));
+fn start(spec: &'static AnySpec, draft: &Draft<'_>, side: &Side<'_>) -> Result<Started, Problem> {
+    let mut setup = spec.defaults();
+    let shared = draft.settings.iter().filter(|(name, _)| parameters::knows(spec, name.text));
     // Its own come last, so that they count.
     for (name, value) in shared.chain(&side.settings) {
         parameters::set(&mut setup, name.text, value.text).map_err(|problem| placed(problem, *value))?;
     }
-    let mut timeline = Timeline::new(&setup).map_err(|error| placed(edits::unfit(error), side.protocol))?;
-    let names = P::names(setup.nodes, &setup.config);
+    let mut timeline = setup.record().map_err(|error| placed(edits::unfit(error), side.protocol))?;
+    let names = setup.names();
     let mut refused = Vec::with_capacity(draft.acts.len());
     for act in &draft.acts {
         timeline.seek(Moment::after(act.at));
@@ -96,15 +96,15 @@ pub(crate) fn start<P: Spec>(draft: &Draft<'_>, side: &Side<'_>) -> Result<Start
     timeline.advance(draft.until);
     timeline.seek(Moment::after(draft.cursor.unwrap_or(0)));
     let session = Box::new(LiveRun::of_timeline(setup, timeline));
-    Ok(Started { title: P::TITLE, session, refused })
+    Ok(Started { title: spec.title, session, refused })
 }
 
 /// Does one thing whole, or not at all.
-fn perform<P: Spec>(setup: &Setup<P>, act: &DraftAct<'_>, timeline: &mut Timeline<P>) -> Result<(), Problem> {
+fn perform(setup: &AnySetup, act: &DraftAct<'_>, timeline: &mut Recording) -> Result<(), Problem> {
     let turn = |(name, value): &Setting<'_>| {
-        parameters::turn(name.text, value.text).map_err(|problem| placed(problem, *value))
+        parameters::turn(setup.spec, name.text, value.text).map_err(|problem| placed(problem, *value))
     };
-    let wanted: Vec<Edit<P>> = match &act.statement {
+    let wanted: Vec<Edit> = match &act.statement {
         Statement::Set(settings) => settings.iter().map(turn).collect::<Result<_, _>>()?,
         Statement::Act(action) => edits_of(setup, action, timeline.world())?,
         Statement::Run(_)

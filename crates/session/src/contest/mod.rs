@@ -30,7 +30,6 @@ mod statement;
 
 pub(crate) use gallery::is_text;
 pub use gallery::{ContestItem, contests, find, is_address, open, open_text};
-pub(crate) use own::dials;
 pub use own::{check_setting, dials_of, in_script, script_of, scripts, shared_settings, text_of};
 pub use run::{ContestRun, Entry, Shared};
 

@@ -3,9 +3,9 @@
 use super::{Contest, ContestItem, Contestant, contests, find};
 use crate::api::Dial;
 use crate::error::Problem;
-use crate::{driver, parameters};
-use consistory_kernel::{Journal, World};
-use consistory_protocols::Spec;
+use crate::{known, parameters};
+use consistory_kernel::Journal;
+use consistory_protocols::AnySpec;
 
 /// What a contest does, apart from who takes part: parameters for all, what happens, how far it goes.
 pub fn script_of(contest: &Contest) -> String {
@@ -35,7 +35,7 @@ pub fn in_script(problem: Problem) -> Problem {
 
 /// Whether a protocol takes that value of a parameter.
 pub fn check_setting(protocol: &str, name: &str, value: &str) -> Result<(), Problem> {
-    driver::of(protocol)?.check_setting(name, value)
+    parameters::set(&mut known::learned(protocol)?.defaults(), name, value)
 }
 
 /// The parameters that a script sets for all, as far as it can be read.
@@ -52,17 +52,17 @@ pub fn shared_settings(script: &str) -> Vec<(String, String)> {
 
 /// The dials of a contestant before anything happens. A value that it refuses leaves a dial as it is.
 pub fn dials_of(protocol: &str, settings: &[(String, String)]) -> Result<Vec<Dial>, Problem> {
-    Ok(driver::of(protocol)?.dials(settings))
+    Ok(dials(known::learned(protocol)?, settings))
 }
 
-pub(crate) fn dials<P: Spec>(settings: &[(String, String)]) -> Vec<Dial> {
-    let mut setup = P::defaults();
+fn dials(spec: &'static AnySpec, settings: &[(String, String)]) -> Vec<Dial> {
+    let mut setup = spec.defaults();
     for (name, value) in settings {
         let mut tried = setup.clone();
         if parameters::set(&mut tried, name, value).is_ok() {
             setup = tried;
         }
     }
-    let world = World::new(&setup, &mut Journal::off());
+    let world = setup.world(&mut Journal::off());
     world.map(|world| parameters::dials(&setup, &world)).unwrap_or_default()
 }

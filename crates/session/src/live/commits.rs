@@ -1,7 +1,8 @@
 //! When the entries of a log were committed, as the notes of the run tell.
 
-use consistory_kernel::{Fact, Journal, MarkKind, NoteRecord, StepId, Time, Timeline};
-use consistory_protocols::Spec;
+use crate::known;
+use consistory_kernel::{Fact, Journal, MarkKind, NoteRecord, StepId, Time};
+use consistory_protocols::Recording;
 use consistory_scene::{Arg, Card, LogKind, Matrix, Text};
 
 /// So many commits are looked at, from the cursor back: those of the columns that are shown are among the last.
@@ -15,7 +16,7 @@ enum Committed {
     At(u32),
 }
 
-fn committed<P: Spec>(journal: &Journal<P>, note: &NoteRecord) -> Option<Committed> {
+fn committed(journal: &Journal, note: &NoteRecord) -> Option<Committed> {
     journal.facts_of(note).iter().find_map(|(name, fact)| {
         let Fact::Number(number) = fact else { return None };
         let index = u32::try_from(*number).ok()?;
@@ -28,7 +29,7 @@ fn committed<P: Spec>(journal: &Journal<P>, note: &NoteRecord) -> Option<Committ
 }
 
 /// For so many indices from `first` on, the event before the cursor that committed what is there first, and its time.
-pub(super) fn commits<P: Spec>(timeline: &Timeline<P>, first: u32, count: u32) -> Vec<Option<(StepId, Time)>> {
+pub(super) fn commits(timeline: &Recording, first: u32, count: u32) -> Vec<Option<(StepId, Time)>> {
     let mut found = vec![None; count as usize];
     let (path, now) = (timeline.path(), timeline.world().steps());
     let notes = path.iter().rev().flat_map(|segment| {
@@ -54,8 +55,8 @@ pub(super) fn commits<P: Spec>(timeline: &Timeline<P>, first: u32, count: u32) -
 }
 
 /// The logs, with the times at which what they hold was committed.
-pub(super) fn matrix<P: Spec>(timeline: &Timeline<P>) -> Option<Matrix> {
-    let mut matrix = P::matrix(timeline.world())?;
+pub(super) fn matrix(timeline: &Recording) -> Option<Matrix> {
+    let mut matrix = known::answers(timeline.spec.id)?.matrix(timeline.world())?;
     if matrix.kind == LogKind::Entries {
         let commits = commits(timeline, matrix.first, matrix.columns);
         matrix.committed_at = commits.into_iter().map(|commit| commit.map(|(_, time)| time)).collect();
@@ -64,7 +65,7 @@ pub(super) fn matrix<P: Spec>(timeline: &Timeline<P>) -> Option<Matrix> {
 }
 
 /// Says of the committed entries on cards when that was.
-pub(super) fn date<P: Spec>(timeline: &Timeline<P>, cards: &mut [Card]) {
+pub(super) fn date(timeline: &Recording, cards: &mut [Card]) {
     let strips = cards.iter().filter_map(|card| card.strip.as_ref());
     let indices = || strips.clone().flat_map(|strip| &strip.cells).filter(|cell| cell.committed).map(|cell| cell.index);
     let (Some(first), Some(last)) = (indices().min(), indices().max()) else { return };

@@ -1,23 +1,24 @@
 //! What stands behind an event: the rule that it broke and how that came about, and where an answer came from.
 
 use crate::api::Answered;
-use consistory_kernel::{Finding, MarkKind, NoteRecord, ProcessId, StepId, StepKind, Time, Timeline, World};
-use consistory_protocols::{Spec, feed, stage, why};
+use crate::feed;
+use consistory_kernel::{AnyWorld, Finding, MarkKind, NoteRecord, ProcessId, StepId, StepKind, Time};
+use consistory_protocols::{Recording, stage, why};
 use consistory_scene::{Arg, Card, Emphasis, Status, Text, Why};
 
 /// The properties that a step was the first to break, each with what the nodes were then and what had led there.
-pub(super) fn broken<P: Spec>(timeline: &Timeline<P>, step: StepId) -> Vec<Why> {
+pub(super) fn broken(timeline: &Recording, step: StepId) -> Vec<Why> {
     let found: Vec<&Finding> = timeline.tip().findings().iter().filter(|finding| finding.step == step).collect();
     if found.is_empty() {
         return Vec::new();
     }
     let Some(world) = timeline.world_after(step) else { return Vec::new() };
-    let cards = stage::scene(&world).cards;
+    let cards = stage::scene(timeline.spec, &world).cards;
     found.into_iter().filter_map(|finding| why_broken(timeline, &world, finding, &cards)).collect()
 }
 
-fn why_broken<P: Spec>(timeline: &Timeline<P>, then: &World<P>, finding: &Finding, cards: &[Card]) -> Option<Why> {
-    let property = P::PROPERTIES.get(usize::from(finding.property))?;
+fn why_broken(timeline: &Recording, then: &AnyWorld, finding: &Finding, cards: &[Card]) -> Option<Why> {
+    let property = timeline.spec.properties.get(usize::from(finding.property))?;
     let named = Text::key("because.broken").with("property", Arg::Word(property.name));
     let mut facts = Vec::new();
     for id in &finding.nodes {
@@ -28,7 +29,7 @@ fn why_broken<P: Spec>(timeline: &Timeline<P>, then: &World<P>, finding: &Findin
         }));
     }
     // A rule that is switched off comes first: nothing else needs to be looked for.
-    let rules = P::MUTANTS.iter().zip(0..).filter(|(_, number)| then.is_off(*number));
+    let rules = timeline.spec.mutants.iter().zip(0..).filter(|(_, number)| then.is_off(*number));
     let off = rules.map(|(mutant, _)| Text::key("because.rule-off").with("rule", Arg::Word(mutant.says)));
     let beyond = super::views::beyond(timeline, property, usize::from(finding.property)).map(Text::key);
     Some(Why {
@@ -53,7 +54,7 @@ fn stands(card: &Card) -> Text {
 }
 
 /// The last turning point at a node before a step.
-fn last_of<P: Spec>(timeline: &Timeline<P>, id: ProcessId, before: StepId) -> Option<(Time, Text)> {
+fn last_of(timeline: &Recording, id: ProcessId, before: StepId) -> Option<(Time, Text)> {
     (0..before.0).rev().map(StepId).find_map(|step| {
         let record = timeline.record(step).filter(|record| record.actor == id)?;
         let journal = timeline.journal_of(step);
@@ -61,23 +62,23 @@ fn last_of<P: Spec>(timeline: &Timeline<P>, id: ProcessId, before: StepId) -> Op
         let is_routine = |mark| matches!(mark, MarkKind::Finding | MarkKind::Loss | MarkKind::Commit);
         let is_turn = |note: &&NoteRecord| note.mark.is_some_and(|mark| !is_routine(mark));
         let note = journal.notes_of(step).iter().find(is_turn)?;
-        Some((record.time, feed::note_text::<P>(journal, note)))
+        Some((record.time, feed::note_text(timeline.spec, journal, note)))
     })
 }
 
 /// Where the answer came from that a step brought to a client.
-pub(super) fn answered<P: Spec>(timeline: &Timeline<P>, step: StepId) -> Option<Answered> {
+pub(super) fn answered(timeline: &Recording, step: StepId) -> Option<Answered> {
     let record = timeline.record(step)?;
     let is_answer = record.kind == StepKind::Deliver && timeline.world().client(record.actor).is_some();
     let sent = timeline.record(record.cause).filter(|_| is_answer)?;
     let (node, cause) = (record.peer, record.cause);
     let world = timeline.world_after(cause)?;
-    let cards = stage::scene(&world).cards;
+    let cards = stage::scene(timeline.spec, &world).cards;
     let mut facts =
         vec![Text::key("because.answered").with("node", Arg::Process(node)).with("time", Arg::Time(sent.time))];
     facts.extend(cards.iter().find(|card| card.id == node).map(stands));
     facts.extend(cards.iter().filter(|card| card.id != node && card.emphasis == Emphasis::Strong).map(stands));
     let others: Vec<ProcessId> = why::nodes(&world).filter(|other| *other != node).collect();
-    facts.extend(why::obstacles(&world, node, &others));
+    facts.extend(why::obstacles_by(timeline.names(), &world, node, &others));
     Some(Answered { step: cause, facts })
 }

@@ -4,13 +4,12 @@ use super::LiveRun;
 use crate::api::Direction;
 use crate::error::Problem;
 use consistory_kernel::{Journal, MS, Moment, StepId, Time};
-use consistory_protocols::Spec;
 use consistory_scene::{Arg, Text};
 
 /// How far "next notable event" looks ahead in virtual time when nothing notable is known yet.
 const HORIZON: Time = 5_000 * MS;
 
-impl<P: Spec> LiveRun<P> {
+impl LiveRun {
     pub(super) fn jump(&mut self, direction: Direction) -> Result<(), Problem> {
         let steps = self.timeline.world().steps();
         match direction {

@@ -21,11 +21,11 @@ use crate::open::{Opened, Overrides};
 use crate::payload::{self, RunV2};
 use crate::scenario::{self, Narration, Own, Said, Script};
 use crate::spacetime::{self, Spots};
-use crate::{edits, parameters, rules, trace};
+use crate::{edits, feed, known, parameters, rules, trace};
 use consistory_checks::Object;
-use consistory_kernel::{BranchId, Counters, MS, Moment, ProcessId, Setup, StepId, Time, Timeline};
+use consistory_kernel::{BranchId, Counters, MS, Moment, ProcessId, StepId, Time};
 use consistory_protocols::script::duration_text;
-use consistory_protocols::{ClientOp, Spec, feed, stage};
+use consistory_protocols::{AnyAnswers, AnySetup, AnySpec, Recording, stage};
 use consistory_scene::{
     Arg, Aspect, Check, Crowd, Curve, FeedLine, Inspection, Matrix, Scene, Subject, Text, TimelineView, Why,
 };
@@ -37,9 +37,9 @@ use std::rc::Rc;
 const GROWTH: Time = 50 * MS;
 
 /// A live run of one protocol.
-pub struct LiveRun<P: Spec> {
-    setup: Setup<P>,
-    timeline: Timeline<P>,
+pub struct LiveRun {
+    setup: AnySetup,
+    timeline: Recording,
     origin: Origin,
     /// Narration of the scenario.
     said: Narration,
@@ -74,15 +74,16 @@ struct Mark {
     marks: usize,
 }
 
-impl<P: Spec> LiveRun<P> {
+impl LiveRun {
     /// A run of a scenario text.
     pub(crate) fn of_script(
+        spec: &'static AnySpec,
         script: &Script<'_>,
         item: Option<&'static GalleryItem>,
         overrides: &Overrides,
     ) -> Result<(Self, Vec<Problem>), Problem> {
-        let (setup, used) = scenario::start::<P>(script, overrides)?;
-        let mut timeline = Timeline::new(&setup).map_err(edits::unfit)?;
+        let (setup, used) = scenario::start(spec, script, overrides)?;
+        let mut timeline = setup.record().map_err(edits::unfit)?;
         let performed = scenario::perform(&setup, &script.lines[used..], overrides.until, &mut timeline)?;
         let end = overrides.until.map_or(Moment::after(Time::MAX), Moment::after);
         // What opens the run later would make it go on.
@@ -99,10 +100,14 @@ impl<P: Spec> LiveRun<P> {
     }
 
     /// A run from a link, and what its reader should know.
-    pub(crate) fn of_payload(link: &RunV2, overrides: &Overrides) -> Result<(Self, Option<Problem>), Problem> {
+    pub(crate) fn of_payload(
+        spec: &'static AnySpec,
+        link: &RunV2,
+        overrides: &Overrides,
+    ) -> Result<(Self, Option<Problem>), Problem> {
         let RunV2 { run, words } = link;
         let (title, own) = payload::words_in(words)?;
-        let mut setup = payload::setup_of::<P>(run)?;
+        let mut setup = payload::setup_of(spec, run)?;
         parameters::replace(&mut setup, overrides)?;
         let mut edits = payload::edits_of(&setup, &run.edits)?;
         let mut cursor = payload::moment(run.cursor.0, run.cursor.1);
@@ -113,7 +118,7 @@ impl<P: Spec> LiveRun<P> {
         if cursor.time.max(edits.last().map_or(0, |(moment, _)| moment.time)) > scenario::TIME_MAX {
             return Err(Problem::new(Text::key("problem.link.too_long")));
         }
-        let mut timeline = Timeline::new(&setup).map_err(edits::unfit)?;
+        let mut timeline = setup.record().map_err(edits::unfit)?;
         let (mut skipped, mut end) = (0, None);
         for (moment, edit) in edits {
             timeline.seek(moment);
@@ -124,7 +129,7 @@ impl<P: Spec> LiveRun<P> {
         }
         timeline.seek(cursor);
         let item = gallery::find(&run.scenario).filter(|item| item.id == run.scenario);
-        let said = item.map_or(own, |item| told::narration::<P>(item, &setup, &timeline));
+        let said = item.map_or(own, |item| told::narration(item, &setup, &timeline));
         let notice = if !overrides.is_empty() {
             None
         } else if skipped > 0 {
@@ -141,14 +146,18 @@ impl<P: Spec> LiveRun<P> {
     }
 
     /// The same with the viewer's settings of the link.
-    pub(crate) fn replayed(link: &RunV2, overrides: &Overrides) -> Result<Opened<Self>, Problem> {
-        let (session, notice) = Self::of_payload(link, overrides)?;
+    pub(crate) fn replayed(
+        spec: &'static AnySpec,
+        link: &RunV2,
+        overrides: &Overrides,
+    ) -> Result<Opened<Self>, Problem> {
+        let (session, notice) = Self::of_payload(spec, link, overrides)?;
         let (panel, speed) = link.run.view;
         Ok(Opened { session, view: ViewState { panel, speed }, notice, unmet: Vec::new() })
     }
 
     /// A run that was made by hand, with its cursor where it is.
-    pub(crate) fn of_timeline(setup: Setup<P>, timeline: Timeline<P>) -> Self {
+    pub(crate) fn of_timeline(setup: AnySetup, timeline: Recording) -> Self {
         let origin = Origin {
             item: None,
             title: None,
@@ -162,13 +171,18 @@ impl<P: Spec> LiveRun<P> {
     }
 
     /// What the run started from.
-    pub fn setup(&self) -> &Setup<P> {
+    pub fn setup(&self) -> &AnySetup {
         &self.setup
     }
 
-    /// The run with its protocol's types.
-    pub fn timeline(&self) -> &Timeline<P> {
+    /// The record of the run.
+    pub fn timeline(&self) -> &Recording {
         &self.timeline
+    }
+
+    /// What its protocol answers, once that is there.
+    fn answers(&self) -> Option<&'static AnyAnswers> {
+        known::answers(self.setup.spec.id)
     }
 
     fn edit(&mut self, command: EditCommand) -> Result<(), Problem> {
@@ -211,9 +225,9 @@ impl<P: Spec> LiveRun<P> {
     }
 }
 
-impl<P: Spec> Session for LiveRun<P> {
+impl Session for LiveRun {
     fn protocol(&self) -> &'static str {
-        P::ID
+        self.setup.spec.id
     }
 
     fn scenario(&self) -> Option<&'static str> {
@@ -311,16 +325,17 @@ impl<P: Spec> Session for LiveRun<P> {
     }
 
     fn object(&self) -> Object {
-        P::Op::OBJECT
+        self.setup.spec.object
     }
 
     fn forms(&self) -> &'static [&'static str] {
-        P::Op::FORMS
+        self.setup.spec.forms
     }
 
     fn story(&self) -> Story {
         let item = self.origin.item;
-        let lines = self.narration().map(|(time, said)| StoryLine { time: *time, text: told::text_of::<P>(said) });
+        let lines =
+            self.narration().map(|(time, said)| StoryLine { time: *time, text: told::text_of(self.setup.spec, said) });
         let mut lines: Vec<StoryLine> = lines.collect();
         let mut turns = Vec::new();
         if item.is_none() && self.said.is_empty() {
@@ -333,8 +348,8 @@ impl<P: Spec> Session for LiveRun<P> {
         }
         let own_title = || self.origin.title.as_ref().map(Own::text);
         Story {
-            title: item.map(|item| item.title.clone()).or_else(own_title).or(Some(Text::key(P::TITLE))),
-            summary: Some(item.map_or_else(|| Text::key(P::SUMMARY), |item| item.summary.clone())),
+            title: item.map(|item| item.title.clone()).or_else(own_title).or(Some(Text::key(self.setup.spec.title))),
+            summary: Some(item.map_or_else(|| Text::key(self.setup.spec.summary), |item| item.summary.clone())),
             hint: item.map(|item| item.hint.clone()),
             lines,
             turns,
@@ -351,7 +366,7 @@ impl<P: Spec> Session for LiveRun<P> {
     }
 
     fn lost_writes(&self) -> Option<u64> {
-        P::lost_writes(self.timeline.world())
+        self.setup.spec.lost_writes(self.timeline.world())
     }
 
     fn counters(&self) -> Counters {
@@ -363,7 +378,7 @@ impl<P: Spec> Session for LiveRun<P> {
     }
 }
 
-impl<P: Spec> Asked for LiveRun<P> {
+impl Asked for LiveRun {
     fn link(&self, view: ViewState, codec: Codec) -> String {
         match self.origin.item {
             Some(item) if self.is_pristine() => {
@@ -400,19 +415,19 @@ impl<P: Spec> Asked for LiveRun<P> {
     }
 
     fn curve(&self) -> Option<Curve> {
-        P::curve(self.timeline.tip(), self.now())
+        self.answers()?.curve(self.timeline.tip(), self.now())
     }
 
     fn thread(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
-        P::thread(self.timeline.world(), id)
+        self.answers().map(|answers| answers.thread(self.timeline.world(), id)).unwrap_or_default()
     }
 
     fn aspects(&self) -> &'static [Aspect] {
-        P::ASPECTS
+        self.answers().map_or(&[], |answers| answers.aspects)
     }
 
     fn crowd_by(&self, aspect: usize) -> Option<Crowd> {
-        stage::crowd_by(self.timeline.world(), aspect)
+        stage::crowd_by(self.answers()?, self.timeline.world(), aspect)
     }
 
     fn turns(&self) -> Vec<Turn> {
@@ -447,7 +462,7 @@ impl<P: Spec> Asked for LiveRun<P> {
     }
 
     fn why(&self, subject: Subject) -> Vec<Why> {
-        P::why(self.timeline.world(), subject)
+        self.answers().map(|answers| answers.why(self.timeline.world(), subject)).unwrap_or_default()
     }
 
     fn why_broken(&self, step: StepId) -> Vec<Why> {

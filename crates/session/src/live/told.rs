@@ -4,16 +4,16 @@ use super::LiveRun;
 use crate::api::StoryLine;
 use crate::gallery::{self, GalleryItem};
 use crate::open::Overrides;
-use crate::payload;
 use crate::scenario::{self, Narration, Said};
-use consistory_kernel::{Edit, MarkKind, Moment, Setup, StepId, Time, Timeline};
-use consistory_protocols::{Spec, feed, scenarios};
+use crate::{feed, payload};
+use consistory_kernel::{Edit, MarkKind, Moment, StepId, Time};
+use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_scene::{Arg, Text};
 
 /// So many deeds are told of a run that nobody narrates, and so many turning points.
 const DEEDS_MAX: usize = 100;
 
-impl<P: Spec> LiveRun<P> {
+impl LiveRun {
     /// Since when the run has other rules than its scenario.
     pub(super) fn strays_at(&self) -> Option<Time> {
         if self.origin.overrides.iter().any(|(name, _)| name == "mutant") {
@@ -54,13 +54,14 @@ impl<P: Spec> LiveRun<P> {
 }
 
 /// The story of a run that nobody narrates: what is done to it, and what has broken by now.
-pub(super) fn deeds<P: Spec>(setup: &Setup<P>, timeline: &Timeline<P>) -> Vec<StoryLine> {
-    let names = P::names(setup.nodes, &setup.config);
+pub(super) fn deeds(setup: &AnySetup, timeline: &Recording) -> Vec<StoryLine> {
+    let names = setup.names();
     let edits = timeline.edits().take(DEEDS_MAX);
-    let told = edits.map(|(_, moment, edit)| StoryLine { time: moment.time, text: feed::edit_text(edit, names) });
+    let told =
+        edits.map(|(_, moment, edit)| StoryLine { time: moment.time, text: feed::edit_text(setup.spec, edit, names) });
     let mut lines: Vec<StoryLine> = told.collect();
     for finding in timeline.world().findings() {
-        let Some(property) = P::PROPERTIES.get(usize::from(finding.property)) else { continue };
+        let Some(property) = setup.spec.properties.get(usize::from(finding.property)) else { continue };
         let text = Text::key("feed.broken").with("property", Arg::Word(property.name));
         let place = lines.partition_point(|line| line.time <= finding.time);
         lines.insert(place, StoryLine { time: finding.time, text });
@@ -69,15 +70,15 @@ pub(super) fn deeds<P: Spec>(setup: &Setup<P>, timeline: &Timeline<P>) -> Vec<St
 }
 
 /// The words of what is said. A key that the gallery does not have shows itself.
-pub(super) fn text_of<P: Spec>(said: &Said) -> Text {
+pub(super) fn text_of(spec: &'static AnySpec, said: &Said) -> Text {
     match said {
-        Said::Key(key) => gallery::narration::<P>(key).map_or_else(|| Text::plain(key.clone()), Text::key),
+        Said::Key(key) => gallery::narration(spec, key).map_or_else(|| Text::plain(key.clone()), Text::key),
         Said::Own(own) => own.text(),
     }
 }
 
 /// What comes of it, in the words of the feed: elections, commits, losses.
-pub(super) fn turns<P: Spec>(timeline: &Timeline<P>) -> Vec<StoryLine> {
+pub(super) fn turns(timeline: &Recording) -> Vec<StoryLine> {
     let world = timeline.world();
     let (now, steps) = (world.time(), world.steps());
     let turns = timeline.path().into_iter().flat_map(|segment| {
@@ -88,7 +89,7 @@ pub(super) fn turns<P: Spec>(timeline: &Timeline<P>) -> Vec<StoryLine> {
                 let time = journal.step(note.step)?.time;
                 // The cursor may stand between the events of one instant.
                 let is_told = note.step < steps || time > now;
-                is_told.then(|| StoryLine { time, text: feed::note_text::<P>(journal, note) })
+                is_told.then(|| StoryLine { time, text: feed::note_text(timeline.spec, journal, note) })
             }
             MarkKind::Fault | MarkKind::Network | MarkKind::Client | MarkKind::Finding => None,
         })
@@ -97,11 +98,11 @@ pub(super) fn turns<P: Spec>(timeline: &Timeline<P>) -> Vec<StoryLine> {
 }
 
 /// The narration of a gallery scenario, as far as a run does what the scenario does.
-pub(super) fn narration<P: Spec>(item: &'static GalleryItem, setup: &Setup<P>, timeline: &Timeline<P>) -> Narration {
-    let Ok(script) = scenario::parse::parse(scenarios::text_of::<P>(item.name).unwrap_or_default()) else {
+pub(super) fn narration(item: &'static GalleryItem, setup: &AnySetup, timeline: &Recording) -> Narration {
+    let Ok(script) = scenario::parse::parse(setup.spec.scenario(item.name).unwrap_or_default()) else {
         return Vec::new();
     };
-    let Ok((original, _)) = LiveRun::<P>::of_script(&script, Some(item), &Overrides::default()) else {
+    let Ok((original, _)) = LiveRun::of_script(setup.spec, &script, Some(item), &Overrides::default()) else {
         return Vec::new();
     };
     if original.setup.mutants != setup.mutants {

@@ -2,12 +2,12 @@
 
 use super::commits::{commits, date, matrix};
 use crate::api::{FindingLine, Selection};
+use crate::{asking, feed, known};
 use consistory_kernel::{
-    Body, BranchInfo, Edit, Fact, Flight, Journal, MarkKind, MessageId, NoteRecord, OperationStage, Outcome, ProcessId,
-    StepId, StepKind, Time, Timeline,
+    Body, BranchInfo, Edit, Fact, Flight, Journal, MarkKind, MessageId, NoteRecord, Opaque, OperationStage, Outcome,
+    ProcessId, StepId, StepKind, Time,
 };
-use consistory_protocols::looks::kind_name;
-use consistory_protocols::{ClientOp, Part, Property, Spec, asking, feed, names_of, stage};
+use consistory_protocols::{AnyAnswers, AnySpec, Part, Property, Recording, stage};
 use consistory_scene::{
     Arg, Band, BranchLine, Check, CheckState, ClientOperation, Expectation, FeedLine, Field, Inspection,
     MarkKind as SceneMark, OperationState, Scene, Text, TimelineMark, TimelineView, Tone,
@@ -22,8 +22,8 @@ const COMMITS: Time = 128;
 /// Causes that the inspector lists.
 const CAUSES: usize = 8;
 
-pub(super) fn scene<P: Spec>(timeline: &Timeline<P>) -> Scene {
-    let mut scene = stage::scene(timeline.world());
+pub(super) fn scene(timeline: &Recording) -> Scene {
+    let mut scene = stage::scene(timeline.spec, timeline.world());
     for client in scene.clients.iter_mut().filter(|client| !client.is_absent) {
         client.operations = operations(timeline, client.id);
     }
@@ -32,7 +32,7 @@ pub(super) fn scene<P: Spec>(timeline: &Timeline<P>) -> Scene {
 }
 
 /// A client's last operations, oldest first.
-fn operations<P: Spec>(timeline: &Timeline<P>, client: ProcessId) -> Vec<ClientOperation> {
+fn operations(timeline: &Recording, client: ProcessId) -> Vec<ClientOperation> {
     let world = timeline.world();
     let steps = world.steps();
     let asked = || world.client(client)?.pending.as_ref().map(|pending| pending.asked);
@@ -51,15 +51,15 @@ fn operations<P: Spec>(timeline: &Timeline<P>, client: ProcessId) -> Vec<ClientO
             OperationStage::Invoked(op) => {
                 let end = ended.iter().find(|(serial, ..)| *serial == event.serial);
                 let (state, label) = match end {
-                    None => (OperationState::Pending, op.label()),
+                    None => (OperationState::Pending, timeline.spec.label(op)),
                     Some((_, _, Outcome::Ok(reply), _)) => {
                         // What was refused never took effect, as an aborted transaction.
-                        let took_effect = P::Op::returned(reply).is_some();
+                        let took_effect = timeline.spec.returned(reply).is_some();
                         let state = if took_effect { OperationState::Ok } else { OperationState::Failed };
-                        (state, op.answered(reply))
+                        (state, timeline.spec.answered(op, reply))
                     }
-                    Some((_, _, Outcome::Failed, _)) => (OperationState::Failed, op.label()),
-                    Some((_, _, Outcome::Unknown, _)) => (OperationState::Unknown, op.label()),
+                    Some((_, _, Outcome::Failed, _)) => (OperationState::Failed, timeline.spec.label(op)),
+                    Some((_, _, Outcome::Unknown, _)) => (OperationState::Unknown, timeline.spec.label(op)),
                 };
                 let ended_at = end.map(|(_, time, ..)| *time);
                 let server = end.map_or_else(asked, |(.., server)| *server);
@@ -74,16 +74,16 @@ fn operations<P: Spec>(timeline: &Timeline<P>, client: ProcessId) -> Vec<ClientO
     operations
 }
 
-pub(super) fn timeline<P: Spec>(timeline: &Timeline<P>) -> TimelineView {
+pub(super) fn timeline(timeline: &Recording) -> TimelineView {
     let tip = timeline.tip();
     let path = timeline.path();
-    let mut bands = vec![band::<P>(0, 0)];
+    let mut bands = vec![band(timeline.spec, 0, 0)];
     let mut marks: Vec<TimelineMark> = Vec::new();
     let (apart, mut last_commit) = (tip.time() / COMMITS, None::<usize>);
     for segment in &path {
         for (time, step, epoch) in segment.journal.epochs() {
             if *step < segment.until {
-                bands.push(band::<P>(*time, *epoch));
+                bands.push(band(timeline.spec, *time, *epoch));
             }
         }
         for note in segment.journal.marked().filter(|note| note.step < segment.until) {
@@ -96,7 +96,7 @@ pub(super) fn timeline<P: Spec>(timeline: &Timeline<P>) -> TimelineView {
                 }
                 last_commit = Some(marks.len());
             }
-            marks.extend(mark::<P>(segment.journal, note, record.time));
+            marks.extend(mark(timeline.spec, segment.journal, note, record.time));
         }
     }
     let current = timeline.current();
@@ -104,11 +104,11 @@ pub(super) fn timeline<P: Spec>(timeline: &Timeline<P>) -> TimelineView {
     TimelineView { until: tip.time(), steps: tip.steps().0, bands, marks, branches: branches.collect() }
 }
 
-fn band<P: Spec>(from: u64, epoch: u64) -> Band {
-    Band { from, tone: Tone::epoch(epoch), label: P::epoch_label(epoch) }
+fn band(spec: &'static AnySpec, from: u64, epoch: u64) -> Band {
+    Band { from, tone: Tone::epoch(epoch), label: spec.epoch_label(epoch) }
 }
 
-fn mark<P: Spec>(journal: &Journal<P>, note: &NoteRecord, time: Time) -> Option<TimelineMark> {
+fn mark(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord, time: Time) -> Option<TimelineMark> {
     let kind = match note.mark? {
         MarkKind::Leader => SceneMark::Leader,
         MarkKind::Fault => SceneMark::Fault,
@@ -120,11 +120,11 @@ fn mark<P: Spec>(journal: &Journal<P>, note: &NoteRecord, time: Time) -> Option<
         MarkKind::Loss => SceneMark::Loss,
     };
     let label = match kind {
-        SceneMark::Finding => finding_label::<P>(journal, note),
+        SceneMark::Finding => finding_label(spec, journal, note),
         SceneMark::Client => {
             let invoked = journal.operations().iter().find(|event| event.step == note.step);
             match invoked.map(|event| &event.stage) {
-                Some(OperationStage::Invoked(op)) => op.label(),
+                Some(OperationStage::Invoked(op)) => spec.label(op),
                 Some(OperationStage::Ended(_)) | None => process_label(note.actor),
             }
         }
@@ -132,35 +132,35 @@ fn mark<P: Spec>(journal: &Journal<P>, note: &NoteRecord, time: Time) -> Option<
         SceneMark::Loss => Text::key("kernel.loss"),
         SceneMark::Leader | SceneMark::Fault | SceneMark::Milestone | SceneMark::Commit => process_label(note.actor),
     };
-    let says = if kind == SceneMark::Client { label.clone() } else { feed::note_text::<P>(journal, note) };
+    let says = if kind == SceneMark::Client { label.clone() } else { feed::note_text(spec, journal, note) };
     Some(TimelineMark { step: note.step, time, kind, label, says, more: 0 })
 }
 
 /// The violated property's name; of a limit, what the note says.
-fn finding_label<P: Spec>(journal: &Journal<P>, note: &NoteRecord) -> Text {
+fn finding_label(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord) -> Text {
     let property = journal.facts_of(note).iter().find_map(|(name, fact)| match fact {
-        Fact::Number(number) if *name == "property" => P::PROPERTIES.get(usize::try_from(*number).ok()?),
+        Fact::Number(number) if *name == "property" => spec.properties.get(usize::try_from(*number).ok()?),
         Fact::Number(_) | Fact::Process(_) | Fact::Time(_) | Fact::Name(_) | Fact::Word(_) => None,
     });
-    property.map_or_else(|| feed::note_text::<P>(journal, note), |property| Text::key(property.name))
+    property.map_or_else(|| feed::note_text(spec, journal, note), |property| Text::key(property.name))
 }
 
 fn process_label(id: ProcessId) -> Text {
     Text { key: "plain", args: vec![("text", Arg::Process(id))] }
 }
 
-fn branch_line<P: Spec>(timeline: &Timeline<P>, branch: BranchInfo, current: bool) -> BranchLine {
-    let names = names_of(timeline.world());
+fn branch_line(timeline: &Recording, branch: BranchInfo, current: bool) -> BranchLine {
+    let names = timeline.names();
     let label = match timeline.first_edit_of(branch.id).filter(|_| branch.parent.is_some()) {
-        Some(edit) => feed::edit_text::<P>(edit, names),
+        Some(edit) => feed::edit_text(timeline.spec, edit, names),
         None => Text::key("timeline.original"),
     };
     BranchLine { id: branch.id.0, from: branch.forked_at, until: branch.until, current, label }
 }
 
-pub(super) fn checks<P: Spec>(timeline: &Timeline<P>) -> Vec<Check> {
+pub(super) fn checks(timeline: &Recording) -> Vec<Check> {
     let world = timeline.world();
-    let checks = P::PROPERTIES.iter().enumerate().map(|(number, property)| {
+    let checks = timeline.spec.properties.iter().enumerate().map(|(number, property)| {
         let state = match property.expectation {
             Expectation::Always => {
                 let finding = world.findings().iter().find(|finding| usize::from(finding.property) == number);
@@ -171,7 +171,7 @@ pub(super) fn checks<P: Spec>(timeline: &Timeline<P>) -> Vec<Check> {
                 })
             }
             Expectation::Sometimes if world.reached() >> number & 1 == 1 => CheckState::Reached,
-            Expectation::Eventually if P::eventually(world, number) => CheckState::Reached,
+            Expectation::Eventually if timeline.spec.eventually(world, number) => CheckState::Reached,
             Expectation::Sometimes | Expectation::Eventually => CheckState::NotYet,
         };
         Check {
@@ -206,18 +206,18 @@ pub(super) fn checks<P: Spec>(timeline: &Timeline<P>) -> Vec<Check> {
 }
 
 /// When a property need not hold; of one that is broken, only what was so when it broke.
-pub(super) fn beyond<P: Spec>(timeline: &Timeline<P>, property: &Property, number: usize) -> Option<&'static str> {
+pub(super) fn beyond(timeline: &Recording, property: &Property, number: usize) -> Option<&'static str> {
     let world = timeline.world();
     let finding = world.findings().iter().find(|finding| usize::from(finding.property) == number);
     let Some(finding) = finding else { return property.beyond };
     let is_tuned = timeline.edits().any(|(_, _, edit)| matches!(edit, Edit::Tune(..)));
     let then = if is_tuned { timeline.world_after(finding.step) } else { None };
-    consistory_protocols::beyond(then.as_ref().unwrap_or(world), property, finding.suffered)
+    timeline.spec.beyond(then.as_ref().unwrap_or(world), property, finding.suffered)
 }
 
-pub(super) fn findings<P: Spec>(timeline: &Timeline<P>) -> Vec<FindingLine> {
+pub(super) fn findings(timeline: &Recording) -> Vec<FindingLine> {
     let findings = timeline.world().findings().iter().filter_map(|finding| {
-        let property = P::PROPERTIES.get(usize::from(finding.property))?;
+        let property = timeline.spec.properties.get(usize::from(finding.property))?;
         Some(FindingLine {
             property: property.id,
             step: finding.step,
@@ -228,7 +228,7 @@ pub(super) fn findings<P: Spec>(timeline: &Timeline<P>) -> Vec<FindingLine> {
     findings.collect()
 }
 
-pub(super) fn inspect<P: Spec>(timeline: &Timeline<P>, selection: Selection) -> Option<Inspection> {
+pub(super) fn inspect(timeline: &Recording, selection: Selection) -> Option<Inspection> {
     match selection {
         Selection::Process(id) => inspect_process(timeline, id),
         Selection::Message(id) => inspect_message(timeline, id),
@@ -238,7 +238,7 @@ pub(super) fn inspect<P: Spec>(timeline: &Timeline<P>, selection: Selection) -> 
 }
 
 /// An entry of a log: the cell that the matrix shows.
-fn inspect_entry<P: Spec>(timeline: &Timeline<P>, id: ProcessId, index: u32) -> Option<Inspection> {
+fn inspect_entry(timeline: &Recording, id: ProcessId, index: u32) -> Option<Inspection> {
     let matrix = matrix(timeline)?;
     let row = matrix.rows.iter().find(|row| row.id == id)?;
     let cell = row.cells.iter().find(|cell| cell.index == index)?;
@@ -255,7 +255,7 @@ fn inspect_entry<P: Spec>(timeline: &Timeline<P>, id: ProcessId, index: u32) -> 
     Some(Inspection { title, fields, causes })
 }
 
-fn inspect_process<P: Spec>(timeline: &Timeline<P>, id: ProcessId) -> Option<Inspection> {
+fn inspect_process(timeline: &Recording, id: ProcessId) -> Option<Inspection> {
     let world = timeline.world();
     let title = Text { key: "plain", args: vec![("text", Arg::Process(id))] };
     let causes = last_of_process(timeline, id);
@@ -265,17 +265,17 @@ fn inspect_process<P: Spec>(timeline: &Timeline<P>, id: ProcessId) -> Option<Ins
         let waiting = Field { name: Text::key("inspect.waiting"), value: Text::plain(client.queue.len().to_string()) };
         return Some(Inspection { title, fields: vec![target, serial, waiting], causes });
     }
-    let fields = if let Some(node) = world.node(id) {
-        P::node_fields(world, id, node)
+    let fields = if let Some(fields) = known::answers(timeline.spec.id)?.node_fields(world, id) {
+        fields
     } else {
-        world.disk(id)?;
+        world.process(id)?;
         vec![Field { name: Text::key("inspect.status"), value: Text::key(stage::stopped(world, id)) }]
     };
     Some(Inspection { title, fields, causes })
 }
 
 /// The last notable facts at a process.
-fn last_of_process<P: Spec>(timeline: &Timeline<P>, id: ProcessId) -> Vec<FeedLine> {
+fn last_of_process(timeline: &Recording, id: ProcessId) -> Vec<FeedLine> {
     let steps = timeline.world().steps();
     let mut lines = Vec::new();
     for step in (0..steps.0).rev().map(StepId) {
@@ -291,40 +291,41 @@ fn last_of_process<P: Spec>(timeline: &Timeline<P>, id: ProcessId) -> Vec<FeedLi
     lines
 }
 
-fn inspect_message<P: Spec>(timeline: &Timeline<P>, id: MessageId) -> Option<Inspection> {
+fn inspect_message(timeline: &Recording, id: MessageId) -> Option<Inspection> {
     let flight = timeline.world().flights().find(|flight| flight.id == id)?;
+    let answers = known::answers(timeline.spec.id)?;
     let mut fields = match &flight.body {
-        Body::Peer(message) => P::message_fields(message),
-        Body::Request(request) => {
+        Body::Peer { message, .. } => answers.message_fields(message),
+        Body::Request { serial, op } => {
             vec![
-                Field { name: Text::key("inspect.operation"), value: request.op.label() },
-                Field { name: Text::key("inspect.serial"), value: Text::plain(request.serial.to_string()) },
+                Field { name: Text::key("inspect.operation"), value: timeline.spec.label(op) },
+                Field { name: Text::key("inspect.serial"), value: Text::plain(serial.to_string()) },
             ]
         }
-        Body::Response { serial, answer } => response_fields::<P>(*serial, answer),
+        Body::Response { serial, answer } => response_fields(answers, *serial, answer),
     };
     fields.push(time_field("inspect.sent", flight.sent_at));
     fields.push(time_field("inspect.arrives", flight.arrives_at));
     if let Some(original) = flight.copy_of {
         fields.push(Field { name: Text::key("inspect.copy_of"), value: Text::plain(original.to_string()) });
     }
-    Some(Inspection { title: message_title::<P>(flight), fields, causes: chain(timeline, flight.cause) })
+    Some(Inspection { title: message_title(timeline.spec, flight), fields, causes: chain(timeline, flight.cause) })
 }
 
-fn message_title<P: Spec>(flight: &Flight<P>) -> Text {
+fn message_title(spec: &'static AnySpec, flight: &Flight) -> Text {
     let name = match &flight.body {
-        Body::Peer(message) => Arg::Plain(kind_name::<P>(P::kind(message)).unwrap_or("?").to_owned()),
-        Body::Request(_) => Arg::Word("message.request"),
+        Body::Peer { kind, .. } => Arg::Plain(spec.kind_name(*kind).unwrap_or("?").to_owned()),
+        Body::Request { .. } => Arg::Word("message.request"),
         Body::Response { .. } => Arg::Word("message.response"),
     };
     let title = Text::key("inspect.message").with("message", name).with("id", Arg::Plain(flight.id.to_string()));
     title.with("from", Arg::Process(flight.from)).with("to", Arg::Process(flight.to))
 }
 
-fn response_fields<P: Spec>(serial: u32, answer: &consistory_kernel::Answer<P::Reply>) -> Vec<Field> {
+fn response_fields(answers: &AnyAnswers, serial: u32, answer: &consistory_kernel::Answer<Opaque>) -> Vec<Field> {
     use consistory_kernel::Answer;
     let value = match answer {
-        Answer::Done(reply) => Text::plain(P::Op::reply_text(reply)),
+        Answer::Done(reply) => Text::plain(answers.reply_text(reply)),
         Answer::Redirect(Some(node)) => Text::key("inspect.redirect").with("node", Arg::Process(*node)),
         Answer::Redirect(None) => Text::key("inspect.redirect.nowhere"),
         Answer::Failed => Text::key("inspect.failed"),
@@ -339,7 +340,7 @@ fn time_field(name: &'static str, time: u64) -> Field {
     Field { name: Text::key(name), value: Text { key: "plain", args: vec![("text", Arg::Time(time))] } }
 }
 
-fn inspect_step<P: Spec>(timeline: &Timeline<P>, step: StepId) -> Option<Inspection> {
+fn inspect_step(timeline: &Recording, step: StepId) -> Option<Inspection> {
     let record = timeline.record(step)?;
     let lines = feed::of_step(timeline, step);
     let title = lines.first().map_or_else(|| process_label(record.actor), |line| line.text.clone());
@@ -355,7 +356,7 @@ fn inspect_step<P: Spec>(timeline: &Timeline<P>, step: StepId) -> Option<Inspect
 
 /// The chain of causes of a step, nearest first: a headline each. It ends at a timer: what set that is no reason for it to
 /// run out, rather that nothing came in between.
-fn chain<P: Spec>(timeline: &Timeline<P>, of: StepId) -> Vec<FeedLine> {
+fn chain(timeline: &Recording, of: StepId) -> Vec<FeedLine> {
     let mut lines = Vec::new();
     let mut last = timeline.record(of);
     while lines.len() < CAUSES
@@ -368,7 +369,7 @@ fn chain<P: Spec>(timeline: &Timeline<P>, of: StepId) -> Vec<FeedLine> {
 }
 
 /// What a step is told by, where there is room for one line.
-fn told<P: Spec>(timeline: &Timeline<P>, step: StepId) -> Option<FeedLine> {
+fn told(timeline: &Recording, step: StepId) -> Option<FeedLine> {
     let of_step = feed::of_step(timeline, step);
     of_step.iter().find(|line| line.notable).or_else(|| of_step.last()).cloned()
 }

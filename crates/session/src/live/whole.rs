@@ -6,12 +6,12 @@ use crate::error::Problem;
 use crate::open::Opened;
 use crate::whole::{BranchV1, OriginV1, WholeV1};
 use crate::{edits, gallery, payload, scenario};
-use consistory_kernel::{BranchId, Moment, Setup, Timeline, World};
-use consistory_protocols::Spec;
+use consistory_kernel::{AnyWorld, BranchId, Moment};
+use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_scene::Text;
 use std::cell::RefCell;
 
-impl<P: Spec> LiveRun<P> {
+impl LiveRun {
     /// Everything that it takes to go on with this run elsewhere.
     pub(super) fn to_whole(&self, view: ViewState) -> WholeV1 {
         let timeline = &self.timeline;
@@ -20,7 +20,7 @@ impl<P: Spec> LiveRun<P> {
             edits: payload::edits_code(
                 &self.setup,
                 timeline.own_edits(branch.id),
-                timeline.tip_of(branch.id).map(World::moment),
+                timeline.tip_of(branch.id).map(AnyWorld::moment),
             ),
         });
         let Origin { item, title, overrides, edits, narrated: _, cursor, end } = &self.origin;
@@ -40,10 +40,10 @@ impl<P: Spec> LiveRun<P> {
 
     /// The run of such a text, with its cursor where it was. A core that replays it otherwise refuses it: its branches
     /// would not be those that somebody made.
-    pub(crate) fn of_whole(whole: &WholeV1) -> Result<Opened<Self>, Problem> {
+    pub(crate) fn of_whole(spec: &'static AnySpec, whole: &WholeV1) -> Result<Opened<Self>, Problem> {
         let run = &whole.run;
-        let setup = payload::setup_of::<P>(run)?;
-        let mut timeline = Timeline::new(&setup).map_err(edits::unfit)?;
+        let setup = payload::setup_of(spec, run)?;
+        let mut timeline = setup.record().map_err(edits::unfit)?;
         for (number, branch) in (0..).zip(&whole.branches) {
             grow(&setup, &mut timeline, BranchId(number), branch)?;
         }
@@ -74,12 +74,7 @@ impl<P: Spec> LiveRun<P> {
 }
 
 /// Does again what was done on a branch, from where it left another.
-fn grow<P: Spec>(
-    setup: &Setup<P>,
-    timeline: &mut Timeline<P>,
-    number: BranchId,
-    branch: &BranchV1,
-) -> Result<(), Problem> {
+fn grow(setup: &AnySetup, timeline: &mut Recording, number: BranchId, branch: &BranchV1) -> Result<(), Problem> {
     let deeds = payload::edits_of(setup, &branch.edits)?;
     let is_too_long = deeds.last().is_some_and(|(Moment { time, .. }, _)| *time > scenario::TIME_MAX);
     if is_too_long || !timeline.switch(BranchId(branch.parent)) {

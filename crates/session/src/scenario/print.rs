@@ -2,29 +2,28 @@
 
 use super::own::{Own, Said};
 use crate::{orders, parameters};
-use consistory_kernel::{Body, Edit, MessageAct, Moment, ProcessId, RuleState, Setup, Time, Timeline};
-use consistory_protocols::looks::kind_name;
+use consistory_kernel::{Body, Edit, MessageAct, Moment, ProcessId, RuleState, Time};
 use consistory_protocols::script::{duration_text, latency_text, percent_text};
-use consistory_protocols::{ClientOp, Spec};
+use consistory_protocols::{AnySetup, Recording};
 use std::fmt::Write;
 
 /// The current branch as a scenario that performs the same run, up to the same time, with the same narration.
-pub fn print<P: Spec>(setup: &Setup<P>, timeline: &Timeline<P>, title: Option<&Own>, said: &[(Time, Said)]) -> String {
-    let names = P::names(setup.nodes, &setup.config);
-    let mut text = format!("protocol {}\n", P::ID);
+pub fn print(setup: &AnySetup, timeline: &Recording, title: Option<&Own>, said: &[(Time, Said)]) -> String {
+    let names = setup.names();
+    let mut text = format!("protocol {}\n", setup.spec.id);
     if let Some(title) = title {
         push(&mut text, &format!("title {title}"));
     }
     let settings = parameters::differences(setup);
     let settings: Vec<String> = settings.into_iter().map(|(name, value)| format!("{name}={value}")).collect();
     push(&mut text, &format!("set {}", settings.join(" ")));
-    for (number, mutant) in P::MUTANTS.iter().enumerate() {
+    for (number, mutant) in setup.spec.mutants.iter().enumerate() {
         if setup.mutants >> number & 1 == 1 {
             push(&mut text, &format!("mutant {}", mutant.id));
         }
     }
     for (node, directive) in &setup.directives {
-        let (keyword, arguments) = P::directive_text(directive);
+        let (keyword, arguments) = setup.spec.directive_text(directive);
         push(&mut text, &format!("{keyword} {} {arguments}", names.name(*node)));
     }
     let (cursor, end) = (timeline.world().moment(), timeline.tip().moment());
@@ -69,8 +68,8 @@ fn moment_text(moment: Moment) -> String {
 }
 
 /// An edit as a statement.
-pub fn statement<P: Spec>(setup: &Setup<P>, edit: &Edit<P>) -> String {
-    let names = P::names(setup.nodes, &setup.config);
+pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
+    let names = setup.names();
     let name = |id: &ProcessId| names.name(*id);
     match edit {
         Edit::Crash(node, disk) => format!("crash {}{}", name(node), orders::disk_text(*disk)),
@@ -100,7 +99,7 @@ pub fn statement<P: Spec>(setup: &Setup<P>, edit: &Edit<P>) -> String {
         Edit::Loss(ratio) => format!("set loss={}", percent_text(*ratio)),
         Edit::Duplication(ratio) => format!("set duplicate={}", percent_text(*ratio)),
         Edit::Tune(parameter, setting) => {
-            let known = P::PARAMETERS.get(usize::from(*parameter));
+            let known = setup.spec.parameter(*parameter);
             known.map_or_else(String::new, |known| {
                 format!("set {}={}", known.name, parameters::value_text(known.kind, setting))
             })
@@ -109,16 +108,16 @@ pub fn statement<P: Spec>(setup: &Setup<P>, edit: &Edit<P>) -> String {
         Edit::NextMessage { from, to, kind, act } => {
             let kind = match kind {
                 None => String::new(),
-                Some(kind) if *kind == Body::<P>::CLIENT_KIND => {
+                Some(kind) if *kind == Body::CLIENT_KIND => {
                     if to.0 >= setup.nodes { " response" } else { " request" }.to_owned()
                 }
-                Some(kind) => format!(" {}", kind_name::<P>(*kind).unwrap_or("?")),
+                Some(kind) => format!(" {}", setup.spec.kind_name(*kind).unwrap_or("?")),
             };
             act_statement(*act, &format!("{} -> {}{kind}", name(from), name(to)))
         }
         Edit::Invoke { client, op, target } => {
             let via = target.as_ref().map(|node| format!(" via {}", name(node))).unwrap_or_default();
-            format!("client {}{via} {}", name(client), op.text())
+            format!("client {}{via} {}", name(client), setup.spec.op_text(op))
         }
         Edit::Answer(choice) => format!("# answer {} {} {}", name(&choice.process), choice.key, choice.option),
         Edit::Slow(node, time) => format!("slow {} {}", name(node), duration_text(*time)),
@@ -134,7 +133,7 @@ pub fn statement<P: Spec>(setup: &Setup<P>, edit: &Edit<P>) -> String {
         Edit::Storm(Some(storm)) => format!("storm {}", orders::storm_text(storm)),
         Edit::Adversary(on) => format!("adversary {}", if *on { "on" } else { "off" }),
         Edit::Rule(number, rule) => {
-            let id = P::MUTANTS.get(usize::from(*number)).map_or("", |mutant| mutant.id);
+            let id = setup.spec.mutants.get(usize::from(*number)).map_or("", |mutant| mutant.id);
             let end = if *rule == RuleState::On { " off" } else { "" };
             format!("mutant {id}{end}")
         }

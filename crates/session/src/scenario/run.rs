@@ -8,11 +8,9 @@ use crate::open::Overrides;
 use crate::orders;
 use crate::parameters;
 use crate::rules;
-use consistory_kernel::{
-    Body, Edit, MessageAct, MessageId, Moment, ProcessId, RuleState, Setup, Time, Timeline, Workload, World,
-};
-use consistory_protocols::Spec;
+use consistory_kernel::{AnyWorld, Body, Edit, MessageAct, MessageId, Moment, ProcessId, RuleState, Time, Workload};
 use consistory_protocols::script::parse_latency;
+use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_scene::{Arg, Text};
 use std::rc::Rc;
 
@@ -35,8 +33,8 @@ pub struct Performed {
 }
 
 /// The setup of a script: what comes before anything happens, with what replaces it. Returns how many lines that are.
-pub fn start<P: Spec>(script: &Script<'_>, overrides: &Overrides) -> Result<(Setup<P>, usize), Problem> {
-    let mut setup = P::defaults();
+pub fn start(spec: &'static AnySpec, script: &Script<'_>, overrides: &Overrides) -> Result<(AnySetup, usize), Problem> {
+    let mut setup = spec.defaults();
     let mut directives = Vec::new();
     let mut used = 0;
     for line in &script.lines {
@@ -48,9 +46,9 @@ pub fn start<P: Spec>(script: &Script<'_>, overrides: &Overrides) -> Result<(Set
             }
             // At the very start it is part of the setup.
             Statement::Act(Action::Mutant(token, RuleState::Off)) if line.at.is_none_or(|at| at.time == 0) => {
-                setup.mutants |= 1 << mutant::<P>(*token)?;
+                setup.mutants |= 1 << mutant(spec, *token)?;
             }
-            Statement::Directive(keyword, arguments) if P::DIRECTIVES.contains(&keyword.text) => {
+            Statement::Directive(keyword, arguments) if spec.directives.contains(&keyword.text) => {
                 directives.push((*keyword, arguments.clone()));
             }
             _ => break,
@@ -62,7 +60,7 @@ pub fn start<P: Spec>(script: &Script<'_>, overrides: &Overrides) -> Result<(Set
         let Some((node, rest)) = arguments.split_first() else { return Err(keyword.unexpected("expected.node")) };
         let id = process(&setup, *node)?;
         let words: Vec<&str> = rest.iter().map(|token| token.text).collect();
-        let directive = P::parse_directive(keyword.text, &words, P::names(setup.nodes, &setup.config));
+        let directive = spec.parse_directive(keyword.text, &words, setup.names());
         let directive = directive.ok_or_else(|| {
             let text = Text::key("problem.scenario.directive").with("keyword", Arg::Plain(keyword.text.to_owned()));
             keyword.problem(text)
@@ -76,11 +74,11 @@ pub fn start<P: Spec>(script: &Script<'_>, overrides: &Overrides) -> Result<(Set
 }
 
 /// Performs the lines after the setup; if the run is to end at a certain time, up to then and no less.
-pub fn perform<P: Spec>(
-    setup: &Setup<P>,
+pub fn perform(
+    setup: &AnySetup,
     lines: &[Line<'_>],
     until: Option<Time>,
-    timeline: &mut Timeline<P>,
+    timeline: &mut Recording,
 ) -> Result<Performed, Problem> {
     let mut performed = Performed::default();
     let limit = until.unwrap_or(TIME_MAX).min(TIME_MAX);
@@ -110,18 +108,19 @@ pub fn perform<P: Spec>(
     Ok(performed)
 }
 
-fn statement<P: Spec>(
-    setup: &Setup<P>,
+fn statement(
+    setup: &AnySetup,
     line: &Line<'_>,
     limit: Time,
-    timeline: &mut Timeline<P>,
+    timeline: &mut Recording,
     performed: &mut Performed,
 ) -> Result<(), Problem> {
     let now = timeline.world().time();
     match &line.statement {
         Statement::Set(settings) => {
             for (name, value) in settings {
-                let edit = parameters::turn(name.text, value.text).map_err(|problem| placed(problem, *value))?;
+                let edit =
+                    parameters::turn(setup.spec, name.text, value.text).map_err(|problem| placed(problem, *value))?;
                 apply(timeline, edit, line.token)?;
             }
         }
@@ -151,7 +150,7 @@ fn statement<P: Spec>(
         }
         Statement::Say(said) => performed.said.push((now, said.clone())),
         Statement::Cursor(moment) => performed.cursor = Some(*moment),
-        Statement::Directive(keyword, _) if P::DIRECTIVES.contains(&keyword.text) => {
+        Statement::Directive(keyword, _) if setup.spec.directives.contains(&keyword.text) => {
             return Err(keyword.problem(Text::key("problem.scenario.too_late")));
         }
         Statement::Directive(keyword, _) => return Err(keyword.unexpected("expected.statement")),
@@ -159,15 +158,15 @@ fn statement<P: Spec>(
     Ok(())
 }
 
-fn apply<P: Spec>(timeline: &mut Timeline<P>, edit: Edit<P>, token: Token<'_>) -> Result<(), Problem> {
+fn apply(timeline: &mut Recording, edit: Edit, token: Token<'_>) -> Result<(), Problem> {
     let limits = edits::limits(&edit);
     timeline.edit(edit).map_err(|error| placed(edits::refusal(error, limits), token))
 }
 
 /// Runs until a condition holds; `false` when it does not by the deadline.
-fn wait<P: Spec>(timeline: &mut Timeline<P>, condition: &Condition<'_>, deadline: Time) -> Result<bool, Problem> {
+fn wait(timeline: &mut Recording, condition: &Condition<'_>, deadline: Time) -> Result<bool, Problem> {
     loop {
-        if is_so(timeline.world(), condition)? {
+        if is_so(timeline.spec, timeline.world(), condition)? {
             return Ok(true);
         }
         match timeline.next_time() {
@@ -176,19 +175,19 @@ fn wait<P: Spec>(timeline: &mut Timeline<P>, condition: &Condition<'_>, deadline
             }
             _ => {
                 timeline.advance(deadline);
-                return is_so(timeline.world(), condition);
+                return is_so(timeline.spec, timeline.world(), condition);
             }
         }
     }
 }
 
 /// Whether a condition holds: one of every run, or one of the protocol.
-fn is_so<P: Spec>(world: &World<P>, condition: &Condition<'_>) -> Result<bool, Problem> {
+fn is_so(spec: &'static AnySpec, world: &AnyWorld, condition: &Condition<'_>) -> Result<bool, Problem> {
     let words: Vec<&str> = condition.iter().map(|token| token.text).collect();
     let so = match words.as_slice() {
         ["idle"] => Some(world.process_ids().all(|id| world.client(id).is_none_or(|client| client.pending.is_none()))),
         ["operations", "ok", count] => count.parse().ok().map(|count: u64| world.counters().operations_ok >= count),
-        _ => P::condition(world, &words),
+        _ => spec.condition(world, &words),
     };
     let first = condition.first().copied();
     so.ok_or_else(|| match first {
@@ -199,7 +198,7 @@ fn is_so<P: Spec>(world: &World<P>, condition: &Condition<'_>) -> Result<bool, P
 
 /// Judges at the cursor what a scenario writes behind `expect`, such as `stale-read reached`: `None` where it is so. An error
 /// where the protocol has no such property or condition.
-pub fn expect<P: Spec>(timeline: &Timeline<P>, expectation: &str) -> Result<Option<Problem>, Problem> {
+pub fn expect(timeline: &Recording, expectation: &str) -> Result<Option<Problem>, Problem> {
     let text = format!("expect {expectation}");
     // The text has no place that a reader would know.
     let unplaced = Problem::unplaced;
@@ -209,25 +208,27 @@ pub fn expect<P: Spec>(timeline: &Timeline<P>, expectation: &str) -> Result<Opti
     disappointment(timeline, expected, &read).map(|problem| problem.map(unplaced)).map_err(unplaced)
 }
 
-fn disappointment<P: Spec>(
-    timeline: &Timeline<P>,
-    expected: &Expected<'_>,
-    line: &Line<'_>,
-) -> Result<Option<Problem>, Problem> {
+fn disappointment(timeline: &Recording, expected: &Expected<'_>, line: &Line<'_>) -> Result<Option<Problem>, Problem> {
     let world = timeline.world();
     let violated = |property: u8| world.findings().iter().any(|finding| finding.property == property);
     let (met, key, subject) = match expected {
-        Expected::Holds(token) => (!violated(property::<P>(*token)?), "problem.scenario.expect_holds", vec![*token]),
+        Expected::Holds(token) => {
+            (!violated(property(timeline.spec, *token)?), "problem.scenario.expect_holds", vec![*token])
+        }
         Expected::Violated(token) => {
-            (violated(property::<P>(*token)?), "problem.scenario.expect_violated", vec![*token])
+            (violated(property(timeline.spec, *token)?), "problem.scenario.expect_violated", vec![*token])
         }
         Expected::Reached(token) => {
-            let number = property::<P>(*token)?;
-            let reached = world.reached() >> number & 1 == 1 || P::eventually(world, usize::from(number));
+            let number = property(timeline.spec, *token)?;
+            let reached = world.reached() >> number & 1 == 1 || timeline.spec.eventually(world, usize::from(number));
             (reached, "problem.scenario.expect_reached", vec![*token])
         }
-        Expected::So(condition) => (is_so(world, condition)?, "problem.scenario.expect_so", condition.clone()),
-        Expected::Not(condition) => (!is_so(world, condition)?, "problem.scenario.expect_not", condition.clone()),
+        Expected::So(condition) => {
+            (is_so(timeline.spec, world, condition)?, "problem.scenario.expect_so", condition.clone())
+        }
+        Expected::Not(condition) => {
+            (!is_so(timeline.spec, world, condition)?, "problem.scenario.expect_not", condition.clone())
+        }
     };
     Ok((!met).then(|| unmet(key, &subject, line)))
 }
@@ -238,11 +239,7 @@ fn unmet(key: &'static str, subject: &[Token<'_>], line: &Line<'_>) -> Problem {
 }
 
 /// The edits that an action stands for, at this instant.
-pub(crate) fn edits_of<P: Spec>(
-    setup: &Setup<P>,
-    action: &Action<'_>,
-    world: &World<P>,
-) -> Result<Vec<Edit<P>>, Problem> {
+pub(crate) fn edits_of(setup: &AnySetup, action: &Action<'_>, world: &AnyWorld) -> Result<Vec<Edit>, Problem> {
     match action {
         Action::Spread => Ok(edits::spread(world)),
         Action::Align => Ok(edits::align(world)),
@@ -251,12 +248,12 @@ pub(crate) fn edits_of<P: Spec>(
 }
 
 /// The edits that one statement stands for.
-pub(crate) fn edits_of_statement<P: Spec>(setup: &Setup<P>, text: &str) -> Result<Vec<Edit<P>>, Problem> {
+pub(crate) fn edits_of_statement(setup: &AnySetup, text: &str) -> Result<Vec<Edit>, Problem> {
     timeless_edits_of(setup, &parse_action(text)?)
 }
 
 /// The edits that an action stands for at any instant; none for those that depend on one.
-fn timeless_edits_of<P: Spec>(setup: &Setup<P>, action: &Action<'_>) -> Result<Vec<Edit<P>>, Problem> {
+fn timeless_edits_of(setup: &AnySetup, action: &Action<'_>) -> Result<Vec<Edit>, Problem> {
     let id = |token: &Token<'_>| process(setup, *token);
     let edit = match action {
         Action::Spread | Action::Align => return Ok(Vec::new()),
@@ -283,7 +280,7 @@ fn timeless_edits_of<P: Spec>(setup: &Setup<P>, action: &Action<'_>) -> Result<V
         Action::Next { from, to, kind, act } => next_message(setup, (from, to), *kind, *act)?,
         Action::Client { client, via, operation } => {
             let words: Vec<&str> = operation.iter().map(|token| token.text).collect();
-            let op = edits::operation_of::<P>(&words.join(" "));
+            let op = edits::operation_of(setup.spec, &words.join(" "));
             let first = operation.first().copied().unwrap_or(*client);
             let op = op.map_err(|problem| placed(problem, first))?;
             Edit::Invoke { client: id(client)?, op, target: via.as_ref().map(id).transpose()? }
@@ -298,7 +295,7 @@ fn timeless_edits_of<P: Spec>(setup: &Setup<P>, action: &Action<'_>) -> Result<V
         Action::Calm => Edit::Calm,
         Action::Storm(storm) => Edit::Storm(*storm),
         Action::Adversary(on) => Edit::Adversary(*on),
-        Action::Mutant(token, rule) => Edit::Rule(mutant::<P>(*token)?, *rule),
+        Action::Mutant(token, rule) => Edit::Rule(mutant(setup.spec, *token)?, *rule),
         Action::Workload(client, parts) => Edit::Workload(id(client)?, workload(setup, parts)?),
         Action::Patience(client, parts) => {
             let mut policy = setup.policy;
@@ -313,25 +310,25 @@ fn timeless_edits_of<P: Spec>(setup: &Setup<P>, action: &Action<'_>) -> Result<V
 }
 
 /// The workload that these parts make; none if there are none.
-fn workload<P: Spec>(setup: &Setup<P>, parts: &[Setting<'_>]) -> Result<Option<Rc<Workload>>, Problem> {
+fn workload(setup: &AnySetup, parts: &[Setting<'_>]) -> Result<Option<Rc<Workload>>, Problem> {
     let mut workload = orders::default_workload();
     for (name, value) in parts {
-        let set = orders::set_workload(&mut workload, P::names(setup.nodes, &setup.config), name.text, value.text);
+        let set = orders::set_workload(&mut workload, setup.names(), name.text, value.text);
         set.ok_or_else(|| name.unexpected("expected.workload"))?;
     }
     Ok((!parts.is_empty()).then(|| Rc::new(workload)))
 }
 
-fn next_message<P: Spec>(
-    setup: &Setup<P>,
+fn next_message(
+    setup: &AnySetup,
     (from, to): (&Token<'_>, &Token<'_>),
     kind: Option<Token<'_>>,
     act: MessageAct,
-) -> Result<Edit<P>, Problem> {
+) -> Result<Edit, Problem> {
     let number = |token: Token<'_>| match token.text {
-        "request" | "response" => Ok(Body::<P>::CLIENT_KIND),
+        "request" | "response" => Ok(Body::CLIENT_KIND),
         name => {
-            let known = (0_u8..).zip(P::MESSAGES).find(|(_, look)| look.name == name);
+            let known = (0_u8..).zip(setup.spec.messages).find(|(_, look)| look.name == name);
             known.map(|(number, _)| number).ok_or_else(|| token.unexpected("expected.kind"))
         }
     };
@@ -339,19 +336,12 @@ fn next_message<P: Spec>(
     Ok(Edit::NextMessage { from: process(setup, *from)?, to: process(setup, *to)?, kind, act })
 }
 
-fn directions<P: Spec>(
-    from: ProcessId,
-    to: ProcessId,
-    both: bool,
-    edit: impl Fn(ProcessId, ProcessId) -> Edit<P>,
-) -> Vec<Edit<P>> {
+fn directions(from: ProcessId, to: ProcessId, both: bool, edit: impl Fn(ProcessId, ProcessId) -> Edit) -> Vec<Edit> {
     if both { vec![edit(from, to), edit(to, from)] } else { vec![edit(from, to)] }
 }
 
-fn process<P: Spec>(setup: &Setup<P>, token: Token<'_>) -> Result<ProcessId, Problem> {
-    P::names(setup.nodes, &setup.config)
-        .parse(setup.clients, token.text)
-        .ok_or_else(|| token.unexpected("expected.process"))
+fn process(setup: &AnySetup, token: Token<'_>) -> Result<ProcessId, Problem> {
+    setup.names().parse(setup.clients, token.text).ok_or_else(|| token.unexpected("expected.process"))
 }
 
 fn message_id(token: Token<'_>) -> Result<MessageId, Problem> {
@@ -359,12 +349,12 @@ fn message_id(token: Token<'_>) -> Result<MessageId, Problem> {
     number.map(MessageId).ok_or_else(|| token.unexpected("expected.message"))
 }
 
-fn mutant<P: Spec>(token: Token<'_>) -> Result<u8, Problem> {
-    rules::number::<P>(token.text).ok_or_else(|| token.unexpected("expected.mutant"))
+fn mutant(spec: &'static AnySpec, token: Token<'_>) -> Result<u8, Problem> {
+    rules::number(spec, token.text).ok_or_else(|| token.unexpected("expected.mutant"))
 }
 
-fn property<P: Spec>(token: Token<'_>) -> Result<u8, Problem> {
-    let found = (0..).zip(P::PROPERTIES).find(|(_, property)| property.id == token.text);
+fn property(spec: &'static AnySpec, token: Token<'_>) -> Result<u8, Problem> {
+    let found = (0..).zip(spec.properties).find(|(_, property)| property.id == token.text);
     found.map(|(number, _)| number).ok_or_else(|| token.unexpected("expected.property"))
 }
 

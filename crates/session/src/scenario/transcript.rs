@@ -1,17 +1,19 @@
 //! What happened in a run, as facts, one line an event: the golden text of a scenario.
 
 use super::print::statement;
-use consistory_kernel::{Fact, MarkKind, OperationStage, Outcome, Setup, StepId, StepKind, Timeline};
+use crate::known;
+use consistory_kernel::{Fact, MarkKind, OperationStage, Outcome, StepId, StepKind};
 use consistory_protocols::script::duration_text;
-use consistory_protocols::{ClientOp, Spec};
+use consistory_protocols::{AnySetup, Recording};
 use consistory_scene::CROWD_FROM;
 use std::fmt::Write;
 
 /// The facts of the current branch up to its end, and the digest. Of a crowd only what is marked: nobody reads what each of
 /// thousands has noted.
-pub fn transcript<P: Spec>(setup: &Setup<P>, timeline: &Timeline<P>) -> String {
-    let names = P::names(setup.nodes, &setup.config);
+pub fn transcript(setup: &AnySetup, timeline: &Recording) -> String {
+    let names = setup.names();
     let name = |id| names.name(id);
+    let answers = known::answers(setup.spec.id);
     let mut text = String::new();
     let is_crowd = setup.nodes >= CROWD_FROM;
     let edits: Vec<_> = timeline.edits().collect();
@@ -38,15 +40,17 @@ pub fn transcript<P: Spec>(setup: &Setup<P>, timeline: &Timeline<P>) -> String {
             }
             let mut what = note.key.to_owned();
             for (fact_name, fact) in journal.facts_of(note) {
-                let _ = write!(what, " {fact_name}={}", fact_text::<P>(setup, fact_name, *fact));
+                let _ = write!(what, " {fact_name}={}", fact_text(setup, fact_name, *fact));
             }
             line(name(note.actor), &what);
         }
         let start = journal.operations().partition_point(|event| event.step < step);
         for event in journal.operations()[start..].iter().take_while(|event| event.step == step) {
             let what = match &event.stage {
-                OperationStage::Invoked(op) => format!("invokes {}", op.text()),
-                OperationStage::Ended(Outcome::Ok(reply)) => format!("ok {reply:?}"),
+                OperationStage::Invoked(op) => format!("invokes {}", setup.spec.op_text(op)),
+                OperationStage::Ended(Outcome::Ok(reply)) => {
+                    format!("ok {}", answers.map(|answers| answers.reply_fact(reply)).unwrap_or_default())
+                }
                 OperationStage::Ended(Outcome::Failed) => "failed".to_owned(),
                 OperationStage::Ended(Outcome::Unknown) => "unknown".to_owned(),
             };
@@ -59,14 +63,14 @@ pub fn transcript<P: Spec>(setup: &Setup<P>, timeline: &Timeline<P>) -> String {
     text
 }
 
-fn fact_text<P: Spec>(setup: &Setup<P>, fact_name: &str, fact: Fact) -> String {
+fn fact_text(setup: &AnySetup, fact_name: &str, fact: Fact) -> String {
     match fact {
         Fact::Number(number) if fact_name == "property" => {
-            let property = usize::try_from(number).ok().and_then(|number| P::PROPERTIES.get(number));
+            let property = usize::try_from(number).ok().and_then(|number| setup.spec.properties.get(number));
             property.map_or_else(|| number.to_string(), |property| property.id.to_owned())
         }
         Fact::Number(number) => number.to_string(),
-        Fact::Process(id) => P::names(setup.nodes, &setup.config).name(id),
+        Fact::Process(id) => setup.names().name(id),
         Fact::Time(time) => duration_text(time),
         Fact::Name(name) => name.iter().take_while(|byte| **byte != 0).map(|byte| char::from(*byte)).collect(),
         Fact::Word(key) => key.to_owned(),

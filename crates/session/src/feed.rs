@@ -1,28 +1,25 @@
 //! The event feed: what happened, with the reason, as word keys with arguments.
 
 use crate::asking::asked_in;
-use crate::looks;
-use crate::script::{duration_text, latency_shown, percent_text};
-use crate::spec::{ClientOp, Names, Spec, names_of};
 use consistory_kernel::{
-    Body, BranchId, DiskFate, Edit, Fact, Journal, MarkKind, MessageAct, NoteRecord, OperationStage, Outcome,
-    ProcessId, RuleState, StepId, StepKind, StepRecord, Timeline,
+    Body, BranchId, DiskFate, Edit, Fact, Journal, MarkKind, MessageAct, NoteRecord, Opaque, OperationStage, Outcome,
+    ProcessId, RuleState, StepId, StepKind, StepRecord,
 };
+use consistory_protocols::script::{duration_text, latency_shown, percent_text};
+use consistory_protocols::{AnySpec, Names, Recording, message_name};
 use consistory_scene::{Arg, FeedLine, Text};
 
 /// Which lines a feed has.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Detail {
-    /// Only elections, faults, findings, what clients do, and what protocols mark.
-    Notable,
-    /// Also every fact that a protocol notes.
+pub(crate) enum Detail {
+    /// Elections, faults, findings, what clients do, and every fact that a protocol notes.
     Facts,
     /// Also every delivery, timer and loss.
     Everything,
 }
 
 /// The last `limit` lines up to and without step `until`, newest first.
-pub fn lines<P: Spec>(timeline: &Timeline<P>, until: StepId, limit: usize, detail: Detail) -> Vec<FeedLine> {
+pub(crate) fn lines(timeline: &Recording, until: StepId, limit: usize, detail: Detail) -> Vec<FeedLine> {
     let mut lines = Vec::new();
     let mut of_step = Vec::new();
     let (branch, nodes) = (timeline.current(), timeline.world().node_count());
@@ -49,29 +46,23 @@ pub fn lines<P: Spec>(timeline: &Timeline<P>, until: StepId, limit: usize, detai
 }
 
 /// The lines of one step, in order.
-pub fn of_step<P: Spec>(timeline: &Timeline<P>, step: StepId) -> Vec<FeedLine> {
+pub(crate) fn of_step(timeline: &Recording, step: StepId) -> Vec<FeedLine> {
     of_step_on(timeline, timeline.current(), step)
 }
 
 /// The lines of one step of a branch, in order.
-pub fn of_step_on<P: Spec>(timeline: &Timeline<P>, branch: BranchId, step: StepId) -> Vec<FeedLine> {
+pub(crate) fn of_step_on(timeline: &Recording, branch: BranchId, step: StepId) -> Vec<FeedLine> {
     let mut lines = Vec::new();
     tell_step(timeline, branch, step, Detail::Everything, &mut lines);
     lines
 }
 
-fn tell_step<P: Spec>(
-    timeline: &Timeline<P>,
-    branch: BranchId,
-    step: StepId,
-    detail: Detail,
-    lines: &mut Vec<FeedLine>,
-) {
+fn tell_step(timeline: &Recording, branch: BranchId, step: StepId, detail: Detail, lines: &mut Vec<FeedLine>) {
     let Some(journal) = timeline.journal_on(branch, step) else { return };
     let Some(record) = journal.step(step) else { return };
-    let names = names_of(timeline.world());
+    let names = timeline.names();
     let mut add = |text: Text, notable: bool| lines.push(FeedLine { step, time: record.time, text, notable });
-    if let Some((text, notable)) = headline(timeline.edit_on(branch, step), record, names)
+    if let Some((text, notable)) = headline(timeline.spec, timeline.edit_on(branch, step), record, names)
         && (notable || detail == Detail::Everything)
     {
         add(text, notable);
@@ -81,10 +72,7 @@ fn tell_step<P: Spec>(
         if note.key.starts_with("kernel.") && !judged && record.kind == StepKind::Edit {
             continue;
         }
-        let notable = note.mark.is_some();
-        if notable || detail != Detail::Notable {
-            add(note_text::<P>(journal, note), notable);
-        }
+        add(note_text(timeline.spec, journal, note), note.mark.is_some());
     }
     let start = journal.operations().partition_point(|event| event.step < step);
     let mut events = journal.operations()[start..].iter().take_while(|event| event.step == step).peekable();
@@ -103,7 +91,7 @@ fn tell_step<P: Spec>(
 }
 
 /// That a client turns to another node, because nobody has answered, or because it was sent there.
-fn turn_text<P: Spec>(timeline: &Timeline<P>, branch: BranchId, step: StepId, record: &StepRecord) -> Option<Text> {
+fn turn_text(timeline: &Recording, branch: BranchId, step: StepId, record: &StepRecord) -> Option<Text> {
     let asked = asked_in(timeline, branch, step, record.actor).map(Arg::Process);
     let (text, server) = match record.kind {
         StepKind::Client => (Text::key("feed.retry"), asked.unwrap_or(Arg::Word("feed.another"))),
@@ -116,12 +104,12 @@ fn turn_text<P: Spec>(timeline: &Timeline<P>, branch: BranchId, step: StepId, re
 }
 
 /// What kind of step it was, as a line of its own; notes and operations follow it.
-fn headline<P: Spec>(edit: Option<&Edit<P>>, record: &StepRecord, names: Names) -> Option<(Text, bool)> {
+fn headline(spec: &'static AnySpec, edit: Option<&Edit>, record: &StepRecord, names: Names) -> Option<(Text, bool)> {
     let actor = Arg::Process(record.actor);
     match record.kind {
         StepKind::Boot => Some((Text::key("feed.booted").with("node", actor), false)),
         StepKind::Deliver => {
-            let message = kind_name::<P>(record.detail, record.actor.0 >= names.nodes());
+            let message = kind_name(spec, record.detail, record.actor.0 >= names.nodes());
             let text = Text::key("feed.delivered").with("node", actor).with("message", message);
             Some((text.with("from", Arg::Process(record.peer)), false))
         }
@@ -132,26 +120,26 @@ fn headline<P: Spec>(edit: Option<&Edit<P>>, record: &StepRecord, names: Names) 
         StepKind::Edit => {
             let edit = edit?;
             // The operation's own line follows.
-            if matches!(edit, Edit::Invoke { .. }) { None } else { Some((edit_text::<P>(edit, names), true)) }
+            if matches!(edit, Edit::Invoke { .. }) { None } else { Some((edit_text(spec, edit, names), true)) }
         }
     }
 }
 
 /// The name of a kind of message.
-pub fn kind_name<P: Spec>(kind: u8, to_client: bool) -> Arg {
-    if kind == Body::<P>::CLIENT_KIND {
+pub(crate) fn kind_name(spec: &'static AnySpec, kind: u8, to_client: bool) -> Arg {
+    if kind == Body::CLIENT_KIND {
         return Arg::Word(if to_client { "message.response" } else { "message.request" });
     }
-    Arg::Plain(looks::kind_name::<P>(kind).unwrap_or("?").to_owned())
+    Arg::Plain(spec.kind_name(kind).unwrap_or("?").to_owned())
 }
 
 /// A note as a text: its facts, and the process that noted it as `node`.
-pub fn note_text<P: Spec>(journal: &Journal<P>, note: &NoteRecord) -> Text {
+pub(crate) fn note_text(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord) -> Text {
     let mut text = Text::key(note.key).with("node", Arg::Process(note.actor));
     for (name, fact) in journal.facts_of(note) {
         let arg = match *fact {
             Fact::Number(number) if *name == "property" => {
-                let property = usize::try_from(number).ok().and_then(|number| P::PROPERTIES.get(number));
+                let property = usize::try_from(number).ok().and_then(|number| spec.properties.get(number));
                 Arg::Word(property.map_or("kernel.limit", |property| property.name))
             }
             Fact::Number(number) => Arg::Number(number),
@@ -170,21 +158,21 @@ pub fn note_text<P: Spec>(journal: &Journal<P>, note: &NoteRecord) -> Text {
 }
 
 /// A turn of an operation as a text.
-fn operation_text<P: Spec>(
-    timeline: &Timeline<P>,
+fn operation_text(
+    timeline: &Recording,
     branch: BranchId,
     client: ProcessId,
     serial: u32,
-    stage: &OperationStage<P>,
+    stage: &OperationStage,
 ) -> Option<Text> {
     let (key, label) = match stage {
-        OperationStage::Invoked(op) => ("feed.invoked", op.label()),
+        OperationStage::Invoked(op) => ("feed.invoked", timeline.spec.label(op)),
         OperationStage::Ended(outcome) => {
             let op = invoked(timeline, branch, client, serial)?;
             match outcome {
-                Outcome::Ok(reply) => ("feed.ok", op.answered(reply)),
-                Outcome::Failed => ("feed.failed", op.label()),
-                Outcome::Unknown => ("feed.unknown", op.label()),
+                Outcome::Ok(reply) => ("feed.ok", timeline.spec.answered(op, reply)),
+                Outcome::Failed => ("feed.failed", timeline.spec.label(op)),
+                Outcome::Unknown => ("feed.unknown", timeline.spec.label(op)),
             }
         }
     };
@@ -192,7 +180,7 @@ fn operation_text<P: Spec>(
 }
 
 /// The operation of that client and serial number, on a branch's path.
-fn invoked<P: Spec>(timeline: &Timeline<P>, branch: BranchId, client: ProcessId, serial: u32) -> Option<&P::Op> {
+fn invoked(timeline: &Recording, branch: BranchId, client: ProcessId, serial: u32) -> Option<&Opaque> {
     timeline.path_of(branch).into_iter().rev().find_map(|segment| {
         segment.journal.operations().iter().rev().find_map(|event| match &event.stage {
             OperationStage::Invoked(op) if event.client == client && event.serial == serial => Some(op),
@@ -202,7 +190,7 @@ fn invoked<P: Spec>(timeline: &Timeline<P>, branch: BranchId, client: ProcessId,
 }
 
 /// An edit as a text.
-pub fn edit_text<P: Spec>(edit: &Edit<P>, names: Names) -> Text {
+pub(crate) fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Text {
     let process = |key, id: ProcessId| Text::key(key).with("node", Arg::Process(id));
     let link = |key, from: ProcessId, to: ProcessId| {
         Text::key(key).with("from", Arg::Process(from)).with("to", Arg::Process(to))
@@ -237,19 +225,17 @@ pub fn edit_text<P: Spec>(edit: &Edit<P>, names: Names) -> Text {
         Edit::Loss(ratio) => value("edit.loss", percent_text(*ratio)),
         Edit::Duplication(ratio) => value("edit.duplicate", percent_text(*ratio)),
         Edit::Tune(parameter, setting) => {
-            let label = P::PARAMETERS.get(usize::from(*parameter)).map_or("kernel.limit", |parameter| parameter.label);
-            value("edit.set", crate::script::setting_text(setting)).with("name", Arg::Word(label))
+            let label = spec.parameter(*parameter).map_or("kernel.limit", |parameter| parameter.label);
+            value("edit.set", consistory_protocols::script::setting_text(setting)).with("name", Arg::Word(label))
         }
-        Edit::Message(id, act) => {
-            act_text(MESSAGE_ACTS, *act).with("message", Arg::Plain(crate::spec::message_name(*id)))
-        }
+        Edit::Message(id, act) => act_text(MESSAGE_ACTS, *act).with("message", Arg::Plain(message_name(*id))),
         Edit::NextMessage { from, to, kind, act } => {
-            let message = kind.map_or(Arg::Word("message.any"), |kind| kind_name::<P>(kind, to.0 >= names.nodes()));
+            let message = kind.map_or(Arg::Word("message.any"), |kind| kind_name(spec, kind, to.0 >= names.nodes()));
             let text = act_text(NEXT_ACTS, *act).with("message", message);
             text.with("from", Arg::Process(*from)).with("to", Arg::Process(*to))
         }
         Edit::Invoke { client, op, .. } => {
-            let label = Arg::Text(Box::new(op.label()));
+            let label = Arg::Text(Box::new(spec.label(op)));
             Text::key("feed.invoked").with("client", Arg::Process(*client)).with("operation", label)
         }
         Edit::Answer(choice) => process("edit.answer", choice.process),
@@ -272,7 +258,7 @@ pub fn edit_text<P: Spec>(edit: &Edit<P>, names: Names) -> Text {
         Edit::Adversary(true) => Text::key("kernel.adversary"),
         Edit::Adversary(false) => Text::key("kernel.adversary.ended"),
         Edit::Rule(number, rule) => {
-            let says = P::MUTANTS.get(usize::from(*number)).map_or("kernel.limit", |mutant| mutant.says);
+            let says = spec.mutants.get(usize::from(*number)).map_or("kernel.limit", |mutant| mutant.says);
             let key = if *rule == RuleState::Off { "edit.rule.off" } else { "edit.rule.on" };
             Text::key(key).with("rule", Arg::Word(says))
         }

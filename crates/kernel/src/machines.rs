@@ -1,0 +1,344 @@
+//! The part of a world that has a protocol's types: nodes, disks, timers, the monitor.
+//!
+//! It is all that the kernel compiles anew for each protocol. Everything else knows it as [`Machines`].
+
+use crate::core::{Core, Limit};
+use crate::cx::Outbox;
+use crate::disk::Disk;
+use crate::opaque::FOREIGN;
+use crate::queue::What;
+use crate::{
+    ClientState, Cx, Digest, DiskFate, Event, Journal, Latency, Observation, OpKind, Opaque, ParameterKind, ProcessId,
+    Protocol, Request, Setting, Setup, StepId, Time, Verdict,
+};
+use core::any::Any;
+use core::hash::Hash;
+use smallvec::SmallVec;
+use std::rc::Rc;
+
+/// A timer that is armed.
+#[derive(Clone, Copy, Debug)]
+pub struct ArmedTimer<T: ?Sized> {
+    /// When it was armed.
+    pub armed_at: Time,
+    /// When it fires.
+    pub fires_at: Time,
+    /// The step that armed it.
+    pub cause: StepId,
+    pub(crate) sequence: u32,
+    /// Message delays that led to that step: see [`crate::Flight::delays`].
+    pub delays: u16,
+    /// Whether it is a time-out: see [`Protocol::times_out`].
+    pub times_out: bool,
+    /// Which.
+    pub timer: T,
+}
+
+/// An armed timer of any protocol.
+pub type Alarm = ArmedTimer<dyn Any>;
+
+/// The timers of a node, which seldom has more than two: those lie in the world itself, so that copies of it are quick.
+type Timers<T> = SmallVec<[ArmedTimer<T>; 2]>;
+
+/// What makes a node take a step.
+pub(crate) enum Input {
+    Boot,
+    Message {
+        from: ProcessId,
+        message: Opaque,
+    },
+    Request {
+        client: ProcessId,
+        serial: u32,
+        op: Opaque,
+    },
+    /// The timer of that queue entry.
+    Timer(u32),
+}
+
+/// What a step works on besides its node.
+pub(crate) struct Around<'a> {
+    pub(crate) core: &'a mut Core,
+    pub(crate) outbox: &'a mut Outbox,
+    pub(crate) journal: &'a mut Journal,
+}
+
+/// A step that waits for its disk.
+#[derive(Clone)]
+pub(crate) struct Writing {
+    pub(crate) node: ProcessId,
+    /// When its writes are done.
+    pub(crate) done: Time,
+    /// The step.
+    pub(crate) cause: StepId,
+    /// When it was made, and with which parameters.
+    pub(crate) made_at: Time,
+    pub(crate) config: Rc<dyn Any>,
+    /// The node before it; none where it had just booted.
+    pub(crate) before: Option<Rc<dyn Any>>,
+}
+
+/// What the properties see besides the nodes.
+pub(crate) struct Seen<'a> {
+    pub(crate) core: &'a Core,
+    pub(crate) clients: &'a [ClientState],
+    /// The steps that nobody knows of yet.
+    pub(crate) writing: &'a [Writing],
+    pub(crate) changed: ProcessId,
+    /// The step that is judged, where it was made earlier.
+    pub(crate) late: Option<&'a Writing>,
+}
+
+/// The nodes of a world, whatever the protocol.
+pub(crate) trait Machines: Any {
+    /// A copy that shares node states, disks and the monitor.
+    fn copy(&self) -> Box<dyn Machines>;
+    /// Makes a step, performs its writes and arms its timers; what it sends is left in the outbox.
+    fn run(&mut self, around: Around<'_>, id: ProcessId, input: Input);
+    /// Judges the properties.
+    fn observe(&mut self, seen: &Seen<'_>, verdict: &mut Verdict);
+    /// Drops a node and its timers; the disk as ordered.
+    fn stop(&mut self, id: ProcessId, disk: DiskFate, now: Time);
+    /// A node's state, unless it is down.
+    fn node(&self, id: ProcessId) -> Option<Rc<dyn Any>>;
+
+    /// A node's timer, by its place among those that are armed.
+    fn alarm(&self, id: ProcessId, place: usize) -> Option<&Alarm>;
+    fn alarm_mut(&mut self, id: ProcessId, place: usize) -> Option<&mut Alarm>;
+    /// The same by its queue entry.
+    fn scheduled(&self, id: ProcessId, sequence: u32) -> Option<&Alarm>;
+
+    fn config(&self) -> Rc<dyn Any>;
+    fn parameter(&self, number: u8) -> Option<ParameterKind>;
+    fn tune(&mut self, number: u8, setting: &Setting);
+    fn latency(&self, message: &Opaque) -> Option<&Latency>;
+
+    fn operation(&self, kind: OpKind, key: u32, value: i64) -> Option<Opaque>;
+    /// What a client, by its place, makes of an operation with what it has kept.
+    fn recall(&self, client: usize, op: Opaque) -> Opaque;
+    fn remember(&mut self, client: usize, op: &Opaque, reply: &Opaque);
+
+    /// A rough size in bytes, with so many messages in flight.
+    fn weight(&self, messages: usize) -> usize;
+}
+
+/// The nodes of a world of one protocol.
+pub(crate) struct Typed<P: Protocol> {
+    pub(crate) config: Rc<P::Config>,
+    pub(crate) nodes: Vec<Option<Rc<P::Node>>>,
+    /// Shared by copies of the world until somebody writes.
+    pub(crate) disks: Rc<Vec<Disk<P>>>,
+    pub(crate) timers: Vec<Timers<P::Timer>>,
+    pub(crate) monitor: Rc<P::Monitor>,
+    memories: Vec<P::Memory>,
+    /// The effects of the present step; the buffers are reused.
+    writes: Vec<P::Write>,
+    armings: Vec<(P::Timer, Option<Time>)>,
+}
+
+impl<P: Protocol> Typed<P> {
+    /// Nodes that are prepared, and not booted yet.
+    pub(crate) fn new(setup: &Setup<P>) -> Self {
+        let count = usize::from(setup.nodes);
+        let disk = |id: u16| {
+            let mut durable = P::Durable::default();
+            for (_, directive) in setup.directives.iter().filter(|(node, _)| node.0 == id) {
+                P::prepare(&mut durable, directive);
+            }
+            Disk::new(durable)
+        };
+        Self {
+            config: Rc::new(setup.config.clone()),
+            nodes: vec![None; count],
+            disks: Rc::new((0..setup.nodes).map(disk).collect()),
+            timers: vec![Timers::new(); count],
+            monitor: Rc::default(),
+            memories: vec![P::Memory::default(); usize::from(setup.clients)],
+            writes: Vec::new(),
+            armings: Vec::new(),
+        }
+    }
+
+    /// The event that a node is handed; none where it boots.
+    #[inline]
+    fn event(&mut self, core: &mut Core, id: ProcessId, input: Input) -> Option<Event<P>> {
+        Some(match input {
+            Input::Boot => return None,
+            Input::Message { from, message } => Event::Message { from, message: message.take() },
+            Input::Request { client, serial, op } => Event::Client(Request { client, serial, op: op.take() }),
+            Input::Timer(sequence) => {
+                let armed = &mut self.timers[id.index()];
+                let place = armed.iter().position(|armed| armed.sequence == sequence);
+                let timer = armed.swap_remove(place.expect("only an armed timer fires")).timer;
+                timer.hash(&mut core.digest);
+                Event::Timer(timer)
+            }
+        })
+    }
+
+    /// Performs the writes of a step. What the step sends leaves when they are done.
+    fn persist(&mut self, core: &mut Core, id: ProcessId) {
+        let done = core.begin_writing(id);
+        let disk = &mut Rc::make_mut(&mut self.disks)[id.index()];
+        for write in self.writes.drain(..) {
+            write.hash(&mut core.digest);
+            disk.write(write, core.time, done);
+            core.counters.forced_writes += 1;
+        }
+    }
+
+    #[inline]
+    fn arm(&mut self, core: &mut Core, id: ProcessId) {
+        let armed = &mut self.timers[id.index()];
+        for &(timer, fires_at) in &self.armings {
+            let place = armed.iter().position(|armed| armed.timer == timer);
+            let Some(fires_at) = fires_at else {
+                if let Some(place) = place {
+                    armed.swap_remove(place);
+                }
+                continue;
+            };
+            core.digest.word(fires_at);
+            let sequence = core.queue.push(fires_at, What::Timer(id));
+            let (cause, delays, times_out) = (core.current(), core.delays, P::times_out(timer));
+            let new = ArmedTimer { armed_at: core.time, fires_at, cause, sequence, delays, times_out, timer };
+            match place {
+                Some(place) => armed[place] = new,
+                None => armed.push(new),
+            }
+        }
+        self.armings.clear();
+    }
+
+    /// The nodes as others know them.
+    fn known_nodes(&self, writing: &[Writing]) -> Vec<Option<Rc<P::Node>>> {
+        let mut nodes = self.nodes.clone();
+        for writing in writing {
+            nodes[writing.node.index()] = writing.before.clone().map(|node| node.downcast().expect(FOREIGN));
+        }
+        nodes
+    }
+}
+
+impl<P: Protocol> Machines for Typed<P> {
+    fn copy(&self) -> Box<dyn Machines> {
+        Box::new(Self {
+            config: Rc::clone(&self.config),
+            nodes: self.nodes.clone(),
+            disks: Rc::clone(&self.disks),
+            timers: self.timers.iter().map(|armed| Timers::from_slice(armed)).collect(),
+            monitor: Rc::clone(&self.monitor),
+            memories: self.memories.clone(),
+            writes: Vec::new(),
+            armings: Vec::new(),
+        })
+    }
+
+    fn run(&mut self, Around { core, outbox, journal }: Around<'_>, id: ProcessId, input: Input) {
+        let event = self.event(core, id, input);
+        let (config, writes, timers) = (&*self.config, &mut self.writes, &mut self.armings);
+        let mut cx = Cx { me: id, config, core, writes, timers, outbox, journal };
+        let node = &mut self.nodes[id.index()];
+        match event {
+            Some(event) => P::step(&mut cx, Rc::make_mut(node.as_mut().expect("only who is up takes a step")), event),
+            None => *node = Some(Rc::new(P::start(&mut cx, self.disks[id.index()].contents()))),
+        }
+        let effects = self.writes.len() + self.armings.len() + outbox.sends.len() + outbox.replies.len();
+        if effects > core.limits.effects as usize {
+            core.halted = Some(Limit::Effects);
+        }
+        if !self.writes.is_empty() {
+            self.persist(core, id);
+        }
+        if !self.armings.is_empty() {
+            self.arm(core, id);
+        }
+    }
+
+    fn observe(&mut self, seen: &Seen<'_>, verdict: &mut Verdict) {
+        let Seen { core, clients, writing, changed, late } = *seen;
+        let known = (!writing.is_empty()).then(|| self.known_nodes(writing));
+        let (made_at, config) = match late {
+            Some(late) => (late.made_at, late.config.downcast_ref().expect(FOREIGN)),
+            None => (core.time, &*self.config),
+        };
+        let (nodes, processes) = (known.as_ref().unwrap_or(&self.nodes), &core.processes);
+        let seen = Observation { nodes, processes, clients, changed, time: core.time, made_at, config };
+        P::observe(Rc::make_mut(&mut self.monitor), &seen, verdict);
+    }
+
+    fn stop(&mut self, id: ProcessId, disk: DiskFate, now: Time) {
+        self.nodes[id.index()] = None;
+        self.timers[id.index()].clear();
+        Rc::make_mut(&mut self.disks)[id.index()].crash(disk, now);
+    }
+
+    fn node(&self, id: ProcessId) -> Option<Rc<dyn Any>> {
+        Some(self.nodes[id.index()].clone()?)
+    }
+
+    fn alarm(&self, id: ProcessId, place: usize) -> Option<&Alarm> {
+        Some(self.timers.get(id.index())?.get(place)?)
+    }
+
+    fn alarm_mut(&mut self, id: ProcessId, place: usize) -> Option<&mut Alarm> {
+        Some(self.timers.get_mut(id.index())?.get_mut(place)?)
+    }
+
+    fn scheduled(&self, id: ProcessId, sequence: u32) -> Option<&Alarm> {
+        Some(self.timers[id.index()].iter().find(|armed| armed.sequence == sequence)?)
+    }
+
+    fn config(&self) -> Rc<dyn Any> {
+        self.config.clone()
+    }
+
+    fn parameter(&self, number: u8) -> Option<ParameterKind> {
+        P::PARAMETERS.get(usize::from(number)).map(|parameter| parameter.kind)
+    }
+
+    fn tune(&mut self, number: u8, setting: &Setting) {
+        P::PARAMETERS[usize::from(number)].set(Rc::make_mut(&mut self.config), setting);
+    }
+
+    fn latency(&self, message: &Opaque) -> Option<&Latency> {
+        P::latency(&self.config, message.get())
+    }
+
+    fn operation(&self, kind: OpKind, key: u32, value: i64) -> Option<Opaque> {
+        P::operation(kind, key, value).map(Opaque::new)
+    }
+
+    fn recall(&self, client: usize, op: Opaque) -> Opaque {
+        if size_of::<P::Memory>() == 0 {
+            return op;
+        }
+        let mut op = op.take();
+        P::recall(&self.memories[client], &mut op);
+        Opaque::new(op)
+    }
+
+    fn remember(&mut self, client: usize, op: &Opaque, reply: &Opaque) {
+        P::remember(&mut self.memories[client], op.get(), reply.get());
+    }
+
+    fn weight(&self, messages: usize) -> usize {
+        let node = size_of::<P::Node>() + size_of::<P::Durable>() + size_of::<Timers<P::Timer>>();
+        self.nodes.len() * node + messages * size_of::<P::Message>()
+    }
+}
+
+impl<P: Protocol> Typed<P> {
+    /// Folds in all that decides how they go on, but for time. No part of [`Machines`], whose functions every page loads.
+    pub(crate) fn fingerprint(&self, digest: &mut Digest) {
+        for (place, node) in self.nodes.iter().enumerate() {
+            node.as_deref().hash(digest);
+            self.disks[place].contents().hash(digest);
+            let mut timers: Vec<P::Timer> = self.timers[place].iter().map(|armed| armed.timer).collect();
+            timers.sort_unstable();
+            timers.hash(digest);
+        }
+        self.memories.hash(digest);
+        self.monitor.hash(digest);
+    }
+}

@@ -1,0 +1,126 @@
+//! What a run of any protocol starts from, and its record.
+
+use super::{AnySpec, Shown, own};
+use crate::Names;
+use consistory_kernel::{
+    AnyWorld, Chooser, ClientPolicy, Journal, Limits, Network, ParameterKind, ProcessId, Protocol, Setting, Setup,
+    SetupError, StepId, Timeline,
+};
+use core::any::Any;
+use core::ops::{Deref, DerefMut};
+use std::rc::Rc;
+
+/// A [`Setup`] that knows its protocol as a value instead of a type.
+#[derive(Clone)]
+pub struct AnySetup {
+    /// The protocol.
+    pub spec: &'static AnySpec,
+    /// See [`Setup::nodes`].
+    pub nodes: u16,
+    /// See [`Setup::clients`].
+    pub clients: u16,
+    /// The protocol's parameters: an [`AnyParameter`] reads and sets each.
+    pub config: Rc<dyn Any>,
+    /// See [`Setup::network`].
+    pub network: Network,
+    /// See [`Setup::mutants`].
+    pub mutants: u32,
+    /// See [`Setup::seed`].
+    pub seed: u64,
+    /// How nodes are prepared, as [`Shown::parse_directive`] has read it.
+    pub directives: Vec<(ProcessId, Rc<dyn Any>)>,
+    /// See [`Setup::policy`].
+    pub policy: ClientPolicy,
+    /// See [`Setup::limits`].
+    pub limits: Limits,
+}
+
+impl AnySetup {
+    pub(super) fn of<P: Protocol>(spec: &'static AnySpec, setup: Setup<P>) -> Self {
+        let Setup { nodes, clients, config, network, mutants, seed, directives, policy, limits } = setup;
+        let directives = directives.into_iter().map(|(node, one)| (node, Rc::new(one) as Rc<dyn Any>)).collect();
+        Self { spec, nodes, clients, config: Rc::new(config), network, mutants, seed, directives, policy, limits }
+    }
+
+    /// The names of its processes.
+    pub fn names(&self) -> Names {
+        self.spec.names(self.nodes, &*self.config)
+    }
+
+    /// The start of its run.
+    pub fn world(&self, journal: &mut Journal) -> Result<AnyWorld, SetupError> {
+        self.spec.boot(self, Chooser::seeded(self.seed), journal)
+    }
+
+    /// The same, to be recorded.
+    pub fn record(&self) -> Result<Recording, SetupError> {
+        let mut journal = Journal::from_step(StepId(0));
+        let world = self.world(&mut journal)?;
+        Ok(Recording { spec: self.spec, timeline: Timeline::of(world, journal) })
+    }
+
+    pub(super) fn typed<P: Protocol>(&self) -> Setup<P> {
+        let Self { nodes, clients, mutants, seed, policy, limits, .. } = *self;
+        let config = own::<P::Config>(&*self.config).clone();
+        let directives =
+            self.directives.iter().map(|(node, one)| (*node, own::<P::Directive>(&**one).clone())).collect();
+        Setup { nodes, clients, config, network: self.network.clone(), mutants, seed, directives, policy, limits }
+    }
+}
+
+/// A [`Parameter`](consistory_kernel::Parameter) of any protocol.
+#[derive(Clone, Copy)]
+pub struct AnyParameter {
+    /// Its name in the scenario language.
+    pub name: &'static str,
+    /// The word key of its visible name.
+    pub label: &'static str,
+    /// The kind of its value, with the limits.
+    pub kind: ParameterKind,
+    /// Whether it can be turned while the run goes on.
+    pub live: bool,
+    pub(super) number: u8,
+    pub(super) code: &'static dyn Shown,
+}
+
+impl AnyParameter {
+    /// Its value.
+    pub fn get(&self, config: &Rc<dyn Any>) -> Setting {
+        self.code.setting(&**config, self.number)
+    }
+
+    /// Gives it a value; `false`, and nothing changes, when that is of another kind or beyond the limits.
+    pub fn set(&self, config: &mut Rc<dyn Any>, setting: &Setting) -> bool {
+        let Some(changed) = self.code.with_setting(&**config, self.number, setting) else { return false };
+        *config = changed;
+        true
+    }
+}
+
+/// A [`Timeline`] that knows its protocol.
+pub struct Recording {
+    /// The protocol.
+    pub spec: &'static AnySpec,
+    timeline: Timeline,
+}
+
+impl Recording {
+    /// The names of its processes.
+    pub fn names(&self) -> Names {
+        self.spec.names_of(self.world())
+    }
+}
+
+impl Deref for Recording {
+    type Target = Timeline;
+
+    fn deref(&self) -> &Timeline {
+        &self.timeline
+    }
+}
+
+impl DerefMut for Recording {
+    fn deref_mut(&mut self) -> &mut Timeline {
+        &mut self.timeline
+    }
+}

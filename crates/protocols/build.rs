@@ -31,11 +31,11 @@ fn is_listed(key: &str) -> bool {
 }
 
 /// The words of a folder, as far as they come with its protocol: those that its runs show, and those that are asked for.
-fn words_of(folder: &Path, module: &str, out: &Path) -> Result<(), Box<dyn Error>> {
+fn words_of(folder: &Path, id: &str, out: &Path) -> Result<(), Box<dyn Error>> {
     let file = folder.join("words.yml").to_string_lossy().into_owned();
-    let is_shown = |key: &str| module != FIRST && !is_asked_for(key);
-    consistory_words::compile_where(&[&file], &out.join(format!("{module}.words.rs")), &is_shown)?;
-    consistory_words::compile_where(&[&file], &out.join(format!("{module}.answers.rs")), &is_asked_for)?;
+    let is_shown = |key: &str| id != FIRST && !is_asked_for(key);
+    consistory_words::compile_where(&[&file], &out.join(format!("{id}.words.rs")), &is_shown)?;
+    consistory_words::compile_where(&[&file], &out.join(format!("{id}.answers.rs")), &is_asked_for)?;
     Ok(())
 }
 
@@ -54,21 +54,21 @@ fn main() -> Result<(), Box<dyn Error>> {
     let files: Vec<&str> = files.iter().map(String::as_str).collect();
     consistory_words::compile_where(&files, &out.join("gallery.rs"), &is_listed)?;
     for folder in folders.iter().filter(|folder| folder.join("words.yml").is_file()) {
-        words_of(folder, &module_of(folder), &out)?;
+        words_of(folder, &id_of(folder), &out)?;
     }
     words_of(Path::new("template"), TEMPLATE, &out)?;
     let mut names = String::from("&[\n");
     // What a new protocol starts from has scenarios only once it is one.
     std::fs::write(out.join(format!("{TEMPLATE}.rs")), "&[]")?;
     for folder in folders.iter().filter(|folder| folder.join("scenarios").is_dir()) {
-        let module = module_of(folder);
-        std::fs::write(out.join(format!("{module}.rs")), scenarios(folder, &module.replace('_', "-"), &mut names)?)?;
+        let id = id_of(folder);
+        std::fs::write(out.join(format!("{id}.rs")), scenarios(folder, &id, &mut names)?)?;
     }
     names.push_str("]\n");
     std::fs::write(out.join("scenarios.rs"), names)?;
     let mut lists = String::from("&[\n");
     for folder in folders.iter().filter(|folder| folder.join("doc.en.md").is_file()) {
-        let id = module_of(folder).replace('_', "-");
+        let id = id_of(folder);
         let text = std::fs::read_to_string(folder.join("doc.en.md"))?;
         let (_, list) = text.split_once(REFERENCES).unwrap_or_default();
         // A work may take several lines; those after its first are indented.
@@ -99,9 +99,9 @@ fn scenarios(folder: &Path, protocol: &str, names: &mut String) -> Result<String
     Ok(texts)
 }
 
-/// The module of Rust that a folder is; the id of its protocol, but for the hyphens.
-fn module_of(folder: &Path) -> String {
-    folder.file_name().unwrap_or_default().to_string_lossy().into_owned()
+/// The id of a folder's protocol.
+fn id_of(folder: &Path) -> String {
+    folder.file_name().unwrap_or_default().to_string_lossy().replace('_', "-")
 }
 
 /// What a folder holds, in the order of names.

@@ -59,7 +59,7 @@ fn bounded(spec: &'static AnySpec, arguments: &Arguments) -> Result<(Bounds, Any
     let mut setup = spec.defaults();
     // The smallest cluster that has majorities is where most mistakes show.
     setup.nodes = setup.nodes.min(3);
-    setup.clients = 1;
+    setup.clients = u16::from(spec.has_clients());
     for (name, value) in &arguments.settings {
         let wrong = |remedy: &str| Complaint::new(format!("--set {name}={value}: {remedy}"));
         let number = |most: u16| {

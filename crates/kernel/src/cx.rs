@@ -2,7 +2,7 @@
 
 use crate::core::Core;
 use crate::journal::{Fact, Journal, MarkKind};
-use crate::{Answer, Body, Opaque, ProcessId, ProcessStatus, Protocol, Purpose, Time};
+use crate::{Answer, Body, Opaque, Payload, ProcessId, ProcessStatus, Protocol, Purpose, ReplyOf, Time, WriteOf};
 use core::ops::RangeInclusive;
 
 /// The context of one step at one node. Effects are collected here and applied when the step returns.
@@ -10,7 +10,7 @@ pub struct Cx<'a, P: Protocol> {
     pub(crate) me: ProcessId,
     pub(crate) config: &'a P::Config,
     pub(crate) core: &'a mut Core,
-    pub(crate) writes: &'a mut Vec<P::Write>,
+    pub(crate) writes: &'a mut Vec<WriteOf<P>>,
     /// A timer and when it fires; `None` cancels it.
     pub(crate) timers: &'a mut Vec<(P::Timer, Option<Time>)>,
     pub(crate) outbox: &'a mut Outbox,
@@ -29,12 +29,12 @@ impl<P: Protocol> Cx<'_, P> {
     #[inline]
     pub fn send(&mut self, to: ProcessId, message: P::Message) {
         assert!(to.0 < self.core.nodes, "{} sends to {to}, which is no node", self.me);
-        let (kind, size) = (P::kind(&message), P::size(&message));
+        let (kind, size) = (message.kind(), message.bytes());
         self.outbox.sends.push((to, Body::Peer { kind, size, message: Opaque::new(message) }));
     }
 
     /// Answers a client's request; a client that does not exist is a mistake of the protocol.
-    pub fn reply(&mut self, client: ProcessId, serial: u32, answer: Answer<P::Reply>) {
+    pub fn reply(&mut self, client: ProcessId, serial: u32, answer: Answer<ReplyOf<P>>) {
         let is_client = client.0 >= self.core.nodes && client.index() < self.core.processes.len();
         assert!(is_client, "{} answers {client}, which is no client", self.me);
         let answer = match answer {
@@ -59,7 +59,7 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     /// Forces a write to stable storage. It is done before anything that this step sends leaves the node.
-    pub fn persist(&mut self, write: P::Write) {
+    pub fn persist(&mut self, write: WriteOf<P>) {
         self.writes.push(write);
     }
 

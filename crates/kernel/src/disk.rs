@@ -1,6 +1,6 @@
 //! A node's stable storage, and what a crash can still take from it.
 
-use crate::{DiskFate, Protocol, Time};
+use crate::{DiskFate, Protocol, Storage, Time, WriteOf};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -12,7 +12,7 @@ pub(crate) struct Disk<P: Protocol> {
     /// As it was before the writes of `tail`.
     base: Rc<P::Durable>,
     /// The last writes, each with the time by which it is done.
-    tail: VecDeque<(Time, P::Write)>,
+    tail: VecDeque<(Time, WriteOf<P>)>,
 }
 
 impl<P: Protocol> Disk<P> {
@@ -26,8 +26,8 @@ impl<P: Protocol> Disk<P> {
     }
 
     /// Performs a write that is done by `done`; what was done by `now` and is older than any crash can tear becomes final.
-    pub(crate) fn write(&mut self, write: P::Write, now: Time, done: Time) {
-        P::write(Rc::make_mut(&mut self.written), &write);
+    pub(crate) fn write(&mut self, write: WriteOf<P>, now: Time, done: Time) {
+        P::Durable::write(Rc::make_mut(&mut self.written), &write);
         self.tail.push_back((done, write));
         // By halves, so that the copy that sharing costs is paid seldom.
         if self.tail.len() >= 4 * usize::from(DiskFate::TORN_MAX) {
@@ -35,7 +35,7 @@ impl<P: Protocol> Disk<P> {
             let done = self.tail.iter().take(most).take_while(|(done, _)| *done <= now).count();
             let base = Rc::make_mut(&mut self.base);
             for (_, write) in self.tail.drain(..done) {
-                P::write(base, &write);
+                P::Durable::write(base, &write);
             }
         }
     }
@@ -57,7 +57,7 @@ impl<P: Protocol> Disk<P> {
         self.tail.truncate(self.tail.len().saturating_sub(gone));
         let mut left = (*self.base).clone();
         for (_, write) in &self.tail {
-            P::write(&mut left, write);
+            P::Durable::write(&mut left, write);
         }
         self.written = Rc::new(left);
     }

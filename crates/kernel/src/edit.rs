@@ -48,7 +48,7 @@ pub enum Edit {
         from: ProcessId,
         /// Receiver.
         to: ProcessId,
-        /// The kind, as [`crate::Protocol::kind`] numbers it; `None` for any.
+        /// The kind, as [`crate::Payload::kind`] numbers it; `None` for any.
         kind: Option<u8>,
         /// What to do.
         act: MessageAct,

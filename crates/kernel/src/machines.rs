@@ -6,10 +6,11 @@ use crate::core::{Core, Limit};
 use crate::cx::Outbox;
 use crate::disk::Disk;
 use crate::opaque::FOREIGN;
+use crate::parts::MemoryOf;
 use crate::queue::What;
 use crate::{
-    ClientState, Cx, Digest, DiskFate, Event, Journal, Latency, Observation, OpKind, Opaque, ParameterKind, ProcessId,
-    Protocol, Request, Setting, Setup, StepId, Time, Verdict,
+    ClientState, Cx, Digest, DiskFate, Event, Journal, Latency, Observation, Observer, OpKind, Opaque, Operation,
+    ParameterKind, ProcessId, Protocol, Request, Setting, Setup, StepId, Storage, Time, Verdict, WriteOf,
 };
 use core::any::Any;
 use core::hash::Hash;
@@ -130,9 +131,9 @@ pub(crate) struct Typed<P: Protocol> {
     pub(crate) disks: Rc<Vec<Disk<P>>>,
     pub(crate) timers: Vec<Timers<P::Timer>>,
     pub(crate) monitor: Rc<P::Monitor>,
-    memories: Vec<P::Memory>,
+    memories: Vec<MemoryOf<P>>,
     /// The effects of the present step; the buffers are reused.
-    writes: Vec<P::Write>,
+    writes: Vec<WriteOf<P>>,
     armings: Vec<(P::Timer, Option<Time>)>,
 }
 
@@ -143,7 +144,7 @@ impl<P: Protocol> Typed<P> {
         let disk = |id: u16| {
             let mut durable = P::Durable::default();
             for (_, directive) in setup.directives.iter().filter(|(node, _)| node.0 == id) {
-                P::prepare(&mut durable, directive);
+                P::Durable::prepare(&mut durable, directive);
             }
             Disk::new(durable)
         };
@@ -153,7 +154,7 @@ impl<P: Protocol> Typed<P> {
             disks: Rc::new((0..setup.nodes).map(disk).collect()),
             timers: vec![Timers::new(); count],
             monitor: Rc::default(),
-            memories: vec![P::Memory::default(); usize::from(setup.clients)],
+            memories: vec![MemoryOf::<P>::default(); usize::from(setup.clients)],
             writes: Vec::new(),
             armings: Vec::new(),
         }
@@ -264,7 +265,7 @@ impl<P: Protocol> Machines for Typed<P> {
         };
         let (nodes, processes) = (known.as_ref().unwrap_or(&self.nodes), &core.processes);
         let seen = Observation { nodes, processes, clients, changed, time: core.time, made_at, config };
-        P::observe(Rc::make_mut(&mut self.monitor), &seen, verdict);
+        P::Monitor::observe(Rc::make_mut(&mut self.monitor), &seen, verdict);
     }
 
     fn stop(&mut self, id: ProcessId, disk: DiskFate, now: Time) {
@@ -306,20 +307,20 @@ impl<P: Protocol> Machines for Typed<P> {
     }
 
     fn operation(&self, kind: OpKind, key: u32, value: i64) -> Option<Opaque> {
-        P::operation(kind, key, value).map(Opaque::new)
+        P::Op::of_kind(kind, key, value).map(Opaque::new)
     }
 
     fn recall(&self, client: usize, op: Opaque) -> Opaque {
-        if size_of::<P::Memory>() == 0 {
+        if size_of::<MemoryOf<P>>() == 0 {
             return op;
         }
-        let mut op = op.take();
-        P::recall(&self.memories[client], &mut op);
+        let mut op: P::Op = op.take();
+        op.recall(&self.memories[client]);
         Opaque::new(op)
     }
 
     fn remember(&mut self, client: usize, op: &Opaque, reply: &Opaque) {
-        P::remember(&mut self.memories[client], op.get(), reply.get());
+        op.get::<P::Op>().remember(reply.get(), &mut self.memories[client]);
     }
 
     fn weight(&self, messages: usize) -> usize {

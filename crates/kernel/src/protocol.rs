@@ -1,7 +1,9 @@
 //! What a protocol is to the simulator.
 
 use crate::process::Processes;
-use crate::{ClientState, Cx, Latency, OpKind, Parameter, ProcessId, ProcessStatus, Time};
+use crate::{
+    ClientState, Cx, Latency, Observer, Operation, Parameter, Payload, ProcessId, ProcessStatus, Storage, Time,
+};
 use core::fmt::Debug;
 use core::hash::Hash;
 use std::rc::Rc;
@@ -14,26 +16,18 @@ pub trait Protocol: Copy + Debug + 'static {
     type Config: Clone + Debug + 'static;
     /// The state of a running node. A crash drops it.
     type Node: Clone + Hash;
-    /// What survives a crash; a fresh disk is the default.
-    type Durable: Clone + Default + Hash;
-    /// One forced write to stable storage, such as a log record.
-    type Write: Clone + Hash;
+    /// What survives a crash; `()` for nothing.
+    type Durable: Storage;
     /// What nodes send each other.
-    type Message: Clone + Debug + Hash;
+    type Message: Payload;
     /// The timers of a node. Setting one that is armed replaces it.
     type Timer: Copy + Debug + Hash + Ord;
-    /// What clients ask.
-    type Op: Clone + Debug + Hash + PartialEq;
-    /// What clients are told.
-    type Reply: Clone + Debug + Hash + PartialEq;
-    /// What a client keeps from one operation to the next.
-    type Memory: Clone + Debug + Default + Hash;
-    /// Rules that can be switched off, numbered from 0 to 31.
+    /// What clients ask; [`crate::Never`] without clients.
+    type Op: Operation;
+    /// Rules that can be switched off, numbered from 0 to 31; [`crate::Never`] for none.
     type Mutant: Copy + Into<u8>;
-    /// What judges the properties along a run.
-    type Monitor: Clone + Default + Hash;
-    /// How a run prepares a node before its first boot, for example with an initial log.
-    type Directive: Clone;
+    /// What judges the properties along a run; `()` judges nothing.
+    type Monitor: Observer<Self>;
 
     /// Its own parameters, by their numbers. The network's are the same for every protocol.
     const PARAMETERS: &'static [Parameter<Self::Config>] = &[];
@@ -48,23 +42,11 @@ pub trait Protocol: Copy + Debug + 'static {
     /// Whether nodes may leave and others join while it runs; the others go on with those that take part.
     const IS_OPEN: bool = false;
 
-    /// Performs a write on stable storage.
-    fn write(durable: &mut Self::Durable, write: &Self::Write);
-
-    /// Prepares a node's stable storage before its first boot.
-    fn prepare(durable: &mut Self::Durable, directive: &Self::Directive);
-
     /// Boots a node: for the first time, or again after a crash.
     fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node;
 
     /// Handles one event.
     fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>);
-
-    /// The kind of a message, numbered from 0 to 254.
-    fn kind(message: &Self::Message) -> u8;
-
-    /// The size of a message on the wire, in bytes.
-    fn size(message: &Self::Message) -> u32;
 
     /// How long a message travels, where that depends on what it says; a link with a travel time of its own has that.
     #[inline]
@@ -73,20 +55,9 @@ pub trait Protocol: Copy + Debug + 'static {
     }
 
     /// Whether "this node times out" means this timer, rather than a routine one such as a heartbeat.
-    fn times_out(timer: Self::Timer) -> bool;
-
-    /// An operation of that kind, on one of the objects, numbered from 0, with a value that no other operation has; none
-    /// if the protocol's clients cannot ask that.
-    fn operation(kind: OpKind, key: u32, value: i64) -> Option<Self::Op>;
-
-    /// A client keeps something of what it was told.
-    fn remember(_memory: &mut Self::Memory, _op: &Self::Op, _reply: &Self::Reply) {}
-
-    /// A client adds to what it is about to ask what it has kept.
-    fn recall(_memory: &Self::Memory, _op: &mut Self::Op) {}
-
-    /// Judges the world after a step.
-    fn observe(monitor: &mut Self::Monitor, seen: &Observation<'_, Self>, verdict: &mut Verdict);
+    fn times_out(_timer: Self::Timer) -> bool {
+        true
+    }
 }
 
 /// What happens to a node.

@@ -86,7 +86,7 @@ impl Body {
     /// The kind of a request or response in journals; peers' kinds are the protocol's.
     pub const CLIENT_KIND: u8 = 255;
 
-    /// The kind, as [`crate::Protocol::kind`] numbers it, or [`Body::CLIENT_KIND`].
+    /// The kind, as [`crate::Payload::kind`] numbers it, or [`Body::CLIENT_KIND`].
     pub fn kind(&self) -> u8 {
         match self {
             Self::Peer { kind, .. } => *kind,

@@ -88,7 +88,7 @@ fn weather(storm: &mut Storm) -> Result<(), Trouble> {
         return Err(Trouble::Waits(waiting(spec, storm.world()).unwrap_or_default()));
     }
     let is_live = spec.properties.iter().all(|property| !is_eventual(property) || property.beyond.is_none());
-    if is_live {
+    if is_live && spec.has_clients() {
         // What was asked before may be lost with those who heard it, and then nothing is decided.
         write(storm)?;
     }

@@ -9,7 +9,7 @@ use crate::spec::{ClientOp, Part, Property};
 use crate::why::about;
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
-use consistory_kernel::{Map, ProcessId, Set, Time, Verdict};
+use consistory_kernel::{Map, OpKind, Operation, ProcessId, Set, Time, Verdict};
 use consistory_scene::{Arg, Text};
 
 /// What a client asks: that this number be decided. It is told which one was.
@@ -47,8 +47,17 @@ impl Proposal {
 /// A consensus object is a register that is set once: a proposal is a compare-and-set that expects the register to be
 /// empty, and it succeeds if this very proposal is the one that is decided (as in Herlihy, "Wait-Free Synchronization",
 /// 1991). Which number the others are told is not in that history; the agreement property judges it.
-impl ClientOp for Propose {
+impl Operation for Propose {
     type Reply = Decided;
+    type Memory = ();
+
+    /// Whatever it is asked, a consensus object takes it for a proposal.
+    fn of_kind(_: OpKind, _: u32, value: i64) -> Option<Self> {
+        Some(Self(value))
+    }
+}
+
+impl ClientOp for Propose {
     const OBJECT: Object = Object::CasRegister;
     const FORMS: &'static [&'static str] = &["propose 7"];
 

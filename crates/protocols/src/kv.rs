@@ -6,7 +6,7 @@
 use crate::spec::ClientOp;
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
-use consistory_kernel::{Fact, Map, OpKind, ProcessId};
+use consistory_kernel::{Fact, Map, OpKind, Operation, ProcessId};
 use consistory_scene::{Arg, Text};
 use std::fmt;
 use std::rc::Rc;
@@ -185,22 +185,24 @@ impl fmt::Display for Op {
     }
 }
 
-impl Op {
+impl Operation for Op {
+    type Reply = Reply;
+    type Memory = ();
+
     /// An operation of that kind on the register or list of that number; a comparison is with the number before.
-    pub fn of_kind(kind: OpKind, key: u32, value: i64) -> Self {
+    fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
         let (register, list) = (Key::numbered(key), Key::one_of(*b"lmnopq", key));
-        match kind {
+        Some(match kind {
             OpKind::Write => Self::Write(register, value),
             OpKind::Read => Self::Read(register),
             OpKind::ReadList => Self::Read(list),
             OpKind::CompareAndSet => Self::CompareAndSet(register, value - 1, value),
             OpKind::Append => Self::Append(list, value),
-        }
+        })
     }
 }
 
 impl ClientOp for Op {
-    type Reply = Reply;
     const OBJECT: Object = Object::KeyValue;
     const FORMS: &'static [&'static str] = &["read x", "write x 1", "cas x 1 2", "append l 3"];
 

@@ -44,8 +44,8 @@ pub mod words;
 
 pub use any::{AnyAnswers, AnyParameter, AnySetup, AnySpec, Explained, Instruments, Recording, Shown};
 pub use spec::{
-    Bears, ClientOp, Glyph, Group, Metric, MutantInfo, Names, Part, Picture, Property, Spec, message_name, names_of,
-    parse_process, process_name,
+    Bears, ClientOp, EpochName, Glyph, Group, Metric, MutantInfo, Names, Part, Picture, Property, Spec, message_name,
+    names_of, parse_process, process_name,
 };
 
 /// Registers the protocol folders. Each folder exports its protocol as `Registered`.

@@ -1,6 +1,7 @@
 //! How messages look, and what each of them says: a row for each look, from which the stage and the legend are drawn.
 
-use crate::{AnySpec, Glyph, Picture};
+use crate::{AnySpec, Glyph};
+use consistory_kernel::Payload;
 use consistory_scene::{MessageSign, Shape, Sign, Text, Tone};
 
 /// How messages of a kind look, and what they say.
@@ -18,6 +19,17 @@ pub struct MessageLook {
     pub says: &'static str,
 }
 
+/// Messages that say how they look; `messages!` writes it.
+pub trait Looks: Payload {
+    /// One of each kind, in the order of their numbers, then what looks otherwise.
+    const LOOKS: &'static [MessageLook];
+
+    /// The look of its kind.
+    fn look(&self) -> &'static MessageLook {
+        &Self::LOOKS[usize::from(self.kind())]
+    }
+}
+
 /// What clients ask.
 pub const REQUEST: MessageLook = MessageLook::filled("", 'C', Shape::Hexagon, "message.says.request");
 
@@ -33,11 +45,6 @@ impl MessageLook {
     /// Of a message that answers.
     pub const fn hollow(name: &'static str, letter: char, shape: Shape, says: &'static str) -> Self {
         Self { name, letter, shape, filled: false, says }
-    }
-
-    /// The look of a message's kind.
-    pub fn of<P: Picture>(message: &P::Message) -> &'static Self {
-        &P::MESSAGES[usize::from(P::kind(message))]
     }
 
     /// A glyph that looks like that, with an outcome and a tint.

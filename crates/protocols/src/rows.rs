@@ -180,22 +180,23 @@ macro_rules! mutants {
 }
 pub(crate) use mutants;
 
-/// The messages that nodes send each other: a row for each kind, with its name in the source, how it looks (filled where it asks
+/// The messages that nodes send each other, after what tells their size on the wire:
+/// a row for each kind, with its name in the source, how it looks (filled where it asks
 /// or tells, hollow where it answers), and the word key of what it says. Behind them may stand a look that some of them have
 /// instead. Links and scenarios carry the numbers and the names.
 macro_rules! messages {
-    ($message:ident {
+    ($message:ident, bytes $bytes:expr, {
         $($kind:ident = $name:literal $fill:ident $letter:literal $shape:ident $says:literal,)+
     } $(and $other:expr)?) => {
-        impl $message {
-            /// How they look, in the order of the kinds.
-            pub const LOOKS: &'static [$crate::looks::MessageLook] = &[
+        impl $crate::looks::Looks for $message {
+            const LOOKS: &'static [$crate::looks::MessageLook] = &[
                 $($crate::looks::MessageLook::$fill($name, $letter, consistory_scene::Shape::$shape, $says),)+
                 $($other)?
             ];
+        }
 
-            /// The number of its kind.
-            pub fn kind(&self) -> u8 {
+        impl consistory_kernel::Payload for $message {
+            fn kind(&self) -> u8 {
                 enum Kind {
                     $($kind,)+
                 }
@@ -203,7 +204,26 @@ macro_rules! messages {
                     $(Self::$kind { .. } => Kind::$kind as u8,)+
                 }
             }
+
+            fn bytes(&self) -> u32 {
+                let bytes: fn(&Self) -> u32 = $bytes;
+                bytes(self)
+            }
         }
     };
 }
 pub(crate) use messages;
+
+/// What follows from a protocol's id, among the constants of its [`crate::Spec`]: its name, and the scenarios and words of
+/// its folder; `and` those of a module that it shares with a few others.
+macro_rules! folder {
+    ($id:literal $(and $shared:ident)?) => {
+        const ID: &'static str = $id;
+        const TITLE: &'static str = concat!($id, ".title");
+        const SUMMARY: &'static str = concat!($id, ".summary");
+        const SCENARIOS: &'static [&'static str] = $crate::scenarios::scenarios!($id);
+        const WORDS: &'static [$crate::words::Words] = &[$crate::words::words!($id) $(, $shared::WORDS)?];
+        const ANSWERS: &'static [$crate::words::Words] = &[$crate::words::answers!($id) $(, $shared::ANSWERS)?];
+    };
+}
+pub(crate) use folder;

@@ -1,17 +1,20 @@
 //! What a protocol folder provides beyond its state machine: descriptions, pictures, parsers.
 
-use crate::looks::MessageLook;
+use crate::looks::Looks;
 pub use crate::names::{Group, Names, names_of, parse_process, process_name};
 pub use crate::rows::{MutantInfo, Part, Property};
 use crate::words::Words;
 use consistory_checks::{Call, Object, Value};
-use consistory_kernel::{ClientPolicy, Limits, MessageId, Network, ProcessId, Protocol, Setup, Suffered, Time, World};
+use consistory_kernel::{
+    ClientPolicy, DirectiveOf, Limits, MessageId, Network, Never, Operation, ProcessId, Protocol, Setup, Suffered,
+    Time, World,
+};
 use consistory_scene::{Aspect, Card, Curve, Field, Matrix, NodeLook, Shape, Sign, Strip, Subject, Text, Tone, Why};
 
 /// How a protocol is drawn, and how it explains what is drawn.
-pub trait Picture: Protocol {
-    /// How messages between nodes look: one of each kind, in the order of their numbers, then what looks otherwise.
-    const MESSAGES: &'static [MessageLook];
+pub trait Picture: Protocol<Message: Looks> {
+    /// What its terms, ballots or epochs are called, if it has any: they are the bands of the timeline.
+    const EPOCHS: Option<EpochName> = None;
 
     /// A node that is up, as a card. Status and health are filled in by the caller.
     fn card(world: &World<Self>, id: ProcessId, node: &Self::Node) -> Card;
@@ -20,11 +23,17 @@ pub trait Picture: Protocol {
         None
     }
     /// How a message between nodes looks.
-    fn glyph(message: &Self::Message) -> Glyph;
+    fn glyph(message: &Self::Message) -> Glyph {
+        message.look().glyph(Sign::None, Tone::Neutral)
+    }
     /// What a message between nodes carries, for the inspector.
-    fn message_fields(message: &Self::Message) -> Vec<Field>;
+    fn message_fields(_message: &Self::Message) -> Vec<Field> {
+        Vec::new()
+    }
     /// What a node knows, for the inspector.
-    fn node_fields(world: &World<Self>, id: ProcessId, node: &Self::Node) -> Vec<Field>;
+    fn node_fields(world: &World<Self>, id: ProcessId, node: &Self::Node) -> Vec<Field> {
+        Self::card(world, id, node).fields
+    }
     /// Why something is so, or is not: the rule, the numbers and what is missing. The first answer is the one that matters most.
     fn why(_world: &World<Self>, _subject: Subject) -> Vec<Why> {
         Vec::new()
@@ -53,12 +62,10 @@ pub trait Picture: Protocol {
     fn matrix(_world: &World<Self>) -> Option<Matrix> {
         None
     }
-    /// The name of an epoch in a band and its tone: "term 2".
-    fn epoch_label(epoch: u64) -> Text;
 }
 
 /// A protocol as the rest of the project sees it.
-pub trait Spec: Picture + Protocol<Op: ClientOp<Reply = <Self as Protocol>::Reply>> {
+pub trait Spec: Picture + Protocol<Op: ClientOp> {
     /// The id in links, scenarios and on the command line; also the folder's name.
     const ID: &'static str;
     /// The word key of its name.
@@ -66,9 +73,9 @@ pub trait Spec: Picture + Protocol<Op: ClientOp<Reply = <Self as Protocol>::Repl
     /// The word key of a sentence about it.
     const SUMMARY: &'static str;
     /// Its properties; a property's number is its position.
-    const PROPERTIES: &'static [Property];
+    const PROPERTIES: &'static [Property] = &[];
     /// Its mutants; a mutant's number is its position.
-    const MUTANTS: &'static [MutantInfo];
+    const MUTANTS: &'static [MutantInfo] = &[];
     /// The keywords of its own scenario directives.
     const DIRECTIVES: &'static [&'static str] = &[];
     /// How many nodes it may have.
@@ -107,14 +114,18 @@ pub trait Spec: Picture + Protocol<Op: ClientOp<Reply = <Self as Protocol>::Repl
     }
 
     /// Whether a condition of scenarios is so, by its words; `None` when the protocol knows no such condition.
-    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool>;
+    fn condition(_world: &World<Self>, _words: &[&str]) -> Option<bool> {
+        None
+    }
 
     /// Parses the arguments of one of its directives, after the node's name.
-    fn parse_directive(_keyword: &str, _arguments: &[&str], _names: Names) -> Option<Self::Directive> {
+    fn parse_directive(_keyword: &str, _arguments: &[&str], _names: Names) -> Option<DirectiveOf<Self>> {
         None
     }
     /// A directive in the scenario language, as its keyword and its arguments after the node's name.
-    fn directive_text(directive: &Self::Directive) -> (&'static str, String);
+    fn directive_text(_directive: &DirectiveOf<Self>) -> (&'static str, String) {
+        Default::default()
+    }
 
     /// Whether an `Eventually` property is so now.
     fn eventually(_world: &World<Self>, _property: usize) -> bool {
@@ -136,9 +147,7 @@ pub trait Spec: Picture + Protocol<Op: ClientOp<Reply = <Self as Protocol>::Repl
 }
 
 /// What clients ask, in the notations of scenarios, pictures and histories.
-pub trait ClientOp: Sized {
-    /// What clients are told.
-    type Reply;
+pub trait ClientOp: Operation {
     /// What clients share.
     const OBJECT: Object;
     /// An example of each operation, in the scenario language.
@@ -158,6 +167,49 @@ pub trait ClientOp: Sized {
     fn returned(reply: &Self::Reply) -> Option<Value>;
     /// A reply, for the inspector.
     fn reply_text(reply: &Self::Reply) -> String;
+}
+
+impl ClientOp for Never {
+    const OBJECT: Object = Object::Register;
+    const FORMS: &'static [&'static str] = &[];
+
+    fn parse(_: &str) -> Option<Self> {
+        None
+    }
+    fn text(&self) -> String {
+        match *self {}
+    }
+    fn label(&self) -> Text {
+        match *self {}
+    }
+    fn answered(&self, _: &Self) -> Text {
+        match *self {}
+    }
+    fn call(&self) -> (Value, Call) {
+        match *self {}
+    }
+    fn returned(reply: &Self) -> Option<Value> {
+        match *reply {}
+    }
+    fn reply_text(reply: &Self) -> String {
+        match *reply {}
+    }
+}
+
+/// What a protocol calls its epochs: "term 2".
+#[derive(Clone, Copy, Debug)]
+pub struct EpochName {
+    /// The word key.
+    pub word: &'static str,
+    /// The name of the number in that word.
+    pub number: &'static str,
+}
+
+impl EpochName {
+    /// The name of one.
+    pub fn of(self, epoch: u64) -> Text {
+        Text::key(self.word).with(self.number, crate::why::number(epoch))
+    }
 }
 
 /// What a protocol is made for. Random faults that are to break nothing draw nothing worse.
@@ -210,11 +262,11 @@ pub fn message_name(id: MessageId) -> String {
     id.to_string()
 }
 
-/// The run that a page opens with, as far as protocols agree about it: two clients, and nothing goes wrong.
-pub(crate) fn calm_setup<P: Protocol>(nodes: u16, config: P::Config) -> Setup<P> {
+/// The run that a page opens with, as far as protocols agree about it: two clients if it has any, and nothing goes wrong.
+pub(crate) fn calm_setup<P: Spec>(nodes: u16, config: P::Config) -> Setup<P> {
     Setup {
         nodes,
-        clients: 2,
+        clients: if P::Op::FORMS.is_empty() { 0 } else { 2 },
         config,
         network: Network::default(),
         mutants: 0,

@@ -13,10 +13,7 @@ mod tests;
 mod view;
 
 use crate::kv;
-use consistory_kernel::{
-    Cx, Event, MS, Observation, OpKind, Parameter, ParameterKind, ProcessId, Protocol, Time, Verdict, parameters,
-};
-use core::convert::Infallible;
+use consistory_kernel::{Cx, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, parameters};
 use mutants::Mutant;
 use node::{Durable, Entry, Node};
 
@@ -53,6 +50,16 @@ pub enum Message {
     },
 }
 
+impl Message {
+    /// Bytes on the wire.
+    fn size(&self) -> u32 {
+        match self {
+            Self::Fetch { .. } => 8,
+            Self::Copy { .. } => 40,
+        }
+    }
+}
+
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
@@ -64,27 +71,15 @@ impl Protocol for Newcomer {
     type Config = Config;
     type Node = Node;
     type Durable = Durable;
-    type Write = Entry;
     type Message = Message;
     type Timer = Timer;
     type Op = kv::Op;
-    type Reply = kv::Reply;
-    type Memory = ();
     type Mutant = Mutant;
-    type Monitor = ();
-    type Directive = Infallible;
+    type Monitor = properties::Monitor;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "newcomer.parameter." {
         live interval: ParameterKind::Duration(MS, 60_000 * MS),
     } };
-
-    fn write(durable: &mut Durable, write: &Entry) {
-        durable.log.push(*write);
-    }
-
-    fn prepare(_: &mut Durable, directive: &Infallible) {
-        match *directive {}
-    }
 
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
         Node::start(cx, durable)
@@ -94,26 +89,7 @@ impl Protocol for Newcomer {
         node.step(cx, event);
     }
 
-    fn kind(message: &Message) -> u8 {
-        message.kind()
-    }
-
-    fn size(message: &Message) -> u32 {
-        match message {
-            Message::Fetch { .. } => 8,
-            Message::Copy { .. } => 40,
-        }
-    }
-
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Fetch
-    }
-
-    fn operation(kind: OpKind, key: u32, value: i64) -> Option<kv::Op> {
-        Some(kv::Op::of_kind(kind, key, value))
-    }
-
-    fn observe((): &mut (), seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        properties::judge(seen, verdict);
     }
 }

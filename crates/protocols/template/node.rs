@@ -3,7 +3,7 @@
 use super::mutants::Mutant;
 use super::{Message, Newcomer, PRIMARY, Timer};
 use crate::kv::{Op, Store};
-use consistory_kernel::{Answer, Chunks, Cx, Event, Fact, MarkKind, ProcessId, Request};
+use consistory_kernel::{Answer, Chunks, Cx, Event, Fact, MarkKind, Never, ProcessId, Request, Storage};
 
 /// One entry of the log: an operation, with what makes it apply once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -21,6 +21,15 @@ pub struct Entry {
 pub struct Durable {
     /// Everything that was done, in order.
     pub log: Chunks<Entry>,
+}
+
+impl Storage for Durable {
+    type Write = Entry;
+    type Directive = Never;
+
+    fn write(&mut self, write: &Entry) {
+        self.log.push(*write);
+    }
 }
 
 /// A running node.

@@ -2,19 +2,24 @@
 
 use super::{Newcomer, PRIMARY};
 use crate::rows::properties;
-use consistory_kernel::{Observation, ProcessId, Verdict};
+use consistory_kernel::{Observation, Observer, ProcessId, Verdict};
 
 properties! { "newcomer.property." {
     /// No backup has an entry that the primary lacks: what it answered for is not forgotten.
     COPIES_FOLLOW = always "copies-follow" from "a sketch";
 } }
 
-/// Judges the nodes that are up.
-pub(super) fn judge(seen: &Observation<'_, Newcomer>, verdict: &mut Verdict) {
-    let Some(primary) = seen.nodes.get(PRIMARY.index()).and_then(Option::as_deref) else { return };
-    let ahead = seen.up().filter(|(_, node)| node.have() > primary.have());
-    let ahead: Vec<ProcessId> = ahead.map(|(id, _)| id).collect();
-    if !ahead.is_empty() {
-        verdict.violate(COPIES_FOLLOW, &ahead);
+/// What judges them. It could remember what it has seen; this one need not.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor;
+
+impl Observer<Newcomer> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, Newcomer>, verdict: &mut Verdict) {
+        let Some(primary) = seen.nodes.get(PRIMARY.index()).and_then(Option::as_deref) else { return };
+        let ahead = seen.up().filter(|(_, node)| node.have() > primary.have());
+        let ahead: Vec<ProcessId> = ahead.map(|(id, _)| id).collect();
+        if !ahead.is_empty() {
+            verdict.violate(COPIES_FOLLOW, &ahead);
+        }
     }
 }

@@ -2,22 +2,15 @@
 
 use super::mutants::Mutant;
 use super::{Config, Newcomer, properties};
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{MutantInfo, Property, Spec, calm_setup};
-use crate::words::{Words, answers, words};
 use consistory_kernel::{MS, ProcessId, Setup, World};
-use core::convert::Infallible;
 
 impl Spec for Newcomer {
-    const ID: &'static str = "newcomer";
-    const TITLE: &'static str = "newcomer.title";
-    const SUMMARY: &'static str = "newcomer.summary";
+    folder!("newcomer");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const NODES_MAX: u16 = 9;
-    const SCENARIOS: &'static [&'static str] = scenarios!("newcomer");
-    const WORDS: &'static [Words] = &[words!("newcomer")];
-    const ANSWERS: &'static [Words] = &[answers!("newcomer")];
 
     fn defaults() -> Setup<Self> {
         calm_setup(3, Config { interval: 100 * MS })
@@ -34,9 +27,5 @@ impl Spec for Newcomer {
             }
             _ => None,
         }
-    }
-
-    fn directive_text(directive: &Infallible) -> (&'static str, String) {
-        match *directive {}
     }
 }

@@ -3,21 +3,18 @@
 use super::node::Node;
 use super::{Message, Newcomer, PRIMARY, Timer};
 use crate::logs::DrawnLog;
-use crate::looks::MessageLook;
 use crate::picture::{arc, field, plain_card, store_fields, text_field};
 use crate::rows::messages;
-use crate::spec::{ClientOp, Glyph, Picture};
+use crate::spec::{ClientOp, Picture};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Card, Cell, Emphasis, Field, Sign, Text, TimerArc, Tone};
+use consistory_scene::{Card, Cell, Emphasis, Field, Text, TimerArc, Tone};
 
-messages! { Message {
+messages! { Message, bytes Message::size, {
     Fetch = "Fetch" filled 'F' Circle "newcomer.says.fetch",
     Copy = "Copy" hollow 'Y' Circle "newcomer.says.copy",
 } }
 
 impl Picture for Newcomer {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
-
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = if id == PRIMARY {
             ("newcomer.role.primary", Emphasis::Strong)
@@ -40,10 +37,6 @@ impl Picture for Newcomer {
         }
     }
 
-    fn glyph(message: &Message) -> Glyph {
-        MessageLook::of::<Self>(message).glyph(Sign::None, Tone::Neutral)
-    }
-
     fn message_fields(message: &Message) -> Vec<Field> {
         match message {
             Message::Fetch { have } => vec![field("newcomer.field.have", have)],
@@ -55,11 +48,6 @@ impl Picture for Newcomer {
 
     fn node_fields(_: &World<Self>, _: ProcessId, node: &Node) -> Vec<Field> {
         vec![field("newcomer.field.have", node.have())]
-    }
-
-    /// There are no terms, and so the timeline has one band.
-    fn epoch_label(_: u64) -> Text {
-        Text::key("newcomer.title")
     }
 }
 

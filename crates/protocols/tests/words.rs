@@ -213,7 +213,13 @@ fn of_rows(spec: &AnySpec) -> Vec<&'static str> {
     };
     let of_properties = spec.properties.iter().flat_map(|property| [property.name, property.says]);
     let of_rules = spec.mutants.iter().map(|mutant| mutant.says);
-    spec.parameters().iter().flat_map(of_parameter).chain(of_properties).chain(of_rules).collect()
+    spec.parameters()
+        .iter()
+        .flat_map(of_parameter)
+        .chain(of_properties)
+        .chain(of_rules)
+        .chain([spec.title, spec.summary])
+        .collect()
 }
 
 /// The keys that no literal of the sources names: those of scenarios and of rows.

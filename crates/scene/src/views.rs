@@ -61,8 +61,8 @@ pub struct Band {
     pub from: Time,
     /// Its tint.
     pub tone: Tone,
-    /// For example "term 2".
-    pub label: Text,
+    /// For example "term 2"; none of the one band of a protocol without epochs.
+    pub label: Option<Text>,
 }
 
 /// A branch of the run.

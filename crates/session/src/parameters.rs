@@ -31,7 +31,8 @@ pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), Problem>
                 .ok_or_else(|| out_of_range(name, value, 1, setup.spec.nodes_max))?;
         }
         "clients" => {
-            setup.clients = count(value, 0, CLIENTS_MAX).ok_or_else(|| out_of_range(name, value, 0, CLIENTS_MAX))?;
+            let most = clients_max(setup.spec);
+            setup.clients = count(value, 0, most).ok_or_else(|| out_of_range(name, value, 0, most))?;
         }
         "seed" => setup.seed = value.parse().map_err(|_| bad("expected.seed"))?,
         "latency" => setup.network.latency = parse_latency(value).ok_or_else(|| bad("expected.latency"))?,
@@ -82,6 +83,10 @@ pub fn turn(spec: &'static AnySpec, name: &str, value: &str) -> Result<Edit, Pro
             Ok(Edit::Tune(number, setting))
         }
     }
+}
+
+fn clients_max(spec: &AnySpec) -> u16 {
+    if spec.has_clients() { CLIENTS_MAX } else { 0 }
 }
 
 fn fixed_parameter(name: &str) -> Problem {
@@ -175,7 +180,7 @@ pub fn dials(setup: &AnySetup, world: &AnyWorld) -> Vec<Dial> {
     ];
     dials.extend(setup.spec.parameters().iter().map(|parameter| own_dial(parameter, world)));
     let nodes = DialKind::Number { min: 1, max: u32::from(setup.spec.nodes_max) };
-    let clients = DialKind::Number { min: 0, max: u32::from(CLIENTS_MAX) };
+    let clients = DialKind::Number { min: 0, max: u32::from(clients_max(setup.spec)) };
     let patience = DialKind::Duration { min: least, max: most };
     dials.extend([
         fixed("nodes", "parameter.nodes", setup.nodes.to_string(), nodes),

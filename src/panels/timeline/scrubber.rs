@@ -80,8 +80,8 @@ impl Drag {
 
 /// What the slider says of where it stands: the time, and the term.
 fn value_text(page: &Page, now: Time, bands: &[Band]) -> String {
-    let sentence = match bands.iter().rev().find(|band| band.from <= now) {
-        Some(band) => Text::key("timeline.position-band").with("band", Arg::Plain(page.text(&band.label))),
+    let sentence = match bands.iter().rev().find(|band| band.from <= now).and_then(|band| band.label.as_ref()) {
+        Some(band) => Text::key("timeline.position-band").with("band", Arg::Plain(page.text(band))),
         None => Text::key("timeline.position-text"),
     };
     page.text(&sentence.with("time", Arg::Time(now)))

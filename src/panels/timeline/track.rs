@@ -8,7 +8,7 @@ use crate::later::{Piece, later};
 use crate::listeners::Subscription;
 use crate::measure::{Measure, magnification};
 use crate::panels::tone_class;
-use crate::part::{Kept, Page, Part, Reads, Seen, State, class};
+use crate::part::{Kept, Page, Part, Reads, State, class, when};
 use crate::words::{letters, number};
 use consistory_kernel::{MS, Time};
 use consistory_scene::TimelineView;
@@ -16,7 +16,6 @@ use consistory_session::words::Language;
 use consistory_session::{Selection, Topics};
 use std::cell::Cell;
 use std::rc::Rc;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// Room that a character of a band's label needs, in pixels.
@@ -30,9 +29,6 @@ pub(crate) struct Track {
     size: State<(i32, i32)>,
     width: Kept<i32, u32>,
     drag: Rc<Drag>,
-    playhead: Playhead,
-    /// The span for which the playhead was placed last.
-    shown: Seen<Time>,
     /// How often the timeline changed. The cursor moves far more often: ten times a second, and at every frame of a drag.
     news: Rc<Cell<u32>>,
     timeline: Kept<u32, TimelineView>,
@@ -59,8 +55,6 @@ impl Track {
             size: page.state((0, 0)),
             width: Kept::default(),
             drag: Rc::new(Drag::new(page)),
-            playhead: Playhead::default(),
-            shown: Seen::default(),
             news,
             timeline: Kept::default(),
             scenery: Kept::default(),
@@ -70,11 +64,8 @@ impl Track {
     }
 
     fn mount(&self, page: &Page) -> (Option<Measure>, Subscription) {
-        let (drag, playhead) = (self.drag.clone(), self.playhead.clone());
-        let on_frame = move |now| {
-            drag.seek();
-            playhead.show(now);
-        };
+        let drag = self.drag.clone();
+        let on_frame = move |_| drag.seek();
         (Measure::of(&self.inner, &self.size), clock::subscribe(page, Rc::new(on_frame)))
     }
 }
@@ -95,7 +86,6 @@ impl Part for Track {
         let news = self.news.get();
         let timeline = self.timeline.get(news, |_| page.read(|session| session.timeline()));
         let span = self.drag.span().unwrap_or_else(|| span(timeline.until));
-        self.playhead.span.set(span);
         let width = self.width.get(self.size.get().0, |width| usual_width(*width));
         let width = *width;
         let of = Sights { page, timeline: &timeline, span, width };
@@ -106,7 +96,7 @@ impl Part for Track {
                 { later(page, Piece::Curve) }
                 <div class="track-inner" ref={&self.inner}>
                     { scenery.below.clone() }
-                    <div ref={&self.playhead.node} class="playhead" aria-hidden="true"><span class="playhead-knob"></span></div>
+                    { playhead(page, span) }
                     { scenery.labels.clone() }
                     { scrubber(page, &self.drag, span, &timeline) }
                 </div>
@@ -118,28 +108,15 @@ impl Part for Track {
         if self.mounted.is_none() {
             self.mounted = Some(self.mount(page));
         }
-        if self.shown.is_new(self.playhead.span.get()) {
-            self.playhead.show(page.read(|session| session.now()));
-        }
     }
 }
 
-/// The line at the cursor. It moves by a style that is set once a frame, outside Yew. Clones are the same line.
-#[derive(Clone, Default)]
-struct Playhead {
-    node: NodeRef,
-    /// The time that the whole track stands for.
-    span: Rc<Cell<Time>>,
-}
-
-impl Playhead {
-    fn show(&self, now: Time) {
-        if let Some(element) = self.node.cast::<HtmlElement>() {
-            let place = format!("translateX({})", percent(share(now, self.span.get())));
-            // The property is valid, and so is the value.
-            let _ = element.style().set_property("transform", &place);
-        }
-    }
+/// The line at the cursor. While time runs it is placed ten times a second and glides in between, which is the compositor's
+/// work: a new style in each frame would take a quarter of the frame's time.
+fn playhead(page: &Page, span: Time) -> Html {
+    let style = format!("transform:translateX({})", percent(share(page.read(|session| session.now()), span)));
+    let class = class(&["playhead", when(page.look(|view| view.playing), "playhead-glides")]);
+    html! { <div {class} ~style={style} aria-hidden="true"><span class="playhead-knob"></span></div> }
 }
 
 /// What is below the playhead, and what is above it. Neither changes while only the cursor moves.
@@ -207,7 +184,7 @@ impl Sights<'_> {
             if pixels < BAND_MIN_PX {
                 continue;
             }
-            let label = self.page.text(&band.label);
+            let label = band.label.as_ref().map(|label| self.page.text(label)).unwrap_or_default();
             let length = letters(&label);
             let stretch = Stretch {
                 tone: tone_class(band.tone),
@@ -241,7 +218,7 @@ fn tick(page: &Page, time: Time, span: Time) -> Html {
         <g key={time} class="tick">
             <line x1={x.clone()} x2={x.clone()} y1="0" y2="4" />
             <text {class} {x} y="1.17em">
-                { number(page.language(), i64::try_from(time / MS).unwrap_or(i64::MAX)) }
+                { number(i64::try_from(time / MS).unwrap_or(i64::MAX)) }
                 if time == 0 {
                     { " " }{ page.word("timeline.unit") }
                 }

@@ -1,7 +1,7 @@
 //! [`Setup`]: what a run starts from, and what is wrong with one that cannot start.
 
 use super::apply::{duration, latency_range, probability};
-use crate::{ClientPolicy, EditError, Limits, Network, ProcessId, Protocol};
+use crate::{ClientPolicy, DirectiveOf, EditError, Limits, Network, ProcessId, Protocol};
 
 /// What a run starts from. Together with the edits it determines everything.
 #[derive(Clone, Debug)]
@@ -19,7 +19,7 @@ pub struct Setup<P: Protocol> {
     /// The seed of every random stream.
     pub seed: u64,
     /// How nodes are prepared before their first boot.
-    pub directives: Vec<(ProcessId, P::Directive)>,
+    pub directives: Vec<(ProcessId, DirectiveOf<P>)>,
     /// How patient clients are.
     pub policy: ClientPolicy,
     /// What the run may grow to.

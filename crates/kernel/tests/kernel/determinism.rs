@@ -29,7 +29,7 @@ fn commits(seed: u64) -> Vec<(String, u64)> {
     let mut setup = coordinator::setup(4, seed);
     setup.network.loss = 50_000;
     setup.network.duplicate = 50_000;
-    let invoke = || Edit::invoke(id(4), (), None);
+    let invoke = || Edit::invoke(id(4), crate::sketch::coordinator::Begin, None);
     let edits = [
         (0, invoke()),
         (300 * MS, Edit::Crash(id(0), DiskFate::Kept)),
@@ -154,7 +154,7 @@ fn a_rumour_reaches_a_thousand_nodes_in_the_same_way_each_time() {
     let run = |seed| {
         let mut journal = Journal::off();
         let mut world = World::new(&gossip::setup(1_000, seed), &mut journal).expect("a setup that can run");
-        let edit = Edit::invoke(id(1_000), 7_u32, None);
+        let edit = Edit::invoke(id(1_000), crate::sketch::gossip::Rumour(7), None);
         world.apply(&edit, &mut journal).expect("the client is there");
         world.run_to(Moment::after(3_000 * MS), &mut journal);
         assert_eq!(world.reached(), 1 << gossip::EVERYBODY_KNOWS, "{} know", world.monitor().count);

@@ -11,13 +11,13 @@ fn a_write_is_done_before_a_message_of_the_same_step_can_arrive() {
     let mut bench = Bench::new(&setup);
     bench.invoke(0, Order::Several(vec![letter(1, 1), Order::Persist(5)]));
     assert!(bench.step());
-    assert_eq!(bench.world.disk(id(0)), Some(&vec![5]));
+    assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![5]));
     assert_eq!(bench.letters(1), []);
     assert_eq!(bench.flight(1).arrives_at, 0);
     bench.apply(&Edit::Crash(id(0), DiskFate::Kept));
     bench.run_to(0);
     assert_eq!(bench.letters(1), [(0, 1)], "a crash right after the step takes neither back");
-    assert_eq!(bench.world.disk(id(0)), Some(&vec![5]));
+    assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![5]));
 }
 
 #[test]
@@ -32,7 +32,7 @@ fn effects_are_applied_as_writes_timers_messages_answers() {
     assert_eq!(kinds, [Heard::Timer(7), letter(1), letter(2)]);
     let last = bench.journal.steps().last().expect("something happened");
     assert_eq!((last.kind, last.actor), (StepKind::Deliver, id(1)), "the answer reaches the client last");
-    assert_eq!(bench.world.disk(id(0)), Some(&vec![1, 2]));
+    assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![1, 2]));
     assert_eq!(bench.world.counters().forced_writes, 2);
 }
 

@@ -27,7 +27,7 @@ fn a_crash_drops_what_is_volatile_and_keeps_what_is_durable() {
     assert!(bench.world.node(id(0)).is_none());
     assert!(bench.world.timers(id(0)).is_empty());
     assert_eq!(bench.world.process(id(0)).expect("it is a process").status, ProcessStatus::Crashed);
-    assert_eq!(bench.world.disk(id(0)), Some(&vec![4, 5]));
+    assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![4, 5]));
     bench.run_to(10 * MS);
     assert_eq!(bench.letters(1), [(10 * MS, 2)], "what it had sent goes on");
     let last = bench.journal.steps().iter().rfind(|step| step.actor == id(0)).expect("something reached it");
@@ -46,10 +46,10 @@ fn a_crash_can_take_the_disk() {
     let mut bench = Bench::new(&setup);
     assert_eq!(booted(&bench, 0), (0, Heard::Booted(1)), "the node was prepared before its boot");
     bench.order(0, Order::Persist(4));
-    assert_eq!(bench.world.disk(id(0)), Some(&vec![9, 4]));
+    assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![9, 4]));
     bench.apply(&Edit::Crash(id(0), DiskFate::Lost));
-    assert_eq!(bench.world.disk(id(0)), Some(&vec![]));
-    assert_eq!(bench.world.disk(id(1)), Some(&vec![8]), "the others' disks are whole");
+    assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![]));
+    assert_eq!(bench.world.disk(id(1)).map(|disk| &disk.0), Some(&vec![8]), "the others' disks are whole");
     bench.apply(&Edit::Restart(id(0)));
     assert_eq!(booted(&bench, 0), (0, Heard::Booted(0)));
 }

@@ -13,7 +13,7 @@ fn start(setup: &Setup<Commit>, chooser: Chooser) -> (World<Commit>, Journal) {
 }
 
 fn invoke() -> Edit {
-    Edit::invoke(id(3), (), None)
+    Edit::invoke(id(3), crate::sketch::coordinator::Begin, None)
 }
 
 fn votes(options: &[u32]) -> Chooser {
@@ -38,7 +38,7 @@ fn all_yes_commits_everywhere_and_one_no_aborts_everywhere() {
         world.apply(&invoke(), &mut journal).expect("the client is there");
         world.run_to(Moment::after(200 * MS), &mut journal);
         for node in (0..3).map(id) {
-            assert_eq!(world.disk(node).and_then(|disk| disk.get(&(id(3), 1))), Some(&entry), "{node}");
+            assert_eq!(world.disk(node).and_then(|disk| disk.0.get(&(id(3), 1))), Some(&entry), "{node}");
         }
         assert_eq!(outcomes(&journal), [outcome]);
         assert_eq!(world.counters().forced_writes, if entry == Entry::Committed { 5 } else { 4 });
@@ -99,7 +99,7 @@ fn an_adversary_that_comes_too_late_delays_nothing() {
 fn a_participant_in_doubt_asks_until_the_coordinator_is_back() {
     let (mut world, mut journal) = start(&coordinator::setup(3, 1), votes(&[0, 0]));
     world.apply(&invoke(), &mut journal).expect("the client is there");
-    while !world.disk(id(1)).expect("it is a node").contains_key(&(id(3), 1)) {
+    while !world.disk(id(1)).expect("it is a node").0.contains_key(&(id(3), 1)) {
         assert!(world.step(&mut journal));
     }
     world.apply(&Edit::Crash(id(0), DiskFate::Kept), &mut journal).expect("it is up");

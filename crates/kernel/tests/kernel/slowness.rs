@@ -69,7 +69,7 @@ fn what_a_step_sends_waits_for_its_slow_write() {
     assert_eq!(bench.heard(0).len(), 1, "the node waits for its disk");
     bench.run_to(200 * MS);
     assert_eq!(bench.letters(1), [(60 * MS, 1), (60 * MS, 2)]);
-    assert_eq!(bench.world.disk(id(0)), Some(&vec![4]));
+    assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![4]));
 }
 
 #[test]
@@ -80,7 +80,7 @@ fn a_crash_undoes_a_write_that_is_not_done() {
     bench.order(0, Order::Several(vec![Order::Persist(4), letter(1, 1)]));
     bench.run_to(20 * MS);
     bench.apply(&Edit::Crash(id(0), DiskFate::Kept));
-    assert_eq!(bench.world.disk(id(0)), Some(&vec![3]));
+    assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![3]));
     bench.run_to(200 * MS);
     assert_eq!(bench.letters(1), [], "and what was to follow it");
 }
@@ -139,11 +139,11 @@ fn a_crash_can_tear_the_last_writes() {
     }
     bench.apply(&Edit::Crash(id(0), DiskFate::Torn(16)));
     kept.truncate(84);
-    assert_eq!(bench.world.disk(id(0)), Some(&kept));
+    assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&kept));
     bench.apply(&Edit::Restart(id(0)));
     bench.order(0, Order::Persist(500));
     bench.apply(&Edit::Crash(id(0), DiskFate::Torn(1)));
-    assert_eq!(bench.world.disk(id(0)), Some(&kept));
+    assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&kept));
     bench.apply(&Edit::Restart(id(0)));
     let refused = bench.world.check(&Edit::Crash(id(0), DiskFate::Torn(17)));
     assert_eq!(refused, Err(EditError::OutOfRange));

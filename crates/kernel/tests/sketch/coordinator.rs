@@ -1,8 +1,8 @@
 //! Two-phase commit: node 0 coordinates, the others vote and obey; votes and decisions are forced to disk.
 
 use consistory_kernel::{
-    Answer, ClientPolicy, Cx, Event, Fact, Limits, MS, MarkKind, Network, Observation, OpKind, Parameter,
-    ParameterKind, ProcessId, Protocol, Setup, Time, Verdict,
+    Answer, ClientPolicy, Cx, Event, Fact, Limits, MS, MarkKind, Network, Observation, Observer, Operation, Parameter,
+    ParameterKind, Payload, ProcessId, Protocol, Setup, Storage, Time, Verdict,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -169,19 +169,75 @@ fn on_client(cx: &mut Cx<'_, Commit>, node: &mut Node, tx: Tx) {
     }
 }
 
+/// What a client asks.
+#[derive(Clone, Debug, PartialEq, Hash)]
+pub(crate) struct Begin;
+
+#[derive(Clone, Default, Hash)]
+pub(crate) struct Atomicity;
+
+/// What is on a disk.
+#[derive(Clone, Debug, Default, PartialEq, Hash)]
+pub(crate) struct Log(pub(crate) BTreeMap<Tx, Entry>);
+
+impl Storage for Log {
+    type Write = (Tx, Entry);
+    type Directive = (Tx, Entry);
+
+    fn write(&mut self, (tx, entry): &(Tx, Entry)) {
+        self.0.insert(*tx, *entry);
+    }
+
+    fn prepare(&mut self, directive: &(Tx, Entry)) {
+        self.write(directive);
+    }
+}
+
+impl Payload for Message {
+    fn kind(&self) -> u8 {
+        match self {
+            Message::Prepare(_) => 0,
+            Message::Vote(..) => 1,
+            Message::Decide(..) => 2,
+            Message::Done(_) => 3,
+            Message::Ask(_) => 4,
+        }
+    }
+
+    fn bytes(&self) -> u32 {
+        32
+    }
+}
+
+impl Operation for Begin {
+    type Reply = ();
+    type Memory = ();
+}
+
+impl Observer<Commit> for Atomicity {
+    fn observe(&mut self, seen: &Observation<'_, Commit>, verdict: &mut Verdict) {
+        let Some(changed) = seen.node() else { return };
+        for (tx, entry) in changed.log.iter().filter(|(_, entry)| **entry != Entry::Prepared) {
+            verdict.reach(if *entry == Entry::Committed { COMMITTED } else { ABORTED });
+            for (other, node) in seen.up() {
+                let decided = node.log.get(tx).filter(|other| **other != Entry::Prepared);
+                if decided.is_some_and(|decided| decided != entry) {
+                    verdict.violate(ATOMICITY, &[seen.changed, other]);
+                }
+            }
+        }
+    }
+}
+
 impl Protocol for Commit {
     type Config = Config;
     type Node = Node;
-    type Durable = BTreeMap<Tx, Entry>;
-    type Write = (Tx, Entry);
+    type Durable = Log;
     type Message = Message;
     type Timer = Timer;
-    type Op = ();
-    type Reply = ();
-    type Memory = ();
+    type Op = Begin;
     type Mutant = Mutant;
-    type Monitor = ();
-    type Directive = (Tx, Entry);
+    type Monitor = Atomicity;
 
     const PARAMETERS: &'static [Parameter<Config>] = &[
         Parameter::live("patience", "", ParameterKind::Duration(0, Time::MAX), |config| &mut config.patience),
@@ -189,15 +245,7 @@ impl Protocol for Commit {
     ];
     const DECIDED: Option<u8> = Some(COMMITTED);
 
-    fn write(durable: &mut BTreeMap<Tx, Entry>, (tx, entry): &(Tx, Entry)) {
-        durable.insert(*tx, *entry);
-    }
-
-    fn prepare(durable: &mut BTreeMap<Tx, Entry>, (tx, entry): &(Tx, Entry)) {
-        durable.insert(*tx, *entry);
-    }
-
-    fn start(cx: &mut Cx<'_, Self>, durable: &BTreeMap<Tx, Entry>) -> Node {
+    fn start(cx: &mut Cx<'_, Self>, Log(durable): &Log) -> Node {
         let mut node = Node { log: durable.clone(), votes: BTreeMap::new(), unaware: BTreeMap::new() };
         for (tx, entry) in durable {
             if *entry == Entry::Prepared {
@@ -235,39 +283,8 @@ impl Protocol for Commit {
         }
     }
 
-    fn kind(message: &Message) -> u8 {
-        match message {
-            Message::Prepare(_) => 0,
-            Message::Vote(..) => 1,
-            Message::Decide(..) => 2,
-            Message::Done(_) => 3,
-            Message::Ask(_) => 4,
-        }
-    }
-
-    fn size(_message: &Message) -> u32 {
-        32
-    }
-
     fn times_out(timer: Timer) -> bool {
         matches!(timer, Timer::Votes(_) | Timer::InDoubt(_))
-    }
-
-    fn operation(_kind: OpKind, _key: u32, _value: i64) -> Option<()> {
-        None
-    }
-
-    fn observe((): &mut (), seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        let Some(changed) = seen.node() else { return };
-        for (tx, entry) in changed.log.iter().filter(|(_, entry)| **entry != Entry::Prepared) {
-            verdict.reach(if *entry == Entry::Committed { COMMITTED } else { ABORTED });
-            for (other, node) in seen.up() {
-                let decided = node.log.get(tx).filter(|other| **other != Entry::Prepared);
-                if decided.is_some_and(|decided| decided != entry) {
-                    verdict.violate(ATOMICITY, &[seen.changed, other]);
-                }
-            }
-        }
     }
 }
 

@@ -1,8 +1,8 @@
 //! A node that does what its client orders and writes down what happens to it, with its own clock's time.
 
 use consistory_kernel::{
-    Answer, ClientPolicy, Cx, Event, Latency, Limits, MS, Network, Observation, OpKind, Parameter, ParameterKind,
-    ProcessId, Protocol, Setup, Time, Verdict,
+    Answer, ClientPolicy, Cx, Event, Latency, Limits, MS, Network, Observation, Observer, OpKind, Operation, Parameter,
+    ParameterKind, Payload, ProcessId, Protocol, Setup, Storage, Time, Verdict,
 };
 
 /// The protocol.
@@ -94,33 +94,70 @@ fn obey(cx: &mut Cx<'_, Probe>, node: &mut Notebook, order: &Order) -> Option<An
     Some(Answer::Done(u32::from(cx.me().0)))
 }
 
+/// What is on a disk.
+#[derive(Clone, Debug, Default, PartialEq, Hash)]
+pub(crate) struct Log(pub(crate) Vec<u32>);
+
+impl Storage for Log {
+    type Write = u32;
+    type Directive = u32;
+
+    fn write(&mut self, write: &u32) {
+        self.0.push(*write);
+    }
+
+    fn prepare(&mut self, directive: &u32) {
+        self.write(directive);
+    }
+}
+
+impl Payload for Letter {
+    fn kind(&self) -> u8 {
+        self.tag
+    }
+
+    fn bytes(&self) -> u32 {
+        self.bytes
+    }
+}
+
+impl Operation for Order {
+    type Reply = u32;
+    type Memory = ();
+
+    fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
+        match kind {
+            // An order that changes nothing, and tells which object was meant.
+            OpKind::Read => Some(Order::Disarm(u8::try_from(key).ok()?)),
+            OpKind::Write => Some(Order::Persist(u32::try_from(value).ok()?)),
+            OpKind::CompareAndSet | OpKind::Append | OpKind::ReadList => None,
+        }
+    }
+}
+
+impl Observer<Probe> for Observed {
+    fn observe(&mut self, seen: &Observation<'_, Probe>, _verdict: &mut Verdict) {
+        self.steps += 1;
+        let first = seen.nodes[0].as_ref().map_or(0, |node| node.heard.len());
+        self.read = self.read.max(first);
+    }
+}
+
 impl Protocol for Probe {
     /// Whether nodes talk by themselves: each sends a letter to its neighbour at each beat of a timer, if not 0.
     type Config = Time;
     type Node = Notebook;
-    type Durable = Vec<u32>;
-    type Write = u32;
+    type Durable = Log;
     type Message = Letter;
     type Timer = u8;
     type Op = Order;
-    type Reply = u32;
-    type Memory = ();
     type Mutant = Mutant;
     type Monitor = Observed;
-    type Directive = u32;
 
     const PARAMETERS: &'static [Parameter<Time>] =
         &[Parameter::live("beat", "", ParameterKind::Duration(0, Time::MAX), |beat| beat)];
 
-    fn write(durable: &mut Vec<u32>, write: &u32) {
-        durable.push(*write);
-    }
-
-    fn prepare(durable: &mut Vec<u32>, directive: &u32) {
-        durable.push(*directive);
-    }
-
-    fn start(cx: &mut Cx<'_, Self>, durable: &Vec<u32>) -> Notebook {
+    fn start(cx: &mut Cx<'_, Self>, Log(durable): &Log) -> Notebook {
         if *cx.config() > 0 {
             cx.set_timer(BEAT, *cx.config()..=2 * *cx.config());
         }
@@ -152,31 +189,8 @@ impl Protocol for Probe {
         }
     }
 
-    fn kind(message: &Letter) -> u8 {
-        message.tag
-    }
-
-    fn size(message: &Letter) -> u32 {
-        message.bytes
-    }
-
     fn times_out(timer: u8) -> bool {
         timer == 1
-    }
-
-    fn operation(kind: OpKind, key: u32, value: i64) -> Option<Order> {
-        match kind {
-            // An order that changes nothing, and tells which object was meant.
-            OpKind::Read => Some(Order::Disarm(u8::try_from(key).ok()?)),
-            OpKind::Write => Some(Order::Persist(u32::try_from(value).ok()?)),
-            OpKind::CompareAndSet | OpKind::Append | OpKind::ReadList => None,
-        }
-    }
-
-    fn observe(monitor: &mut Observed, seen: &Observation<'_, Self>, _verdict: &mut Verdict) {
-        monitor.steps += 1;
-        let first = seen.nodes[0].as_ref().map_or(0, |node| node.heard.len());
-        monitor.read = monitor.read.max(first);
     }
 }
 

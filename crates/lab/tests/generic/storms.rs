@@ -36,7 +36,11 @@ fn nothing_breaks_under_random_faults() {
                 }
             }
         }
-        assert!(ok > 2 * STORMS, "{}: only {ok} operations succeeded, so that the storms test little", spec.id);
+        assert!(
+            !spec.has_clients() || ok > 2 * STORMS,
+            "{}: only {ok} operations succeeded, so that the storms test little",
+            spec.id
+        );
         assert!(edits as u64 > 20 * STORMS, "{}: only {edits} edits, so that the storms test little", spec.id);
     }
 }

@@ -6,7 +6,7 @@ use super::node::{Asked, Completed, Node, Numbered, Operation, Phase, Write, bit
 use super::op::{Op, Reply};
 use super::{Abd, Timer, WRITER, Writers};
 use crate::kv::Key;
-use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request};
+use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request, Storage};
 
 impl Operation {
     /// What its present phase asks of the replicas.

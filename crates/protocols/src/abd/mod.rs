@@ -25,13 +25,12 @@ mod why_tests;
 
 use crate::kv::Key;
 use consistory_kernel::{
-    Chosen, Cx, Event, MS, Observation, OpKind, Parameter, ParameterKind, ProcessId, Protocol, Time, Verdict, choices,
-    parameters,
+    Chosen, Cx, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, choices, parameters,
 };
 use message::{Message, Version};
 use mutants::Mutant;
-use node::{Durable, Node, Write};
-use op::{Op, Reply};
+use node::{Durable, Node};
+use op::Op;
 use properties::Monitor;
 
 pub use Abd as Registered;
@@ -86,30 +85,16 @@ impl Protocol for Abd {
     type Config = Config;
     type Node = Node;
     type Durable = Durable;
-    type Write = Write;
     type Message = Message;
     type Timer = Timer;
     type Op = Op;
-    type Reply = Reply;
-    type Memory = ();
     type Mutant = Mutant;
     type Monitor = Monitor;
-    type Directive = Directive;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "abd.parameter." {
         fixed writers: ParameterKind::Choice(Writers::CHOICES),
         live retry: ParameterKind::Duration(MS, 60_000 * MS),
     } };
-
-    fn write(durable: &mut Durable, write: &Write) {
-        durable.write(write);
-    }
-
-    fn prepare(durable: &mut Durable, directive: &Directive) {
-        let Directive { key, version } = *directive;
-        durable.registers.insert(key, version);
-        durable.number = durable.number.max(version.tag.number);
-    }
 
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
         Node::start(cx, durable)
@@ -117,25 +102,5 @@ impl Protocol for Abd {
 
     fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
-    }
-
-    fn kind(message: &Message) -> u8 {
-        message.kind()
-    }
-
-    fn size(message: &Message) -> u32 {
-        message.size()
-    }
-
-    fn times_out(_: Timer) -> bool {
-        true
-    }
-
-    fn operation(kind: OpKind, key: u32, value: i64) -> Option<Op> {
-        Op::of_kind(kind, key, value)
-    }
-
-    fn observe(monitor: &mut Monitor, seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        monitor.observe(seen, verdict);
     }
 }

@@ -3,9 +3,9 @@
 use super::message::{Cause, Message, Round, Version};
 use super::mutants::Mutant;
 use super::op::{Op, Reply};
-use super::{Abd, Timer};
+use super::{Abd, Directive, Timer};
 use crate::kv::Key;
-use consistory_kernel::{Cx, Event, Fact, Map, ProcessId};
+use consistory_kernel::{Cx, Event, Fact, Map, ProcessId, Storage};
 use core::hash::{Hash, Hasher};
 
 /// What survives a crash.
@@ -54,9 +54,11 @@ impl Hash for Numbered {
     }
 }
 
-impl Durable {
-    /// Performs a write.
-    pub fn write(&mut self, write: &Write) {
+impl Storage for Durable {
+    type Write = Write;
+    type Directive = Directive;
+
+    fn write(&mut self, write: &Write) {
         match *write {
             Write::Boot => self.life += 1,
             Write::Number(Numbered { number, asked }) => {
@@ -69,6 +71,14 @@ impl Durable {
         }
     }
 
+    fn prepare(&mut self, directive: &Directive) {
+        let Directive { key, version } = *directive;
+        self.registers.insert(key, version);
+        self.number = self.number.max(version.tag.number);
+    }
+}
+
+impl Durable {
     /// The copy of a register.
     pub fn version(&self, key: Key) -> Version {
         self.registers.get(&key).copied().unwrap_or(Version::INITIAL)

@@ -5,7 +5,7 @@ pub use crate::register::Reply;
 use crate::spec::ClientOp;
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
-use consistory_kernel::OpKind;
+use consistory_kernel::{OpKind, Operation};
 use consistory_scene::{Arg, Text};
 use std::fmt;
 
@@ -28,6 +28,20 @@ impl fmt::Display for Op {
     }
 }
 
+impl Operation for Op {
+    type Reply = Reply;
+    type Memory = ();
+
+    /// An operation of that kind on a register by its number; none for what a register cannot do.
+    fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
+        match kind {
+            OpKind::Read => Some(Self::Read(Key::numbered(key))),
+            OpKind::Write => Some(Self::Write(Key::numbered(key), value)),
+            OpKind::CompareAndSet | OpKind::Append | OpKind::ReadList => None,
+        }
+    }
+}
+
 impl Op {
     /// The register that it is about.
     pub fn key(self) -> Key {
@@ -40,19 +54,9 @@ impl Op {
     pub fn is_write(self) -> bool {
         matches!(self, Self::Write(..))
     }
-
-    /// An operation of that kind on a register by its number; none for what a register cannot do.
-    pub fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
-        match kind {
-            OpKind::Read => Some(Self::Read(Key::numbered(key))),
-            OpKind::Write => Some(Self::Write(Key::numbered(key), value)),
-            OpKind::CompareAndSet | OpKind::Append | OpKind::ReadList => None,
-        }
-    }
 }
 
 impl ClientOp for Op {
-    type Reply = Reply;
     const OBJECT: Object = Object::KeyValue;
     const FORMS: &'static [&'static str] = &["read x", "write x 1"];
 

@@ -13,7 +13,7 @@ use super::op::Op;
 use super::places::Places;
 use crate::kv::Key;
 use crate::rows::properties;
-use consistory_kernel::{Chunks, Map, Observation, ProcessId, Verdict};
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Verdict};
 use core::cmp::Ordering;
 
 const ABD: &str = "Attiya, Bar-Noy, Dolev 1995";
@@ -86,9 +86,9 @@ struct Begun {
     is_heard: bool,
 }
 
-impl Monitor {
+impl Observer<Abd> for Monitor {
     /// Judges the replica that has just made a step.
-    pub fn observe(&mut self, world: &Observation<'_, Abd>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, Abd>, verdict: &mut Verdict) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
@@ -110,7 +110,9 @@ impl Monitor {
             verdict.reach(READ_REPAIRS);
         }
     }
+}
 
+impl Monitor {
     /// Atomicity, of the operation that the step has completed.
     fn on_completed(&mut self, me: ProcessId, done: Completed, verdict: &mut Verdict) {
         let Completed { asked, version } = done;

@@ -5,25 +5,19 @@ use super::mutants::Mutant;
 use super::node::Node;
 use super::{Abd, Config, Directive, Writers, properties};
 use crate::kv::Key;
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{MutantInfo, Names, Property, Spec, calm_setup, parse_process, process_name};
-use crate::words::{Words, answers, words};
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
 
 /// The highest number of a prepared copy, so that writers can go on from there.
 const NUMBER_MAX: u32 = 1_000_000;
 
 impl Spec for Abd {
-    const ID: &'static str = "abd";
-    const TITLE: &'static str = "abd.title";
-    const SUMMARY: &'static str = "abd.summary";
+    folder!("abd");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["register"];
     const NODES_MAX: u16 = 9;
-    const SCENARIOS: &'static [&'static str] = scenarios!("abd");
-    const WORDS: &'static [Words] = &[words!("abd")];
-    const ANSWERS: &'static [Words] = &[answers!("abd")];
 
     fn defaults() -> Setup<Self> {
         Setup {

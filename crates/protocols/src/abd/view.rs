@@ -4,7 +4,7 @@ use super::message::{Cause, Message, Tag, Version};
 use super::node::{Node, Phase};
 use super::{Abd, why};
 use crate::kv::Key;
-use crate::looks::MessageLook;
+use crate::looks::{Looks, MessageLook};
 use crate::picture::{arc, data_field, field, majority_dots, plain_card, time_field, word_field};
 use crate::rows::messages;
 use crate::spec::{Glyph, Picture, process_name};
@@ -15,7 +15,7 @@ use consistory_scene::{Arg, Card, Emphasis, Field, Shape, Sign, Subject, Text, T
 /// An `Update` of a read.
 const WRITE_BACK: MessageLook = MessageLook::filled("Update", 'B', Shape::Circle, "abd.says.write_back");
 
-messages! { Message {
+messages! { Message, bytes Message::size, {
     Query = "Query" filled 'Q' Square "abd.says.query",
     QueryReply = "QueryReply" hollow 'Q' Square "abd.says.query_reply",
     Update = "Update" filled 'U' Circle "abd.says.update",
@@ -23,8 +23,6 @@ messages! { Message {
 } and WRITE_BACK }
 
 impl Picture for Abd {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
-
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let operation = node.running.values().next();
         let (role, emphasis) = match operation.map(|operation| operation.phase) {
@@ -50,7 +48,7 @@ impl Picture for Abd {
             Message::Query { .. } | Message::UpdateReply { .. } => Tone::Neutral,
         };
         let is_write_back = matches!(message, Message::Update { cause: Cause::Read, .. });
-        let look = if is_write_back { &WRITE_BACK } else { MessageLook::of::<Self>(message) };
+        let look = if is_write_back { &WRITE_BACK } else { message.look() };
         look.glyph(Sign::None, tone)
     }
 
@@ -91,11 +89,6 @@ impl Picture for Abd {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
         why::why(world, subject)
-    }
-
-    /// There are no epochs, and so the timeline has one band.
-    fn epoch_label(_: u64) -> Text {
-        Text::key("abd.title")
     }
 }
 

@@ -3,7 +3,7 @@
 use super::Of;
 use crate::words::Words;
 use crate::{ClientOp, Spec};
-use consistory_kernel::{AnyWorld, Opaque, ProcessId, Time};
+use consistory_kernel::{AnyWorld, Opaque, ProcessId, ReplyOf, Time};
 use consistory_scene::{Aspect, Curve, Field, Matrix, Subject, Why};
 use core::ops::Deref;
 
@@ -70,7 +70,7 @@ impl<P: Spec> Explained for Of<P> {
     }
 
     fn reply_fact(&self, reply: &Opaque) -> String {
-        format!("{:?}", reply.get::<P::Reply>())
+        format!("{:?}", reply.get::<ReplyOf<P>>())
     }
 
     fn why(&self, world: &AnyWorld, subject: Subject) -> Vec<Why> {

@@ -3,8 +3,8 @@
 use super::{AnySpec, Shown, own};
 use crate::Names;
 use consistory_kernel::{
-    AnyWorld, Chooser, ClientPolicy, Journal, Limits, Network, ParameterKind, ProcessId, Protocol, Setting, Setup,
-    SetupError, StepId, Timeline,
+    AnyWorld, Chooser, ClientPolicy, DirectiveOf, Journal, Limits, Network, ParameterKind, ProcessId, Protocol,
+    Setting, Setup, SetupError, StepId, Timeline,
 };
 use core::any::Any;
 use core::ops::{Deref, DerefMut};
@@ -63,7 +63,7 @@ impl AnySetup {
         let Self { nodes, clients, mutants, seed, policy, limits, .. } = *self;
         let config = own::<P::Config>(&*self.config).clone();
         let directives =
-            self.directives.iter().map(|(node, one)| (*node, own::<P::Directive>(&**one).clone())).collect();
+            self.directives.iter().map(|(node, one)| (*node, own::<DirectiveOf<P>>(&**one).clone())).collect();
         Setup { nodes, clients, config, network: self.network.clone(), mutants, seed, directives, policy, limits }
     }
 }

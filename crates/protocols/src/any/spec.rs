@@ -1,9 +1,9 @@
 //! [`AnySpec`]: what it takes to run a protocol and to show it.
 
 use super::{AnyParameter, AnySetup, Of, own};
-use crate::looks::MessageLook;
+use crate::looks::{Looks, MessageLook};
 use crate::words::Words;
-use crate::{Bears, ClientOp, Glyph, MutantInfo, Names, Property, Spec};
+use crate::{Bears, ClientOp, EpochName, Glyph, MutantInfo, Names, Property, Spec};
 use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{
     AnyWorld, Chooser, Journal, Opaque, Parameter, ProcessId, Setting, SetupError, Suffered, World,
@@ -35,7 +35,9 @@ pub struct AnySpec {
     pub scenarios: &'static [&'static str],
     /// See [`Spec::WORDS`].
     pub words: &'static [Words],
-    /// See [`crate::Picture::MESSAGES`].
+    /// See [`crate::Picture::EPOCHS`].
+    pub epoch: Option<EpochName>,
+    /// See [`Looks::LOOKS`].
     pub messages: &'static [MessageLook],
     /// See [`crate::Picture::LOOKS`].
     pub looks: &'static [NodeLook],
@@ -60,7 +62,8 @@ impl AnySpec {
             bears: P::BEARS,
             scenarios: P::SCENARIOS,
             words: P::WORDS,
-            messages: P::MESSAGES,
+            messages: P::Message::LOOKS,
+            epoch: P::EPOCHS,
             looks: P::LOOKS,
             object: P::Op::OBJECT,
             forms: P::Op::FORMS,
@@ -71,6 +74,11 @@ impl AnySpec {
     /// The run that the page opens with.
     pub fn defaults(&'static self) -> AnySetup {
         self.defaults_of(self)
+    }
+
+    /// Whether there is anything that clients can ask.
+    pub fn has_clients(&self) -> bool {
+        !self.forms.is_empty()
     }
 
     /// Its own parameters, by their numbers.
@@ -159,8 +167,6 @@ pub trait Shown: Sync {
     fn links(&self, world: &AnyWorld) -> Vec<(ProcessId, ProcessId)>;
     /// How a message between nodes looks.
     fn glyph(&self, message: &Opaque) -> Glyph;
-    /// The name of an epoch.
-    fn epoch_label(&self, epoch: u64) -> Text;
     /// See [`ClientOp::parse`].
     fn parse_op(&self, text: &str) -> Option<Opaque>;
     /// See [`ClientOp::text`].
@@ -250,10 +256,6 @@ impl<P: Spec> Shown for Of<P> {
 
     fn glyph(&self, message: &Opaque) -> Glyph {
         P::glyph(message.get())
-    }
-
-    fn epoch_label(&self, epoch: u64) -> Text {
-        P::epoch_label(epoch)
     }
 
     fn parse_op(&self, text: &str) -> Option<Opaque> {

@@ -1,7 +1,7 @@
 //! What the database holds: items, each with the time stamp of the write that it stems from.
 
 use crate::kv::Key;
-use consistory_kernel::{ProcessId, Time};
+use consistory_kernel::{Never, ProcessId, Storage, Time};
 
 /// What orders the writes of an item: the clock of the node that a client asked, then that node (§1.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -82,9 +82,11 @@ pub enum Write {
     Forget(Key),
 }
 
-impl Database {
-    /// Performs a write.
-    pub fn perform(&mut self, write: &Write) {
+impl Storage for Database {
+    type Write = Write;
+    type Directive = Never;
+
+    fn write(&mut self, write: &Write) {
         match *write {
             Write::Hear(item) => self.store(item),
             Write::Serve { item, client, serial } => {
@@ -95,7 +97,9 @@ impl Database {
             Write::Forget(key) => self.items.retain(|item| item.key != key),
         }
     }
+}
 
+impl Database {
     fn store(&mut self, item: Item) {
         match self.items.binary_search_by_key(&item.key, |held| held.key) {
             Ok(place) => self.items[place] = item,

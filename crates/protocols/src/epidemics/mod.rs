@@ -23,16 +23,13 @@ pub mod theory;
 mod view;
 mod why;
 
-use consistory_kernel::{
-    Chosen, Cx, Event, MS, Observation, OpKind, Parameter, ParameterKind, Protocol, Time, Verdict, choices, parameters,
-};
-use core::convert::Infallible;
-use item::{Database, Write};
+use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+use item::Database;
 use message::Message;
 use mutants::Mutant;
 use neighbours::Peers;
 use node::Node;
-use op::{Op, Reply};
+use op::Op;
 use properties::Monitor;
 
 pub use Epidemics as Registered;
@@ -156,15 +153,11 @@ impl Protocol for Epidemics {
     type Config = Config;
     type Node = Node;
     type Durable = Database;
-    type Write = Write;
     type Message = Message;
     type Timer = Timer;
     type Op = Op;
-    type Reply = Reply;
-    type Memory = ();
     type Mutant = Mutant;
     type Monitor = Monitor;
-    type Directive = Infallible;
 
     const IS_OPEN: bool = true;
 
@@ -182,39 +175,11 @@ impl Protocol for Epidemics {
         live certificates: ParameterKind::Duration(0, 3_600_000 * MS),
     } };
 
-    fn write(database: &mut Database, write: &Write) {
-        database.perform(write);
-    }
-
-    fn prepare(_: &mut Database, directive: &Infallible) {
-        match *directive {}
-    }
-
     fn start(cx: &mut Cx<'_, Self>, database: &Database) -> Node {
         Node::start(cx, database)
     }
 
     fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
-    }
-
-    fn kind(message: &Message) -> u8 {
-        message.kind()
-    }
-
-    fn size(message: &Message) -> u32 {
-        message.size()
-    }
-
-    fn times_out(_: Timer) -> bool {
-        true
-    }
-
-    fn operation(kind: OpKind, key: u32, value: i64) -> Option<Op> {
-        Op::of_kind(kind, key, value)
-    }
-
-    fn observe(monitor: &mut Monitor, seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        monitor.observe(seen, verdict);
     }
 }

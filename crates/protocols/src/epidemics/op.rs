@@ -5,7 +5,7 @@ pub use crate::register::Reply;
 use crate::spec::ClientOp;
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
-use consistory_kernel::OpKind;
+use consistory_kernel::{OpKind, Operation};
 use consistory_scene::{Arg, Text};
 use std::fmt;
 
@@ -29,16 +29,12 @@ impl fmt::Display for Op {
     }
 }
 
-impl Op {
-    /// The item that it is about.
-    pub fn key(self) -> Key {
-        match self {
-            Self::Read(key) | Self::Write(key, _) => key,
-        }
-    }
+impl Operation for Op {
+    type Reply = Reply;
+    type Memory = ();
 
     /// An operation of that kind on an item by its number; none for what a database of plain items cannot do.
-    pub fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
+    fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
         match kind {
             OpKind::Read => Some(Self::Read(Key::numbered(key))),
             OpKind::Write => Some(Self::Write(Key::numbered(key), Some(value))),
@@ -47,8 +43,16 @@ impl Op {
     }
 }
 
+impl Op {
+    /// The item that it is about.
+    pub fn key(self) -> Key {
+        match self {
+            Self::Read(key) | Self::Write(key, _) => key,
+        }
+    }
+}
+
 impl ClientOp for Op {
-    type Reply = Reply;
     const OBJECT: Object = Object::KeyValue;
     const FORMS: &'static [&'static str] = &["write x 1", "read x", "delete x"];
 

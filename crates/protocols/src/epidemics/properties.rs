@@ -6,7 +6,7 @@ use super::node::Deed;
 use crate::kv::Key;
 use crate::measure::{Members, Series};
 use crate::rows::properties;
-use consistory_kernel::{Map, Observation, ProcessId, Time, Verdict};
+use consistory_kernel::{Map, Observation, Observer, ProcessId, Time, Verdict};
 use consistory_scene::Harm;
 use core::ops::Bound;
 
@@ -72,27 +72,8 @@ pub struct Monitor {
     absent: Members,
 }
 
-impl Monitor {
-    /// The update that was written last, with its item and time stamp.
-    pub fn newest(&self) -> Option<((Key, Stamp), &Update)> {
-        let last = self.last?;
-        Some((last, self.updates.get(&last)?))
-    }
-
-    /// The update that had been written last at a time; before any, the first one.
-    pub fn newest_at(&self, time: Time) -> Option<(Key, &Update)> {
-        let updates = || self.updates.iter().map(|((key, _), update)| (*key, update));
-        let before = updates().filter(|(_, update)| update.written_at <= time).max_by_key(|(_, update)| update.number);
-        before.or_else(|| updates().min_by_key(|(_, update)| update.number))
-    }
-
-    /// How many nodes spread something.
-    pub fn spreading(&self) -> u32 {
-        self.spreading
-    }
-
-    /// Judges a step.
-    pub(super) fn observe(&mut self, seen: &Observation<'_, Epidemics>, verdict: &mut Verdict) {
+impl Observer<Epidemics> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, Epidemics>, verdict: &mut Verdict) {
         if !seen.is_member(seen.changed) {
             self.leave(seen, verdict);
         } else if self.absent.remove(seen.changed) {
@@ -111,6 +92,26 @@ impl Monitor {
             }
         }
         self.set_spreading(seen, !node.rumours.is_empty(), verdict);
+    }
+}
+
+impl Monitor {
+    /// The update that was written last, with its item and time stamp.
+    pub fn newest(&self) -> Option<((Key, Stamp), &Update)> {
+        let last = self.last?;
+        Some((last, self.updates.get(&last)?))
+    }
+
+    /// The update that had been written last at a time; before any, the first one.
+    pub fn newest_at(&self, time: Time) -> Option<(Key, &Update)> {
+        let updates = || self.updates.iter().map(|((key, _), update)| (*key, update));
+        let before = updates().filter(|(_, update)| update.written_at <= time).max_by_key(|(_, update)| update.number);
+        before.or_else(|| updates().min_by_key(|(_, update)| update.number))
+    }
+
+    /// How many nodes spread something.
+    pub fn spreading(&self) -> u32 {
+        self.spreading
     }
 
     /// A node takes part no longer: who comes in its place has heard nothing.

@@ -3,22 +3,15 @@
 use super::mutants::Mutant;
 use super::neighbours::Peers;
 use super::{Config, Direction, Epidemics, Rounds, Spread, Stop, properties};
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{Metric, MutantInfo, Property, Spec, calm_setup, parse_process};
-use crate::words::{Words, answers, words};
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
-use core::convert::Infallible;
 
 impl Spec for Epidemics {
-    const ID: &'static str = "epidemics";
-    const TITLE: &'static str = "epidemics.title";
-    const SUMMARY: &'static str = "epidemics.summary";
+    folder!("epidemics");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const NODES_MAX: u16 = 10_000;
-    const SCENARIOS: &'static [&'static str] = scenarios!("epidemics");
-    const WORDS: &'static [Words] = &[words!("epidemics")];
-    const ANSWERS: &'static [Words] = &[answers!("epidemics")];
     const METRICS: &'static [Metric] =
         &[Metric { name: "susceptible" }, Metric { name: "updates" }, Metric { name: "last_round" }];
 
@@ -73,10 +66,6 @@ impl Spec for Epidemics {
             _ => return None,
         };
         Some(so)
-    }
-
-    fn directive_text(directive: &Infallible) -> (&'static str, String) {
-        match *directive {}
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {

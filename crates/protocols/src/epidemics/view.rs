@@ -7,7 +7,7 @@ use super::node::Node;
 use super::theory;
 use super::{Epidemics, Rounds, Spread, why};
 use crate::kv::Key;
-use crate::looks::MessageLook;
+use crate::looks::Looks;
 use crate::measure::Members;
 use crate::picture::{arc, data_field, field, plain_card, process_text, sign, text_field, time_field};
 use crate::rows::messages;
@@ -32,7 +32,7 @@ const fn within(says: &'static str, tone: u8) -> NodeLook {
     NodeLook { says, tone: Tone::Epoch(tone), sign: NodeSign::Full }
 }
 
-messages! { Message {
+messages! { Message, bytes Message::size, {
     Tell = "Rumours" filled 'R' Circle "epidemics.says.tell",
     Ask = "Ask" filled 'A' Square "epidemics.says.ask",
     Answer = "Answer" hollow 'R' Circle "epidemics.says.answer",
@@ -45,8 +45,6 @@ messages! { Message {
 } }
 
 impl Picture for Epidemics {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
-
     const LOOKS: &'static [NodeLook] = &[
         NodeLook { says: "epidemics.role.not_heard", tone: Tone::Muted, sign: NodeSign::Point },
         NodeLook { says: "epidemics.role.hears", tone: Tone::Warning, sign: NodeSign::Hollow },
@@ -153,7 +151,7 @@ impl Picture for Epidemics {
             | Message::Mail(_) => Sign::None,
         };
         let tone = if message.items().is_empty() { Tone::Neutral } else { Tone::Epoch(1) };
-        MessageLook::of::<Self>(message).glyph(outcome, tone)
+        message.look().glyph(outcome, tone)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -193,11 +191,6 @@ impl Picture for Epidemics {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
         why::why(world, subject)
-    }
-
-    /// There are no epochs, and so the timeline has one band.
-    fn epoch_label(_: u64) -> Text {
-        Text::key("epidemics.title")
     }
 }
 

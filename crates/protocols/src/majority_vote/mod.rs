@@ -19,11 +19,8 @@ mod why;
 #[cfg(test)]
 mod why_tests;
 
-use crate::consensus::{Decided, Proposal, Propose};
-use consistory_kernel::{
-    Cx, Event, MS, Observation, OpKind, Parameter, ParameterKind, Protocol, Time, Verdict, parameters,
-};
-use core::convert::Infallible;
+use crate::consensus::{Proposal, Propose};
+use consistory_kernel::{Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, parameters};
 use mutants::Mutant;
 use node::{Durable, Node};
 use properties::{DECIDED, Monitor};
@@ -69,19 +66,18 @@ impl Message {
     }
 }
 
+/// A 20-byte frame, and 14 bytes of a proposal: a number, a client, and the number of its operation.
+const BYTES: u32 = 34;
+
 impl Protocol for MajorityVote {
     type Config = Config;
     type Node = Node;
     type Durable = Durable;
-    type Write = Proposal;
     type Message = Message;
     type Timer = Timer;
     type Op = Propose;
-    type Reply = Decided;
-    type Memory = ();
     type Mutant = Mutant;
     type Monitor = Monitor;
-    type Directive = Infallible;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "majority-vote.parameter." {
         fixed durable: ParameterKind::SWITCH,
@@ -90,45 +86,11 @@ impl Protocol for MajorityVote {
 
     const DECIDED: Option<u8> = Some(DECIDED);
 
-    fn write(durable: &mut Durable, write: &Proposal) {
-        durable.vote = Some(*write);
-    }
-
-    fn prepare(_: &mut Durable, directive: &Infallible) {
-        match *directive {}
-    }
-
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
 
     fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
-    }
-
-    fn kind(message: &Message) -> u8 {
-        message.kind()
-    }
-
-    /// A 20-byte frame, and 14 bytes of a proposal: a number, a client, and the number of its operation.
-    fn size(_: &Message) -> u32 {
-        34
-    }
-
-    fn times_out(_: Timer) -> bool {
-        true
-    }
-
-    /// Whatever it is asked, a consensus object takes it for a proposal.
-    fn operation(kind: OpKind, _: u32, value: i64) -> Option<Propose> {
-        match kind {
-            OpKind::Read | OpKind::Write | OpKind::CompareAndSet | OpKind::Append | OpKind::ReadList => {
-                Some(Propose(value))
-            }
-        }
-    }
-
-    fn observe(monitor: &mut Monitor, seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        monitor.observe(seen, verdict);
     }
 }

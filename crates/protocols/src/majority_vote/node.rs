@@ -3,7 +3,7 @@
 use super::mutants::Mutant;
 use super::{MajorityVote, Message, Timer};
 use crate::consensus::{Decided, Proposal, Propose};
-use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, ProcessId, Request};
+use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Storage};
 use core::cmp::Reverse;
 
 /// What survives a crash.
@@ -11,6 +11,15 @@ use core::cmp::Reverse;
 pub struct Durable {
     /// What the process has voted for.
     pub vote: Option<Proposal>,
+}
+
+impl Storage for Durable {
+    type Write = Proposal;
+    type Directive = Never;
+
+    fn write(&mut self, write: &Proposal) {
+        self.vote = Some(*write);
+    }
 }
 
 /// A running process.

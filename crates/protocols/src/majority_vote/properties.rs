@@ -4,7 +4,7 @@ use super::MajorityVote;
 use super::node::{Node, majority};
 use crate::consensus::{self, Consensus, Rules, Standing};
 use crate::rows::properties;
-use consistory_kernel::{Chunks, Map, Observation, ProcessId, Time, Verdict};
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Time, Verdict};
 use consistory_scene::Harm;
 
 const FLP: &str = "Fischer, Lynch, Paterson 1985";
@@ -47,9 +47,9 @@ pub struct Monitor {
     pending: Map<ProcessId, i64>,
 }
 
-impl Monitor {
+impl Observer<MajorityVote> for Monitor {
     /// Judges the process that has just made a step.
-    pub fn observe(&mut self, world: &Observation<'_, MajorityVote>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, MajorityVote>, verdict: &mut Verdict) {
         let me = world.changed;
         let pending = self.pending.remove(&me);
         let Some(node) = world.node() else {
@@ -74,7 +74,9 @@ impl Monitor {
             verdict.reach(SPLIT);
         }
     }
+}
 
+impl Monitor {
     /// One Vote: what a process votes for now, and what others have heard of it.
     fn on_votes(&mut self, me: ProcessId, node: &Node, pending: Option<i64>, verdict: &mut Verdict) {
         let others = node.votes.iter().filter(|(id, _)| **id != me).map(|(id, vote)| (*id, vote.value));

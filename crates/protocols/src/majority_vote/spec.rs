@@ -2,22 +2,15 @@
 
 use super::mutants::Mutant;
 use super::{Config, MajorityVote, properties};
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{Metric, MutantInfo, Property, Spec, calm_setup, parse_process};
-use crate::words::{Words, answers, words};
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
-use core::convert::Infallible;
 
 impl Spec for MajorityVote {
-    const ID: &'static str = "majority-vote";
-    const TITLE: &'static str = "majority-vote.title";
-    const SUMMARY: &'static str = "majority-vote.summary";
+    folder!("majority-vote");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const NODES_MAX: u16 = 9;
-    const SCENARIOS: &'static [&'static str] = scenarios!("majority_vote");
-    const WORDS: &'static [Words] = &[words!("majority_vote")];
-    const ANSWERS: &'static [Words] = &[answers!("majority_vote")];
     const METRICS: &'static [Metric] = &[Metric { name: "time_to_decision_ms" }, Metric { name: "message_delays" }];
 
     fn defaults() -> Setup<Self> {
@@ -49,10 +42,6 @@ impl Spec for MajorityVote {
             _ => return None,
         };
         Some(so)
-    }
-
-    fn directive_text(directive: &Infallible) -> (&'static str, String) {
-        match *directive {}
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {

@@ -4,9 +4,12 @@ use super::node::Node;
 use super::properties::{AGREEMENT, INTEGRITY, ONE_VOTE, SPLIT};
 use super::{Config, MajorityVote, Message};
 use crate::consensus::{Proposal, Propose};
+use crate::looks::Looks;
 use crate::spec::{ClientOp, Picture, Spec};
 use crate::stage::scene_of;
-use consistory_kernel::{DiskFate, Edit, Journal, Latency, MS, Moment, ProcessId, Protocol, Setup, StepId, World};
+use consistory_kernel::{
+    DiskFate, Edit, Journal, Latency, MS, Moment, Payload, ProcessId, Protocol, Setup, StepId, World,
+};
 
 const N1: ProcessId = ProcessId(0);
 const N2: ProcessId = ProcessId(1);
@@ -176,7 +179,7 @@ fn parameters_and_messages_are_described() {
     }
     let vote = Proposal { value: 7, client: ProcessId(5), serial: 1 };
     for message in [Message::Vote(vote), Message::Reminder(vote)] {
-        assert!(usize::from(MajorityVote::kind(&message)) < MajorityVote::MESSAGES.len());
+        assert!(usize::from(Message::kind(&message)) < Message::LOOKS.len());
         assert_eq!(MajorityVote::message_fields(&message).len(), 2);
     }
     assert_eq!(Propose::FORMS.iter().filter_map(|form| Propose::parse(form)).count(), 1);

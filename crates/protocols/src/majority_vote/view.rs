@@ -3,7 +3,7 @@
 use super::node::{Durable, Node};
 use super::{MajorityVote, Message, why};
 use crate::consensus::Proposal;
-use crate::looks::MessageLook;
+use crate::looks::Looks;
 use crate::picture::{
     arc, data_field, field, majority_dots, or_dash, plain_card, process_text, text_field, time_field, value_strip,
 };
@@ -12,14 +12,12 @@ use crate::spec::{Glyph, Picture, process_name};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Card, Emphasis, Field, Sign, Strip, Subject, Text, TimerArc, Tone, Why};
 
-messages! { Message {
+messages! { Message, bytes |_| super::BYTES, {
     Vote = "Vote" filled 'V' Circle "majority-vote.says.vote",
     Reminder = "Reminder" filled 'R' Square "majority-vote.says.reminder",
 } }
 
 impl Picture for MajorityVote {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
-
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = match (node.decision, node.vote) {
             (Some(_), _) => ("majority-vote.role.decided", Emphasis::Strong),
@@ -44,7 +42,7 @@ impl Picture for MajorityVote {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        MessageLook::of::<Self>(message).glyph(Sign::None, tone(message.vote().value))
+        message.look().glyph(Sign::None, tone(message.vote().value))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -71,11 +69,6 @@ impl Picture for MajorityVote {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
         why::why(world, subject)
-    }
-
-    /// There are no epochs, and so the timeline has one band.
-    fn epoch_label(_: u64) -> Text {
-        Text::key("majority-vote.title")
     }
 }
 

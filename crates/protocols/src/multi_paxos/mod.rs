@@ -32,13 +32,10 @@ mod why_tests;
 
 use crate::kv;
 use ballot::Ballot;
-use consistory_kernel::{
-    Cx, Event, MS, Observation, OpKind, Parameter, ParameterKind, ProcessId, Protocol, Time, Verdict, parameters,
-};
-use log::{Command, Entry};
+use consistory_kernel::{Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, parameters};
 use message::Message;
 use mutants::Mutant;
-use node::{Durable, Node, Record};
+use node::{Durable, Node};
 use properties::Monitor;
 
 pub use MultiPaxos as Registered;
@@ -122,15 +119,11 @@ impl Protocol for MultiPaxos {
     type Config = Config;
     type Node = Node;
     type Durable = Durable;
-    type Write = Record;
     type Message = Message;
     type Timer = Timer;
     type Op = kv::Op;
-    type Reply = kv::Reply;
-    type Memory = ();
     type Mutant = Mutant;
     type Monitor = Monitor;
-    type Directive = Directive;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "multi-paxos.parameter." {
         live election_timeout: ParameterKind::Range(MS, 60_000 * MS),
@@ -142,31 +135,6 @@ impl Protocol for MultiPaxos {
 
     const DECIDED: Option<u8> = Some(properties::CHOSEN);
 
-    fn write(durable: &mut Durable, write: &Record) {
-        durable.write(write);
-    }
-
-    fn prepare(durable: &mut Durable, directive: &Directive) {
-        match directive {
-            Directive::Log(spans) => {
-                for span in spans {
-                    let Some(Given { round, chosen }) = span.given else { continue };
-                    let ballot = Ballot { round, node: ProcessId(0) };
-                    durable.promised = durable.promised.max(ballot);
-                    for slot in span.first..=span.last {
-                        let entry = Entry { slot, ballot, command: Command::given(slot, round) };
-                        if chosen {
-                            durable.log.choose(entry);
-                        } else {
-                            durable.log.accept(entry);
-                        }
-                    }
-                }
-            }
-            Directive::Promised(ballot) => durable.promised = durable.promised.max(*ballot),
-        }
-    }
-
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
@@ -175,23 +143,7 @@ impl Protocol for MultiPaxos {
         node.step(cx, event);
     }
 
-    fn kind(message: &Message) -> u8 {
-        message.kind()
-    }
-
-    fn size(message: &Message) -> u32 {
-        message.size()
-    }
-
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Election
-    }
-
-    fn operation(kind: OpKind, key: u32, value: i64) -> Option<kv::Op> {
-        Some(kv::Op::of_kind(kind, key, value))
-    }
-
-    fn observe(monitor: &mut Monitor, seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        monitor.observe(seen, verdict);
     }
 }

@@ -4,10 +4,10 @@ use super::ballot::Ballot;
 use super::log::{Command, Entry, Log, Proposal};
 use super::message::Message;
 use super::mutants::Mutant;
-use super::{MultiPaxos, Timer};
+use super::{Directive, Given, MultiPaxos, Timer};
 use crate::applied::Heard;
 use crate::kv::{Op, Store};
-use consistory_kernel::{Chunks, Cx, Event, Fact, Map, MarkKind, ProcessId, Time};
+use consistory_kernel::{Chunks, Cx, Event, Fact, Map, MarkKind, ProcessId, Storage, Time};
 use std::collections::VecDeque;
 
 /// What survives a crash: what an acceptor must remember, its promise and what it has accepted (Paxos Made Simple,
@@ -38,15 +38,38 @@ impl Record {
     }
 }
 
-impl Durable {
-    /// Performs a write.
-    pub fn write(&mut self, record: &Record) {
+impl Storage for Durable {
+    type Write = Record;
+    type Directive = Directive;
+
+    fn write(&mut self, record: &Record) {
         self.promised = record.promised.unwrap_or(self.promised);
         for entry in &record.accepted {
             self.log.accept(*entry);
         }
         for entry in &record.chosen {
             self.log.choose(*entry);
+        }
+    }
+
+    fn prepare(&mut self, directive: &Directive) {
+        match directive {
+            Directive::Log(spans) => {
+                for span in spans {
+                    let Some(Given { round, chosen }) = span.given else { continue };
+                    let ballot = Ballot { round, node: ProcessId(0) };
+                    self.promised = self.promised.max(ballot);
+                    for slot in span.first..=span.last {
+                        let entry = Entry { slot, ballot, command: Command::given(slot, round) };
+                        if chosen {
+                            self.log.choose(entry);
+                        } else {
+                            self.log.accept(entry);
+                        }
+                    }
+                }
+            }
+            Directive::Promised(ballot) => self.promised = self.promised.max(*ballot),
         }
     }
 }

@@ -12,7 +12,7 @@ use crate::acknowledged::Acknowledged;
 use crate::applied::{Applied, Asked, Heard};
 use crate::kv::Op;
 use crate::rows::{Part, properties};
-use consistory_kernel::{Chunks, Digest, Map, Observation, ProcessId, Time, Verdict};
+use consistory_kernel::{Chunks, Digest, Map, Observation, Observer, ProcessId, Time, Verdict};
 use consistory_scene::Harm;
 use core::hash::Hash;
 
@@ -111,9 +111,9 @@ struct Seen {
     accepted: Vec<(u32, Ballot)>,
 }
 
-impl Monitor {
+impl Observer<MultiPaxos> for Monitor {
     /// Judges the node that has just made a step.
-    pub fn observe(&mut self, world: &Observation<'_, MultiPaxos>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, MultiPaxos>, verdict: &mut Verdict) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
@@ -157,7 +157,9 @@ impl Monitor {
         }
         self.seen[me.index()] = now;
     }
+}
 
+impl Monitor {
     /// What its disk has is accepted, and was learned before; or else the run starts with it.
     fn on_boot(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, verdict: &mut Verdict) {
         for entry in node.log.entries_from(1) {

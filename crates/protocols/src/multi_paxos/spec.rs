@@ -5,22 +5,16 @@ use super::mutants::Mutant;
 use super::node::Node;
 use super::{Config, Directive, Given, MultiPaxos, Span, properties, view};
 use crate::replicated_log::{self, ReplicatedLog, leader};
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of, process_name};
-use crate::words::{Words, answers, words};
 use consistory_kernel::{ProcessId, Setup, World};
 
 impl Spec for MultiPaxos {
-    const ID: &'static str = "multi-paxos";
-    const TITLE: &'static str = "multi-paxos.title";
-    const SUMMARY: &'static str = "multi-paxos.summary";
+    folder!("multi-paxos");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["log", "promised"];
     const NODES_MAX: u16 = 9;
-    const SCENARIOS: &'static [&'static str] = scenarios!("multi_paxos");
-    const WORDS: &'static [Words] = &[words!("multi_paxos")];
-    const ANSWERS: &'static [Words] = &[answers!("multi_paxos")];
     const METRICS: &'static [Metric] = &[
         Metric { name: "time_to_leader_ms" },
         Metric { name: "elections" },

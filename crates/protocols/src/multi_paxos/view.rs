@@ -6,12 +6,12 @@ use super::message::Message;
 use super::node::{Durable, Node, Role};
 use super::{MultiPaxos, Timer, why};
 use crate::logs::{self, DrawnLog};
-use crate::looks::MessageLook;
+use crate::looks::Looks;
 use crate::picture::{
     LISTED, arc, field, majority_dots, or_dash, plain_card, store_fields, text_field, time_field, timer_fields,
 };
 use crate::rows::messages;
-use crate::spec::{ClientOp, Glyph, Picture, names_of};
+use crate::spec::{ClientOp, EpochName, Glyph, Picture, names_of};
 use crate::why::{nodes, number};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
@@ -26,7 +26,7 @@ pub(super) fn quorum(world: &World<MultiPaxos>) -> usize {
     usize::from(world.node_count() / 2 + 1)
 }
 
-messages! { Message {
+messages! { Message, bytes Message::size, {
     Prepare = "Prepare" filled 'P' Square "multi-paxos.says.prepare",
     Promise = "Promise" hollow 'P' Square "multi-paxos.says.promise",
     Accept = "Accept" filled 'A' Circle "multi-paxos.says.accept",
@@ -39,7 +39,7 @@ messages! { Message {
 } }
 
 impl Picture for MultiPaxos {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
+    const EPOCHS: Option<EpochName> = Some(EpochName { word: "multi-paxos.round", number: "round" });
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = match node.role {
@@ -73,7 +73,7 @@ impl Picture for MultiPaxos {
                 Sign::None
             }
         };
-        MessageLook::of::<Self>(message).glyph(sign, message.ballot().map_or(Tone::Neutral, tone))
+        message.look().glyph(sign, message.ballot().map_or(Tone::Neutral, tone))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -154,10 +154,6 @@ impl Picture for MultiPaxos {
         };
         let lengths = nodes(world).filter_map(|id| log_of(world, id)).map(|(log, _)| log.last());
         Some(logs::matrix(world, lengths, ["multi-paxos.promised", "multi-paxos.chosen_up_to"], row))
-    }
-
-    fn epoch_label(epoch: u64) -> Text {
-        Text::key("multi-paxos.round").with("round", number(epoch))
     }
 }
 

@@ -25,14 +25,11 @@ mod why;
 #[cfg(test)]
 mod why_tests;
 
-use crate::consensus::{Decided, Propose};
-use consistory_kernel::{
-    Chosen, Cx, Event, MS, Observation, OpKind, Parameter, ParameterKind, Protocol, Time, Verdict, choices, parameters,
-};
-use core::convert::Infallible;
+use crate::consensus::Propose;
+use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
 use message::Message;
 use mutants::Mutant;
-use node::{Durable, Node, Write};
+use node::{Durable, Node};
 use properties::{CHOSEN, Monitor};
 
 pub use Paxos as Registered;
@@ -153,15 +150,11 @@ impl Protocol for Paxos {
     type Config = Config;
     type Node = Node;
     type Durable = Durable;
-    type Write = Write;
     type Message = Message;
     type Timer = Timer;
     type Op = Propose;
-    type Reply = Decided;
-    type Memory = ();
     type Mutant = Mutant;
     type Monitor = Monitor;
-    type Directive = Infallible;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "paxos.parameter." {
         fixed placement: ParameterKind::Choice(Placement::CHOICES),
@@ -181,14 +174,6 @@ impl Protocol for Paxos {
 
     const DECIDED: Option<u8> = Some(CHOSEN);
 
-    fn write(durable: &mut Durable, write: &Write) {
-        durable.write(write);
-    }
-
-    fn prepare(_: &mut Durable, directive: &Infallible) {
-        match *directive {}
-    }
-
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
@@ -197,28 +182,7 @@ impl Protocol for Paxos {
         node.step(cx, event);
     }
 
-    fn kind(message: &Message) -> u8 {
-        message.kind()
-    }
-
-    fn size(message: &Message) -> u32 {
-        message.size()
-    }
-
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Retry
-    }
-
-    /// Whatever it is asked, a consensus object takes it for a proposal.
-    fn operation(kind: OpKind, _: u32, value: i64) -> Option<Propose> {
-        match kind {
-            OpKind::Read | OpKind::Write | OpKind::CompareAndSet | OpKind::Append | OpKind::ReadList => {
-                Some(Propose(value))
-            }
-        }
-    }
-
-    fn observe(monitor: &mut Monitor, seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        monitor.observe(seen, verdict);
     }
 }

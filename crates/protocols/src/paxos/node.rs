@@ -8,7 +8,7 @@ use super::proposer::Proposer;
 use super::roles::{Quorums, Roles};
 use super::{Paxos, Timer};
 use crate::consensus::Proposal;
-use consistory_kernel::{Cx, Event, Fact, Map, ProcessId};
+use consistory_kernel::{Cx, Event, Fact, Map, Never, ProcessId, Storage};
 
 /// What survives a crash ("Paxos Made Simple", §2.5).
 #[derive(Clone, Debug, Default, Hash)]
@@ -36,9 +36,11 @@ pub enum Write {
     Accept(Vote),
 }
 
-impl Durable {
-    /// Performs a write.
-    pub fn write(&mut self, write: &Write) {
+impl Storage for Durable {
+    type Write = Write;
+    type Directive = Never;
+
+    fn write(&mut self, write: &Write) {
         match *write {
             Write::Boot => self.life += 1,
             Write::Round(round) => self.round = round,

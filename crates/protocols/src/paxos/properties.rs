@@ -12,7 +12,7 @@ use super::proposer::Phase;
 use super::roles::{bit, count_of, members};
 use crate::consensus::{self, Consensus, Proposal, Rules, Standing};
 use crate::rows::properties;
-use consistory_kernel::{Chunks, Map, Observation, ProcessId, Time, Verdict};
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Time, Verdict};
 use consistory_scene::Harm;
 
 /// Quorums that do not intersect choose two values, by design of the parameters.
@@ -115,9 +115,9 @@ impl Tally {
     }
 }
 
-impl Monitor {
+impl Observer<Paxos> for Monitor {
     /// Judges the node that has just made a step.
-    pub fn observe(&mut self, world: &Observation<'_, Paxos>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, Paxos>, verdict: &mut Verdict) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
@@ -142,7 +142,9 @@ impl Monitor {
             verdict.violate(LEARNED_WAS_CHOSEN, &[me]);
         }
     }
+}
 
+impl Monitor {
     /// What the step did, as far as it is only counted.
     fn on_deeds(&mut self, node: &Node, now: Time, verdict: &mut Verdict) {
         for did in &node.did {

@@ -4,22 +4,15 @@ use super::mutants::Mutant;
 use super::proposer::Phase;
 use super::roles::{Quorums, Roles};
 use super::{Config, Paxos, properties};
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
-use crate::words::{Words, answers, words};
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
-use core::convert::Infallible;
 
 impl Spec for Paxos {
-    const ID: &'static str = "paxos";
-    const TITLE: &'static str = "paxos.title";
-    const SUMMARY: &'static str = "paxos.summary";
+    folder!("paxos");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const NODES_MAX: u16 = 9;
-    const SCENARIOS: &'static [&'static str] = scenarios!("paxos");
-    const WORDS: &'static [Words] = &[words!("paxos")];
-    const ANSWERS: &'static [Words] = &[answers!("paxos")];
     const METRICS: &'static [Metric] =
         &[Metric { name: "time_to_chosen_ms" }, Metric { name: "ballots" }, Metric { name: "message_delays" }];
 
@@ -79,10 +72,6 @@ impl Spec for Paxos {
             _ => return None,
         };
         Some(so)
-    }
-
-    fn directive_text(directive: &Infallible) -> (&'static str, String) {
-        match *directive {}
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {

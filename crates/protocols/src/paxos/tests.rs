@@ -5,10 +5,12 @@ use super::properties::{AGREEMENT, CHOSEN_IS_KEPT, PROMISE_KEPT};
 use super::roles::{Quorums, Roles};
 use super::{Backoff, Config, Learning, Paxos, Placement};
 use crate::consensus::{Proposal, Propose};
-use crate::spec::{ClientOp, Picture, Spec};
+use crate::looks::Looks;
+use crate::spec::{ClientOp, Spec};
 use crate::stage::scene_of;
 use consistory_kernel::{
-    ClientPolicy, DiskFate, Edit, Journal, Latency, MS, MessageAct, Moment, ProcessId, Protocol, Setup, StepId, World,
+    ClientPolicy, DiskFate, Edit, Journal, Latency, MS, MessageAct, Moment, Payload, ProcessId, Protocol, Setup,
+    StepId, World,
 };
 
 const N1: ProcessId = ProcessId(0);
@@ -344,9 +346,9 @@ fn parameters_and_messages_are_described() {
         Message::Forward { value },
         Message::Alive,
     ];
-    let kinds: Vec<u8> = messages.iter().map(Paxos::kind).collect();
-    assert!(kinds.iter().copied().eq(0..u8::try_from(Paxos::MESSAGES.len()).expect("few kinds")));
-    assert_eq!(Paxos::MESSAGES[usize::from(ACCEPT.expect("a kind"))].name, "Accept");
+    let kinds: Vec<u8> = messages.iter().map(Message::kind).collect();
+    assert!(kinds.iter().copied().eq(0..u8::try_from(Message::LOOKS.len()).expect("few kinds")));
+    assert_eq!(Message::LOOKS[usize::from(ACCEPT.expect("a kind"))].name, "Accept");
     assert_eq!(Propose::FORMS.len(), 1);
 }
 

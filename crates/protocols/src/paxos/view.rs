@@ -6,15 +6,15 @@ use super::proposer::Phase;
 use super::roles::{count_of, members};
 use super::{Paxos, Timer, why};
 use crate::consensus::Proposal;
-use crate::looks::MessageLook;
+use crate::looks::Looks;
 use crate::picture::{arc, field, plain_card, process_text, text_field, timer_fields, value_strip};
 use crate::rows::messages;
-use crate::spec::{Glyph, Picture, names_of};
+use crate::spec::{EpochName, Glyph, Picture, names_of};
 use crate::why::number;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Sign, Strip, Subject, Text, TimerArc, Tone, Why};
 
-messages! { Message {
+messages! { Message, bytes Message::size, {
     Prepare = "Prepare" filled 'P' Square "paxos.says.prepare",
     Promise = "Promise" hollow 'P' Square "paxos.says.promise",
     Accept = "Accept" filled 'A' Circle "paxos.says.accept",
@@ -29,7 +29,7 @@ messages! { Message {
 } }
 
 impl Picture for Paxos {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
+    const EPOCHS: Option<EpochName> = Some(EpochName { word: "paxos.round", number: "round" });
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = role(id, node);
@@ -61,7 +61,7 @@ impl Picture for Paxos {
             | Message::Forward { .. }
             | Message::Alive => Sign::None,
         };
-        MessageLook::of::<Self>(message).glyph(sign, message.ballot().map_or(Tone::Neutral, tone))
+        message.look().glyph(sign, message.ballot().map_or(Tone::Neutral, tone))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -124,10 +124,6 @@ impl Picture for Paxos {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
         why::why(world, subject)
-    }
-
-    fn epoch_label(epoch: u64) -> Text {
-        Text::key("paxos.round").with("round", number(epoch))
     }
 }
 

@@ -7,7 +7,7 @@ use super::leader::{Lead, Stage};
 use super::message::{Head, Message};
 use super::node::{Joined, Node, Phase};
 use super::view::{ballot_text, instances};
-use crate::looks::MessageLook;
+use crate::looks::Looks;
 use crate::picture::{field, process_text, sign, text_field, word_field};
 use crate::spec::{Glyph, names_of};
 use crate::transaction::costs::{Costs, Term};
@@ -31,7 +31,7 @@ pub(super) fn glyph(message: &Message) -> Glyph {
         Message::Decision { outcome, .. } => (sign(*outcome == Outcome::Commit), outcome_tone(*outcome)),
         Message::DecisionReq { .. } => (Sign::None, Tone::Warning),
     };
-    MessageLook::of::<PaxosCommit>(message).glyph(sign, tone)
+    message.look().glyph(sign, tone)
 }
 
 fn are_prepared(votes: &Votes) -> bool {

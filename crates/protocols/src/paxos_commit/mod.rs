@@ -37,17 +37,15 @@ mod why;
 mod why_tests;
 mod work;
 
-use crate::transaction::op::{Reply, Transaction};
+use crate::transaction::TxnId;
+use crate::transaction::op::Transaction;
 use crate::transaction::spec::{STAGGER, TIMEOUT};
-use crate::transaction::{Directive, TxnId};
-use consistory_kernel::{
-    Chosen, Cx, Event, MS, Observation, OpKind, Parameter, ParameterKind, Protocol, Time, Verdict, choices, parameters,
-};
+use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters};
 use message::Message;
 use mutants::Mutant;
 use node::Node;
 use properties::Monitor;
-use record::{Durable, Write};
+use record::Durable;
 use roles::{Layout, Roles};
 
 /// The node of the transaction manager, which leads as long as it is up.
@@ -150,15 +148,11 @@ impl Protocol for PaxosCommit {
     type Config = Config;
     type Node = Node;
     type Durable = Durable;
-    type Write = Write;
     type Message = Message;
     type Timer = Timer;
     type Op = Transaction;
-    type Reply = Reply;
-    type Memory = ();
     type Mutant = Mutant;
     type Monitor = Monitor;
-    type Directive = Directive;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "paxos-commit.parameter." {
         fixed begin in "transaction.parameter.": ParameterKind::Choice(Begin::CHOICES),
@@ -176,14 +170,6 @@ impl Protocol for PaxosCommit {
     const DECIDED: Option<u8> = Some(crate::transaction::judge::COMMITTED);
     const HAS_ONE_SERVER: bool = true;
 
-    fn write(durable: &mut Durable, write: &Write) {
-        durable.write(write);
-    }
-
-    fn prepare(durable: &mut Durable, directive: &Directive) {
-        durable.prepare(*directive);
-    }
-
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
@@ -192,26 +178,10 @@ impl Protocol for PaxosCommit {
         node.step(cx, event);
     }
 
-    fn kind(message: &Message) -> u8 {
-        message.kind()
-    }
-
-    fn size(message: &Message) -> u32 {
-        message.size()
-    }
-
     fn times_out(timer: Timer) -> bool {
         match timer {
             Timer::Work(_) | Timer::Request(_) | Timer::Lock(_) | Timer::Ballot(_) | Timer::Doubt(_) => true,
             Timer::Outbox => false,
         }
-    }
-
-    fn operation(kind: OpKind, key: u32, value: i64) -> Option<Transaction> {
-        Some(Transaction::of_kind(kind, key, value))
-    }
-
-    fn observe(monitor: &mut Monitor, seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        monitor.observe(seen, verdict);
     }
 }

@@ -5,7 +5,7 @@ use super::instances::Instances;
 use super::{MANAGER, PaxosCommit};
 use crate::transaction::judge::Judge;
 use crate::transaction::spec::commit_properties;
-use consistory_kernel::{Observation, Verdict};
+use consistory_kernel::{Observation, Observer, Verdict};
 use consistory_scene::Harm;
 
 const PAXOS: &str = "Gray, Lamport 2006, §4.1";
@@ -33,9 +33,9 @@ pub struct Monitor {
     pub instances: Instances,
 }
 
-impl Monitor {
+impl Observer<PaxosCommit> for Monitor {
     /// Judges the node that has just made a step.
-    pub fn observe(&mut self, world: &Observation<'_, PaxosCommit>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, PaxosCommit>, verdict: &mut Verdict) {
         self.judge.observe(world, verdict);
         self.instances.observe(world, verdict);
         let Some(node) = world.node() else { return };

@@ -4,26 +4,20 @@ use super::ballot::Ballot;
 use super::mutants::Mutant;
 use super::node::{Joined, Node};
 use super::{Config, PaxosCommit, properties};
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
 use crate::transaction::Directive;
 use crate::transaction::spec::{self, some};
 use crate::why::alive;
-use crate::words::{Words, answers, words};
 use consistory_kernel::{Setup, World};
 
 impl Spec for PaxosCommit {
-    const ID: &'static str = "paxos-commit";
-    const TITLE: &'static str = "paxos-commit.title";
-    const SUMMARY: &'static str = "paxos-commit.summary";
+    folder!("paxos-commit" and spec);
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["vote"];
     /// A manager, six RMs and the five acceptors of two faults.
     const NODES_MAX: u16 = 12;
-    const SCENARIOS: &'static [&'static str] = scenarios!("paxos_commit");
-    const WORDS: &'static [Words] = &[words!("paxos_commit"), spec::WORDS];
-    const ANSWERS: &'static [Words] = &[answers!("paxos_commit"), spec::ANSWERS];
     const METRICS: &'static [Metric] = spec::METRICS;
 
     /// A manager, three RMs and three acceptors.

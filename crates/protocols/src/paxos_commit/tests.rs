@@ -3,9 +3,10 @@
 use super::formula::{formula, two_phase};
 use super::message::Message;
 use super::roles::{Layout, Roles};
-use super::{Begin, Config, Directive, MANAGER, PaxosCommit};
+use super::{Begin, Config, MANAGER, PaxosCommit};
 use crate::spec::{Names, Picture, Spec};
 use crate::stage::scene_of;
+use crate::transaction::Directive;
 use crate::transaction::rehearsal::{Run, writes};
 use consistory_kernel::{ClientPolicy, Edit, Flight, Latency, MS, MessageAct, Opaque, PPM, ProcessId};
 

@@ -9,7 +9,6 @@ use super::node::{Joined, Node};
 use super::record::{Durable, Record};
 use super::roles::{Layout, Roles};
 use super::{MANAGER, PaxosCommit, Timer, inspector, why};
-use crate::looks::MessageLook;
 use crate::rows::messages;
 use crate::spec::{Glyph, Picture, names_of};
 use crate::transaction::Outcome;
@@ -19,7 +18,7 @@ use crate::transaction::view::{self, Look, NEXT, Role, Shown, outcome_tone};
 use consistory_kernel::{Map, ProcessId, World};
 use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Matrix, Strip, Subject, Text, Tone, Why};
 
-messages! { Message {
+messages! { Message, bytes Message::size, {
     Work = "Work" filled 'W' Circle "transaction.says.work",
     Worked = "Worked" hollow 'W' Circle "transaction.says.worked",
     Earlier = "Earlier" hollow 'E' Circle "paxos-commit.says.earlier",
@@ -35,8 +34,6 @@ messages! { Message {
 } }
 
 impl Picture for PaxosCommit {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
-
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let roles = world.config().roles(world.node_count());
         let mut card = view::card(world, id, node, role(roles, id, node), dots(roles, node));
@@ -66,11 +63,6 @@ impl Picture for PaxosCommit {
 
     fn matrix(world: &World<Self>) -> Option<Matrix> {
         Some(view::matrix(world))
-    }
-
-    /// Ballots are those of single transactions, and so the timeline has one band.
-    fn epoch_label(_: u64) -> Text {
-        Text::key("paxos-commit.title")
     }
 }
 

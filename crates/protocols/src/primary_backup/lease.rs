@@ -9,7 +9,7 @@ use super::message::Replicate;
 use super::node::{Node, Role, Write};
 use super::shipping::nth_largest;
 use super::{Config, PrimaryBackup};
-use consistory_kernel::{Cx, Time};
+use consistory_kernel::{Cx, Storage, Time};
 
 impl Node {
     /// A backup promises the primary what it asks for; returns the end of the promise as the primary's clock will show it.

@@ -30,14 +30,10 @@ mod why;
 mod why_tests;
 
 use crate::kv;
-use consistory_kernel::{
-    Choice, Cx, Event, MS, Observation, OpKind, Parameter, ParameterKind, ProcessId, Protocol, Time, Verdict,
-    parameters,
-};
-use log::{Command, Entry, Epoch};
+use consistory_kernel::{Choice, Cx, Event, MS, Parameter, ParameterKind, Protocol, Time, parameters};
 use message::Message;
 use mutants::Mutant;
-use node::{Durable, Node, Write};
+use node::{Durable, Node};
 use properties::Monitor;
 
 pub use PrimaryBackup as Registered;
@@ -136,15 +132,11 @@ impl Protocol for PrimaryBackup {
     type Config = Config;
     type Node = Node;
     type Durable = Durable;
-    type Write = Write;
     type Message = Message;
     type Timer = Timer;
     type Op = kv::Op;
-    type Reply = kv::Reply;
-    type Memory = ();
     type Mutant = Mutant;
     type Monitor = Monitor;
-    type Directive = Directive;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "primary-backup.parameter." {
         live acks: ParameterKind::Number(0, 6),
@@ -156,19 +148,6 @@ impl Protocol for PrimaryBackup {
         live lease: ParameterKind::Duration(0, 60_000 * MS),
     } };
 
-    fn write(durable: &mut Durable, write: &Write) {
-        durable.write(write);
-    }
-
-    fn prepare(durable: &mut Durable, directive: &Directive) {
-        let Directive::Log(rounds) = directive;
-        for round in rounds {
-            let epoch = Epoch { round: *round, node: ProcessId(0) };
-            durable.log.append(Entry { epoch, command: Command::NoOp });
-            durable.epoch = durable.epoch.max(epoch);
-        }
-    }
-
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
@@ -177,23 +156,7 @@ impl Protocol for PrimaryBackup {
         node.step(cx, event);
     }
 
-    fn kind(message: &Message) -> u8 {
-        message.kind()
-    }
-
-    fn size(message: &Message) -> u32 {
-        message.size()
-    }
-
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Suspect
-    }
-
-    fn operation(kind: OpKind, key: u32, value: i64) -> Option<kv::Op> {
-        Some(kv::Op::of_kind(kind, key, value))
-    }
-
-    fn observe(monitor: &mut Monitor, seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        monitor.observe(seen, verdict);
     }
 }

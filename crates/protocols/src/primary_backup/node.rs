@@ -3,9 +3,9 @@
 use super::attempts::Attempts;
 use super::log::{Command, Entry, Epoch, Log, Position};
 use super::message::Message;
-use super::{PrimaryBackup, Timer};
+use super::{Directive, PrimaryBackup, Timer};
 use crate::kv::Store;
-use consistory_kernel::{Cx, Event, Fact, MS, MarkKind, ProcessId, Time};
+use consistory_kernel::{Cx, Event, Fact, MS, MarkKind, ProcessId, Storage, Time};
 use core::hash::{Hash, Hasher};
 
 /// Where only people order a failover, the time-out is armed all the same, so that it can be fired by hand; it is this
@@ -70,15 +70,28 @@ pub enum LogWrite {
     },
 }
 
-impl Durable {
-    /// Performs a write.
-    pub fn write(&mut self, write: &Write) {
+impl Storage for Durable {
+    type Write = Write;
+    type Directive = Directive;
+
+    fn write(&mut self, write: &Write) {
         match *write {
             Write::Log(write) => self.write_log(write),
             Write::Lease(time) => self.lease = Some(time),
         }
     }
 
+    fn prepare(&mut self, directive: &Directive) {
+        let Directive::Log(rounds) = directive;
+        for round in rounds {
+            let epoch = Epoch { round: *round, node: ProcessId(0) };
+            self.log.append(Entry { epoch, command: Command::NoOp });
+            self.epoch = self.epoch.max(epoch);
+        }
+    }
+}
+
+impl Durable {
     fn write_log(&mut self, write: LogWrite) {
         match write {
             LogWrite::Epoch { epoch, in_office } => {

@@ -9,7 +9,7 @@ use super::log::{Command, Epoch, Log};
 use super::node::Node;
 use crate::acknowledged::Acknowledged as Writes;
 use crate::rows::properties;
-use consistory_kernel::{Chunks, Map, Observation, ProcessId, Verdict};
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Verdict};
 use consistory_scene::Harm;
 use core::ops::Bound;
 
@@ -100,9 +100,9 @@ struct Acknowledged {
     is_write: bool,
 }
 
-impl Monitor {
+impl Observer<PrimaryBackup> for Monitor {
     /// Judges the node that has just made a step.
-    pub fn observe(&mut self, world: &Observation<'_, PrimaryBackup>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, PrimaryBackup>, verdict: &mut Verdict) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
@@ -145,7 +145,9 @@ impl Monitor {
             reads: node.reads,
         };
     }
+}
 
+impl Monitor {
     /// One primary an epoch; and a new primary has what must survive.
     fn on_office(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, verdict: &mut Verdict) {
         let (me, epoch) = (world.changed, node.epoch());

@@ -4,22 +4,16 @@ use super::mutants::Mutant;
 use super::node::Node;
 use super::{Config, Directive, PrimaryBackup, properties};
 use crate::replicated_log::{self, ReplicatedLog, log_text, parse_log};
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, parse_process};
-use crate::words::{Words, answers, words};
 use consistory_kernel::{ProcessId, Setup, World};
 
 impl Spec for PrimaryBackup {
-    const ID: &'static str = "primary-backup";
-    const TITLE: &'static str = "primary-backup.title";
-    const SUMMARY: &'static str = "primary-backup.summary";
+    folder!("primary-backup");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["log"];
     const NODES_MAX: u16 = 7;
-    const SCENARIOS: &'static [&'static str] = scenarios!("primary_backup");
-    const WORDS: &'static [Words] = &[words!("primary_backup")];
-    const ANSWERS: &'static [Words] = &[answers!("primary_backup")];
     const METRICS: &'static [Metric] =
         &[Metric { name: "failovers" }, Metric { name: "rollbacks" }, Metric { name: "stale_reads" }];
 

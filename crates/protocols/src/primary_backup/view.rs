@@ -5,14 +5,14 @@ use super::message::{FenceAnswer, Message, Outcome};
 use super::node::{Durable, Node, Progress, Role};
 use super::{PrimaryBackup, Timer, why};
 use crate::logs::{self, DrawnLog};
-use crate::looks::MessageLook;
+use crate::looks::{Looks, MessageLook};
 use crate::picture::{
     arc, field, first_entries, or_dash, plain_card, sign, store_fields, text_field, time_field, timer_fields,
     word_field,
 };
 use crate::replicated_log::leader;
 use crate::rows::messages;
-use crate::spec::{ClientOp, Glyph, Picture, process_name};
+use crate::spec::{ClientOp, EpochName, Glyph, Picture, process_name};
 use crate::why::{nodes, number};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
@@ -25,15 +25,17 @@ const TIME: &str = "primary-backup.time";
 /// A `Replicate` without entries.
 const HEARTBEAT: MessageLook = MessageLook::filled("Replicate", 'H', Shape::Circle, "primary-backup.says.heartbeat");
 
-messages! { Message {
+messages! { Message, bytes Message::size, {
     Replicate = "Replicate" filled 'R' Circle "primary-backup.says.replicate",
     Stored = "Stored" hollow 'R' Circle "primary-backup.says.stored",
     Fence = "Fence" filled 'F' Square "primary-backup.says.fence",
     Fenced = "Fenced" hollow 'F' Square "primary-backup.says.fenced",
 } and HEARTBEAT }
 
+const EPOCH: EpochName = EpochName { word: "primary-backup.epoch", number: "epoch" };
+
 impl Picture for PrimaryBackup {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
+    const EPOCHS: Option<EpochName> = Some(EPOCH);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = match node.role {
@@ -46,7 +48,7 @@ impl Picture for PrimaryBackup {
         let round = u64::from(node.epoch().round);
         Card {
             tone: Tone::epoch(round),
-            badge: Self::epoch_label(round),
+            badge: EPOCH.of(round),
             timer: timer(world, id),
             dots: dots(world, id, node),
             strip: Some(drawn(&node.durable.log, node.acknowledged, node.applied).strip()),
@@ -67,7 +69,7 @@ impl Picture for PrimaryBackup {
             Message::Fenced { answer, .. } => sign(matches!(answer, FenceAnswer::Promised { .. })),
         };
         let is_heartbeat = matches!(message, Message::Replicate(shipped) if shipped.entries.is_empty());
-        let look = if is_heartbeat { &HEARTBEAT } else { MessageLook::of::<Self>(message) };
+        let look = if is_heartbeat { &HEARTBEAT } else { message.look() };
         look.glyph(sign, Tone::epoch(u64::from(message.epoch().round)))
     }
 
@@ -146,10 +148,6 @@ impl Picture for PrimaryBackup {
         };
         let lengths = nodes(world).filter_map(|id| world.disk(id)).map(|disk| disk.log.last_index());
         Some(logs::matrix(world, lengths, ["primary-backup.next", "primary-backup.stored_up_to"], row))
-    }
-
-    fn epoch_label(epoch: u64) -> Text {
-        Text::key("primary-backup.epoch").with("epoch", number(epoch))
     }
 }
 

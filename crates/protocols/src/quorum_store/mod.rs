@@ -22,14 +22,12 @@ mod view;
 mod why;
 
 use consistory_kernel::{
-    Chosen, Cx, Event, Latency, MS, Observation, OpKind, Parameter, ParameterKind, Protocol, Time, Verdict, choices,
-    parameters,
+    Chosen, Cx, Event, Latency, MS, Parameter, ParameterKind, Protocol, Time, choices, parameters,
 };
-use core::convert::Infallible;
 use message::Message;
 use mutants::Mutant;
-use node::{Durable, Node, Write};
-use op::{Memory, Op, Reply};
+use node::{Durable, Node};
+use op::Op;
 use properties::Monitor;
 
 pub use QuorumStore as Registered;
@@ -121,15 +119,11 @@ impl Protocol for QuorumStore {
     type Config = Config;
     type Node = Node;
     type Durable = Durable;
-    type Write = Write;
     type Message = Message;
     type Timer = Timer;
     type Op = Op;
-    type Reply = Reply;
-    type Memory = Memory;
     type Mutant = Mutant;
     type Monitor = Monitor;
-    type Directive = Infallible;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "quorum-store.parameter." {
         fixed replicas: ParameterKind::Number(1, REPLICAS_MAX),
@@ -147,28 +141,12 @@ impl Protocol for QuorumStore {
         live response_latency: ParameterKind::Latency,
     } };
 
-    fn write(durable: &mut Durable, write: &Write) {
-        durable.write(write);
-    }
-
-    fn prepare(_: &mut Durable, directive: &Infallible) {
-        match *directive {}
-    }
-
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
 
     fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
         node.step(cx, event);
-    }
-
-    fn kind(message: &Message) -> u8 {
-        message.kind()
-    }
-
-    fn size(message: &Message) -> u32 {
-        message.size()
     }
 
     fn latency<'a>(config: &'a Config, message: &Message) -> Option<&'a Latency> {
@@ -185,23 +163,5 @@ impl Protocol for QuorumStore {
 
     fn times_out(timer: Timer) -> bool {
         matches!(timer, Timer::Patience(_))
-    }
-
-    fn operation(kind: OpKind, key: u32, value: i64) -> Option<Op> {
-        Op::of_kind(kind, key, value)
-    }
-
-    fn remember(memory: &mut Memory, op: &Op, reply: &Reply) {
-        memory.keep(op, reply);
-    }
-
-    fn recall(memory: &Memory, op: &mut Op) {
-        if let Op::Write(key, _, context) = op {
-            *context = memory.of(*key);
-        }
-    }
-
-    fn observe(monitor: &mut Monitor, seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        monitor.observe(seen, verdict);
     }
 }

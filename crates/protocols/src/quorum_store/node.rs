@@ -7,7 +7,7 @@ use super::op::Reply;
 use super::version::Kept;
 use super::{QuorumStore, Timer, Versions};
 use crate::kv::Key;
-use consistory_kernel::{Cx, Event, Fact, Map, ProcessId};
+use consistory_kernel::{Cx, Event, Fact, Map, Never, ProcessId, Storage};
 use std::rc::Rc;
 
 /// What survives a crash.
@@ -58,9 +58,11 @@ pub enum Write {
     },
 }
 
-impl Durable {
-    /// Performs a write.
-    pub fn write(&mut self, write: &Write) {
+impl Storage for Durable {
+    type Write = Write;
+    type Directive = Never;
+
+    fn write(&mut self, write: &Write) {
         match write {
             Write::Boot => self.life += 1,
             Write::Begin { client, serial, passed } => {
@@ -78,7 +80,9 @@ impl Durable {
             }
         }
     }
+}
 
+impl Durable {
     /// Its copy of a key.
     pub fn copy(&self, key: Key) -> Rc<Kept> {
         self.copies.get(&key).cloned().unwrap_or_default()

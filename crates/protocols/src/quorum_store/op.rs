@@ -5,7 +5,7 @@ use crate::kv::Key;
 use crate::spec::ClientOp;
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
-use consistory_kernel::{Map, OpKind};
+use consistory_kernel::{Map, OpKind, Operation};
 use consistory_scene::{Arg, Text};
 use std::fmt;
 use std::rc::Rc;
@@ -19,20 +19,35 @@ pub enum Op {
     Write(Key, i64, Context),
 }
 
+impl Operation for Op {
+    type Reply = Reply;
+    type Memory = Memory;
+
+    /// An operation of that kind on a key by its number; none for what the store cannot do.
+    fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
+        match kind {
+            OpKind::Read => Some(Self::Read(Key::numbered(key))),
+            OpKind::Write => Some(Self::Write(Key::numbered(key), value, Context::default())),
+            OpKind::CompareAndSet | OpKind::Append | OpKind::ReadList => None,
+        }
+    }
+
+    fn remember(&self, reply: &Reply, memory: &mut Memory) {
+        memory.keep(self, reply);
+    }
+
+    fn recall(&mut self, memory: &Memory) {
+        if let Self::Write(key, _, context) = self {
+            *context = memory.of(*key);
+        }
+    }
+}
+
 impl Op {
     /// The key that it is about.
     pub fn key(&self) -> Key {
         match self {
             Self::Read(key) | Self::Write(key, ..) => *key,
-        }
-    }
-
-    /// An operation of that kind on a key by its number; none for what the store cannot do.
-    pub fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
-        match kind {
-            OpKind::Read => Some(Self::Read(Key::numbered(key))),
-            OpKind::Write => Some(Self::Write(Key::numbered(key), value, Context::default())),
-            OpKind::CompareAndSet | OpKind::Append | OpKind::ReadList => None,
         }
     }
 }
@@ -86,7 +101,6 @@ impl Memory {
 }
 
 impl ClientOp for Op {
-    type Reply = Reply;
     const OBJECT: Object = Object::KeyValue;
     const FORMS: &'static [&'static str] = &["read x", "write x 1"];
 

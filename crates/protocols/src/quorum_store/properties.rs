@@ -9,7 +9,7 @@ use super::version::{Context, Kept, Version};
 use super::{Config, QuorumStore, Versions, ring};
 use crate::kv::Key;
 use crate::rows::properties;
-use consistory_kernel::{Map, Observation, ProcessId, Verdict};
+use consistory_kernel::{Map, Observation, Observer, ProcessId, Verdict};
 use consistory_scene::Harm;
 use std::rc::Rc;
 
@@ -83,9 +83,9 @@ pub struct Monitor {
     pub lost_updates: u64,
 }
 
-impl Monitor {
+impl Observer<QuorumStore> for Monitor {
     /// Judges the node that has just made a step.
-    pub fn observe(&mut self, world: &Observation<'_, QuorumStore>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, QuorumStore>, verdict: &mut Verdict) {
         let me = world.changed;
         let Some(node) = world.node() else {
             self.began.retain(|(coordinator, _), _| *coordinator != me);
@@ -127,7 +127,9 @@ impl Monitor {
             }
         }
     }
+}
 
+impl Monitor {
     fn on_stored(&mut self, me: ProcessId, key: Key, kept: &Rc<Kept>, config: &Config, verdict: &mut Verdict) {
         let before = self.copies.insert((me, key), Rc::clone(kept));
         if before.is_some_and(|before| !config.versions.covers(kept, &before)) {

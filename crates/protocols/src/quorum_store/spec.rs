@@ -3,22 +3,15 @@
 use super::mutants::Mutant;
 use super::{Asks, Config, QuorumStore, Versions, properties, ring};
 use crate::kv::Key;
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{Metric, MutantInfo, Property, Spec, calm_setup, parse_process};
-use crate::words::{Words, answers, words};
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
-use core::convert::Infallible;
 
 impl Spec for QuorumStore {
-    const ID: &'static str = "quorum-store";
-    const TITLE: &'static str = "quorum-store.title";
-    const SUMMARY: &'static str = "quorum-store.summary";
+    folder!("quorum-store");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const NODES_MAX: u16 = 9;
-    const SCENARIOS: &'static [&'static str] = scenarios!("quorum_store");
-    const WORDS: &'static [Words] = &[words!("quorum_store")];
-    const ANSWERS: &'static [Words] = &[answers!("quorum_store")];
     const METRICS: &'static [Metric] = &[
         Metric { name: "stale_reads" },
         Metric { name: "reads" },
@@ -79,10 +72,6 @@ impl Spec for QuorumStore {
             _ => return None,
         };
         Some(so)
-    }
-
-    fn directive_text(directive: &Infallible) -> (&'static str, String) {
-        match *directive {}
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {

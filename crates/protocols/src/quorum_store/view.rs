@@ -7,14 +7,14 @@ use super::op::{Op, values};
 use super::version::{Kept, Version};
 use super::{QuorumStore, Timer, why};
 use crate::kv::Key;
-use crate::looks::MessageLook;
+use crate::looks::Looks;
 use crate::picture::{arc, data_field, field, plain_card, process_text, text_field, time_field};
 use crate::rows::messages;
 use crate::spec::{ClientOp, Glyph, Picture, process_name};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Sign, Subject, Text, TimerArc, Tone, Why};
 
-messages! { Message {
+messages! { Message, bytes Message::size, {
     Write = "Write" filled 'W' Circle "quorum-store.says.write",
     Ack = "Ack" hollow 'W' Circle "quorum-store.says.ack",
     Read = "Read" filled 'R' Square "quorum-store.says.read",
@@ -30,8 +30,6 @@ messages! { Message {
 const VALUES: usize = 3;
 
 impl Picture for QuorumStore {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
-
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let operation = present(node);
         let (role, emphasis) = match operation.map(|operation| &operation.asked.op) {
@@ -57,7 +55,7 @@ impl Picture for QuorumStore {
 
     fn glyph(message: &Message) -> Glyph {
         let newest = message.kept().and_then(|(_, kept)| kept.newest());
-        MessageLook::of::<Self>(message).glyph(Sign::None, newest.map_or(Tone::Neutral, tone))
+        message.look().glyph(Sign::None, newest.map_or(Tone::Neutral, tone))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -106,11 +104,6 @@ impl Picture for QuorumStore {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
         why::why(world, subject)
-    }
-
-    /// There are no epochs, and so the timeline has one band.
-    fn epoch_label(_: u64) -> Text {
-        Text::key("quorum-store.title")
     }
 }
 

@@ -22,13 +22,10 @@ mod why;
 mod why_tests;
 
 use crate::kv;
-use consistory_kernel::{
-    Cx, Event, MS, Observation, OpKind, Parameter, ParameterKind, ProcessId, Protocol, Time, Verdict, parameters,
-};
-use log::{Command, Entry};
+use consistory_kernel::{Cx, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, parameters};
 use message::Message;
 use mutants::Mutant;
-use node::{Durable, Node, Write};
+use node::{Durable, Node};
 use properties::Monitor;
 
 pub use Raft as Registered;
@@ -72,40 +69,17 @@ impl Protocol for Raft {
     type Config = Config;
     type Node = Node;
     type Durable = Durable;
-    type Write = Write;
     type Message = Message;
     type Timer = Timer;
     type Op = kv::Op;
-    type Reply = kv::Reply;
-    type Memory = ();
     type Mutant = Mutant;
     type Monitor = Monitor;
-    type Directive = Directive;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "raft.parameter." {
         live election_timeout: ParameterKind::Range(MS, 60_000 * MS),
         live heartbeat: ParameterKind::Duration(MS, 60_000 * MS),
         live batch: ParameterKind::Number(1, 1_000),
     } };
-
-    fn write(durable: &mut Durable, write: &Write) {
-        durable.write(write);
-    }
-
-    fn prepare(durable: &mut Durable, directive: &Directive) {
-        match directive {
-            Directive::Log(terms) => {
-                for term in terms {
-                    durable.log.append(Entry { term: *term, command: Command::NoOp });
-                    durable.term = durable.term.max(*term);
-                }
-            }
-            Directive::Term(term, vote) => {
-                durable.term = durable.term.max(*term);
-                durable.vote = *vote;
-            }
-        }
-    }
 
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
         Node::start(cx, durable)
@@ -115,23 +89,7 @@ impl Protocol for Raft {
         node.step(cx, event);
     }
 
-    fn kind(message: &Message) -> u8 {
-        message.kind()
-    }
-
-    fn size(message: &Message) -> u32 {
-        message.size()
-    }
-
     fn times_out(timer: Timer) -> bool {
         timer == Timer::Election
-    }
-
-    fn operation(kind: OpKind, key: u32, value: i64) -> Option<kv::Op> {
-        Some(kv::Op::of_kind(kind, key, value))
-    }
-
-    fn observe(monitor: &mut Monitor, seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        monitor.observe(seen, verdict);
     }
 }

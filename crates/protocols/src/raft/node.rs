@@ -3,10 +3,10 @@
 use super::log::{Command, Entry, Log};
 use super::message::Message;
 use super::mutants::Mutant;
-use super::{Config, Raft, Timer};
+use super::{Config, Directive, Raft, Timer};
 use crate::applied::{Aside, Heard};
 use crate::kv::{Op, Store};
-use consistory_kernel::{Answer, Cx, Event, Fact, ProcessId, Request};
+use consistory_kernel::{Answer, Cx, Event, Fact, ProcessId, Request, Storage};
 
 /// Persistent state on all servers.
 #[derive(Clone, Debug, Default, Hash)]
@@ -38,9 +38,11 @@ pub enum Write {
     },
 }
 
-impl Durable {
-    /// Performs a write.
-    pub fn write(&mut self, write: &Write) {
+impl Storage for Durable {
+    type Write = Write;
+    type Directive = Directive;
+
+    fn write(&mut self, write: &Write) {
         match *write {
             Write::Term { term, vote } => {
                 self.term = term;
@@ -48,6 +50,21 @@ impl Durable {
             }
             Write::Append(entry) => self.log.append(entry),
             Write::Truncate { from } => self.log.truncate_from(from),
+        }
+    }
+
+    fn prepare(&mut self, directive: &Directive) {
+        match directive {
+            Directive::Log(terms) => {
+                for term in terms {
+                    self.log.append(Entry { term: *term, command: Command::NoOp });
+                    self.term = self.term.max(*term);
+                }
+            }
+            Directive::Term(term, vote) => {
+                self.term = self.term.max(*term);
+                self.vote = *vote;
+            }
         }
     }
 }

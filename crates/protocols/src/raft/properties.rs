@@ -10,7 +10,7 @@ use crate::applied::{Applied, Asked, Heard};
 use crate::kv::Op;
 use crate::rows::{Part, properties};
 use crate::spec::Spec;
-use consistory_kernel::{Chunks, Map, Observation, ProcessId, Time, Verdict};
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Time, Verdict};
 use consistory_scene::Harm;
 
 properties! { "raft.property." {
@@ -115,9 +115,9 @@ struct Election {
     won: bool,
 }
 
-impl Monitor {
+impl Observer<Raft> for Monitor {
     /// Judges the server that has just made a step.
-    pub fn observe(&mut self, world: &Observation<'_, Raft>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, Raft>, verdict: &mut Verdict) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
@@ -158,7 +158,9 @@ impl Monitor {
             self.on_apply(world, node, before.applied, verdict);
         }
     }
+}
 
+impl Monitor {
     /// Log Matching and Leader Append-Only.
     fn on_log_change(
         &mut self,

@@ -4,22 +4,16 @@ use super::mutants::Mutant;
 use super::node::Node;
 use super::{Config, Directive, Raft, properties};
 use crate::replicated_log::{self, ReplicatedLog, leader, log_text, parse_log};
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, process_name};
-use crate::words::{Words, answers, words};
 use consistory_kernel::{ProcessId, Setup, World};
 
 impl Spec for Raft {
-    const ID: &'static str = "raft";
-    const TITLE: &'static str = "raft.title";
-    const SUMMARY: &'static str = "raft.summary";
+    folder!("raft");
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["log", "term"];
     const NODES_MAX: u16 = 9;
-    const SCENARIOS: &'static [&'static str] = scenarios!("raft");
-    const WORDS: &'static [Words] = &[words!("raft")];
-    const ANSWERS: &'static [Words] = &[answers!("raft")];
     const METRICS: &'static [Metric] = &[
         Metric { name: "time_to_leader_ms" },
         Metric { name: "elections" },

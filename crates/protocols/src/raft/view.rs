@@ -5,14 +5,14 @@ use super::message::{Message, Outcome};
 use super::node::{Durable, Node, Progress, Role};
 use super::{Raft, Timer, why};
 use crate::logs::{self, DrawnLog};
-use crate::looks::MessageLook;
+use crate::looks::{Looks, MessageLook};
 use crate::picture::{
     arc, field, first_entries, majority_dots, or_dash, plain_card, sign, store_fields, timer_fields, word_field,
 };
 use crate::replicated_log::leader;
 use crate::rows::messages;
-use crate::spec::{ClientOp, Glyph, Picture, process_name};
-use crate::why::{nodes, number};
+use crate::spec::{ClientOp, EpochName, Glyph, Picture, process_name};
+use crate::why::nodes;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{
     Card, Cell, Dots, Emphasis, Field, Matrix, Shape, Sign, Strip, Subject, Text, TimerArc, Tone, Why,
@@ -21,15 +21,17 @@ use consistory_scene::{
 /// An `AppendEntries` without entries.
 const HEARTBEAT: MessageLook = MessageLook::filled("AppendEntries", 'H', Shape::Circle, "raft.says.heartbeat");
 
-messages! { Message {
+messages! { Message, bytes Message::size, {
     RequestVote = "RequestVote" filled 'V' Square "raft.says.request_vote",
     Vote = "RequestVoteReply" hollow 'V' Square "raft.says.vote",
     AppendEntries = "AppendEntries" filled 'A' Circle "raft.says.append",
     Appended = "AppendEntriesReply" hollow 'A' Circle "raft.says.appended",
 } and HEARTBEAT }
 
+const TERM: EpochName = EpochName { word: "raft.term", number: "term" };
+
 impl Picture for Raft {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
+    const EPOCHS: Option<EpochName> = Some(TERM);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = match node.role {
@@ -39,7 +41,7 @@ impl Picture for Raft {
         };
         Card {
             tone: Tone::epoch(u64::from(node.term())),
-            badge: Self::epoch_label(u64::from(node.term())),
+            badge: TERM.of(u64::from(node.term())),
             timer: timer(world, id),
             dots: dots(world, node),
             strip: Some(drawn(&node.durable.log, node.commit, node.applied).strip()),
@@ -60,7 +62,7 @@ impl Picture for Raft {
             Message::Appended { outcome, .. } => sign(matches!(outcome, Outcome::Accepted { .. })),
         };
         let is_heartbeat = matches!(message, Message::AppendEntries { entries, .. } if entries.is_empty());
-        let look = if is_heartbeat { &HEARTBEAT } else { MessageLook::of::<Self>(message) };
+        let look = if is_heartbeat { &HEARTBEAT } else { message.look() };
         look.glyph(sign, Tone::epoch(u64::from(message.term())))
     }
 
@@ -139,10 +141,6 @@ impl Picture for Raft {
         };
         let lengths = nodes(world).filter_map(|id| world.disk(id)).map(|disk| disk.log.last_index());
         Some(logs::matrix(world, lengths, ["raft.next_index", "raft.match_index"], row))
-    }
-
-    fn epoch_label(epoch: u64) -> Text {
-        Text::key("raft.term").with("term", number(epoch))
     }
 }
 

@@ -29,18 +29,16 @@ mod why;
 mod why_tests;
 mod work;
 
-use crate::transaction::op::{Reply, Transaction};
+use crate::transaction::TxnId;
+use crate::transaction::op::Transaction;
 use crate::transaction::placement::Placement;
 use crate::transaction::spec::{STAGGER, TIMEOUT};
-use crate::transaction::{Directive, TxnId};
-use consistory_kernel::{
-    Cx, Event, Latency, MS, Observation, OpKind, Parameter, ProcessId, Protocol, Time, Verdict, parameters,
-};
+use consistory_kernel::{Cx, Event, Latency, MS, Parameter, ProcessId, Protocol, Time, parameters};
 use message::Message;
 use mutants::Mutant;
 use node::Node;
 use properties::Monitor;
-use record::{Durable, Write};
+use record::Durable;
 
 /// The node of the first coordinator, which executes transactions and holds no data itself.
 pub use crate::transaction::MANAGER;
@@ -126,15 +124,11 @@ impl Protocol for ThreePhaseCommit {
     type Config = Config;
     type Node = Node;
     type Durable = Durable;
-    type Write = Write;
     type Message = Message;
     type Timer = Timer;
     type Op = Transaction;
-    type Reply = Reply;
-    type Memory = ();
     type Mutant = Mutant;
     type Monitor = Monitor;
-    type Directive = Directive;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "three-phase-commit.parameter." {
         live round_timeout: TIMEOUT,
@@ -147,14 +141,6 @@ impl Protocol for ThreePhaseCommit {
     const DECIDED: Option<u8> = Some(crate::transaction::judge::COMMITTED);
     const HAS_ONE_SERVER: bool = true;
 
-    fn write(durable: &mut Durable, write: &Write) {
-        durable.write(write);
-    }
-
-    fn prepare(durable: &mut Durable, directive: &Directive) {
-        durable.prepare(*directive);
-    }
-
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
         Node::start(cx, durable)
     }
@@ -163,26 +149,10 @@ impl Protocol for ThreePhaseCommit {
         node.step(cx, event);
     }
 
-    fn kind(message: &Message) -> u8 {
-        message.kind()
-    }
-
-    fn size(message: &Message) -> u32 {
-        message.size()
-    }
-
     fn times_out(timer: Timer) -> bool {
         match timer {
             Timer::Work(_) | Timer::Request(_) | Timer::Lock(_) | Timer::Round(_) | Timer::Doubt(_) => true,
             Timer::Ask(_) | Timer::Next(_) => false,
         }
-    }
-
-    fn operation(kind: OpKind, key: u32, value: i64) -> Option<Transaction> {
-        Some(Transaction::of_kind(kind, key, value))
-    }
-
-    fn observe(monitor: &mut Monitor, seen: &Observation<'_, Self>, verdict: &mut Verdict) {
-        monitor.observe(seen, verdict);
     }
 }

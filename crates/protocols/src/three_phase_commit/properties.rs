@@ -3,7 +3,7 @@
 use super::ThreePhaseCommit;
 use crate::transaction::judge::Judge;
 use crate::transaction::spec::commit_properties;
-use consistory_kernel::{Observation, Verdict};
+use consistory_kernel::{Observation, Observer, Verdict};
 
 const BHG_3PC: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.5";
 
@@ -21,9 +21,9 @@ pub struct Monitor {
     pub judge: Judge,
 }
 
-impl Monitor {
+impl Observer<ThreePhaseCommit> for Monitor {
     /// Judges the node that has just made a step.
-    pub fn observe(&mut self, world: &Observation<'_, ThreePhaseCommit>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, ThreePhaseCommit>, verdict: &mut Verdict) {
         self.judge.observe(world, verdict);
         let Some(node) = world.node() else { return };
         if node.has_taken_over {

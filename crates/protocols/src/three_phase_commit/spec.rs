@@ -3,26 +3,20 @@
 use super::mutants::Mutant;
 use super::node::{Node, Stage};
 use super::{Config, MANAGER, ThreePhaseCommit, properties};
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{Bears, Group, Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
 use crate::transaction::Directive;
 use crate::transaction::spec::{self, some};
 use crate::why::alive;
-use crate::words::{Words, answers, words};
 use consistory_kernel::{Network, ProcessId, Setup, World};
 
 impl Spec for ThreePhaseCommit {
-    const ID: &'static str = "three-phase-commit";
-    const TITLE: &'static str = "three-phase-commit.title";
-    const SUMMARY: &'static str = "three-phase-commit.summary";
+    folder!("three-phase-commit" and spec);
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["vote"];
     const NODES_MAX: u16 = 8;
     const BEARS: Bears = Bears::Crashes;
-    const SCENARIOS: &'static [&'static str] = scenarios!("three_phase_commit");
-    const WORDS: &'static [Words] = &[words!("three_phase_commit"), spec::WORDS];
-    const ANSWERS: &'static [Words] = &[answers!("three_phase_commit"), spec::ANSWERS];
     const METRICS: &'static [Metric] = spec::METRICS;
 
     fn defaults() -> Setup<Self> {

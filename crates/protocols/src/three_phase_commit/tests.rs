@@ -2,12 +2,12 @@
 
 use super::node::{Part, Report, Stage};
 use super::recovery::verdict_of_recovered;
-use super::{Config, Directive, MANAGER, ThreePhaseCommit};
+use super::{Config, MANAGER, ThreePhaseCommit};
 use crate::spec::{Names, Picture, Spec};
 use crate::stage::scene_of;
-use crate::transaction::Outcome;
 use crate::transaction::rehearsal::{Run, writes};
 use crate::transaction::view::Shown;
+use crate::transaction::{Directive, Outcome};
 use consistory_kernel::{Edit, Latency, MS, ProcessId};
 
 const RM1: ProcessId = ProcessId(1);

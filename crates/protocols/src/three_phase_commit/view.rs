@@ -4,7 +4,7 @@ use super::message::{Message, State};
 use super::node::{Lead, Node, Part, Stage};
 use super::record::{Durable, Record};
 use super::{MANAGER, ThreePhaseCommit, Timer, why};
-use crate::looks::MessageLook;
+use crate::looks::Looks;
 use crate::picture::{field, process_text, sign, text_field, word_field};
 use crate::rows::messages;
 use crate::spec::{Glyph, Picture, names_of};
@@ -16,7 +16,7 @@ use crate::why::listed;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Matrix, Sign, Strip, Subject, Text, Tone, Why};
 
-messages! { Message {
+messages! { Message, bytes Message::size, {
     Work = "Work" filled 'W' Circle "transaction.says.work",
     Worked = "Worked" hollow 'W' Circle "transaction.says.worked",
     VoteReq = "VoteReq" filled 'V' Square "transaction.says.vote_req",
@@ -32,8 +32,6 @@ messages! { Message {
 } }
 
 impl Picture for ThreePhaseCommit {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
-
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         view::card(world, id, node, role(id, node), dots(id, node))
     }
@@ -56,7 +54,7 @@ impl Picture for ThreePhaseCommit {
             Message::Elected { .. } | Message::StateReq { .. } => (Sign::None, Tone::Warning),
             Message::State { state, .. } => (state_sign(*state), Tone::Warning),
         };
-        MessageLook::of::<Self>(message).glyph(sign, tone)
+        message.look().glyph(sign, tone)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -102,11 +100,6 @@ impl Picture for ThreePhaseCommit {
 
     fn matrix(world: &World<Self>) -> Option<Matrix> {
         Some(view::matrix(world))
-    }
-
-    /// There are no epochs, and so the timeline has one band.
-    fn epoch_label(_: u64) -> Text {
-        Text::key("three-phase-commit.title")
     }
 }
 

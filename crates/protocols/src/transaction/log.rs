@@ -1,7 +1,7 @@
 //! A log whose records are forced to disk, or wait in memory for the next one that is; and the disk.
 
 use super::{Directive, TxnId};
-use consistory_kernel::{Chunks, Map, ProcessId};
+use consistory_kernel::{Chunks, Map, ProcessId, Storage};
 use core::hash::{Hash, Hasher};
 
 /// The log of a node that runs: what is on its disk, and the not-forced records after it. A crash loses these.
@@ -123,9 +123,11 @@ impl<R> Default for Durable<R> {
     }
 }
 
-impl<R: Clone> Durable<R> {
-    /// Performs a write.
-    pub fn write(&mut self, write: &Write<R>) {
+impl<R: Clone + Hash + 'static> Storage for Durable<R> {
+    type Write = Write<R>;
+    type Directive = Directive;
+
+    fn write(&mut self, write: &Write<R>) {
         match write {
             Write::Log(LogWrite::Boot) => self.life += 1,
             Write::Log(LogWrite::Force(records)) => {
@@ -139,8 +141,7 @@ impl<R: Clone> Durable<R> {
         }
     }
 
-    /// Obeys a directive, before the node's first boot.
-    pub fn prepare(&mut self, directive: Directive) {
+    fn prepare(&mut self, directive: &Directive) {
         match directive {
             Directive::VoteNo => self.is_unwilling = true,
         }

@@ -4,7 +4,7 @@ use super::Outcome;
 use crate::kv::Key;
 use crate::spec::ClientOp;
 use consistory_checks as checks;
-use consistory_kernel::OpKind;
+use consistory_kernel::{OpKind, Operation};
 use consistory_scene::{Arg, Text};
 use std::fmt;
 use std::rc::Rc;
@@ -82,6 +82,26 @@ impl fmt::Display for Action {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Transaction(Rc<[Action]>);
 
+impl Operation for Transaction {
+    type Reply = Reply;
+    type Memory = ();
+
+    /// A transaction of that kind on the key of that number and on its neighbour, which another participant holds where
+    /// there are two: reads of both, a write of both that reads the first, a transfer, a sum that is read.
+    fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
+        let (one, other) = (register(key), register(key ^ 1));
+        let amount = value.rem_euclid(10) + 1;
+        let actions = match kind {
+            OpKind::Read => vec![Action::Read(one), Action::Read(other)],
+            OpKind::ReadList => vec![Action::Read(other)],
+            OpKind::Write => vec![Action::Read(one), Action::Write(one, value), Action::Write(other, value)],
+            OpKind::CompareAndSet => vec![Action::Add(one, -amount), Action::Add(other, amount)],
+            OpKind::Append => vec![Action::Read(other), Action::Add(one, amount), Action::Read(one)],
+        };
+        Some(Self(actions.into()))
+    }
+}
+
 impl Transaction {
     /// The most actions of a transaction.
     pub const ACTIONS_MAX: usize = 8;
@@ -94,21 +114,6 @@ impl Transaction {
     /// Its actions.
     pub fn actions(&self) -> &[Action] {
         &self.0
-    }
-
-    /// A transaction of that kind on the key of that number and on its neighbour, which another participant holds where
-    /// there are two: reads of both, a write of both that reads the first, a transfer, a sum that is read.
-    pub fn of_kind(kind: OpKind, key: u32, value: i64) -> Self {
-        let (one, other) = (register(key), register(key ^ 1));
-        let amount = value.rem_euclid(10) + 1;
-        let actions = match kind {
-            OpKind::Read => vec![Action::Read(one), Action::Read(other)],
-            OpKind::ReadList => vec![Action::Read(other)],
-            OpKind::Write => vec![Action::Read(one), Action::Write(one, value), Action::Write(other, value)],
-            OpKind::CompareAndSet => vec![Action::Add(one, -amount), Action::Add(other, amount)],
-            OpKind::Append => vec![Action::Read(other), Action::Add(one, amount), Action::Read(one)],
-        };
-        Self(actions.into())
     }
 
     /// As a picture shows it; the values in the order of its reads, as far as they are known.
@@ -154,7 +159,6 @@ impl Reply {
 }
 
 impl ClientOp for Transaction {
-    type Reply = Reply;
     const OBJECT: checks::Object = checks::Object::Transactions;
     const FORMS: &'static [&'static str] = &["txn read x, write y 2, add z -10"];
 

@@ -8,10 +8,10 @@ use super::placement::Placement;
 use super::store::Store;
 use super::{MANAGER, Member, Outcome, TxnId};
 use crate::spec::Spec;
-use consistory_kernel::{Answer, Cx, Map, ProcessId, Time};
+use consistory_kernel::{Answer, Cx, Map, ProcessId, Time, WriteOf};
 
 /// An atomic commit protocol.
-pub trait Commit: Spec<Op = Transaction, Reply = Reply> {
+pub trait Commit: Spec<Op = Transaction> {
     /// A record of a node's log.
     type Record: Logged;
     /// A transaction at one that takes part in it and does not know how it ends.
@@ -30,7 +30,7 @@ pub trait Commit: Spec<Op = Transaction, Reply = Reply> {
     /// The timer that ends a wait.
     fn timer(wait: Wait, txn: TxnId) -> Self::Timer;
     /// The write that remembers that a client was told that its transaction is aborted.
-    fn refusal(txn: TxnId) -> Self::Write;
+    fn refusal(txn: TxnId) -> WriteOf<Self>;
     /// What a node tells another about the execution of a transaction.
     fn message(txn: TxnId, errand: Errand) -> Self::Message;
 

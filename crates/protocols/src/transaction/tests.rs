@@ -10,7 +10,7 @@ use super::store::Store;
 use super::{Outcome, TxnId};
 use crate::kv::Key;
 use crate::spec::ClientOp;
-use consistory_kernel::{Chunks, OpKind, ProcessId};
+use consistory_kernel::{Chunks, OpKind, Operation, ProcessId};
 
 fn txn(serial: u32) -> TxnId {
     TxnId::new(5, ProcessId(5), serial, 1)
@@ -195,7 +195,7 @@ fn texts_round_trip() {
     let nine = ["read x"; 9].join(", ");
     assert_eq!(Transaction::parse(&format!("txn {nine}")), None, "too many actions");
     for kind in [OpKind::Read, OpKind::Write, OpKind::CompareAndSet, OpKind::Append, OpKind::ReadList] {
-        let made = Transaction::of_kind(kind, 3, 7);
+        let made = Transaction::of_kind(kind, 3, 7).expect("there are transactions of every kind");
         assert_eq!(Transaction::parse(&made.text()), Some(made));
     }
 }

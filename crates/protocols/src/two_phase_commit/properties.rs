@@ -4,7 +4,7 @@ use super::TwoPhaseCommit;
 use super::node::Joined;
 use crate::transaction::judge::Judge;
 use crate::transaction::spec::commit_properties;
-use consistory_kernel::{Observation, Verdict};
+use consistory_kernel::{Observation, Observer, Verdict};
 use consistory_scene::Harm;
 
 const BHG_2PC: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.4";
@@ -23,9 +23,9 @@ pub struct Monitor {
     pub judge: Judge,
 }
 
-impl Monitor {
+impl Observer<TwoPhaseCommit> for Monitor {
     /// Judges the node that has just made a step.
-    pub fn observe(&mut self, world: &Observation<'_, TwoPhaseCommit>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, TwoPhaseCommit>, verdict: &mut Verdict) {
         self.judge.observe(world, verdict);
         let Some(node) = world.node() else { return };
         if node.site.parts.values().any(Joined::is_blocked) {

@@ -3,25 +3,19 @@
 use super::mutants::Mutant;
 use super::node::{Joined, Node};
 use super::{Begin, Config, TwoPhaseCommit, properties};
-use crate::scenarios::scenarios;
+use crate::rows::folder;
 use crate::spec::{Group, Metric, MutantInfo, Names, Property, Spec, calm_setup};
 use crate::transaction::Directive;
 use crate::transaction::spec::{self, some};
 use crate::why::alive;
-use crate::words::{Words, answers, words};
 use consistory_kernel::{Setup, World};
 
 impl Spec for TwoPhaseCommit {
-    const ID: &'static str = "two-phase-commit";
-    const TITLE: &'static str = "two-phase-commit.title";
-    const SUMMARY: &'static str = "two-phase-commit.summary";
+    folder!("two-phase-commit" and spec);
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["vote"];
     const NODES_MAX: u16 = 8;
-    const SCENARIOS: &'static [&'static str] = scenarios!("two_phase_commit");
-    const WORDS: &'static [Words] = &[words!("two_phase_commit"), spec::WORDS];
-    const ANSWERS: &'static [Words] = &[answers!("two_phase_commit"), spec::ANSWERS];
     const METRICS: &'static [Metric] = spec::METRICS;
 
     fn defaults() -> Setup<Self> {

@@ -2,9 +2,10 @@
 
 use super::formula::formula;
 use super::node::Node;
-use super::{Begin, COORDINATOR, Config, Directive, Presume, TwoPhaseCommit};
+use super::{Begin, COORDINATOR, Config, Presume, TwoPhaseCommit};
 use crate::spec::{Names, Picture, Spec};
 use crate::stage::scene_of;
+use crate::transaction::Directive;
 use crate::transaction::judge::ABORTED_DESPITE_YES;
 use crate::transaction::rehearsal::{Run, writes};
 use consistory_kernel::{Edit, MS, PPM, ProcessId};

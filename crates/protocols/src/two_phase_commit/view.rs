@@ -5,7 +5,7 @@ use super::message::Message;
 use super::node::{Coordination, Joined, Node, Phase};
 use super::record::{Durable, Record};
 use super::{COORDINATOR, Timer, TwoPhaseCommit, why};
-use crate::looks::MessageLook;
+use crate::looks::Looks;
 use crate::picture::{field, sign, word_field};
 use crate::rows::messages;
 use crate::spec::{Glyph, Picture};
@@ -17,7 +17,7 @@ use crate::why::{names, number};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Matrix, Sign, Strip, Subject, Text, Tone, Why};
 
-messages! { Message {
+messages! { Message, bytes Message::size, {
     Work = "Work" filled 'W' Circle "transaction.says.work",
     Worked = "Worked" hollow 'W' Circle "transaction.says.worked",
     BeginCommit = "BeginCommit" filled 'B' Square "two-phase-commit.says.begin_commit",
@@ -31,8 +31,6 @@ messages! { Message {
 } }
 
 impl Picture for TwoPhaseCommit {
-    const MESSAGES: &'static [MessageLook] = Message::LOOKS;
-
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         view::card(world, id, node, role(world, id, node), dots(node))
     }
@@ -52,7 +50,7 @@ impl Picture for TwoPhaseCommit {
             Message::DecisionReq { .. } => (Sign::None, Tone::Warning),
             Message::Uncertain { .. } => (Sign::Minus, Tone::Warning),
         };
-        MessageLook::of::<Self>(message).glyph(sign, tone)
+        message.look().glyph(sign, tone)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
@@ -94,11 +92,6 @@ impl Picture for TwoPhaseCommit {
 
     fn matrix(world: &World<Self>) -> Option<Matrix> {
         Some(view::matrix(world))
-    }
-
-    /// There are no epochs, and so the timeline has one band.
-    fn epoch_label(_: u64) -> Text {
-        Text::key("two-phase-commit.title")
     }
 }
 

@@ -105,7 +105,7 @@ pub(super) fn timeline(timeline: &Recording) -> TimelineView {
 }
 
 fn band(spec: &'static AnySpec, from: u64, epoch: u64) -> Band {
-    Band { from, tone: Tone::epoch(epoch), label: spec.epoch_label(epoch) }
+    Band { from, tone: Tone::epoch(epoch), label: spec.epoch.map(|name| name.of(epoch)) }
 }
 
 fn mark(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord, time: Time) -> Option<TimelineMark> {

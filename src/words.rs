@@ -1,12 +1,10 @@
-//! The page's words in the reader's language, and numbers as that language writes them.
+//! The page's words in the reader's language, and its numbers.
 
 use crate::store::Store;
 use consistory_kernel::{ProcessId, Time};
 use consistory_scene::{Arg, Text};
 use consistory_session::words::{self, Language, Table};
-use js_sys::{Array, Function, Intl, Object, Reflect};
 use std::cell::{Cell, RefCell};
-use wasm_bindgen::JsValue;
 
 thread_local! {
     /// The English words of what is loaded later, once that was.
@@ -15,18 +13,10 @@ thread_local! {
     static CHINESE: Cell<Option<Tables>> = const { Cell::new(None) };
     /// Templates that were looked up, by where their keys lie: the same few hundred are asked for all the time.
     static FOUND: RefCell<[Option<Found>; 256]> = const { RefCell::new([None; 256]) };
-    /// `Intl` formatters are slow to make and are asked many times a second.
-    static FORMATS: RefCell<Vec<(Language, Style, Function)>> = const { RefCell::new(Vec::new()) };
 }
 
 /// A key with its template in a language.
 type Found = (Language, &'static str, &'static str);
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Style {
-    Number,
-    Milliseconds,
-}
 
 /// The names of a run's processes.
 pub(crate) type Names = [(ProcessId, String)];
@@ -47,16 +37,20 @@ pub(crate) fn word(language: Language, key: &'static str) -> String {
 
 /// A virtual time or duration: "734.2 ms".
 pub(crate) fn milliseconds(language: Language, time: Time) -> String {
-    #[expect(clippy::cast_precision_loss, reason = "times stay far below 2^52 microseconds")]
-    let value = time as f64 / 1000.0;
-    formatted(language, Style::Milliseconds, value)
+    let tenths = time.saturating_add(50) / 100;
+    let figure = format!("{}.{}", grouped(tenths / 10), tenths % 10);
+    text(language, &[], &Text::key("app.milliseconds").with("figure", Arg::Plain(figure)))
 }
 
-/// A whole number with the language's separators.
-pub(crate) fn number(language: Language, value: i64) -> String {
-    #[expect(clippy::cast_precision_loss, reason = "what the page counts stays far below 2^52")]
-    let value = value as f64;
-    formatted(language, Style::Number, value)
+/// A whole number with separators, which are the same in both languages.
+pub(crate) fn number(value: i64) -> String {
+    let sign = if value < 0 { "-" } else { "" };
+    format!("{sign}{}", grouped(value.unsigned_abs()))
+}
+
+/// Not by `Intl`: its first use keeps a phone busy for a tenth of a second, while the page starts.
+fn grouped(value: u64) -> String {
+    if value < 1_000 { value.to_string() } else { format!("{},{:03}", grouped(value / 1_000), value % 1_000) }
 }
 
 /// A count, for a sentence.
@@ -153,7 +147,7 @@ fn look_up(language: Language, key: &str) -> Option<&'static str> {
 
 fn argument(language: Language, names: &Names, arg: &Arg) -> String {
     match arg {
-        Arg::Number(value) => number(language, *value),
+        Arg::Number(value) => number(*value),
         Arg::Process(id) => name_of(names, *id),
         Arg::Time(time) => milliseconds(language, *time),
         Arg::Plain(text) => text.clone(),
@@ -162,45 +156,25 @@ fn argument(language: Language, names: &Names, arg: &Arg) -> String {
     }
 }
 
-fn formatted(language: Language, style: Style, value: f64) -> String {
-    let format = FORMATS.with(|formats| {
-        let mut formats = formats.borrow_mut();
-        let known = formats.iter().find(|(known, of, _)| *known == language && *of == style);
-        if let Some((_, _, format)) = known {
-            return format.clone();
-        }
-        let format = new_format(language, style);
-        formats.push((language, style, format.clone()));
-        format
-    });
-    format
-        .call1(&JsValue::UNDEFINED, &JsValue::from_f64(value))
-        .ok()
-        .and_then(|written| written.as_string())
-        // A browser without the formats would be one from before WebAssembly.
-        .unwrap_or_default()
-}
-
-fn new_format(language: Language, style: Style) -> Function {
-    let options = Object::new();
-    let set = |name: &str, value: JsValue| {
-        // Setting a property of a fresh object cannot fail.
-        let _ = Reflect::set(&options, &JsValue::from_str(name), &value);
-    };
-    match style {
-        Style::Number => set("maximumFractionDigits", JsValue::from(0)),
-        Style::Milliseconds => {
-            set("style", JsValue::from_str("unit"));
-            set("unit", JsValue::from_str("millisecond"));
-            set("minimumFractionDigits", JsValue::from(1));
-            set("maximumFractionDigits", JsValue::from(1));
-        }
-    }
-    let locales = Array::of1(&JsValue::from_str(language.tag()));
-    Intl::NumberFormat::new(&locales, &options).format()
-}
-
 /// How wide a text is, in Latin letters: Chinese ones take the room of two.
 pub(crate) fn letters(text: &str) -> u32 {
     text.chars().map(|letter| if letter.is_ascii() { 1 } else { 2 }).sum()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_are_grouped_by_thousands() {
+        assert_eq!([0, 999, 1_000, -12_005, 1_000_070].map(number), ["0", "999", "1,000", "-12,005", "1,000,070"]);
+    }
+
+    #[test]
+    fn times_are_rounded_to_tenths_of_a_millisecond() {
+        let english = [0, 49, 50, 734_240, 999_950].map(|time| milliseconds(Language::English, time));
+        assert_eq!(english, ["0.0 ms", "0.0 ms", "0.1 ms", "734.2 ms", "1,000.0 ms"]);
+        learn_chinese(chinese());
+        assert_eq!(milliseconds(Language::Chinese, 60_000_000), "60,000.0毫秒");
+    }
 }

@@ -20,7 +20,7 @@ pub(super) fn legend(page: &Page, crowd: &Crowd) -> Html {
             for (look, count) in rows {
                 <div key={look.says} class="crowd-row">
                     <dt>{ sign(*look) }{ page.word(look.says) }</dt>
-                    <dd>{ number(page.language(), i64::from(*count)) }</dd>
+                    <dd>{ number(i64::from(*count)) }</dd>
                 </div>
             }
         </dl>

@@ -1,7 +1,7 @@
 //! A node's card.
 
 use super::geometry::Rect;
-use super::variant::Variant;
+use super::variant::{Cells, Variant};
 use crate::keys;
 use crate::panels::tone_class;
 use crate::part::{Page, class, when};
@@ -51,6 +51,11 @@ pub(crate) fn node_card(page: &Page, card: &Card, shown: &Shown, on_more: &OnMor
         page.lit_process(card.id),
         when(shown.dragged, "card-dragged"),
     ]);
+    let has_room = match variant {
+        Variant::Full | Variant::Medium | Variant::Compact => true,
+        Variant::Mini => letters(&role) <= LINE_MAX && letters(&badge) <= BADGE_MAX,
+        Variant::Tiny => false,
+    };
     let place = class_of_actions(*rect, shown.room);
     html! {
         <article
@@ -69,10 +74,8 @@ pub(crate) fn node_card(page: &Page, card: &Card, shown: &Shown, on_more: &OnMor
                     <span class="badge">{ badge }</span>
                 }
             </div>
-            if !matches!(variant, Variant::Mini | Variant::Tiny) {
-                if let Some(cells) = &card.strip {
-                    { strip(page, cells, *variant) }
-                }
+            if let Some(cells) = &card.strip {
+                { if has_room { strip(page, cells, *variant) } else { ribbon(cells) } }
             }
             if matches!(variant, Variant::Full | Variant::Medium) {
                 { foot(page, card) }
@@ -97,11 +100,8 @@ const BESIDE_MAX: u32 = 17;
 /// On the smallest cards a badge of more letters changes places with the role.
 const BADGE_MAX: u32 = 8;
 
-/// Of a cell of the log, in CSS pixels of usual letters: the width of a letter, what is around them, and the room to the
-/// next cell.
-const LETTER: u32 = 8;
-const CELL_AROUND: u32 = 8;
-const CELL_GAP: u32 = 3;
+/// There a role of more letters may take two lines, and with them the room of the log.
+const LINE_MAX: u32 = 9;
 
 /// Half of the width that the buttons of a card may take.
 const ACTIONS_HALF: f64 = 116.0;
@@ -227,17 +227,28 @@ fn strip(page: &Page, strip: &Strip, variant: Variant) -> Html {
     }
 }
 
+/// The same where there is no room for labels: a stripe a cell, along the card's lower edge.
+fn ribbon(strip: &Strip) -> Html {
+    html! {
+        <div class="card-ribbon">
+            for cell in &strip.cells {
+                <span class={class(&[tone_class(cell.tone), when(cell.committed, "cell-committed")])}></span>
+            }
+        </div>
+    }
+}
+
 /// How many of the last cells have room beside the number of those that have none.
 fn last_that_fit(strip: &Strip, before: usize, variant: Variant) -> usize {
-    let (room, cell) = variant.cells();
-    let width = |label: &str| cell.max(CELL_AROUND + LETTER * letters(label)) + CELL_GAP;
+    let Cells { room, least, letter, around, gap } = variant.cells();
+    let width = |label: &str| least.max(around + letter * letters(label)) + gap;
     let whole: u32 = strip.cells.iter().map(|cell| width(&cell.label)).sum();
     let all = before + strip.cells.len();
-    let mut room = room + CELL_GAP;
+    let mut room = room + gap;
     if before == 0 && whole <= room {
         return all;
     }
-    room = room.saturating_sub(LETTER * letters(&format!("+{all}")) + CELL_GAP);
+    room = room.saturating_sub(letter * letters(&format!("+{all}")) + gap);
     let fits = |cell: &&Cell| {
         let left = room.checked_sub(width(&cell.label));
         room = left.unwrap_or(0);

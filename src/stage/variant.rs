@@ -11,7 +11,7 @@ pub(crate) enum Variant {
     Medium,
     /// Name, role, badge and the end of the log.
     Compact,
-    /// Name, badge and timer.
+    /// The same in small letters.
     Mini,
     /// Name and badge in one line; the border says the role.
     Tiny,
@@ -58,7 +58,7 @@ impl Variant {
             Self::Full => (Point { x: 18.0, y: 21.0 }, 7.0),
             Self::Medium => (Point { x: 16.0, y: 18.0 }, 6.0),
             Self::Compact => (Point { x: 14.0, y: 16.0 }, 5.5),
-            Self::Mini => (Point { x: 12.0, y: 31.0 }, 4.5),
+            Self::Mini => (Point { x: 12.0, y: 27.0 }, 4.5),
             Self::Tiny => (Point::default(), 0.0),
         }
     }
@@ -72,13 +72,14 @@ impl Variant {
         }
     }
 
-    /// The room for cells of the log, and the width of one with one letter.
-    pub(crate) fn cells(self) -> (u32, u32) {
+    /// How the cells of the log are laid out.
+    pub(crate) fn cells(self) -> Cells {
+        let usual = Cells { room: 184, least: 20, letter: 8, around: 8, gap: 3 };
         match self {
-            Self::Full => (184, 20),
-            Self::Medium => (148, 20),
-            Self::Compact => (96, 16),
-            Self::Mini | Self::Tiny => (0, 16),
+            Self::Full => usual,
+            Self::Medium => Cells { room: 148, ..usual },
+            Self::Compact => Cells { room: 96, least: 16, ..usual },
+            Self::Mini | Self::Tiny => Cells { room: 76, least: 9, letter: 7, around: 2, gap: 1 },
         }
     }
 
@@ -90,6 +91,20 @@ impl Variant {
             Self::Mini | Self::Tiny => 6.0,
         }
     }
+}
+
+/// Widths in a row of cells, in CSS pixels of usual letters.
+pub(crate) struct Cells {
+    /// Of the row.
+    pub(crate) room: u32,
+    /// Of the narrowest cell.
+    pub(crate) least: u32,
+    /// Of a letter.
+    pub(crate) letter: u32,
+    /// Of what is around the letters of a cell.
+    pub(crate) around: u32,
+    /// Between two cells.
+    pub(crate) gap: u32,
 }
 
 /// A client is no smaller than that where there are many.

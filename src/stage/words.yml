@@ -2,6 +2,7 @@ app.what: { en: "Simulated servers try to agree. Watch, break, rewind.", zh: "�
 app.heading: { en: "Consistory: a live run", zh: "Consistory：实时模拟" }
 app.skip: { en: "Skip to the nodes", zh: "跳到节点" }
 app.loading: { en: "Loading…", zh: "正在加载……" }
+app.milliseconds: { en: "%{figure} ms", zh: "%{figure}毫秒" }
 app.full-page: { en: "Open in Consistory", zh: "在 Consistory 中打开" }
 app.screen: { en: "Full screen", zh: "全屏" }
 stage.title: { en: "Stage", zh: "舞台" }

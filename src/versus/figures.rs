@@ -77,7 +77,7 @@ fn figure(page: &Page, row: &Row, figures: &Figures) -> String {
     let language = page.language();
     match ((row.value)(figures), row.unit) {
         (None, _) => page.word("compare.none"),
-        (Some(value), Unit::Count) => number(language, i64::try_from(value).unwrap_or(i64::MAX)),
+        (Some(value), Unit::Count) => number(i64::try_from(value).unwrap_or(i64::MAX)),
         (Some(value), Unit::Time) => milliseconds(language, value),
     }
 }

@@ -72,7 +72,7 @@ fn joined(page: &Page, names: &[Text]) -> String {
 }
 
 fn column(page: &Page, future: &Future, seen: &ClientHistory, verdicts: Option<&Verdicts>) -> Column {
-    let figure = |value: u64| number(page.language(), i64::try_from(value).unwrap_or(i64::MAX));
+    let figure = |value: u64| number(i64::try_from(value).unwrap_or(i64::MAX));
     let models = |names: Option<&[Text]>| match names {
         Some(names) => joined(page, names),
         None if seen.operations.is_empty() => page.word("compare.none"),

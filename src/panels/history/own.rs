@@ -380,7 +380,7 @@ fn operations(page: &Page, own: &OwnHistory, in_view: &[usize], marked: &Marked)
         if own.is_timed {
             words::milliseconds(page.language(), time)
         } else {
-            words::number(page.language(), i64::try_from(time).unwrap_or(i64::MAX))
+            words::number(i64::try_from(time).unwrap_or(i64::MAX))
         }
     };
     let drawing = Drawing {

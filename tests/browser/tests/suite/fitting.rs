@@ -90,14 +90,14 @@ pub(crate) fn crowded_runs_in_large_letters(engine: Engine) {
     crowded_runs(&Browser::start_as(engine, Launch::LargeLetters), "letters of 32 px");
 }
 
-/// With the sheet up on a phone, its last line is in sight, and what it tells of: every node with its role and term.
+/// With the sheet up on a phone, its last line is in sight, and what it tells of: every node with its role, term and log.
 pub(crate) fn a_story_beside_its_evidence(engine: Engine) {
     let script = "const isSeen = (element) => {
           const { left, top, width, height } = element.getBoundingClientRect();
           const shown = document.elementFromPoint(left + width / 2, top + height / 2);
           return width > 0 && Boolean(shown) && (element.contains(shown) || shown.contains(element));
         };
-        const all = ['.card-name', '.card-role', '.badge', '.sheet .story-current'];
+        const all = ['.card-name', '.card-role', '.badge', '.card-strip, .card-ribbon', '.sheet .story-current'];
         return all.map((part) => [...document.querySelectorAll(part)].filter(isSeen).length);";
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -109,6 +109,14 @@ pub(crate) fn a_story_beside_its_evidence(engine: Engine) {
         assert_eq!(at_sizes(&browser, &[size], "story"), [""; 0]);
         let seen = browser.script(script, &[]);
         // One node is down, and has no term.
-        assert_eq!(seen, json!([5, 5, 4, 1]), "{size:?}");
+        assert_eq!(seen, json!([5, 5, 4, 5, 1]), "{size:?}");
     }
+    browser.resize(390, 844);
+    let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/log-repair?t=20ms", site.address()));
+    page.rest();
+    browser.click("tab", "Story");
+    assert_eq!(at_sizes(&browser, &[(390, 844)], "seven logs"), [""; 0]);
+    let ends =
+        "return [...document.querySelectorAll('.card .cell:last-child')].map((cell) => cell.textContent).join('')";
+    assert_eq!(browser.script(ends, &[]), json!("6646743"), "the logs end as in Figure 7 of the paper");
 }

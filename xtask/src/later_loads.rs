@@ -9,14 +9,25 @@ use anyhow::{Context, Result, anyhow};
 use crate::first_load::brotli_size;
 use crate::pack::Borders;
 
-/// By the names of borders, how many bytes after brotli come when one is crossed. What several share counts for each.
+/// By the names of borders, what comes when one is crossed.
 #[derive(Debug, Default)]
-pub(crate) struct LaterLoads(pub(crate) BTreeMap<String, usize>);
+pub(crate) struct LaterLoads(pub(crate) BTreeMap<String, Load>);
+
+/// What comes at a border, in bytes after brotli.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Load {
+    /// All of it: what several borders share counts for each.
+    pub(crate) bytes: usize,
+    pub(crate) files: usize,
+    pub(crate) largest: usize,
+}
 
 impl fmt::Display for LaterLoads {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        writeln!(out, "{:<40} {:>9}", "later, bytes", "brotli")?;
-        self.0.iter().try_for_each(|(border, bytes)| writeln!(out, "{border:<40} {bytes:>9}"))
+        writeln!(out, "{:<40} {:>9} {:>9} {:>9}", "later, bytes after brotli", "files", "largest", "all")?;
+        self.0.iter().try_for_each(|(border, Load { bytes, files, largest })| {
+            writeln!(out, "{border:<40} {files:>9} {largest:>9} {bytes:>9}")
+        })
     }
 }
 
@@ -36,7 +47,8 @@ pub(crate) fn weigh(dist: &Path, borders: &Borders) -> Result<LaterLoads> {
     let mut loads = BTreeMap::new();
     for (readers, size) in borders.values().zip(sizes) {
         for border in readers {
-            *loads.entry(border.clone()).or_default() += size;
+            let load: &mut Load = loads.entry(border.clone()).or_default();
+            *load = Load { bytes: load.bytes + size, files: load.files + 1, largest: load.largest.max(size) };
         }
     }
     Ok(LaterLoads(loads))
@@ -58,7 +70,8 @@ mod tests {
         let borders =
             Borders::from([("own.wasm".to_owned(), readers(&["a"])), ("shared.wasm".to_owned(), readers(&["a", "b"]))]);
         let LaterLoads(loads) = weigh(dist.path(), &borders).unwrap();
-        assert!(loads["a"] > loads["b"] && loads["b"] > 90, "{loads:?}");
+        assert!(loads["a"].bytes > loads["b"].bytes && loads["b"].bytes > 90, "{loads:?}");
+        assert_eq!((loads["a"].files, loads["a"].largest), (2, loads["b"].bytes));
         std::fs::remove_file(dist.path().join("own.wasm")).unwrap();
         assert!(format!("{:#}", weigh(dist.path(), &borders).unwrap_err()).starts_with("could not read"));
     }

@@ -9,6 +9,7 @@ mod build;
 mod debian;
 mod finish;
 mod first_load;
+mod grouping;
 mod join;
 mod later_loads;
 mod lighthouse;

@@ -9,23 +9,13 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
+use crate::grouping::{Piece, files};
 use crate::join::join;
 use crate::repository::{read_text, write};
 use crate::split::LINK_SCRIPT;
 
 /// By the name of each border, the pieces that are loaded when it is crossed, as the splitter tells them.
 pub(crate) type Needs = BTreeMap<String, Vec<String>>;
-
-/// A piece that is larger, in bytes, is a file of its own: others would load it for nothing.
-const ALONE: usize = 16 * 1024;
-/// The same of what only one border needs, which joins a file that is loaded there anyway.
-const OWN: usize = 64 * 1024;
-
-/// What the splitter calls a piece that one border needs begins with this; the border's name follows.
-const OWNED: &str = "split_";
-
-/// The file of what is left.
-const SHARED: &str = "shared";
 
 /// What loads a file that lies beside the page or in it, and that hosts may call something else than wasm.
 const FILE: &str = "
@@ -56,16 +46,16 @@ pub(crate) fn run(folder: &Path, needs: &Needs) -> Result<Borders> {
         let file = folder.join(format!("{piece}.wasm"));
         std::fs::read(&file).with_context(|| format!("could not read {}", file.display()))
     };
-    let mut pieces = Vec::new();
+    let (mut pieces, mut contents) = (Vec::new(), BTreeMap::new());
     for (piece, readers) in readers(needs) {
         let bytes = read(piece)?;
-        pieces.push((Piece { name: piece, readers, size: bytes.len() }, bytes));
+        pieces.push(Piece { name: piece, readers, size: bytes.len() });
+        contents.insert(piece, bytes);
     }
-    let files = files(pieces.iter().map(|(piece, _)| piece));
+    let files = files(&pieces);
     let mut of = BTreeMap::new();
     for (file, names) in &files {
-        let of_file = pieces.iter().filter(|(piece, _)| names.contains(&piece.name));
-        let bytes: Vec<Vec<u8>> = of_file.map(|(_, bytes)| bytes.clone()).collect();
+        let bytes: Vec<Vec<u8>> = names.iter().filter_map(|name| contents.remove(name)).collect();
         let joined = join(&bytes)?;
         for name in names {
             of.insert(*name, file.as_str());
@@ -86,13 +76,6 @@ pub(crate) fn run(folder: &Path, needs: &Needs) -> Result<Borders> {
     Ok(borders)
 }
 
-/// What some borders need, and no other.
-struct Piece<'a> {
-    name: &'a str,
-    readers: BTreeSet<&'a str>,
-    size: usize,
-}
-
 /// The pieces with their readers.
 fn readers(needs: &Needs) -> BTreeMap<&str, BTreeSet<&str>> {
     let mut readers: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
@@ -102,32 +85,6 @@ fn readers(needs: &Needs) -> BTreeMap<&str, BTreeSet<&str>> {
         }
     }
     readers
-}
-
-/// Which pieces go into which file: a large one alone, a small one to that which the fewest others load besides its own
-/// readers, or to what everybody shares.
-fn files<'a>(pieces: impl Iterator<Item = &'a Piece<'a>>) -> BTreeMap<String, Vec<&'a str>> {
-    let mut pieces: Vec<&Piece<'_>> = pieces.collect();
-    pieces.sort_by_key(|piece| (std::cmp::Reverse(piece.size), piece.name));
-    let is_large = |piece: &Piece<'_>| piece.size > if piece.readers.len() == 1 { OWN } else { ALONE };
-    let mut files: BTreeMap<String, Vec<&str>> = BTreeMap::new();
-    for piece in &pieces {
-        let fitting = pieces.iter().filter(|file| is_large(file) && file.readers.is_superset(&piece.readers));
-        let file = fitting.min_by_key(|file| file.readers.len()).map(|file| file.name);
-        // What one border needs is nobody else's business.
-        let otherwise = if piece.readers.len() == 1 { piece.name } else { SHARED };
-        files.entry(file.unwrap_or(otherwise).to_owned()).or_default().push(piece.name);
-    }
-    // A file has the name of a border, such as `paxos`, if only that loads it, and what follows it: `paxos_asked`.
-    let is_of = |border: &str, file: &str| {
-        let mut readers = pieces.iter().filter(|piece| piece.name == file).flat_map(|piece| &piece.readers);
-        readers.all(|reader| reader.starts_with(border))
-    };
-    let named = |(file, names): (String, Vec<&'a str>)| {
-        let own = names.iter().find(|name| name.strip_prefix(OWNED).is_some_and(|border| is_of(border, &file)));
-        (own.map_or(file, |own| (*own).to_owned()), names)
-    };
-    files.into_iter().map(named).collect()
 }
 
 /// The link script with other files: what it imports and how it remembers stays, how it loads is ours.
@@ -165,24 +122,6 @@ mod tests {
             ("paxos".to_owned(), of(&["chunk_1", "chunk_2", "chunk_3", "split_paxos"])),
             ("paxos_asked".to_owned(), of(&["chunk_1", "chunk_2", "chunk_3"])),
         ])
-    }
-
-    #[test]
-    fn small_pieces_go_where_the_fewest_load_them_for_nothing() {
-        let needs = needs();
-        let size = |name: &str| match name {
-            "chunk_2" => ALONE + 1,
-            "split_abd" => OWN + 1,
-            _ => 9,
-        };
-        let piece = |(name, readers)| Piece { name, readers, size: size(name) };
-        let pieces: Vec<Piece<'_>> = readers(&needs).into_iter().map(piece).collect();
-        let expected = [
-            (SHARED.to_owned(), vec!["chunk_1"]),
-            ("split_abd".to_owned(), vec!["split_abd"]),
-            ("split_paxos".to_owned(), vec!["chunk_2", "chunk_3", "split_paxos"]),
-        ];
-        assert_eq!(files(pieces.iter()), BTreeMap::from(expected));
     }
 
     #[test]

@@ -8,7 +8,8 @@ use anyhow::{Result, ensure};
 use crate::arguments::Profile;
 use crate::browsers::{self, Browsers};
 use crate::build;
-use crate::later_loads::LaterLoads;
+use crate::grouping::{ASKED, TOOLS};
+use crate::later_loads::{LaterLoads, Load};
 use crate::process;
 use crate::progress;
 use crate::repository;
@@ -20,8 +21,8 @@ use crate::workspace::{self, Package};
 const FIRST_LOAD_BROTLI_BYTES_MAX: usize = 300_000;
 /// What every visitor downloads after that, unasked.
 const TOOLS_BROTLI_BYTES_MAX: usize = 200_000;
-/// What it may cost until a run of any protocol plays, as in an embed.
-const OPENED_BROTLI_BYTES_MAX: usize = 450_000;
+/// The same of all that comes when a protocol is opened, and of each file of its answers.
+const PROTOCOL_BROTLI_BYTES_MAX: usize = 75_000;
 /// The test binary of a package that runs inside a browser.
 const WASM_TEST: &str = "wasm";
 const WASM_TARGET: &str = "--target=wasm32-unknown-unknown";
@@ -173,11 +174,11 @@ fn build_within_budget() -> Result<()> {
         "the first load is {brotli} bytes after brotli and may be {FIRST_LOAD_BROTLI_BYTES_MAX}; \
          load something later, or leave it out"
     );
-    for (border, bytes) in &later {
-        let is_protocol = later.contains_key(&format!("{border}_asked"));
+    for (border, Load { bytes, largest, .. }) in &later {
         let (bytes, most) = match border.as_str() {
-            "tools" => (*bytes, TOOLS_BROTLI_BYTES_MAX),
-            _ if is_protocol => (brotli + bytes, OPENED_BROTLI_BYTES_MAX),
+            TOOLS => (*bytes, TOOLS_BROTLI_BYTES_MAX),
+            _ if later.contains_key(&format!("{border}{ASKED}")) => (*bytes, PROTOCOL_BROTLI_BYTES_MAX),
+            _ if border.ends_with(ASKED) => (*largest, PROTOCOL_BROTLI_BYTES_MAX),
             _ => continue,
         };
         ensure!(bytes <= most, "{border} takes {bytes} bytes after brotli and may take {most}; load some of it later");

@@ -116,7 +116,7 @@ mod borders {
             Piece::Inspector => |_| Box::new(Inspector),
             Piece::Log => |_| Box::new(LogMatrix),
             Piece::Checks => |_| Box::new(Checks),
-            Piece::Curve => |_| Box::<CurveAbove>::default(),
+            Piece::Curve => |_| Box::new(CurveAbove),
             // Those that have a file of their own are made there.
             Piece::Announcer
             | Piece::Dialogs

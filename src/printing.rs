@@ -7,7 +7,7 @@ use crate::words::{Names, milliseconds, text};
 use consistory_scene::Text;
 use consistory_session::Session;
 use consistory_session::export::Wording;
-use consistory_session::picture::{self, Colours};
+use consistory_session::still::{self, Colours};
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement};
@@ -108,5 +108,5 @@ fn still(store: &Store, session: &dyn Session, colours: &Colours) -> String {
     let language = store.settings().language;
     let name = |id| names.iter().find(|(of, _)| *of == id).map(|(_, name)| name.clone()).unwrap_or_default();
     let wording = Wording { sentence: &|of: &Text| text(language, names, of), name: &name };
-    picture::stage(&scene, session.now(), &wording, colours)
+    still::stage(&scene, session.now(), &wording, colours)
 }

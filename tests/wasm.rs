@@ -27,7 +27,6 @@ mod stage {
     pub(crate) mod geometry;
     pub(crate) mod painter;
     pub(crate) mod palette;
-    pub(crate) mod route;
     pub(crate) mod seats;
     pub(crate) mod variant;
 }
@@ -49,6 +48,7 @@ fn card(number: u16) -> Card {
         badge: Text::plain("term 1"),
         timer: Some(timer),
         dots: None,
+        gauge: None,
         strip: None,
         fields: Vec::new(),
         health: Health::default(),

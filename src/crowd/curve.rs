@@ -1,29 +1,18 @@
 //! What a protocol counts, as a curve above the timeline: solid is this run, dashed is theory.
 
-use crate::clock;
-use crate::listeners::Subscription;
-use crate::panels::{percent, share, span};
-use crate::part::{Page, Part, Reads, Seen};
+use crate::panels::{cursor, share, span};
+use crate::part::{Page, Part, Reads};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Curve, Text};
 use consistory_session::Topics;
-use std::cell::Cell;
 use std::fmt::Write;
-use std::rc::Rc;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The height of the drawing, in its own units; it is as wide as 100,000 of them.
 const HEIGHT: u64 = 1_000;
 
 /// The curve above the timeline; nothing where a protocol counts nothing.
-#[derive(Default)]
-pub(crate) struct CurveAbove {
-    cursor: NodeRef,
-    span: Rc<Cell<Time>>,
-    placed: Seen<Time>,
-    mounted: Option<Subscription>,
-}
+pub(crate) struct CurveAbove;
 
 impl Part for CurveAbove {
     fn reads(&self) -> Reads {
@@ -34,7 +23,7 @@ impl Part for CurveAbove {
         let (curve, until, now) = page.read(|session| (session.curve(), session.timeline().until, session.now()));
         let Some(curve) = curve else { return Html::default() };
         let span = span(until);
-        self.span.set(span);
+        let (class, style) = cursor(page, "curve-cursor", span);
         let said = page.text(&counted(&curve, now));
         let theory = curve.theory.iter().copied().take_while(|(time, _)| *time <= span);
         html! {
@@ -49,18 +38,8 @@ impl Part for CurveAbove {
                     <path class="curve-theory" d={path(&curve, theory, span, false)} />
                     <path class="curve-run" d={path(&curve, curve.measured.iter().copied().chain([last(&curve, until)]), span, true)} />
                 </svg>
-                <div ref={&self.cursor} class="curve-cursor" aria-hidden="true"></div>
+                <div {class} ~style={style} aria-hidden="true"></div>
             </figure>
-        }
-    }
-
-    fn drawn(&mut self, page: &Page) {
-        if self.mounted.is_none() {
-            let (cursor, span) = (self.cursor.clone(), self.span.clone());
-            self.mounted = Some(clock::subscribe(page, Rc::new(move |now| place(&cursor, now, span.get()))));
-        }
-        if self.placed.is_new(self.span.get()) {
-            place(&self.cursor, page.read(|session| session.now()), self.span.get());
         }
     }
 }
@@ -71,13 +50,6 @@ pub(crate) fn counted(curve: &Curve, now: Time) -> Text {
     let count = |of: u32| Arg::Number(i64::from(of));
     let said = Text::key("crowd.curve").with("what", Arg::Text(Box::new(curve.says.clone())));
     said.with("count", count(reached)).with("total", count(curve.of))
-}
-
-fn place(cursor: &NodeRef, now: Time, span: Time) {
-    if let Some(element) = cursor.cast::<HtmlElement>() {
-        // The property is valid, and so is the value.
-        let _ = element.style().set_property("transform", &format!("translateX({})", percent(share(now, span))));
-    }
 }
 
 /// The last number goes on as far as the run is known.

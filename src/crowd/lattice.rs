@@ -1,15 +1,15 @@
 //! Where the nodes of a crowd stand: row by row in a square, in tens with a gap between them, as much of it as is in view.
 
 use consistory_kernel::ProcessId;
-use consistory_scene::crowd_row;
 use consistory_scene::layout::Point;
+use consistory_scene::{Rect, crowd_row};
 
 /// So many columns stand together.
 const TEN: u32 = 10;
 /// The gap after ten, as a part of a cell.
 const GAP: f64 = 0.6;
 /// At least so many nodes in a row are in view.
-const LEAST: f64 = 4.0;
+const LEAST: f64 = 3.2;
 
 /// The part of the crowd that is in view, in cells: its left top corner, and how many there are in a row.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -38,6 +38,11 @@ impl Lattice {
         Self { nodes: u32::from(nodes), side, length, lens: lens.unwrap_or(whole) }
     }
 
+    /// How many nodes there are.
+    pub(crate) fn nodes(&self) -> usize {
+        self.nodes as usize
+    }
+
     /// How many nodes stand in a row.
     pub(crate) fn row(&self) -> u32 {
         self.side
@@ -63,6 +68,34 @@ impl Lattice {
         let node = u32::from(node.0);
         let at = |number: u32, from: f64| (offset(number) - from) * self.cell();
         Point { x: at(node % self.side, self.lens.corner.x), y: at(node / self.side, self.lens.corner.y) }
+    }
+
+    /// The middle of that cell.
+    pub(crate) fn middle_of(&self, node: ProcessId) -> Point {
+        let Point { x, y } = self.place(node);
+        Point { x: x + self.cell() / 2.0, y: y + self.cell() / 2.0 }
+    }
+
+    /// So many times as near: to a node that is in view, which then stays where it is, else to the middle.
+    pub(crate) fn zoomed_to(&self, factor: f64, node: Option<ProcessId>) -> Option<Lens> {
+        let is_in_view = |at: &Point| [at.x, at.y].iter().all(|at| (0.0..self.length).contains(at));
+        self.zoomed(factor, node.map(|node| self.middle_of(node)).filter(is_in_view).unwrap_or_else(|| self.middle()))
+    }
+
+    /// The square of everybody in pixels; from near most of it is out of view.
+    pub(crate) fn whole(&self) -> Rect {
+        let (Point { x, y }, side) = (self.place(ProcessId(0)), extent(self.side) * self.cell());
+        Rect::of(x, y, side, side)
+    }
+
+    /// The nodes of which something is in view.
+    pub(crate) fn in_view(&self) -> impl Iterator<Item = ProcessId> {
+        let stretch = |from: f64| {
+            number_at(from).unwrap_or(0)..=number_at(from + self.lens.across).unwrap_or(0).min(self.side - 1)
+        };
+        let row = move |row: u32| stretch(self.lens.corner.x).map(move |column| row * self.side + column);
+        let nodes = stretch(self.lens.corner.y).flat_map(row).filter(|node| *node < self.nodes);
+        nodes.filter_map(|node| u16::try_from(node).ok().map(ProcessId))
     }
 
     /// The node at a place in pixels.
@@ -153,6 +186,13 @@ mod tests {
                 assert_eq!(lattice.node_at(Point { x: x + half, y: y + half }), expected, "{node} of {nodes}");
             }
         }
+    }
+
+    #[test]
+    fn who_is_partly_in_view_is_in_view() {
+        let near = Lattice::new(10_000, 560.0, Some(Lens { corner: Point { x: 3.5, y: 5.2 }, across: 1.6 }));
+        assert_eq!(near.in_view().map(|id| id.0).collect::<Vec<_>>(), [503, 504, 505, 603, 604, 605]);
+        assert_eq!(Lattice::new(65, 90.0, None).in_view().count(), 65);
     }
 
     #[test]

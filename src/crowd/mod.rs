@@ -4,15 +4,16 @@
 mod beside;
 mod curve;
 mod lattice;
+mod layers;
 mod paint;
 
 pub(crate) use curve::{CurveAbove, counted};
 
 use crate::clock;
 use crate::listeners::Subscription;
-use crate::measure::Measure;
+use crate::measure::{Measure, magnification};
 use crate::panels::button;
-use crate::part::{Kept, Page, Part, Reads, Seen, State, class, when};
+use crate::part::{Kept, Page, Part, Reads, Seen, State, class, truth, when};
 use crate::settings::Theme;
 use crate::stage::palette::Palette;
 use crate::stage::{Tenths, mouse_place, on_media_changes};
@@ -38,6 +39,8 @@ const NEARER: f64 = 1.5;
 const MUCH_NEARER: f64 = 4.0;
 /// A pointer that has moved so many pixels drags.
 const DRAGS: f64 = 5.0;
+/// The side on which the overview is painted, in pixels; it is shown smaller.
+const OVERVIEW: f64 = 320.0;
 /// Of a long way so many stations are drawn.
 const STATIONS: usize = 40;
 
@@ -45,11 +48,15 @@ const STATIONS: usize = 40;
 pub(crate) struct CrowdStage {
     room: NodeRef,
     square: NodeRef,
-    canvas: NodeRef,
+    /// Of the signs, and of the overview.
+    easels: [Easel; 2],
+    shows_flows: State<bool>,
+    scale: Kept<(i32, i32), f64>,
+    /// The selection that was brought into view.
+    followed: Seen<Option<ProcessId>>,
     size: State<(i32, i32)>,
     lens: State<Option<Lens>>,
     shown: Shown,
-    painter: Rc<RefCell<Option<Painter>>>,
     lattice: Rc<Cell<Option<Lattice>>>,
     /// The pointers that are down.
     fingers: Rc<RefCell<Vec<Finger>>>,
@@ -96,11 +103,13 @@ impl CrowdStage {
         Self {
             room: NodeRef::default(),
             square: NodeRef::default(),
-            canvas: NodeRef::default(),
+            easels: Default::default(),
+            shows_flows: page.state(false),
+            scale: Kept::default(),
+            followed: Seen::default(),
             size: page.state((0, 0)),
             lens: page.state(None),
             shown: Shown { aspect: page.state(0), kept: Rc::default() },
-            painter: Rc::default(),
             lattice: Rc::default(),
             fingers: Rc::default(),
             coloured: Seen::default(),
@@ -111,19 +120,22 @@ impl CrowdStage {
 
     fn mount(&self, page: &Page) -> (Option<Measure>, Subscription, Vec<EventListener>) {
         let recolour = {
-            let (store, painter, canvas) = (page.store().clone(), self.painter.clone(), self.canvas.clone());
+            let (store, easels) = (page.store().clone(), self.easels.clone());
             move || {
-                recolour(&painter, &canvas);
+                easels.iter().for_each(Easel::recolour);
                 store.clock().moved(&store);
             }
         };
-        let (store, painter, lattice) = (page.store().clone(), self.painter.clone(), self.lattice.clone());
+        let (store, [signs, overview], lattice) = (page.store().clone(), self.easels.clone(), self.lattice.clone());
         let shown = self.shown.clone();
         let paint = move |_| {
-            let density = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
-            if let (Some(lattice), Some(painter)) = (lattice.get(), painter.borrow_mut().as_mut()) {
-                shown.with(&store, |crowd| painter.paint(crowd, &lattice, density));
-            }
+            let Some(lattice) = lattice.get() else { return };
+            shown.with(&store, |crowd| {
+                signs.paint(crowd, &lattice);
+                if !lattice.is_whole() {
+                    overview.paint(crowd, &Lattice::new(crowd.nodes.len(), OVERVIEW, None));
+                }
+            });
         };
         let frames = clock::subscribe(page, Rc::new(paint));
         (Measure::of(&self.room, &self.size), frames, on_media_changes(&Rc::new(recolour)))
@@ -140,10 +152,7 @@ impl CrowdStage {
     fn marks(page: &Page, lattice: &Lattice) -> Html {
         let Some(id) = selected(page) else { return Html::default() };
         let half = lattice.cell() / 2.0;
-        let middle = |id| {
-            let Point { x, y } = lattice.place(id);
-            Point { x: x + half, y: y + half }
-        };
+        let middle = |id| lattice.middle_of(id);
         let thread = page.read(|session| session.thread(id));
         let thread = &thread[thread.len().saturating_sub(STATIONS)..];
         let points: Vec<String> = thread
@@ -232,11 +241,11 @@ impl CrowdStage {
         })
     }
 
-    fn come_nearer(&self) -> Callback<MouseEvent> {
-        let (lattice, lens) = (self.lattice.clone(), self.lens.clone());
+    fn come_nearer(&self, page: &Page) -> Callback<MouseEvent> {
+        let (store, lattice, lens) = (page.store().clone(), self.lattice.clone(), self.lens.clone());
         Callback::from(move |_| {
             if let Some(of) = lattice.get() {
-                lens.set(of.zoomed(MUCH_NEARER, of.middle()));
+                lens.set(of.zoomed_to(MUCH_NEARER, selected(&store)));
             }
         })
     }
@@ -262,7 +271,7 @@ impl CrowdStage {
                 "Home" => 0,
                 "End" => last,
                 key @ ("+" | "=" | "-") => {
-                    lens.set(of.zoomed(if key == "-" { 1.0 / NEARER } else { NEARER }, of.middle()));
+                    lens.set(of.zoomed_to(if key == "-" { 1.0 / NEARER } else { NEARER }, selected(&store)));
                     event.prevent_default();
                     return;
                 }
@@ -271,9 +280,6 @@ impl CrowdStage {
             event.prevent_default();
             event.stop_propagation();
             let id = ProcessId(u16::try_from(next.min(last).max(0)).unwrap_or(0));
-            if !of.is_whole() {
-                lens.set(of.showing(id));
-            }
             select(&store, Some(id));
         })
     }
@@ -295,6 +301,11 @@ impl Part for CrowdStage {
         let now = selected(page);
         let count = i64::try_from(crowd.nodes.len()).unwrap_or(i64::MAX);
         let is_near = lattice.is_some_and(|lattice| !lattice.is_whole());
+        let scale = *self.scale.get(self.size.get(), |_| magnification());
+        let cards = lattice.and_then(|lattice| layers::cards(page, &lattice, scale));
+        let has_cards = cards.is_some();
+        let (flows, shows_flows) = (self.shows_flows.clone(), self.shows_flows.get());
+        let switch = Callback::from(move |_| flows.set(!flows.get()));
         html! {
             <div class="crowd">
                 <div class="crowd-room" ref={&self.room}>
@@ -316,10 +327,22 @@ impl Part for CrowdStage {
                         onwheel={self.on_wheel()}
                         onkeydown={self.on_key(page, crowd.nodes.len())}
                     >
-                        <canvas ref={&self.canvas} class="crowd-canvas" aria-hidden="true"></canvas>
+                        <canvas ref={&self.easels[0].canvas} class="crowd-canvas" hidden={has_cards} aria-hidden="true"></canvas>
                         if let Some(lattice) = &lattice {
-                            <svg class="crowd-marks" aria-hidden="true" focusable="false">{ Self::marks(page, lattice) }</svg>
+                            <svg class="crowd-marks" aria-hidden="true" focusable="false">
+                                if shows_flows {
+                                    { layers::flows(&scene.traffic, lattice) }
+                                }
+                                if !has_cards {
+                                    { Self::marks(page, lattice) }
+                                }
+                            </svg>
                         }
+                        <div class="crowd-cards" aria-hidden="true">{ cards.unwrap_or_default() }</div>
+                        <div class="crowd-overview" hidden={!is_near} aria-hidden="true">
+                            <canvas ref={&self.easels[1].canvas} class="crowd-canvas"></canvas>
+                            <span ~style={lattice.as_ref().map(layers::frame).unwrap_or_default()}></span>
+                        </div>
                     </div>
                 </div>
                 <div class="crowd-side">
@@ -327,11 +350,17 @@ impl Part for CrowdStage {
                     { self.shown.with(page, |crowd| legend(page, crowd)).unwrap_or_default() }
                     { find(page, crowd.nodes.len()) }
                     <div class="crowd-zoom">
-                        { button(page, "button button-small", "crowd.nearer", self.come_nearer()) }
+                        { button(page, "button button-small", "crowd.nearer", self.come_nearer(page)) }
                         if is_near {
                             { button(page, "button button-small", "crowd.all", self.show_all()) }
                         }
+                        <button type="button" class="button button-small" aria-pressed={truth(shows_flows)} onclick={switch}>
+                            { page.word("crowd.flows") }
+                        </button>
                     </div>
+                    if shows_flows {
+                        <p class="note">{ page.text(&layers::flows_say(&scene.traffic)) }</p>
+                    }
                     { clients(page, &scene) }
                 </div>
             </div>
@@ -350,22 +379,44 @@ impl Part for CrowdStage {
         if self.mounted.is_none() {
             self.mounted = Some(self.mount(page));
         }
-        if self.coloured.is_new(page.settings().theme) || self.painter.borrow().is_none() {
-            recolour(&self.painter, &self.canvas);
+        if self.coloured.is_new(page.settings().theme) || self.easels[0].painter.borrow().is_none() {
+            self.easels.iter().for_each(Easel::recolour);
+        }
+        if self.followed.is_new(selected(page))
+            && self.lens.get().is_some()
+            && let (Some(id), Some(lattice)) = (selected(page), self.lattice.get())
+            && id.index() < lattice.nodes()
+        {
+            self.lens.set(lattice.showing(id));
         }
         page.clock().moved(page);
     }
 }
 
-/// Gives the painter the colours of the page as it is now; at first there is none.
-fn recolour(painter: &RefCell<Option<Painter>>, canvas: &NodeRef) {
-    if let Some(canvas) = canvas.cast::<HtmlCanvasElement>()
-        && let Some(window) = web_sys::window()
-    {
-        let palette = Palette::read(&window, &canvas);
-        match &mut *painter.borrow_mut() {
-            Some(painter) => painter.recolour(palette),
-            none => *none = Painter::new(canvas, palette),
+/// A canvas, and its painter once it is there. Clones are the same.
+#[derive(Clone, Default)]
+struct Easel {
+    canvas: NodeRef,
+    painter: Rc<RefCell<Option<Painter>>>,
+}
+
+impl Easel {
+    /// Gives the painter the colours of the page as it is now; at first there is none.
+    fn recolour(&self) {
+        if let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>()
+            && let Some(window) = web_sys::window()
+        {
+            let palette = Palette::read(&window, &canvas);
+            match &mut *self.painter.borrow_mut() {
+                Some(painter) => painter.recolour(palette),
+                none => *none = Painter::new(canvas, palette),
+            }
+        }
+    }
+
+    fn paint(&self, crowd: &Crowd, lattice: &Lattice) {
+        if let Some(painter) = self.painter.borrow_mut().as_mut() {
+            painter.paint(crowd, lattice, web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()));
         }
     }
 }

@@ -84,24 +84,21 @@ impl Painter {
             let _ = self.context.put_image_data(&picture, 0.0, 0.0);
         }
         if lattice.cell() >= NAMED {
-            self.write_names(crowd, lattice, density);
+            self.write_names(lattice, density);
         }
     }
 
-    fn write_names(&self, crowd: &Crowd, lattice: &Lattice, density: f64) {
+    fn write_names(&self, lattice: &Lattice, density: f64) {
         let ink: &Ink = self.context.unchecked_ref();
         self.context.set_font(&format!("{}px {}", (density * 10.5).round(), self.palette.font));
         self.context.set_text_align("center");
         self.context.set_text_baseline("middle");
         ink.set_fill(&self.palette.ink);
         let cell = lattice.cell();
-        for node in (0..u16::try_from(crowd.nodes.len()).unwrap_or(u16::MAX)).map(ProcessId) {
+        for node in lattice.in_view() {
             let Point { x, y } = lattice.place(node);
-            let is_inside = |at: f64| at > -cell && at < lattice.length;
-            if is_inside(x) && is_inside(y) {
-                let name = JsValue::from_str(&in_crowd(node));
-                ink.write(&name, (x + cell * 0.46) * density, (y + cell * (ABOVE + 0.12)) * density);
-            }
+            let name = JsValue::from_str(&in_crowd(node));
+            ink.write(&name, (x + cell * 0.46) * density, (y + cell * (ABOVE + 0.12)) * density);
         }
     }
 

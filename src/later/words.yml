@@ -23,6 +23,14 @@ caption.goal: { en: "Goal: %{name}", zh: "目标：%{name}" }
 caption.reached: { en: "Goal reached: %{name}", zh: "目标达成：%{name}" }
 caption.unknown: { en: "There is no goal “%{goal}” in this run. There are: %{known}.", zh: "此次模拟没有名为“%{goal}”的目标。可用的有：%{known}。" }
 
+board.caption: { en: "What each node holds", zh: "各节点持有的内容" }
+board.empty: { en: "Nothing has been written here yet.", zh: "这里还没有写入任何内容。" }
+board.more-columns: { en: "Columns left out: %{count}.", zh: "未列出的列：%{count} 个。" }
+board.more-rows: { en: "Nodes left out: %{count}.", zh: "未列出的节点：%{count} 个。" }
+crowd.counted: { en: "Messages between the nodes of a crowd are counted, not listed:", zh: "节点众多时，节点之间的消息只计数，不逐条列出：" }
+crowd.flows: { en: "Flows", zh: "消息流" }
+crowd.flows-say: { en: "Messages in flight: %{count}. Arrows show them from ninth to ninth, the widest %{most}; numbers count those that stay inside.", zh: "在途消息：%{count} 条。箭头表示九个区域之间的消息，最粗的为 %{most} 条；数字是区域内部的消息数。" }
+crowd.sampled: { en: "Shown: %{shown} of %{total} nodes, those that clients ask and some that do not run. Select a node to add the way on which it has heard.", zh: "仅显示 %{total} 个节点中的 %{shown} 个：客户端所询问的节点，以及部分未运行的节点。选中一个节点，可加入它获知消息的路径。" }
 crowd.aspect: { en: "Colours", zh: "颜色" }
 crowd.all: { en: "Show all", zh: "显示全部" }
 crowd.curve: { en: "%{what}: %{count} of %{total}", zh: "%{what}：%{total} 个中有 %{count} 个" }
@@ -492,6 +500,8 @@ legend.absent: { en: "Takes part no longer; a new node can join in its place.", 
 legend.crashed: { en: "Crashed: what was not on its disk is lost.", zh: "已崩溃：未落盘的内容已丢失。" }
 legend.cut: { en: "A cut link; with an arrow, it is cut only in that direction.", zh: "被切断的链路；带箭头时只切断该方向。" }
 legend.doomed: { en: "Will be lost before it arrives.", zh: "将在到达之前丢失。" }
+legend.gauge: { en: "How busy a node is; the tick is its limit. %{says}", zh: "节点的繁忙程度；刻度是它的上限。%{says}" }
+legend.key-ring: { en: "The ring of hashes. A dot is a key, a small circle the place of a node. A key belongs to the nodes that follow it clockwise.", zh: "哈希环。圆点是键，小圆圈是节点的位置。键属于沿顺时针方向紧随其后的节点。" }
 legend.dots: { en: "Votes or answers so far; at the line there are enough.", zh: "目前得到的票或答复；到竖线处即足够。" }
 legend.failed: { en: "It never took effect.", zh: "从未生效。" }
 legend.flapping: { en: "A link that comes and goes.", zh: "时断时通的链路。" }

@@ -1,5 +1,6 @@
 //! The log matrix: a row per node, a column per index, and what the leader knows of each follower.
 
+use super::board::board;
 use super::pieces::{empty, line_button};
 use super::tone_class;
 use crate::part::{Page, Part, Reads, class, when};
@@ -123,7 +124,7 @@ pub(super) fn legend(kind: LogKind) -> &'static [(&'static str, &'static str)] {
     }
 }
 
-/// The logs of all nodes side by side.
+/// The logs of all nodes side by side, and what else they hold.
 pub(crate) struct LogMatrix;
 
 impl Part for LogMatrix {
@@ -132,23 +133,28 @@ impl Part for LogMatrix {
     }
 
     fn draw(&mut self, page: &Page) -> Html {
-        let Some(matrix) = page.read(|session| session.matrix()) else {
+        let (matrix, held) = page.read(|session| (session.matrix(), session.board()));
+        if matrix.is_none() && held.is_none() {
             return empty(page, "matrix.none");
-        };
-        if matrix.rows.iter().all(|row| row.cells.is_empty()) {
-            return empty(page, "matrix.empty");
         }
-        html! {
-            <>
-                <div class="scroll-x" tabindex="0" role="region" aria-label={page.word("matrix.caption")}>
-                    { table(page, &matrix) }
-                </div>
-                <ul class="legend">
-                    for (class, word) in legend(matrix.kind).iter().copied() {
-                        <li key={word}><span {class} aria-hidden="true"></span>{ page.word(word) }</li>
-                    }
-                </ul>
-            </>
-        }
+        matrix.iter().map(|matrix| logs(page, matrix)).chain(held.iter().map(|held| board(page, held))).collect()
+    }
+}
+
+fn logs(page: &Page, matrix: &Matrix) -> Html {
+    if matrix.rows.iter().all(|row| row.cells.is_empty()) {
+        return empty(page, "matrix.empty");
+    }
+    html! {
+        <>
+            <div class="scroll-x" tabindex="0" role="region" aria-label={page.word("matrix.caption")}>
+                { table(page, matrix) }
+            </div>
+            <ul class="legend">
+                for (class, word) in legend(matrix.kind).iter().copied() {
+                    <li key={word}><span {class} aria-hidden="true"></span>{ page.word(word) }</li>
+                }
+            </ul>
+        </>
     }
 }

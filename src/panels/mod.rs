@@ -3,6 +3,7 @@
 //! A panel reads the session, formats, and forwards what the reader does as a command; it decides nothing.
 
 mod action;
+mod board;
 mod checks;
 mod compare;
 mod diagram;
@@ -51,7 +52,7 @@ pub(crate) use rules::Rules;
 pub(crate) use sheet::BottomSheet;
 pub(crate) use start::Start;
 pub(crate) use story::Story;
-pub(crate) use timeline::{percent, share, span, timeline_bar};
+pub(crate) use timeline::{cursor, share, span, timeline_bar};
 pub(crate) use why::Answers;
 
 use consistory_scene::Tone;

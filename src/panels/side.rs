@@ -14,12 +14,12 @@ const VIEWS: [Panel; 7] =
     [Panel::Log, Panel::Diagram, Panel::Messages, Panel::History, Panel::Rules, Panel::Compare, Panel::Dials];
 
 /// The visible name of a panel.
-fn panel_word(panel: Panel) -> &'static str {
+fn panel_word(page: &Page, panel: Panel) -> &'static str {
     match panel {
         Panel::Story => "panel.story",
         Panel::Feed => "panel.events",
         Panel::Inspector => "panel.inspector",
-        Panel::Log => "panel.log",
+        Panel::Log => page.read(|session| session.held()).unwrap_or("panel.log"),
         Panel::Diagram => "panel.diagram",
         Panel::Messages => "panel.messages",
         Panel::History => "panel.history",
@@ -58,7 +58,7 @@ pub(crate) fn panel_tabs(
     let panel = page.look(|view| view.panel);
     // Panels that have a place of their own leave the tabs as they were at first.
     let selected = panels.iter().position(|tab| *tab == panel).unwrap_or(0);
-    let titles = panels.iter().map(|tab| page.word(panel_word(*tab))).collect();
+    let titles = panels.iter().map(|tab| page.word(panel_word(page, *tab))).collect();
     let store = page.store().clone();
     let on_select = Callback::from(move |position: usize| {
         if let Some(panel) = panels.get(position) {

@@ -24,9 +24,6 @@ extern "C" {
     pub(crate) fn write(this: &Ink, text: &JsValue, x: f64, y: f64);
 }
 
-/// Corners of a hexagon on the unit circle.
-const HEXAGON: [(f64, f64); 6] = [(1.0, 0.0), (0.5, 0.866), (-0.5, 0.866), (-1.0, 0.0), (-0.5, -0.866), (0.5, -0.866)];
-
 /// Makes what follows be measured in CSS pixels, whatever was set before.
 pub(crate) fn magnify(context: &CanvasRenderingContext2d, density: f64) {
     // They fail only for numbers that are none.
@@ -36,21 +33,9 @@ pub(crate) fn magnify(context: &CanvasRenderingContext2d, density: f64) {
 
 /// Adds the outline of a glyph to the path.
 pub(crate) fn outline(context: &CanvasRenderingContext2d, shape: Shape, x: f64, y: f64, radius: f64) {
-    match shape {
-        Shape::Circle => circle(context, x, y, radius),
-        Shape::Square => {
-            let half = radius * 0.88;
-            context.rect(x - half, y - half, 2.0 * half, 2.0 * half);
-        }
-        Shape::Diamond => {
-            let reach = radius * 1.2;
-            polygon(context, &[(0.0, -1.0), (1.0, 0.0), (0.0, 1.0), (-1.0, 0.0)], x, y, reach);
-        }
-        Shape::Triangle => {
-            let reach = radius * 1.3;
-            polygon(context, &[(0.0, -1.0), (0.95, 0.66), (-0.95, 0.66)], x, y, reach);
-        }
-        Shape::Hexagon => polygon(context, &HEXAGON, x, y, radius * 1.08),
+    match shape.corners() {
+        [] => circle(context, x, y, radius),
+        corners => polygon(context, corners, x, y, radius),
     }
 }
 

@@ -1,6 +1,6 @@
 //! A node's card.
 
-use super::geometry::Rect;
+use super::geometry::style_of;
 use super::variant::{Cells, Variant};
 use crate::keys;
 use crate::panels::tone_class;
@@ -8,7 +8,7 @@ use crate::part::{Page, class, when};
 use crate::store::Store;
 use crate::words::letters;
 use consistory_kernel::ProcessId;
-use consistory_scene::{Arg, Card, Cell, Dots, Emphasis, Health, Status, Strip, Text};
+use consistory_scene::{Arg, Card, Cell, Dots, Emphasis, Gauge, Health, Holds, Rect, Status, Strip, Text};
 use consistory_session::{Disk, EditCommand};
 use web_sys::Element;
 use yew::prelude::*;
@@ -35,6 +35,39 @@ pub(crate) struct Shown {
 /// A node as a card, with its buttons, the last of which opens the menu of everything else that can be done to it.
 pub(crate) fn node_card(page: &Page, card: &Card, shown: &Shown, on_more: &OnMore) -> Html {
     let Shown { rect, variant, .. } = shown;
+    let (look, face) = face(page, card, *variant);
+    let class = class(&[
+        &look,
+        when(shown.selected, "card-selected"),
+        page.lit_process(card.id),
+        when(shown.dragged, "card-dragged"),
+    ]);
+    let place = class_of_actions(*rect, shown.room);
+    html! {
+        <article
+            key={card.id.0}
+            {class}
+            ~style={style_of(*rect)}
+            data-process={card.id.0.to_string()}
+            tabindex={if shown.reachable { "0" } else { "-1" }}
+            aria-label={summary(page, card)}
+        >
+            { face }
+            <div class={place} role="group" aria-label={page.text(&Text::key("stage.actions").with("node", Arg::Process(card.id)))}>
+                { actions(page, card.id, card.status, on_more) }
+            </div>
+        </article>
+    }
+}
+
+/// A card that is only looked at, as in the lens of a crowd.
+pub(crate) fn sketch(page: &Page, card: &Card, shown: (Rect, Variant), more: &'static str) -> Html {
+    let (look, face) = face(page, card, shown.1);
+    html! { <div key={card.id.0} class={class(&[&look, more])} ~style={style_of(shown.0)}>{ face }</div> }
+}
+
+/// The classes of a card, and what is on it.
+fn face(page: &Page, card: &Card, variant: Variant) -> (String, Html) {
     let (role, badge) = (role(page, card), page.text(&card.badge));
     // Strong roles are written in bold letters.
     let length = [&card.name, &role, &badge].into_iter().map(|words| letters(words)).sum::<u32>();
@@ -47,25 +80,14 @@ pub(crate) fn node_card(page: &Page, card: &Card, shown: &Shown, on_more: &OnMor
         tone_class(card.tone),
         emphasis_class(card.emphasis),
         status_class(card.status),
-        when(shown.selected, "card-selected"),
-        page.lit_process(card.id),
-        when(shown.dragged, "card-dragged"),
     ]);
     let has_room = match variant {
         Variant::Full | Variant::Medium | Variant::Compact => true,
         Variant::Mini => letters(&role) <= LINE_MAX && letters(&badge) <= BADGE_MAX,
         Variant::Tiny => false,
     };
-    let place = class_of_actions(*rect, shown.room);
-    html! {
-        <article
-            key={card.id.0}
-            {class}
-            ~style={rect.style()}
-            data-process={card.id.0.to_string()}
-            tabindex={if shown.reachable { "0" } else { "-1" }}
-            aria-label={summary(page, card)}
-        >
+    let face = html! {
+        <>
             <div class="card-head">
                 <span class={if card.timer.is_some() { "card-arc card-arc-on" } else { "card-arc" }} aria-hidden="true"></span>
                 <span class="card-name">{ card.name.clone() }</span>
@@ -75,7 +97,7 @@ pub(crate) fn node_card(page: &Page, card: &Card, shown: &Shown, on_more: &OnMor
                 }
             </div>
             if let Some(cells) = &card.strip {
-                { if has_room { strip(page, cells, *variant) } else { ribbon(cells) } }
+                { if has_room { strip(page, cells, variant) } else { ribbon(cells) } }
             }
             if matches!(variant, Variant::Full | Variant::Medium) {
                 { foot(page, card) }
@@ -87,11 +109,12 @@ pub(crate) fn node_card(page: &Page, card: &Card, shown: &Shown, on_more: &OnMor
                     <path d="M2 2L98 98M98 2L2 98" />
                 </svg>
             }
-            <div class={place} role="group" aria-label={page.text(&Text::key("stage.actions").with("node", Arg::Process(card.id)))}>
-                { actions(page, card.id, card.status, on_more) }
-            </div>
-        </article>
-    }
+            if let Some(bar) = &card.gauge {
+                { gauge(page, bar, when(bar.have > bar.mark, "tone-warning")) }
+            }
+        </>
+    };
+    (class, face)
 }
 
 /// How many letters of a node's name, role and badge have room beside each other; with more, the role has a line of its own.
@@ -206,7 +229,7 @@ fn status_class(status: Status) -> &'static str {
 }
 
 fn strip(page: &Page, strip: &Strip, variant: Variant) -> Html {
-    let is_empty = strip.cells.is_empty() && strip.hidden == 0;
+    let is_empty = strip.holds == Holds::Log && strip.cells.is_empty() && strip.hidden == 0;
     let before = usize::try_from(strip.hidden).unwrap_or(0);
     let skipped = strip.cells.len() - last_that_fit(strip, before, variant);
     let hidden = before + skipped;
@@ -261,7 +284,8 @@ fn count(number: usize) -> Arg {
     Arg::Number(i64::try_from(number).unwrap_or(i64::MAX))
 }
 
-fn cell(page: &Page, cell: &Cell) -> Html {
+/// A cell, with what it holds as its title.
+pub(crate) fn cell(page: &Page, cell: &Cell) -> Html {
     let class = class(&[
         "cell",
         tone_class(cell.tone),
@@ -327,11 +351,25 @@ fn skew(ppm: i32) -> String {
     if rest == 0 { format!("{sign}{percent}%") } else { format!("{sign}{percent}.{rest:04}%") }
 }
 
+/// A bar with a tick at its limit, in the tone of that class or of what is around it.
+pub(crate) fn gauge(page: &Page, gauge: &Gauge, tone: &'static str) -> Html {
+    let ([filled, tick], title) = (gauge.percents(), page.text(&gauge.says));
+    let style = format!("--filled:{filled}%;--tick:{tick}%");
+    html! { <span class={class(&["gauge", tone])} ~style={style} role="img" aria-label={title.clone()} {title}></span> }
+}
+
+/// More dots than these are a gauge.
+const DOTS_MAX: u16 = 9;
+
 /// Dots that fill toward the mark after the quorum.
 pub(crate) fn quorum(page: &Page, dots: Dots) -> Html {
     let title = Text::key("stage.dots")
         .with("have", Arg::Number(i64::from(dots.have)))
         .with("quorum", Arg::Number(i64::from(dots.quorum)));
+    if dots.total > DOTS_MAX {
+        let [have, mark, of] = [dots.have, dots.quorum, dots.total].map(u32::from);
+        return gauge(page, &Gauge { says: title, have, mark, of }, "");
+    }
     let title = page.text(&title);
     html! {
         <span class="dots" role="img" aria-label={title.clone()} {title}>

@@ -1,12 +1,12 @@
 //! A client outside the ring, with its last operations.
 
-use super::geometry::{Plan, Rect};
+use super::geometry::{Plan, style_of};
 use super::variant::Variant;
 use crate::part::{Page, class, when};
 use crate::store::{Dialog, ViewChange};
 use crate::words::{letters, milliseconds, process_name};
 use consistory_kernel::Time;
-use consistory_scene::{Arg, Client, ClientOperation, OperationState, Text};
+use consistory_scene::{Arg, Client, ClientOperation, OperationState, Rect, Text};
 use consistory_session::{EditCommand, Selection};
 use yew::prelude::*;
 
@@ -47,7 +47,7 @@ pub(crate) fn client_chip(page: &Page, client: &Client, rect: Rect, plan: &Plan,
     let does = if client.is_absent { "stage.client-joins" } else { "stage.request" };
     let sends = page.text(&Text::key(does).with("client", Arg::Plain(client.name.clone())));
     html! {
-        <section key={id.0} class={class(&["client", when(selected, "client-selected"), when(client.is_absent, "client-absent"), when(small, "client-small"), when(narrow, "client-narrow")])} ~style={rect.style()} aria-label={summary(page, client)}>
+        <section key={id.0} class={class(&["client", when(selected, "client-selected"), when(client.is_absent, "client-absent"), when(small, "client-small"), when(narrow, "client-narrow")])} ~style={style_of(rect)} aria-label={summary(page, client)}>
             <div class="client-head">
                 <button type="button" class="client-name" onclick={select} aria-pressed={selected.to_string()}>{ client.name.clone() }</button>
                 if small {

@@ -1,10 +1,11 @@
 //! The button with which a finger, which otherwise scrolls the page, draws the next line.
 
 use super::figures::Tenths;
-use super::geometry::{Plan, Rect};
+use super::geometry::Plan;
 use super::grab::Gesture;
 use crate::part::{Page, Seen, State};
 use crate::store::{Dialog, ViewChange};
+use consistory_scene::Rect;
 use consistory_scene::layout::Point;
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;

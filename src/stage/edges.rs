@@ -5,10 +5,9 @@ use super::divider::fingertip;
 use super::figures::Tenths;
 use super::geometry::Plan;
 use super::grab::Gesture;
-use super::route::Route;
 use consistory_kernel::ProcessId;
-use consistory_scene::Scene;
 use consistory_scene::layout::Point;
+use consistory_scene::{Route, Scene};
 use yew::prelude::*;
 
 /// The lowest layer of the stage: links that are cut one way or both, walls, and what a pointer draws.
@@ -19,9 +18,12 @@ pub(crate) fn edges(plan: &Plan, scene: &Scene, division: &Division, gesture: Ge
     };
     let (ring, cuts) = (plan.ring, &scene.cuts);
     let number = |value: f64| Tenths(value).to_string();
+    let keys = keys(plan, scene);
     html! {
         <svg class="edges" viewBox={format!("0 0 {} {}", Tenths(plan.width), Tenths(plan.height))} aria-hidden="true" focusable="false">
-            if plan.cards.len() > 2 && plan.is_ring && scene.links.is_empty() {
+            if let Some(keys) = keys {
+                { keys }
+            } else if plan.cards.len() > 2 && plan.is_ring && scene.links.is_empty() {
                 <ellipse key="ring" class="ring" cx={number(ring.centre.x)} cy={number(ring.centre.y)}
                     rx={number(ring.width / 2.0)} ry={number(ring.height / 2.0)} />
             }
@@ -55,6 +57,31 @@ pub(crate) fn edges(plan: &Plan, scene: &Scene, division: &Division, gesture: Ge
             { fingertip(gesture) }
         </svg>
     }
+}
+
+/// The ring of hashes: a mark for each node with a line to its card, and the keys.
+fn keys(plan: &Plan, scene: &Scene) -> Option<Html> {
+    let figure = scene.key_ring.as_ref().filter(|_| plan.is_ring)?.figure(plan.ring, plan.cards.first()?.1)?;
+    let number = |value: f64| Tenths(value).to_string();
+    let circle = |class: &'static str, Point { x, y }: Point, radius: f64| {
+        html! { <circle {class} cx={number(x)} cy={number(y)} r={number(radius)} /> }
+    };
+    let spoke = |(id, mark): &(ProcessId, Point)| Some(format!("M{}L{}", at(*mark), at(plan.rect(*id)?.centre)));
+    Some(html! {
+        <g key="keys">
+            <path class="ring" d={figure.nodes.iter().filter_map(spoke).collect::<String>()} />
+            { circle("links", figure.circle.centre, figure.circle.width / 2.0) }
+            for (_, mark) in &figure.nodes {
+                { circle("ring-node", *mark, 4.0) }
+            }
+            for mark in &figure.keys {
+                { circle("ring-key", *mark, 3.0) }
+            }
+            for (middle, name) in &figure.names {
+                <text class="ring-key" x={number(middle.x)} y={number(middle.y)}>{ (*name).to_owned() }</text>
+            }
+        </g>
+    })
 }
 
 /// From each node to its neighbours, where not everybody is everybody's.
@@ -91,7 +118,7 @@ fn cut(route: &Route, from: ProcessId, to: ProcessId, one_way: bool) -> Html {
 }
 
 /// The whole way of a link.
-fn path(route: &Route) -> String {
+pub(crate) fn path(route: &Route) -> String {
     format!("M{}Q{} {}", at(route.at(0.0)), at(route.control_between(0.0, 1.0)), at(route.at(1.0)))
 }
 
@@ -102,7 +129,8 @@ fn cross(at: Point) -> String {
     format!("M{}L{}M{}L{}", corner(left, top), corner(right, bottom), corner(right, top), corner(left, bottom))
 }
 
-fn arrow(before: Point, tip: Point) -> String {
+/// The head of an arrow.
+pub(crate) fn arrow(before: Point, tip: Point) -> String {
     const LENGTH: f64 = 9.0;
     const HALF: f64 = 4.5;
     let (x, y) = (tip.x - before.x, tip.y - before.y);

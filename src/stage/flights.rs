@@ -1,11 +1,12 @@
 //! The messages in flight as a list with buttons: what the canvas shows, said.
 
+use super::figures::Tenths;
 use super::toolbar::{message_edits, message_title};
 use crate::order::insert_by_key;
 use crate::panels::{button, empty, line_button, tone_class};
 use crate::part::{Page, Part, Reads, class, when};
 use crate::store::ViewChange;
-use crate::words::count;
+use crate::words::{count, number};
 use consistory_scene::{Arg, Fate, Flight, Shape, Sign, Text};
 use consistory_session::{Selection, Topics};
 use yew::prelude::*;
@@ -23,7 +24,7 @@ impl Part for FlightList {
 
     fn draw(&mut self, page: &Page) -> Html {
         let scene = page.read(|session| session.scene());
-        if scene.flights.is_empty() {
+        if scene.flights.is_empty() && scene.traffic.total() == 0 {
             return empty(page, "stage.no-messages");
         }
         let selection = page.look(|view| view.selection);
@@ -42,6 +43,14 @@ impl Part for FlightList {
                 </ul>
                 if more > 0 {
                     <p class="empty">{ page.text(&Text::key("stage.more-messages").with("count", count(more))) }</p>
+                }
+                if scene.traffic.total() > 0 {
+                    <p class="note">{ page.word("crowd.counted") }</p>
+                    <dl class="crowd-legend">
+                        for (name, many) in scene.traffic.kinds.iter().filter(|(_, many)| *many > 0) {
+                            <div class="crowd-row"><dt>{ *name }</dt><dd>{ number(i64::from(*many)) }</dd></div>
+                        }
+                    </dl>
                 }
             </>
         }
@@ -104,12 +113,10 @@ fn glyph(flight: &Flight) -> Html {
     }
 }
 
-fn outline(shape: Shape) -> &'static str {
-    match shape {
-        Shape::Circle => "M10 0A10 10 0 1 1 -10 0A10 10 0 1 1 10 0Z",
-        Shape::Square => "M-9 -9H9V9H-9Z",
-        Shape::Diamond => "M0 -12L12 0L0 12L-12 0Z",
-        Shape::Triangle => "M0 -12L12 9H-12Z",
-        Shape::Hexagon => "M11 0L5.5 9.5H-5.5L-11 0L-5.5 -9.5H5.5Z",
+fn outline(shape: Shape) -> String {
+    let corner = |(x, y): &(f64, f64)| format!("{} {}", Tenths(x * 9.6), Tenths(y * 9.6));
+    match shape.corners() {
+        [] => "M10 0A10 10 0 1 1 -10 0A10 10 0 1 1 10 0Z".to_owned(),
+        corners => format!("M{}Z", corners.iter().map(corner).collect::<Vec<_>>().join("L")),
     }
 }

@@ -5,77 +5,17 @@ use consistory_scene::Scene;
 use consistory_scene::layout::{self, Point};
 
 use super::figures::Tenths;
-use super::route::{Route, route};
 use super::seats::{Area, clients, grid, mini_width, rows, tiny_width};
 use super::variant::Variant;
+use consistory_scene::{Rect, Route};
+use std::cell::OnceCell;
 
-/// A rectangle in CSS pixels, by its centre.
-#[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Rect {
-    /// The centre.
-    pub(crate) centre: Point,
-    /// From left to right.
-    pub(crate) width: f64,
-    /// From top to bottom.
-    pub(crate) height: f64,
-}
-
-impl Rect {
-    /// The left edge.
-    pub(crate) fn left(self) -> f64 {
-        self.centre.x - self.width / 2.0
-    }
-
-    /// The top edge.
-    pub(crate) fn top(self) -> f64 {
-        self.centre.y - self.height / 2.0
-    }
-
-    /// The style that puts an element there.
-    pub(crate) fn style(self) -> String {
-        let (left, top) = (Tenths(self.left()), Tenths(self.top()));
-        let (width, height) = (Tenths(self.width), Tenths(self.height));
-        // Not by a transform: what stands out of the element may then lie above the canvas, which lies above the element.
-        format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px")
-    }
-
-    /// The distance of a point from the rectangle; 0 inside.
-    pub(crate) fn distance(self, point: Point) -> f64 {
-        let x = ((point.x - self.centre.x).abs() - self.width / 2.0).max(0.0);
-        let y = ((point.y - self.centre.y).abs() - self.height / 2.0).max(0.0);
-        x.hypot(y)
-    }
-
-    /// Whether a point lies inside or on the edge.
-    pub(crate) fn contains(self, point: Point) -> bool {
-        self.distance(point) <= 0.0
-    }
-
-    /// The same rectangle with a margin all around.
-    #[must_use]
-    pub(crate) fn grown(self, margin: f64) -> Self {
-        Self { width: self.width + 2.0 * margin, height: self.height + 2.0 * margin, ..self }
-    }
-
-    /// The same rectangle elsewhere.
-    #[must_use]
-    pub(crate) fn moved(self, by: Point) -> Self {
-        Self { centre: Point { x: self.centre.x + by.x, y: self.centre.y + by.y }, ..self }
-    }
-
-    /// The same rectangle on a stage so many times as large.
-    #[must_use]
-    pub(crate) fn magnified(self, by: f64) -> Self {
-        let centre = Point { x: self.centre.x * by, y: self.centre.y * by };
-        Self { centre, width: self.width * by, height: self.height * by }
-    }
-
-    /// The room between two rectangles: the larger of the horizontal and the vertical one; negative where they overlap.
-    pub(crate) fn gap(self, other: Self) -> f64 {
-        let x = (self.centre.x - other.centre.x).abs() - f64::midpoint(self.width, other.width);
-        let y = (self.centre.y - other.centre.y).abs() - f64::midpoint(self.height, other.height);
-        x.max(y)
-    }
+/// The style that puts an element there.
+pub(crate) fn style_of(rect: Rect) -> String {
+    let (left, top) = (Tenths(rect.left()), Tenths(rect.top()));
+    let (width, height) = (Tenths(rect.width), Tenths(rect.height));
+    // Not by a transform: what stands out of the element may then lie above the canvas, which lies above the element.
+    format!("left:{left}px;top:{top}px;width:{width}px;height:{height}px")
 }
 
 /// Room at the stage's edge.
@@ -124,10 +64,21 @@ pub(crate) struct Plan {
     pub(crate) cards: Vec<(ProcessId, Rect)>,
     /// Clients.
     pub(crate) clients: Vec<(ProcessId, Rect)>,
-    /// Ways of messages from each process to each, by the positions in `ids`.
-    routes: Vec<Route>,
+    /// Ways of messages from each process to each.
+    routes: Routes,
     /// Nodes, then clients.
     ids: Vec<ProcessId>,
+}
+
+/// Ways by the positions of sender and receiver in `ids`, each laid when it is first asked for.
+#[derive(Clone, Debug, Default)]
+struct Routes(Vec<OnceCell<Option<Route>>>);
+
+impl PartialEq for Routes {
+    /// They follow from the rest of a plan.
+    fn eq(&self, _: &Self) -> bool {
+        true
+    }
 }
 
 impl Plan {
@@ -149,7 +100,7 @@ impl Plan {
             .or_else(|| fitting(&mut low(Variant::Tiny).into_iter().rev()))
             .unwrap_or_else(crowded);
         plan.magnify(scale);
-        plan.lay_routes();
+        plan.routes.0.resize(plan.ids.len().pow(2), OnceCell::new());
         plan
     }
 
@@ -167,7 +118,7 @@ impl Plan {
             Variant::Tiny => tiny_width(scene, &rows, &area),
             Variant::Full | Variant::Medium | Variant::Compact => card_width,
         };
-        let points = if is_ring { scene.places() } else { layout::rows(&rows) };
+        let points = if is_ring || !scene.points.is_empty() { scene.places() } else { layout::rows(&rows) };
         let bounds = bounds(&points);
         let room = |space: f64, card: f64, extent: f64| {
             if extent > 0.0 { ((space - card) / extent).max(0.0) } else { 0.0 }
@@ -221,7 +172,7 @@ impl Plan {
         clients: Places,
     ) -> Self {
         let ids = cards.iter().chain(&clients).map(|(id, _)| *id).collect();
-        Self { width, height, scale: 1.0, variant, ring, is_ring, cards, clients, routes: Vec::new(), ids }
+        Self { width, height, scale: 1.0, variant, ring, is_ring, cards, clients, routes: Routes::default(), ids }
     }
 
     fn magnify(&mut self, by: f64) {
@@ -260,20 +211,6 @@ impl Plan {
         (Point { x: centre.x * self.scale, y: centre.y * self.scale }, radius * self.scale)
     }
 
-    fn lay_routes(&mut self) {
-        let rects: Vec<Rect> = self.cards.iter().chain(&self.clients).map(|(_, rect)| *rect).collect();
-        let glyph = self.glyph();
-        let centre = Point { x: self.width / 2.0, y: self.height / 2.0 };
-        let stage = Rect { centre, width: self.width, height: self.height };
-        let mut routes = Vec::with_capacity(rects.len() * rects.len());
-        for from in 0..rects.len() {
-            for to in 0..rects.len() {
-                routes.push(route(stage, &rects, from, to, glyph));
-            }
-        }
-        self.routes = routes;
-    }
-
     /// The box of a node or a client.
     pub(crate) fn rect(&self, id: ProcessId) -> Option<Rect> {
         let mut all = self.cards.iter().chain(&self.clients);
@@ -283,7 +220,11 @@ impl Plan {
     /// The way of messages between two processes.
     pub(crate) fn route(&self, from: ProcessId, to: ProcessId) -> Option<&Route> {
         let position = |id: ProcessId| self.ids.iter().position(|other| *other == id);
-        self.routes.get(position(from)? * self.ids.len() + position(to)?)
+        let known = self.routes.0.get(position(from)? * self.ids.len() + position(to)?)?;
+        let stage = Rect::of(0.0, 0.0, self.width, self.height);
+        known
+            .get_or_init(|| Route::between(stage, &self.cards.iter().chain(&self.clients), (from, to), self.glyph()))
+            .as_ref()
     }
 
     /// Cards and clients.

@@ -1,13 +1,13 @@
 //! The one line that says what can be grabbed, and while something is held what letting go will do; and the badge of a
 //! run whose nodes break a rule.
 
-use super::geometry::{LOW, Plan, Rect};
+use super::geometry::{LOW, Plan, style_of};
 use super::grab::Gesture;
 use super::label;
 use crate::part::Page;
 use crate::words;
 use consistory_scene::layout::Point;
-use consistory_scene::{Arg, Text};
+use consistory_scene::{Arg, Rect, Text};
 use yew::prelude::*;
 
 /// Between the badge and the stage's edge, or a card.
@@ -39,7 +39,7 @@ pub(crate) fn rules_off(page: &Page, plan: &Plan, count: usize) -> Html {
     let wordings = wordings.map(|key| page.text(&Text::key(key).with("count", words::count(count))));
     let placed = wordings.into_iter().find_map(|words| Some((free_corner(plan, label::size(&words, plan))?, words)));
     placed.map_or_else(Html::default, |(rect, words)| {
-        html! { <p key="rules" class="stage-rules" ~style={rect.style()}>{ words }</p> }
+        html! { <p key="rules" class="stage-rules" ~style={style_of(rect)}>{ words }</p> }
     })
 }
 

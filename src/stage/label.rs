@@ -1,12 +1,12 @@
 //! The label of a partition: who is with whom, at the wall where there is room, and never on a card or a client.
 
-use super::geometry::{MARGIN_TOP, Plan, Rect};
+use super::geometry::{MARGIN_TOP, Plan};
 use super::wall::Wall;
 use crate::part::Page;
 use crate::words::process_name;
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
-use consistory_scene::{Arg, Scene, Text};
+use consistory_scene::{Arg, Rect, Scene, Text};
 
 /// Height of a line and width of a letter, and the room around them, in CSS pixels of usual letters.
 const LINE: f64 = 17.0;

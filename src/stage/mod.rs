@@ -1,7 +1,7 @@
 //! The stage: cards on a ring, messages between them, walls, clients, and what can be grabbed.
 //!
 //! Three layers: SVG by Yew for what changes with the topology, HTML by Yew for cards and clients, and one canvas above
-//! them for all that moves. [`geometry`], [`route`], [`wall`] and [`grab`] decide; the components draw and forward.
+//! them for all that moves. [`geometry`], [`wall`] and [`grab`] decide; the components draw and forward.
 
 mod announcer;
 mod board;
@@ -20,7 +20,6 @@ mod menu;
 mod painter;
 pub(crate) mod palette;
 mod pointer;
-mod route;
 mod roving;
 mod seats;
 #[cfg(test)]
@@ -31,11 +30,13 @@ mod wall;
 
 pub(crate) use announcer::Announcer;
 pub(crate) use board::mouse_place;
-pub(crate) use card::{quorum, signs};
+pub(crate) use card::{cell, gauge, quorum, signs, sketch};
 pub(crate) use client::{mark, state_class};
+pub(crate) use edges::{arrow, path};
 pub(crate) use figures::Tenths;
 pub(crate) use flights::FlightList;
 pub(crate) use painter::sample::Sample;
+pub(crate) use variant::Variant;
 
 use crate::clock;
 use crate::later::{Piece, later};
@@ -95,7 +96,7 @@ pub(crate) struct Stage {
 }
 
 /// What a plan is made of.
-type PlanOf = (Vec<ProcessId>, Vec<ProcessId>, (i32, i32));
+type PlanOf = (Vec<ProcessId>, Vec<ProcessId>, Vec<Point>, (i32, i32));
 
 /// What the place of a label depends on, with its wordings.
 type LabelOf = (Rc<Vec<Wall>>, Rc<Plan>, Vec<String>);
@@ -135,12 +136,12 @@ impl Stage {
         }
     }
 
-    /// The plan, made anew only when the processes or the stage's size changed.
+    /// The plan, made anew only when the processes, their places or the stage's size changed.
     fn plan(&mut self, scene: &Scene) -> Rc<Plan> {
         let cards: Vec<ProcessId> = scene.cards.iter().map(|card| card.id).collect();
         let clients: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).collect();
         let (width, height) = self.size.get();
-        let of = (cards, clients, (width, height));
+        let of = (cards, clients, scene.places(), (width, height));
         let scale = *self.scale.get((width, height), |_| magnification());
         self.plan.get(of, |_| Plan::new(scene, f64::from(width), f64::from(height), scale))
     }

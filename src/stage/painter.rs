@@ -6,11 +6,11 @@ pub(crate) mod sample;
 
 use super::canvas::{Ink, circle, magnify, outline, sector};
 use super::figures::Tenths;
-use super::geometry::{Plan, Rect};
+use super::geometry::Plan;
 use super::palette::{Palette, TONES, number};
 use consistory_kernel::{MessageId, ProcessId, Time};
 use consistory_scene::layout::Point;
-use consistory_scene::{Fate, Flight, Scene, Shape, Sign, Status, Tone};
+use consistory_scene::{Fate, Flight, Rect, Scene, Shape, Sign, Status, Tone};
 use consistory_session::spacetime::{Cone, Relation};
 use core::f64::consts::FRAC_1_SQRT_2;
 use crowd::{Crowd, Kind};

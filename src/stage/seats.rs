@@ -1,11 +1,11 @@
 //! Who takes how much of the stage: the clients' rows or columns, and the cards of a stage that is too small for a ring.
 
-use super::geometry::{MARGIN, Rect};
+use super::geometry::MARGIN;
 use super::variant::{CLIENT_LEAST, Variant};
 use crate::bounds::within;
 use consistory_kernel::ProcessId;
-use consistory_scene::Scene;
 use consistory_scene::layout::Point;
+use consistory_scene::{Rect, Scene};
 
 /// Room between two clients.
 const CLIENT_GAP: f64 = 12.0;

@@ -1,13 +1,13 @@
 //! Tests of what the stage decides below Yew: places, ways, walls, and what dragging means.
 
-use super::geometry::{Plan, Rect};
+use super::geometry::Plan;
 use super::grab::{Gesture, Outcome};
 use super::label::{place, size};
 use super::variant::Variant;
 use super::wall::walls;
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
-use consistory_scene::{Card, Client, Emphasis, Health, Scene, Status, Text, Tone};
+use consistory_scene::{Card, Client, Emphasis, Health, Rect, Scene, Status, Text, Tone};
 use consistory_session::Selection;
 
 /// The sizes that the stage has in the layouts that are promised, and those of low, narrow and magnified windows.
@@ -36,6 +36,7 @@ fn card(number: u16) -> Card {
         badge: Text::plain("term 1"),
         timer: None,
         dots: None,
+        gauge: None,
         strip: None,
         fields: Vec::new(),
         health: Health::default(),

@@ -1,9 +1,10 @@
 //! The wall of a partition: smooth curves that keep the same distance from the cards of the groups they divide.
 
 use super::figures::Tenths;
-use super::geometry::{Plan, Rect};
+use super::geometry::Plan;
 use crate::bounds::within;
 use consistory_kernel::ProcessId;
+use consistory_scene::Rect;
 use consistory_scene::layout::Point;
 use std::collections::BTreeMap;
 use std::fmt::Write;

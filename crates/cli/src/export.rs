@@ -5,7 +5,7 @@ use crate::output::{Complaint, Status, print};
 use crate::source;
 use consistory_kernel::{ProcessId, StepId};
 use consistory_session::export::{Wording, mermaid, shiviz};
-use consistory_session::picture::{self, Colours, Theme};
+use consistory_session::still::{self, Colours, Theme};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, LiveRun, Opened, Session, open_run};
 
@@ -44,10 +44,8 @@ impl Writer {
             ExportFormat::Jsonl => run.trace(),
             ExportFormat::Shiviz => shiviz(&run.happenings(), &wording),
             ExportFormat::Mermaid => mermaid(&run.happenings(), &processes, &wording),
-            ExportFormat::Stage => picture::stage(&run.scene(), run.now(), &wording, &self.colours),
-            ExportFormat::Diagram => {
-                picture::diagram(&run.happenings(), &processes, run.now(), &wording, &self.colours)
-            }
+            ExportFormat::Stage => still::stage(&run.scene(), run.now(), &wording, &self.colours),
+            ExportFormat::Diagram => still::diagram(&run.happenings(), &processes, run.now(), &wording, &self.colours),
         }
     }
 }

@@ -10,7 +10,7 @@ use crate::parts::MemoryOf;
 use crate::queue::What;
 use crate::{
     ClientState, Cx, Digest, DiskFate, Event, Journal, Latency, Observation, Observer, OpKind, Opaque, Operation,
-    ParameterKind, ProcessId, Protocol, Request, Setting, Setup, StepId, Storage, Time, Verdict, WriteOf,
+    ParameterKind, ProcessId, Protocol, Request, Ruling, Setting, Setup, StepId, Storage, Time, WriteOf,
 };
 use core::any::Any;
 use core::hash::Hash;
@@ -97,7 +97,7 @@ pub(crate) trait Machines: Any {
     /// Makes a step, performs its writes and arms its timers; what it sends is left in the outbox.
     fn run(&mut self, around: Around<'_>, id: ProcessId, input: Input);
     /// Judges the properties.
-    fn observe(&mut self, seen: &Seen<'_>, verdict: &mut Verdict);
+    fn observe(&mut self, seen: &Seen<'_>, ruling: &mut Ruling);
     /// Drops a node and its timers; the disk as ordered.
     fn stop(&mut self, id: ProcessId, disk: DiskFate, now: Time);
     /// A node's state, unless it is down.
@@ -256,7 +256,7 @@ impl<P: Protocol> Machines for Typed<P> {
         }
     }
 
-    fn observe(&mut self, seen: &Seen<'_>, verdict: &mut Verdict) {
+    fn observe(&mut self, seen: &Seen<'_>, ruling: &mut Ruling) {
         let Seen { core, clients, writing, changed, late } = *seen;
         let known = (!writing.is_empty()).then(|| self.known_nodes(writing));
         let (made_at, config) = match late {
@@ -265,7 +265,7 @@ impl<P: Protocol> Machines for Typed<P> {
         };
         let (nodes, processes) = (known.as_ref().unwrap_or(&self.nodes), &core.processes);
         let seen = Observation { nodes, processes, clients, changed, time: core.time, made_at, config };
-        P::Monitor::observe(Rc::make_mut(&mut self.monitor), &seen, verdict);
+        P::Monitor::observe(Rc::make_mut(&mut self.monitor), &seen, ruling);
     }
 
     fn stop(&mut self, id: ProcessId, disk: DiskFate, now: Time) {

@@ -1,7 +1,7 @@
 //! What the types of a [`Protocol`] say of themselves, and what stands for those that it does not have: `()` keeps nothing
 //! and judges nothing, [`Never`] is never asked and never switched off.
 
-use crate::{Observation, OpKind, Protocol, Verdict};
+use crate::{Observation, OpKind, Protocol, Ruling};
 use core::fmt::Debug;
 use core::hash::Hash;
 
@@ -73,11 +73,11 @@ impl Operation for Never {
 /// What judges the properties along a run.
 pub trait Observer<P: Protocol>: Clone + Default + Hash {
     /// Judges the world after a step.
-    fn observe(&mut self, seen: &Observation<'_, P>, verdict: &mut Verdict);
+    fn observe(&mut self, seen: &Observation<'_, P>, ruling: &mut Ruling);
 }
 
 impl<P: Protocol> Observer<P> for () {
-    fn observe(&mut self, _: &Observation<'_, P>, _: &mut Verdict) {}
+    fn observe(&mut self, _: &Observation<'_, P>, _: &mut Ruling) {}
 }
 
 /// One forced write of a protocol.

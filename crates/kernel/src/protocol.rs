@@ -144,13 +144,13 @@ impl<P: Protocol> Observation<'_, P> {
 
 /// What an observation concludes. Properties are numbered by their protocol, from 0 to 63.
 #[derive(Clone, Debug, Default)]
-pub struct Verdict {
+pub struct Ruling {
     pub(crate) violated: Vec<(u8, Vec<ProcessId>)>,
     pub(crate) reached: u64,
     pub(crate) lost: u32,
 }
 
-impl Verdict {
+impl Ruling {
     /// These nodes break an `Always` property.
     pub fn violate(&mut self, property: u8, nodes: &[ProcessId]) {
         self.violated.push((property, nodes.to_vec()));

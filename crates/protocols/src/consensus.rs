@@ -9,7 +9,7 @@ use crate::spec::{ClientOp, Part, Property};
 use crate::why::about;
 use consistory_checks as checks;
 use consistory_checks::{Call, Object};
-use consistory_kernel::{Map, OpKind, Operation, ProcessId, Set, Time, Verdict};
+use consistory_kernel::{Map, OpKind, Operation, ProcessId, Ruling, Set, Time};
 use consistory_scene::{Arg, Text};
 
 /// What a client asks: that this number be decided. It is told which one was.
@@ -176,34 +176,34 @@ impl Consensus {
 
     /// Judges a process after its step; nothing is known of one that is down. A decision that was remembered is not
     /// forgotten with it.
-    pub fn observe(&mut self, id: ProcessId, seen: Option<Standing>, now: Time, rules: Rules, verdict: &mut Verdict) {
+    pub fn observe(&mut self, id: ProcessId, seen: Option<Standing>, now: Time, rules: Rules, ruling: &mut Ruling) {
         let pending = self.pending.remove(&id);
         let Some(Standing { decided, has_written }) = seen else { return };
         if let Some(value) = pending {
-            self.judge(id, Decision { value, at: now }, rules, verdict);
+            self.judge(id, Decision { value, at: now }, rules, ruling);
         }
         let Some(value) = decided else { return };
         if has_written {
             self.pending.insert(id, value);
         } else {
-            self.judge(id, Decision { value, at: now }, rules, verdict);
+            self.judge(id, Decision { value, at: now }, rules, ruling);
         }
     }
 
-    fn judge(&mut self, id: ProcessId, decision: Decision, rules: Rules, verdict: &mut Verdict) {
+    fn judge(&mut self, id: ProcessId, decision: Decision, rules: Rules, ruling: &mut Ruling) {
         let value = decision.value;
         let first = *self.decisions.entry(id).or_insert(decision);
         if first == decision || first.value != value {
             if !self.proposed.contains(&value) {
-                verdict.violate(rules.validity, &[id]);
+                ruling.violate(rules.validity, &[id]);
             }
             let other = self.decisions.iter().find(|(other, made)| **other != id && made.value != value);
             if let Some((other, _)) = other {
-                verdict.violate(rules.agreement, &[*other, id]);
+                ruling.violate(rules.agreement, &[*other, id]);
             }
         }
         if first.value != value {
-            verdict.violate(rules.integrity, &[id]);
+            ruling.violate(rules.integrity, &[id]);
         }
     }
 
@@ -238,7 +238,7 @@ mod tests {
     use super::{Consensus, Decided, Propose, Rules, Standing};
     use crate::spec::{ClientOp, Part};
     use consistory_checks::{Call, Value};
-    use consistory_kernel::{ProcessId, Verdict};
+    use consistory_kernel::{ProcessId, Ruling};
 
     const RULES: Rules = Rules { agreement: 0, validity: 1, integrity: 2 };
 
@@ -250,12 +250,12 @@ mod tests {
         }
         let mut last = String::new();
         for (id, value) in decided {
-            let mut verdict = Verdict::default();
+            let mut ruling = Ruling::default();
             let seen = Some(Standing { decided: Some(*value), has_written: false });
-            consensus.observe(ProcessId(*id), seen, 1, RULES, &mut verdict);
-            last = format!("{verdict:?}");
+            consensus.observe(ProcessId(*id), seen, 1, RULES, &mut ruling);
+            last = format!("{ruling:?}");
         }
-        last != format!("{:?}", Verdict::default())
+        last != format!("{:?}", Ruling::default())
     }
 
     #[test]
@@ -273,11 +273,11 @@ mod tests {
             let mut consensus = Consensus::default();
             consensus.propose(1, 0);
             consensus.propose(2, 0);
-            let mut verdict = Verdict::default();
+            let mut ruling = Ruling::default();
             for (id, seen) in steps {
-                consensus.observe(ProcessId(*id), *seen, 1, RULES, &mut verdict);
+                consensus.observe(ProcessId(*id), *seen, 1, RULES, &mut ruling);
             }
-            (consensus.decisions().count(), format!("{verdict:?}") == format!("{:?}", Verdict::default()))
+            (consensus.decisions().count(), format!("{ruling:?}") == format!("{:?}", Ruling::default()))
         };
         assert_eq!(after(&[(0, decides(1, true)), (0, None), (1, decides(2, false))]), (1, true));
         assert_eq!(after(&[(0, decides(1, false)), (0, None), (1, decides(2, false))]), (2, false));
@@ -292,7 +292,7 @@ mod tests {
         consensus.propose(1, 0);
         assert!(!consensus.has_ended([false, false].into_iter()));
         let seen = Some(Standing { decided: Some(1), has_written: false });
-        consensus.observe(ProcessId(0), seen, 1, RULES, &mut Verdict::default());
+        consensus.observe(ProcessId(0), seen, 1, RULES, &mut Ruling::default());
         assert!(!consensus.has_ended([true, false].into_iter()));
         assert!(consensus.has_ended([true, true].into_iter()));
     }

@@ -10,6 +10,7 @@ pub mod acknowledged;
 mod any;
 pub mod applied;
 pub mod consensus;
+pub mod copies;
 pub mod epidemics;
 pub mod kv;
 pub mod logs;
@@ -100,15 +101,15 @@ pub fn spec_of(id: &str) -> Option<&'static AnySpec> {
 impl AnySpec {
     /// What it answers.
     pub fn answers(&self) -> &'static AnyAnswers {
-        ANSWERS[self.place()]
+        ANSWERS[self.number()]
     }
 
     /// What measures its runs.
     pub fn instruments(&self) -> &'static dyn Instruments {
-        INSTRUMENTS[self.place()]
+        INSTRUMENTS[self.number()]
     }
 
-    fn place(&self) -> usize {
+    fn number(&self) -> usize {
         IDS.iter().position(|id| *id == self.id).expect("the protocol is registered")
     }
 }

@@ -3,7 +3,9 @@
 use crate::kv::Store;
 use crate::spec::{Names, Spec, names_of};
 use consistory_kernel::{ArmedTimer, ProcessId, Protocol, Time, World};
-use consistory_scene::{Arg, Card, Cell, Dots, Emphasis, Field, Health, Sign, Status, Strip, Text, TimerArc, Tone};
+use consistory_scene::{
+    Arg, Card, Cell, Dots, Emphasis, Field, Health, Holds, Sign, Status, Strip, Text, TimerArc, Tone,
+};
 use core::fmt::Display;
 
 /// Entries of a message that the inspector lists.
@@ -26,6 +28,7 @@ pub(crate) fn named_card(names: Names, id: ProcessId, role: &'static str, emphas
         badge: Text::plain(""),
         timer: None,
         dots: None,
+        gauge: None,
         strip: None,
         fields: Vec::new(),
         health: Health::default(),
@@ -53,7 +56,7 @@ pub fn value_strip(kept: Option<(i64, Tone, Text)>, is_final: bool) -> Strip {
         applied: is_final,
         title,
     };
-    Strip { hidden: 0, cells: kept.map(cell).into_iter().collect() }
+    Strip { holds: Holds::Log, hidden: 0, cells: kept.map(cell).into_iter().collect() }
 }
 
 /// The outcome of a reply.

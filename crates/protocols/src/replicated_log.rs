@@ -1,9 +1,10 @@
-//! What protocols have in common in which every node keeps a copy of one log: the leader, and the conditions and
-//! directives of their scenarios.
+//! What protocols have in common in which every node keeps a copy of one log: the leader, the conditions and
+//! directives of their scenarios, and how answers to "why" count their majorities.
 
 use crate::spec::{Spec, names_of};
-use crate::why::alive;
+use crate::why::{about, alive, armed, is_off, is_paused, nodes, number};
 use consistory_kernel::{ProcessId, World};
+use consistory_scene::{Arg, Text};
 
 /// Entries that a node may start with.
 const GIVEN_MAX: usize = 1_000;
@@ -84,4 +85,44 @@ pub fn parse_log(epochs: &[&str]) -> Option<Vec<u32>> {
 /// These numbers as the scenario language has them.
 pub fn log_text(epochs: &[u32]) -> String {
     epochs.iter().map(u32::to_string).collect::<Vec<_>>().join(" ")
+}
+
+/// A replicated log whose leader is elected, and whose entries are committed, by majorities.
+pub trait Majorities: ReplicatedLog {
+    /// The rule without which one node less is enough.
+    const SMALL_QUORUM: Self::Mutant;
+    /// The timer at which a node stands for election.
+    const ELECTION: Self::Timer;
+    /// The word keys of that there is no leader, and of who stands next.
+    const LEADERLESS: [&'static str; 2];
+}
+
+/// How many nodes are enough, as they themselves count.
+pub fn quorum<P: Majorities>(world: &World<P>) -> usize {
+    let majority = usize::from(world.node_count() / 2 + 1);
+    if is_off(world, P::SMALL_QUORUM) { (majority - 1).max(1) } else { majority }
+}
+
+/// A text with how many nodes there are, and how many make a quorum.
+pub fn sized<P: Majorities>(world: &World<P>, key: &'static str) -> Text {
+    Text::key(key).with("total", number(world.node_count())).with("quorum", number(quorum(world)))
+}
+
+/// The same beside a number of nodes.
+pub fn tally<P: Majorities>(world: &World<P>, key: &'static str, count: usize) -> Text {
+    sized(world, key).with("count", number(count))
+}
+
+/// The same beside how many nodes run.
+pub fn running<P: Majorities>(world: &World<P>, key: &'static str) -> Text {
+    tally(world, key, alive(world).filter(|(id, _)| !is_paused(world, *id)).count())
+}
+
+/// That there is no leader, and who stands next.
+pub fn leaderless<P: Majorities>(world: &World<P>) -> Vec<Text> {
+    let [nobody, stands] = P::LEADERLESS;
+    let acting = nodes(world).filter(|id| !is_paused(world, *id));
+    let next = acting.filter_map(|id| Some((armed(world, id, P::ELECTION)?.fires_at, id))).min();
+    let next = next.map(|(time, id)| about(stands, id).with("time", Arg::Time(time)));
+    [running(world, nobody)].into_iter().chain(next).collect()
 }

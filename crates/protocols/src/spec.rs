@@ -9,7 +9,9 @@ use consistory_kernel::{
     ClientPolicy, DirectiveOf, Limits, MessageId, Network, Never, Operation, ProcessId, Protocol, Setup, Suffered,
     Time, World,
 };
-use consistory_scene::{Aspect, Card, Curve, Field, Matrix, NodeLook, Shape, Sign, Strip, Subject, Text, Tone, Why};
+use consistory_scene::{
+    Aspect, Board, Card, Curve, Field, Matrix, NodeLook, Place, Shape, Sign, Strip, Subject, Text, Tone, Why,
+};
 
 /// How a protocol is drawn, and how it explains what is drawn.
 pub trait Picture: Protocol<Message: Looks> {
@@ -58,6 +60,12 @@ pub trait Picture: Protocol<Message: Looks> {
     fn thread(_world: &World<Self>, _id: ProcessId) -> Vec<(ProcessId, Time)> {
         Vec::new()
     }
+    /// The word key of what its nodes hold, where that is no log: the name of the panel that shows the board.
+    const HELD: Option<&'static str> = None;
+    /// Who holds what, beside the logs or in their place.
+    fn board(_world: &World<Self>) -> Option<Board> {
+        None
+    }
     /// The logs of all nodes, if the protocol has logs.
     fn matrix(_world: &World<Self>) -> Option<Matrix> {
         None
@@ -104,9 +112,9 @@ pub trait Spec: Picture + Protocol<Op: ClientOp> {
         Names::plain(nodes)
     }
 
-    /// How many nodes stand in each row of the stage, from the top; a single row is a ring.
-    fn rows(world: &World<Self>) -> Vec<u16> {
-        names_of(world).rows()
+    /// Where its nodes stand: on a ring, or in a row for each role, unless it says otherwise.
+    fn place(world: &World<Self>) -> Place {
+        Place::Rows(names_of(world).rows())
     }
     /// Who is whose neighbour, each pair once, where not everybody is everybody's.
     fn links(_world: &World<Self>) -> Vec<(ProcessId, ProcessId)> {

@@ -7,7 +7,7 @@ use crate::{AnyAnswers, AnySpec, Glyph};
 use consistory_kernel::{AnyWorld, Body, Fate, Flight, ProcessId, ProcessStatus, Set};
 use consistory_scene as scene;
 use consistory_scene::{
-    CROWD_FROM, Card, Crowd, Emphasis, Health, NodeLook, NodeSign, Scene, Sign, Status, Text, Tone,
+    CROWD_FROM, Card, Crowd, Emphasis, Health, NodeLook, NodeSign, Scene, Sign, Status, Text, Tone, Traffic, crowd_row,
 };
 
 /// Of a crowd, so many nodes that do not run have cards.
@@ -22,12 +22,9 @@ pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
         world.flights().filter(is_drawn).map(|flight| draw_flight(spec, flight)).collect();
     flights.sort_by_key(|flight| flight.id);
     let shown = if is_crowd { outstanding(world) } else { (0..nodes).map(ProcessId).collect() };
-    Scene {
+    let mut scene = Scene {
         built_at: world.time(),
         cards: shown.into_iter().map(|id| draw_card(spec, world, id)).collect(),
-        rows: if is_crowd { Vec::new() } else { spec.rows(world) },
-        links: if is_crowd { Vec::new() } else { spec.links(world) },
-        crowd: is_crowd.then(|| draw_crowd(spec, world)),
         clients: world.process_ids().skip(usize::from(nodes)).map(|id| draw_client(spec, world, id)).collect(),
         flights,
         flapping: world.network().flapping().collect(),
@@ -36,7 +33,30 @@ pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
         groups: world.network().groups().to_vec(),
         is_open: world.is_open(),
         rules_off: (0..).zip(spec.mutants).filter(|(number, _)| world.is_off(*number)).count(),
+        ..Scene::default()
+    };
+    if is_crowd {
+        scene.crowd = Some(draw_crowd(spec, world));
+        scene.traffic = traffic(spec, world);
+    } else {
+        scene.links = spec.links(world);
+        scene.arrange(spec.place(world));
     }
+    scene
+}
+
+/// The messages between nodes, counted.
+fn traffic(spec: &AnySpec, world: &AnyWorld) -> Traffic {
+    let mut traffic =
+        Traffic { kinds: spec.messages.iter().map(|look| (look.name, 0)).collect(), ..Traffic::default() };
+    let row = crowd_row(world.node_count());
+    for flight in world.flights() {
+        if let Body::Peer { kind, .. } = flight.body {
+            traffic.kinds[usize::from(kind)].1 += 1;
+            traffic.flows[Traffic::region(flight.from, row)][Traffic::region(flight.to, row)] += 1;
+        }
+    }
+    traffic
 }
 
 /// Of a crowd, the nodes that clients ask, and some that do not run: in the order of their ids.
@@ -86,7 +106,8 @@ fn late(world: &AnyWorld) -> Vec<(ProcessId, ProcessId, String)> {
     own.map(|((from, to), latency)| (*from, *to, latency_shown(latency))).collect()
 }
 
-fn draw_card(spec: &AnySpec, world: &AnyWorld, id: ProcessId) -> Card {
+/// The card of a node, also of one in a crowd.
+pub fn draw_card(spec: &AnySpec, world: &AnyWorld, id: ProcessId) -> Card {
     let mut card = spec.card(world, id).unwrap_or_else(|| Card {
         tone: Tone::Muted,
         strip: spec.stored(world, id),

@@ -1,7 +1,9 @@
 //! What answers to "why" have in common, whatever the protocol: who can reach whom, what is under way, how it is put.
 
 use crate::spec::{ClientOp, Names, Spec, names_of};
-use consistory_kernel::{AnyWorld, Body, ClientState, Fate, Flight, ProcessId, ProcessStatus, Protocol, StepId, World};
+use consistory_kernel::{
+    AnyWorld, ArmedTimer, Body, ClientState, Fate, Flight, ProcessId, ProcessStatus, Protocol, StepId, Time, World,
+};
 use consistory_scene::{Arg, Text, Why};
 use core::iter::once;
 
@@ -145,4 +147,19 @@ pub fn listed(texts: impl Iterator<Item = String>) -> Arg {
 /// A number, whatever its type.
 pub fn number(value: impl TryInto<i64>) -> Arg {
     Arg::Number(value.try_into().unwrap_or(i64::MAX))
+}
+
+/// Whether a rule is switched off.
+pub fn is_off<P: Protocol>(world: &World<P>, mutant: P::Mutant) -> bool {
+    world.is_off(mutant.into())
+}
+
+/// What a node's own clock shows.
+pub fn clock(world: &AnyWorld, id: ProcessId) -> Time {
+    world.process(id).map_or(0, |process| process.local(world.time()))
+}
+
+/// A timer of a node that is still to come.
+pub fn armed<P: Protocol>(world: &World<P>, id: ProcessId, timer: P::Timer) -> Option<&ArmedTimer<P::Timer>> {
+    world.timers(id).iter().find(|armed| armed.timer == timer && armed.fires_at >= world.time())
 }

@@ -180,3 +180,6 @@ consensus.termination: { en: "Termination", zh: "终止性" }
 consensus.termination.says: { en: "Once faults stop and a majority is connected, every process that is up decides, if anything was proposed.", zh: "故障停止且多数派连通之后，只要有值被提议，每个运行中的进程最终都会作出决定。" }
 consensus.why.patience: { en: "%{client} asks another node after %{retry} without an answer, and gives up after %{give_up}", zh: "%{client} 若 %{retry} 内没有答复就询问另一个节点，%{give_up} 后放弃" }
 consensus.why.knows: { en: "%{node} has decided on %{value}", zh: "%{node} 已决定为 %{value}" }
+
+# The board of copies
+copies.title: { en: "Copies", zh: "副本" }

@@ -2,7 +2,7 @@
 
 use super::{Newcomer, PRIMARY};
 use crate::rows::properties;
-use consistory_kernel::{Observation, Observer, ProcessId, Verdict};
+use consistory_kernel::{Observation, Observer, ProcessId, Ruling};
 
 properties! { "newcomer.property." {
     /// No backup has an entry that the primary lacks: what it answered for is not forgotten.
@@ -14,12 +14,12 @@ properties! { "newcomer.property." {
 pub struct Monitor;
 
 impl Observer<Newcomer> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Newcomer>, verdict: &mut Verdict) {
+    fn observe(&mut self, seen: &Observation<'_, Newcomer>, ruling: &mut Ruling) {
         let Some(primary) = seen.nodes.get(PRIMARY.index()).and_then(Option::as_deref) else { return };
         let ahead = seen.up().filter(|(_, node)| node.have() > primary.have());
         let ahead: Vec<ProcessId> = ahead.map(|(id, _)| id).collect();
         if !ahead.is_empty() {
-            verdict.violate(COPIES_FOLLOW, &ahead);
+            ruling.violate(COPIES_FOLLOW, &ahead);
         }
     }
 }

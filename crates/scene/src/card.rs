@@ -24,12 +24,21 @@ pub struct Card {
     pub timer: Option<TimerArc>,
     /// Votes or acknowledgements that fill toward a quorum.
     pub dots: Option<Dots>,
-    /// The log; none of a protocol without logs.
+    /// How full or how busy it is.
+    pub gauge: Option<Gauge>,
+    /// Its log, its queue or its set.
     pub strip: Option<Strip>,
     /// Short facts below the log, for example the key-value state.
     pub fields: Vec<Field>,
     /// What is wrong with its clock, its processor and its disk.
     pub health: Health,
+}
+
+impl Card {
+    /// Its log, if its cells are one.
+    pub fn log(&self) -> Option<&Strip> {
+        self.strip.as_ref().filter(|strip| strip.holds == Holds::Log)
+    }
 }
 
 /// Whether a node runs.
@@ -89,19 +98,83 @@ pub struct Dots {
     pub total: u16,
 }
 
-/// The log of a node, newest cells last.
+/// How full or how busy something is, as a bar.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Gauge {
+    /// The same in words, with the numbers.
+    pub says: Text,
+    /// How much there is.
+    pub have: u32,
+    /// The limit, where the bar has a tick; beyond it the bar warns.
+    pub mark: u32,
+    /// What the whole bar stands for.
+    pub of: u32,
+}
+
+impl Gauge {
+    /// How far it is filled and where its tick is, in percent.
+    pub fn percents(&self) -> [u32; 2] {
+        let percent = |part: u32| u64::from(part.min(self.of)) * 100 / u64::from(self.of.max(1));
+        [self.have, self.mark].map(|part| u32::try_from(percent(part)).unwrap_or(100))
+    }
+}
+
+/// What a row of cells is. Others than logs have the word key of what their cells say.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Holds {
+    /// A log, whose newest entry is the last.
+    #[default]
+    Log,
+    /// A queue, of which the last is served next.
+    Queue(&'static str),
+    /// A set, in no order.
+    Set(&'static str),
+}
+
+impl Holds {
+    /// The word key of what the cells say; none of a log, whose cells are the same everywhere.
+    pub fn says(self) -> Option<&'static str> {
+        match self {
+            Self::Log => None,
+            Self::Queue(says) | Self::Set(says) => Some(says),
+        }
+    }
+}
+
+/// A row of cells. Where room is short, the last ones show and the others are counted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Strip {
-    /// How many older cells are not listed.
+    /// What they are.
+    pub holds: Holds,
+    /// How many before them are not listed.
     pub hidden: u32,
     /// The last cells.
     pub cells: Vec<Cell>,
 }
 
-/// One log entry.
+impl Strip {
+    /// So many cells are listed at most.
+    pub const MOST: u32 = 8;
+
+    /// A queue, from what is served next on.
+    pub fn queue(says: &'static str, cells: impl ExactSizeIterator<Item = Cell>) -> Self {
+        let mut strip = Self::set(says, cells);
+        strip.cells.reverse();
+        Self { holds: Holds::Queue(says), ..strip }
+    }
+
+    /// A set.
+    pub fn set(says: &'static str, cells: impl ExactSizeIterator<Item = Cell>) -> Self {
+        let hidden = u32::try_from(cells.len()).unwrap_or(u32::MAX).saturating_sub(Self::MOST);
+        let cells = (1..=Self::MOST).zip(cells).map(|(index, cell)| Cell { index, ..cell }).collect();
+        Self { holds: Holds::Set(says), hidden, cells }
+    }
+}
+
+/// One thing that a node holds: an entry of a log, a request that waits, a version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// Its index in the log, from 1.
+    /// Its index in its row, from 1.
     pub index: u32,
     /// What the cell shows: its term.
     pub label: String,
@@ -113,6 +186,19 @@ pub struct Cell {
     pub applied: bool,
     /// What it holds, for example `x ← 1`.
     pub title: Text,
+}
+
+impl Cell {
+    /// A solid cell of a queue or a set, which numbers it.
+    pub fn new(label: String, tone: Tone, title: Text) -> Self {
+        Self { index: 0, label, tone, committed: true, applied: false, title }
+    }
+
+    /// The same, dashed: not settled.
+    #[must_use]
+    pub fn open(self) -> Self {
+        Self { committed: false, ..self }
+    }
 }
 
 /// A name and a value.

@@ -1,7 +1,7 @@
 //! More nodes than cards have room for: each is a sign, and signs of one look are counted.
 
 use crate::{Text, Tone};
-use consistory_kernel::Time;
+use consistory_kernel::{ProcessId, Time};
 
 /// From so many nodes on they are a crowd.
 pub const CROWD_FROM: u16 = 65;
@@ -68,6 +68,27 @@ impl Crowd {
             }
         }
         counts
+    }
+}
+
+/// The messages between the nodes of a crowd, which are counted because nobody could tell them apart.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Traffic {
+    /// How many there are of each kind, by its name.
+    pub kinds: Vec<(&'static str, u32)>,
+    /// How many go from each region to each: see [`Traffic::region`].
+    pub flows: [[u32; 9]; 9],
+}
+
+impl Traffic {
+    /// In which ninth of the square a node stands, row by row, where so many stand in a row.
+    pub fn region(ProcessId(node): ProcessId, row: u16) -> usize {
+        usize::from(node / row * 3 / row * 3 + node % row * 3 / row)
+    }
+
+    /// How many there are in all.
+    pub fn total(&self) -> u32 {
+        self.kinds.iter().map(|(_, count)| count).sum()
     }
 }
 

@@ -83,6 +83,21 @@ pub enum Shape {
     Hexagon,
 }
 
+impl Shape {
+    /// The corners of a shape around its middle, in radii; a circle has none.
+    pub fn corners(self) -> &'static [(f64, f64)] {
+        match self {
+            Self::Circle => &[],
+            Self::Square => &[(-0.88, -0.88), (0.88, -0.88), (0.88, 0.88), (-0.88, 0.88)],
+            Self::Diamond => &[(0.0, -1.2), (1.2, 0.0), (0.0, 1.2), (-1.2, 0.0)],
+            Self::Triangle => &[(0.0, -1.3), (1.24, 0.86), (-1.24, 0.86)],
+            Self::Hexagon => {
+                &[(1.08, 0.0), (0.54, 0.935), (-0.54, 0.935), (-1.08, 0.0), (-0.54, -0.935), (0.54, -0.935)]
+            }
+        }
+    }
+}
+
 /// The outcome that a reply carries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sign {

@@ -26,7 +26,18 @@ pub fn ring(index: usize, count: usize) -> Point {
     }
     #[expect(clippy::cast_precision_loss, reason = "a ring has far fewer than 2^52 places")]
     let turn = index as f64 / count as f64;
+    around(turn)
+}
+
+/// The place on the ring after a part of a whole turn, clockwise from 12 o'clock.
+pub fn around(turn: f64) -> Point {
     Point { x: sine(turn), y: -sine(turn + 0.25) }
+}
+
+/// The places of a binary tree that is filled level by level: everybody stands below its parent.
+pub fn tree(nodes: u16) -> Vec<Point> {
+    let levels: Vec<u16> = (0..u16::BITS - nodes.leading_zeros()).map(|level| 1 << level).collect();
+    rows(&levels).into_iter().take(usize::from(nodes)).collect()
 }
 
 /// The places of cards in rows of so many, from the top and from the left.
@@ -64,7 +75,7 @@ fn sine(turn: f64) -> f64 {
 
 #[cfg(test)]
 mod tests {
-    use super::{Point, ring, rows, sine};
+    use super::{Point, ring, rows, sine, tree};
     use core::f64::consts::TAU;
 
     #[test]
@@ -80,6 +91,12 @@ mod tests {
         let at = |x: f64, y: f64| Point { x, y };
         assert_eq!(rows(&[1, 2]), [at(0.0, -1.0), at(-0.5, 1.0), at(0.5, 1.0)]);
         assert_eq!(rows(&[1, 1, 4])[5], at(0.75, 1.0));
+    }
+
+    #[test]
+    fn children_stand_below_their_parent_although_the_last_level_is_not_full() {
+        let at = |x: f64, y: f64| Point { x, y };
+        assert_eq!(tree(5), [at(0.0, -1.0), at(-0.5, 0.0), at(0.5, 0.0), at(-0.75, 1.0), at(-0.25, 1.0)]);
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! What the page draws, as plain data: cards, flights, walls, bands, lines of text as word keys.
 //!
 //! A scene is built once per step from a world. It knows no protocol type, no colour, no pixel and no
-//! visible word: tones are meanings, texts are keys with arguments. [`painter`] prints a scene as text.
+//! visible word: tones are meanings, texts are keys with arguments.
 
 #![forbid(unsafe_code)]
 
@@ -9,19 +9,25 @@ mod card;
 mod crowd;
 mod flight;
 pub mod layout;
-pub mod painter;
+mod place;
+mod rect;
+mod route;
 mod text;
 mod views;
 
 pub use card::{
-    Card, Cell, Client, ClientOperation, Dots, Emphasis, Field, Health, OperationState, Status, Strip, TimerArc,
+    Card, Cell, Client, ClientOperation, Dots, Emphasis, Field, Gauge, Health, Holds, OperationState, Status, Strip,
+    TimerArc,
 };
-pub use crowd::{Aspect, CROWD_FROM, Crowd, Curve, NodeLook, NodeSign, crowd_row};
+pub use crowd::{Aspect, CROWD_FROM, Crowd, Curve, NodeLook, NodeSign, Traffic, crowd_row};
 pub use flight::{Fate, Flight, MessageSign, Shape, Sign};
+pub use place::{KeyFigure, KeyRing, Place};
+pub use rect::{Rect, length};
+pub use route::Route;
 pub use text::{Arg, Text, Tone};
 pub use views::{
-    Band, BranchLine, Check, CheckState, Expectation, FeedLine, Harm, Inspection, LogKind, MarkKind, Matrix, MatrixRow,
-    Subject, TimelineMark, TimelineView, Why,
+    Band, Board, BranchLine, Check, CheckState, Expectation, FeedLine, Harm, Inspection, LogKind, MarkKind, Matrix,
+    MatrixRow, Subject, TimelineMark, TimelineView, Why,
 };
 
 use consistory_kernel::{ProcessId, Time};
@@ -35,9 +41,15 @@ pub struct Scene {
     pub cards: Vec<Card>,
     /// How many nodes stand in each row, from the top; a single row is a ring.
     pub rows: Vec<u16>,
+    /// Where each stands, if not at equal distances in these rows.
+    pub points: Vec<layout::Point>,
+    /// What places on the ring mean, if they mean something.
+    pub key_ring: Option<KeyRing>,
     /// The nodes, where there are too many for cards: then [`Scene::cards`] has only those that something is special about,
     /// and [`Scene::flights`] only what clients send and are sent.
     pub crowd: Option<Crowd>,
+    /// The messages of a crowd that are not among the flights.
+    pub traffic: Traffic,
     /// Clients, drawn outside the ring.
     pub clients: Vec<Client>,
     /// Messages on their way, oldest first.
@@ -61,7 +73,7 @@ pub struct Scene {
 impl Scene {
     /// Whether the nodes stand in a ring: they all have one role.
     pub fn is_ring(&self) -> bool {
-        self.rows.len() <= 1
+        self.rows.len() <= 1 && self.points.is_empty()
     }
 
     /// Where the cards stand: on a ring, the first at 12 o'clock and then clockwise; or in rows, from the left.
@@ -70,7 +82,26 @@ impl Scene {
             let count = self.cards.len();
             return (0..count).map(|index| layout::ring(index, count)).collect();
         }
-        layout::rows(&self.rows)
+        if self.points.is_empty() { layout::rows(&self.rows) } else { self.points.clone() }
+    }
+
+    /// Has the cards stand as a protocol wants them to.
+    pub fn arrange(&mut self, place: Place) {
+        match place {
+            Place::Rows(rows) => self.rows = rows,
+            Place::Ring(ring) => {
+                let place = |card: &Card| ring.nodes.get(card.id.index()).copied();
+                for card in core::mem::take(&mut self.cards) {
+                    self.cards.insert(self.cards.partition_point(|other| place(other) <= place(&card)), card);
+                }
+                self.key_ring = Some(ring);
+            }
+            Place::At(points) => {
+                let rows = points.chunk_by(|one, next| one.y.to_bits() == next.y.to_bits());
+                self.rows = rows.map(|row| u16::try_from(row.len()).unwrap_or(u16::MAX)).collect();
+                self.points = points;
+            }
+        }
     }
 
     /// The card of a node.

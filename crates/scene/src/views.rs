@@ -1,6 +1,6 @@
 //! The panels around the stage: feed, timeline, checks, inspector, log matrix.
 
-use crate::{Cell, Field, Text, Tone};
+use crate::{Cell, Field, Strip, Text, Tone};
 use consistory_kernel::{ProcessId, StepId, Time};
 
 /// One line of the event feed.
@@ -219,6 +219,19 @@ pub struct MatrixRow {
     pub cells: Vec<Cell>,
     /// Values of the extra columns; a dash where there is none.
     pub extra: Vec<String>,
+}
+
+/// A table with a row for each node and cells in its columns: who holds what.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Board {
+    /// The word key of what it shows, and how.
+    pub says: &'static str,
+    /// The headings.
+    pub columns: Vec<Text>,
+    /// A node, and what it has in each column.
+    pub rows: Vec<(ProcessId, Vec<Strip>)>,
+    /// How many rows and how many columns are left out.
+    pub left_out: [usize; 2],
 }
 
 /// An answer to "why?" or "why not?".

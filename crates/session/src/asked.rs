@@ -10,7 +10,7 @@ use crate::history::{FaultTurn, Turn};
 use crate::link::Codec;
 use crate::live::LiveRun;
 use consistory_kernel::{ProcessId, StepId, Time};
-use consistory_scene::{Aspect, Check, Crowd, Curve, Inspection, Matrix, Subject, Why};
+use consistory_scene::{Aspect, Board, Card, Check, Crowd, Curve, Inspection, Matrix, Subject, Why};
 
 /// The functions; [`Session`] has each of them for everybody else.
 pub(crate) trait Asked {
@@ -19,6 +19,8 @@ pub(crate) trait Asked {
     fn scenario_text(&self) -> String;
     fn checks(&self) -> Vec<Check>;
     fn matrix(&self) -> Option<Matrix>;
+    fn board(&self) -> Option<Board>;
+    fn card(&self, id: ProcessId) -> Option<Card>;
     fn curve(&self) -> Option<Curve>;
     fn thread(&self, id: ProcessId) -> Vec<(ProcessId, Time)>;
     fn aspects(&self) -> &'static [Aspect];
@@ -74,6 +76,21 @@ impl dyn Session + '_ {
     /// The log matrix at the cursor; `None` for protocols without logs.
     pub fn matrix(&self) -> Option<Matrix> {
         ask!(self.matrix())
+    }
+
+    /// Who holds what at the cursor, beside the logs or in their place.
+    pub fn board(&self) -> Option<Board> {
+        ask!(self.board())
+    }
+
+    /// The word key of what the nodes hold, where that is no log.
+    pub fn held(&self) -> Option<&'static str> {
+        crate::known::shown(self.protocol()).ok()?.held
+    }
+
+    /// The card of a node at the cursor, also of one that the scene of a crowd has none of.
+    pub fn card(&self, id: ProcessId) -> Option<Card> {
+        ask!(self.card(id))
     }
 
     /// What the protocol counts while the run goes on, as far as the branch is known; `None` where it counts nothing.

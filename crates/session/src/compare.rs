@@ -7,7 +7,7 @@ use crate::{feed, known, metrics};
 use consistory_checks::Object;
 use consistory_kernel::{AnyWorld, BranchId, Counters, Moment, ProcessId, Segment, StepId, Time};
 use consistory_protocols::{AnySpec, Recording, stage};
-use consistory_scene::{Card, Cell, FeedLine, Field, Status, Strip, Text};
+use consistory_scene::{Card, Cell, FeedLine, Field, Holds, Status, Strip, Text};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// An instant of a branch.
@@ -47,7 +47,7 @@ impl NodeState {
             status,
             role,
             badge,
-            log: strip.unwrap_or_default(),
+            log: strip.filter(|strip| strip.holds == Holds::Log).unwrap_or_default(),
             fields: known.into_iter().chain(fields).collect(),
         }
     }

@@ -11,8 +11,9 @@ use crate::part::{Page, Part, Reads, Seen, State, truth};
 use crate::settings::Theme;
 use crate::stage::palette::Palette;
 use crate::store::{Dialog, Store, ViewChange};
-use crate::words::{milliseconds, process_name};
+use crate::words::{count, milliseconds, process_name};
 use consistory_kernel::{ProcessId, StepId, Time};
+use consistory_scene::Text;
 use consistory_session::{Command, Selection, Topics};
 use gloo::events::{EventListener, EventListenerOptions};
 use paint::{Lights, Painter};
@@ -85,6 +86,16 @@ fn processes(store: &Store) -> Vec<ProcessId> {
         shown.dedup();
         shown
     })
+}
+
+/// Of a crowd, whose events are not shown.
+fn left_out(page: &Page) -> Html {
+    let Some(nodes) = page.read(|session| Some(session.scene().crowd.as_ref()?.nodes.len())) else {
+        return Html::default();
+    };
+    let shown = processes(page).into_iter().filter(|id| id.index() < nodes).count();
+    let says = Text::key("crowd.sampled").with("shown", count(shown)).with("total", count(nodes));
+    html! { <p class="note">{ page.text(&says) }</p> }
 }
 
 /// The diagram.
@@ -356,6 +367,7 @@ impl Part for Diagram {
                     ></canvas>
                 </div>
                 <p id="diagram-told" class="note diagram-told" aria-live="polite">{ Self::told(page) }</p>
+                { left_out(page) }
             </div>
         }
     }

@@ -6,7 +6,7 @@ use crate::store::Store;
 use crate::words::process_name;
 use consistory_kernel::ProcessId;
 use consistory_session::export::{Wording, mermaid, shiviz};
-use consistory_session::picture::{self, Colours};
+use consistory_session::still::{self, Colours};
 use js_sys::Array;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
@@ -34,10 +34,10 @@ fn export(store: &Store, form: Form) -> Option<String> {
             Form::Jsonl => session.trace(),
             Form::Shiviz => shiviz(&session.happenings(), &wording),
             Form::Mermaid => mermaid(&session.happenings(), &processes, &wording),
-            Form::Stage => picture::stage(&scene, session.now(), &wording, &own_colours()?),
+            Form::Stage => still::stage(&scene, session.now(), &wording, &own_colours()?),
             Form::Diagram => {
                 let until = session.timeline().until;
-                picture::diagram(&session.happenings(), &processes, until, &wording, &own_colours()?)
+                still::diagram(&session.happenings(), &processes, until, &wording, &own_colours()?)
             }
         })
     })

@@ -7,7 +7,8 @@ pub(super) mod marks;
 mod scrubber;
 mod track;
 
-pub(crate) use layout::{percent, share, span};
+pub(crate) use layout::{share, span};
+pub(crate) use track::cursor;
 
 use crate::panels::telling::Telling;
 use crate::part::{Page, Part, Reads, part};

@@ -111,11 +111,17 @@ impl Part for Track {
     }
 }
 
-/// The line at the cursor. While time runs it is placed ten times a second and glides in between, which is the compositor's
+/// The classes and the style of a line at the cursor.
+///
+/// While time runs it is placed ten times a second and glides in between, which is the compositor's
 /// work: a new style in each frame would take a quarter of the frame's time.
-fn playhead(page: &Page, span: Time) -> Html {
+pub(crate) fn cursor(page: &Page, name: &str, span: Time) -> (String, String) {
     let style = format!("transform:translateX({})", percent(share(page.read(|session| session.now()), span)));
-    let class = class(&["playhead", when(page.look(|view| view.playing), "playhead-glides")]);
+    (class(&[name, when(page.look(|view| view.playing), "playhead-glides")]), style)
+}
+
+fn playhead(page: &Page, span: Time) -> Html {
+    let (class, style) = cursor(page, "playhead", span);
     html! { <div {class} ~style={style} aria-hidden="true"><span class="playhead-knob"></span></div> }
 }
 

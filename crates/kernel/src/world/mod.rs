@@ -27,7 +27,7 @@ pub use typed::World;
 
 use crate::machines::{Machines, Writing};
 use crate::{
-    Alarm, Chooser, ClientPolicy, Fact, Moment, Network, OpKind, Opaque, ProcessId, Question, StepId, Time, Verdict,
+    Alarm, Chooser, ClientPolicy, Fact, Moment, Network, OpKind, Opaque, ProcessId, Question, Ruling, StepId, Time,
 };
 use core::any::Any;
 use std::rc::Rc;
@@ -44,7 +44,7 @@ pub struct AnyWorld {
     /// The steps that wait for a slow disk, in order.
     writing: Vec<Writing>,
     outbox: Outbox,
-    verdict: Verdict,
+    ruling: Ruling,
 }
 
 /// The constants of the [`crate::Protocol`].
@@ -74,7 +74,7 @@ impl AnyWorld {
             clients: self.clients.clone(),
             writing: self.writing.clone(),
             outbox: Outbox::default(),
-            verdict: Verdict::default(),
+            ruling: Ruling::default(),
         }
     }
 
@@ -109,7 +109,7 @@ impl AnyWorld {
             clients: (0..).take(clients).map(client).collect(),
             writing: Vec::new(),
             outbox: Outbox::default(),
-            verdict: Verdict::default(),
+            ruling: Ruling::default(),
         };
         for node in (0..nodes).map(ProcessId) {
             world.boot(node, journal);

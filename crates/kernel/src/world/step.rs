@@ -152,17 +152,17 @@ impl AnyWorld {
     pub(super) fn judge_step(&mut self, changed: ProcessId, late: Option<&Writing>, journal: &mut Journal) {
         self.core.changes += 1;
         let seen = Seen { core: &self.core, clients: &self.clients, writing: &self.writing, changed, late };
-        self.machines.observe(&seen, &mut self.verdict);
-        self.core.reached |= self.verdict.reached;
-        let lost = core::mem::take(&mut self.verdict.lost);
+        self.machines.observe(&seen, &mut self.ruling);
+        self.core.reached |= self.ruling.reached;
+        let lost = core::mem::take(&mut self.ruling.lost);
         if lost > 0 {
             let facts = [("count", Fact::Number(i64::from(lost)))];
             journal.note(self.core.current(), changed, Some(MarkKind::Loss), "kernel.writes_lost", &facts);
         }
-        if self.verdict.violated.is_empty() {
+        if self.ruling.violated.is_empty() {
             return;
         }
-        for (property, nodes) in core::mem::take(&mut self.verdict.violated) {
+        for (property, nodes) in core::mem::take(&mut self.ruling.violated) {
             let facts = [("property", Fact::Number(i64::from(property)))];
             if self.core.find(property, nodes) {
                 journal.note(self.core.current(), changed, Some(MarkKind::Finding), "kernel.finding", &facts);

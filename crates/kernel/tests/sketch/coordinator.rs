@@ -2,7 +2,7 @@
 
 use consistory_kernel::{
     Answer, ClientPolicy, Cx, Event, Fact, Limits, MS, MarkKind, Network, Observation, Observer, Operation, Parameter,
-    ParameterKind, Payload, ProcessId, Protocol, Setup, Storage, Time, Verdict,
+    ParameterKind, Payload, ProcessId, Protocol, Ruling, Setup, Storage, Time,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -215,14 +215,14 @@ impl Operation for Begin {
 }
 
 impl Observer<Commit> for Atomicity {
-    fn observe(&mut self, seen: &Observation<'_, Commit>, verdict: &mut Verdict) {
+    fn observe(&mut self, seen: &Observation<'_, Commit>, ruling: &mut Ruling) {
         let Some(changed) = seen.node() else { return };
         for (tx, entry) in changed.log.iter().filter(|(_, entry)| **entry != Entry::Prepared) {
-            verdict.reach(if *entry == Entry::Committed { COMMITTED } else { ABORTED });
+            ruling.reach(if *entry == Entry::Committed { COMMITTED } else { ABORTED });
             for (other, node) in seen.up() {
                 let decided = node.log.get(tx).filter(|other| **other != Entry::Prepared);
                 if decided.is_some_and(|decided| decided != entry) {
-                    verdict.violate(ATOMICITY, &[seen.changed, other]);
+                    ruling.violate(ATOMICITY, &[seen.changed, other]);
                 }
             }
         }

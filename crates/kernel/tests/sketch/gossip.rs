@@ -2,7 +2,7 @@
 
 use consistory_kernel::{
     Answer, ClientPolicy, Cx, Event, Limits, MS, Network, Never, Observation, Observer, Operation, Parameter,
-    ParameterKind, Payload, ProcessId, Protocol, Setup, Time, Verdict,
+    ParameterKind, Payload, ProcessId, Protocol, Ruling, Setup, Time,
 };
 
 /// The protocol.
@@ -57,7 +57,7 @@ impl Operation for Rumour {
 }
 
 impl Observer<Gossip> for Informed {
-    fn observe(&mut self, seen: &Observation<'_, Gossip>, verdict: &mut Verdict) {
+    fn observe(&mut self, seen: &Observation<'_, Gossip>, ruling: &mut Ruling) {
         self.known.resize(seen.nodes.len(), false);
         let knows = seen.node().is_some_and(|rumour| *rumour > 0);
         let before = &mut self.known[seen.changed.index()];
@@ -68,7 +68,7 @@ impl Observer<Gossip> for Informed {
         }
         *before = knows;
         if usize::from(self.count) == seen.nodes.len() {
-            verdict.reach(EVERYBODY_KNOWS);
+            ruling.reach(EVERYBODY_KNOWS);
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use consistory_kernel::{
     Answer, ClientPolicy, Cx, Event, Latency, Limits, MS, Network, Observation, Observer, OpKind, Operation, Parameter,
-    ParameterKind, Payload, ProcessId, Protocol, Setup, Storage, Time, Verdict,
+    ParameterKind, Payload, ProcessId, Protocol, Ruling, Setup, Storage, Time,
 };
 
 /// The protocol.
@@ -136,7 +136,7 @@ impl Operation for Order {
 }
 
 impl Observer<Probe> for Observed {
-    fn observe(&mut self, seen: &Observation<'_, Probe>, _verdict: &mut Verdict) {
+    fn observe(&mut self, seen: &Observation<'_, Probe>, _ruling: &mut Ruling) {
         self.steps += 1;
         let first = seen.nodes[0].as_ref().map_or(0, |node| node.heard.len());
         self.read = self.read.max(first);

@@ -2,11 +2,11 @@
 
 use super::message::{Cause, Message, Round, Tag, Version};
 use super::mutants::Mutant;
-use super::node::{Asked, Completed, Node, Numbered, Operation, Phase, Write, bit, fact, version_facts};
+use super::node::{Asked, Completed, Node, Numbered, Operation, Phase, Write, fact, version_facts};
 use super::op::{Op, Reply};
 use super::{Abd, Timer, WRITER, Writers};
 use crate::kv::Key;
-use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request, Storage};
+use consistory_kernel::{Answer, Cx, Fact, MarkKind, NodeSet, ProcessId, Request, Storage};
 
 impl Operation {
     /// What its present phase asks of the replicas.
@@ -94,7 +94,7 @@ impl Node {
     fn begin_phase(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked, phase: Phase) {
         self.phases += 1;
         let round = Round { life: self.durable.life, number: self.phases };
-        self.running.insert(asked.client, Operation { asked, round, phase, answered: bit(cx.me()) });
+        self.running.insert(asked.client, Operation { asked, round, phase, answered: NodeSet::of(cx.me()) });
         self.ask(cx, asked.client);
         if Self::quorum(cx) == 1 {
             self.end_phase(cx, asked.client);
@@ -106,7 +106,7 @@ impl Node {
         let Some(operation) = self.running.get(&client) else { return };
         let request = operation.request();
         for peer in cx.peers() {
-            if operation.answered & bit(peer) == 0 {
+            if !operation.answered.contains(peer) {
                 cx.send(peer, request);
             }
         }
@@ -117,7 +117,7 @@ impl Node {
     /// Some have not answered: a request or an answer may be lost, so it asks again for as long as it takes.
     pub(super) fn on_retry(&self, cx: &mut Cx<'_, Abd>, client: ProcessId) {
         let Some(operation) = self.running.get(&client) else { return };
-        let missing = u32::from(cx.nodes()).saturating_sub(operation.answered.count_ones());
+        let missing = u32::from(cx.nodes().saturating_sub(operation.answered.count()));
         cx.note("abd.retried", &[("client", Fact::Process(client)), ("missing", fact(missing))]);
         self.ask(cx, client);
     }
@@ -130,9 +130,9 @@ impl Node {
         if version.tag > greatest.tag {
             *greatest = version;
         }
-        operation.answered |= bit(from);
+        operation.answered.insert(from);
         let client = operation.asked.client;
-        if operation.answered.count_ones() >= Self::quorum(cx) {
+        if u32::from(operation.answered.count()) >= Self::quorum(cx) {
             self.end_phase(cx, client);
         }
     }
@@ -141,9 +141,9 @@ impl Node {
     pub(super) fn on_update_reply(&mut self, cx: &mut Cx<'_, Abd>, from: ProcessId, round: Round) {
         let Some(operation) = self.running.values_mut().find(|operation| operation.round == round) else { return };
         let Phase::Update { .. } = operation.phase else { return };
-        operation.answered |= bit(from);
+        operation.answered.insert(from);
         let client = operation.asked.client;
-        if operation.answered.count_ones() >= Self::quorum(cx) {
+        if u32::from(operation.answered.count()) >= Self::quorum(cx) {
             self.end_phase(cx, client);
         }
     }

@@ -5,7 +5,7 @@ use super::mutants::Mutant;
 use super::op::{Op, Reply};
 use super::{Abd, Directive, Timer};
 use crate::kv::Key;
-use consistory_kernel::{Cx, Event, Fact, Map, ProcessId, Storage};
+use consistory_kernel::{Cx, Event, Fact, Map, NodeSet, ProcessId, Storage};
 use core::hash::{Hash, Hasher};
 
 /// What survives a crash.
@@ -122,8 +122,8 @@ pub struct Operation {
     pub round: Round,
     /// What it waits for.
     pub phase: Phase,
-    /// Who has answered in this phase, one bit a replica; the coordinator itself included.
-    pub answered: u16,
+    /// Who has answered in this phase; the coordinator itself included.
+    pub answered: NodeSet,
 }
 
 /// The phases of an operation.
@@ -237,11 +237,6 @@ impl Node {
     pub fn is_updating(&self) -> bool {
         self.running.values().any(|operation| matches!(operation.phase, Phase::Update { .. }))
     }
-}
-
-/// One bit of a set of replicas.
-pub(super) fn bit(replica: ProcessId) -> u16 {
-    1 << (replica.0 % 16)
 }
 
 pub(super) fn fact(number: u32) -> Fact {

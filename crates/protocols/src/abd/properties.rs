@@ -13,7 +13,7 @@ use super::op::Op;
 use super::places::Places;
 use crate::kv::Key;
 use crate::rows::properties;
-use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Verdict};
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling};
 use core::cmp::Ordering;
 
 const ABD: &str = "Attiya, Bar-Noy, Dolev 1995";
@@ -88,7 +88,7 @@ struct Begun {
 
 impl Observer<Abd> for Monitor {
     /// Judges the replica that has just made a step.
-    fn observe(&mut self, world: &Observation<'_, Abd>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, Abd>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
@@ -101,23 +101,23 @@ impl Observer<Abd> for Monitor {
         };
         let before = core::mem::replace(&mut self.seen[me.index()].completed, node.completed);
         if let Some(done) = node.completed.filter(|done| before != Some(*done)) {
-            verdict.reach(MAJORITY_ANSWERED);
-            self.on_completed(me, done, verdict);
+            ruling.reach(MAJORITY_ANSWERED);
+            self.on_completed(me, done, ruling);
         }
-        self.on_running(me, node, verdict);
-        self.on_copies(me, node, verdict);
+        self.on_running(me, node, ruling);
+        self.on_copies(me, node, ruling);
         if node.repaired {
-            verdict.reach(READ_REPAIRS);
+            ruling.reach(READ_REPAIRS);
         }
     }
 }
 
 impl Monitor {
     /// Atomicity, of the operation that the step has completed.
-    fn on_completed(&mut self, me: ProcessId, done: Completed, verdict: &mut Verdict) {
+    fn on_completed(&mut self, me: ProcessId, done: Completed, ruling: &mut Ruling) {
         let Completed { asked, version } = done;
         let key = asked.op.key();
-        self.on_version(key, version, verdict);
+        self.on_version(key, version, ruling);
         self.on_tagged(asked, version.tag);
         // One that began and ended in the same step was never seen to run.
         self.on_asked(asked);
@@ -137,7 +137,7 @@ impl Monitor {
             Op::Write(..) => place > floor,
         };
         if !is_in_order {
-            verdict.violate(ATOMICITY, &[me]);
+            ruling.violate(ATOMICITY, &[me]);
         }
         let greatest = self.completed.entry(key).or_insert(Tag::INITIAL);
         *greatest = place.max(*greatest);
@@ -167,7 +167,7 @@ impl Monitor {
     }
 
     /// Notices the operations that begin and end at the replica, and the tags of writes.
-    fn on_running(&mut self, me: ProcessId, node: &Node, verdict: &mut Verdict) {
+    fn on_running(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
         let runs = |client: &ProcessId, asked: &Asked| {
             node.running.get(client).is_some_and(|operation| operation.asked == *asked)
         };
@@ -177,16 +177,16 @@ impl Monitor {
                 self.on_tagged(operation.asked, version.tag);
             }
             if !self.running.contains_key(&(me, *client)) {
-                self.on_begun((me, *client), operation.asked, verdict);
+                self.on_begun((me, *client), operation.asked, ruling);
             }
         }
     }
 
-    fn on_begun(&mut self, place: (ProcessId, ProcessId), asked: Asked, verdict: &mut Verdict) {
+    fn on_begun(&mut self, place: (ProcessId, ProcessId), asked: Asked, ruling: &mut Ruling) {
         let key = asked.op.key();
         let rivals = |other: &Asked| other.client != asked.client && other.op.is_write() && other.op.key() == key;
         if asked.op.is_write() && self.running.values().any(rivals) {
-            verdict.reach(CONCURRENT_WRITES);
+            ruling.reach(CONCURRENT_WRITES);
         }
         self.on_asked(asked);
         self.running.insert(place, asked);
@@ -214,21 +214,21 @@ impl Monitor {
     }
 
     /// Monotone Replicas; and what a replica has, somebody has written.
-    fn on_copies(&mut self, me: ProcessId, node: &Node, verdict: &mut Verdict) {
+    fn on_copies(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
         for (key, version) in &node.durable.registers {
             let before = self.seen[me.index()].tags.insert(*key, version.tag);
             if before == Some(version.tag) {
                 continue;
             }
             if before > Some(version.tag) {
-                verdict.violate(MONOTONE_REPLICAS, &[me]);
+                ruling.violate(MONOTONE_REPLICAS, &[me]);
             }
-            self.on_version(*key, *version, verdict);
+            self.on_version(*key, *version, ruling);
         }
     }
 
     /// Unique Tags, of a version that has left its writer.
-    fn on_version(&mut self, key: Key, version: Version, verdict: &mut Verdict) {
+    fn on_version(&mut self, key: Key, version: Version, ruling: &mut Ruling) {
         let Version { tag, value: Some(value) } = version else { return };
         let new = Written { number: tag.number, value, is_seen: false };
         let written = self.written.entry((key, tag.writer)).or_default();
@@ -240,7 +240,7 @@ impl Monitor {
             self.others.entry((key, tag)).or_insert(new);
         }
         if self.written_with(key, tag).is_some_and(|first| first.value != value) {
-            verdict.violate(UNIQUE_TAGS, &[tag.writer]);
+            ruling.violate(UNIQUE_TAGS, &[tag.writer]);
         }
     }
 

@@ -3,6 +3,7 @@
 use super::message::{Cause, Message, Tag, Version};
 use super::node::{Node, Phase};
 use super::{Abd, why};
+use crate::copies;
 use crate::kv::Key;
 use crate::looks::{Looks, MessageLook};
 use crate::picture::{arc, data_field, field, majority_dots, plain_card, time_field, word_field};
@@ -10,7 +11,7 @@ use crate::rows::messages;
 use crate::spec::{Glyph, Picture, process_name};
 use crate::why::number;
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Card, Emphasis, Field, Shape, Sign, Subject, Text, TimerArc, Tone, Why};
+use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Field, Shape, Sign, Subject, Text, TimerArc, Tone, Why};
 
 /// An `Update` of a read.
 const WRITE_BACK: MessageLook = MessageLook::filled("Update", 'B', Shape::Circle, "abd.says.write_back");
@@ -36,7 +37,7 @@ impl Picture for Abd {
             badge: newest.map_or_else(|| Text::plain(""), tag),
             timer: timer(world, id),
             // Who has answered in the present phase.
-            dots: operation.map(|operation| majority_dots(world, operation.answered.count_ones())),
+            dots: operation.map(|operation| majority_dots(world, operation.answered.count())),
             fields: copies(node).map(|(name, value)| data_field(name, value)).collect(),
             ..plain_card(world, id, role, emphasis)
         }
@@ -85,6 +86,16 @@ impl Picture for Abd {
             fields.push(time_field("abd.timer.retry", "abd.at_time", timer.fires_at));
         }
         fields
+    }
+
+    const HELD: Option<&'static str> = copies::HELD;
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let cell =
+            |version: Version| Cell::new(value_text(version), tone(version.tag), Text::plain(version_text(version)));
+        let registers = |id| world.disk(id).into_iter().flat_map(|disk| &disk.registers);
+        let held = |id| registers(id).map(|(key, version)| (*key, cell(*version))).collect();
+        Some(copies::board("abd.says.board", world.node_count(), &held))
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
@@ -142,7 +153,7 @@ fn operations(world: &World<Abd>, node: &Node, is_meant: impl Fn(Phase) -> bool)
     let meant = node.running.values().filter(|operation| is_meant(operation.phase));
     let told = meant.map(|operation| {
         let client = process_name(total, operation.asked.client);
-        format!("{client} {} ({}/{total})", operation.asked.op, operation.answered.count_ones())
+        format!("{client} {} ({}/{total})", operation.asked.op, operation.answered.count())
     });
     told.collect()
 }

@@ -5,7 +5,7 @@
 
 use super::message::{Tag, Version};
 use super::mutants::Mutant;
-use super::node::{Durable, Operation, Phase, bit};
+use super::node::{Durable, Operation, Phase};
 use super::op::Op;
 use super::{Abd, Timer, WRITER, Writers};
 use crate::kv::Key;
@@ -56,7 +56,7 @@ fn of_replica(world: &World<Abd>, id: ProcessId) -> Vec<Why> {
 fn waits(world: &World<Abd>, id: ProcessId, operation: &Operation) -> Why {
     let (asked, key) = (operation.asked, operation.asked.op.key());
     let (answered, missing): (Vec<ProcessId>, Vec<ProcessId>) =
-        nodes(world).partition(|peer| operation.answered & bit(*peer) != 0);
+        nodes(world).partition(|peer| operation.answered.contains(*peer));
     let mut facts = vec![tally(world, "abd.why.answered", answered.len()).with("nodes", names(world, &answered))];
     let (claim, rule, source) = match operation.phase {
         Phase::Query { greatest, .. } => {

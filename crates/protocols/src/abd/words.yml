@@ -323,3 +323,6 @@ abd.why.redirects: { en: "%{node} does not write; it refers %{client} to the sin
 abd.why.forgotten: { en: "%{node} does not coordinate it: the request was lost, or a crash has made it forget. Unless %{client} asks again, nobody answers, and the outcome stays unknown", zh: "%{node} 没有在协调它：请求已丢失，或因崩溃而被忘记。除非 %{client} 再次询问，否则没有副本答复，结果将一直未知" }
 abd.why.done: { en: "%{node} has answered; if the answer is lost, it gives it again when %{client} asks again", zh: "%{node} 已经答复；若答复丢失，%{client} 再次询问时它会重新答复" }
 abd.why.patience: { en: "Without an answer, %{client} asks the next replica after %{retry}, and gives up %{give_up} after the invocation: the outcome is unknown then", zh: "若得不到答复，%{client} 在 %{retry} 后询问下一个副本，并在发起 %{give_up} 后放弃：此时结果未知" }
+
+# The board
+abd.says.board: { en: "What each replica has on its disk, a column for each register. The tint follows the number of the tag.", zh: "各副本磁盘上的内容，每列对应一个寄存器。颜色随标签的序号而变。" }

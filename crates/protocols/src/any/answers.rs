@@ -4,7 +4,7 @@ use super::Of;
 use crate::words::Words;
 use crate::{ClientOp, Spec};
 use consistory_kernel::{AnyWorld, Opaque, ProcessId, ReplyOf, Time};
-use consistory_scene::{Aspect, Curve, Field, Matrix, Subject, Why};
+use consistory_scene::{Aspect, Board, Curve, Field, Matrix, Subject, Why};
 use core::ops::Deref;
 
 /// What a protocol answers: its words for that, and the functions of [`Explained`].
@@ -47,6 +47,8 @@ pub trait Explained: Sync {
     fn why(&self, world: &AnyWorld, subject: Subject) -> Vec<Why>;
     /// See [`crate::Picture::matrix`].
     fn matrix(&self, world: &AnyWorld) -> Option<Matrix>;
+    /// See [`crate::Picture::board`].
+    fn board(&self, world: &AnyWorld) -> Option<Board>;
     /// See [`crate::Picture::curve`].
     fn curve(&self, world: &AnyWorld, now: Time) -> Option<Curve>;
     /// See [`crate::Picture::thread`].
@@ -79,6 +81,10 @@ impl<P: Spec> Explained for Of<P> {
 
     fn matrix(&self, world: &AnyWorld) -> Option<Matrix> {
         P::matrix(world.typed())
+    }
+
+    fn board(&self, world: &AnyWorld) -> Option<Board> {
+        P::board(world.typed())
     }
 
     fn curve(&self, world: &AnyWorld, now: Time) -> Option<Curve> {

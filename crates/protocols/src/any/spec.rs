@@ -8,7 +8,7 @@ use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{
     AnyWorld, Chooser, Journal, Opaque, Parameter, ProcessId, Setting, SetupError, Suffered, World,
 };
-use consistory_scene::{Card, NodeLook, Strip, Text};
+use consistory_scene::{Card, NodeLook, Place, Strip, Text};
 use core::any::Any;
 use core::ops::Deref;
 use std::rc::Rc;
@@ -37,6 +37,8 @@ pub struct AnySpec {
     pub words: &'static [Words],
     /// See [`crate::Picture::EPOCHS`].
     pub epoch: Option<EpochName>,
+    /// See [`crate::Picture::HELD`].
+    pub held: Option<&'static str>,
     /// See [`Looks::LOOKS`].
     pub messages: &'static [MessageLook],
     /// See [`crate::Picture::LOOKS`].
@@ -64,6 +66,7 @@ impl AnySpec {
             words: P::WORDS,
             messages: P::Message::LOOKS,
             epoch: P::EPOCHS,
+            held: P::HELD,
             looks: P::LOOKS,
             object: P::Op::OBJECT,
             forms: P::Op::FORMS,
@@ -161,8 +164,8 @@ pub trait Shown: Sync {
     fn stored(&self, world: &AnyWorld, id: ProcessId) -> Option<Strip>;
     /// The place in [`AnySpec::looks`] of a node, unless it is down.
     fn look_of(&self, world: &AnyWorld, id: ProcessId) -> Option<u8>;
-    /// See [`Spec::rows`].
-    fn rows(&self, world: &AnyWorld) -> Vec<u16>;
+    /// See [`Spec::place`].
+    fn place(&self, world: &AnyWorld) -> Place;
     /// See [`Spec::links`].
     fn links(&self, world: &AnyWorld) -> Vec<(ProcessId, ProcessId)>;
     /// How a message between nodes looks.
@@ -246,8 +249,8 @@ impl<P: Spec> Shown for Of<P> {
         Some(P::look_of(world, id, world.node(id)?))
     }
 
-    fn rows(&self, world: &AnyWorld) -> Vec<u16> {
-        P::rows(world.typed())
+    fn place(&self, world: &AnyWorld) -> Place {
+        P::place(world.typed())
     }
 
     fn links(&self, world: &AnyWorld) -> Vec<(ProcessId, ProcessId)> {

@@ -1,7 +1,7 @@
 //! Whom a node can call.
 
 use consistory_kernel::{ProcessId, choices};
-use consistory_scene::crowd_row;
+use consistory_scene::{Place, crowd_row, layout};
 
 /// Whom a node can call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -29,18 +29,16 @@ impl Peers {
         (0..self.count(node, nodes)).map(move |place| self.nth(node, nodes, place))
     }
 
-    /// How many nodes stand in each row, so that neighbours are beside, above or below each other.
-    pub fn rows(self, nodes: u16) -> Vec<u16> {
-        let mut left = nodes;
-        let mut row = |length: u16| {
-            let taken = length.min(left);
-            left -= taken;
-            (taken > 0).then_some(taken)
-        };
+    /// Where so many nodes stand, so that neighbours are beside, above or below each other.
+    pub fn place(self, nodes: u16) -> Place {
+        let row = crowd_row(nodes);
         match self {
-            Self::All | Self::Line => vec![nodes],
-            Self::Grid => core::iter::from_fn(|| row(crowd_row(nodes))).collect(),
-            Self::Tree => (0..u16::BITS).map_while(|level| row(1 << level)).collect(),
+            Self::All | Self::Line => Place::Rows(vec![nodes]),
+            Self::Grid => {
+                let full = layout::rows(&vec![row; usize::from(nodes.div_ceil(row))]);
+                Place::At(full.into_iter().take(usize::from(nodes)).collect())
+            }
+            Self::Tree => Place::At(layout::tree(nodes)),
         }
     }
 
@@ -117,12 +115,18 @@ mod tests {
         assert_eq!(peers(Peers::All, 0, 1), [0; 0]);
     }
 
+    fn rows(of: Peers, nodes: u16) -> Vec<u16> {
+        let mut scene = consistory_scene::Scene::default();
+        scene.arrange(of.place(nodes));
+        scene.rows
+    }
+
     #[test]
     fn neighbours_stand_near_each_other() {
-        assert_eq!(Peers::All.rows(9), [9]);
-        assert_eq!(Peers::Line.rows(9), [9]);
-        assert_eq!(Peers::Grid.rows(7), [3, 3, 1]);
-        assert_eq!(Peers::Tree.rows(9), [1, 2, 4, 2]);
+        assert_eq!(rows(Peers::All, 9), [9]);
+        assert_eq!(rows(Peers::Line, 9), [9]);
+        assert_eq!(rows(Peers::Grid, 7), [3, 3, 1]);
+        assert_eq!(rows(Peers::Tree, 9), [1, 2, 4, 2]);
         let pairs = |of: Peers, nodes| of.links(nodes).iter().map(|(one, other)| (one.0, other.0)).collect::<Vec<_>>();
         assert_eq!(pairs(Peers::All, 9), []);
         assert_eq!(pairs(Peers::Line, 3), [(0, 1), (1, 2)]);

@@ -6,7 +6,7 @@ use super::node::Deed;
 use crate::kv::Key;
 use crate::measure::{Members, Series};
 use crate::rows::properties;
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Time, Verdict};
+use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 use core::ops::Bound;
 
@@ -73,25 +73,25 @@ pub struct Monitor {
 }
 
 impl Observer<Epidemics> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Epidemics>, verdict: &mut Verdict) {
+    fn observe(&mut self, seen: &Observation<'_, Epidemics>, ruling: &mut Ruling) {
         if !seen.is_member(seen.changed) {
-            self.leave(seen, verdict);
+            self.leave(seen, ruling);
         } else if self.absent.remove(seen.changed) {
             self.join(seen);
         }
         let Some(node) = seen.node() else {
-            self.set_spreading(seen, false, verdict);
+            self.set_spreading(seen, false, ruling);
             return;
         };
         for deed in &node.deeds {
             match deed {
                 Deed::Asked(item) => self.write(seen, item),
-                Deed::Heard(item, before) => self.hear(seen, item, *before, verdict),
+                Deed::Heard(item, before) => self.hear(seen, item, *before, ruling),
                 Deed::Sent(key, stamp) => self.count_copy(*key, *stamp, |sent| sent + 1),
                 Deed::Refused(key, stamp) => self.count_copy(*key, *stamp, |sent| sent.saturating_sub(1)),
             }
         }
-        self.set_spreading(seen, !node.rumours.is_empty(), verdict);
+        self.set_spreading(seen, !node.rumours.is_empty(), ruling);
     }
 }
 
@@ -115,7 +115,7 @@ impl Monitor {
     }
 
     /// A node takes part no longer: who comes in its place has heard nothing.
-    fn leave(&mut self, seen: &Observation<'_, Epidemics>, verdict: &mut Verdict) {
+    fn leave(&mut self, seen: &Observation<'_, Epidemics>, ruling: &mut Ruling) {
         if !self.absent.insert(seen.changed) {
             return;
         }
@@ -128,7 +128,7 @@ impl Monitor {
             }
             if !had_all && update.count == members && members > 0 {
                 update.heard = Members::default();
-                verdict.reach(EVERYBODY);
+                ruling.reach(EVERYBODY);
             }
         }
     }
@@ -169,16 +169,16 @@ impl Monitor {
     }
 
     /// The node that made the step has taken an item in.
-    fn hear(&mut self, seen: &Observation<'_, Epidemics>, item: &Item, before: Option<Stamp>, verdict: &mut Verdict) {
+    fn hear(&mut self, seen: &Observation<'_, Epidemics>, item: &Item, before: Option<Stamp>, ruling: &mut Ruling) {
         if before.is_some_and(|before| before > item.stamp) {
-            verdict.violate(NEVER_OLDER, &[seen.changed]);
+            ruling.violate(NEVER_OLDER, &[seen.changed]);
         }
         if item.value.is_some() && before.is_none() && self.knew_of_death(seen.changed, item) {
-            verdict.reach(CAME_BACK);
+            ruling.reach(CAME_BACK);
         }
         let of = (item.key, item.stamp);
         let Some(update) = self.updates.get_mut(&of).filter(|update| update.value == item.value) else {
-            verdict.violate(ONLY_WRITTEN, &[seen.changed]);
+            ruling.violate(ONLY_WRITTEN, &[seen.changed]);
             return;
         };
         let total = members(seen);
@@ -188,7 +188,7 @@ impl Monitor {
             update.curve.push(seen.time, update.count);
             if update.count == total {
                 update.heard = Members::default();
-                verdict.reach(EVERYBODY);
+                ruling.reach(EVERYBODY);
             }
         }
     }
@@ -202,13 +202,13 @@ impl Monitor {
     }
 
     /// Whether the node that made the step spreads something now.
-    fn set_spreading(&mut self, seen: &Observation<'_, Epidemics>, spreads: bool, verdict: &mut Verdict) {
+    fn set_spreading(&mut self, seen: &Observation<'_, Epidemics>, spreads: bool, ruling: &mut Ruling) {
         if spreads {
             self.spreading += u32::from(self.spreads.insert(seen.changed));
         } else if self.spreads.remove(seen.changed) {
             self.spreading -= 1;
             if self.spreading == 0 && self.is_left_out(members(seen)) {
-                verdict.reach(LEFT_OUT);
+                ruling.reach(LEFT_OUT);
             }
         }
     }

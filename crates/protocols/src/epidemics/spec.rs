@@ -6,6 +6,7 @@ use super::{Config, Direction, Epidemics, Rounds, Spread, Stop, properties};
 use crate::rows::folder;
 use crate::spec::{Metric, MutantInfo, Property, Spec, calm_setup, parse_process};
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
+use consistory_scene::Place;
 
 impl Spec for Epidemics {
     folder!("epidemics");
@@ -37,8 +38,8 @@ impl Spec for Epidemics {
         }
     }
 
-    fn rows(world: &World<Self>) -> Vec<u16> {
-        world.config().peers.rows(world.node_count())
+    fn place(world: &World<Self>) -> Place {
+        world.config().peers.place(world.node_count())
     }
 
     fn links(world: &World<Self>) -> Vec<(ProcessId, ProcessId)> {

@@ -6,6 +6,7 @@ use super::neighbours::Peers;
 use super::node::Node;
 use super::theory;
 use super::{Epidemics, Rounds, Spread, why};
+use crate::copies;
 use crate::kv::Key;
 use crate::looks::Looks;
 use crate::measure::Members;
@@ -15,7 +16,8 @@ use crate::spec::{Glyph, Picture, process_name};
 use crate::why::number;
 use consistory_kernel::{Chosen, ProcessId, Time, World};
 use consistory_scene::{
-    Arg, Aspect, Card, Curve, Dots, Emphasis, Field, NodeLook, NodeSign, Sign, Subject, Text, TimerArc, Tone, Why,
+    Arg, Aspect, Board, Card, Cell, Curve, Dots, Emphasis, Field, NodeLook, NodeSign, Sign, Subject, Text, TimerArc,
+    Tone, Why,
 };
 
 /// The places of the looks.
@@ -187,6 +189,16 @@ impl Picture for Epidemics {
             fields.push(time_field("epidemics.timer.call", "epidemics.at_time", timer.fires_at));
         }
         fields
+    }
+
+    const HELD: Option<&'static str> = copies::HELD;
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let cell =
+            |item: &Item| Cell::new(value_text(item), tone(world, item), stamp_text(item.stamp.time, item.stamp.node));
+        let held =
+            |id| world.disk(id).into_iter().flat_map(|disk| &disk.items).map(|item| (item.key, cell(item))).collect();
+        Some(copies::board("epidemics.says.board", world.node_count(), &held))
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {

@@ -176,3 +176,6 @@ epidemics.flood.say.begin: { en: "c1 has changed x at n13, in the middle. Nobody
 epidemics.flood.say.wave: { en: "Each tells all its neighbours but the one that it has it from. Where two ways meet, both tell what the other knows.", zh: "每个节点告诉除消息来源外的所有邻居。两条路径相遇时，双方讲的都是对方已知的内容。" }
 epidemics.flood.say.over: { en: "Everybody has heard, by 56 messages. 24 would have done; the others were in vain.", zh: "人人都已得知，共用了 56 条消息。24 条本已足够，其余都是徒劳。" }
 epidemics.flood.say.around: { en: "n8 and n12 have crashed, and x was changed again. It came to everybody else by other ways: that is what the messages in vain are good for.", zh: "n8 和 n12 已崩溃，x 又被修改。它经由其他路径到达了其余所有节点：多余的消息正是为此而存在。" }
+
+# The board
+epidemics.says.board: { en: "What each node has on its disk, a column for each item. Equal updates have equal tints; † is a death certificate.", zh: "各节点磁盘上的内容，每列对应一个数据项。相同的更新颜色相同；† 表示死亡证明。" }

@@ -4,7 +4,7 @@ use super::MajorityVote;
 use super::node::{Node, majority};
 use crate::consensus::{self, Consensus, Rules, Standing};
 use crate::rows::properties;
-use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Time, Verdict};
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 
 const FLP: &str = "Fischer, Lynch, Paterson 1985";
@@ -49,43 +49,43 @@ pub struct Monitor {
 
 impl Observer<MajorityVote> for Monitor {
     /// Judges the process that has just made a step.
-    fn observe(&mut self, world: &Observation<'_, MajorityVote>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, MajorityVote>, ruling: &mut Ruling) {
         let me = world.changed;
         let pending = self.pending.remove(&me);
         let Some(node) = world.node() else {
-            self.consensus.observe(me, None, world.time, RULES, verdict);
-            self.on_crash(world, verdict);
+            self.consensus.observe(me, None, world.time, RULES, ruling);
+            self.on_crash(world, ruling);
             return;
         };
         if let Some(asked) = node.asked {
             self.consensus.propose(asked.value, world.time);
         }
         let standing = Standing { decided: node.decision.map(|made| made.value), has_written: node.has_written };
-        self.consensus.observe(me, Some(standing), world.time, RULES, verdict);
+        self.consensus.observe(me, Some(standing), world.time, RULES, ruling);
         if node.decision.is_some() {
             self.decided_at.get_or_insert(world.time);
-            verdict.reach(DECIDED);
+            ruling.reach(DECIDED);
         }
         if let Some(delays) = node.answered_after {
             self.delays.push(u64::from(delays));
         }
-        self.on_votes(me, node, pending, verdict);
+        self.on_votes(me, node, pending, ruling);
         if self.votes.len() == world.nodes.len() && !self.has_majority(world, |_| true) {
-            verdict.reach(SPLIT);
+            ruling.reach(SPLIT);
         }
     }
 }
 
 impl Monitor {
     /// One Vote: what a process votes for now, and what others have heard of it.
-    fn on_votes(&mut self, me: ProcessId, node: &Node, pending: Option<i64>, verdict: &mut Verdict) {
+    fn on_votes(&mut self, me: ProcessId, node: &Node, pending: Option<i64>, ruling: &mut Ruling) {
         let others = node.votes.iter().filter(|(id, _)| **id != me).map(|(id, vote)| (*id, vote.value));
         let own = node.vote.map(|vote| vote.value);
         let is_sure = !node.has_written;
         let sure = pending.into_iter().chain(own.filter(|_| is_sure)).map(|value| (me, value));
         for (id, value) in others.chain(sure) {
             if *self.votes.entry(id).or_insert(value) != value {
-                verdict.violate(ONE_VOTE, &[id]);
+                ruling.violate(ONE_VOTE, &[id]);
             }
         }
         if let Some(value) = own.filter(|_| !is_sure) {
@@ -94,12 +94,12 @@ impl Monitor {
     }
 
     /// Whether those who are left can still tell what was decided.
-    fn on_crash(&self, world: &Observation<'_, MajorityVote>, verdict: &mut Verdict) {
+    fn on_crash(&self, world: &Observation<'_, MajorityVote>, ruling: &mut Ruling) {
         let is_up = |id: ProcessId| world.nodes.get(id.index()).is_some_and(Option::is_some);
         let is_known = world.up().any(|(_, node)| node.decision.is_some());
         let was_decided = self.consensus.decisions().next().is_some();
         if was_decided && !is_known && !self.has_majority(world, is_up) {
-            verdict.reach(IN_DOUBT);
+            ruling.reach(IN_DOUBT);
         }
     }
 

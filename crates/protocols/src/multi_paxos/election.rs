@@ -5,9 +5,9 @@ use super::ballot::Ballot;
 use super::log::{Command, Entry, Proposal};
 use super::message::Message;
 use super::mutants::Mutant;
-use super::node::{Happening, Leading, Node, Role, ballot_facts, bit, leader_fact, number};
+use super::node::{Happening, Leading, Node, Role, ballot_facts, leader_fact, number};
 use super::{MultiPaxos, Timer};
-use consistory_kernel::{Cx, Fact, Map, MarkKind, ProcessId};
+use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId};
 use std::collections::VecDeque;
 
 impl Node {
@@ -32,7 +32,7 @@ impl Node {
         self.promise(cx, ballot);
         let from = self.log.prefix() + 1;
         let reported = self.log.entries_from(from).iter().map(|entry| (entry.slot, entry.proposal())).collect();
-        self.role = Role::Candidate { from, promises: bit(me), reported };
+        self.role = Role::Candidate { from, promises: NodeSet::of(me), reported };
         Self::reset_election_timer(cx);
         let facts = [("round", number(ballot.round)), ("slot", number(from))];
         cx.mark(MarkKind::Milestone, "multi-paxos.election", &facts);
@@ -46,7 +46,7 @@ impl Node {
     /// Asks whoever has not promised yet, now and again after a heartbeat's time.
     pub(super) fn send_prepares(&self, cx: &mut Cx<'_, MultiPaxos>) {
         let Role::Candidate { from, promises, .. } = &self.role else { return };
-        for peer in cx.peers().filter(|peer| promises & bit(*peer) == 0) {
+        for peer in cx.peers().filter(|peer| !promises.contains(*peer)) {
             cx.send(peer, Message::Prepare { ballot: self.promised, from: *from });
         }
         let retry = cx.config().heartbeat;
@@ -90,11 +90,11 @@ impl Node {
     ) {
         let current = self.promised;
         let Role::Candidate { promises, reported, .. } = &mut self.role else { return };
-        if ballot != current || *promises & bit(from) != 0 {
+        if ballot != current || promises.contains(from) {
             return;
         }
-        *promises |= bit(from);
-        let enough = promises.count_ones() as usize >= Self::quorum(cx);
+        promises.insert(from);
+        let enough = usize::from(promises.count()) >= Self::quorum(cx);
         for entry in accepted {
             let known = reported.entry(entry.slot).or_insert_with(|| entry.proposal());
             if entry.ballot > known.ballot {

@@ -7,7 +7,7 @@ use super::mutants::Mutant;
 use super::{Directive, Given, MultiPaxos, Timer};
 use crate::applied::Heard;
 use crate::kv::{Op, Store};
-use consistory_kernel::{Chunks, Cx, Event, Fact, Map, MarkKind, ProcessId, Storage, Time};
+use consistory_kernel::{Chunks, Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Storage, Time};
 use std::collections::VecDeque;
 
 /// What survives a crash: what an acceptor must remember, its promise and what it has accepted (Paxos Made Simple,
@@ -136,8 +136,8 @@ pub enum Role {
     Candidate {
         /// The first slot that its ballot is about.
         from: u32,
-        /// Who has promised, one bit a node; the candidate itself included.
-        promises: u16,
+        /// Who has promised; the candidate itself included.
+        promises: NodeSet,
         /// By slot, the proposal with the highest ballot that these have accepted.
         reported: Map<u32, Proposal>,
     },
@@ -153,8 +153,8 @@ pub struct Leading {
     /// The last slot in which anything may have been chosen before its ballot. Once it has applied it, it knows
     /// everything that was ever acknowledged.
     pub recovered: u32,
-    /// The slots in flight: proposed and not yet chosen, each with who has accepted the proposal, one bit a node.
-    pub flight: Map<u32, u16>,
+    /// The slots in flight: proposed and not yet chosen, each with who has accepted the proposal.
+    pub flight: Map<u32, NodeSet>,
     /// Commands that wait until the window has room.
     pub queue: VecDeque<Command>,
     /// For each node, until when it has granted the lease, on the leader's clock; that of the leader itself is not
@@ -332,9 +332,4 @@ pub(super) fn ballot_facts(ballot: Ballot) -> [(&'static str, Fact); 2] {
 /// A number for a note.
 pub(super) fn number(value: u32) -> Fact {
     Fact::Number(i64::from(value))
-}
-
-/// One bit of a set of nodes.
-pub(super) fn bit(node: ProcessId) -> u16 {
-    1 << (node.0 % 16)
 }

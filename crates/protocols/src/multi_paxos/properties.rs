@@ -12,7 +12,7 @@ use crate::acknowledged::Acknowledged;
 use crate::applied::{Applied, Asked, Heard};
 use crate::kv::Op;
 use crate::rows::{Part, properties};
-use consistory_kernel::{Chunks, Digest, Map, Observation, Observer, ProcessId, Time, Verdict};
+use consistory_kernel::{Chunks, Digest, Map, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 use core::hash::Hash;
 
@@ -113,7 +113,7 @@ struct Seen {
 
 impl Observer<MultiPaxos> for Monitor {
     /// Judges the node that has just made a step.
-    fn observe(&mut self, world: &Observation<'_, MultiPaxos>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, MultiPaxos>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
@@ -140,20 +140,20 @@ impl Observer<MultiPaxos> for Monitor {
         if before.up {
             self.clocks_drift |= drifts(&before, &now);
             if now.promised != before.promised && now.promised < now.kept {
-                verdict.violate(PROMISE_KEPT, &[me]);
+                ruling.violate(PROMISE_KEPT, &[me]);
             }
             for happening in &node.happened {
-                self.on_happening(world, node, *happening, &mut now, verdict);
+                self.on_happening(world, node, *happening, &mut now, ruling);
             }
         } else {
-            self.on_boot(world, node, verdict);
+            self.on_boot(world, node, ruling);
         }
-        self.on_ballot(world, &before, &now, verdict);
+        self.on_ballot(world, &before, &now, ruling);
         if node.applied > before.applied {
-            self.on_apply(world, node, before.applied, verdict);
+            self.on_apply(world, node, before.applied, ruling);
         }
         if node.leading().is_some_and(|leading| leading.flight.len() > 1) {
-            verdict.reach(PIPELINED);
+            ruling.reach(PIPELINED);
         }
         self.seen[me.index()] = now;
     }
@@ -161,13 +161,13 @@ impl Observer<MultiPaxos> for Monitor {
 
 impl Monitor {
     /// What its disk has is accepted, and was learned before; or else the run starts with it.
-    fn on_boot(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, verdict: &mut Verdict) {
+    fn on_boot(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, ruling: &mut Ruling) {
         for entry in node.log.entries_from(1) {
             let outcome = self.slots.accept(entry, world.changed, majority(world), world.time);
-            conclude(outcome, world.changed, verdict);
+            conclude(outcome, world.changed, ruling);
             if node.log.is_chosen(entry.slot) {
                 let outcome = self.slots.learn(entry, world.time);
-                conclude(outcome, world.changed, verdict);
+                conclude(outcome, world.changed, ruling);
             }
         }
     }
@@ -178,27 +178,27 @@ impl Monitor {
         node: &Node,
         happening: Happening,
         now: &mut Seen,
-        verdict: &mut Verdict,
+        ruling: &mut Ruling,
     ) {
         let me = world.changed;
         match happening {
             Happening::Asked(heard) => self.asked.hear(&heard),
             Happening::Accepted(entry) => {
                 if entry.ballot < now.kept {
-                    verdict.violate(PROMISE_KEPT, &[me]);
+                    ruling.violate(PROMISE_KEPT, &[me]);
                 }
                 now.accepted.push((entry.slot, entry.ballot));
-                conclude(self.slots.accept(entry, me, majority(world), world.time), me, verdict);
+                conclude(self.slots.accept(entry, me, majority(world), world.time), me, ruling);
             }
-            Happening::Learned(entry) => self.on_learn(world, entry, verdict),
-            Happening::Adopted => verdict.reach(VALUE_ADOPTED),
-            Happening::CaughtUp => verdict.reach(CAUGHT_UP),
+            Happening::Learned(entry) => self.on_learn(world, entry, ruling),
+            Happening::Adopted => ruling.reach(VALUE_ADOPTED),
+            Happening::CaughtUp => ruling.reach(CAUGHT_UP),
             Happening::Read => {
-                verdict.reach(LOCAL_READ);
+                ruling.reach(LOCAL_READ);
                 if self.acknowledged > node.applied {
-                    verdict.reach(STALE_READ);
+                    ruling.reach(STALE_READ);
                     if !self.clocks_drift {
-                        verdict.violate(FRESH_READS, &[me]);
+                        ruling.violate(FRESH_READS, &[me]);
                     }
                 }
             }
@@ -206,14 +206,14 @@ impl Monitor {
     }
 
     /// Agreement, and that somebody has asked for what is chosen.
-    fn on_learn(&mut self, world: &Observation<'_, MultiPaxos>, entry: Entry, verdict: &mut Verdict) {
+    fn on_learn(&mut self, world: &Observation<'_, MultiPaxos>, entry: Entry, ruling: &mut Ruling) {
         let me = world.changed;
         let is_valid = match entry.command {
             Command::NoOp | Command::Given(_) => true,
             Command::Client { client, serial, op } => self.asked.has(&Heard { client, serial, op }),
         };
         if !is_valid {
-            verdict.violate(VALIDITY, &[me]);
+            ruling.violate(VALIDITY, &[me]);
         }
         let outcome = self.slots.learn(entry, world.time);
         if outcome.disagrees {
@@ -225,19 +225,19 @@ impl Monitor {
             let mut nodes = vec![me];
             nodes.extend(other.map(|(id, _)| id));
             nodes.sort_unstable();
-            verdict.violate(AGREEMENT, &nodes);
+            ruling.violate(AGREEMENT, &nodes);
         }
-        conclude(Outcome { disagrees: false, ..outcome }, me, verdict);
+        conclude(Outcome { disagrees: false, ..outcome }, me, ruling);
         if let Some(latency) = outcome.latency {
             self.commit_latencies.push(latency);
             if entry.command == Command::NoOp {
-                verdict.reach(GAP_FILLED);
+                ruling.reach(GAP_FILLED);
             }
         }
     }
 
     /// Counts ballots, and those that a higher one has pre-empted.
-    fn on_ballot(&mut self, world: &Observation<'_, MultiPaxos>, before: &Seen, now: &Seen, verdict: &mut Verdict) {
+    fn on_ballot(&mut self, world: &Observation<'_, MultiPaxos>, before: &Seen, now: &Seen, ruling: &mut Ruling) {
         let leads = now.leads.filter(|_| now.leads != before.leads);
         // One that needs nobody else stands and wins in one step.
         let begun = now.stands.or(leads).filter(|ballot| before.stands != Some(*ballot));
@@ -246,7 +246,7 @@ impl Monitor {
             let pre_empts = self.begun > Ballot::NONE && !self.won;
             if ballot < self.begun || pre_empts {
                 self.split_votes += 1;
-                verdict.reach(BALLOT_PRE_EMPTED);
+                ruling.reach(BALLOT_PRE_EMPTED);
             }
             if ballot > self.begun {
                 self.begun = ballot;
@@ -254,14 +254,14 @@ impl Monitor {
             }
         }
         if let Some(ballot) = leads {
-            verdict.reach(LEADER_ELECTED);
+            ruling.reach(LEADER_ELECTED);
             self.won |= ballot == self.begun;
             self.won_at.insert(world.changed, world.time);
         }
     }
 
     /// State machine safety, and what clients have been told.
-    fn on_apply(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, from: u32, verdict: &mut Verdict) {
+    fn on_apply(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, from: u32, ruling: &mut Ruling) {
         for slot in from + 1..=node.applied {
             let chain = node.chain(slot);
             let command = node.log.proposal(slot).map(|held| held.command);
@@ -269,37 +269,37 @@ impl Monitor {
             if node.is_leader() {
                 let mut digest = Digest::default();
                 command.hash(&mut digest);
-                self.writes.choose(slot, digest.value(), is_write, verdict);
+                self.writes.choose(slot, digest.value(), is_write, ruling);
                 if is_write {
                     self.acknowledged = self.acknowledged.max(slot);
                 }
             }
             let difference = self.applied.apply(world.changed, slot, chain);
             if difference.from_itself {
-                verdict.violate(INTEGRITY, &[world.changed]);
+                ruling.violate(INTEGRITY, &[world.changed]);
             }
             if let Some(first) = difference.from_first {
                 let holder = world.up().find(|(_, node)| node.chain(slot) == first);
                 let mut nodes = vec![world.changed];
                 nodes.extend(holder.map(|(id, _)| id));
                 nodes.sort_unstable();
-                verdict.violate(STATE_MACHINE_SAFETY, &nodes);
+                ruling.violate(STATE_MACHINE_SAFETY, &nodes);
             }
         }
     }
 }
 
 /// What an observation of a slot means for the properties; `node` is the one that was observed.
-fn conclude(outcome: Outcome, node: ProcessId, verdict: &mut Verdict) {
+fn conclude(outcome: Outcome, node: ProcessId, ruling: &mut Ruling) {
     if outcome.chosen {
-        verdict.reach(CHOSEN);
+        ruling.reach(CHOSEN);
     }
     if outcome.disagrees {
-        verdict.violate(AGREEMENT, &[node]);
+        ruling.violate(AGREEMENT, &[node]);
     }
-    if outcome.unstable != 0 {
-        let nodes: Vec<ProcessId> = (0..16).filter(|place| outcome.unstable >> place & 1 == 1).map(ProcessId).collect();
-        verdict.violate(CHOSEN_IS_STABLE, &nodes);
+    if !outcome.unstable.is_empty() {
+        let nodes = outcome.unstable.to_vec();
+        ruling.violate(CHOSEN_IS_STABLE, &nodes);
     }
 }
 

@@ -4,10 +4,10 @@ use super::ballot::Ballot;
 use super::log::{Command, Entry};
 use super::message::Message;
 use super::mutants::Mutant;
-use super::node::{Node, Role, ballot_facts, bit, number};
+use super::node::{Node, Role, ballot_facts, number};
 use super::{MultiPaxos, Timer};
 use crate::kv::Op;
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Time};
+use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Time};
 
 impl Node {
     /// A new command: it gets the next slot now, or waits until the window has room.
@@ -50,7 +50,7 @@ impl Node {
         let entry = Entry { slot, ballot: self.promised, command };
         self.accept(cx, entry);
         let Role::Leader(leading) = &mut self.role else { return };
-        leading.flight.insert(slot, bit(cx.me()));
+        leading.flight.insert(slot, NodeSet::of(cx.me()));
         let chosen = self.log.prefix();
         for peer in cx.peers() {
             cx.send(peer, Message::Accept { entry, chosen });
@@ -96,7 +96,7 @@ impl Node {
         let current = self.promised;
         let Role::Leader(leading) = &mut self.role else { return };
         let Some(nodes) = leading.flight.get_mut(&slot).filter(|_| ballot == current) else { return };
-        *nodes |= bit(from);
+        nodes.insert(from);
         self.maybe_choose(cx, slot);
     }
 
@@ -105,7 +105,7 @@ impl Node {
     fn maybe_choose(&mut self, cx: &mut Cx<'_, MultiPaxos>, slot: u32) {
         let quorum = Self::quorum(cx);
         let Role::Leader(leading) = &mut self.role else { return };
-        let accepted = leading.flight.get(&slot).map_or(0, |nodes| nodes.count_ones() as usize);
+        let accepted = leading.flight.get(&slot).map_or(0, |nodes| usize::from(nodes.count()));
         if accepted < quorum {
             return;
         }
@@ -133,10 +133,10 @@ impl Node {
         let settled = core::mem::replace(&mut leading.settled, leading.next);
         let old = leading.flight.range(..settled);
         let unanswered = old.filter_map(|(slot, nodes)| Some((self.log.entry(*slot)?, *nodes)));
-        let unanswered: Vec<(Entry, u16)> = unanswered.collect();
+        let unanswered: Vec<(Entry, NodeSet)> = unanswered.collect();
         for peer in cx.peers() {
             cx.send(peer, Message::Heartbeat { ballot, chosen, stamp });
-            for (entry, _) in unanswered.iter().filter(|(_, nodes)| nodes & bit(peer) == 0) {
+            for (entry, _) in unanswered.iter().filter(|(_, nodes)| !nodes.contains(peer)) {
                 cx.send(peer, Message::Accept { entry: *entry, chosen });
             }
         }

@@ -12,10 +12,10 @@ use crate::picture::{
 };
 use crate::rows::messages;
 use crate::spec::{ClientOp, EpochName, Glyph, Picture, names_of};
-use crate::why::{nodes, number};
+use crate::why::{alive, nodes, number};
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{
-    Arg, Card, Cell, Dots, Emphasis, Field, Matrix, Sign, Strip, Subject, Text, TimerArc, Tone, Why,
+    Arg, Board, Card, Cell, Dots, Emphasis, Field, Gauge, Matrix, Sign, Strip, Subject, Text, TimerArc, Tone, Why,
 };
 
 /// The words for a time.
@@ -52,6 +52,7 @@ impl Picture for MultiPaxos {
             badge: badge(node.promised),
             timer: timer(world, id),
             dots: dots(world, node),
+            gauge: gauge(world, node),
             strip: Some(drawn(&node.log, node.applied).strip()),
             fields: store_fields(&node.store),
             ..plain_card(world, id, role, emphasis)
@@ -137,6 +138,24 @@ impl Picture for MultiPaxos {
         fields
     }
 
+    fn board(world: &World<Self>) -> Option<Board> {
+        let says = "multi-paxos.says.queue";
+        let row = |(id, node): (ProcessId, &Node)| {
+            let Role::Leader(leading) = &node.role else { return None };
+            let cells = leading.queue.iter().enumerate().map(|(place, command)| {
+                Cell::new((place + 1).to_string(), Tone::Client, command_text(*command)).open()
+            });
+            (!leading.queue.is_empty()).then(|| (id, vec![Strip::queue(says, cells)]))
+        };
+        let rows: Vec<_> = alive(world).filter_map(row).collect();
+        (!rows.is_empty()).then(|| Board {
+            says,
+            columns: vec![Text::key("multi-paxos.queue")],
+            rows,
+            left_out: [0, 0],
+        })
+    }
+
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
         why::why(world, subject)
     }
@@ -182,7 +201,7 @@ fn dots(world: &World<MultiPaxos>, node: &Node) -> Option<Dots> {
         Role::Candidate { promises, .. } => *promises,
         Role::Leader(leading) => leading.flight.first_key_value().map(|(_, nodes)| *nodes)?,
     };
-    Some(majority_dots(world, nodes.count_ones()))
+    Some(majority_dots(world, nodes.count()))
 }
 
 /// A log that is applied so far; a hole is a cell without a ballot.
@@ -249,4 +268,18 @@ fn in_words(key: &'static str, ballot: Ballot) -> Text {
 
 fn ballot_field(name: &'static str, ballot: Ballot) -> Field {
     text_field(name, ballot_text(ballot))
+}
+
+/// How much a leader has to do, beside what its window allows; nothing while it is idle.
+fn gauge(world: &World<MultiPaxos>, node: &Node) -> Option<Gauge> {
+    let Role::Leader(leading) = &node.role else { return None };
+    let (flying, waiting, window) = (leading.flight.len(), leading.queue.len(), world.config().window);
+    let have = u32::try_from(flying + waiting).ok().filter(|have| *have > 0)?;
+    let says = Text::key("multi-paxos.gauge").with("flying", number(flying)).with("waiting", number(waiting));
+    Some(Gauge {
+        says: says.with("window", number(window)),
+        have,
+        mark: window,
+        of: have.max(window.saturating_mul(2)),
+    })
 }

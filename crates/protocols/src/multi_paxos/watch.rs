@@ -3,8 +3,7 @@
 
 use super::ballot::Ballot;
 use super::log::Entry;
-use super::node::bit;
-use consistory_kernel::{Chunks, ProcessId, Time};
+use consistory_kernel::{Chunks, NodeSet, ProcessId, Time};
 
 /// Every slot, as a witness of all acceptors sees it.
 #[derive(Clone, Debug, Default, Hash)]
@@ -28,8 +27,8 @@ struct Tally {
     ballot: Ballot,
     /// The digest of the command.
     command: u64,
-    /// One bit a node; also those that have accepted a higher proposal since.
-    nodes: u16,
+    /// Who has; also those that have accepted a higher proposal since.
+    nodes: NodeSet,
 }
 
 /// The value that is chosen.
@@ -50,8 +49,8 @@ pub(super) struct Outcome {
     pub(super) chosen: bool,
     /// Something is chosen, or held to be, although something else is chosen.
     pub(super) disagrees: bool,
-    /// Nodes that have accepted another value than the one that is chosen in a lower ballot, one bit each.
-    pub(super) unstable: u16,
+    /// Nodes that have accepted another value than the one that is chosen in a lower ballot.
+    pub(super) unstable: NodeSet,
     /// How long it took from the first proposal in the slot until somebody knew what is chosen, if nobody knew
     /// before.
     pub(super) latency: Option<Time>,
@@ -68,16 +67,16 @@ impl Slots {
             watched.appeared = time;
         }
         if watched.chosen.is_some_and(|chosen| ballot > chosen.ballot && command != chosen.command) {
-            outcome.unstable |= bit(node);
+            outcome.unstable.insert(node);
         }
         let known = watched.tallies.iter().position(|tally| tally.ballot == ballot && tally.command == command);
         let place = known.unwrap_or(watched.tallies.len());
         if known.is_none() {
-            watched.tallies.push(Tally { ballot, command, nodes: 0 });
+            watched.tallies.push(Tally { ballot, command, nodes: NodeSet::EMPTY });
         }
         let tally = &mut watched.tallies[place];
-        tally.nodes |= bit(node);
-        if tally.nodes.count_ones() >= majority {
+        tally.nodes.insert(node);
+        if u32::from(tally.nodes.count()) >= majority {
             watched.choose(Chosen { ballot, command, known: false }, &mut outcome);
         }
         outcome
@@ -100,10 +99,10 @@ impl Slots {
     pub(super) fn forget(&mut self, slot: u32, ballot: Ballot, node: ProcessId, majority: u32) {
         let watched = self.at(slot);
         for tally in watched.tallies.iter_mut().filter(|tally| tally.ballot == ballot) {
-            tally.nodes &= !bit(node);
+            tally.nodes.remove(node);
         }
         let Some(chosen) = watched.chosen.filter(|chosen| !chosen.known && chosen.ballot == ballot) else { return };
-        let still = |tally: &Tally| tally.command == chosen.command && tally.nodes.count_ones() >= majority;
+        let still = |tally: &Tally| tally.command == chosen.command && u32::from(tally.nodes.count()) >= majority;
         if !watched.tallies.iter().any(still) {
             watched.chosen = None;
         }
@@ -130,7 +129,7 @@ impl Watched {
         }
         outcome.chosen = true;
         let rivals = self.tallies.iter().filter(|tally| tally.ballot > new.ballot && tally.command != new.command);
-        outcome.unstable |= rivals.fold(0, |nodes, tally| nodes | tally.nodes);
+        outcome.unstable |= rivals.fold(NodeSet::EMPTY, |nodes, tally| nodes | tally.nodes);
         self.chosen = Some(new);
     }
 }

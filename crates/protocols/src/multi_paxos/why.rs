@@ -10,13 +10,14 @@ mod slot;
 
 use super::MultiPaxos;
 use super::ballot::Ballot;
-use super::node::{Durable, Leading, Node, Role, bit};
-use crate::why::{about, answer, is_paused, listed, names, nodes, number, obstacle, obstacles};
-use consistory_kernel::{ProcessId, Time, World};
+use super::node::{Durable, Leading, Node, Role};
+use crate::replicated_log::{self, quorum, running, sized, tally};
+use crate::why::{about, answer, clock, is_paused, listed, names, nodes, number, obstacle, obstacles};
+use consistory_kernel::{NodeSet, ProcessId, Time, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 use seen::{
-    CHOOSING, LEARNING, LEASES, PROGRESS, SEQUENCES, STORAGE, accepts, ahead, bond, clock, election, has_lease,
-    has_promised, in_words, knows_up_to, leading, quorum, refusal, running, sized, tally,
+    CHOOSING, LEARNING, LEASES, PROGRESS, SEQUENCES, STORAGE, accepts, ahead, bond, election, has_lease, has_promised,
+    in_words, knows_up_to, refusal,
 };
 
 /// The answers to a question about the world as it stands; none where there is no such thing.
@@ -92,7 +93,7 @@ fn heard(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Text {
 /// Whether a follower would become leader if it stood now, and who would not promise.
 fn outlook(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     let ballot = Ballot { round: node.highest.round.saturating_add(1), node: id };
-    let (possible, reasons) = poll(world, id, ballot, bit(id));
+    let (possible, reasons) = poll(world, id, ballot, NodeSet::of(id));
     let own = bond(world, id, node);
     let wins = possible >= quorum(world) && own.is_none() && !is_paused(world, id);
     let key = if wins { "multi-paxos.why.could_win" } else { "multi-paxos.why.could_not_win" };
@@ -106,12 +107,12 @@ fn outlook(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
 }
 
 /// Why a candidate does not lead, and whether it still can.
-fn candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: u16) -> Why {
+fn candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: NodeSet) -> Why {
     let (possible, reasons) = poll(world, id, node.promised, promises);
-    let mut facts = vec![tally(world, "multi-paxos.why.promises", size_of_set(promises))];
+    let mut facts = vec![tally(world, "multi-paxos.why.promises", usize::from(promises.count()))];
     facts.extend(reasons);
     let is_due = |peer: &ProcessId| {
-        promises & bit(*peer) == 0
+        !promises.contains(*peer)
             && obstacle(world, id, *peer).is_none()
             && refusal(world, node.promised, *peer).is_none()
     };
@@ -133,11 +134,11 @@ fn candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: u1
 
 /// How many promises a ballot has or can still get, and what keeps it from the others. Promises are a set of nodes,
 /// as in [`Role::Candidate`].
-fn poll(world: &World<MultiPaxos>, id: ProcessId, ballot: Ballot, promises: u16) -> (usize, Vec<Text>) {
-    let open: Vec<ProcessId> = nodes(world).filter(|peer| promises & bit(*peer) == 0).collect();
+fn poll(world: &World<MultiPaxos>, id: ProcessId, ballot: Ballot, promises: NodeSet) -> (usize, Vec<Text>) {
+    let open: Vec<ProcessId> = nodes(world).filter(|peer| !promises.contains(*peer)).collect();
     let reached: Vec<ProcessId> = open.iter().copied().filter(|peer| obstacle(world, id, *peer).is_none()).collect();
     let mut reasons: Vec<Text> = reached.iter().filter_map(|peer| refusal(world, ballot, *peer)).collect();
-    let possible = size_of_set(promises) + reached.len() - reasons.len();
+    let possible = usize::from(promises.count()) + reached.len() - reasons.len();
     reasons.extend(obstacles(world, id, &open));
     (possible, reasons)
 }
@@ -227,7 +228,7 @@ fn behind(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Why> 
         return None;
     }
     let mut facts = vec![knows_up_to(id, &node.log)];
-    if let Some((leader, other)) = leading(world) {
+    if let Some((leader, other)) = replicated_log::leader(world) {
         facts.push(knows_up_to(leader, &other.log));
         facts.extend(obstacles(world, id, &[leader]));
     }
@@ -244,8 +245,4 @@ fn promised(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     facts.extend(ahead(world, node.promised).filter(|_| !node.is_leader()));
     let claim = has_promised(id, node.promised);
     answer(claim, Text::key("multi-paxos.why.rule.promise"), CHOOSING, facts)
-}
-
-fn size_of_set(nodes: u16) -> usize {
-    nodes.count_ones() as usize
 }

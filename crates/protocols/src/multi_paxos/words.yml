@@ -574,3 +574,8 @@ multi-paxos.why.redirects.nowhere: { en: "%{node} is not the leader, and knows o
 multi-paxos.why.holds: { en: "Slot %{slot} at %{node} holds the command, accepted in %{ballot}", zh: "%{node} 的槽位 %{slot} 包含该命令，接受于%{ballot}" }
 multi-paxos.why.done: { en: "%{node} has applied the command with slot %{slot}; only the answer is missing, and a leader that has applied it gives it again when asked", zh: "%{node} 已通过槽位 %{slot} 应用该命令；只缺答复，已应用它的领导者被再次询问时会重新答复" }
 multi-paxos.why.patience: { en: "Without an answer, %{client} asks the next node after %{retry}, and gives up %{give_up} after the invocation", zh: "若得不到答复，%{client} 在 %{retry} 后询问下一个节点，并在发起 %{give_up} 后放弃" }
+
+# The board
+multi-paxos.queue: { en: "Waiting", zh: "等待中" }
+multi-paxos.says.queue: { en: "Commands that wait until the window has room; number 1 is next.", zh: "等待窗口腾出空位的命令；1 号最先。" }
+multi-paxos.gauge: { en: "Slots in flight: %{flying}; waiting: %{waiting}; window: %{window}", zh: "在途槽位：%{flying}；等待：%{waiting}；窗口：%{window}" }

@@ -7,10 +7,9 @@
 use super::message::{Ballot, Message, Vote};
 use super::mutants::Mutant;
 use super::node::{Node, ballot_facts};
-use super::roles::{bit, count_of, members, set_of};
 use super::{Learning, Paxos, Timer};
 use crate::consensus::Proposal;
-use consistory_kernel::{Cx, Fact, Map, MarkKind, ProcessId};
+use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId};
 
 /// A learner remembers acceptances of so many ballots, the highest; lower ones were superseded long ago, and what they
 /// may have chosen is what the higher ones carry.
@@ -19,14 +18,14 @@ const BALLOTS_MAX: usize = 16;
 /// What a node knows as a learner.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Learner {
-    /// By ballot: what was accepted in it, and by whom as far as it has heard, one bit a node.
-    pub heard: Map<Ballot, (Proposal, u16)>,
+    /// By ballot: what was accepted in it, and by whom as far as it has heard.
+    pub heard: Map<Ballot, (Proposal, NodeSet)>,
     /// What is chosen.
     pub decided: Option<Proposal>,
-    /// Once it knows what is chosen: who is known to know it too, one bit a node.
-    pub known: u16,
+    /// Once it knows what is chosen: who is known to know it too.
+    pub known: NodeSet,
     /// Who has answered its last question; none if it has not asked.
-    pub asked: Option<u16>,
+    pub asked: Option<NodeSet>,
     /// Whether its timer for the next question runs.
     pub wonders: bool,
     /// Whether no ballot has come by since its last question.
@@ -38,8 +37,8 @@ pub struct Learner {
 impl Learner {
     /// An acceptor has accepted.
     pub(super) fn hear(&mut self, from: ProcessId, vote: Vote) {
-        let (_, acceptors) = self.heard.entry(vote.ballot).or_insert((vote.value, 0));
-        *acceptors |= bit(from);
+        let (_, acceptors) = self.heard.entry(vote.ballot).or_insert((vote.value, NodeSet::EMPTY));
+        acceptors.insert(from);
         if self.heard.len() > BALLOTS_MAX {
             self.heard.pop_first();
         }
@@ -47,14 +46,14 @@ impl Learner {
 
     /// An acceptor that was asked has accepted nothing.
     pub(super) fn on_nothing(&mut self, from: ProcessId) {
-        self.asked = self.asked.map(|asked| asked | bit(from));
+        self.asked = self.asked.map(|asked| asked.with(from));
     }
 
     /// The ballot that most acceptors are known to have accepted, with their number.
     pub fn leading(&self) -> Option<(Vote, u16)> {
         let votes = self.heard.iter().map(|(ballot, (value, acceptors))| {
             let vote = Vote { ballot: *ballot, value: *value };
-            (vote, count_of(*acceptors))
+            (vote, acceptors.count())
         });
         votes.max_by_key(|(vote, count)| (*count, vote.ballot))
     }
@@ -64,12 +63,12 @@ impl Node {
     /// An acceptor has accepted: a quorum of them in the same ballot chooses its value.
     pub(super) fn on_accepted(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, vote: Vote) {
         self.count_accepted(from, vote);
-        self.learner.asked = self.learner.asked.map(|asked| asked | bit(from));
+        self.learner.asked = self.learner.asked.map(|asked| asked.with(from));
         self.learner.hear(from, vote);
         let acceptors = if cx.is_off(Mutant::CountAcrossBallots) {
-            self.learner.heard.values().fold(0, |all, (_, acceptors)| all | acceptors)
+            self.learner.heard.values().fold(NodeSet::EMPTY, |all, (_, acceptors)| all | *acceptors)
         } else {
-            self.learner.heard.get(&vote.ballot).map_or(0, |(_, acceptors)| *acceptors)
+            self.learner.heard.get(&vote.ballot).map_or(NodeSet::EMPTY, |(_, acceptors)| *acceptors)
         };
         if cx.is_off(Mutant::FollowTheLast) && self.learner.decided != Some(vote.value) {
             self.decide(cx, vote.value);
@@ -77,12 +76,12 @@ impl Node {
         if self.learner.decided.is_some() {
             return;
         }
-        if count_of(acceptors) < self.quorums.phase2 {
+        if acceptors.count() < self.quorums.phase2 {
             self.wonder(cx);
             return;
         }
         let [round, proposer] = ballot_facts(vote.ballot);
-        let count = ("count", Fact::Number(i64::from(count_of(acceptors))));
+        let count = ("count", Fact::Number(i64::from(acceptors.count())));
         let value = ("value", Fact::Number(vote.value.value));
         cx.mark(MarkKind::Commit, "paxos.learns", &[value, round, proposer, count]);
         self.decide(cx, vote.value);
@@ -94,7 +93,7 @@ impl Node {
     /// Knows what is chosen.
     fn decide(&mut self, cx: &mut Cx<'_, Paxos>, value: Proposal) {
         self.learner.decided = Some(value);
-        self.learner.known |= bit(cx.me());
+        self.learner.known.insert(cx.me());
         (self.learner.asked, self.learner.wonders) = (None, false);
         cx.cancel_timer(Timer::Ask);
         self.end_proposals(cx, value);
@@ -102,35 +101,35 @@ impl Node {
     }
 
     /// Somebody knows what is chosen.
-    pub(super) fn on_chosen(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, value: Proposal, known: u16) {
+    pub(super) fn on_chosen(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, value: Proposal, known: NodeSet) {
         if self.learner.decided.is_none() {
             let facts = [("value", Fact::Number(value.value)), ("from", Fact::Process(from))];
             cx.mark(MarkKind::Milestone, "paxos.is_told", &facts);
             self.decide(cx, value);
         }
         let before = self.learner.known;
-        self.learner.known |= known | bit(from);
-        let am_known = known & bit(cx.me()) != 0;
-        let is_new_end = self.unknown() == 0 && self.learner.known != before;
-        if self.unknown() == 0 {
+        self.learner.known |= known.with(from);
+        let am_known = known.contains(cx.me());
+        let is_new_end = self.unknown().is_empty() && self.learner.known != before;
+        if self.unknown().is_empty() {
             cx.cancel_timer(Timer::Tell);
         }
         if !am_known {
             // The sender does not know yet that this node knows.
-            self.send_chosen(cx, bit(from));
+            self.send_chosen(cx, NodeSet::of(from));
         } else if is_new_end && known != self.learner.known {
             // The last acknowledgement: now everybody is told that all know, and nobody need ask or tell any more.
-            self.send_chosen(cx, set_of(self.roles.informed()) & !bit(cx.me()));
+            self.send_chosen(cx, self.roles.informed().collect::<NodeSet>().without(cx.me()));
         }
     }
 
     /// Who is not known to know.
-    fn unknown(&self) -> u16 {
-        set_of(self.roles.informed()) & !self.learner.known
+    fn unknown(&self) -> NodeSet {
+        self.roles.informed().collect::<NodeSet>() - self.learner.known
     }
 
     fn arm_tell(&self, cx: &mut Cx<'_, Paxos>) {
-        if self.unknown() != 0 {
+        if !self.unknown().is_empty() {
             let repeat = cx.config().repeat;
             cx.set_timer(Timer::Tell, repeat..=repeat.saturating_mul(2));
         }
@@ -148,9 +147,9 @@ impl Node {
         self.arm_tell(cx);
     }
 
-    fn send_chosen(&self, cx: &mut Cx<'_, Paxos>, to: u16) {
+    fn send_chosen(&self, cx: &mut Cx<'_, Paxos>, to: NodeSet) {
         let Some(value) = self.learner.decided else { return };
-        for other in members(to) {
+        for other in to.nodes() {
             cx.send(other, Message::Chosen { value, known: self.learner.known });
         }
     }
@@ -179,7 +178,7 @@ impl Node {
         if self.learner.decided.is_some() {
             return;
         }
-        let have_answered = self.learner.asked.is_some_and(|asked| count_of(asked) >= self.quorums.phase1);
+        let have_answered = self.learner.asked.is_some_and(|asked| asked.count() >= self.quorums.phase1);
         if have_answered && self.learner.heard.is_empty() {
             // Whatever was chosen, one of these would have accepted it.
             (self.learner.asked, self.learner.wonders) = (None, false);
@@ -188,7 +187,7 @@ impl Node {
         if have_answered && self.learner.is_quiet {
             self.have_proposed(cx);
         }
-        self.learner.asked = Some(if self.roles.is_acceptor(me) { bit(me) } else { 0 });
+        self.learner.asked = Some(if self.roles.is_acceptor(me) { NodeSet::of(me) } else { NodeSet::EMPTY });
         self.learner.is_quiet = true;
         cx.note("paxos.asks", &[]);
         for acceptor in self.roles.acceptors().filter(|acceptor| *acceptor != me) {

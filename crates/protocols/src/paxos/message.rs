@@ -1,7 +1,7 @@
 //! Ballots and votes, and what nodes send each other.
 
 use crate::consensus::Proposal;
-use consistory_kernel::ProcessId;
+use consistory_kernel::{NodeSet, ProcessId};
 
 /// The number of a proposal ("Paxos Made Simple", §2.2): ordered by round, then by proposer, so that no two proposers
 /// use the same.
@@ -69,8 +69,8 @@ pub enum Message {
     Chosen {
         /// The value.
         value: Proposal,
-        /// Who is known to know it, one bit a node.
-        known: u16,
+        /// Who is known to know it.
+        known: NodeSet,
     },
     /// A proposer hands its client's value to the distinguished proposer.
     Forward {

@@ -9,10 +9,9 @@ use super::Paxos;
 use super::message::{Ballot, Vote};
 use super::node::{Did, Node};
 use super::proposer::Phase;
-use super::roles::{bit, count_of, members};
 use crate::consensus::{self, Consensus, Proposal, Rules, Standing};
 use crate::rows::properties;
-use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Time, Verdict};
+use consistory_kernel::{Chunks, Map, NodeSet, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 
 /// Quorums that do not intersect choose two values, by design of the parameters.
@@ -98,10 +97,10 @@ struct Tally {
     value: Proposal,
     /// Whether its proposer has surely issued it.
     is_issued: bool,
-    /// Who has surely accepted it, one bit a node.
-    sure: u16,
+    /// Who has surely accepted it.
+    sure: NodeSet,
     /// Whose last step has accepted it.
-    fresh: u16,
+    fresh: NodeSet,
 }
 
 impl Tally {
@@ -111,13 +110,13 @@ impl Tally {
     }
 
     fn count(&self) -> u16 {
-        count_of(self.sure | self.fresh)
+        (self.sure | self.fresh).count()
     }
 }
 
 impl Observer<Paxos> for Monitor {
     /// Judges the node that has just made a step.
-    fn observe(&mut self, world: &Observation<'_, Paxos>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, Paxos>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
@@ -126,57 +125,57 @@ impl Observer<Paxos> for Monitor {
             // What its last step was writing may be gone, or not: its disk will tell.
             let seen = &mut self.seen[me.index()];
             (seen.is_up, seen.promising, seen.attempt) = (false, None, None);
-            self.consensus.observe(me, None, now, RULES, verdict);
+            self.consensus.observe(me, None, now, RULES, ruling);
             return;
         };
-        self.on_deeds(node, now, verdict);
+        self.on_deeds(node, now, ruling);
         let has_written = node.did.contains(&Did::Wrote);
-        self.on_last_step(me, node, now, verdict);
-        self.on_attempt(me, node, verdict);
-        self.on_accepted(me, node, has_written, now, verdict);
-        self.on_hearsay(me, node, now, verdict);
+        self.on_last_step(me, node, now, ruling);
+        self.on_attempt(me, node, ruling);
+        self.on_accepted(me, node, has_written, now, ruling);
+        self.on_hearsay(me, node, now, ruling);
         let decided = node.learner.decided;
         let standing = Standing { decided: decided.map(|value| value.value), has_written };
-        self.consensus.observe(me, Some(standing), now, RULES, verdict);
+        self.consensus.observe(me, Some(standing), now, RULES, ruling);
         if decided.is_some_and(|value| !self.was_chosen(value, node)) {
-            verdict.violate(LEARNED_WAS_CHOSEN, &[me]);
+            ruling.violate(LEARNED_WAS_CHOSEN, &[me]);
         }
     }
 }
 
 impl Monitor {
     /// What the step did, as far as it is only counted.
-    fn on_deeds(&mut self, node: &Node, now: Time, verdict: &mut Verdict) {
+    fn on_deeds(&mut self, node: &Node, now: Time, ruling: &mut Ruling) {
         for did in &node.did {
             match did {
                 Did::Wrote => {}
                 Did::Heard(asked) => self.consensus.propose(asked.value, now),
                 Did::Began => self.ballots += 1,
-                Did::Adopted => verdict.reach(VALUE_ADOPTED),
-                Did::Preempted => verdict.reach(DUEL),
-                Did::Nacked => verdict.reach(NACK),
+                Did::Adopted => ruling.reach(VALUE_ADOPTED),
+                Did::Preempted => ruling.reach(DUEL),
+                Did::Nacked => ruling.reach(NACK),
                 Did::Answered(delays) => self.delays.push(u64::from(*delays)),
             }
         }
     }
 
     /// What the node's step before this one has written is sure now; of a node that was down, what its disk has kept.
-    fn on_last_step(&mut self, me: ProcessId, node: &Node, now: Time, verdict: &mut Verdict) {
+    fn on_last_step(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut Ruling) {
         let is_back = !self.seen[me.index()].is_up;
         let kept = node.durable.accepted.map(|vote| vote.ballot);
         let seen = &mut self.seen[me.index()];
         let promising = seen.promising.take().unwrap_or(Ballot::NONE);
         seen.promised = seen.promised.max(promising);
         let mut made_sure = Vec::new();
-        for (ballot, tally) in self.tallies.iter_mut().filter(|(_, tally)| tally.fresh & bit(me) != 0) {
-            tally.fresh &= !bit(me);
+        for (ballot, tally) in self.tallies.iter_mut().filter(|(_, tally)| tally.fresh.contains(me)) {
+            tally.fresh.remove(me);
             if !is_back || kept == Some(*ballot) {
-                tally.sure |= bit(me);
+                tally.sure.insert(me);
                 made_sure.push(*ballot);
             }
         }
         if is_back {
-            self.tallies.retain(|_, tally| tally.is_issued || tally.sure | tally.fresh != 0);
+            self.tallies.retain(|_, tally| tally.is_issued || !(tally.sure | tally.fresh).is_empty());
             let quorum = node.quorums.phase2;
             let is_undone = |chosen: &Chosen| {
                 let count = self.tallies.get(&chosen.ballot).map_or(0, Tally::count);
@@ -185,12 +184,12 @@ impl Monitor {
             self.chosen = self.chosen.filter(|chosen| !is_undone(chosen));
         }
         for ballot in made_sure {
-            self.on_sure(ballot, node, now, verdict);
+            self.on_sure(ballot, node, now, ruling);
         }
     }
 
     /// Unique Ballots, of a proposer that asks to accept. A ballot that its last step had already begun is on its disk.
-    fn on_attempt(&mut self, me: ProcessId, node: &Node, verdict: &mut Verdict) {
+    fn on_attempt(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
         let attempt = node.proposer.attempt;
         let seen = &mut self.seen[me.index()];
         let before = core::mem::replace(&mut seen.attempt, attempt.map(|attempt| attempt.ballot));
@@ -199,10 +198,10 @@ impl Monitor {
         let tally = self.tally(attempt.ballot, value);
         tally.is_issued = true;
         if tally.value != value {
-            verdict.violate(UNIQUE_BALLOTS, &[me]);
+            ruling.violate(UNIQUE_BALLOTS, &[me]);
         }
         if !self.keeps_chosen(attempt.ballot, value) {
-            verdict.violate(CHOSEN_IS_KEPT, &[me]);
+            ruling.violate(CHOSEN_IS_KEPT, &[me]);
         }
     }
 
@@ -212,7 +211,7 @@ impl Monitor {
     }
 
     /// Promise Kept, and what else is wrong with a proposal that the node has just accepted.
-    fn on_accepted(&mut self, me: ProcessId, node: &Node, has_written: bool, now: Time, verdict: &mut Verdict) {
+    fn on_accepted(&mut self, me: ProcessId, node: &Node, has_written: bool, now: Time, ruling: &mut Ruling) {
         let seen = &mut self.seen[me.index()];
         let was_up = core::mem::replace(&mut seen.is_up, true);
         let before = core::mem::replace(&mut seen.accepted, node.durable.accepted);
@@ -224,44 +223,46 @@ impl Monitor {
         }
         let Some(vote) = node.durable.accepted.filter(|vote| before != Some(*vote) && was_up) else { return };
         if vote.ballot < floor {
-            verdict.violate(PROMISE_KEPT, &[me]);
+            ruling.violate(PROMISE_KEPT, &[me]);
         }
         if !self.keeps_chosen(vote.ballot, vote.value) {
-            verdict.violate(CHOSEN_IS_KEPT, &[vote.ballot.proposer]);
+            ruling.violate(CHOSEN_IS_KEPT, &[vote.ballot.proposer]);
         }
         let tally = self.tally(vote.ballot, vote.value);
-        tally.fresh |= bit(me);
+        tally.fresh.insert(me);
         if tally.value != vote.value {
-            verdict.violate(UNIQUE_BALLOTS, &[vote.ballot.proposer]);
+            ruling.violate(UNIQUE_BALLOTS, &[vote.ballot.proposer]);
         }
         if tally.count() >= node.quorums.phase2 && self.chosen.is_none() {
             self.chosen = Some(Chosen { ballot: vote.ballot, value: vote.value, at: now, is_sure: false });
-            verdict.reach(CHOSEN);
+            ruling.reach(CHOSEN);
         }
     }
 
     /// What the node has heard from acceptors has left them, and so is on their disks.
-    fn on_hearsay(&mut self, me: ProcessId, node: &Node, now: Time, verdict: &mut Verdict) {
+    fn on_hearsay(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut Ruling) {
         for (ballot, (_, acceptors)) in &node.learner.heard {
-            let told = acceptors & !bit(me);
-            let Some(tally) = self.tallies.get_mut(ballot).filter(|tally| tally.fresh & told != 0) else { continue };
+            let told = acceptors.without(me);
+            let Some(tally) = self.tallies.get_mut(ballot).filter(|tally| !(tally.fresh & told).is_empty()) else {
+                continue;
+            };
             tally.sure |= tally.fresh & told;
-            tally.fresh &= !told;
-            self.on_sure(*ballot, node, now, verdict);
+            tally.fresh = tally.fresh - told;
+            self.on_sure(*ballot, node, now, ruling);
         }
     }
 
     /// Agreement, Validity and P2b, of a ballot that some acceptor more has surely accepted.
-    fn on_sure(&mut self, ballot: Ballot, node: &Node, now: Time, verdict: &mut Verdict) {
+    fn on_sure(&mut self, ballot: Ballot, node: &Node, now: Time, ruling: &mut Ruling) {
         let Some(tally) = self.tallies.get(&ballot).copied() else { return };
-        if count_of(tally.sure) < node.quorums.phase2 {
+        if tally.sure.count() < node.quorums.phase2 {
             return;
         }
-        let acceptors: Vec<ProcessId> = members(tally.sure).collect();
+        let acceptors: Vec<ProcessId> = tally.sure.nodes().collect();
         let other = self.chosen.filter(|chosen| chosen.ballot != ballot);
         if let Some(other) = other.filter(|other| other.is_sure) {
             if other.value != tally.value {
-                verdict.violate(AGREEMENT, &acceptors);
+                ruling.violate(AGREEMENT, &acceptors);
             }
             return;
         }
@@ -270,15 +271,15 @@ impl Monitor {
             return;
         }
         if !self.consensus.has_proposed(tally.value.value) {
-            verdict.violate(VALIDITY, &[ballot.proposer]);
+            ruling.violate(VALIDITY, &[ballot.proposer]);
         }
         let at = first.or(other).map_or(now, |chosen| chosen.at);
         self.chosen = Some(Chosen { ballot, value: tally.value, at, is_sure: true });
         let later = self.tallies.iter().filter(|(later, _)| **later > ballot);
         for (later, changed) in later.filter(|(_, later)| later.value != tally.value && later.is_proposed()) {
-            verdict.violate(CHOSEN_IS_KEPT, &[later.proposer]);
+            ruling.violate(CHOSEN_IS_KEPT, &[later.proposer]);
             if changed.count() >= node.quorums.phase2 {
-                verdict.violate(AGREEMENT, &acceptors);
+                ruling.violate(AGREEMENT, &acceptors);
             }
         }
     }
@@ -290,7 +291,12 @@ impl Monitor {
             let oldest = self.tallies.keys().copied().find(|oldest| Some(*oldest) != chosen);
             oldest.and_then(|oldest| self.tallies.remove(&oldest));
         }
-        self.tallies.entry(ballot).or_insert(Tally { value, is_issued: false, sure: 0, fresh: 0 })
+        self.tallies.entry(ballot).or_insert(Tally {
+            value,
+            is_issued: false,
+            sure: NodeSet::EMPTY,
+            fresh: NodeSet::EMPTY,
+        })
     }
 
     /// Whether a value is chosen: that which was chosen first, or, where things have gone wrong, any.
@@ -300,9 +306,9 @@ impl Monitor {
         is_first || self.tallies.values().any(has_quorum)
     }
 
-    /// The acceptors that are known to have accepted a ballot, one bit a node, as it stands.
-    pub(super) fn acceptors_of(&self, ballot: Ballot) -> u16 {
-        self.tallies.get(&ballot).map_or(0, |tally| tally.sure | tally.fresh)
+    /// The acceptors that are known to have accepted a ballot, as it stands.
+    pub(super) fn acceptors_of(&self, ballot: Ballot) -> NodeSet {
+        self.tallies.get(&ballot).map_or(NodeSet::EMPTY, |tally| tally.sure | tally.fresh)
     }
 
     /// The ballot that most acceptors have accepted, with its value.

@@ -3,10 +3,9 @@
 use super::message::{Ballot, Message, Vote};
 use super::mutants::Mutant;
 use super::node::{Did, Node, Write, ballot_facts, other_ballot_facts, vote_facts};
-use super::roles::{bit, count_of};
 use super::{Backoff, Paxos, Timer};
 use crate::consensus::{Decided, Proposal, Propose};
-use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request};
+use consistory_kernel::{Answer, Cx, Fact, MarkKind, NodeSet, ProcessId, Request};
 
 /// What a node knows as a proposer.
 #[derive(Clone, Debug, Default, Hash)]
@@ -33,8 +32,8 @@ pub struct Attempt {
 pub enum Phase {
     /// Waits for the promises of a quorum.
     Prepare {
-        /// Who has promised, one bit a node.
-        promises: u16,
+        /// Who has promised.
+        promises: NodeSet,
         /// The highest-numbered proposal that the promises report.
         highest: Option<Vote>,
     },
@@ -44,8 +43,8 @@ pub enum Phase {
         value: Proposal,
         /// The ballot that it was adopted from; none if the proposer was free to choose.
         adopted: Option<Ballot>,
-        /// Who is known to have accepted, one bit a node.
-        accepted: u16,
+        /// Who is known to have accepted.
+        accepted: NodeSet,
     },
     /// Given up: some acceptor has promised a higher ballot.
     Preempted {
@@ -124,7 +123,8 @@ impl Node {
         self.proposer.highest = round;
         let proposer = if cx.is_off(Mutant::SharedBallots) { ProcessId(0) } else { cx.me() };
         let ballot = Ballot { round, proposer };
-        self.proposer.attempt = Some(Attempt { ballot, phase: Phase::Prepare { promises: 0, highest: None } });
+        self.proposer.attempt =
+            Some(Attempt { ballot, phase: Phase::Prepare { promises: NodeSet::EMPTY, highest: None } });
         self.did.push(Did::Began);
         self.learner.is_quiet = false;
         cx.epoch(u64::from(round));
@@ -165,10 +165,10 @@ impl Node {
         let quorum = self.quorums.phase1;
         let Some(attempt) = self.proposer.attempt.as_mut().filter(|attempt| attempt.ballot == ballot) else { return };
         let Phase::Prepare { promises, highest } = &mut attempt.phase else { return };
-        *promises |= bit(from);
+        promises.insert(from);
         *highest = (*highest).max(told);
         let (promises, highest) = (*promises, *highest);
-        if count_of(promises) >= quorum {
+        if promises.count() >= quorum {
             self.begin_accept(cx, ballot, highest);
         }
     }
@@ -195,7 +195,8 @@ impl Node {
         if adopted.is_some() && self.proposer.own != Some(value) {
             self.did.push(Did::Adopted);
         }
-        self.proposer.attempt = Some(Attempt { ballot, phase: Phase::Accept { value, adopted, accepted: 0 } });
+        self.proposer.attempt =
+            Some(Attempt { ballot, phase: Phase::Accept { value, adopted, accepted: NodeSet::EMPTY } });
         self.wonder(cx);
         self.tell_acceptors(cx, Message::Accept(vote));
     }
@@ -239,7 +240,7 @@ impl Node {
     pub(super) fn count_accepted(&mut self, from: ProcessId, vote: Vote) {
         let attempt = self.proposer.attempt.as_mut().filter(|attempt| attempt.ballot == vote.ballot);
         if let Some(Phase::Accept { accepted, .. }) = attempt.map(|attempt| &mut attempt.phase) {
-            *accepted |= bit(from);
+            accepted.insert(from);
         }
     }
 

@@ -143,23 +143,3 @@ impl Quorums {
 fn majority(acceptors: u16) -> u16 {
     acceptors / 2 + 1
 }
-
-/// One bit of a set of nodes.
-pub(super) fn bit(node: ProcessId) -> u16 {
-    1 << (node.0 % 16)
-}
-
-/// How many nodes a set has.
-pub(super) fn count_of(set: u16) -> u16 {
-    u16::try_from(set.count_ones()).unwrap_or(0)
-}
-
-/// The nodes of a set.
-pub(super) fn members(set: u16) -> impl Iterator<Item = ProcessId> {
-    (0..16).map(ProcessId).filter(move |node| set & bit(*node) != 0)
-}
-
-/// A set of nodes.
-pub(super) fn set_of(nodes: impl Iterator<Item = ProcessId>) -> u16 {
-    nodes.fold(0, |set, node| set | bit(node))
-}

@@ -9,8 +9,8 @@ use crate::looks::Looks;
 use crate::spec::{ClientOp, Spec};
 use crate::stage::scene_of;
 use consistory_kernel::{
-    ClientPolicy, DiskFate, Edit, Journal, Latency, MS, MessageAct, Moment, Payload, ProcessId, Protocol, Setup,
-    StepId, World,
+    ClientPolicy, DiskFate, Edit, Journal, Latency, MS, MessageAct, Moment, NodeSet, Payload, ProcessId, Protocol,
+    Setup, StepId, World,
 };
 
 const N1: ProcessId = ProcessId(0);
@@ -342,7 +342,7 @@ fn parameters_and_messages_are_described() {
         Message::Ask,
         Message::Nothing,
         Message::Urge,
-        Message::Chosen { value, known: 1 },
+        Message::Chosen { value, known: NodeSet::of(ProcessId(0)) },
         Message::Forward { value },
         Message::Alive,
     ];

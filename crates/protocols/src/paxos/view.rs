@@ -3,7 +3,6 @@
 use super::message::{Ballot, Message, Vote};
 use super::node::{Durable, Node};
 use super::proposer::Phase;
-use super::roles::{count_of, members};
 use super::{Paxos, Timer, why};
 use crate::consensus::Proposal;
 use crate::looks::Looks;
@@ -11,7 +10,7 @@ use crate::picture::{arc, field, plain_card, process_text, text_field, timer_fie
 use crate::rows::messages;
 use crate::spec::{EpochName, Glyph, Picture, names_of};
 use crate::why::number;
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Sign, Strip, Subject, Text, TimerArc, Tone, Why};
 
 messages! { Message, bytes Message::size, {
@@ -75,7 +74,7 @@ impl Picture for Paxos {
             Message::Nack { promised, .. } => fields.push(text_field("paxos.field.promised", ballot_text(*promised))),
             Message::Chosen { value, known } => {
                 fields.extend(value_fields(*value));
-                fields.push(field("paxos.field.known", count_of(*known)));
+                fields.push(field("paxos.field.known", known.count()));
             }
             Message::Forward { value } => fields.extend(value_fields(*value)),
             Message::Prepare { .. } | Message::Ask | Message::Nothing | Message::Urge | Message::Alive => {}
@@ -85,8 +84,8 @@ impl Picture for Paxos {
 
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
         let names = names_of(world);
-        let listed = |set: u16| {
-            let listed: Vec<String> = members(set).map(|member| names.name(member)).collect();
+        let listed = |set: NodeSet| {
+            let listed: Vec<String> = set.nodes().map(|member| names.name(member)).collect();
             if listed.is_empty() { "–".to_owned() } else { listed.join(" ") }
         };
         let mut fields = facts(world, id, node);
@@ -112,7 +111,7 @@ impl Picture for Paxos {
         }
         for (ballot, (value, acceptors)) in node.learner.heard.iter().rev().take(4) {
             let heard = Text::key("paxos.heard").with("value", Arg::Number(value.value));
-            let heard = heard.with("count", number(count_of(*acceptors)));
+            let heard = heard.with("count", number(acceptors.count()));
             fields.push(Field { name: ballot_text(*ballot), value: heard });
         }
         if node.quorums.intersect(node.roles) {
@@ -198,8 +197,8 @@ fn timer_name(timer: Timer) -> &'static str {
 fn dots(node: &Node) -> Option<Dots> {
     let total = node.roles.acceptor_count();
     let (have, quorum) = match node.proposer.attempt.map(|attempt| attempt.phase) {
-        Some(Phase::Prepare { promises, .. }) => (count_of(promises), node.quorums.phase1),
-        Some(Phase::Accept { accepted, .. }) => (count_of(accepted), node.quorums.phase2),
+        Some(Phase::Prepare { promises, .. }) => (promises.count(), node.quorums.phase1),
+        Some(Phase::Accept { accepted, .. }) => (accepted.count(), node.quorums.phase2),
         Some(Phase::Preempted { .. }) => return None,
         None => (node.learner.leading()?.1, node.quorums.phase2),
     };

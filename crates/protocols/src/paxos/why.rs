@@ -7,11 +7,10 @@ use super::message::{Ballot, Vote};
 use super::node::{Durable, Node};
 use super::properties::Chosen;
 use super::proposer::{Attempt, Phase};
-use super::roles::{count_of, members};
 use super::{Paxos, Timer};
 use crate::consensus::knows;
 use crate::why::{about, alive, answer, is_paused, names, nodes, number, obstacle, obstacles, waiting};
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 use core::iter::once;
 
@@ -101,10 +100,10 @@ fn progress(
     id: ProcessId,
     node: &Node,
     attempt: Attempt,
-    (answered, quorum): (u16, u16),
+    (answered, quorum): (NodeSet, u16),
 ) -> Vec<Text> {
     let ballot = attempt.ballot;
-    let has: Vec<ProcessId> = members(answered).collect();
+    let has: Vec<ProcessId> = answered.nodes().collect();
     let tally = |key, count: usize| {
         let text = Text::key(key).with("count", number(count)).with("quorum", number(quorum));
         text.with("total", number(node.roles.acceptor_count()))
@@ -171,7 +170,7 @@ fn choice(world: &World<Paxos>) -> Why {
     };
     let rule = sized(node, "paxos.why.rule.choose");
     if let Some(Chosen { ballot, value, .. }) = monitor.chosen {
-        let acceptors: Vec<ProcessId> = members(monitor.acceptors_of(ballot)).collect();
+        let acceptors: Vec<ProcessId> = monitor.acceptors_of(ballot).nodes().collect();
         let knowing = alive(world).filter(|(_, node)| node.learner.decided == Some(value)).map(|(id, _)| id);
         let knowing: Vec<ProcessId> = knowing.collect();
         let facts = vec![
@@ -183,8 +182,8 @@ fn choice(world: &World<Paxos>) -> Why {
     let mut facts = Vec::new();
     if let Some(vote) = monitor.leading() {
         let acceptors = monitor.acceptors_of(vote.ballot);
-        let text = with_vote(Text::key("paxos.why.leads"), vote).with("count", number(count_of(acceptors)));
-        facts.push(text.with("nodes", names(world, &members(acceptors).collect::<Vec<_>>())));
+        let text = with_vote(Text::key("paxos.why.leads"), vote).with("count", number(acceptors.count()));
+        facts.push(text.with("nodes", names(world, &acceptors.nodes().collect::<Vec<_>>())));
         let has_gone_on = |id: &ProcessId| world.disk(*id).is_some_and(|disk| disk.promised > vote.ballot);
         let beyond: Vec<ProcessId> = node.roles.acceptors().filter(has_gone_on).collect();
         if !beyond.is_empty() {
@@ -203,7 +202,7 @@ fn choice(world: &World<Paxos>) -> Why {
 /// Why an acceptor holds what it has accepted.
 fn of_vote(world: &World<Paxos>, id: ProcessId) -> Option<Why> {
     let vote = world.node(id).map_or_else(|| world.disk(id)?.accepted, |node| node.durable.accepted)?;
-    let acceptors: Vec<ProcessId> = members(world.monitor().acceptors_of(vote.ballot)).collect();
+    let acceptors: Vec<ProcessId> = world.monitor().acceptors_of(vote.ballot).nodes().collect();
     let mut facts = vec![Text::key("paxos.why.accepted_by").with("nodes", names(world, &acceptors))];
     if vote.value.serial > 0 && world.client(vote.value.client).is_some() {
         let proposed = Text::key("paxos.why.proposed").with("client", Arg::Process(vote.value.client));

@@ -10,14 +10,15 @@
 use super::roles::Layout;
 use super::{Begin, Config};
 use crate::transaction::Outcome;
-use crate::transaction::costs::{Costs, Formula, Term, bit};
+use crate::transaction::costs::{Costs, Formula, Term};
+use consistory_kernel::NodeSet;
 
 /// The formula for a committed transaction that has cost that much, in a run with so many nodes. None for one that is
 /// aborted; and none, where acceptors are on RMs' nodes, for one that not all of these take part in: the paper does not
 /// count it.
 pub fn formula(config: &Config, nodes: u16, costs: &Costs) -> Option<Formula> {
     let roles = config.roles(nodes);
-    let hosts = roles.used().fold(0, |bits, id| bits | bit(id));
+    let hosts = roles.used().collect::<NodeSet>();
     let is_together = roles.layout() == Layout::Together;
     if costs.outcome == Some(Outcome::Abort) || is_together && costs.members & hosts != hosts {
         return None;

@@ -8,8 +8,7 @@ use super::acceptor::{Deed, forget_old};
 use super::ballot::{Ballot, Value, Votes};
 use super::properties::{INSTANCE_AGREEMENT, PROMISE_KEPT};
 use crate::transaction::TxnId;
-use crate::transaction::costs::{bit, nodes_of};
-use consistory_kernel::{Map, Observation, ProcessId, Verdict};
+use consistory_kernel::{Map, NodeSet, Observation, ProcessId, Ruling};
 
 /// All instances of the last transactions of each client.
 #[derive(Clone, Debug, Default, Hash)]
@@ -25,13 +24,13 @@ struct Tally {
     rm: ProcessId,
     ballot: Ballot,
     value: Value,
-    /// One bit a node.
-    acceptors: u32,
+    /// Who has.
+    acceptors: NodeSet,
 }
 
 impl Instances {
     /// Judges the node that has just made a step.
-    pub fn observe(&mut self, world: &Observation<'_, PaxosCommit>, verdict: &mut Verdict) {
+    pub fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut Ruling) {
         if self.kept.len() < world.nodes.len() {
             self.kept.resize(world.nodes.len(), Map::new());
         }
@@ -44,11 +43,11 @@ impl Instances {
                 Deed::Promised { txn, ballot } | Deed::Accepted { txn, ballot, .. } => (*txn, *ballot),
             };
             if self.kept[me.index()].get(&txn).is_some_and(|kept| ballot < *kept) {
-                verdict.violate(PROMISE_KEPT, &[me]);
+                ruling.violate(PROMISE_KEPT, &[me]);
             }
             self.keep(me, txn, ballot);
             if let Deed::Accepted { votes, .. } = deed {
-                self.on_accepted(me, txn, ballot, votes, quorum, verdict);
+                self.on_accepted(me, txn, ballot, votes, quorum, ruling);
             }
         }
     }
@@ -70,7 +69,7 @@ impl Instances {
         ballot: Ballot,
         votes: &Votes,
         quorum: u32,
-        verdict: &mut Verdict,
+        ruling: &mut Ruling,
     ) {
         if !self.tallies.contains_key(&txn) {
             forget_old(&mut self.tallies, txn);
@@ -79,17 +78,17 @@ impl Instances {
         for (rm, value) in votes {
             let is_same = |tally: &Tally| tally.rm == *rm && tally.ballot == ballot && tally.value == *value;
             match tallies.iter_mut().find(|tally| is_same(tally)) {
-                Some(tally) => tally.acceptors |= bit(me),
-                None => tallies.push(Tally { rm: *rm, ballot, value: *value, acceptors: bit(me) }),
+                Some(tally) => tally.acceptors.insert(me),
+                None => tallies.push(Tally { rm: *rm, ballot, value: *value, acceptors: NodeSet::of(me) }),
             }
-            let is_chosen = |tally: &&Tally| tally.rm == *rm && tally.acceptors.count_ones() >= quorum;
+            let is_chosen = |tally: &&Tally| tally.rm == *rm && u32::from(tally.acceptors.count()) >= quorum;
             let acceptors_of = |wanted: Value| {
                 let chosen = tallies.iter().filter(is_chosen).filter(|tally| tally.value == wanted);
-                chosen.fold(0, |bits, tally| bits | tally.acceptors)
+                chosen.fold(NodeSet::EMPTY, |set, tally| set | tally.acceptors)
             };
             let (prepared, aborted) = (acceptors_of(Value::Prepared), acceptors_of(Value::Aborted));
-            if prepared != 0 && aborted != 0 {
-                verdict.violate(INSTANCE_AGREEMENT, &nodes_of(prepared | aborted));
+            if !prepared.is_empty() && !aborted.is_empty() {
+                ruling.violate(INSTANCE_AGREEMENT, &(prepared | aborted).to_vec());
             }
         }
     }

@@ -5,7 +5,7 @@ use super::instances::Instances;
 use super::{MANAGER, PaxosCommit};
 use crate::transaction::judge::Judge;
 use crate::transaction::spec::commit_properties;
-use consistory_kernel::{Observation, Observer, Verdict};
+use consistory_kernel::{Observation, Observer, Ruling};
 use consistory_scene::Harm;
 
 const PAXOS: &str = "Gray, Lamport 2006, §4.1";
@@ -35,20 +35,20 @@ pub struct Monitor {
 
 impl Observer<PaxosCommit> for Monitor {
     /// Judges the node that has just made a step.
-    fn observe(&mut self, world: &Observation<'_, PaxosCommit>, verdict: &mut Verdict) {
-        self.judge.observe(world, verdict);
-        self.instances.observe(world, verdict);
+    fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut Ruling) {
+        self.judge.observe(world, ruling);
+        self.instances.observe(world, ruling);
         let Some(node) = world.node() else { return };
         if node.has_raised {
-            verdict.reach(BALLOT_RAISED);
+            ruling.reach(BALLOT_RAISED);
             if world.nodes[MANAGER.index()].is_none() {
-                verdict.reach(RESOLVED_WITHOUT_MANAGER);
+                ruling.reach(RESOLVED_WITHOUT_MANAGER);
             }
         }
         let nodes = u16::try_from(world.nodes.len()).unwrap_or(u16::MAX);
         let candidates = world.config.roles(nodes).candidate_count();
         if node.site.parts.values().any(|joined| joined.is_blocked(candidates)) {
-            verdict.reach(BLOCKED);
+            ruling.reach(BLOCKED);
         }
     }
 }

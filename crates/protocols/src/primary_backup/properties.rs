@@ -9,7 +9,7 @@ use super::log::{Command, Epoch, Log};
 use super::node::Node;
 use crate::acknowledged::Acknowledged as Writes;
 use crate::rows::properties;
-use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Verdict};
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling};
 use consistory_scene::Harm;
 use core::ops::Bound;
 
@@ -102,7 +102,7 @@ struct Acknowledged {
 
 impl Observer<PrimaryBackup> for Monitor {
     /// Judges the node that has just made a step.
-    fn observe(&mut self, world: &Observation<'_, PrimaryBackup>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, PrimaryBackup>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
@@ -118,20 +118,20 @@ impl Observer<PrimaryBackup> for Monitor {
             self.unfenced = self.unfenced.max(node.epoch());
         }
         if node.is_primary() && !(before.is_primary && before.epoch == node.epoch()) {
-            self.on_office(world, node, verdict);
+            self.on_office(world, node, ruling);
         }
         if before.up {
-            self.on_log(world, node, before, verdict);
+            self.on_log(world, node, before, ruling);
         }
         if node.acknowledged > before.acknowledged {
             if node.is_primary() {
-                self.on_acknowledge(world, node, before.acknowledged, verdict);
+                self.on_acknowledge(world, node, before.acknowledged, ruling);
             } else {
-                self.on_learn(world, node, verdict);
+                self.on_learn(world, node, ruling);
             }
         }
         if before.up && node.reads != before.reads {
-            self.on_read(world, node, verdict);
+            self.on_read(world, node, ruling);
         }
         let log = &node.durable.log;
         self.seen[me.index()] = Seen {
@@ -149,14 +149,14 @@ impl Observer<PrimaryBackup> for Monitor {
 
 impl Monitor {
     /// One primary an epoch; and a new primary has what must survive.
-    fn on_office(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, verdict: &mut Verdict) {
+    fn on_office(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
         let (me, epoch) = (world.changed, node.epoch());
         if world.up().any(|(id, other)| id != me && other.is_primary()) {
-            verdict.reach(TWO_PRIMARIES);
+            ruling.reach(TWO_PRIMARIES);
         }
         if let Some(office) = self.offices.get(&epoch) {
             if office.holder != me {
-                verdict.violate(ONE_PRIMARY_PER_EPOCH, &[me.min(office.holder), me.max(office.holder)]);
+                ruling.violate(ONE_PRIMARY_PER_EPOCH, &[me.min(office.holder), me.max(office.holder)]);
             }
             return;
         }
@@ -168,7 +168,7 @@ impl Monitor {
         let fenced = if world.config.fencing { world.config.fence_quorum(nodes) } else { 0 };
         self.offices.insert(epoch, Office { holder: me, fenced });
         self.failovers += 1;
-        verdict.reach(FAILOVER);
+        ruling.reach(FAILOVER);
         // What these fences could have missed need not survive.
         while let Some(last) = self.slot(self.covered) {
             if last.epoch >= epoch || fenced + last.backups + 1 > nodes {
@@ -178,26 +178,26 @@ impl Monitor {
         }
         let lacks = |(index, known): (u32, Acknowledged)| node.durable.log.chain(index) != known.chain;
         if self.latest(self.length(), |known| known.is_write && known.epoch <= epoch).is_some_and(lacks) {
-            verdict.reach(WRITE_LOST);
+            ruling.reach(WRITE_LOST);
         }
-        self.writes.compare(|index| node.durable.log.chain(index), verdict);
+        self.writes.compare(|index| node.durable.log.chain(index), ruling);
         if self.latest(self.covered, |known| known.epoch <= epoch).is_some_and(lacks) {
-            verdict.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[me]);
+            ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[me]);
         }
     }
 
     /// A node may remove entries, but none that must survive.
-    fn on_log(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, before: Seen, verdict: &mut Verdict) {
+    fn on_log(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, before: Seen, ruling: &mut Ruling) {
         let (me, log) = (world.changed, &node.durable.log);
         if log.last_index() >= before.length && log.chain(before.length) == before.chain {
             return;
         }
         self.rollbacks += 1;
-        verdict.reach(ROLLED_BACK);
+        ruling.reach(ROLLED_BACK);
         // The expectation may have been lowered in this very step.
         let expected = self.seen[me.index()].holds.min(self.covered);
         if self.agreed(log, self.covered) < expected {
-            verdict.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[me]);
+            ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[me]);
         }
     }
 
@@ -207,12 +207,12 @@ impl Monitor {
         world: &Observation<'_, PrimaryBackup>,
         node: &Node,
         acknowledged_before: u32,
-        verdict: &mut Verdict,
+        ruling: &mut Ruling,
     ) {
         let (epoch, index, log) = (node.epoch(), node.acknowledged, &node.durable.log);
         let has_write = (acknowledged_before + 1..=index).any(|index| is_write(log, index));
         if has_write {
-            verdict.reach(WRITE_ACKNOWLEDGED);
+            ruling.reach(WRITE_ACKNOWLEDGED);
         }
         let backups = world.config.acks_needed(node_count(world));
         let is_covered = self.is_covered(world, epoch);
@@ -220,28 +220,28 @@ impl Monitor {
             other.is_primary() && other.epoch() > epoch && other.durable.log.chain(index) != log.chain(index)
         });
         for index in (acknowledged_before + 1..=index).filter(|index| is_write(log, *index)) {
-            self.writes.acknowledge(index, log.chain(index), verdict);
+            self.writes.acknowledge(index, log.chain(index), ruling);
         }
         if let Some((_, later)) = later {
-            self.writes.compare(|index| later.durable.log.chain(index), verdict);
+            self.writes.compare(|index| later.durable.log.chain(index), ruling);
         }
         let known = index.min(self.length());
         let agreed = self.agreed(log, known);
         let overruled = agreed < known && self.slot(known).is_some_and(|other| other.epoch > epoch);
         if later.is_some() || overruled {
             if has_write {
-                verdict.reach(WRITE_LOST);
+                ruling.reach(WRITE_LOST);
             }
             if is_covered {
                 let lacking = later.map_or(world.changed, |(id, _)| id);
-                verdict.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[lacking]);
+                ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[lacking]);
             }
             return;
         }
         if agreed < known {
             // What an earlier primary acknowledged is gone from this log, and so from those that follow it.
             if agreed < self.covered {
-                verdict.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[world.changed]);
+                ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[world.changed]);
             }
             self.acknowledged.truncate(agreed as usize);
             self.uncover(self.covered.min(agreed));
@@ -260,7 +260,7 @@ impl Monitor {
     }
 
     /// What a backup learns to be acknowledged is what a primary of its epoch or an earlier one has acknowledged.
-    fn on_learn(&self, world: &Observation<'_, PrimaryBackup>, node: &Node, verdict: &mut Verdict) {
+    fn on_learn(&self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
         let index = node.acknowledged.min(self.covered);
         let Some(known) = self.slot(index).filter(|known| known.epoch <= node.epoch()) else { return };
         if node.durable.log.chain(index) != known.chain {
@@ -268,22 +268,22 @@ impl Monitor {
             let holder = self.offices.get(&known.epoch).map_or(me, |office| office.holder);
             let mut both = vec![me.min(holder), me.max(holder)];
             both.dedup();
-            verdict.violate(PREFIX, &both);
+            ruling.violate(PREFIX, &both);
         }
     }
 
     /// A read misses something, or must not.
-    fn on_read(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, verdict: &mut Verdict) {
+    fn on_read(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
         let log = &node.durable.log;
         let misses = |(index, known): (u32, Acknowledged)| node.applied < index || log.chain(index) != known.chain;
         if self.latest(self.length(), |known| known.is_write).is_some_and(misses) {
             self.stale_reads += 1;
-            verdict.reach(STALE_READ);
+            ruling.reach(STALE_READ);
         }
         let is_leased = world.config.lease_length() > 0 && !world.config.reads_anywhere && !self.clocks_differ;
         let is_judged = is_leased && self.is_covered(world, node.epoch());
         if is_judged && self.latest(self.covered, |known| known.is_write).is_some_and(misses) {
-            verdict.violate(FRESH_READS, &[world.changed]);
+            ruling.violate(FRESH_READS, &[world.changed]);
         }
     }
 

@@ -13,12 +13,12 @@ use super::log::Epoch;
 use super::mutants::Mutant;
 use super::node::{Durable, Node, Role};
 use crate::spec::process_name;
-use crate::why::{about, answer, is_paused, listed, names, nodes, number, obstacle, obstacles};
+use crate::why::{about, answer, is_off, is_paused, listed, names, nodes, number, obstacle, obstacles};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 use seen::{
     ALSBERG_DAY, APPROACH, LEASES, VIEWSTAMPS, backups_needed, fenced_at, fences, fences_needed, has_lease, higher,
-    in_epoch, is_bound, is_off, lease, log_ends, office, open_mark, refusal, sized, suspects, suspicion, takes, tally,
+    in_epoch, is_bound, lease, log_ends, office, open_mark, refusal, sized, suspects, suspicion, takes, tally,
 };
 
 /// The answers to a question about the world as it stands; none where there is no such thing.

@@ -9,7 +9,7 @@ use super::version::{Context, Kept, Version};
 use super::{Config, QuorumStore, Versions, ring};
 use crate::kv::Key;
 use crate::rows::properties;
-use consistory_kernel::{Map, Observation, Observer, ProcessId, Verdict};
+use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling};
 use consistory_scene::Harm;
 use std::rc::Rc;
 
@@ -85,7 +85,7 @@ pub struct Monitor {
 
 impl Observer<QuorumStore> for Monitor {
     /// Judges the node that has just made a step.
-    fn observe(&mut self, world: &Observation<'_, QuorumStore>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, QuorumStore>, ruling: &mut Ruling) {
         let me = world.changed;
         let Some(node) = world.node() else {
             self.began.retain(|(coordinator, _), _| *coordinator != me);
@@ -93,14 +93,14 @@ impl Observer<QuorumStore> for Monitor {
         };
         let config = world.config;
         for key in &node.last.stored {
-            self.on_stored(me, *key, &node.durable.copy(*key), config, verdict);
+            self.on_stored(me, *key, &node.durable.copy(*key), config, ruling);
         }
         if let Some((key, owner)) = node.last.hinted {
             let hint = node.durable.hints.get(&(key, owner));
-            self.on_hinted((me, key, owner), hint, config, verdict);
+            self.on_hinted((me, key, owner), hint, config, ruling);
         }
         if node.last.repaired {
-            verdict.reach(READ_REPAIRS);
+            ruling.reach(READ_REPAIRS);
         }
         if let Some(number) = node.last.begun {
             self.began.retain(|(coordinator, number), _| *coordinator != me || node.running.contains_key(number));
@@ -116,13 +116,13 @@ impl Observer<QuorumStore> for Monitor {
         {
             let copies = ring::copies(config.replicas, u16::try_from(world.nodes.len()).unwrap_or(u16::MAX));
             match &done.asked.op {
-                Op::Read(_) => self.on_read(me, done, &before, copies, config, verdict),
+                Op::Read(_) => self.on_read(me, done, &before, copies, config, ruling),
                 Op::Write(key, ..) => {
                     let by_clock = config.versions == Versions::LastWriterWins;
                     let last = before.recent.last().map(|(version, _)| version);
                     let is_late = last > done.kept.newest();
                     self.lost_writes += u64::from(by_clock && is_late);
-                    self.on_written(*key, done, copies, config, verdict);
+                    self.on_written(*key, done, copies, config, ruling);
                 }
             }
         }
@@ -130,18 +130,18 @@ impl Observer<QuorumStore> for Monitor {
 }
 
 impl Monitor {
-    fn on_stored(&mut self, me: ProcessId, key: Key, kept: &Rc<Kept>, config: &Config, verdict: &mut Verdict) {
+    fn on_stored(&mut self, me: ProcessId, key: Key, kept: &Rc<Kept>, config: &Config, ruling: &mut Ruling) {
         let before = self.copies.insert((me, key), Rc::clone(kept));
         if before.is_some_and(|before| !config.versions.covers(kept, &before)) {
-            verdict.violate(COPIES_GROW, &[me]);
+            ruling.violate(COPIES_GROW, &[me]);
         }
         if kept.versions.len() > 1 {
-            verdict.reach(SIBLINGS);
+            ruling.reach(SIBLINGS);
         }
         if kept.false_sibling().is_some() {
-            verdict.reach(FALSE_SIBLING);
+            ruling.reach(FALSE_SIBLING);
             if config.versions != Versions::Server {
-                verdict.violate(TRUE_SIBLINGS, &[me]);
+                ruling.violate(TRUE_SIBLINGS, &[me]);
             }
         }
     }
@@ -151,18 +151,18 @@ impl Monitor {
         place: (ProcessId, Key, ProcessId),
         hint: Option<&Rc<Kept>>,
         config: &Config,
-        verdict: &mut Verdict,
+        ruling: &mut Ruling,
     ) {
         let (me, key, owner) = place;
         if let Some(hint) = hint {
-            verdict.reach(STANDS_IN);
+            ruling.reach(STANDS_IN);
             self.hints.insert(place, Rc::clone(hint));
             return;
         }
         let Some(kept) = self.hints.remove(&place) else { return };
         let has_it = self.copies.get(&(owner, key)).is_some_and(|copy| config.versions.covers(copy, &kept));
         if !has_it {
-            verdict.violate(HINTS_ARRIVE, &[me]);
+            ruling.violate(HINTS_ARRIVE, &[me]);
         }
     }
 
@@ -173,7 +173,7 @@ impl Monitor {
         before: &Before,
         copies: usize,
         config: &Config,
-        verdict: &mut Verdict,
+        ruling: &mut Ruling,
     ) {
         let newer = before.recent.iter().filter(|(version, _)| Some(version) > done.kept.newest());
         self.behind[newer.count()] += 1;
@@ -182,13 +182,13 @@ impl Monitor {
         // The one that the most owners had comes last.
         let Some((owners, _)) = missed.next_back() else { return };
         self.stale_reads += 1;
-        verdict.reach(STALE_READ);
+        ruling.reach(STALE_READ);
         if owners + done.owners > copies {
-            verdict.violate(QUORUMS_MEET, &[me]);
+            ruling.violate(QUORUMS_MEET, &[me]);
         }
     }
 
-    fn on_written(&mut self, key: Key, done: &Done, copies: usize, config: &Config, verdict: &mut Verdict) {
+    fn on_written(&mut self, key: Key, done: &Done, copies: usize, config: &Config, ruling: &mut Ruling) {
         let acknowledged = Rc::make_mut(self.acknowledged.entry(key).or_default());
         acknowledged.resize(copies + 1, Kept::default());
         let place = &mut acknowledged[done.owners.min(copies)];
@@ -203,7 +203,7 @@ impl Monitor {
             let was_replaced = newer.1.knows(older.0.dot) || newer.0.dot == older.0.dot;
             if !was_replaced {
                 self.lost_updates += 1;
-                verdict.reach(LOST_UPDATE);
+                ruling.reach(LOST_UPDATE);
             }
         }
         recent.push(new.clone());

@@ -5,7 +5,8 @@ use super::{Asks, Config, QuorumStore, Versions, properties, ring};
 use crate::kv::Key;
 use crate::rows::folder;
 use crate::spec::{Metric, MutantInfo, Property, Spec, calm_setup, parse_process};
-use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
+use consistory_kernel::{ClientPolicy, MS, ProcessId, Set, Setup, World};
+use consistory_scene::Place;
 
 impl Spec for QuorumStore {
     folder!("quorum-store");
@@ -40,6 +41,14 @@ impl Spec for QuorumStore {
             policy: ClientPolicy { retry_after: 10_000 * MS, give_up_after: 2_000 * MS },
             ..calm_setup(5, config)
         }
+    }
+
+    /// On the ring, with the keys that anybody has.
+    fn place(world: &World<Self>) -> Place {
+        let disks = || world.process_ids().filter_map(|id| world.disk(id));
+        let hinted = disks().flat_map(|disk| disk.hints.keys().map(|(key, _)| key));
+        let keys: Set<_> = disks().flat_map(|disk| disk.copies.keys()).chain(hinted).copied().collect();
+        Place::Ring(super::ring::drawn(world.node_count(), keys.into_iter()))
     }
 
     /// `agreed`: all owners that are up have the same. `quiet`: nobody coordinates anything or stands in. `stores n1 x 1`,

@@ -2,17 +2,20 @@
 
 use super::coordinator::Operation;
 use super::message::Message;
-use super::node::Node;
+use super::node::{Durable, Node};
 use super::op::{Op, values};
 use super::version::{Kept, Version};
 use super::{QuorumStore, Timer, why};
+use crate::copies;
 use crate::kv::Key;
 use crate::looks::Looks;
 use crate::picture::{arc, data_field, field, plain_card, process_text, text_field, time_field};
 use crate::rows::messages;
 use crate::spec::{ClientOp, Glyph, Picture, process_name};
 use consistory_kernel::{ProcessId, World};
-use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Sign, Subject, Text, TimerArc, Tone, Why};
+use consistory_scene::{
+    Arg, Board, Card, Cell, Dots, Emphasis, Field, Sign, Strip, Subject, Text, TimerArc, Tone, Why,
+};
 
 messages! { Message, bytes Message::size, {
     Write = "Write" filled 'W' Circle "quorum-store.says.write",
@@ -48,9 +51,16 @@ impl Picture for QuorumStore {
             timer: timer(world, id),
             // Who has answered, up to the quorum.
             dots: operation.map(|operation| dots(world, operation)),
+            strip: Self::stored(&node.durable),
             fields: copies(node).map(|(key, kept)| data_field(key, values(kept))).chain(hints).collect(),
             ..plain_card(world, id, role, emphasis)
         }
+    }
+
+    fn stored(disk: &Durable) -> Option<Strip> {
+        let hints: Vec<Cell> =
+            disk.hints.iter().map(|((key, owner), kept)| hint(&key.to_string(), *owner, kept)).collect();
+        (!hints.is_empty()).then(|| Strip::set("quorum-store.says.hints", hints.into_iter()))
     }
 
     fn glyph(message: &Message) -> Glyph {
@@ -102,6 +112,21 @@ impl Picture for QuorumStore {
         fields
     }
 
+    const HELD: Option<&'static str> = copies::HELD;
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let held = |id| {
+            let Some(disk) = world.disk(id) else { return Vec::new() };
+            let own = disk.copies.iter().flat_map(|(key, kept)| {
+                kept.versions
+                    .iter()
+                    .map(|(version, _)| (*key, Cell::new(version.value.to_string(), tone(version), written(version))))
+            });
+            own.chain(disk.hints.iter().map(|((key, owner), kept)| (*key, hint(&values(kept), *owner, kept)))).collect()
+        };
+        Some(copies::board("quorum-store.says.board", world.node_count(), &held))
+    }
+
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
         why::why(world, subject)
     }
@@ -148,10 +173,22 @@ fn tone(version: &Version) -> Tone {
 fn version_fields(key: Key, kept: &Kept) -> Vec<Field> {
     let mut fields = vec![data_field(key, values(kept))];
     for (version, _) in &kept.versions {
-        let at = Text::key("quorum-store.written_at").with("time", Arg::Time(version.at));
-        let at = at.with("value", Arg::Number(version.value)).with("node", Arg::Process(version.dot.actor.process));
-        fields
-            .push(text_field("quorum-store.field.written", at.with("number", Arg::Number(version.dot.number.into()))));
+        fields.push(text_field("quorum-store.field.written", written(version)));
     }
     fields
+}
+
+/// When a version was written, and by whom.
+fn written(version: &Version) -> Text {
+    let at = Text::key("quorum-store.written_at").with("time", Arg::Time(version.at));
+    let at = at.with("value", Arg::Number(version.value)).with("node", Arg::Process(version.dot.actor.process));
+    at.with("number", Arg::Number(version.dot.number.into()))
+}
+
+/// What a node keeps for an owner, as a dashed cell.
+fn hint(what: &str, owner: ProcessId, kept: &Kept) -> Cell {
+    let title =
+        Text::key("quorum-store.hint_cell").with("values", Arg::Plain(values(kept))).with("node", Arg::Process(owner));
+    let label = format!("{what}→{}", process_name(u16::MAX, owner));
+    Cell::new(label, kept.newest().map_or(Tone::Neutral, tone), title).open()
 }

@@ -177,3 +177,8 @@ quorum-store.trees.hint: { en: "Click a diamond to see the hashes. Write several
 quorum-store.trees.say.missed: { en: "n2 was down while 2 was written, and comes back with the old value. Nobody knows what it has missed.", zh: "写入 2 时 n2 停机，恢复后仍是旧值。没有节点知道它错过了什么。" }
 quorum-store.trees.say.compares: { en: "Now and then each node compares with another: one hash stands for all that both own. Here they differ.", zh: "每个节点不时与另一个节点比较：一个哈希代表双方共同负责的全部内容。这里两者不同。" }
 quorum-store.trees.say.found: { en: "Level by level the two come to the part that differs, and send only that.", zh: "双方逐层找到不同的部分，只发送这一部分。" }
+
+# The board
+quorum-store.says.board: { en: "What each node has on its disk, a column for each key. Cells side by side are siblings; a dashed one is kept for the owner that it names.", zh: "各节点磁盘上的内容，每列对应一个键。并排的格子是并存的版本；虚线格子是替所标节点代为保管的。" }
+quorum-store.says.hints: { en: "A key that this node keeps for the owner that it names, until that answers again.", zh: "此节点替所标节点代为保管的键，直到对方重新答复。" }
+quorum-store.hint_cell: { en: "%{values}, kept for %{node}", zh: "%{values}，替 %{node} 保管" }

@@ -3,9 +3,9 @@
 use super::log::{Command, Position};
 use super::message::Message;
 use super::mutants::Mutant;
-use super::node::{Node, Progress, Role, Write, bit};
+use super::node::{Node, Progress, Role, Write};
 use super::{Raft, Timer};
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
+use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId};
 
 impl Node {
     /// The election timer fired: "increment currentTerm, vote for self, reset election timer, send `RequestVote` RPCs".
@@ -13,7 +13,7 @@ impl Node {
         let me = cx.me();
         self.set_term(cx, self.durable.term + 1, Some(me));
         self.leader = None;
-        self.role = Role::Candidate { votes: bit(me), answered: bit(me) };
+        self.role = Role::Candidate { votes: NodeSet::of(me), answered: NodeSet::of(me) };
         Self::reset_election_timer(cx);
         cx.mark(MarkKind::Milestone, "raft.election", &[("term", number(self.durable.term))]);
         if Self::quorum(cx) == 1 {
@@ -32,7 +32,7 @@ impl Node {
         let Role::Candidate { answered, .. } = self.role else { return };
         let request = Message::RequestVote { term: self.durable.term, last: self.durable.log.last() };
         for peer in cx.peers() {
-            if answered & bit(peer) == 0 {
+            if !answered.contains(peer) {
                 cx.send(peer, request.clone());
             }
         }
@@ -86,12 +86,12 @@ impl Node {
         if term != current {
             return;
         }
-        *answered |= bit(from);
+        answered.insert(from);
         if !granted {
             return;
         }
-        *votes |= bit(from);
-        if votes.count_ones() as usize >= Self::quorum(cx) {
+        votes.insert(from);
+        if usize::from(votes.count()) >= Self::quorum(cx) {
             self.become_leader(cx);
         }
     }

@@ -6,7 +6,7 @@ use super::mutants::Mutant;
 use super::{Config, Directive, Raft, Timer};
 use crate::applied::{Aside, Heard};
 use crate::kv::{Op, Store};
-use consistory_kernel::{Answer, Cx, Event, Fact, ProcessId, Request, Storage};
+use consistory_kernel::{Answer, Cx, Event, Fact, NodeSet, ProcessId, Request, Storage};
 
 /// Persistent state on all servers.
 #[derive(Clone, Debug, Default, Hash)]
@@ -97,10 +97,10 @@ pub enum Role {
     Follower,
     /// Asks for votes.
     Candidate {
-        /// Who granted its vote, one bit a server; the candidate itself included.
-        votes: u16,
-        /// Who has answered, one bit a server.
-        answered: u16,
+        /// Who granted its vote; the candidate itself included.
+        votes: NodeSet,
+        /// Who has answered.
+        answered: NodeSet,
     },
     /// Handles all client requests.
     Leader {
@@ -265,11 +265,6 @@ impl Node {
 
 fn leader_fact(leader: Option<ProcessId>) -> (&'static str, Fact) {
     ("leader", leader.map_or(Fact::Word("raft.nobody"), Fact::Process))
-}
-
-/// One bit of a set of servers.
-pub(super) fn bit(server: ProcessId) -> u16 {
-    1 << (server.0 % 16)
 }
 
 impl Config {

@@ -9,8 +9,7 @@ use crate::acknowledged::Acknowledged;
 use crate::applied::{Applied, Asked, Heard};
 use crate::kv::Op;
 use crate::rows::{Part, properties};
-use crate::spec::Spec;
-use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Time, Verdict};
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 
 properties! { "raft.property." {
@@ -43,9 +42,6 @@ properties! { "raft.property." {
     INTEGRITY = always "integrity" from "Cachin, Guerraoui, Rodrigues 2011, UC3", of(Part::Integrity);
 } }
 
-/// The most servers that there can be.
-const SERVERS: usize = Raft::NODES_MAX as usize;
-
 /// What judges the properties along a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
@@ -56,8 +52,8 @@ pub struct Monitor {
     /// Entries that appeared at an index with another term.
     others: Map<(u32, u32), u64>,
     committed: Chunks<Committed>,
-    /// By term: up to which index each server stored the log of the term's leader while it was in that term itself.
-    stored: Map<u32, [u32; SERVERS]>,
+    /// By term and server: up to which index it stored the log of the term's leader while it was in that term itself.
+    stored: Map<(u32, ProcessId), u32>,
     applied: Applied,
     /// The writes that leaders have answered, and how many of them are lost.
     pub writes: Acknowledged,
@@ -117,7 +113,7 @@ struct Election {
 
 impl Observer<Raft> for Monitor {
     /// Judges the server that has just made a step.
-    fn observe(&mut self, world: &Observation<'_, Raft>, verdict: &mut Verdict) {
+    fn observe(&mut self, world: &Observation<'_, Raft>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
@@ -142,20 +138,20 @@ impl Observer<Raft> for Monitor {
         };
         self.seen[me.index()] = now;
         if (now.length, now.chain) != (before.length, before.chain) {
-            self.on_log_change(world, node, before, now, verdict);
-            self.on_store(world, node, verdict);
+            self.on_log_change(world, node, before, now, ruling);
+            self.on_store(world, node, ruling);
         }
         if now.standing == Standing::Candidate && (before.standing, before.term) != (now.standing, now.term) {
-            self.on_candidate(now.term, verdict);
+            self.on_candidate(now.term, ruling);
         }
         if now.standing == Standing::Leader && (before.standing != Standing::Leader || before.term != now.term) {
-            self.on_leader(world, node, now.term, before.term, verdict);
+            self.on_leader(world, node, now.term, before.term, ruling);
         }
         if now.commit > before.commit && now.standing == Standing::Leader {
-            self.on_commit(world, node, verdict);
+            self.on_commit(world, node, ruling);
         }
         if now.applied > before.applied {
-            self.on_apply(world, node, before.applied, verdict);
+            self.on_apply(world, node, before.applied, ruling);
         }
     }
 }
@@ -168,7 +164,7 @@ impl Monitor {
         node: &Node,
         before: Seen,
         now: Seen,
-        verdict: &mut Verdict,
+        ruling: &mut Ruling,
     ) {
         let me = world.changed;
         let log = &node.durable.log;
@@ -177,9 +173,9 @@ impl Monitor {
             // A candidate that has won in this very step is the leader of its term already.
             let leads = now.standing == Standing::Leader && now.term == before.term;
             if leads && before.standing != Standing::Follower {
-                verdict.violate(LEADER_APPEND_ONLY, &[me]);
+                ruling.violate(LEADER_APPEND_ONLY, &[me]);
             }
-            verdict.reach(ENTRY_OVERWRITTEN);
+            ruling.reach(ENTRY_OVERWRITTEN);
         }
         let registered = (1..=now.length).rev().find(|index| {
             let term = log.term(*index).unwrap_or(0);
@@ -193,7 +189,7 @@ impl Monitor {
                     *id != me && log.term(index) == Some(term) && log.chain(index) != chain
                 });
                 if let Some((other, _)) = other {
-                    verdict.violate(LOG_MATCHING, &[me.min(other), me.max(other)]);
+                    ruling.violate(LOG_MATCHING, &[me.min(other), me.max(other)]);
                 }
             }
             self.register(index, Known { term, chain, appeared: world.time });
@@ -216,12 +212,12 @@ impl Monitor {
     }
 
     /// Counts elections; a term that several stood in and nobody won is a split vote once the next begins.
-    fn on_candidate(&mut self, term: u32, verdict: &mut Verdict) {
+    fn on_candidate(&mut self, term: u32, ruling: &mut Ruling) {
         self.elections += 1;
         if term > self.election.term {
             if self.election.candidates > 1 && !self.election.won {
                 self.split_votes += 1;
-                verdict.reach(VOTE_SPLIT);
+                ruling.reach(VOTE_SPLIT);
             }
             self.election = Election { term, candidates: 0, won: false };
         }
@@ -237,23 +233,23 @@ impl Monitor {
         node: &Node,
         term: u32,
         term_before: u32,
-        verdict: &mut Verdict,
+        ruling: &mut Ruling,
     ) {
         let me = world.changed;
         if term_before < term {
             // It stood and won in one step: a cluster of one.
-            self.on_candidate(term, verdict);
+            self.on_candidate(term, ruling);
         }
-        verdict.reach(LEADER_ELECTED);
+        ruling.reach(LEADER_ELECTED);
         self.won_at.insert(me, world.time);
         if term == self.election.term {
             self.election.won = true;
         }
         let first = *self.leaders.entry(term).or_insert(me);
         if first != me {
-            verdict.violate(ELECTION_SAFETY, &[first.min(me), first.max(me)]);
+            ruling.violate(ELECTION_SAFETY, &[first.min(me), first.max(me)]);
         }
-        self.writes.compare(|index| node.durable.log.chain(index), verdict);
+        self.writes.compare(|index| node.durable.log.chain(index), ruling);
         let earlier = (0..self.committed.len()).rev().find_map(|slot| {
             let committed = self.committed.get(slot)?;
             (committed.in_term < term).then_some((slot, committed.chain))
@@ -261,41 +257,40 @@ impl Monitor {
         if let Some((slot, chain)) = earlier
             && node.durable.log.chain(index_of(slot)) != chain
         {
-            verdict.violate(LEADER_COMPLETENESS, &[me]);
+            ruling.violate(LEADER_COMPLETENESS, &[me]);
         }
     }
 
     /// What a majority has stored of the term that it is in is committed (§5.4.2), and everything before it.
-    fn on_store(&mut self, world: &Observation<'_, Raft>, node: &Node, verdict: &mut Verdict) {
+    fn on_store(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut Ruling) {
         let last = node.durable.log.last();
         if last.term != node.term() {
             return;
         }
-        let stored = self.stored.entry(last.term).or_default();
-        let own = &mut stored[world.changed.index()];
+        let own = self.stored.entry((last.term, world.changed)).or_default();
         *own = last.index.max(*own);
-        let mut stored = *stored;
-        let stored = &mut stored[..world.nodes.len()];
+        let of = |(id, _)| self.stored.get(&(last.term, ProcessId(id))).copied().unwrap_or(0);
+        let mut stored: Vec<u32> = (0..).zip(world.nodes).map(of).collect();
         stored.sort_unstable();
         // A majority has stored at least that.
         let index = stored[(stored.len() - 1) / 2].min(last.index);
         if node.durable.log.term(index) == Some(last.term) {
-            self.commit(world, node, index, verdict);
+            self.commit(world, node, index, ruling);
         }
     }
 
     /// What a leader takes for committed.
-    fn on_commit(&mut self, world: &Observation<'_, Raft>, node: &Node, verdict: &mut Verdict) {
-        verdict.reach(ENTRY_COMMITTED);
+    fn on_commit(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut Ruling) {
+        ruling.reach(ENTRY_COMMITTED);
         for slot in self.commit_latencies.len()..node.commit as usize {
             let appeared = self.entries.get(slot).map_or(world.time, |entry| entry.appeared);
             self.commit_latencies.push(world.time - appeared);
         }
-        self.commit(world, node, node.commit, verdict);
+        self.commit(world, node, node.commit, ruling);
     }
 
     /// Remembers what is committed in the term of a server, and checks the leaders of higher terms for it.
-    fn commit(&mut self, world: &Observation<'_, Raft>, node: &Node, index: u32, verdict: &mut Verdict) {
+    fn commit(&mut self, world: &Observation<'_, Raft>, node: &Node, index: u32, ruling: &mut Ruling) {
         let log = &node.durable.log;
         let known = self.committed.len();
         for slot in known..index as usize {
@@ -307,37 +302,37 @@ impl Monitor {
         let chain = log.chain(index);
         for (id, other) in world.up() {
             if other.is_leader() && other.term() > node.term() && other.durable.log.chain(index) != chain {
-                verdict.violate(LEADER_COMPLETENESS, &[id]);
+                ruling.violate(LEADER_COMPLETENESS, &[id]);
             }
         }
     }
 
     /// State Machine Safety; each index as a consensus object.
-    fn on_apply(&mut self, world: &Observation<'_, Raft>, node: &Node, from: u32, verdict: &mut Verdict) {
+    fn on_apply(&mut self, world: &Observation<'_, Raft>, node: &Node, from: u32, ruling: &mut Ruling) {
         let log = &node.durable.log;
         for index in from + 1..=node.applied {
             let command = log.entry(index).map(|entry| entry.command);
             if let Some(Command::Client { client, serial, op }) = command
                 && !self.asked.has(&Heard { client, serial, op })
             {
-                verdict.violate(VALIDITY, &[world.changed]);
+                ruling.violate(VALIDITY, &[world.changed]);
             }
             if let Some(Command::Client { op, .. }) = command
                 && node.is_leader()
                 && !matches!(op, Op::Read(_))
             {
-                self.writes.acknowledge(index, log.chain(index), verdict);
+                self.writes.acknowledge(index, log.chain(index), ruling);
             }
             let difference = self.applied.apply(world.changed, index, log.chain(index));
             if difference.from_itself {
-                verdict.violate(INTEGRITY, &[world.changed]);
+                ruling.violate(INTEGRITY, &[world.changed]);
             }
             if let Some(first) = difference.from_first {
                 let holder = world.up().find(|(_, node)| node.durable.log.chain(index) == first);
                 let mut nodes = vec![world.changed];
                 nodes.extend(holder.map(|(id, _)| id));
                 nodes.sort_unstable();
-                verdict.violate(STATE_MACHINE_SAFETY, &nodes);
+                ruling.violate(STATE_MACHINE_SAFETY, &nodes);
             }
         }
     }

@@ -74,3 +74,22 @@ fn a_server_that_is_down_shows_what_its_disk_has() {
     let matrix = Raft::matrix(&world).expect("a server has a log");
     assert_eq!(matrix.rows[1].cells.len(), 3);
 }
+
+#[test]
+fn each_of_forty_servers_has_a_vote_of_its_own() {
+    let commits_with = |up: u16| {
+        let mut journal = Journal::from_step(StepId(0));
+        let setup = consistory_kernel::Setup { nodes: 40, ..Raft::defaults() };
+        let mut world = World::new(&setup, &mut journal).expect("a setup that can run");
+        for id in (0..40 - up).map(ProcessId) {
+            world.apply(&Edit::Crash(id, DiskFate::Kept), &mut journal).expect("it is up");
+        }
+        world.apply(&Edit::Rearm(ProcessId(39), 0), &mut journal).expect("it is up");
+        world.run_to(Moment::after(100 * MS), &mut journal);
+        let op = Op::parse("write x 1").expect("an operation");
+        world.apply(&Edit::invoke(ProcessId(40), op, Some(ProcessId(39))), &mut journal).expect("c1 is idle");
+        world.run_to(Moment::after(1_000 * MS), &mut journal);
+        world.counters().operations_ok
+    };
+    assert_eq!([commits_with(20), commits_with(21)], [0, 1]);
+}

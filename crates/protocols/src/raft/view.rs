@@ -160,7 +160,7 @@ fn timer_key(timer: Timer) -> &'static str {
 
 fn dots(world: &World<Raft>, node: &Node) -> Option<Dots> {
     let Role::Candidate { votes, .. } = node.role else { return None };
-    Some(majority_dots(world, votes.count_ones()))
+    Some(majority_dots(world, votes.count()))
 }
 
 /// A log of which so much is committed and applied.

@@ -10,11 +10,12 @@ mod seen;
 
 use super::Raft;
 use super::mutants::Mutant;
-use super::node::{Durable, Node, Role, bit};
-use crate::why::{about, alive, answer, is_paused, names, nodes, number, obstacle, obstacles};
-use consistory_kernel::{ProcessId, World};
+use super::node::{Durable, Node, Role};
+use crate::replicated_log::{quorum, running, sized, tally};
+use crate::why::{about, alive, answer, is_off, is_paused, names, nodes, number, obstacle, obstacles};
+use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
-use seen::{at_position, is_off, log_of, quorum, running, sized, tally, timeout};
+use seen::{at_position, log_of, timeout};
 
 /// The answers to a question about the world as it stands; none where there is no such thing.
 pub(super) fn why(world: &World<Raft>, subject: Subject) -> Vec<Why> {
@@ -80,7 +81,7 @@ fn heard(world: &World<Raft>, id: ProcessId, node: &Node) -> Text {
 /// Whether a follower would win if it stood now, and who would refuse it.
 fn election(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     let term = node.term().saturating_add(1);
-    let (votes, reasons) = poll(world, id, term, bit(id), bit(id));
+    let (votes, reasons) = poll(world, id, term, NodeSet::of(id), NodeSet::of(id));
     let wins = votes >= quorum(world) && !is_paused(world, id);
     let claim = about(if wins { "raft.why.could_win" } else { "raft.why.could_not_win" }, id);
     let mut facts = vec![tally(world, "raft.why.votes_possible", votes)];
@@ -91,9 +92,9 @@ fn election(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
 }
 
 /// Why a candidate has not won, and whether it still can.
-fn candidate(world: &World<Raft>, id: ProcessId, node: &Node, votes: u16, answered: u16) -> Why {
+fn candidate(world: &World<Raft>, id: ProcessId, node: &Node, votes: NodeSet, answered: NodeSet) -> Why {
     let (possible, reasons) = poll(world, id, node.term(), votes, answered);
-    let mut facts = vec![tally(world, "raft.why.votes", size_of_set(votes))];
+    let mut facts = vec![tally(world, "raft.why.votes", usize::from(votes.count()))];
     facts.extend(reasons);
     let mut due = outstanding(world, id, answered);
     due.retain(|peer| obstacle(world, id, *peer).is_none());
@@ -115,21 +116,21 @@ fn candidate(world: &World<Raft>, id: ProcessId, node: &Node, votes: u16, answer
 
 /// How many votes a candidate of that term has or can still get, and what keeps it from the others. Votes and answers
 /// are sets of servers, as in [`Role::Candidate`].
-fn poll(world: &World<Raft>, id: ProcessId, term: u32, votes: u16, answered: u16) -> (usize, Vec<Text>) {
+fn poll(world: &World<Raft>, id: ProcessId, term: u32, votes: NodeSet, answered: NodeSet) -> (usize, Vec<Text>) {
     let outstanding = outstanding(world, id, answered);
     let reached = |peer: ProcessId| obstacle(world, id, peer).is_none();
     let grants = |peer: &&ProcessId| reached(**peer) && refusal(world, id, term, **peer).is_none();
-    let possible = size_of_set(votes) + outstanding.iter().filter(grants).count();
-    let withheld = nodes(world).filter(|peer| *peer != id && votes & bit(*peer) == 0);
-    let spoken = withheld.filter(|peer| answered & bit(*peer) != 0 || reached(*peer));
+    let possible = usize::from(votes.count()) + outstanding.iter().filter(grants).count();
+    let withheld = nodes(world).filter(|peer| *peer != id && !votes.contains(*peer));
+    let spoken = withheld.filter(|peer| answered.contains(*peer) || reached(*peer));
     let mut reasons: Vec<Text> = spoken.filter_map(|peer| refusal(world, id, term, peer)).collect();
     reasons.extend(obstacles(world, id, &outstanding));
     (possible, reasons)
 }
 
 /// The servers that have not answered a candidate.
-fn outstanding(world: &World<Raft>, id: ProcessId, answered: u16) -> Vec<ProcessId> {
-    nodes(world).filter(|peer| *peer != id && answered & bit(*peer) == 0).collect()
+fn outstanding(world: &World<Raft>, id: ProcessId, answered: NodeSet) -> Vec<ProcessId> {
+    nodes(world).filter(|peer| *peer != id && !answered.contains(*peer)).collect()
 }
 
 /// Why a server that hears a candidate of that term does not vote for it, by the rules of `RequestVote` in their order.
@@ -203,8 +204,4 @@ fn ahead(world: &World<Raft>, term: u32) -> Option<Text> {
     let (other, node) = higher.max_by_key(|(_, node)| (node.is_leader(), node.term()))?;
     let key = if node.is_leader() { "raft.why.leads_higher" } else { "raft.why.in_higher" };
     Some(Text::key(key).with("other", Arg::Process(other)).with("term", number(node.term())))
-}
-
-fn size_of_set(servers: u16) -> usize {
-    servers.count_ones() as usize
 }

@@ -5,13 +5,12 @@ use super::mutants::Mutant;
 use super::node::{Lead, Node, Part, Stage, role};
 use super::record::Record;
 use super::{MANAGER, ThreePhaseCommit, Timer};
-use crate::transaction::costs::{bit, nodes_of};
 use crate::transaction::judge::Happened;
 use crate::transaction::op::Reply;
 use crate::transaction::site::Commit;
 use crate::transaction::work::wake;
 use crate::transaction::{Member, Outcome, TxnId, Vote, fact, number};
-use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
+use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId};
 
 impl Node {
     /// The first phase: the manager asks every participant to vote.
@@ -24,7 +23,8 @@ impl Node {
     ) {
         self.site.past.begin(txn);
         self.force(cx, Record::Start { txn, members: members.to_vec() });
-        let mut part = Part { members: members.to_vec(), reads, lead: Some(Lead::Votes(0)), ..Part::working() };
+        let mut part =
+            Part { members: members.to_vec(), reads, lead: Some(Lead::Votes(NodeSet::EMPTY)), ..Part::working() };
         part.up = part.group();
         self.site.parts.insert(txn, part);
         cx.note("transaction.asks", &[fact(txn), number("participants", members.len())]);
@@ -55,7 +55,7 @@ impl Node {
     /// A participant has voted.
     pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId, vote: Vote) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
-        let members = part.group() & !bit(MANAGER);
+        let members = part.group().without(MANAGER);
         let Some(Lead::Votes(yes)) = &mut part.lead else { return };
         if vote == Vote::No {
             let facts = [fact(txn), ("participant", Fact::Process(from))];
@@ -63,11 +63,11 @@ impl Node {
             self.decide(cx, txn, Outcome::Abort);
             return;
         }
-        *yes |= bit(from) & members;
-        let missing = members & !*yes;
-        let facts = [fact(txn), ("participant", Fact::Process(from)), number("missing", missing.count_ones())];
+        *yes |= NodeSet::of(from) & members;
+        let missing = members - *yes;
+        let facts = [fact(txn), ("participant", Fact::Process(from)), number("missing", missing.count())];
         cx.note("three-phase-commit.voted", &facts);
-        if missing == 0 {
+        if missing.is_empty() {
             self.on_all_yes(cx, txn);
         }
     }
@@ -80,13 +80,13 @@ impl Node {
             return;
         }
         let Some(part) = self.site.parts.get(&txn) else { return };
-        let members = part.group() & !bit(cx.me());
-        cx.note("three-phase-commit.pre_commits", &[fact(txn), number("participants", members.count_ones())]);
+        let members = part.group().without(cx.me());
+        cx.note("three-phase-commit.pre_commits", &[fact(txn), number("participants", members.count())]);
         self.pre_commit(cx, txn, members);
     }
 
     /// The second phase: tells these that all have voted yes, having logged that, and waits for their acknowledgements.
-    pub(super) fn pre_commit(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, waiting: u32) {
+    pub(super) fn pre_commit(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, waiting: NodeSet) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         part.lead = Some(Lead::Acks { waiting });
         if part.stage != Stage::Committable {
@@ -96,11 +96,11 @@ impl Node {
                 self.force(cx, Record::PreCommit { txn, reads });
             }
         }
-        if waiting == 0 {
+        if waiting.is_empty() {
             self.on_all_acknowledged(cx, txn);
             return;
         }
-        for id in nodes_of(waiting) {
+        for id in waiting.nodes() {
             self.tell_in_turn(cx, id, Message::PreCommit { txn });
         }
         Self::wait_for_round(cx, txn);
@@ -110,8 +110,8 @@ impl Node {
     pub(super) fn on_ack(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let Some(Lead::Acks { waiting }) = &mut part.lead else { return };
-        *waiting &= !bit(from);
-        if *waiting == 0 {
+        waiting.remove(from);
+        if waiting.is_empty() {
             self.on_all_acknowledged(cx, txn);
         }
     }
@@ -129,8 +129,8 @@ impl Node {
         match part.lead.clone() {
             None => {}
             Some(Lead::Votes(yes)) => {
-                let missing = part.group() & !bit(MANAGER) & !yes;
-                let facts = [fact(txn), number("missing", missing.count_ones())];
+                let missing = part.group().without(MANAGER) - yes;
+                let facts = [fact(txn), number("missing", missing.count())];
                 if cx.is_off(Mutant::SilenceIsYes) {
                     cx.mark(MarkKind::Milestone, "three-phase-commit.decides.silence_is_yes", &facts);
                     self.on_all_yes(cx, txn);
@@ -140,15 +140,15 @@ impl Node {
                 }
             }
             Some(Lead::Acks { waiting }) => {
-                part.up &= !waiting;
-                let facts = [fact(txn), number("missing", waiting.count_ones())];
+                part.up = part.up - waiting;
+                let facts = [fact(txn), number("missing", waiting.count())];
                 cx.note("three-phase-commit.ignores_failed", &facts);
                 self.log_view(cx, txn);
                 self.on_all_acknowledged(cx, txn);
             }
             Some(Lead::States { waiting, .. }) => {
-                part.up &= !waiting;
-                let facts = [fact(txn), number("missing", waiting.count_ones())];
+                part.up = part.up - waiting;
+                let facts = [fact(txn), number("missing", waiting.count())];
                 cx.note("three-phase-commit.ignores_failed", &facts);
                 self.log_view(cx, txn);
                 self.conclude(cx, txn);

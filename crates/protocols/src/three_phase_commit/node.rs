@@ -3,12 +3,11 @@
 use super::message::{Message, State};
 use super::record::Record;
 use super::{MANAGER, ThreePhaseCommit, Timer};
-use crate::transaction::costs::{bit, nodes_of};
 use crate::transaction::judge::{Happened, Role};
 use crate::transaction::outbox::Outbox;
 use crate::transaction::site::{Site, Undecided};
 use crate::transaction::{Member, Outcome, TxnId, work};
-use consistory_kernel::{Cx, Event, Map, ProcessId};
+use consistory_kernel::{Cx, Event, Map, NodeSet, ProcessId};
 
 /// A running node.
 #[derive(Clone, Debug, Hash)]
@@ -34,8 +33,8 @@ pub struct Part {
     pub stage: Stage,
     /// Whom it obeys.
     pub coordinator: ProcessId,
-    /// The processes that it takes to be up, itself included, one bit each.
-    pub up: u32,
+    /// The processes that it takes to be up, itself included.
+    pub up: NodeSet,
     /// Whether it has crashed since it has voted or pre-committed: it takes no part then, and asks.
     pub has_failed: bool,
     /// What it waits for as the coordinator.
@@ -59,18 +58,18 @@ pub enum Stage {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Lead {
     /// Votes: these have voted yes so far.
-    Votes(u32),
+    Votes(NodeSet),
     /// States, at a new coordinator.
     States {
         /// What has been told, its own state included.
         told: Map<ProcessId, State>,
-        /// Who has not answered, one bit each.
-        waiting: u32,
+        /// Who has not answered.
+        waiting: NodeSet,
     },
     /// Acknowledgements of PRE-COMMITs.
     Acks {
-        /// Who has not answered, one bit each.
-        waiting: u32,
+        /// Who has not answered.
+        waiting: NodeSet,
     },
 }
 
@@ -82,7 +81,7 @@ pub struct Report {
     /// Whom it obeyed.
     pub coordinator: ProcessId,
     /// Whom it took to be up.
-    pub up: u32,
+    pub up: NodeSet,
 }
 
 impl Part {
@@ -93,21 +92,21 @@ impl Part {
             reads: Vec::new(),
             stage: Stage::Working,
             coordinator: MANAGER,
-            up: 0,
+            up: NodeSet::EMPTY,
             has_failed: false,
             lead: None,
             reports: Map::new(),
         }
     }
 
-    /// The processes of the transaction, the manager included, one bit each.
-    pub fn group(&self) -> u32 {
-        self.members.iter().fold(bit(MANAGER), |bits, member| bits | bit(member.id))
+    /// The processes of the transaction, the manager included.
+    pub fn group(&self) -> NodeSet {
+        self.members.iter().fold(NodeSet::of(MANAGER), |set, member| set.with(member.id))
     }
 
     /// The processes of the transaction but one.
     pub(super) fn others(&self, me: ProcessId) -> Vec<ProcessId> {
-        nodes_of(self.group() & !bit(me))
+        self.group().without(me).to_vec()
     }
 
     /// What its log says.

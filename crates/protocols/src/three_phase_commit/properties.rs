@@ -3,7 +3,7 @@
 use super::ThreePhaseCommit;
 use crate::transaction::judge::Judge;
 use crate::transaction::spec::commit_properties;
-use consistory_kernel::{Observation, Observer, Verdict};
+use consistory_kernel::{Observation, Observer, Ruling};
 
 const BHG_3PC: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.5";
 
@@ -23,14 +23,14 @@ pub struct Monitor {
 
 impl Observer<ThreePhaseCommit> for Monitor {
     /// Judges the node that has just made a step.
-    fn observe(&mut self, world: &Observation<'_, ThreePhaseCommit>, verdict: &mut Verdict) {
-        self.judge.observe(world, verdict);
+    fn observe(&mut self, world: &Observation<'_, ThreePhaseCommit>, ruling: &mut Ruling) {
+        self.judge.observe(world, ruling);
         let Some(node) = world.node() else { return };
         if node.has_taken_over {
-            verdict.reach(NEW_COORDINATOR);
+            ruling.reach(NEW_COORDINATOR);
         }
         if node.has_resolved {
-            verdict.reach(TOTAL_FAILURE);
+            ruling.reach(TOTAL_FAILURE);
         }
     }
 }

@@ -3,7 +3,7 @@
 use crate::kv::Key;
 use crate::transaction::site::Logged;
 use crate::transaction::{Member, Outcome, TxnId, log};
-use consistory_kernel::ProcessId;
+use consistory_kernel::{NodeSet, ProcessId};
 
 /// A record of the log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -37,8 +37,8 @@ pub enum Record {
         txn: TxnId,
         /// The coordinator.
         coordinator: ProcessId,
-        /// The processes that it takes to be up, one bit each.
-        up: u32,
+        /// The processes that it takes to be up.
+        up: NodeSet,
     },
     /// The decision.
     Decided {

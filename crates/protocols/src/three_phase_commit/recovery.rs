@@ -11,14 +11,13 @@ use super::node::{Node, Part, Report, Stage};
 use super::record::{Durable, Record, Write};
 use super::{MANAGER, ThreePhaseCommit, Timer};
 use crate::kv::Key;
-use crate::transaction::costs::bit;
 use crate::transaction::judge::Happened;
 use crate::transaction::log::LogWrite;
 use crate::transaction::op::Reply;
 use crate::transaction::site::{Logged, Site};
 use crate::transaction::work::abort_work;
 use crate::transaction::{Outcome, TxnId, fact, number};
-use consistory_kernel::{Cx, Map, MarkKind, ProcessId};
+use consistory_kernel::{Cx, Map, MarkKind, NodeSet, ProcessId};
 
 /// What a participant has changed and not ended, as its log has it.
 type Changes = Map<TxnId, Vec<(Key, i64)>>;
@@ -167,9 +166,9 @@ impl Node {
 pub(super) fn verdict_of_recovered(me: ProcessId, part: &Part) -> Option<Outcome> {
     let others = part.reports.iter().map(|(id, report)| (*id, *report));
     let all: Vec<(ProcessId, Report)> = others.chain([(me, part.report())]).collect();
-    let recovered = all.iter().fold(0, |bits, (id, _)| bits | bit(*id));
-    let last = all.iter().fold(u32::MAX, |bits, (_, report)| bits & report.up);
-    if last & !recovered != 0 {
+    let recovered = all.iter().fold(NodeSet::EMPTY, |set, (id, _)| set.with(*id));
+    let last = all.iter().fold(NodeSet::ALL, |set, (_, report)| set & report.up);
+    if !(last - recovered).is_empty() {
         return None;
     }
     let latest = all.iter().map(|(_, report)| report.coordinator).max()?;

@@ -7,12 +7,11 @@ use super::message::{Message, State};
 use super::mutants::Mutant;
 use super::node::{Lead, Node, Stage};
 use super::{MANAGER, ThreePhaseCommit, Timer};
-use crate::transaction::costs::{bit, nodes_of};
 use crate::transaction::judge::Happened;
 use crate::transaction::site::Undecided;
 use crate::transaction::work::abort_work;
 use crate::transaction::{Outcome, TxnId, fact, number};
-use consistory_kernel::{Cx, Fact, Map, MarkKind, ProcessId};
+use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId};
 
 impl Node {
     /// A participant that has voted yes has waited in vain: its coordinator has failed. It turns to the first of those
@@ -27,9 +26,9 @@ impl Node {
             return;
         }
         let suspected = part.coordinator;
-        part.up &= !bit(suspected);
+        part.up.remove(suspected);
         let me = cx.me();
-        let first = nodes_of(part.up).first().copied().unwrap_or(me);
+        let first = part.up.to_vec().first().copied().unwrap_or(me);
         let facts = [fact(txn), ("suspected", Fact::Process(suspected)), ("first", Fact::Process(first))];
         cx.mark(MarkKind::Milestone, "three-phase-commit.suspects", &facts);
         self.site.happened.push(Happened::Doubted { txn });
@@ -75,19 +74,19 @@ impl Node {
         let me = cx.me();
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         // All before it have failed.
-        part.up = (part.up & !(bit(me) - 1)) | bit(me);
+        part.up = (part.up - NodeSet::below(me)).with(me);
         part.coordinator = me;
-        let waiting = part.up & !bit(me);
+        let waiting = part.up.without(me);
         part.lead = Some(Lead::States { told: Map::from([(me, part.state())]), waiting });
         self.has_taken_over = true;
         cx.cancel_timer(Timer::Doubt(txn));
-        cx.mark(MarkKind::Leader, "three-phase-commit.takes_over", &[fact(txn), number("asked", waiting.count_ones())]);
+        cx.mark(MarkKind::Leader, "three-phase-commit.takes_over", &[fact(txn), number("asked", waiting.count())]);
         self.log_view(cx, txn);
-        if waiting == 0 {
+        if waiting.is_empty() {
             self.conclude(cx, txn);
             return;
         }
-        for id in nodes_of(waiting) {
+        for id in waiting.to_vec() {
             self.tell_in_turn(cx, id, Message::StateReq { txn });
         }
         Self::wait_for_round(cx, txn);
@@ -111,7 +110,7 @@ impl Node {
                 return;
             }
             part.lead = None;
-            let up = (part.up & !(bit(from) - 1)) | bit(from);
+            let up = (part.up - NodeSet::below(from)).with(from);
             if (part.coordinator, part.up) != (from, up) {
                 (part.coordinator, part.up) = (from, up);
                 self.log_view(cx, txn);
@@ -131,11 +130,11 @@ impl Node {
         let has_failed = state == State::Failed;
         match &mut part.lead {
             Some(Lead::States { told, waiting }) => {
-                *waiting &= !bit(from);
+                waiting.remove(from);
                 told.insert(from, state);
-                let is_settled = matches!(state, State::Aborted | State::Committed) || *waiting == 0;
+                let is_settled = matches!(state, State::Aborted | State::Committed) || waiting.is_empty();
                 if has_failed {
-                    part.up &= !bit(from);
+                    part.up.remove(from);
                     self.log_view(cx, txn);
                 }
                 if is_settled {
@@ -171,7 +170,7 @@ impl Node {
         } else {
             cx.mark(MarkKind::Milestone, "three-phase-commit.rule.committable", &facts);
             let me = cx.me();
-            let uncertain = in_state(State::Uncertain).filter(|id| *id != me).fold(0, |bits, id| bits | bit(id));
+            let uncertain = in_state(State::Uncertain).filter(|id| *id != me).collect::<NodeSet>();
             self.pre_commit(cx, txn, uncertain);
         }
     }

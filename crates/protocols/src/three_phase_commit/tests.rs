@@ -8,7 +8,7 @@ use crate::stage::scene_of;
 use crate::transaction::rehearsal::{Run, writes};
 use crate::transaction::view::Shown;
 use crate::transaction::{Directive, Outcome};
-use consistory_kernel::{Edit, Latency, MS, ProcessId};
+use consistory_kernel::{Edit, Latency, MS, NodeSet, ProcessId};
 
 const RM1: ProcessId = ProcessId(1);
 const RM2: ProcessId = ProcessId(2);
@@ -155,17 +155,17 @@ fn recovered(own: Report, others: &[(ProcessId, Report)]) -> Part {
 fn the_latest_of_those_who_have_recovered_count() {
     use Stage::{Committable, Uncertain};
     let report = |stage, coordinator, up| Report { stage, coordinator, up };
-    let of_tm = report(Committable, MANAGER, 0b111);
+    let of_tm = report(Committable, MANAGER, NodeSet::from_iter([MANAGER, RM1, RM2]));
     let decides = |own, others: &[(ProcessId, Report)]| verdict_of_recovered(RM1, &recovered(own, others));
     // rm1 took rm2 to be up: it may have gone on.
     assert_eq!(decides(of_tm, &[(MANAGER, of_tm)]), None);
     assert_eq!(decides(of_tm, &[(MANAGER, of_tm), (RM2, of_tm)]), Some(Outcome::Commit));
     // rm2 has obeyed a later coordinator than the others, who had failed before.
-    let later = report(Uncertain, RM1, 0b110);
+    let later = report(Uncertain, RM1, NodeSet::from_iter([RM1, RM2]));
     assert_eq!(decides(of_tm, &[(RM2, later)]), Some(Outcome::Abort));
     // Who has failed last can decide alone.
-    assert_eq!(decides(report(Uncertain, RM1, 0b010), &[]), Some(Outcome::Abort));
-    assert_eq!(decides(report(Committable, RM1, 0b010), &[]), Some(Outcome::Commit));
+    assert_eq!(decides(report(Uncertain, RM1, NodeSet::of(RM1)), &[]), Some(Outcome::Abort));
+    assert_eq!(decides(report(Committable, RM1, NodeSet::of(RM1)), &[]), Some(Outcome::Commit));
 }
 
 #[test]

@@ -8,7 +8,7 @@ use crate::looks::Looks;
 use crate::picture::{field, process_text, sign, text_field, word_field};
 use crate::rows::messages;
 use crate::spec::{Glyph, Picture, names_of};
-use crate::transaction::costs::{Costs, Formula, Term, bit, nodes_of};
+use crate::transaction::costs::{Costs, Formula, Term};
 use crate::transaction::site::Logged;
 use crate::transaction::view::{self, Look, NEXT, Role, Shown, outcome_tone};
 use crate::transaction::{Outcome, Vote};
@@ -72,7 +72,7 @@ impl Picture for ThreePhaseCommit {
                 fields.push(word_field("three-phase-commit.field.state", stage_key(report.stage)));
                 let coordinator = process_text(report.coordinator);
                 fields.push(text_field("three-phase-commit.field.coordinator", coordinator));
-                fields.push(field("three-phase-commit.field.up", report.up.count_ones()));
+                fields.push(field("three-phase-commit.field.up", report.up.count()));
             }
             Message::PreCommit { .. }
             | Message::Ack { .. }
@@ -195,14 +195,13 @@ fn role(id: ProcessId, node: &Node) -> Role {
 /// What a coordinator has of what it waits for: votes, states or acknowledgements.
 fn dots(id: ProcessId, node: &Node) -> Option<Dots> {
     let (part, lead) = node.site.parts.values().find_map(|part| Some((part, part.lead.as_ref()?)))?;
-    let participants = part.group() & !bit(MANAGER);
+    let participants = part.group().without(MANAGER);
     let (have, total) = match lead {
         Lead::Votes(yes) => (*yes, participants),
-        Lead::Acks { waiting } => (participants & part.up & !waiting & !bit(id), participants & part.up & !bit(id)),
-        Lead::States { waiting, .. } => (part.up & !waiting, part.up),
+        Lead::Acks { waiting } => ((participants & part.up.without(id)) - *waiting, participants & part.up.without(id)),
+        Lead::States { waiting, .. } => (part.up - *waiting, part.up),
     };
-    let count = |bits: u32| u16::try_from(bits.count_ones()).unwrap_or(u16::MAX);
-    Some(Dots { have: count(have), quorum: count(total), total: count(total) })
+    Some(Dots { have: have.count(), quorum: total.count(), total: total.count() })
 }
 
 fn state_sign(state: State) -> Sign {
@@ -225,7 +224,7 @@ pub(super) fn stage_key(stage: Stage) -> &'static str {
 /// How far a process is, whom it obeys, and whom it takes to be up.
 fn part_text(world: &World<ThreePhaseCommit>, part: &Part) -> Text {
     let key = if part.has_failed { "three-phase-commit.part.failed" } else { "three-phase-commit.part" };
-    let up: Vec<String> = nodes_of(part.up).into_iter().map(|id| names_of(world).name(id)).collect();
+    let up: Vec<String> = part.up.nodes().map(|id| names_of(world).name(id)).collect();
     let text = Text::key(key).with("stage", Arg::Word(stage_key(part.stage)));
     text.with("coordinator", Arg::Process(part.coordinator)).with("up", listed(up.into_iter()))
 }

@@ -8,10 +8,9 @@ use super::recovery::verdict_of_recovered;
 use super::view::stage_key;
 use super::{MANAGER, ThreePhaseCommit, Timer};
 use crate::transaction::TxnId;
-use crate::transaction::costs::{bit, nodes_of};
 use crate::transaction::why::{Rules, armed, at, entry, executes, is_down, of_node, of_operation, of_txn, works};
 use crate::why::{about, answer, names, obstacles};
-use consistory_kernel::{ProcessId, World};
+use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 
 /// Where the rules stand.
@@ -61,7 +60,7 @@ fn of_part(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node, txn: Txn
 fn leads(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part, lead: &Lead) -> Why {
     let (key, rule, missing) = match lead {
         Lead::Votes(yes) => {
-            let missing = part.group() & !bit(MANAGER) & !yes;
+            let missing = part.group().without(MANAGER) - *yes;
             ("transaction.why.collecting", "three-phase-commit.why.rule.votes", missing)
         }
         Lead::Acks { waiting } => {
@@ -71,7 +70,7 @@ fn leads(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part
             ("three-phase-commit.why.asks_states", "three-phase-commit.why.rule.states", *waiting)
         }
     };
-    let missing = nodes_of(missing);
+    let missing = missing.to_vec();
     let mut facts = vec![about("three-phase-commit.why.missing", id).with("nodes", names(world, &missing))];
     facts.extend(obstacles(world, id, &missing));
     let timer = armed(world, id, Timer::Round(txn));
@@ -91,12 +90,12 @@ fn obeys(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part
         let text = at("three-phase-commit.why.suspects_at", id, armed);
         text.with("coordinator", Arg::Process(part.coordinator))
     }));
-    let left = part.up & !bit(part.coordinator);
-    facts.push(match nodes_of(left).first() {
+    let left = part.up.without(part.coordinator);
+    facts.push(match left.to_vec().first() {
         Some(first) if *first != id => about("three-phase-commit.why.then", *first),
         Some(_) | None => about("three-phase-commit.why.then_itself", id),
     });
-    facts.push(about("three-phase-commit.why.up", id).with("nodes", names(world, &nodes_of(part.up))));
+    facts.push(about("three-phase-commit.why.up", id).with("nodes", names(world, &part.up.to_vec())));
     let rule = match part.stage {
         Stage::Committable => "three-phase-commit.why.rule.committable",
         Stage::Working | Stage::Uncertain => "three-phase-commit.why.rule.uncertain",
@@ -108,7 +107,7 @@ fn obeys(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part
 /// Why a process that has recovered does not know, and whom it needs.
 fn recovering(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part) -> Why {
     let claim = of_txn("three-phase-commit.why.recovering", id, txn).with("stage", Arg::Word(stage_key(part.stage)));
-    let others: Vec<ProcessId> = nodes_of(part.group() & !bit(id));
+    let others: Vec<ProcessId> = part.group().without(id).to_vec();
     let mut facts = Vec::new();
     let is_active = |other: &ProcessId| {
         world.node(*other).and_then(|node| node.site.parts.get(&txn)).is_some_and(|known| !known.has_failed)
@@ -119,9 +118,9 @@ fn recovering(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: 
     }
     let told: Vec<ProcessId> = part.reports.keys().copied().collect();
     facts.push(about("three-phase-commit.why.failed_too", id).with("nodes", names(world, &told)));
-    let last = part.reports.values().fold(part.up, |bits, report| bits & report.up);
-    let recovered = told.iter().fold(bit(id), |bits, other| bits | bit(*other));
-    let needed = nodes_of(last & !recovered);
+    let last = part.reports.values().fold(part.up, |set, report| set & report.up);
+    let recovered = told.iter().fold(NodeSet::of(id), |set, other| set.with(*other));
+    let needed = (last - recovered).to_vec();
     if verdict_of_recovered(id, part).is_none() {
         facts.push(about("three-phase-commit.why.needs", id).with("nodes", names(world, &needed)));
     }

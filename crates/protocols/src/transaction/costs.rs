@@ -6,7 +6,7 @@
 //! to the last participant that learns (Gray and Lamport, "Consensus on Transaction Commit", 2006, §2 and §3).
 
 use super::{Outcome, TxnId};
-use consistory_kernel::{Chunks, Map, ProcessId};
+use consistory_kernel::{Chunks, Map, NodeSet, ProcessId};
 
 /// How many finished transactions are looked through for one that still costs something.
 const RECENT: usize = 64;
@@ -14,12 +14,12 @@ const RECENT: usize = 64;
 /// What one transaction has cost.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Costs {
-    /// The participants, one bit a node.
-    pub members: u32,
+    /// The participants.
+    pub members: NodeSet,
     /// Those that vote read-only.
-    pub read_only: u32,
+    pub read_only: NodeSet,
     /// Those that have learned the outcome.
-    pub learned: u32,
+    pub learned: NodeSet,
     /// How it ended, once that is decided.
     pub outcome: Option<Outcome>,
     /// Messages of the commit protocol.
@@ -39,32 +39,18 @@ pub struct Costs {
 impl Costs {
     /// How many participants there are.
     pub fn count(&self) -> u16 {
-        count(self.members)
+        self.members.count()
     }
 
     /// How many of them vote read-only.
     pub fn read_only_count(&self) -> u16 {
-        count(self.read_only)
+        self.read_only.count()
     }
 
     /// Whether every participant that is to hear the outcome has learned it.
     pub fn is_complete(&self) -> bool {
-        self.outcome.is_some() && self.members & !self.read_only & !self.learned == 0
+        self.outcome.is_some() && (self.members - self.read_only - self.learned).is_empty()
     }
-}
-
-fn count(bits: u32) -> u16 {
-    u16::try_from(bits.count_ones()).unwrap_or(0)
-}
-
-/// One bit of a set of nodes.
-pub fn bit(id: ProcessId) -> u32 {
-    1 << (id.0 % 32)
-}
-
-/// The nodes of a set.
-pub fn nodes_of(bits: u32) -> Vec<ProcessId> {
-    (0..32).map(ProcessId).filter(|id| bits & bit(*id) != 0).collect()
 }
 
 /// What all transactions of a run have cost.
@@ -76,14 +62,14 @@ pub struct Ledger {
 
 impl Ledger {
     /// A transaction is to be committed.
-    pub fn begin(&mut self, txn: TxnId, members: u32, delays: u16) {
+    pub fn begin(&mut self, txn: TxnId, members: NodeSet, delays: u16) {
         self.open.insert(txn, Costs { members, began: delays, ..Costs::default() });
     }
 
     /// A participant votes read-only.
     pub fn read_only(&mut self, txn: TxnId, id: ProcessId) {
         if let Some(costs) = self.open.get_mut(&txn) {
-            costs.read_only |= bit(id);
+            costs.read_only.insert(id);
         }
     }
 
@@ -123,7 +109,7 @@ impl Ledger {
     pub fn learned(&mut self, txn: TxnId, id: ProcessId, outcome: Outcome, delays: u16) {
         if let Some(costs) = self.open.get_mut(&txn) {
             costs.outcome.get_or_insert(outcome);
-            costs.learned |= bit(id);
+            costs.learned.insert(id);
             costs.delays = costs.delays.max(delays.saturating_sub(costs.began));
             self.maybe_close(txn);
         }

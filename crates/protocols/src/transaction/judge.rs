@@ -4,12 +4,12 @@
 //! what its step has done ([`Happened`]); the judge keeps who has voted and decided what, across crashes, so that a
 //! step costs a few comparisons. Strictness is judged by what transactions have touched, not by their locks.
 
-use super::costs::{Ledger, bit, nodes_of};
+use super::costs::Ledger;
 use super::site::Commit;
 use super::store::Store;
 use super::{Outcome, TxnId, Vote};
 use crate::kv::Key;
-use consistory_kernel::{Map, Observation, ProcessId, Time, Verdict};
+use consistory_kernel::{Map, NodeSet, Observation, ProcessId, Ruling, Time};
 
 /// AC1: all processes that decide on a transaction decide the same, whether they have crashed since or not.
 pub const ATOMICITY: u8 = 0;
@@ -120,14 +120,14 @@ pub trait Judged {
     fn standing(&self, txn: TxnId) -> Standing;
 }
 
-/// What is known of a transaction: sets of nodes, one bit each.
+/// What is known of a transaction: sets of nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Facts {
-    members: u32,
-    yes: u32,
-    read_only: u32,
-    committed: u32,
-    aborted: u32,
+    members: NodeSet,
+    yes: NodeSet,
+    read_only: NodeSet,
+    committed: NodeSet,
+    aborted: NodeSet,
 }
 
 /// A node after its last step.
@@ -159,12 +159,12 @@ pub struct Judge {
 
 impl Judge {
     /// Judges the node that has just made a step.
-    pub fn observe<P: Commit>(&mut self, world: &Observation<'_, P>, verdict: &mut Verdict) {
+    pub fn observe<P: Commit>(&mut self, world: &Observation<'_, P>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
         match world.node() {
-            Some(node) => self.on_step(world.changed, world.time, P::site(node), verdict),
+            Some(node) => self.on_step(world.changed, world.time, P::site(node), ruling),
             None => self.on_crash(world.changed, world.time),
         }
     }
@@ -178,8 +178,8 @@ impl Judge {
     /// How many transactions somebody has decided so.
     pub fn count(&self, outcome: Outcome) -> u32 {
         let is_so = |facts: &&Facts| match outcome {
-            Outcome::Commit => facts.committed != 0,
-            Outcome::Abort => facts.aborted != 0,
+            Outcome::Commit => !facts.committed.is_empty(),
+            Outcome::Abort => !facts.aborted.is_empty(),
         };
         u32::try_from(self.facts.values().filter(is_so).count()).unwrap_or(u32::MAX)
     }
@@ -188,7 +188,7 @@ impl Judge {
     pub fn outcome(&self, txn: TxnId) -> Option<Outcome> {
         let facts = self.facts.get(&txn)?;
         let known = [(facts.committed, Outcome::Commit), (facts.aborted, Outcome::Abort)];
-        known.into_iter().find(|(nodes, _)| *nodes != 0).map(|(_, outcome)| outcome)
+        known.into_iter().find(|(nodes, _)| !nodes.is_empty()).map(|(_, outcome)| outcome)
     }
 
     fn on_crash(&mut self, me: ProcessId, now: Time) {
@@ -201,35 +201,35 @@ impl Judge {
         seen.works.clear();
     }
 
-    fn on_step(&mut self, me: ProcessId, now: Time, node: &dyn Judged, verdict: &mut Verdict) {
+    fn on_step(&mut self, me: ProcessId, now: Time, node: &dyn Judged, ruling: &mut Ruling) {
         let was_up = core::mem::replace(&mut self.seen[me.index()].is_up, true);
         if !was_up {
-            self.on_boot(me, node, verdict);
+            self.on_boot(me, node, ruling);
         }
         for happened in node.happened() {
-            self.on_happened(me, now, happened, verdict);
+            self.on_happened(me, now, happened, ruling);
         }
-        self.on_store(me, node, verdict);
+        self.on_store(me, node, ruling);
     }
 
     /// A node is back. A transaction that it had voted for and that its log does not know, it has aborted (§7.4: a process
     /// that recovers without a yes record aborts).
-    fn on_boot(&mut self, me: ProcessId, node: &dyn Judged, verdict: &mut Verdict) {
-        let is_open = |facts: &Facts| facts.yes & bit(me) != 0 && (facts.committed | facts.aborted) & bit(me) == 0;
+    fn on_boot(&mut self, me: ProcessId, node: &dyn Judged, ruling: &mut Ruling) {
+        let is_open = |facts: &Facts| facts.yes.contains(me) && !(facts.committed | facts.aborted).contains(me);
         let open = self.facts.iter().filter(|&(_, facts)| is_open(facts)).map(|(txn, _)| *txn);
         for txn in open.collect::<Vec<_>>() {
             match node.standing(txn) {
                 Standing::InDoubt => {}
-                Standing::Decided(outcome) => self.decide(me, txn, outcome, verdict),
-                Standing::Nothing => self.decide(me, txn, Outcome::Abort, verdict),
+                Standing::Decided(outcome) => self.decide(me, txn, outcome, ruling),
+                Standing::Nothing => self.decide(me, txn, Outcome::Abort, ruling),
             }
         }
     }
 
-    fn on_happened(&mut self, me: ProcessId, now: Time, happened: &Happened, verdict: &mut Verdict) {
+    fn on_happened(&mut self, me: ProcessId, now: Time, happened: &Happened, ruling: &mut Ruling) {
         match happened {
             Happened::Began { txn, members, delays } => {
-                let members = members.iter().fold(0, |bits, id| bits | bit(*id));
+                let members = members.iter().copied().collect();
                 self.facts.entry(*txn).or_default().members = members;
                 self.ledger.begin(*txn, members, *delays);
             }
@@ -237,12 +237,12 @@ impl Judge {
                 let facts = self.facts.entry(*txn).or_default();
                 match vote {
                     Vote::Yes => {
-                        facts.yes |= bit(me);
-                        self.on_unanimous(*txn, verdict);
+                        facts.yes.insert(me);
+                        self.on_unanimous(*txn, ruling);
                     }
                     Vote::No => {}
                     Vote::ReadOnly => {
-                        facts.read_only |= bit(me);
+                        facts.read_only.insert(me);
                         self.ledger.read_only(*txn, me);
                     }
                 }
@@ -257,10 +257,10 @@ impl Judge {
                 if let Some(since) = self.doubts.remove(&(me, *txn)) {
                     self.doubted += now.saturating_sub(since);
                 }
-                self.decide(me, *txn, *outcome, verdict);
-                self.on_unanimous(*txn, verdict);
+                self.decide(me, *txn, *outcome, ruling);
+                self.on_unanimous(*txn, ruling);
             }
-            Happened::Presumed { txn, outcome, asker } => self.on_presumed(me, *txn, *outcome, *asker, verdict),
+            Happened::Presumed { txn, outcome, asker } => self.on_presumed(me, *txn, *outcome, *asker, ruling),
             Happened::Doubted { txn } => {
                 self.doubts.entry((me, *txn)).or_insert(now);
             }
@@ -271,43 +271,45 @@ impl Judge {
     }
 
     /// Whether a transaction on which all have voted yes is aborted, whichever came first.
-    fn on_unanimous(&self, txn: TxnId, verdict: &mut Verdict) {
+    fn on_unanimous(&self, txn: TxnId, ruling: &mut Ruling) {
         let Some(facts) = self.facts.get(&txn) else { return };
-        let is_unanimous = facts.yes != 0 && facts.members != 0 && facts.members & !(facts.yes | facts.read_only) == 0;
-        if is_unanimous && facts.aborted != 0 {
-            verdict.reach(ABORTED_DESPITE_YES);
+        let is_unanimous = !facts.yes.is_empty()
+            && !facts.members.is_empty()
+            && (facts.members - (facts.yes | facts.read_only)).is_empty();
+        if is_unanimous && !facts.aborted.is_empty() {
+            ruling.reach(ABORTED_DESPITE_YES);
         }
     }
 
     fn has_voted_read_only(&self, me: ProcessId, txn: TxnId) -> bool {
-        self.facts.get(&txn).is_some_and(|facts| facts.read_only & bit(me) != 0)
+        self.facts.get(&txn).is_some_and(|facts| facts.read_only.contains(me))
     }
 
-    fn decide(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, verdict: &mut Verdict) {
+    fn decide(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, ruling: &mut Ruling) {
         let facts = self.facts.entry(txn).or_default();
-        if facts.members != 0 && facts.members & !facts.read_only == 0 {
+        if !facts.members.is_empty() && (facts.members - facts.read_only).is_empty() {
             // Nobody has anything to commit or to undo: no decision is logged, and after a crash it may be another one.
-            verdict.reach(if outcome == Outcome::Commit { COMMITTED } else { ABORTED });
+            ruling.reach(if outcome == Outcome::Commit { COMMITTED } else { ABORTED });
             return;
         }
         let (same, other) = match outcome {
             Outcome::Commit => (&mut facts.committed, facts.aborted),
             Outcome::Abort => (&mut facts.aborted, facts.committed),
         };
-        *same |= bit(me);
-        if other & bit(me) != 0 {
-            verdict.violate(STABLE_DECISION, &[me]);
+        same.insert(me);
+        if other.contains(me) {
+            ruling.violate(STABLE_DECISION, &[me]);
         }
-        if other & !bit(me) != 0 {
-            verdict.violate(ATOMICITY, &nodes_of(other | bit(me)));
+        if !other.without(me).is_empty() {
+            ruling.violate(ATOMICITY, &other.with(me).to_vec());
         }
         match outcome {
-            Outcome::Abort => verdict.reach(ABORTED),
+            Outcome::Abort => ruling.reach(ABORTED),
             Outcome::Commit => {
-                verdict.reach(COMMITTED);
-                let missing = facts.members & !(facts.yes | facts.read_only);
-                if missing != 0 {
-                    verdict.violate(VALIDITY, &nodes_of(missing | bit(me)));
+                ruling.reach(COMMITTED);
+                let missing = facts.members - (facts.yes | facts.read_only);
+                if !missing.is_empty() {
+                    ruling.violate(VALIDITY, &missing.with(me).to_vec());
                 }
             }
         }
@@ -315,20 +317,20 @@ impl Judge {
 
     /// An answer by presumption is a decision for whoever does not know it yet; what a late question of somebody else
     /// brings is ignored there.
-    fn on_presumed(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, asker: ProcessId, verdict: &mut Verdict) {
+    fn on_presumed(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, asker: ProcessId, ruling: &mut Ruling) {
         let Some(facts) = self.facts.get(&txn) else { return };
         let other = match outcome {
             Outcome::Commit => facts.aborted,
             Outcome::Abort => facts.committed,
         };
-        let is_known = (facts.committed | facts.aborted) & bit(asker) != 0;
-        if !is_known && other & bit(me) != 0 {
-            verdict.violate(STABLE_DECISION, &[me]);
+        let is_known = (facts.committed | facts.aborted).contains(asker);
+        if !is_known && other.contains(me) {
+            ruling.violate(STABLE_DECISION, &[me]);
         }
     }
 
     /// Strictness: whatever this step has touched was not changed before by a transaction that is still undecided.
-    fn on_store(&mut self, me: ProcessId, node: &dyn Judged, verdict: &mut Verdict) {
+    fn on_store(&mut self, me: ProcessId, node: &dyn Judged, ruling: &mut Ruling) {
         let store = node.store();
         let seen = &mut self.seen[me.index()];
         let is_new = seen.version != store.version() || seen.works.len() != store.works().len();
@@ -342,7 +344,7 @@ impl Judge {
                     undecided.any(|(_, other)| other.changed.contains(key))
                 };
                 if touched.iter().any(is_dirty) {
-                    verdict.violate(STRICTNESS, &[me]);
+                    ruling.violate(STRICTNESS, &[me]);
                 }
             }
             let works = store.works().iter().map(|(txn, work)| {
@@ -354,7 +356,7 @@ impl Judge {
         }
         let is_in_doubt = |txn: &TxnId| node.standing(*txn) == Standing::InDoubt;
         if store.waits().any(|wait| wait.on.iter().any(is_in_doubt)) {
-            verdict.reach(WAITS_FOR_IN_DOUBT);
+            ruling.reach(WAITS_FOR_IN_DOUBT);
         }
     }
 }

@@ -160,7 +160,7 @@ fn a_round_leaves_one_message_at_a_time() {
 #[test]
 fn costs_are_counted_until_everybody_knows() {
     let mut ledger = Ledger::default();
-    ledger.begin(txn(1), 0b110, 2);
+    ledger.begin(txn(1), [ProcessId(1), ProcessId(2)].into_iter().collect(), 2);
     ledger.message(txn(1));
     ledger.forced(txn(1));
     ledger.decided(txn(1), Outcome::Commit);

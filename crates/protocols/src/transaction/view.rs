@@ -12,7 +12,7 @@ use crate::spec::names_of;
 use crate::why::{names, nodes};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{
-    Arg, Card, Cell, Dots, Emphasis, Field, LogKind, Matrix, MatrixRow, Strip, Text, TimerArc, Tone,
+    Arg, Card, Cell, Dots, Emphasis, Field, Holds, LogKind, Matrix, MatrixRow, Strip, Text, TimerArc, Tone,
 };
 
 /// Records that a card shows; older ones are counted.
@@ -127,7 +127,7 @@ pub fn stored<P: Shown>(disk: &P::Durable) -> Strip {
 
 fn strip<P: Shown>(log: &Log<P::Record>) -> Strip {
     let hidden = log.len().saturating_sub(STRIP);
-    Strip { hidden: u32::try_from(hidden).unwrap_or(u32::MAX), cells: cells::<P>(log, hidden) }
+    Strip { holds: Holds::Log, hidden: u32::try_from(hidden).unwrap_or(u32::MAX), cells: cells::<P>(log, hidden) }
 }
 
 /// The records after the first `before`: forced ones are solid, those that wait for the next forced write dashed.

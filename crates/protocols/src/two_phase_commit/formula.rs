@@ -20,8 +20,8 @@ pub fn formula(config: &Config, nodes: u16, costs: &Costs) -> Option<Formula> {
     let (count, read_only) = (costs.count(), costs.read_only_count());
     let begin = config.begin(nodes);
     let is_asked_first = config.presume == Presume::Commit && begin == Begin::Participant;
-    let has_own = begin == Begin::Together && costs.members >> COORDINATOR.0 & 1 == 1;
-    let own_read_only = u16::from(has_own && costs.read_only >> COORDINATOR.0 & 1 == 1);
+    let has_own = begin == Begin::Together && costs.members.contains(COORDINATOR);
+    let own_read_only = u16::from(has_own && costs.read_only.contains(COORDINATOR));
     let extra = match begin {
         Begin::Participant if is_asked_first => 1,
         Begin::Participant => -1,

@@ -4,7 +4,7 @@ use super::TwoPhaseCommit;
 use super::node::Joined;
 use crate::transaction::judge::Judge;
 use crate::transaction::spec::commit_properties;
-use consistory_kernel::{Observation, Observer, Verdict};
+use consistory_kernel::{Observation, Observer, Ruling};
 use consistory_scene::Harm;
 
 const BHG_2PC: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.4";
@@ -25,14 +25,14 @@ pub struct Monitor {
 
 impl Observer<TwoPhaseCommit> for Monitor {
     /// Judges the node that has just made a step.
-    fn observe(&mut self, world: &Observation<'_, TwoPhaseCommit>, verdict: &mut Verdict) {
-        self.judge.observe(world, verdict);
+    fn observe(&mut self, world: &Observation<'_, TwoPhaseCommit>, ruling: &mut Ruling) {
+        self.judge.observe(world, ruling);
         let Some(node) = world.node() else { return };
         if node.site.parts.values().any(Joined::is_blocked) {
-            verdict.reach(BLOCKED);
+            ruling.reach(BLOCKED);
         }
         if node.is_helped {
-            verdict.reach(RESOLVED_BY_PEER);
+            ruling.reach(RESOLVED_BY_PEER);
         }
     }
 }

@@ -19,7 +19,7 @@ use consistory_checks::Object;
 use consistory_kernel::{Counters, Digest, ProcessId, StepId, Time};
 use consistory_protocols::script::duration_text;
 use consistory_scene::{
-    Aspect, Check, Crowd, Curve, FeedLine, Inspection, Matrix, Scene, Subject, Text, TimelineView, Why,
+    Aspect, Board, Card, Check, Crowd, Curve, FeedLine, Inspection, Matrix, Scene, Subject, Text, TimelineView, Why,
 };
 use std::any::Any;
 use std::cell::{Ref, RefCell};
@@ -308,6 +308,14 @@ impl Asked for ContestRun {
     }
 
     fn matrix(&self) -> Option<Matrix> {
+        None
+    }
+
+    fn board(&self) -> Option<Board> {
+        None
+    }
+
+    fn card(&self, _: ProcessId) -> Option<Card> {
         None
     }
 

@@ -66,11 +66,15 @@ pub(super) fn matrix(timeline: &Recording) -> Option<Matrix> {
 
 /// Says of the committed entries on cards when that was.
 pub(super) fn date(timeline: &Recording, cards: &mut [Card]) {
-    let strips = cards.iter().filter_map(|card| card.strip.as_ref());
+    let strips = cards.iter().filter_map(Card::log);
     let indices = || strips.clone().flat_map(|strip| &strip.cells).filter(|cell| cell.committed).map(|cell| cell.index);
     let (Some(first), Some(last)) = (indices().min(), indices().max()) else { return };
     let commits = commits(timeline, first, last - first + 1);
-    let cells = cards.iter_mut().filter_map(|card| card.strip.as_mut()).flat_map(|strip| &mut strip.cells);
+    let cells = cards
+        .iter_mut()
+        .filter(|card| card.log().is_some())
+        .filter_map(|card| card.strip.as_mut())
+        .flat_map(|strip| &mut strip.cells);
     for cell in cells.filter(|cell| cell.committed) {
         if let Some((_, time)) = commits[(cell.index - first) as usize] {
             let title = Arg::Text(Box::new(cell.title.clone()));

@@ -27,7 +27,8 @@ use consistory_kernel::{BranchId, Counters, MS, Moment, ProcessId, StepId, Time}
 use consistory_protocols::script::duration_text;
 use consistory_protocols::{AnyAnswers, AnySetup, AnySpec, Recording, stage};
 use consistory_scene::{
-    Arg, Aspect, Check, Crowd, Curve, FeedLine, Inspection, Matrix, Scene, Subject, Text, TimelineView, Why,
+    Arg, Aspect, Board, Card, Check, Crowd, Curve, FeedLine, Inspection, Matrix, Scene, Subject, Text, TimelineView,
+    Why,
 };
 use std::any::Any;
 use std::cell::RefCell;
@@ -412,6 +413,14 @@ impl Asked for LiveRun {
 
     fn matrix(&self) -> Option<Matrix> {
         commits::matrix(&self.timeline)
+    }
+
+    fn board(&self) -> Option<Board> {
+        self.answers()?.board(self.timeline.world())
+    }
+
+    fn card(&self, id: ProcessId) -> Option<Card> {
+        (id.0 < self.setup.nodes).then(|| stage::draw_card(self.setup.spec, self.timeline.world(), id))
     }
 
     fn curve(&self) -> Option<Curve> {

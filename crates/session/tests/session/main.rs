@@ -2,6 +2,7 @@
 
 mod asking;
 mod because;
+mod boards;
 mod branches;
 mod compares;
 mod contests;

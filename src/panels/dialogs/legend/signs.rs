@@ -5,7 +5,7 @@ use crate::panels::matrix::legend;
 use crate::panels::timeline::marks::kind_look;
 use crate::panels::{icons, tone_class};
 use crate::part::{Page, class};
-use crate::stage::{Sample, mark, quorum, signs, state_class};
+use crate::stage::{Sample, cell, gauge, mark, quorum, signs, state_class};
 use consistory_kernel::{MessageId, ProcessId, StepId, Time};
 use consistory_scene::{
     Arg, Card, Dots, Emphasis, Fate, Flight, Health, LogKind, MarkKind, MessageSign, OperationState, Scene, Sign,
@@ -183,6 +183,7 @@ fn of_nodes(page: &Page, seen: &Seen) -> Vec<Entry> {
     entries.push(entry(Drawn::Canvas(Sample::Timer(tone)), says, is_here));
     let dots = html! { <span class="tone-neutral">{ quorum(page, Dots { have: 2, quorum: 3, total: 5 }) }</span> };
     entries.push(entry(Drawn::Elements(dots), page.word("legend.dots"), seen.cards().any(|card| card.dots.is_some())));
+    entries.extend(of_few(page, seen));
     for (status, classes, word) in [
         (Status::Crashed, "card-crashed tone-muted", "legend.crashed"),
         (Status::Paused, "card-paused tone-neutral", "legend.paused"),
@@ -210,8 +211,29 @@ fn of_nodes(page: &Page, seen: &Seen) -> Vec<Entry> {
     entries
 }
 
+/// Signs that few protocols have, where they are on the stage.
+fn of_few(page: &Page, seen: &Seen) -> Vec<Entry> {
+    let bar = seen.cards().find_map(|card| card.gauge.as_ref()).map(|bar| {
+        let says = Text::key("legend.gauge").with("says", Arg::Text(Box::new(bar.says.clone())));
+        (gauge(page, bar, "tone-neutral"), page.text(&says))
+    });
+    let mut strips = seen.cards().filter_map(|card| card.strip.as_ref());
+    let cells = strips.find_map(|strip| Some((cell(page, strip.cells.first()?), page.word(strip.holds.says()?))));
+    let ring = seen.scenes.iter().any(|scene| scene.key_ring.is_some()).then(|| {
+        let sign = html! {
+            <svg class="legend-line" viewBox="0 0 44 20">
+                <path class="links" d={WAY} />
+                <circle class="ring-key" cx="14" cy="10" r="3" />
+                <circle class="ring-node" cx="30" cy="10" r="4" />
+            </svg>
+        };
+        (sign, page.word("legend.key-ring"))
+    });
+    [bar, cells, ring].into_iter().flatten().map(|(sign, says)| entry(Drawn::Elements(sign), says, true)).collect()
+}
+
 fn of_logs(page: &Page, seen: &Seen) -> Vec<Entry> {
-    let cells = || seen.cards().filter_map(|card| card.strip.as_ref()).flat_map(|strip| &strip.cells);
+    let cells = || seen.cards().filter_map(Card::log).flat_map(|strip| &strip.cells);
     let explain = |(classes, word): &(&'static str, &'static str)| {
         let is_here = cells().any(|cell| {
             let is_open = classes.contains("cell-open");

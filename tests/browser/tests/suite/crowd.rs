@@ -54,3 +54,34 @@ pub(crate) fn is_counted_and_walked_through(engine: Engine) {
     assert!(wrong.is_empty(), "{engine:?}\n{}", wrong.join("\n"));
     page.assert_well();
 }
+
+pub(crate) fn has_flows_from_afar_and_cards_from_near(engine: Engine) {
+    let site = sites::strict();
+    let browser = Browser::start(engine);
+    let page =
+        Page::open(&browser, &format!("{}?lang=en&autoplay=0&stops=0#/p/epidemics/crowd?t=1205ms", site.address()));
+    let shown = |selector: &str| {
+        let script =
+            "return [...document.querySelectorAll(arguments[0])].filter((one) => one.getClientRects().length).length";
+        browser.script(script, &[selector.into()]).as_u64().unwrap_or(0)
+    };
+    browser.until("the crowd", || counts(&browser).filter(|(all, _)| *all > 0));
+    assert_eq!(shown(".crowd-flow, .crowd-overview, .crowd-cards .card"), 0);
+    browser.click("button", "Flows");
+    browser.until("a flow from each ninth to each other", || (shown(".crowd-flow") == 72).then_some(()));
+    browser.click("button", "Flows");
+
+    browser.fill(FIND, "n467");
+    browser.key(&Key::Enter);
+    browser.until("its card", || {
+        browser.on(".crowd-square", "dispatchEvent(new KeyboardEvent('keydown', { key: '+', bubbles: true }))");
+        let card = browser.script("return document.querySelector('.crowd-cards .card-selected')?.textContent", &[]);
+        card.as_str()?.contains("n467").then_some(())
+    });
+    assert_eq!(shown(".crowd-overview"), 1);
+    assert!(shown(".crowd-cards .card") < 100, "{engine:?}: only those in view");
+
+    browser.click("tab", "Copies");
+    browser.until("the board", || (shown(".board tbody tr") == 12).then_some(()));
+    page.assert_well();
+}

@@ -77,6 +77,7 @@ scenarios! {
         rules => rules::a_broken_rule_is_hunted_down,
         exports => exports::files_hold_the_run,
         crowd => crowd::is_counted_and_walked_through,
+        lens => crowd::has_flows_from_afar_and_cards_from_near,
         dividing => dividing::clients_stand_on_a_side,
         faults => faulting::forms_say_what_the_run_keeps,
         causes => faulting::what_led_there_lights_up,

@@ -1,9 +1,10 @@
 //! Why a client has no answer yet.
 
-use super::seen::{SEQUENCES, ahead, leaderless, leading, log_of};
+use super::seen::{SEQUENCES, ahead, log_of};
 use super::slot::{Held, choice};
 use super::{window, window_rule};
 use crate::multi_paxos::MultiPaxos;
+use crate::replicated_log::{self, leaderless};
 use crate::why::{about, answer, nodes, obstacles, waiting};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
@@ -21,7 +22,7 @@ pub(super) fn answers(world: &World<MultiPaxos>, client: ProcessId) -> Vec<Why> 
         (Some((leader, _)), _) => facts.push(about("multi-paxos.why.queued", *leader)),
         (None, Some(held)) if is_done(held) => facts.push(held.text("multi-paxos.why.done")),
         (None, Some(held)) => facts.push(held.text("multi-paxos.why.holds")),
-        (None, None) if leading(world).is_none() => facts.extend(leaderless(world)),
+        (None, None) if replicated_log::leader(world).is_none() => facts.extend(leaderless(world)),
         (None, None) => {}
     }
     facts.push(waiting.patience("multi-paxos.why.patience"));
@@ -50,7 +51,7 @@ fn unserved(world: &World<MultiPaxos>, client: ProcessId, target: ProcessId) -> 
 
 /// The leader at which an operation waits for the window, and that the window is full.
 fn queued(world: &World<MultiPaxos>, client: ProcessId, serial: u32) -> Option<(ProcessId, Why)> {
-    let (leader, node) = leading(world)?;
+    let (leader, node) = replicated_log::leader(world)?;
     let kept = node.leading()?;
     kept.queue.iter().find(|command| command.is_request(client, serial))?;
     let claim = about("multi-paxos.why.queued", leader);
@@ -72,7 +73,7 @@ fn waits(world: &World<MultiPaxos>, held: &Held<'_>) -> Vec<Why> {
 
 /// The slot that holds an operation: in the leader's log, else where the client asks, else anywhere.
 fn placed(world: &World<MultiPaxos>, client: ProcessId, target: ProcessId, serial: u32) -> Option<Held<'_>> {
-    let leader = leading(world).map(|(id, _)| id);
+    let leader = replicated_log::leader(world).map(|(id, _)| id);
     let mut order = leader.into_iter().chain([target]).chain(nodes(world));
     order.find_map(|id| {
         let log = log_of(world, id)?;

@@ -6,10 +6,10 @@ use crate::multi_paxos::mutants::Mutant;
 use crate::multi_paxos::node::Node;
 use crate::multi_paxos::view::ballot_text;
 use crate::multi_paxos::{MultiPaxos, Timer};
-use crate::why::{about, alive, is_paused, nodes, number, obstacle};
-use consistory_kernel::{ArmedTimer, ProcessId, ProcessStatus, Time, World};
+use crate::replicated_log::{Majorities, quorum};
+use crate::why::{about, alive, armed, clock, is_off, number, obstacle};
+use consistory_kernel::{ArmedTimer, ProcessId, World};
 use consistory_scene::{Arg, Text};
-use core::iter::once;
 
 /// Where the rules stand: choosing and learning one value, progress, stable storage, sequences of values, leases.
 pub(super) const CHOOSING: &str = "Lamport 2001, §2.2";
@@ -19,19 +19,6 @@ pub(super) const STORAGE: &str = "Lamport 2001, §2.5";
 pub(super) const SEQUENCES: &str = "Lamport 2001, §3";
 pub(super) const LEASES: &str = "Chandra et al. 2007, §5.2";
 
-/// That there is no leader, and who stands next.
-pub(super) fn leaderless(world: &World<MultiPaxos>) -> Vec<Text> {
-    let acting = nodes(world).filter(|id| !is_paused(world, *id));
-    let next = acting.filter_map(|id| Some((election(world, id)?.fires_at, id))).min();
-    let next = next.map(|(time, id)| about("multi-paxos.why.next_timeout", id).with("time", Arg::Time(time)));
-    once(running(world, "multi-paxos.why.no_leader")).chain(next).collect()
-}
-
-/// The leader of the highest ballot. One of a lower ballot is a leader that does not know.
-pub(super) fn leading(world: &World<MultiPaxos>) -> Option<(ProcessId, &Node)> {
-    alive(world).filter(|(_, node)| node.is_leader()).max_by_key(|(_, node)| node.promised)
-}
-
 /// The log of a node; of one that is down, what its disk has.
 pub(super) fn log_of(world: &World<MultiPaxos>, id: ProcessId) -> Option<&Log> {
     world.node(id).map(|node| &node.log).or_else(|| world.disk(id).map(|disk| &disk.log))
@@ -40,25 +27,6 @@ pub(super) fn log_of(world: &World<MultiPaxos>, id: ProcessId) -> Option<&Log> {
 /// The election timeout that is still to come.
 pub(super) fn election(world: &World<MultiPaxos>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
     armed(world, id, Timer::Election)
-}
-
-fn armed(world: &World<MultiPaxos>, id: ProcessId, timer: Timer) -> Option<&ArmedTimer<Timer>> {
-    world.timers(id).iter().find(|armed| armed.timer == timer && armed.fires_at >= world.time())
-}
-
-pub(super) fn is_off(world: &World<MultiPaxos>, mutant: Mutant) -> bool {
-    world.is_off(mutant.into())
-}
-
-/// As `Node::quorum`, seen from outside.
-pub(super) fn quorum(world: &World<MultiPaxos>) -> usize {
-    let majority = usize::from(world.node_count() / 2 + 1);
-    if is_off(world, Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
-}
-
-/// What a node's own clock shows.
-pub(super) fn clock(world: &World<MultiPaxos>, id: ProcessId) -> Time {
-    world.process(id).map_or(0, |process| process.local(world.time()))
 }
 
 /// As `Node::has_lease`, seen from outside, and now rather than at the node's last step.
@@ -111,16 +79,8 @@ pub(super) fn knows_up_to(id: ProcessId, log: &Log) -> Text {
     about("multi-paxos.why.knows_up_to", id).with("slot", number(log.prefix()))
 }
 
-pub(super) fn sized(world: &World<MultiPaxos>, key: &'static str) -> Text {
-    Text::key(key).with("total", number(world.node_count())).with("quorum", number(quorum(world)))
-}
-
-/// A number of nodes, beside how many there are and how many make a quorum.
-pub(super) fn tally(world: &World<MultiPaxos>, key: &'static str, count: usize) -> Text {
-    sized(world, key).with("count", number(count))
-}
-
-pub(super) fn running(world: &World<MultiPaxos>, key: &'static str) -> Text {
-    let is_up = |id: &ProcessId| world.process(*id).is_some_and(|process| process.status == ProcessStatus::Up);
-    tally(world, key, nodes(world).filter(is_up).count())
+impl Majorities for MultiPaxos {
+    const SMALL_QUORUM: Mutant = Mutant::SmallQuorum;
+    const ELECTION: Timer = Timer::Election;
+    const LEADERLESS: [&'static str; 2] = ["multi-paxos.why.no_leader", "multi-paxos.why.next_timeout"];
 }

@@ -1,12 +1,10 @@
 //! Why a slot of a log is chosen or not, and applied or not.
 
-use super::seen::{
-    CHOOSING, LEARNING, SEQUENCES, accepts, has_promised, in_words, knows_up_to, leaderless, leading, log_of, quorum,
-    sized, tally,
-};
+use super::seen::{CHOOSING, LEARNING, SEQUENCES, accepts, has_promised, in_words, knows_up_to, log_of};
 use crate::multi_paxos::MultiPaxos;
 use crate::multi_paxos::log::{Log, Proposal};
-use crate::multi_paxos::node::{Leading, Node, bit};
+use crate::multi_paxos::node::{Leading, Node};
+use crate::replicated_log::{self, leaderless, quorum, sized, tally};
 use crate::why::{about, alive, answer, names, nodes, number, obstacle, obstacles};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
@@ -60,7 +58,7 @@ fn hole(world: &World<MultiPaxos>, id: ProcessId, slot: u32, log: &Log) -> Why {
     let holders: Vec<ProcessId> = nodes(world).filter(has_something).collect();
     let at = about("multi-paxos.why.accepted_by", id).with("slot", number(slot)).with("nodes", names(world, &holders));
     let mut facts = vec![at];
-    match leading(world) {
+    match replicated_log::leader(world) {
         None => facts.extend(leaderless(world)),
         Some((leader, node)) => {
             facts.extend(next_slot(leader, node, slot));
@@ -117,7 +115,7 @@ fn unheard(held: &Held<'_>, other: ProcessId, informed: &Node) -> Why {
     let key = if is_same { "multi-paxos.why.chosen_unheard" } else { "multi-paxos.why.superseded" };
     let mut facts = vec![about("multi-paxos.why.knows_chosen", other).with("slot", number(held.slot))];
     facts.extend(log_of(world, held.at).map(|log| knows_up_to(held.at, log)));
-    match leading(world) {
+    match replicated_log::leader(world) {
         None => facts.extend(leaderless(world)),
         Some((leader, node)) if leader == held.at => facts.extend(missing(held, leader, node)),
         Some((leader, node)) => {
@@ -134,7 +132,7 @@ fn unheard(held: &Held<'_>, other: ProcessId, informed: &Node) -> Why {
 /// As far as anybody knows, nothing is chosen in the slot.
 fn open(held: &Held<'_>) -> Why {
     let mut facts = vec![held.copies()];
-    match leading(held.world) {
+    match replicated_log::leader(held.world) {
         None => facts.extend(leaderless(held.world)),
         Some((leader, node)) => facts.extend(missing(held, leader, node)),
     }
@@ -149,10 +147,10 @@ fn missing(held: &Held<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
         let text = about("multi-paxos.why.not_proposed", leader).with("slot", number(held.slot));
         return vec![text.with("ballot", in_words(node.promised))];
     };
-    let known = tally(world, "multi-paxos.why.accepted", accepted.count_ones() as usize);
+    let known = tally(world, "multi-paxos.why.accepted", usize::from(accepted.count()));
     let known = known.with("leader", Arg::Process(leader)).with("slot", number(held.slot));
     let mut facts = vec![known.with("ballot", in_words(node.promised))];
-    let behind: Vec<ProcessId> = nodes(world).filter(|id| accepted & bit(*id) == 0).collect();
+    let behind: Vec<ProcessId> = nodes(world).filter(|id| !accepted.contains(*id)).collect();
     // The leader itself may be paused.
     facts.extend(obstacles(world, leader, &[leader]));
     facts.extend(obstacles(world, leader, &behind));
@@ -164,7 +162,7 @@ fn missing(held: &Held<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
     facts.extend(behind.iter().filter(hears).filter_map(refuses));
     let due = behind.iter().copied().filter(|id| accepts(world, leader, node.promised, *id));
     let due: Vec<ProcessId> = due.collect();
-    if !due.is_empty() && (accepted.count_ones() as usize) < quorum(world) {
+    if !due.is_empty() && usize::from(accepted.count()) < quorum(world) {
         let text = about("multi-paxos.why.unanswered", leader).with("slot", number(held.slot));
         facts.push(text.with("nodes", names(world, &due)));
     }

@@ -1,9 +1,10 @@
 //! Why an entry of a log is acknowledged or not, and whether it stays.
 
-use super::seen::{ALSBERG_DAY, APPROACH, in_epoch, leading, log_ends, log_of, refusal, sized, takes, tally, vacancy};
+use super::seen::{ALSBERG_DAY, APPROACH, in_epoch, log_ends, log_of, refusal, sized, takes, tally, vacancy};
 use crate::primary_backup::PrimaryBackup;
 use crate::primary_backup::log::{Epoch, Log, Position};
 use crate::primary_backup::node::{Node, Role};
+use crate::replicated_log::{self};
 use crate::why::{about, alive, answer, names, nodes, number, obstacle, obstacles};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
@@ -65,7 +66,7 @@ pub(super) fn answers(world: &World<PrimaryBackup>, id: ProcessId, index: u32) -
 
 fn absent(world: &World<PrimaryBackup>, id: ProcessId, index: u32, last: Position) -> Why {
     let mut facts = vec![log_ends(id, last)];
-    match leading(world) {
+    match replicated_log::leader(world) {
         None => facts.extend(vacancy(world)),
         Some((primary, node)) if primary != id => {
             facts.push(log_ends(primary, node.durable.log.last()));
@@ -80,7 +81,7 @@ fn absent(world: &World<PrimaryBackup>, id: ProcessId, index: u32, last: Positio
 /// Whether an entry gives way to another; else whether it is acknowledged: as its node knows, as another knows, or not.
 pub(super) fn acknowledgement(entry: &Stored<'_>) -> Why {
     let world = entry.world;
-    if let Some((primary, node)) = leading(world)
+    if let Some((primary, node)) = replicated_log::leader(world)
         && primary != entry.at
         && !entry.is_in(&node.durable.log)
     {
@@ -120,7 +121,7 @@ fn unheard(entry: &Stored<'_>, other: ProcessId, informed: &Node) -> Why {
     let world = entry.world;
     let mut facts = vec![acknowledged_to(other, informed)];
     facts.extend(world.node(entry.at).map(|node| acknowledged_to(entry.at, node)));
-    match leading(world) {
+    match replicated_log::leader(world) {
         None => facts.extend(vacancy(world)),
         Some((primary, node)) if primary == entry.at => facts.extend(missing(entry, primary, node)),
         Some((primary, _)) => facts.extend(obstacles(world, primary, &[entry.at])),
@@ -136,7 +137,7 @@ fn acknowledged_to(id: ProcessId, node: &Node) -> Text {
 fn unacknowledged(entry: &Stored<'_>) -> Why {
     let world = entry.world;
     let mut facts = vec![entry.copies()];
-    match leading(world) {
+    match replicated_log::leader(world) {
         None => facts.extend(vacancy(world)),
         Some((primary, node)) => facts.extend(missing(entry, primary, node)),
     }

@@ -1,11 +1,12 @@
 //! Why a client has no answer yet.
 
 use super::entry::{Stored, acknowledgement};
-use super::seen::{APPROACH, has_lease, higher, leading, lease, log_of, open_mark, vacancy};
+use super::seen::{APPROACH, has_lease, higher, lease, log_of, open_mark, vacancy};
 use super::{mark, may_read};
 use crate::kv::Op;
 use crate::primary_backup::PrimaryBackup;
 use crate::primary_backup::node::Node;
+use crate::replicated_log::{self};
 use crate::why::{about, answer, nodes, obstacles, waiting};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
@@ -21,7 +22,7 @@ pub(super) fn answers(world: &World<PrimaryBackup>, client: ProcessId) -> Vec<Wh
     match entry {
         Some(entry) if is_done(&entry) => facts.push(entry.text("primary-backup.why.done")),
         Some(entry) => facts.push(entry.text("primary-backup.why.holds")),
-        None if leading(world).is_none() => facts.extend(vacancy(world)),
+        None if replicated_log::leader(world).is_none() => facts.extend(vacancy(world)),
         None => {}
     }
     facts.push(waiting.patience("primary-backup.why.patience"));
@@ -73,7 +74,7 @@ fn awaited(world: &World<PrimaryBackup>, target: ProcessId, op: Op) -> Option<St
 
 /// The entry that holds an operation: in the primary's log, else where the client asks, else anywhere.
 fn placed(world: &World<PrimaryBackup>, client: ProcessId, target: ProcessId, serial: u32) -> Option<Stored<'_>> {
-    let primary = leading(world).map(|(id, _)| id);
+    let primary = replicated_log::leader(world).map(|(id, _)| id);
     let mut order = primary.into_iter().chain([target]).chain(nodes(world));
     order.find_map(|id| {
         let log = log_of(world, id)?;

@@ -4,7 +4,8 @@ use crate::primary_backup::log::{Epoch, Log, Position};
 use crate::primary_backup::mutants::Mutant;
 use crate::primary_backup::node::{Node, Role};
 use crate::primary_backup::{PrimaryBackup, Timer};
-use crate::why::{about, alive, is_paused, names, nodes, number, obstacle};
+use crate::replicated_log::{self};
+use crate::why::{about, alive, armed, clock, is_off, is_paused, names, nodes, number, obstacle};
 use consistory_kernel::{ArmedTimer, ProcessId, ProcessStatus, Time, World};
 use consistory_scene::{Arg, Text};
 use core::iter::once;
@@ -17,7 +18,7 @@ pub(super) const LEASES: &str = "Gray, Cheriton 1989";
 
 /// Who is primary; where nobody is, who may become it next.
 pub(super) fn office(world: &World<PrimaryBackup>) -> Vec<Text> {
-    match leading(world) {
+    match replicated_log::leader(world) {
         Some((id, node)) => vec![in_epoch("primary-backup.why.primary", id, node.epoch())],
         None => vacancy(world),
     }
@@ -50,7 +51,7 @@ pub(super) fn suspects(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Te
 
 /// The suspicion that is still to come.
 pub(super) fn suspicion(world: &World<PrimaryBackup>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
-    world.timers(id).iter().find(|armed| armed.timer == Timer::Suspect && armed.fires_at >= world.time())
+    armed(world, id, Timer::Suspect)
 }
 
 /// What a node has answered to a candidate: where its log ends.
@@ -125,23 +126,9 @@ pub(super) fn lease(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) ->
     once(text).chain(ended.map(|text| text.with("nodes", names(world, &over)))).collect()
 }
 
-/// The primary of the highest epoch. One of a lower epoch is a primary that does not know.
-pub(super) fn leading(world: &World<PrimaryBackup>) -> Option<(ProcessId, &Node)> {
-    alive(world).filter(|(_, node)| node.is_primary()).max_by_key(|(_, node)| node.epoch())
-}
-
 /// The log of a node; of one that is down, what its disk has.
 pub(super) fn log_of(world: &World<PrimaryBackup>, id: ProcessId) -> Option<&Log> {
     world.node(id).map(|node| &node.durable.log).or_else(|| world.disk(id).map(|disk| &disk.log))
-}
-
-/// What a node's own clock shows.
-fn clock(world: &World<PrimaryBackup>, id: ProcessId) -> Time {
-    world.process(id).map_or(0, |process| process.local(world.time()))
-}
-
-pub(super) fn is_off(world: &World<PrimaryBackup>, mutant: Mutant) -> bool {
-    world.is_off(mutant.into())
 }
 
 /// How many backups must have stored an entry, as `Node::maybe_acknowledge` has it.

@@ -1,11 +1,12 @@
 //! Why an entry of a log is committed or not, and applied or not.
 
-use super::seen::{at_position, commit_index, is_off, leaderless, leading, log_of, quorum, tally};
+use super::seen::{at_position, commit_index, log_of};
 use crate::raft::Raft;
 use crate::raft::log::{Log, Position};
 use crate::raft::mutants::Mutant;
 use crate::raft::node::{Node, Role};
-use crate::why::{about, alive, answer, names, nodes, number, obstacle, obstacles};
+use crate::replicated_log::{self, leaderless, quorum, tally};
+use crate::why::{about, alive, answer, is_off, names, nodes, number, obstacle, obstacles};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
 use core::iter::once;
@@ -55,7 +56,7 @@ pub(super) fn answers(world: &World<Raft>, id: ProcessId, index: u32) -> Vec<Why
 
 fn absent(world: &World<Raft>, id: ProcessId, index: u32, last: Position) -> Why {
     let mut facts = vec![at_position("raft.why.log_ends", id, last)];
-    match leading(world) {
+    match replicated_log::leader(world) {
         None => facts.extend(leaderless(world)),
         Some((leader, node)) if leader != id => {
             facts.push(at_position("raft.why.log_ends", leader, node.durable.log.last()));
@@ -92,7 +93,7 @@ fn unheard(entry: &Stored<'_>, informed: Text) -> Why {
     let world = entry.world;
     let mut facts = vec![informed];
     facts.extend(world.node(entry.at).map(|node| commit_index(entry.at, node)));
-    match leading(world) {
+    match replicated_log::leader(world) {
         None => facts.extend(leaderless(world)),
         Some((leader, node)) if leader == entry.at => facts.extend(missing(entry, leader, node)),
         Some((leader, _)) => facts.extend(obstacles(world, leader, &[entry.at])),
@@ -103,7 +104,7 @@ fn unheard(entry: &Stored<'_>, informed: Text) -> Why {
 fn uncommitted(entry: &Stored<'_>) -> Why {
     let mut facts = vec![entry.copies("raft.why.copies")];
     let claim = entry.text("raft.why.uncommitted");
-    let Some((leader, node)) = leading(entry.world) else {
+    let Some((leader, node)) = replicated_log::leader(entry.world) else {
         facts.extend(leaderless(entry.world));
         return answer(claim, Text::key("raft.why.rule.commit"), "§5.3", facts);
     };

@@ -1,8 +1,9 @@
 //! Why a client has no answer yet.
 
 use super::entry::{Stored, commitment};
-use super::seen::{leaderless, leading, log_of};
+use super::seen::log_of;
 use crate::raft::Raft;
+use crate::replicated_log::{self, leaderless};
 use crate::why::{about, answer, nodes, obstacles, waiting};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
@@ -18,7 +19,7 @@ pub(super) fn answers(world: &World<Raft>, client: ProcessId) -> Vec<Why> {
     match entry {
         Some(entry) if is_done(&entry) => facts.push(entry.text("raft.why.done")),
         Some(entry) => facts.push(entry.text("raft.why.holds")),
-        None if leading(world).is_none() => facts.extend(leaderless(world)),
+        None if replicated_log::leader(world).is_none() => facts.extend(leaderless(world)),
         None => {}
     }
     facts.push(waiting.patience("raft.why.patience"));
@@ -40,7 +41,7 @@ fn unserved(world: &World<Raft>, client: ProcessId, target: ProcessId) -> Vec<Te
 
 /// The entry that holds an operation: in the leader's log, else where the client asks, else anywhere.
 fn placed(world: &World<Raft>, client: ProcessId, target: ProcessId, serial: u32) -> Option<Stored<'_>> {
-    let leader = leading(world).map(|(id, _)| id);
+    let leader = replicated_log::leader(world).map(|(id, _)| id);
     let mut order = leader.into_iter().chain([target]).chain(nodes(world));
     order.find_map(|id| {
         let log = log_of(world, id)?;

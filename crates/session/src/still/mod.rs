@@ -13,8 +13,8 @@ pub use diagram::diagram;
 pub use stage::stage;
 
 use crate::export::Wording;
-use consistory_scene::{Text, Tone};
-use svg::{Rect, Svg};
+use consistory_scene::{Rect, Text, Tone};
+use svg::Svg;
 
 /// The tones as the style sheet names them, in the order of [`Colours`].
 const TONES: [&str; 12] = [

@@ -1,13 +1,13 @@
 //! The stage at an instant, as a picture: nodes on their ring, clients beside it, walls, cut links and messages.
 
 use super::card::{draw_card, draw_client, summary};
-use super::plan::{BOTTOM, MARGIN, Plan, SIZE, Way, on_ring, ways};
-use super::svg::{At, Attributes, BOLD, MIDDLE, NO_FILL, Rect, arrow_head, cross, fitted, width};
+use super::plan::{BOTTOM, MARGIN, Plan, SIZE, path_of, ways};
+use super::svg::{At, Attributes, BOLD, MIDDLE, NO_FILL, arrow_head, cross, fitted, width};
 use super::{Colours, Drawing};
 use crate::export::Wording;
 use consistory_kernel::{ProcessId, Time};
 use consistory_scene::layout::{Point, ring};
-use consistory_scene::{Arg, Fate, Flight, Scene, Shape, Sign, Text, Tone};
+use consistory_scene::{Arg, Fate, Flight, Rect, Route, Scene, Shape, Sign, Text, Tone};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
@@ -25,10 +25,11 @@ pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours)
     let mut drawing = Drawing::new(SIZE, &title, &description(scene, wording), wording, colours);
     let room = draw_rules_off(&mut drawing, scene);
     draw_ring(&mut drawing, scene, &plan, room);
+    draw_keys(&mut drawing, scene, &plan);
     draw_cuts(&mut drawing, scene, &ways);
     for link in scene.flights.iter().map(|flight| (flight.from, flight.to)).collect::<BTreeSet<_>>() {
         if let Some(way) = ways.get(&link) {
-            drawing.svg.path(&way.path(), &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-width", &"1")]);
+            drawing.svg.path(&path_of(way), &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-width", &"1")]);
         }
     }
     for card in &scene.cards {
@@ -85,6 +86,23 @@ fn draw_rules_off(drawing: &mut Drawing<'_>, scene: &Scene) -> f64 {
     room - across - 12.0
 }
 
+/// The ring of hashes: a mark for each node with a line to its card, and the keys.
+fn draw_keys(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan) {
+    let figure = scene.key_ring.as_ref().and_then(|ring| ring.figure(plan.ring, plan.rect(ProcessId(0))?));
+    let (Some(figure), colours) = (figure, drawing.colours) else { return };
+    drawing.svg.ellipse(figure.circle, &[NO_FILL, ("stroke", &colours.line_strong)]);
+    for (id, mark) in figure.nodes {
+        drawing.svg.line(mark, plan.rect(id).map_or(mark, |rect| rect.centre), &[("stroke", &colours.line)]);
+        drawing.svg.circle(mark, 4.0, &[("fill", &colours.card), ("stroke", &colours.line_strong)]);
+    }
+    for mark in figure.keys {
+        drawing.svg.circle(mark, 3.0, &[("fill", &colours.ink_soft)]);
+    }
+    for (Point { x, y }, name) in figure.names {
+        drawing.svg.text(Point { x, y: y + 4.0 }, 12.0, name, &[("fill", &colours.ink_soft), MIDDLE]);
+    }
+}
+
 /// The ring or the links between neighbours, and the wall of a partition: where two neighbours have no group in common it crosses the ring, and it runs
 /// through the middle. The groups are told in the head, where there is so much `room`.
 fn draw_ring(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan, room: f64) {
@@ -95,7 +113,7 @@ fn draw_ring(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan, room: f64) {
             drawing.svg.line(one.centre, other.centre, &[("stroke", &colours.line_strong)]);
         }
     }
-    if many > 2 && scene.is_ring() && scene.links.is_empty() {
+    if many > 2 && scene.is_ring() && scene.links.is_empty() && scene.key_ring.is_none() {
         drawing.svg.ellipse(plan.ring, &[NO_FILL, ("stroke", &colours.line)]);
     }
     if scene.groups.is_empty() {
@@ -108,7 +126,7 @@ fn draw_ring(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan, room: f64) {
     let neighbours = scene.cards.iter().zip(next).enumerate();
     let parted =
         neighbours.filter(|(_, (card, next))| scene.is_ring() && card.id != next.id && !is_together(card.id, next.id));
-    let ends: Vec<Point> = parted.map(|(place, _)| on_ring(plan.ring, ring(2 * place + 1, 2 * many), 1.14)).collect();
+    let ends: Vec<Point> = parted.map(|(place, _)| plan.ring.on_ring(ring(2 * place + 1, 2 * many), 1.14)).collect();
     let middle = At(plan.ring.centre);
     let mut path = String::new();
     // Writing to a string cannot fail, here and below.
@@ -163,14 +181,14 @@ fn draw_groups_of(drawing: &mut Drawing<'_>, scene: &Scene, id: ProcessId, rect:
 }
 
 /// Cut links: greyed, crossed in the middle, and with an arrow where only that direction is cut.
-fn draw_cuts(drawing: &mut Drawing<'_>, scene: &Scene, ways: &BTreeMap<(ProcessId, ProcessId), Way>) {
+fn draw_cuts(drawing: &mut Drawing<'_>, scene: &Scene, ways: &BTreeMap<(ProcessId, ProcessId), Route>) {
     let colours = drawing.colours;
     for (from, to) in scene.cuts.iter().copied() {
         let Some(way) = ways.get(&(from, to)) else { continue };
         let bad = &colours.tone(Tone::Bad).fill;
         let grey: &Attributes<'_> = &[NO_FILL, ("stroke", &colours.ink_faint), ("stroke-width", &"1.5")];
         drawing.svg.open("g", &[("class", &"cut")]);
-        drawing.svg.path(&way.path(), &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-dasharray", &"3 5")]);
+        drawing.svg.path(&path_of(way), &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-dasharray", &"3 5")]);
         drawing.svg.path(&cross(way.at(0.5), 5.0), &[NO_FILL, ("stroke", bad), ("stroke-width", &"2")]);
         if !scene.cuts.contains(&(to, from)) {
             drawing.svg.path(&arrow_head(way.at(0.9), way.at(1.0)), grey);
@@ -232,7 +250,7 @@ fn draw_glyph(drawing: &mut Drawing<'_>, flight: &Flight, tone: Tone, place: Poi
     let shade = colours.tone(tone);
     let (ground, letters) = if flight.filled { (&shade.fill, &shade.upon) } else { (&colours.paper, &shade.fill) };
     let outline: &Attributes<'_> = &[("fill", ground), ("stroke", &shade.fill), ("stroke-width", &"2")];
-    let corners = corners(flight.shape);
+    let corners = flight.shape.corners();
     if corners.is_empty() {
         drawing.svg.circle(place, radius - 1.0, outline);
     } else {
@@ -253,17 +271,6 @@ fn draw_glyph(drawing: &mut Drawing<'_>, flight: &Flight, tone: Tone, place: Poi
     let baseline = Point { x: place.x, y: place.y + lower };
     let letter = format!("{}{sign}", flight.letter);
     drawing.svg.text(baseline, radius * 1.02, &letter, &[("fill", letters), MIDDLE, BOLD]);
-}
-
-/// The corners of a shape around its middle, in radii; a circle has none.
-fn corners(shape: Shape) -> &'static [(f64, f64)] {
-    match shape {
-        Shape::Circle => &[],
-        Shape::Square => &[(-0.88, -0.88), (0.88, -0.88), (0.88, 0.88), (-0.88, 0.88)],
-        Shape::Diamond => &[(0.0, -1.2), (1.2, 0.0), (0.0, 1.2), (-1.2, 0.0)],
-        Shape::Triangle => &[(0.0, -1.3), (1.24, 0.86), (-1.24, 0.86)],
-        Shape::Hexagon => &[(1.08, 0.0), (0.54, 0.935), (-0.54, 0.935), (-1.08, 0.0), (-0.54, -0.935), (0.54, -0.935)],
-    }
 }
 
 /// The time, and what the messages in flight are.

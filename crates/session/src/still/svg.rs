@@ -1,6 +1,7 @@
 //! Writes SVG, and knows the few shapes and lengths that pictures have in common.
 
 use consistory_scene::layout::Point;
+use consistory_scene::{Rect, length};
 use std::fmt::{self, Display, Write};
 
 /// Faces that readers' systems have, with a Chinese one in each list.
@@ -175,42 +176,6 @@ impl Write for Escaped<'_> {
         }
         Ok(())
     }
-}
-
-/// A rectangle by its centre.
-#[derive(Clone, Copy)]
-pub(super) struct Rect {
-    pub(super) centre: Point,
-    pub(super) width: f64,
-    pub(super) height: f64,
-}
-
-impl Rect {
-    /// The rectangle of that size with its left top corner there.
-    pub(super) fn of(left: f64, top: f64, width: f64, height: f64) -> Self {
-        Self { centre: Point { x: left + width / 2.0, y: top + height / 2.0 }, width, height }
-    }
-
-    pub(super) fn corner(self) -> Point {
-        Point { x: self.centre.x - self.width / 2.0, y: self.centre.y - self.height / 2.0 }
-    }
-
-    /// The same rectangle with a margin all around.
-    pub(super) fn grown(self, margin: f64) -> Self {
-        Self { width: self.width + 2.0 * margin, height: self.height + 2.0 * margin, ..self }
-    }
-
-    /// The distance of a point; 0 inside.
-    pub(super) fn distance(self, point: Point) -> f64 {
-        let x = ((point.x - self.centre.x).abs() - self.width / 2.0).max(0.0);
-        let y = ((point.y - self.centre.y).abs() - self.height / 2.0).max(0.0);
-        length(x, y)
-    }
-}
-
-/// The length of a vector. Unlike a hypotenuse of the standard library it is the same on every target.
-pub(super) fn length(x: f64, y: f64) -> f64 {
-    (x * x + y * y).sqrt()
 }
 
 /// A count as a length.

@@ -1,15 +1,14 @@
 //! The space-time diagram, as a picture: time downward, a column per process, and arrows from send to receipt.
 
 use super::svg::{
-    AT_END, At, Attributes, BOLD, MIDDLE, NO_FILL, Rect, SERIF, advance, arrow_head, count, cross, fitted, length,
-    width,
+    AT_END, At, Attributes, BOLD, MIDDLE, NO_FILL, SERIF, advance, arrow_head, count, cross, fitted, width,
 };
 use super::{Colours, Drawing};
 use crate::export::Wording;
 use crate::happenings::{Carried, Happening, HappeningKind};
 use consistory_kernel::{MS, ProcessId, StepId, Time};
 use consistory_scene::layout::Point;
-use consistory_scene::{Arg, Text, Tone};
+use consistory_scene::{Arg, Rect, Text, Tone, length};
 use std::collections::BTreeMap;
 
 /// The most events of a diagram.

@@ -1,13 +1,13 @@
 //! What stands on the stage, as a picture: the cards of nodes, and clients with their last operations.
 
 use super::Drawing;
-use super::svg::{AT_END, At, Attributes, BOLD, MIDDLE, MONO, NO_FILL, Rect, SERIF, Tenths, fitted, width};
+use super::svg::{AT_END, At, Attributes, BOLD, MIDDLE, MONO, NO_FILL, SERIF, Tenths, fitted, width};
 use crate::export::Wording;
 use consistory_kernel::Time;
 use consistory_scene::layout::Point;
 use consistory_scene::{
-    Arg, Card, Cell, Client, ClientOperation, Dots, Emphasis, Field, Health, OperationState, Status, Text, TimerArc,
-    Tone,
+    Arg, Card, Cell, Client, ClientOperation, Dots, Emphasis, Field, Gauge, Health, OperationState, Rect, Status, Text,
+    TimerArc, Tone,
 };
 use core::f64::consts::TAU;
 use std::fmt::{self, Write};
@@ -204,7 +204,7 @@ fn draw_strip(drawing: &mut Drawing<'_>, card: &Card) {
     let colours = drawing.colours;
     let Some(strip) = &card.strip else { return };
     let label = Point { x: INSET, y: TOP + 14.0 };
-    if strip.cells.is_empty() && strip.hidden == 0 {
+    if card.log().is_some() && strip.cells.is_empty() && strip.hidden == 0 {
         let empty = drawing.word("picture.empty-log");
         drawing.svg.text(label, SIZE, &fitted(&empty, ROOM, SIZE), &[("fill", &colours.ink_faint)]);
         return;
@@ -266,6 +266,9 @@ fn draw_foot(drawing: &mut Drawing<'_>, card: &Card) {
     const BASELINE: f64 = 86.0;
     let colours = drawing.colours;
     let mut right = CARD.0 - INSET;
+    if let Some(gauge) = &card.gauge {
+        draw_gauge(drawing, gauge, tone(card));
+    }
     if let Some(dots) = card.dots {
         right = draw_dots(drawing, dots, tone(card), Point { x: right, y: BASELINE - 4.0 }) - 8.0;
     }
@@ -284,6 +287,23 @@ fn draw_foot(drawing: &mut Drawing<'_>, card: &Card) {
         let paint: &Attributes<'_> = &[("fill", &colours.ink_soft), ("font-family", &MONO)];
         drawing.svg.text(Point { x: INSET, y: BASELINE }, 12.0, &fields, paint);
     }
+}
+
+/// A bar along the upper edge, with a tick at its limit.
+fn draw_gauge(drawing: &mut Drawing<'_>, gauge: &Gauge, tone: Tone) {
+    let (colours, room) = (drawing.colours, CARD.0 - 2.0 * INSET);
+    let [filled, tick] = gauge.percents().map(|percent| room * f64::from(percent) / 100.0);
+    let tone = if gauge.have > gauge.mark { Tone::Warning } else { tone };
+    let title = drawing.say(&gauge.says);
+    drawing.svg.open_group("gauge", &title);
+    drawing.svg.rect(
+        Rect::of(INSET, -3.0, room, 6.0),
+        0.0,
+        &[("fill", &colours.card), ("stroke", &colours.line_strong)],
+    );
+    drawing.svg.rect(Rect::of(INSET, -3.0, filled, 6.0), 0.0, &[("fill", &colours.tone(tone).fill)]);
+    drawing.svg.rect(Rect::of(INSET + tick - 1.0, -6.0, 2.0, 12.0), 0.0, &[("fill", &colours.ink_soft)]);
+    drawing.svg.close();
 }
 
 /// Dots that fill toward the mark after the quorum, with their right end there; returns where their left end is.

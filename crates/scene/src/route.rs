@@ -1,13 +1,14 @@
 //! The way of a message: a curve from the edge of one card to the edge of another, around all others.
 
-use super::geometry::Rect;
-use consistory_scene::layout::Point;
+use crate::layout::Point;
+use crate::{Rect, length};
+use consistory_kernel::ProcessId;
 
-/// Half the distance between the two lanes of a link, in CSS pixels: traffic keeps to one side.
+/// Half the distance between the two lanes of a link: traffic keeps to one side.
 const LANE: f64 = 8.0;
 /// Room that a way keeps from cards that it passes.
 const CLEARANCE: f64 = 5.0;
-/// How far a way may bend sideways, in CSS pixels, nearest first.
+/// How far a way may bend sideways, nearest first.
 const BENDS: [f64; 23] = [
     0.0, 20.0, -20.0, 40.0, -40.0, 60.0, -60.0, 80.0, -80.0, 105.0, -105.0, 130.0, -130.0, 160.0, -160.0, 190.0,
     -190.0, 260.0, -260.0, 340.0, -340.0, 430.0, -430.0,
@@ -17,7 +18,7 @@ const SAMPLES: u32 = 32;
 
 /// A quadratic curve, cut off at the cards' edges.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(crate) struct Route {
+pub struct Route {
     start: Point,
     control: Point,
     end: Point,
@@ -26,13 +27,49 @@ pub(crate) struct Route {
 }
 
 impl Route {
+    /// The way from one of the boxes to another for a glyph of that radius, inside the stage; none where one is missing.
+    pub fn between<'a>(
+        stage: Rect,
+        boxes: &(impl Iterator<Item = &'a (ProcessId, Rect)> + Clone),
+        (from, to): (ProcessId, ProcessId),
+        glyph: f64,
+    ) -> Option<Self> {
+        let rect = |of: ProcessId| boxes.clone().find(|(id, _)| *id == of).map(|(_, rect)| *rect);
+        let (sender, receiver) = (rect(from)?, rect(to)?);
+        if from == to {
+            return Some(loop_above(sender, glyph));
+        }
+        let is_hidden = |point: &Point| {
+            let mut others = boxes.clone().filter(|(id, _)| *id != from && *id != to);
+            !stage.grown(-glyph).contains(*point) || others.any(|(_, rect)| rect.distance(*point) <= glyph + CLEARANCE)
+        };
+        // The first of the least hidden ways, which is the straightest: on a crowded stage there may be no free one.
+        let (mut best, mut least) = (None, usize::MAX);
+        for bend in BENDS {
+            let route = curve(sender, receiver, bend, glyph);
+            let points = (0..=SAMPLES).map(|sample| route.at(f64::from(sample) / f64::from(SAMPLES)));
+            let hidden = points.filter(is_hidden).take(least).count();
+            if hidden == 0 {
+                return Some(route);
+            } else if hidden < least {
+                (best, least) = (Some(route), hidden);
+            }
+        }
+        best
+    }
+
+    /// Start, control point and end of the whole curve, whose ends the boxes hide.
+    pub fn whole(&self) -> [Point; 3] {
+        [self.start, self.control, self.end]
+    }
+
     /// The place of a message that has that part of its way behind it, from 0 to 1.
-    pub(crate) fn at(&self, progress: f64) -> Point {
+    pub fn at(&self, progress: f64) -> Point {
         self.on_curve(self.first + (self.last - self.first) * progress)
     }
 
     /// A curve's middle control point for the part between two progresses; with both ends it draws that part.
-    pub(crate) fn control_between(&self, from: f64, to: f64) -> Point {
+    pub fn control_between(&self, from: f64, to: f64) -> Point {
         let span = self.last - self.first;
         let (from, to) = (self.first + span * from, self.first + span * to);
         let near = self.start.toward(self.control, from);
@@ -47,32 +84,10 @@ impl Route {
     }
 }
 
-/// The way from one of the boxes to another, inside the stage.
-pub(crate) fn route(stage: Rect, rects: &[Rect], from: usize, to: usize, glyph: f64) -> Route {
-    let (Some(sender), Some(receiver)) = (rects.get(from), rects.get(to)) else {
-        return Route::default();
-    };
-    if from == to {
-        return loop_above(*sender, glyph);
-    }
-    let others = || rects.iter().enumerate().filter(|(index, _)| *index != from && *index != to);
-    let hidden = |route: &Route| {
-        let is_over = |sample: &u32| {
-            let point = route.at(f64::from(*sample) / f64::from(SAMPLES));
-            let is_in_view = stage.grown(-glyph).contains(point);
-            !is_in_view || others().any(|(_, rect)| rect.distance(point) <= glyph + CLEARANCE)
-        };
-        (0..=SAMPLES).filter(is_over).count()
-    };
-    // The first of the least hidden ways, which is the straightest: on a crowded stage there may be no free one.
-    let curves = BENDS.iter().map(|bend| curve(*sender, *receiver, *bend, glyph));
-    curves.min_by_key(hidden).unwrap_or_default()
-}
-
 fn curve(sender: Rect, receiver: Rect, bend: f64, glyph: f64) -> Route {
     let (start, end) = (sender.centre, receiver.centre);
     let (x, y) = (end.x - start.x, end.y - start.y);
-    let length = x.hypot(y).max(1.0);
+    let length = length(x, y).max(1.0);
     let side = Point { x: -y / length, y: x / length };
     let shift = |point: Point, by: f64| Point { x: point.x + side.x * by, y: point.y + side.y * by };
     let control = shift(start.toward(end, 0.5), bend + LANE);

@@ -1,1 +1,0 @@
-//! Prints a scene as text: the picture of tests and terminals.

@@ -93,7 +93,8 @@ impl Node {
             if !cx.is_off(Mutant::AnswerBeforePersisting) {
                 cx.persist(entry);
             }
-            cx.note(
+            cx.mark(
+                MarkKind::Commit,
                 "newcomer.performed",
                 &[("entry", count(self.durable.log.len())), ("client", Fact::Process(client))],
             );

@@ -36,7 +36,10 @@ fn scenarios_are_bundled_in_order_and_without_their_transcripts() {
         assert_eq!(bundled.len(), files.len(), "{id}");
         for (file, (ScenarioFile { protocol, name }, text)) in files.iter().zip(bundled) {
             let whole = std::fs::read_to_string(file).expect("a text file");
-            let (performed, transcript) = whole.split_once("----\n").expect("a golden transcript");
+            let (performed, transcript) = whole.split_once("----\n").unwrap_or_else(|| {
+                let write = "UPDATE_EXPECT=1 cargo test -p consistory-session --test session gallery::";
+                panic!("{} has no transcript; `{write}` writes it", file.display())
+            });
             assert_eq!((protocol, text), (*id, performed), "{}", file.display());
             assert!(transcript.contains(" end events="), "{}", file.display());
             let stem = file.file_stem().expect("a file has a name").to_string_lossy();

@@ -31,7 +31,7 @@ pub(crate) fn run(name: &str) -> Result<()> {
     println!(
         "{folder} is registered: a sketch of a primary with backups that runs and is tested. Next:
 
-  UPDATE_EXPECT=1 cargo test -p consistory-session --test session
+  UPDATE_EXPECT=1 cargo test -p consistory-session --test session gallery::
                               writes the transcript of its scenario; read it
   cargo test -p consistory-protocols -p consistory-session -p consistory-lab
                               every generic test, of the sketch as well

@@ -2,7 +2,7 @@
 
 use consistory_kernel::Chooser;
 use consistory_lab::{Disks, Run, Storm, link_of};
-use consistory_protocols::{AnySpec, SPECS};
+use consistory_protocols::AnySpec;
 use consistory_session::{Command, Session, ViewState, codec, open, open_scenario};
 
 /// The run of a seed's storm, with some rules off and some disks lost: whatever can be in a run.
@@ -28,7 +28,7 @@ fn transcript_of(run: &Run) -> String {
 
 #[test]
 fn a_tape_gives_the_same_run() {
-    for spec in SPECS {
+    for spec in crate::specs() {
         for seed in 1..=60 {
             let run = stormy(spec, seed);
             let (recorded, performed) = run.perform_with(Chooser::recording(seed), |_| false);
@@ -47,7 +47,7 @@ fn a_tape_gives_the_same_run() {
 
 #[test]
 fn a_text_gives_the_same_run_at_the_cursor() {
-    for spec in SPECS {
+    for spec in crate::specs() {
         for seed in 1..=60 {
             let run = stormy(spec, seed);
             let (world, _) = run.perform(|_| false);
@@ -68,7 +68,7 @@ fn a_text_gives_the_same_run_at_the_cursor() {
 
 #[test]
 fn a_link_gives_the_same_run_at_the_cursor() {
-    for spec in SPECS {
+    for spec in crate::specs() {
         for seed in 1..=60 {
             let run = stormy(spec, seed);
             let (world, _) = run.perform(|_| false);

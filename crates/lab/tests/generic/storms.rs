@@ -1,7 +1,6 @@
 //! Properties under random faults: none is broken as long as every rule is on, and each rule guards one of them.
 
 use consistory_lab::{Catch, Disks, Quarry, hunt, soak};
-use consistory_protocols::SPECS;
 use consistory_scene::Expectation;
 use consistory_session::{gallery, open, open_scenario};
 
@@ -22,7 +21,7 @@ const HUNT: u64 = 10_000;
 
 #[test]
 fn nothing_breaks_under_random_faults() {
-    for spec in SPECS {
+    for spec in crate::specs() {
         let (mut ok, mut edits) = (0, 0);
         let found = FOUND.iter().filter(|(id, _)| *id == spec.id).flat_map(|(_, seeds)| *seeds);
         for seed in (1..=STORMS).chain(found.copied()) {
@@ -58,7 +57,7 @@ fn is_small_and_again_violated(catch: &Catch, mutant: &str) {
 
 #[test]
 fn every_mutant_breaks_the_property_that_it_names() {
-    for spec in SPECS {
+    for spec in crate::specs() {
         for (number, mutant) in spec.mutants.iter().enumerate() {
             let property = (0_u8..).zip(spec.properties).find(|(_, property)| property.id == mutant.breaks);
             let (property, _) = property.unwrap_or_else(|| panic!("{} breaks {}", mutant.id, mutant.breaks));
@@ -73,7 +72,7 @@ fn every_mutant_breaks_the_property_that_it_names() {
 
 #[test]
 fn every_always_property_is_broken_by_some_mutant() {
-    for spec in SPECS {
+    for spec in crate::specs() {
         for property in spec.properties.iter().filter(|property| property.expectation == Expectation::Always) {
             let is_guarded = spec.mutants.iter().any(|mutant| mutant.breaks == property.id);
             assert!(
@@ -87,7 +86,7 @@ fn every_always_property_is_broken_by_some_mutant() {
 
 #[test]
 fn every_sometimes_property_is_reached() {
-    for spec in SPECS {
+    for spec in crate::specs() {
         let storms =
             (1..=60).filter_map(|seed| soak(spec, seed, 0).ok()).fold(0, |reached, soaked| reached | soaked.reached);
         let sometimes = spec.properties.iter().enumerate();

@@ -27,7 +27,11 @@ fn every_protocol_marks_what_it_commits_and_names_it() {
     }
     // Where updates spread like rumours, nothing is ever settled.
     assert_eq!(commits.remove("epidemics"), Some(0));
-    assert!(commits.len() >= 9 && commits.values().all(|count| *count > 0), "{commits:?}");
+    assert!(commits.values().filter(|count| **count > 0).count() >= 10, "{commits:?}");
+    for (id, count) in commits {
+        let has_clients = consistory_protocols::spec_of(id).expect("it is registered").has_clients();
+        assert!(count > 0 || !has_clients, "{id} has clients, but no scenario reaches `cx.mark(MarkKind::Commit, …)`");
+    }
 }
 
 #[test]

@@ -123,6 +123,11 @@ fn every_scenario_is_drawn_in_both_languages() {
         let until = session.timeline().until;
         session.apply(Command::Seek { to: until / 2 }).expect("a time of the run");
         let (scene, happenings) = (session.scene(), session.happenings());
+        let board = session.board();
+        assert!(board.is_some() || session.held().is_none(), "{} has a panel for a board", item.id);
+        if let Some(board) = board {
+            assert!(board.rows.iter().all(|(_, strips)| strips.len() == board.columns.len()), "{}", item.id);
+        }
         for language in [Language::English, Language::Chinese] {
             let picture = stage_of(&scene, session.now(), language);
             check(&picture);

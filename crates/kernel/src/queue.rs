@@ -1,11 +1,11 @@
 //! What is scheduled: a priority queue ordered by (time, sequence number), free of protocol types.
 
 use crate::{ProcessId, Time};
-use std::cmp::Reverse;
+use std::cmp::{Ordering, Reverse};
 use std::collections::BinaryHeap;
 
 /// A scheduled happening. Cancelled ones stay in the queue and are recognised by their owner when they come up.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Scheduled {
     pub(crate) time: Time,
     /// Unique in the run; breaks ties in the order of scheduling.
@@ -13,6 +13,33 @@ pub(crate) struct Scheduled {
     pub(crate) what: What,
     /// Whether it has had its turn at a slow node.
     pub(crate) served: bool,
+}
+
+impl Scheduled {
+    /// Its place in the order as one number, which is compared without a branch: a heap's cannot be foreseen.
+    #[inline]
+    fn rank(&self) -> u128 {
+        u128::from(self.time) << 64 | u128::from(self.sequence)
+    }
+}
+
+impl Ord for Scheduled {
+    #[inline]
+    fn cmp(&self, other: &Self) -> Ordering {
+        self.rank().cmp(&other.rank())
+    }
+}
+
+impl PartialOrd for Scheduled {
+    #[inline]
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
+
+    #[inline]
+    fn le(&self, other: &Self) -> bool {
+        self.rank() <= other.rank()
+    }
 }
 
 /// What happens then.

@@ -49,7 +49,7 @@ fn the_sketch_is_copied_under_the_new_name_and_registered() {
         }
         assert!(read(&folder, "mod.rs").contains(&format!("pub use {type_name} as Registered;")));
         let id = name.replace('_', "-");
-        assert!(read(&folder, "spec.rs").contains(&format!("const ID: &'static str = \"{id}\";")));
+        assert!(read(&folder, "spec.rs").contains(&format!("folder!(\"{id}\");")));
         assert!(read(&folder, "words.yml").contains(&format!("\n{id}.first.title: ")));
         assert!(read(&folder, "scenarios/01-first.scn").contains(&format!("\nprotocol {id}\n")));
         assert_formatted(root);

@@ -8,8 +8,9 @@ use consistory_scene::{Rect, crowd_row};
 const TEN: u32 = 10;
 /// The gap after ten, as a part of a cell.
 const GAP: f64 = 0.6;
-/// At least so many nodes in a row are in view.
+/// At least so many nodes in a row are in view; in a small square fewer, so that each has the pixels of a card.
 const LEAST: f64 = 3.2;
+const CARD: f64 = 124.0;
 
 /// The part of the crowd that is in view, in cells: its left top corner, and how many there are in a row.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -112,7 +113,7 @@ impl Lattice {
 
     /// The lens after it has come nearer by a factor, or farther, with what is at a place staying there.
     pub(crate) fn zoomed(&self, factor: f64, at: Point) -> Option<Lens> {
-        let across = (self.lens.across / factor).max(LEAST);
+        let across = (self.lens.across / factor).max(LEAST.min(self.length / CARD));
         if across >= extent(self.side) {
             return None;
         }

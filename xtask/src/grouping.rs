@@ -5,8 +5,8 @@
 
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 
-/// What one more file costs its reader, in bytes before compression: headers, imports, and a compressor that begins anew.
-const REQUEST: usize = 3000;
+/// What one more file costs its reader, in bytes before compression: headers, waiting, imports, and a compressor that begins anew.
+const REQUEST: usize = 8000;
 /// The border that every visitor of the page crosses.
 pub(crate) const TOOLS: &str = "tools";
 /// How many times as much a byte counts there.

@@ -22,7 +22,9 @@ const FILE: &str = "
 function file(name) {
     return () => {
         const held = globalThis.consistoryFile;
-        const coming = held ? held(name) : fetch(new URL(name, import.meta.url));
+        // Each in a task of its own: to begin a dozen at once stalls a phone.
+        const soon = () => new Promise((go) => setTimeout(go));
+        const coming = held ? held(name) : soon().then(() => fetch(new URL(name, import.meta.url)));
         // Whoever waits for it is told; nobody else has to be.
         coming.catch(() => {});
         return async (imports) => {

@@ -68,7 +68,8 @@ pub(crate) fn what_led_there_lights_up(engine: Engine) {
         return seen.size;";
     browser.until("a picture", || (browser.script(canvas, &[]).as_u64() > Some(3)).then_some(()));
     // The keys go from event to event, and what the event is is said.
-    browser.on(".diagram-frame", "focus()");
+    // WebKit scrolls to what has the focus only a moment later, which would look like the key's doing.
+    browser.on(".diagram-frame", "focus({ preventScroll: true })");
     let place = "return Math.round(document.querySelector('.diagram-frame').getBoundingClientRect().top);";
     let before = browser.script(place, &[]);
     browser.key(&consistory_browser_tests::Key::Down);

@@ -222,7 +222,7 @@ impl Painter {
         self.context.set_text_align("right");
         for (y, time) in plot.ticks() {
             if y > HEAD + 6.0 {
-                let _ = self.context.fill_text(&(lights.time)(time), GUTTER - 10.0, y);
+                let _ = self.context.fill_text_with_max_width(&(lights.time)(time), GUTTER - 8.0, y, GUTTER - 9.0);
             }
         }
     }

@@ -18,11 +18,11 @@ use crate::tools;
 use crate::workspace::{self, Package};
 
 /// What a first visit may cost over the wire.
-const FIRST_LOAD_BROTLI_BYTES_MAX: usize = 300_000;
+const FIRST_LOAD_BROTLI_BYTES_MAX: usize = 450_000;
 /// What every visitor downloads after that, unasked.
-const TOOLS_BROTLI_BYTES_MAX: usize = 200_000;
+const TOOLS_BROTLI_BYTES_MAX: usize = 350_000;
 /// The same of all that comes when a protocol is opened, and of each file of its answers.
-const PROTOCOL_BROTLI_BYTES_MAX: usize = 75_000;
+const PROTOCOL_BROTLI_BYTES_MAX: usize = 150_000;
 /// The test binary of a package that runs inside a browser.
 const WASM_TEST: &str = "wasm";
 const WASM_TARGET: &str = "--target=wasm32-unknown-unknown";

@@ -1,0 +1,26 @@
+//! Macros that compile only if the items that they name exist and are public.
+
+/// Imports items of a module, or variants of an enum.
+macro_rules! paths {
+    ($($parent:ident)::+: $($item:ident)+) => {
+        const _: () = {
+            use $($parent)::+::{$($item as _),+};
+        };
+    };
+}
+
+/// Names inherent methods and associated constants of a type.
+macro_rules! methods {
+    ($type:ty: $($method:ident)+) => {
+        $(let _ = <$type>::$method;)+
+    };
+}
+
+/// Reads fields of a struct.
+macro_rules! fields {
+    ($type:ty: $($field:ident)+) => {
+        let _ = |value: &$type| {
+            $(let _ = &value.$field;)+
+        };
+    };
+}

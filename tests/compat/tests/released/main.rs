@@ -1,0 +1,21 @@
+//! Programs written against a release keep compiling.
+//!
+//! Each module names every public module, item, enum variant, inherent method and struct field of one crate, as rustdoc
+//! listed them at commit db95157. The test passes by compiling. Only append to these lists: when an item is moved or
+//! renamed, keep its old path in the crate's `compat.rs`.
+
+#![expect(unused_imports, dead_code, reason = "the items only have to resolve")]
+
+#[macro_use]
+mod macros;
+
+mod checks;
+mod histories;
+mod kernel;
+mod lab;
+mod protocol_members;
+mod protocols;
+mod scene;
+mod session;
+mod site;
+mod words;

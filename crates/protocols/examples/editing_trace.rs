@@ -3,7 +3,7 @@
 //! It reads a sequential trace of <https://github.com/josephg/editing-traces> from standard input.
 
 use consistory_kernel::ProcessId;
-use consistory_protocols::crdt_text::Rga;
+use consistory_protocols::convergence::crdt_text::Rga;
 use serde_json::Value;
 use std::error::Error;
 use std::time::Instant;

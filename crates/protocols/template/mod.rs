@@ -12,7 +12,7 @@ mod spec;
 mod tests;
 mod view;
 
-use crate::kv;
+use crate::blocks::kv;
 use consistory_kernel::{Cx, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, parameters};
 use mutants::Mutant;
 use node::{Durable, Entry, Node};

@@ -2,7 +2,7 @@
 
 use super::mutants::Mutant;
 use super::{Message, Newcomer, PRIMARY, Timer};
-use crate::kv::{Op, Store};
+use crate::blocks::kv::{Op, Store};
 use consistory_kernel::{Answer, Chunks, Cx, Event, Fact, MarkKind, Never, ProcessId, Request, Storage};
 
 /// One entry of the log: an operation, with what makes it apply once.

@@ -1,7 +1,7 @@
 //! What the protocol promises, judged after every step.
 
 use super::{Newcomer, PRIMARY};
-use crate::rows::properties;
+use crate::api::metadata::properties;
 use consistory_kernel::{Observation, Observer, ProcessId, Ruling};
 
 properties! { "newcomer.property." {

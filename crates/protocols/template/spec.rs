@@ -2,8 +2,8 @@
 
 use super::mutants::Mutant;
 use super::{Config, Newcomer, properties};
-use crate::rows::folder;
-use crate::spec::{MutantInfo, Property, Spec, calm_setup};
+use crate::api::metadata::folder;
+use crate::api::spec::{MutantInfo, Property, Spec, calm_setup};
 use consistory_kernel::{MS, ProcessId, Setup, World};
 
 impl Spec for Newcomer {

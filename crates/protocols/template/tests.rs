@@ -3,8 +3,8 @@
 use super::mutants::Mutant;
 use super::properties::COPIES_FOLLOW;
 use super::{Newcomer, PRIMARY};
-use crate::kv::Op;
-use crate::spec::{ClientOp, Spec};
+use crate::api::spec::{ClientOp, Spec};
+use crate::blocks::kv::Op;
 use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, ProcessId, Setup, StepId, World};
 
 /// A write, time for the copies, and a crash of the primary.

@@ -2,10 +2,10 @@
 
 use super::node::Node;
 use super::{Message, Newcomer, PRIMARY, Timer};
-use crate::logs::DrawnLog;
-use crate::picture::{arc, field, plain_card, store_fields, text_field};
-use crate::rows::messages;
-use crate::spec::{ClientOp, Picture};
+use crate::api::metadata::messages;
+use crate::api::spec::{ClientOp, Picture};
+use crate::blocks::cards::{arc, field, plain_card, store_fields, text_field};
+use crate::blocks::log_view::DrawnLog;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Card, Cell, Emphasis, Field, Text, TimerArc, Tone};
 

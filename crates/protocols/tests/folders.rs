@@ -1,8 +1,16 @@
 //! The protocol folders: each is registered, and of its scenarios everything is bundled that is performed, and no transcript.
 
-use consistory_protocols::scenarios::{self, ScenarioFile};
+use consistory_protocols::api::scenarios;
+use consistory_protocols::api::scenarios::ScenarioFile;
 use consistory_protocols::{AnySpec, IDS, spec_of};
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+/// The protocol folders of all families. A folder without scenarios holds code that several protocols share.
+fn protocol_folders() -> Vec<PathBuf> {
+    let entries = |folder: &Path| std::fs::read_dir(folder).into_iter().flatten().map(|entry| entry.unwrap().path());
+    let families = entries(&Path::new(env!("CARGO_MANIFEST_DIR")).join("src"));
+    families.flat_map(|family| entries(&family)).filter(|folder| folder.join("scenarios").is_dir()).collect()
+}
 
 fn bundled(spec: &AnySpec) -> Vec<(ScenarioFile, &'static str)> {
     scenarios::of(spec.id).copied().zip(spec.scenarios.iter().copied()).collect()
@@ -11,24 +19,22 @@ fn bundled(spec: &AnySpec) -> Vec<(ScenarioFile, &'static str)> {
 /// A folder that nobody registered would compile into words and scenarios that nobody can reach.
 #[test]
 fn every_folder_is_a_registered_protocol() {
-    let entries = std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join("src")).expect("the crate has sources");
-    // A folder without scenarios is what several protocols share.
-    let has_scenarios = |entry: &std::fs::DirEntry| entry.path().join("scenarios").is_dir();
-    let folders = entries.map(|entry| entry.expect("a readable folder")).filter(has_scenarios);
-    let mut folders: Vec<_> = folders.map(|entry| entry.file_name().to_string_lossy().into_owned()).collect();
+    let name = |folder: &PathBuf| folder.file_name().unwrap().to_string_lossy().into_owned();
+    let mut folders: Vec<_> = protocol_folders().iter().map(name).collect();
     folders.sort();
     let mut registered: Vec<_> = IDS.iter().map(|id| id.replace('-', "_")).collect();
     registered.sort_unstable();
     assert_eq!(
         folders, registered,
-        "`folders!` in src/lib.rs names every folder, and a folder's name is its id with underscores"
+        "`folders!` in src/registry.rs names every folder, and a folder's name is its id with underscores"
     );
 }
 
 #[test]
 fn scenarios_are_bundled_in_order_and_without_their_transcripts() {
     for id in IDS {
-        let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("src").join(id.replace('-', "_")).join("scenarios");
+        let folder = protocol_folders().into_iter().find(|folder| folder.ends_with(id.replace('-', "_")));
+        let folder = folder.expect("the protocol has a folder").join("scenarios");
         let files = std::fs::read_dir(&folder).expect("the protocol has scenarios");
         let mut files: Vec<_> = files.map(|file| file.expect("a readable folder").path()).collect();
         files.sort();

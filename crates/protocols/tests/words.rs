@@ -2,7 +2,8 @@
 //! Chinese texts have one word for one thing.
 
 use consistory_kernel::{Choice, ParameterKind};
-use consistory_protocols::{AnyParameter, AnySpec, IDS, SPECS, words};
+use consistory_protocols::api::words;
+use consistory_protocols::{AnyParameter, AnySpec, IDS, SPECS};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -238,12 +239,9 @@ fn of_rows(spec: &AnySpec) -> Vec<&'static str> {
 fn all_shown() -> BTreeSet<String> {
     let rows = SPECS.iter().flat_map(|spec| of_rows(spec));
     let mut keys: BTreeSet<String> = rows.map(str::to_owned).collect();
-    for id in IDS {
-        let folder = crates().join("protocols/src").join(id.replace('-', "_")).join("scenarios");
-        for (path, text) in files(&folder, ".scn") {
-            let file = path.rsplit('/').next().unwrap_or_default();
-            keys.extend(shown(id, file, &text));
-        }
+    for (path, text) in files(&crates().join("protocols/src"), ".scn") {
+        let [.., folder, _, file] = path.split(['/', '\\']).collect::<Vec<_>>()[..] else { panic!("{path}") };
+        keys.extend(shown(&folder.replace('_', "-"), file, &text));
     }
     keys
 }

@@ -12,7 +12,9 @@ static PROTOCOLS: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/../protocols/
 fn golden(id: &str) -> &'static str {
     let (protocol, name) = id.split_once('/').expect("an id has two parts");
     let folder = protocol.replace('-', "_");
-    let scenarios = PROTOCOLS.get_dir(format!("{folder}/scenarios")).expect("the protocol has scenarios");
+    let scenarios =
+        PROTOCOLS.dirs().find_map(|family| PROTOCOLS.get_dir(family.path().join(&folder).join("scenarios")));
+    let scenarios = scenarios.expect("the protocol has scenarios");
     let ending = format!("{name}.scn");
     let file = scenarios.files().find(|file| {
         file.path().file_name().and_then(|file| file.to_str()?.split_once('-')).is_some_and(|(_, rest)| rest == ending)

@@ -159,7 +159,7 @@ fn trace_and_history_are_json_lines() {
 
 #[test]
 fn a_transcript_is_the_golden_text() {
-    let golden = include_str!("../../../protocols/src/raft/scenarios/03-split-vote.scn");
+    let golden = include_str!("../../../protocols/src/consensus/raft/scenarios/03-split-vote.scn");
     let (_, transcript) = golden.split_once("----\n").expect("it has a transcript");
     assert_eq!(say("transcript raft/split-vote").out, transcript);
 }

@@ -6,10 +6,10 @@ use consistory_kernel::{
     Body, Edit, Journal, Latency, MS, MessageAct, MessageId, Moment, NodeSet, Order, ProcessId, Protocol, Setting,
     Time, World,
 };
-use consistory_protocols::kv::{Key, Op};
-use consistory_protocols::raft_production::message::Message;
-use consistory_protocols::raft_production::node::{Node, Role};
-use consistory_protocols::raft_production::{Changes, Config, RaftProduction, Reads, Timer};
+use consistory_protocols::blocks::kv::{Key, Op};
+use consistory_protocols::consensus::raft_production::message::Message;
+use consistory_protocols::consensus::raft_production::node::{Node, Role};
+use consistory_protocols::consensus::raft_production::{Changes, Config, RaftProduction, Reads, Timer};
 use consistory_protocols::{Spec, names_of};
 use std::rc::Rc;
 

@@ -9,7 +9,7 @@ mod rules;
 
 use cluster::Cluster;
 use consistory_protocols::Spec;
-use consistory_protocols::raft_production::RaftProduction;
+use consistory_protocols::consensus::raft_production::RaftProduction;
 use record::Aspect;
 use std::error::Error;
 use std::path::PathBuf;

@@ -8,7 +8,9 @@ use std::path::PathBuf;
 fn file_of(id: &str) -> PathBuf {
     let (protocol, name) = id.split_once('/').expect("an id has two parts");
     let folder = protocol.replace('-', "_");
-    let folder = PathBuf::from(env!("CARGO_MANIFEST_DIR")).join(format!("../protocols/src/{folder}/scenarios"));
+    let families = std::fs::read_dir(PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("../protocols/src"));
+    let mut candidates = families.expect("the protocols' sources").map(|family| family.unwrap().path().join(&folder));
+    let folder = candidates.find(|folder| folder.is_dir()).expect("the protocol has a folder").join("scenarios");
     let files = std::fs::read_dir(&folder).expect("the protocol has scenarios");
     let mut files = files.map(|file| file.expect("a readable folder").path());
     let is_meant = |path: &PathBuf| {

@@ -38,6 +38,8 @@ pub(crate) fn goldens() -> Vec<Golden> {
     let protocols = consistory_site::repository::root().join("crates/protocols/src");
     let mut goldens: Vec<Golden> = files(&protocols)
         .iter()
+        .filter(|family| family.is_dir())
+        .flat_map(|family| files(family))
         .filter(|folder| folder.join("scenarios").is_dir())
         .flat_map(|folder| files(&folder.join("scenarios")))
         .filter(|file| file.extension().is_some_and(|extension| extension == "scn"))

@@ -1,0 +1,310 @@
+//! [`AnySpec`]: what it takes to run a protocol and to show it.
+
+use super::{AnyParameter, AnySetup, Of, own};
+use crate::api::message_style::{Looks, MessageLook};
+use crate::api::words::Words;
+use crate::{Bears, ClientOp, EpochName, Glyph, MutantInfo, Names, Property, Spec};
+use consistory_checks::{Call, Object, Value};
+use consistory_kernel::{
+    AnyWorld, Body, Chooser, Journal, Opaque, Parameter, ProcessId, Setting, SetupError, Suffered, Whom, World,
+};
+use consistory_scene::{Card, NodeLook, Place, Strip, Text};
+use core::any::Any;
+use core::ops::Deref;
+use std::rc::Rc;
+
+/// A protocol: what it says of itself, and the functions of [`Shown`].
+pub struct AnySpec {
+    /// See [`Spec::ID`].
+    pub id: &'static str,
+    /// See [`Spec::TITLE`].
+    pub title: &'static str,
+    /// See [`Spec::SUMMARY`].
+    pub summary: &'static str,
+    /// See [`Spec::PROPERTIES`].
+    pub properties: &'static [Property],
+    /// See [`Spec::MUTANTS`].
+    pub mutants: &'static [MutantInfo],
+    /// See [`Spec::DIRECTIVES`].
+    pub directives: &'static [&'static str],
+    /// See [`Spec::ORDERS`].
+    pub orders: &'static [(&'static str, &'static str)],
+    /// See [`Spec::TRIED`].
+    pub tried: &'static [&'static str],
+    /// See [`Spec::HASTE`].
+    pub haste: u8,
+    /// See [`Spec::STAFF`].
+    pub staff: u16,
+    /// See [`Spec::NODES_MAX`].
+    pub nodes_max: u16,
+    /// See [`Spec::BEARS`].
+    pub bears: Bears,
+    /// See [`Spec::SCENARIOS`].
+    pub scenarios: &'static [&'static str],
+    /// See [`Spec::WORDS`].
+    pub words: &'static [Words],
+    /// See [`crate::Picture::EPOCHS`].
+    pub epoch: Option<EpochName>,
+    /// See [`crate::Picture::HELD`].
+    pub held: Option<&'static str>,
+    /// See [`Looks::LOOKS`].
+    pub messages: &'static [MessageLook],
+    /// See [`crate::Picture::LOOKS`].
+    pub looks: &'static [NodeLook],
+    /// See [`ClientOp::OBJECT`].
+    pub object: Object,
+    /// See [`ClientOp::FORMS`].
+    pub forms: &'static [&'static str],
+    code: &'static dyn Shown,
+}
+
+impl AnySpec {
+    /// Forgets the types of a protocol.
+    pub const fn of<P: Spec>() -> Self {
+        Self {
+            id: P::ID,
+            title: P::TITLE,
+            summary: P::SUMMARY,
+            properties: P::PROPERTIES,
+            mutants: P::MUTANTS,
+            directives: P::DIRECTIVES,
+            orders: P::ORDERS,
+            tried: P::TRIED,
+            haste: P::HASTE,
+            staff: P::STAFF,
+            nodes_max: P::NODES_MAX,
+            bears: P::BEARS,
+            scenarios: P::SCENARIOS,
+            words: P::WORDS,
+            messages: P::Message::LOOKS,
+            epoch: P::EPOCHS,
+            held: P::HELD,
+            looks: P::LOOKS,
+            object: P::Op::OBJECT,
+            forms: P::Op::FORMS,
+            code: &Of::<P>::TABLE,
+        }
+    }
+
+    /// The run that the page opens with.
+    pub fn defaults(&'static self) -> AnySetup {
+        self.defaults_of(self)
+    }
+
+    /// Whether there is anything that clients can ask.
+    pub fn has_clients(&self) -> bool {
+        !self.forms.is_empty()
+    }
+
+    /// The example of its own statement with that keyword, and its word key.
+    pub fn order_form(&self, keyword: &str) -> Option<(&'static str, &'static str)> {
+        self.orders.iter().copied().find(|(form, _)| form.split(' ').next() == Some(keyword))
+    }
+
+    /// Its own parameters, by their numbers.
+    pub fn parameters(&self) -> Vec<AnyParameter> {
+        (0..=u8::MAX).map_while(|number| self.code.parameter(number)).collect()
+    }
+
+    /// The names of the processes of a world.
+    pub fn names_of(&self, world: &AnyWorld) -> Names {
+        self.names(world.node_count(), &*world.any_config())
+    }
+
+    /// The name of a kind of messages between nodes, by its number.
+    pub fn kind_name(&self, kind: u8) -> Option<&'static str> {
+        self.messages.get(usize::from(kind)).map(|look| look.name)
+    }
+
+    /// The text of its scenario of that name.
+    pub fn scenario(&self, name: &str) -> Option<&'static str> {
+        let place = crate::api::scenarios::of(self.id).position(|file| file.name == name)?;
+        self.scenarios.get(place).copied()
+    }
+
+    /// Why a property need not hold in a run, as a word key: its parameters or its faults are outside what the protocol
+    /// promises. None where they are not, and a violation is one.
+    pub fn beyond(&'static self, world: &AnyWorld, property: &Property, suffered: Suffered) -> Option<&'static str> {
+        if suffered.amnesia {
+            return Some("kernel.beyond.disks");
+        }
+        let defaults = self.defaults();
+        let client = world.process_ids().find_map(|id| world.client(id));
+        let promised = AnySetup {
+            nodes: world.node_count(),
+            policy: client.map_or(defaults.policy, |client| client.policy),
+            config: world.any_config(),
+            network: world.network().clone(),
+            ..defaults
+        };
+        property.beyond.filter(|_| !self.bears.covers(suffered) || !self.promises(&promised))
+    }
+}
+
+impl Deref for AnySpec {
+    type Target = dyn Shown;
+
+    fn deref(&self) -> &Self::Target {
+        self.code
+    }
+}
+
+/// What reads the nodes, messages and operations of a protocol in order to show a run.
+pub trait Shown: Sync {
+    /// See [`Spec::defaults`].
+    fn defaults_of(&self, spec: &'static AnySpec) -> AnySetup;
+    /// The start of a run.
+    fn boot(&self, setup: &AnySetup, chooser: Chooser, journal: &mut Journal) -> Result<AnyWorld, SetupError>;
+    /// See [`Spec::promises`].
+    fn promises(&self, setup: &AnySetup) -> bool;
+    /// The parameter of that number.
+    fn parameter(&'static self, number: u8) -> Option<AnyParameter>;
+    /// See [`AnyParameter::get`].
+    fn setting(&self, config: &dyn Any, number: u8) -> Setting;
+    /// See [`AnyParameter::set`].
+    fn with_setting(&self, config: &dyn Any, number: u8, setting: &Setting) -> Option<Rc<dyn Any>>;
+    /// See [`Spec::names`].
+    fn names(&self, nodes: u16, config: &dyn Any) -> Names;
+    /// See [`Spec::parse_directive`].
+    fn parse_directive(&self, keyword: &str, arguments: &[&str], names: Names) -> Option<Rc<dyn Any>>;
+    /// See [`Spec::order`].
+    fn order(&self, words: &[&str], names: Names) -> Option<(Whom, Body)>;
+    /// See [`Spec::directive_text`].
+    fn directive_text(&self, directive: &Rc<dyn Any>) -> (&'static str, String);
+    /// See [`Spec::condition`].
+    fn condition(&self, world: &AnyWorld, words: &[&str]) -> Option<bool>;
+    /// See [`Spec::eventually`].
+    fn eventually(&self, world: &AnyWorld, property: usize) -> bool;
+    /// See [`Spec::lost_writes`].
+    fn lost_writes(&self, world: &AnyWorld) -> Option<u64>;
+    /// The card of a node, unless it is down.
+    fn card(&self, world: &AnyWorld, id: ProcessId) -> Option<Card>;
+    /// What the card of a node that is down shows of its disk.
+    fn stored(&self, world: &AnyWorld, id: ProcessId) -> Option<Strip>;
+    /// The place in [`AnySpec::looks`] of a node, unless it is down.
+    fn look_of(&self, world: &AnyWorld, id: ProcessId) -> Option<u8>;
+    /// See [`Spec::place`].
+    fn place(&self, world: &AnyWorld) -> Place;
+    /// See [`Spec::links`].
+    fn links(&self, world: &AnyWorld) -> Vec<(ProcessId, ProcessId)>;
+    /// How a message between nodes looks.
+    fn glyph(&self, message: &Opaque) -> Glyph;
+    /// See [`ClientOp::parse`].
+    fn parse_op(&self, text: &str) -> Option<Opaque>;
+    /// See [`ClientOp::text`].
+    fn op_text(&self, op: &Opaque) -> String;
+    /// See [`ClientOp::label`].
+    fn label(&self, op: &Opaque) -> Text;
+    /// See [`ClientOp::answered`].
+    fn answered(&self, op: &Opaque, reply: &Opaque) -> Text;
+    /// See [`ClientOp::call`].
+    fn call(&self, op: &Opaque) -> (Value, Call);
+    /// See [`ClientOp::returned`].
+    fn returned(&self, reply: &Opaque) -> Option<Value>;
+}
+
+impl<P: Spec> Shown for Of<P> {
+    fn defaults_of(&self, spec: &'static AnySpec) -> AnySetup {
+        AnySetup::of(spec, P::defaults())
+    }
+
+    fn boot(&self, setup: &AnySetup, chooser: Chooser, journal: &mut Journal) -> Result<AnyWorld, SetupError> {
+        World::<P>::with_chooser(&setup.typed(), chooser, journal).map(World::into_any)
+    }
+
+    fn promises(&self, setup: &AnySetup) -> bool {
+        P::promises(&setup.typed())
+    }
+
+    fn parameter(&'static self, number: u8) -> Option<AnyParameter> {
+        let &Parameter { name, label, kind, live, .. } = P::PARAMETERS.get(usize::from(number))?;
+        Some(AnyParameter { name, label, kind, live, number, code: self })
+    }
+
+    fn setting(&self, config: &dyn Any, number: u8) -> Setting {
+        P::PARAMETERS[usize::from(number)].get(own(config))
+    }
+
+    fn with_setting(&self, config: &dyn Any, number: u8, setting: &Setting) -> Option<Rc<dyn Any>> {
+        let mut config = own::<P::Config>(config).clone();
+        if P::PARAMETERS[usize::from(number)].set(&mut config, setting) { Some(Rc::new(config)) } else { None }
+    }
+
+    fn names(&self, nodes: u16, config: &dyn Any) -> Names {
+        P::names(nodes, own(config))
+    }
+
+    fn parse_directive(&self, keyword: &str, arguments: &[&str], names: Names) -> Option<Rc<dyn Any>> {
+        Some(Rc::new(P::parse_directive(keyword, arguments, names)?))
+    }
+
+    fn directive_text(&self, directive: &Rc<dyn Any>) -> (&'static str, String) {
+        P::directive_text(own(&**directive))
+    }
+
+    fn condition(&self, world: &AnyWorld, words: &[&str]) -> Option<bool> {
+        P::condition(world.typed(), words).or_else(|| crate::api::figures::condition::<P>(world.typed(), words))
+    }
+
+    fn order(&self, words: &[&str], names: Names) -> Option<(Whom, Body)> {
+        P::order(words, names).map(|(whom, message)| (whom, Body::of(message)))
+    }
+
+    fn eventually(&self, world: &AnyWorld, property: usize) -> bool {
+        P::eventually(world.typed(), property)
+    }
+
+    fn lost_writes(&self, world: &AnyWorld) -> Option<u64> {
+        P::lost_writes(world.typed())
+    }
+
+    fn card(&self, world: &AnyWorld, id: ProcessId) -> Option<Card> {
+        let world = world.typed::<P>();
+        Some(P::card(world, id, world.node(id)?))
+    }
+
+    fn stored(&self, world: &AnyWorld, id: ProcessId) -> Option<Strip> {
+        P::stored(world.typed::<P>().disk(id)?)
+    }
+
+    fn look_of(&self, world: &AnyWorld, id: ProcessId) -> Option<u8> {
+        let world = world.typed::<P>();
+        Some(P::look_of(world, id, world.node(id)?))
+    }
+
+    fn place(&self, world: &AnyWorld) -> Place {
+        P::place(world.typed())
+    }
+
+    fn links(&self, world: &AnyWorld) -> Vec<(ProcessId, ProcessId)> {
+        P::links(world.typed())
+    }
+
+    fn glyph(&self, message: &Opaque) -> Glyph {
+        P::glyph(message.get())
+    }
+
+    fn parse_op(&self, text: &str) -> Option<Opaque> {
+        P::Op::parse(text).map(Opaque::new)
+    }
+
+    fn op_text(&self, op: &Opaque) -> String {
+        P::Op::text(op.get())
+    }
+
+    fn label(&self, op: &Opaque) -> Text {
+        P::Op::label(op.get())
+    }
+
+    fn answered(&self, op: &Opaque, reply: &Opaque) -> Text {
+        P::Op::answered(op.get(), reply.get())
+    }
+
+    fn call(&self, op: &Opaque) -> (Value, Call) {
+        P::Op::call(op.get())
+    }
+
+    fn returned(&self, reply: &Opaque) -> Option<Value> {
+        P::Op::returned(reply.get())
+    }
+}

@@ -1,0 +1,43 @@
+//! What a protocol counts while it runs: see [`Spec::FIGURES`].
+
+use crate::api::spec::Spec;
+use crate::blocks::cards::text_field;
+use consistory_kernel::{MS, World};
+use consistory_scene::{Board, Exhibit, Figure};
+
+/// The word key of a [`Figure`], and what reads it off a run.
+pub type Counted<P> = (&'static str, fn(&World<P>) -> Option<u64>);
+
+/// All figures of a run.
+pub fn of<P: Spec>(world: &World<P>) -> Vec<Figure> {
+    P::FIGURES.iter().map(|(name, read)| Figure { name, value: read(world) }).collect()
+}
+
+/// Those that it defines, above a board.
+pub fn exhibit<P: Spec>(world: &World<P>) -> Exhibit {
+    Exhibit::Figures(
+        of(world)
+            .iter()
+            .filter(|figure| figure.value.is_some())
+            .map(|figure| text_field(figure.name, figure.shown()))
+            .collect(),
+    )
+}
+
+/// `moved 167`, `moved 150..200`, `moved 150..`: a figure has that value, times in whole milliseconds.
+pub(crate) fn condition<P: Spec>(world: &World<P>, words: &[&str]) -> Option<bool> {
+    if P::FIGURES.is_empty() {
+        return None;
+    }
+    let [id, range] = words else { return None };
+    let (_, read) = P::FIGURES.iter().find(|(name, _)| Figure { name, value: None }.id() == *id)?;
+    let (low, high) = range.split_once("..").unwrap_or((range, range));
+    let range = low.parse().ok()?..=if high.is_empty() { u64::MAX } else { high.parse().ok()? };
+    let unit = if id.ends_with("_ms") { MS } else { 1 };
+    Some(read(world).is_some_and(|value| range.contains(&(value / unit))))
+}
+
+/// A board of exhibits alone, with the word key of how to read the stage.
+pub fn board(says: &'static str, exhibits: Vec<Exhibit>) -> Board {
+    Board { says, exhibits, columns: Vec::new(), rows: Vec::new(), left_out: [0; 2] }
+}

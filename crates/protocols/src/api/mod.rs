@@ -1,0 +1,14 @@
+//! The protocol API: what a protocol implements ([`Spec`](crate::Spec)), and the type-erased form in which other crates
+//! use it ([`AnySpec`](crate::AnySpec)).
+
+pub(crate) mod erased;
+pub mod figures;
+pub mod message_style;
+pub(crate) mod metadata;
+pub(crate) mod names;
+pub mod notation;
+pub mod references;
+pub mod scenarios;
+pub mod scene_builder;
+pub(crate) mod spec;
+pub mod words;

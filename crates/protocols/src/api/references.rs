@@ -1,0 +1,167 @@
+//! The works that a protocol follows, as the text about it lists them, and which of them a source names.
+
+use std::borrow::Cow;
+
+/// One line per work: the protocol's id, a tab, and the entry as it is in the protocol's `doc.en.md` (authors, the title
+/// between asterisks, the venue, and optionally a URL between angle brackets).
+///
+/// A test generates this file from the documentation. Reading the Markdown at build time would recompile every protocol
+/// whenever a page of it is edited.
+const BIBLIOGRAPHY: &str = include_str!("references.tsv");
+
+/// All entries, as pairs of protocol id and entry.
+fn entries() -> impl Iterator<Item = (&'static str, &'static str)> {
+    BIBLIOGRAPHY.lines().filter_map(|line| line.split_once('\t'))
+}
+
+/// A work, with what a reader needs to find it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Work {
+    /// A short name: `Ongaro, Ousterhout 2014`.
+    pub name: String,
+    /// Authors, title, and where it appeared.
+    pub citation: String,
+    /// Its address, if it has one.
+    pub address: Option<&'static str>,
+}
+
+/// The work that a source names, as `Lamport 2001, §2.2` does. Where it names only a place, as `§5.2` does, it is the
+/// first of the protocol's list. None for what is no work.
+pub fn cited(protocol: &str, source: &str) -> Option<Work> {
+    let mut own = entries().filter(|(id, _)| *id == protocol).peekable();
+    let (_, first) = *own.peek()?;
+    let Some(year) = year(source) else {
+        return is_place(source).then(|| read(first));
+    };
+    let author = source.split([',', '1', '2']).next()?.trim_end().trim_end_matches(" et al.");
+    // A property that several protocols share may have its source in the list of another protocol.
+    let mut works = own.chain(entries()).map(|(_, work)| read(work));
+    works.find(|work| work.name.starts_with(author) && work.name.ends_with(year))
+}
+
+/// Whether a source names a section or a figure and nothing else.
+pub fn is_place(source: &str) -> bool {
+    source.starts_with('§') || source.starts_with("Figure")
+}
+
+/// The first year in a text.
+fn year(text: &str) -> Option<&str> {
+    let mut words = text.split(|letter: char| !letter.is_ascii_digit());
+    words.find(|word| word.len() == 4 && (word.starts_with("19") || word.starts_with("20")))
+}
+
+fn read(work: &'static str) -> Work {
+    let (authors, rest) = work.split_once(". *").unwrap_or((work, ""));
+    let (_, appeared) = rest.split_once("*. ").unwrap_or(("", rest));
+    let authors = authors.replace(" and ", ", ");
+    let surnames: Vec<&str> = authors.split(", ").map(surname).collect();
+    let (start, address, end) =
+        match work.split_once(" <").and_then(|(start, rest)| Some((start, rest.split_once('>')?))) {
+            Some((start, (address, end))) => (start, Some(address), end.trim_start_matches('.')),
+            None => (work, None, ""),
+        };
+    let plain = |text: &'static str| -> Cow<'static, str> { text.replace("\\*", "\u{2217}").replace('*', "").into() };
+    Work {
+        name: [&surnames.join(", "), year(appeared).unwrap_or_default()].join(" "),
+        citation: [plain(start), plain(end)].concat(),
+        address,
+    }
+}
+
+/// The last word of a name, with the small ones before it: `van Renesse`.
+fn surname(name: &str) -> &str {
+    let small = name.split(' ').find(|word| word.starts_with(|letter: char| letter.is_lowercase()));
+    let word = small.or_else(|| name.rsplit(' ').next());
+    word.and_then(|word| Some(&name[name.rfind(word)?..])).unwrap_or(name)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::cited;
+    use crate::{IDS, spec_of};
+    use std::fmt::Write;
+    use std::path::{Path, PathBuf};
+
+    fn sources() -> PathBuf {
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("src")
+    }
+
+    fn folder_of(id: &str) -> PathBuf {
+        let families = std::fs::read_dir(sources()).expect("the crate's sources");
+        let mut candidates =
+            families.map(|family| family.expect("a readable folder").path().join(id.replace('-', "_")));
+        candidates.find(|folder| folder.is_dir()).expect("the protocol has a folder")
+    }
+
+    #[test]
+    fn the_bibliography_matches_the_documentation() {
+        let mut ids = IDS.to_vec();
+        ids.sort_unstable();
+        let mut expected = String::new();
+        for id in ids {
+            let text = std::fs::read_to_string(folder_of(id).join("doc.en.md")).expect("the protocol is documented");
+            let text = text.replace("\r\n", "\n");
+            let (_, list) = text.split_once("## References\n").unwrap_or_default();
+            // An entry continues on indented lines.
+            for work in list.replace("\n  ", " ").lines().filter_map(|line| line.strip_prefix("- ")) {
+                writeln!(expected, "{id}\t{work}").expect("writing to a string cannot fail");
+            }
+        }
+        if std::env::var_os("UPDATE_EXPECT").is_some() {
+            std::fs::write(sources().join("api/references.tsv"), expected).expect("the sources are writable");
+            return;
+        }
+        assert!(
+            expected.lines().eq(super::BIBLIOGRAPHY.lines()),
+            "references.tsv is out of date; run `UPDATE_EXPECT=1 cargo test -p consistory-protocols --lib bibliography`"
+        );
+    }
+
+    #[test]
+    fn a_place_is_in_the_first_work() {
+        let work = cited("raft", "§5.2").expect("the paper of Raft");
+        assert_eq!(work.name, "Ongaro, Ousterhout 2014");
+        assert_eq!(work.address, Some("https://raft.github.io/raft.pdf"));
+        assert!(work.citation.starts_with("Diego Ongaro and John Ousterhout. In Search of"), "{}", work.citation);
+        assert!(!work.citation.contains(['<', '*']), "{}", work.citation);
+    }
+
+    #[test]
+    fn a_work_is_found_by_its_first_author_and_its_year() {
+        let name = |source| cited("multi-paxos", source).map(|work| work.name);
+        assert_eq!(name("van Renesse, Altinbuken 2015, §2").as_deref(), Some("van Renesse, Altinbuken 2015"));
+        assert_eq!(name("Chandra et al. 2007, §5.2").as_deref(), Some("Chandra, Griesemer, Redstone 2007"));
+        assert_eq!(name("Lamport 1998").as_deref(), Some("Lamport 1998"));
+        assert_eq!(name("Lamport 1999"), None);
+        assert_eq!(name("a sketch"), None);
+        assert_eq!(cited("nobody", "§5.2"), None);
+    }
+
+    /// The sources that the files of a folder name: literals that end with a year, or go on with a place after it.
+    fn quoted(folder: &Path) -> Vec<String> {
+        let mut sources = Vec::new();
+        for entry in std::fs::read_dir(folder).expect("a protocol's folder") {
+            let path = entry.expect("a readable folder").path();
+            if path.extension().is_some_and(|ending| ending == "rs") {
+                let text = std::fs::read_to_string(path).expect("a text file");
+                let literals = text.split('"').filter(|text| text.starts_with(char::is_alphabetic) && text.len() < 80);
+                let cites = |text: &&str| super::year(text).is_some_and(|year| text.contains(&format!(" {year}")));
+                sources.extend(literals.filter(cites).filter(|text| !text.contains('\n')).map(str::to_owned));
+            }
+        }
+        sources
+    }
+
+    /// Whatever is quoted can be looked up.
+    #[test]
+    fn every_source_is_a_work_of_its_protocol() {
+        for id in IDS {
+            let folder = folder_of(id);
+            let of_properties = spec_of(id).expect("a protocol").properties.iter().map(|one| one.source.to_owned());
+            let names_a_work = |source: &String| super::year(source).is_some() || super::is_place(source);
+            for source in of_properties.chain(quoted(&folder)).filter(names_a_work) {
+                assert!(cited(id, &source).is_some(), "{id}: the references lack {source:?}");
+            }
+        }
+    }
+}

@@ -1,0 +1,174 @@
+//! Builds the scene of any protocol's world: what is the same for all of them.
+
+use crate::api::message_style::{REQUEST, RESPONSE};
+use crate::api::notation::latency_shown;
+use crate::blocks::cards::named_card;
+use crate::{AnyAnswers, AnySpec, Glyph};
+use consistory_kernel::{AnyWorld, Body, Fate, Flight, ProcessId, ProcessStatus, Set};
+use consistory_scene as scene;
+use consistory_scene::{
+    CROWD_FROM, Card, Crowd, Emphasis, Health, NodeLook, NodeSign, Scene, Sign, Status, Text, Tone, Traffic, crowd_row,
+};
+
+/// Of a crowd, so many nodes that do not run have cards.
+const OUTSTANDING: usize = 12;
+
+/// The scene of a world. The clients' operations are left to the caller, who has the journal.
+pub fn scene(spec: &AnySpec, world: &AnyWorld) -> Scene {
+    let nodes = world.node_count();
+    let is_crowd = !spec.looks.is_empty() && nodes >= CROWD_FROM;
+    let is_drawn = |flight: &&Flight| !is_crowd || flight.from.0.max(flight.to.0) >= nodes;
+    let mut flights: Vec<scene::Flight> =
+        world.flights().filter(is_drawn).map(|flight| draw_flight(spec, flight)).collect();
+    flights.sort_by_key(|flight| flight.id);
+    let shown = if is_crowd { outstanding(world) } else { (0..nodes).map(ProcessId).collect() };
+    let mut scene = Scene {
+        built_at: world.time(),
+        cards: shown.into_iter().map(|id| draw_card(spec, world, id)).collect(),
+        clients: world.process_ids().skip(usize::from(nodes)).map(|id| draw_client(spec, world, id)).collect(),
+        flights,
+        flapping: world.network().flapping().collect(),
+        late: late(world),
+        cuts: world.network().cuts().collect(),
+        groups: world.network().groups().to_vec(),
+        is_open: world.is_open(),
+        rules_off: (0..).zip(spec.mutants).filter(|(number, _)| world.is_off(*number)).count(),
+        ..Scene::default()
+    };
+    if is_crowd {
+        scene.crowd = Some(draw_crowd(spec, world));
+        scene.traffic = traffic(spec, world);
+    } else {
+        scene.links = spec.links(world);
+        scene.arrange(spec.place(world));
+    }
+    scene
+}
+
+/// The messages between nodes, counted.
+fn traffic(spec: &AnySpec, world: &AnyWorld) -> Traffic {
+    let mut traffic =
+        Traffic { kinds: spec.messages.iter().map(|look| (look.name, 0)).collect(), ..Traffic::default() };
+    let row = crowd_row(world.node_count());
+    for flight in world.flights() {
+        if let Body::Peer { kind, .. } = flight.body {
+            traffic.kinds[usize::from(kind)].1 += 1;
+            traffic.flows[Traffic::region(flight.from, row)][Traffic::region(flight.to, row)] += 1;
+        }
+    }
+    traffic
+}
+
+/// Of a crowd, the nodes that clients ask, and some that do not run: in the order of their ids.
+fn outstanding(world: &AnyWorld) -> Vec<ProcessId> {
+    let asked = world.process_ids().filter_map(|id| world.client(id)).map(|client| client.target);
+    let is_special = |id: &ProcessId| world.process(*id).is_some_and(|process| process.status != ProcessStatus::Up);
+    let nodes = (0..world.node_count()).map(ProcessId);
+    let shown: Set<ProcessId> = asked.chain(nodes.filter(is_special).take(OUTSTANDING)).collect();
+    shown.into_iter().collect()
+}
+
+fn is_absent(world: &AnyWorld, id: ProcessId) -> bool {
+    world.process(id).is_some_and(|process| process.status == ProcessStatus::Absent)
+}
+
+/// The word key of why a node does nothing.
+pub fn stopped(world: &AnyWorld, id: ProcessId) -> &'static str {
+    if is_absent(world, id) { "kernel.status.absent" } else { "kernel.status.crashed" }
+}
+
+fn draw_crowd(spec: &AnySpec, world: &AnyWorld) -> Crowd {
+    crowd_of(world, spec.looks, &|id| spec.look_of(world, id))
+}
+
+/// A crowd whose signs tell an aspect of its nodes, by its place; `None` where there is no such aspect.
+pub fn crowd_by(answers: &AnyAnswers, world: &AnyWorld, aspect: usize) -> Option<Crowd> {
+    let looks = answers.aspects.get(aspect)?.looks;
+    Some(crowd_of(world, looks, &|id| answers.aspect_of(world, aspect, id)))
+}
+
+/// The nodes of a crowd, each as its look.
+fn crowd_of(world: &AnyWorld, looks: &[NodeLook], look_of: &dyn Fn(ProcessId) -> Option<u8>) -> Crowd {
+    let down = u8::try_from(looks.len()).unwrap_or(u8::MAX - 1);
+    let mut looks = looks.to_vec();
+    looks.push(NodeLook { says: "kernel.status.crashed", tone: Tone::Bad, sign: NodeSign::Cross });
+    looks.push(NodeLook { says: "kernel.status.absent", tone: Tone::Muted, sign: NodeSign::Gap });
+    let stopped = |id| if is_absent(world, id) { down + 1 } else { down };
+    let nodes = (0..world.node_count()).map(ProcessId);
+    let nodes = nodes.map(|id| look_of(id).unwrap_or_else(|| stopped(id))).collect();
+    Crowd { looks, nodes }
+}
+
+/// The links that differ from the others in how long a message takes.
+fn late(world: &AnyWorld) -> Vec<(ProcessId, ProcessId, String)> {
+    let network = world.network();
+    let own = network.link_latency.iter().filter(|(_, latency)| **latency != network.latency);
+    own.map(|((from, to), latency)| (*from, *to, latency_shown(latency))).collect()
+}
+
+/// The card of a node, also of one in a crowd.
+pub fn draw_card(spec: &AnySpec, world: &AnyWorld, id: ProcessId) -> Card {
+    let mut card = spec.card(world, id).unwrap_or_else(|| Card {
+        tone: Tone::Muted,
+        strip: spec.stored(world, id),
+        ..named_card(spec.names_of(world), id, stopped(world, id), Emphasis::Plain)
+    });
+    if let Some(process) = world.process(id) {
+        card.health = Health {
+            skew_ppm: process.skew_ppm,
+            jumped: process.jumped,
+            slow: process.slow,
+            slow_disk: process.disk_delay,
+        };
+        card.status = match process.status {
+            ProcessStatus::Up => Status::Up,
+            ProcessStatus::Crashed => Status::Crashed,
+            ProcessStatus::Paused => Status::Paused,
+            ProcessStatus::Absent => Status::Absent,
+        };
+    }
+    card
+}
+
+fn draw_client(spec: &AnySpec, world: &AnyWorld, id: ProcessId) -> scene::Client {
+    let target = world.client(id).map_or(ProcessId(0), |client| client.target);
+    let is_absent = is_absent(world, id);
+    scene::Client { id, name: spec.names_of(world).name(id), is_absent, target, operations: Vec::new() }
+}
+
+fn draw_flight(spec: &AnySpec, flight: &Flight) -> scene::Flight {
+    let (glyph, name) = match &flight.body {
+        Body::Peer { kind, message, .. } => {
+            let name = spec.kind_name(*kind).unwrap_or_default();
+            (spec.glyph(message), Text::plain(name))
+        }
+        Body::Request { .. } => (REQUEST.glyph(Sign::None, Tone::Client), Text::key("message.request")),
+        Body::Response { .. } => (RESPONSE.glyph(Sign::None, Tone::Client), Text::key("message.response")),
+    };
+    let Glyph { letter, shape, filled, sign, tone } = glyph;
+    scene::Flight {
+        id: flight.id,
+        from: flight.from,
+        to: flight.to,
+        cause: flight.cause,
+        sent_at: flight.departed_at,
+        arrives_at: flight.arrives_at,
+        fate: match flight.fate {
+            Fate::Travelling => scene::Fate::Travelling,
+            Fate::Doomed { at, .. } => scene::Fate::Doomed { at },
+            Fate::Held { since } => scene::Fate::Held { since },
+        },
+        letter,
+        shape,
+        filled,
+        sign,
+        tone,
+        name,
+    }
+}
+
+/// The scene of a world whose protocol is known.
+#[cfg(test)]
+pub(crate) fn scene_of<P: crate::Spec>(world: &consistory_kernel::World<P>) -> Scene {
+    scene(&AnySpec::of::<P>(), world)
+}

@@ -1,0 +1,79 @@
+//! What clients ask of a sum that they share.
+
+use crate::api::spec::ClientOp;
+use crate::blocks::register::Reply;
+use consistory_checks::{Call, Object, Value};
+use consistory_kernel::{OpKind, Operation};
+use consistory_scene::Text;
+
+/// An operation on the sum.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Op {
+    /// Reads it.
+    Read,
+    /// Adds to it; a negative number subtracts.
+    Add(i32),
+}
+
+impl Operation for Op {
+    type Reply = Reply;
+    type Memory = ();
+
+    fn of_kind(kind: OpKind, _: u32, _: i64) -> Option<Self> {
+        Some(match kind {
+            OpKind::Read | OpKind::ReadList => Self::Read,
+            OpKind::Write => Self::Add(1),
+            OpKind::Append => Self::Add(10),
+            OpKind::CompareAndSet => Self::Add(-1),
+        })
+    }
+}
+
+impl ClientOp for Op {
+    const OBJECT: Object = Object::Counter;
+    const FORMS: &'static [&'static str] = &["add 1", "add -1", "read"];
+
+    fn parse(text: &str) -> Option<Self> {
+        match text.split_whitespace().collect::<Vec<_>>()[..] {
+            ["read"] => Some(Self::Read),
+            ["add", by] => by.parse().ok().map(Self::Add),
+            _ => None,
+        }
+    }
+
+    fn text(&self) -> String {
+        match self {
+            Self::Read => "read".to_owned(),
+            Self::Add(by) => format!("add {by}"),
+        }
+    }
+
+    fn label(&self) -> Text {
+        Text::plain(match self {
+            Self::Read => "Σ ?".to_owned(),
+            Self::Add(by) => format!("{by:+}"),
+        })
+    }
+
+    fn answered(&self, reply: &Reply) -> Text {
+        if *self == Self::Read { Text::plain(format!("Σ → {reply}")) } else { self.label() }
+    }
+
+    fn call(&self) -> (Value, Call) {
+        (
+            Value::Nil,
+            match self {
+                Self::Read => Call::Read,
+                Self::Add(by) => Call::Increment(i64::from(*by)),
+            },
+        )
+    }
+
+    fn returned(reply: &Reply) -> Option<Value> {
+        Some(reply.value())
+    }
+
+    fn reply_text(reply: &Reply) -> String {
+        reply.to_string()
+    }
+}

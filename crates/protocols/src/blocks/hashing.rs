@@ -1,0 +1,48 @@
+//! Hashes, and the circle on which consistent hashing puts nodes and keys (Karger et al. 1997).
+
+use crate::blocks::numbers::small;
+use consistory_kernel::ProcessId;
+
+/// A hash of two numbers under a salt, by the finaliser of `SplitMix64`.
+pub fn hash_of(salt: u64, one: u64, other: u64) -> u64 {
+    let mix = |number: u64| {
+        let number = number.wrapping_add(0x9e37_79b9_7f4a_7c15);
+        let number = (number ^ number >> 30).wrapping_mul(0xbf58_476d_1ce4_e5b9);
+        let number = (number ^ number >> 27).wrapping_mul(0x94d0_49bb_1331_11eb);
+        number ^ number >> 31
+    };
+    mix(mix(mix(salt) ^ one) ^ other)
+}
+
+/// Nodes at places of a circle of 2³².
+#[derive(Clone, Debug, Default)]
+pub struct Circle {
+    /// Clockwise; no two have the same place.
+    pub points: Vec<(u32, ProcessId)>,
+}
+
+impl Circle {
+    /// So many points for each node.
+    pub fn new(salt: u64, nodes: &[ProcessId], each: u32) -> Self {
+        let of = |node: ProcessId| {
+            (0..each).map(move |point| (small(hash_of(salt, node.0.into(), point.into()) >> 32), node))
+        };
+        let mut points: Vec<_> = nodes.iter().copied().flat_map(of).collect();
+        points.sort_unstable();
+        for next in 1..points.len() {
+            points[next].0 = points[next].0.max(points[next - 1].0.saturating_add(1));
+        }
+        Self { points }
+    }
+
+    /// The nodes of all points, clockwise from a place on.
+    pub fn from(&self, place: u32) -> impl Iterator<Item = ProcessId> {
+        let (before, after) = self.points.split_at(self.points.partition_point(|(at, _)| *at < place));
+        after.iter().chain(before).map(|(_, node)| *node)
+    }
+}
+
+/// How many of so much load one of so many nodes takes under bounded loads, with ε = ¼ (Mirrokni et al. 2018).
+pub fn bound(load: usize, nodes: usize) -> usize {
+    (5 * load).div_ceil(4 * nodes.max(1))
+}

@@ -1,0 +1,148 @@
+//! What clients of plain registers ask, and are told.
+
+use crate::api::spec::ClientOp;
+use crate::blocks::kv::Key;
+use consistory_checks as checks;
+use consistory_checks::{Call, Object};
+use consistory_kernel::{OpKind, Operation};
+use consistory_scene::{Arg, Text};
+use std::fmt;
+
+/// What a client is told.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Reply {
+    /// The value, if the register holds one.
+    Read(Option<i64>),
+    /// The write was done.
+    Written,
+    /// The last two of so many values that stand side by side. The client takes the last.
+    Siblings([i64; 2], u8),
+}
+
+impl fmt::Display for Reply {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Read(Some(value)) => write!(formatter, "{value}"),
+            Self::Read(None) => write!(formatter, "∅"),
+            Self::Siblings([one, other], count) => {
+                write!(formatter, "{}{one} | {other}", if *count > 2 { "… | " } else { "" })
+            }
+            Self::Written => write!(formatter, "ok"),
+        }
+    }
+}
+
+impl Reply {
+    /// What it returns in a client history.
+    pub fn value(&self) -> checks::Value {
+        match self {
+            Self::Read(Some(value)) | Self::Siblings([_, value], _) => checks::Value::Number(*value),
+            Self::Read(None) | Self::Written => checks::Value::Nil,
+        }
+    }
+
+    /// What was read, as the stage shows it: `x → 1`; `None` of a write.
+    pub fn shown(&self, key: Key) -> Option<Text> {
+        let name = Arg::Plain(key.to_string());
+        match self {
+            Self::Read(Some(_)) | Self::Siblings(..) => {
+                Some(Text::key("kv.read.value").with("key", name).with("value", Arg::Plain(self.to_string())))
+            }
+            Self::Read(None) => Some(Text::key("kv.read.nothing").with("key", name)),
+            Self::Written => None,
+        }
+    }
+}
+
+/// An operation on the register of a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Op {
+    /// Reads it.
+    Read(Key),
+    /// Sets it to a number.
+    Write(Key, i64),
+}
+
+impl fmt::Display for Op {
+    /// The operation in the scenario language: `read x`, `write x 1`.
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Read(key) => write!(formatter, "read {key}"),
+            Self::Write(key, value) => write!(formatter, "write {key} {value}"),
+        }
+    }
+}
+
+impl Operation for Op {
+    type Reply = Reply;
+    type Memory = ();
+
+    /// An operation of that kind on a register by its number; none for what a register cannot do.
+    fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
+        match kind {
+            OpKind::Read => Some(Self::Read(Key::numbered(key))),
+            OpKind::Write => Some(Self::Write(Key::numbered(key), value)),
+            OpKind::CompareAndSet | OpKind::Append | OpKind::ReadList => None,
+        }
+    }
+}
+
+impl Op {
+    /// The register that it is about.
+    pub fn key(self) -> Key {
+        match self {
+            Self::Read(key) | Self::Write(key, _) => key,
+        }
+    }
+
+    /// Whether it is a write.
+    pub fn is_write(self) -> bool {
+        matches!(self, Self::Write(..))
+    }
+}
+
+impl ClientOp for Op {
+    const OBJECT: Object = Object::KeyValue;
+    const FORMS: &'static [&'static str] = &["read x", "write x 1"];
+
+    fn parse(text: &str) -> Option<Self> {
+        let words: Vec<&str> = text.split_whitespace().collect();
+        match words.as_slice() {
+            ["read", key] => Some(Self::Read(Key::parse(key)?)),
+            ["write", key, value] => Some(Self::Write(Key::parse(key)?, value.parse().ok()?)),
+            _ => None,
+        }
+    }
+
+    fn text(&self) -> String {
+        self.to_string()
+    }
+
+    fn label(&self) -> Text {
+        let name = Arg::Plain(self.key().to_string());
+        match self {
+            Self::Read(_) => Text::key("kv.read").with("key", name),
+            Self::Write(_, value) => Text::key("kv.write").with("key", name).with("value", Arg::Number(*value)),
+        }
+    }
+
+    fn answered(&self, reply: &Reply) -> Text {
+        reply.shown(self.key()).unwrap_or_else(|| self.label())
+    }
+
+    fn call(&self) -> (checks::Value, Call) {
+        let call = match self {
+            Self::Read(_) => Call::Read,
+            Self::Write(_, value) => Call::Write(checks::Value::Number(*value)),
+        };
+        (checks::Value::text(&self.key().to_string()), call)
+    }
+
+    fn returned(reply: &Reply) -> Option<checks::Value> {
+        Some(reply.value())
+    }
+
+    fn reply_text(reply: &Reply) -> String {
+        reply.to_string()
+    }
+}

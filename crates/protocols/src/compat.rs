@@ -1,0 +1,265 @@
+//! Paths of earlier releases. They stay so that programs written against a release keep compiling; use the new ones.
+
+/// A translation table without entries.
+const NO_WORDS: consistory_words::Words =
+    consistory_words::Words { en: consistory_words::Table(""), zh: consistory_words::Table("") };
+
+/// What `consensus` held before it became a family.
+pub(crate) mod consensus_root {
+    pub use crate::consensus::single_value::*;
+}
+
+pub mod stage {
+    pub use crate::api::scene_builder::*;
+}
+
+pub mod scenarios {
+    pub use crate::api::scenarios::*;
+}
+
+pub mod words {
+    pub use crate::api::words::*;
+    pub const LATER: consistory_words::Words = super::NO_WORDS;
+}
+
+pub mod references {
+    pub use crate::api::references::*;
+}
+
+pub mod script {
+    pub use crate::api::notation::*;
+}
+
+pub mod figures {
+    pub use crate::api::figures::*;
+}
+
+pub mod looks {
+    pub use crate::api::message_style::*;
+}
+
+pub mod kv {
+    pub use crate::blocks::kv::*;
+}
+
+pub mod register {
+    pub use crate::blocks::register::*;
+}
+
+pub mod counter {
+    pub use crate::blocks::counter::*;
+}
+
+pub mod acknowledged {
+    pub use crate::blocks::acknowledged_writes::*;
+}
+
+pub mod applied {
+    pub use crate::blocks::applied_log::*;
+}
+
+pub mod causality {
+    pub use crate::blocks::causality::*;
+}
+
+pub mod versions {
+    pub use crate::blocks::versions::*;
+}
+
+pub mod hashing {
+    pub use crate::blocks::hashing::*;
+}
+
+pub mod numbers {
+    pub use crate::blocks::numbers::*;
+}
+
+pub mod served {
+    pub use crate::blocks::deduplication::*;
+}
+
+pub mod staff {
+    pub use crate::blocks::control_nodes::*;
+}
+
+pub mod replicated_log {
+    pub use crate::blocks::replicated_log::*;
+}
+
+pub mod measure {
+    pub use crate::blocks::measurement::*;
+}
+
+pub mod why {
+    pub use crate::blocks::why::*;
+}
+
+pub mod picture {
+    pub use crate::blocks::cards::*;
+}
+
+pub mod chart {
+    pub use crate::blocks::chart::*;
+}
+
+pub mod copies {
+    pub use crate::blocks::replica_table::*;
+}
+
+pub mod logs {
+    pub use crate::blocks::log_view::*;
+}
+
+pub mod raft {
+    pub use crate::consensus::raft::*;
+}
+
+pub mod raft_production {
+    pub use crate::consensus::raft_production::*;
+}
+
+pub mod paxos {
+    pub use crate::consensus::paxos::*;
+}
+
+pub mod multi_paxos {
+    pub use crate::consensus::multi_paxos::*;
+}
+
+pub mod majority_vote {
+    pub use crate::consensus::majority_vote::*;
+}
+
+pub mod transaction {
+    pub use crate::transactions::atomic_commit::*;
+    pub mod spec {
+        pub use crate::transactions::atomic_commit::spec::*;
+        pub const ANSWERS: consistory_words::Words = crate::compat::NO_WORDS;
+    }
+}
+
+pub mod two_phase_commit {
+    pub use crate::transactions::two_phase_commit::*;
+}
+
+pub mod three_phase_commit {
+    pub use crate::transactions::three_phase_commit::*;
+}
+
+pub mod paxos_commit {
+    pub use crate::transactions::paxos_commit::*;
+}
+
+pub mod saga {
+    pub use crate::transactions::saga::*;
+}
+
+pub mod primary_backup {
+    pub use crate::replication::primary_backup::*;
+}
+
+pub mod abd {
+    pub use crate::replication::abd::*;
+}
+
+pub mod quorum_store {
+    pub use crate::replication::quorum_store::*;
+}
+
+pub mod chain_replication {
+    pub use crate::replication::chain_replication::*;
+}
+
+pub mod chunk_store {
+    pub use crate::replication::chunk_store::*;
+}
+
+pub mod crdt {
+    pub use crate::convergence::crdt::*;
+}
+
+pub mod crdt_counter {
+    pub use crate::convergence::crdt_counter::*;
+}
+
+pub mod crdt_register {
+    pub use crate::convergence::crdt_register::*;
+}
+
+pub mod crdt_set {
+    pub use crate::convergence::crdt_set::*;
+}
+
+pub mod crdt_text {
+    pub use crate::convergence::crdt_text::*;
+}
+
+pub mod data_sync {
+    pub use crate::convergence::data_sync::*;
+}
+
+pub mod epidemics {
+    pub use crate::convergence::epidemics::*;
+}
+
+pub mod clocks {
+    pub use crate::ordering::clocks::*;
+}
+
+pub mod broadcast {
+    pub use crate::ordering::broadcast::*;
+}
+
+pub mod chandy_lamport {
+    pub use crate::ordering::chandy_lamport::*;
+}
+
+pub mod dht {
+    pub use crate::partitioning::dht::*;
+    pub const ANSWERS: consistory_words::Words = super::NO_WORDS;
+}
+
+pub mod placement {
+    pub use crate::partitioning::placement::*;
+}
+
+pub mod chord {
+    pub use crate::partitioning::chord::*;
+}
+
+pub mod kademlia {
+    pub use crate::partitioning::kademlia::*;
+}
+
+pub mod load_balancing {
+    pub use crate::partitioning::load_balancing::*;
+}
+
+pub mod detection {
+    pub use crate::membership::detection::*;
+    pub const ANSWERS: consistory_words::Words = super::NO_WORDS;
+}
+
+pub mod heartbeats {
+    pub use crate::membership::heartbeats::*;
+}
+
+pub mod swim {
+    pub use crate::membership::swim::*;
+}
+
+pub mod election {
+    pub use crate::membership::election::*;
+}
+
+pub mod leases {
+    pub use crate::membership::leases::*;
+}
+
+pub mod checkpoints {
+    pub use crate::compute::checkpoints::*;
+}
+
+pub mod map_reduce {
+    pub use crate::compute::map_reduce::*;
+}

@@ -1,0 +1,73 @@
+//! The job beside the same job without failures.
+
+use super::{Checkpoints, node};
+use crate::api::metadata::properties;
+use crate::blocks::control_nodes::MASTER;
+use crate::blocks::measurement::Series;
+use consistory_kernel::{Chunks, Observation, Observer, ProcessId, Ruling, Time};
+use consistory_scene::Harm;
+
+properties! { "checkpoints.property." {
+    /// Every worker's disk has the last complete checkpoint.
+    RECOVERABLE = always "recoverable" from "Koo, Toueg 1987";
+    /// Every step has the result that it would have without failures.
+    SAME_RESULT = always "same-result" from "Koo, Toueg 1987";
+    /// Steps that were done must be done again.
+    ROLLED_BACK = sometimes "rolled-back" from "Young 1974", harmful(Harm::Setback);
+    /// All workers are as far as the job has ever been.
+    CAUGHT_UP = eventually "caught-up" from "Young 1974";
+} }
+
+/// What judges the properties along a run, and counts.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    /// The run without failures: the workers' last states, and the sum after each step.
+    states: Vec<u64>,
+    sums: Chunks<u64>,
+    complete: u32,
+    pub(super) step: u32,
+    pub(super) highest: u32,
+    pub(super) lost: u64,
+    pub(super) curve: Series,
+    /// When a node lost its memory, and how long it took the last time until the job was further than ever.
+    failed_at: Option<Time>,
+    pub(super) recovery: Option<Time>,
+}
+
+impl Observer<Checkpoints> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, Checkpoints>, ruling: &mut Ruling) {
+        let (me, state) = (seen.changed, seen.node().and_then(|node| node.state));
+        if state.is_none() {
+            self.failed_at.get_or_insert(seen.time);
+        }
+        if me != MASTER {
+            if self.complete > 0 && !seen.disk().states.contains_key(&self.complete) {
+                ruling.violate(RECOVERABLE, &[me]);
+            }
+            return;
+        }
+        self.complete = seen.disk().newest().0;
+        let Some((step, sum)) = state else { return };
+        self.states.resize(seen.nodes.len() - 1, 0);
+        while self.sums.len() <= step as usize {
+            if let Some(last) = self.sums.last() {
+                for (worker, state) in (1..).map(ProcessId).zip(&mut self.states) {
+                    *state = node::compute(worker, *state, *last);
+                }
+            }
+            self.sums.push(self.states.iter().fold(0, |sum, state| state.wrapping_add(sum)));
+        }
+        if self.sums.get(step as usize) != Some(&sum) {
+            ruling.violate(SAME_RESULT, &[me]);
+        }
+        if step < self.step {
+            self.lost += u64::from(self.step - step);
+            ruling.reach(ROLLED_BACK);
+        }
+        if let Some(since) = self.failed_at.take_if(|_| step > self.highest) {
+            self.recovery = Some(seen.time - since);
+        }
+        (self.step, self.highest) = (step, self.highest.max(step));
+        self.curve.set(seen.time, step);
+    }
+}

@@ -1,0 +1,51 @@
+//! What the registry knows of it: statements, conditions and figures.
+
+use super::{Checkpoints, Config, Mutant, properties, view};
+use crate::api::figures::Counted;
+use crate::api::metadata::folder;
+use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::blocks::control_nodes;
+use crate::blocks::why::nodes;
+use consistory_kernel::{Setup, World};
+use consistory_scene::Place;
+
+impl Spec for Checkpoints {
+    folder!("checkpoints");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const HASTE: u8 = 2;
+    const NODES_MAX: u16 = 33;
+    const TRIED: &'static [&'static str] = &["set every=1", "set every=4"];
+    const FIGURES: &'static [Counted<Self>] = &[
+        ("checkpoints.says.steps", |world| Some(world.monitor().step.into())),
+        ("checkpoints.says.lost_steps", |world| Some(world.monitor().lost)),
+        ("checkpoints.says.recovery_ms", |world| world.monitor().recovery),
+        ("checkpoints.says.useful_permille", view::useful),
+        ("checkpoints.says.young", view::young),
+    ];
+    const STAFF: u16 = 1;
+
+    fn names(count: u16, _: &Config) -> Names {
+        control_nodes::names(count)
+    }
+
+    fn place(world: &World<Self>) -> Place {
+        control_nodes::rows(1, world.node_count())
+    }
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(4, Config::default())
+    }
+
+    /// `saved n1 3`: it has the checkpoint of that step; `saved m 3`: that is complete.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let ["saved", name, step] = words else { return None };
+        Some(world.disk(names_of(world).parse(0, name)?)?.states.contains_key(&step.parse::<u32>().ok()?))
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        nodes(world).all(|id| {
+            world.node(id).and_then(|node| node.state).is_some_and(|(step, _)| step >= world.monitor().highest)
+        })
+    }
+}

@@ -1,0 +1,138 @@
+//! The picture: steps and checkpoints on the cards, progress as a saw, and what the interval costs.
+
+use super::Checkpoints;
+use super::node::{Message, Node, Saved, Task, Timer};
+use crate::api::figures;
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{Glyph, Picture};
+use crate::blocks::cards::{count_badge, plain_card, timer_arc};
+use crate::blocks::chart::Chart;
+use crate::blocks::control_nodes::{MASTER, servers};
+use crate::blocks::numbers::{permille, real, whole};
+use crate::blocks::why::{answer, obstacles};
+use consistory_kernel::{ProcessId, Time, World};
+use consistory_scene::{Board, Card, Cell, Curve, Dots, Emphasis, Exhibit, Pen, Sign, Strip, Subject, Text, Tone, Why};
+use std::rc::Rc;
+
+messages! { Message, bytes |_| 40, {
+    Do = "Task" filled 'T' Square "checkpoints.says.task",
+    Done = "Done" hollow 'T' Square "checkpoints.says.done",
+    Lost = "Lost" hollow 'X' Triangle "checkpoints.says.lost",
+} }
+
+impl Picture for Checkpoints {
+    const HELD: Option<&'static str> = Some("checkpoints.held");
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let (role, tone) = if node.state.is_none() && node.task.is_none() {
+            ("checkpoints.role.lost", Tone::Bad)
+        } else {
+            look(node.task)
+        };
+        let (total, is_master) = (world.node_count() - 1, id == MASTER);
+        Card {
+            tone,
+            badge: node.state.map_or(Text::plain(""), |(step, _)| count_badge("checkpoints.step", step)),
+            strip: Some(strip(&node.saved, world.disk(MASTER).map_or(0, |saved| saved.newest().0))),
+            timer: timer_arc(world, id, Timer::Finish, "checkpoints.timer"),
+            dots: is_master.then(|| Dots {
+                have: u16::try_from(node.done.len()).unwrap_or(total),
+                quorum: total,
+                total,
+            }),
+            ..if is_master {
+                plain_card(world, id, "checkpoints.role.master", Emphasis::Strong)
+            } else {
+                plain_card(world, id, role, Emphasis::Plain)
+            }
+        }
+    }
+
+    fn stored(disk: &Rc<Saved>) -> Option<Strip> {
+        Some(strip(disk, 0))
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        message
+            .look()
+            .glyph(Sign::None, if let Message::Do(_, task) = message { look(Some(*task)).1 } else { Tone::Neutral })
+    }
+
+    fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
+        Some(world.monitor().curve.curve(Text::key("checkpoints.says.steps"), None))
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        Some(figures::board(
+            "checkpoints.says.board",
+            chart(world).into_iter().chain([figures::exhibit(world)]).collect(),
+        ))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        let (Subject::Node(_), Some(master)) = (subject, world.node(MASTER)) else { return Vec::new() };
+        let awaited: Vec<_> = servers(world.node_count()).filter(|id| !master.done.contains_key(id)).collect();
+        vec![answer(
+            count_badge("checkpoints.why.line", master.saved.newest().0),
+            Text::key("checkpoints.why.rule"),
+            "Koo, Toueg 1987",
+            obstacles(world, MASTER, &awaited),
+        )]
+    }
+}
+
+fn look(task: Option<Task>) -> (&'static str, Tone) {
+    match task {
+        Some(Task::Compute(_)) => ("checkpoints.role.computes", Tone::Epoch(1)),
+        Some(Task::Save { .. }) => ("checkpoints.role.saves", Tone::Good),
+        Some(Task::Restore(_)) => ("checkpoints.role.restores", Tone::Warning),
+        None => ("checkpoints.role.waits", Tone::Neutral),
+    }
+}
+
+fn strip(saved: &Saved, complete: u32) -> Strip {
+    Strip::last(
+        "checkpoints.cells",
+        saved.states.keys().map(|step| Cell {
+            committed: *step <= complete,
+            ..Cell::new(step.to_string(), Tone::Good, count_badge("checkpoints.step", *step))
+        }),
+    )
+}
+
+pub(super) fn useful(world: &World<Checkpoints>) -> Option<u64> {
+    permille(u64::from(world.monitor().step) * world.config().work, world.time())
+}
+
+/// The mean time between failures of the whole job.
+fn lifetime(world: &World<Checkpoints>) -> Option<f64> {
+    (world.config().mtbf > 0).then(|| real(world.config().mtbf) / f64::from(world.node_count() - 1))
+}
+
+/// √(2 · cost · lifetime), in steps.
+pub(super) fn young(world: &World<Checkpoints>) -> Option<u64> {
+    Some(whole(libm::sqrt(2.0 * real(world.config().cost) * lifetime(world)?) / real(world.config().work)).max(1))
+}
+
+fn chart(world: &World<Checkpoints>) -> Option<Exhibit> {
+    let (config, lifetime) = (world.config(), lifetime(world)?);
+    let mut chart = Chart::new(
+        Text::key("checkpoints.says.chart"),
+        ((4 * young(world)?).max(config.every.into()), 1_000),
+        [Chart::count, Chart::share],
+    );
+    let expected = |steps: u64| {
+        (
+            steps,
+            whole(
+                1_000.0 * real(steps * config.work)
+                    / lifetime
+                    / (libm::exp(real(steps * config.work + config.cost) / lifetime) - 1.0),
+            ),
+        )
+    };
+    chart.line(Pen::Dashed, &(1..=40).map(|part| expected((chart.right() * part).div_ceil(40))).collect::<Vec<_>>());
+    chart.line(Pen::Dots, &[(config.every.into(), useful(world)?)]);
+    Some(chart.shown())
+}

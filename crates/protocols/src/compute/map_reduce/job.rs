@@ -1,0 +1,77 @@
+//! The job: its text in pieces, map and reduce.
+
+use crate::blocks::hashing::hash_of;
+use crate::blocks::numbers::index;
+use consistory_kernel::Map;
+use std::rc::Rc;
+
+/// A text has at most so many characters.
+pub(super) const LETTERS_MAX: usize = 20_000;
+
+/// Words, and how often each occurs.
+pub(super) type Counts = Map<Rc<str>, u32>;
+
+/// A text, as its words.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Job {
+    pub(super) words: Vec<Rc<str>>,
+}
+
+impl Job {
+    /// Letters and digits make words, with an apostrophe between them; each Chinese character is one.
+    pub(super) fn of(text: &str) -> Self {
+        let mut spaced = String::new();
+        for letter in text.chars().flat_map(char::to_lowercase) {
+            match letter {
+                '\u{3400}'..='\u{9fff}' | '\u{20000}'..='\u{323af}' => spaced.extend([' ', letter, ' ']),
+                '\'' | '’' => spaced.push('\''),
+                // Accents that stand apart from their letters.
+                '\u{300}'..='\u{36f}' => spaced.push(letter),
+                _ => spaced.push(if letter.is_alphanumeric() { letter } else { ' ' }),
+            }
+        }
+        Self {
+            words: spaced
+                .split(' ')
+                .map(|word| word.trim_matches('\''))
+                .filter(|word| !word.is_empty())
+                .map(Rc::from)
+                .collect(),
+        }
+    }
+
+    /// The input of one of so many map tasks.
+    pub(super) fn split(&self, task: u32, of: u32) -> &[Rc<str>] {
+        let at = |task: u32| self.words.len() * task as usize / of as usize;
+        &self.words[at(task)..at(task + 1)]
+    }
+}
+
+/// Map, with a combiner (§4.3): counts for each of so many reduce tasks.
+pub(super) fn map(words: &[Rc<str>], reduces: u32) -> Vec<Counts> {
+    let mut parts = vec![Counts::new(); reduces as usize];
+    for word in words {
+        *parts[index(word.bytes().fold(0, |hash, byte| hash_of(hash, byte.into(), 0)), reduces as usize)]
+            .entry(Rc::clone(word))
+            .or_default() += 1;
+    }
+    parts
+}
+
+/// Reduce.
+pub(super) fn add(sum: &mut Counts, more: &Counts) {
+    for (word, count) in more.iter() {
+        *sum.entry(Rc::clone(word)).or_default() += count;
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn words_are_found_as_people_write_them() {
+        assert_eq!(
+            super::Job::of("\u{feff}Don’t—DON'T, 'Été' e\u{301}t 学而，a1").words.join(" "),
+            "don't don't été e\u{301}t 学 而 a1"
+        );
+    }
+}

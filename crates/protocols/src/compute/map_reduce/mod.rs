@@ -1,0 +1,86 @@
+//! `MapReduce` (Dean and Ghemawat 2004), counting the words of a text.
+//!
+//! `job` cuts the text and has the two functions, `master` hands tasks out, `worker` does them.
+
+mod job;
+mod master;
+mod node;
+pub mod properties;
+mod spec;
+mod view;
+mod worker;
+
+use crate::api::metadata::mutants;
+use crate::blocks::kv::Key;
+use consistory_kernel::{Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, parameters};
+use std::rc::Rc;
+
+pub use MapReduce as Registered;
+
+/// The protocol.
+#[derive(Clone, Copy, Debug)]
+pub struct MapReduce;
+
+/// Parameters.
+#[derive(Clone, Debug)]
+pub struct Config {
+    /// Map tasks.
+    maps: u32,
+    /// Reduce tasks.
+    reduces: u32,
+    /// Time of an average task.
+    task: Time,
+    /// Backup copies of the last tasks.
+    backups: bool,
+    /// Time between heartbeats.
+    heartbeat: Time,
+}
+
+impl Default for Config {
+    fn default() -> Self {
+        Self { maps: 6, reduces: 2, task: 80 * MS, backups: false, heartbeat: 60 * MS }
+    }
+}
+
+impl Config {
+    /// `M1`, `R2`.
+    fn name(&self, task: u32) -> Key {
+        let name =
+            task.checked_sub(self.maps).map_or_else(|| format!("M{}", task + 1), |part| format!("R{}", part + 1));
+        Key::parse(&name).unwrap_or(Key([0; 8]))
+    }
+}
+
+mutants! { "map-reduce.mutant." {
+    /// Reducers read the output of every execution of a map task.
+    CountEveryMap = "count-every-map" breaks "counted-once",
+    /// A reduce task adds to the output instead of replacing it.
+    AppendOutput = "append-output" breaks "counted-once",
+} }
+
+impl Protocol for MapReduce {
+    type Config = Config;
+    type Node = node::Node;
+    type Durable = Rc<master::Kept>;
+    type Message = node::Message;
+    type Timer = node::Timer;
+    type Op = Never;
+    type Mutant = Mutant;
+    type Monitor = properties::Monitor;
+
+    const PARAMETERS: &'static [Parameter<Config>] = parameters! { "map-reduce.parameter." {
+        fixed maps: ParameterKind::Number(1, 200),
+        fixed reduces: ParameterKind::Number(1, 32),
+        live task: ParameterKind::Duration(MS, 600_000 * MS),
+        live backups: ParameterKind::SWITCH,
+        live heartbeat: ParameterKind::Duration(5 * MS, 60_000 * MS),
+    } };
+
+    fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {
+        node::Node::start(cx, disk)
+    }
+
+    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
+        node.step(cx, event);
+    }
+}

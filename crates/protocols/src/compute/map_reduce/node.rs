@@ -1,0 +1,104 @@
+//! The two roles, and what passes between them.
+
+use super::MapReduce;
+use super::job::{Counts, Job};
+use super::master::{Kept, Master};
+use super::worker::Worker;
+use crate::blocks::applied_log::Aside;
+use crate::blocks::control_nodes::MASTER;
+use consistory_kernel::{Cx, Event, ProcessId};
+use std::rc::Rc;
+
+/// One execution of a task: which start of a job it belongs to, and its number in that.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Attempt {
+    pub(super) start: u32,
+    pub(super) number: u32,
+    /// Map tasks come first, then reduce tasks.
+    pub(super) task: u32,
+}
+
+/// What a task works on.
+#[derive(Clone, Debug, Hash)]
+pub enum Input {
+    Words(Vec<Rc<str>>),
+    /// Who has the output of which map task, how many words the text has, and for how many ticks to try.
+    Sources {
+        from: Vec<(ProcessId, u32)>,
+        words: u32,
+        patience: u32,
+    },
+}
+
+/// How an execution has ended.
+#[derive(Clone, Debug, Hash)]
+pub enum Outcome {
+    Mapped,
+    Reduced(Counts),
+    /// It could not read these outputs.
+    Missing(Vec<(ProcessId, u32)>),
+}
+
+/// What nodes send each other.
+#[derive(Clone, Debug, Hash)]
+pub enum Message {
+    Assign(Attempt, Input),
+    Done(Attempt, Outcome),
+    /// The execution is needed no longer.
+    Release(Attempt),
+    Fetch(Attempt, Vec<u32>),
+    Part(Attempt, Vec<(u32, Counts)>),
+    Beat(Option<Attempt>),
+    Submit(Rc<Job>),
+    Speed(u32),
+}
+
+/// The timers of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    Tick,
+    Finish,
+}
+
+/// What a step did, for whoever judges and counts.
+#[derive(Clone, Debug)]
+pub(super) enum Deed {
+    Finished(Attempt),
+}
+
+#[derive(Clone, Debug, Hash)]
+pub(super) enum Role {
+    Master(Master),
+    Worker(Worker),
+}
+
+/// A running node.
+#[derive(Clone, Debug, Hash)]
+pub struct Node {
+    pub(super) role: Role,
+    pub(super) deeds: Aside<Vec<Deed>>,
+}
+
+impl Node {
+    pub(super) fn start(cx: &mut Cx<'_, MapReduce>, disk: &Kept) -> Self {
+        let role =
+            if cx.me() == MASTER { Role::Master(Master::start(cx, disk)) } else { Role::Worker(Worker::start(cx)) };
+        Self { role, deeds: Aside::default() }
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, MapReduce>, event: Event<MapReduce>) {
+        self.deeds.0.clear();
+        match &mut self.role {
+            Role::Master(master) => master.step(cx, event),
+            Role::Worker(worker) => worker.step(cx, event, &mut self.deeds.0),
+        }
+    }
+
+    pub(super) fn master(&self) -> Option<&Master> {
+        if let Role::Master(master) = &self.role { Some(master) } else { None }
+    }
+
+    pub(super) fn worker(&self) -> Option<&Worker> {
+        if let Role::Worker(worker) = &self.role { Some(worker) } else { None }
+    }
+}

@@ -1,0 +1,80 @@
+//! What the registry knows of it: statements, conditions and figures.
+
+use super::job::{Job, LETTERS_MAX};
+use super::node::{Message, Node};
+use super::{Config, MapReduce, Mutant, properties};
+use crate::api::figures::Counted;
+use crate::api::metadata::folder;
+use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup};
+use crate::blocks::control_nodes;
+use crate::blocks::control_nodes::MASTER;
+use consistory_kernel::{Setup, Whom, World};
+use consistory_scene::Place;
+use std::rc::Rc;
+
+impl Spec for MapReduce {
+    folder!("map-reduce");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const HASTE: u8 = 2;
+    const NODES_MAX: u16 = 64;
+    const ORDERS: &'static [(&'static str, &'static str)] =
+        &[("job \"to be or not to be\"", "map-reduce.order.job"), ("speed n1 25%", "map-reduce.order.speed")];
+    const TRIED: &'static [&'static str] = &[
+        "job \"to be or not to be\"",
+        "job \"a b a\"",
+        "speed ? 25%",
+        "speed ? 100%",
+        "speed ? 300%",
+        "set backups=on",
+    ];
+    const FIGURES: &'static [Counted<Self>] = &[
+        ("map-reduce.says.job_ms", |world| world.monitor().took),
+        ("map-reduce.says.executions", |world| Some(world.monitor().bars.len() as u64)),
+        ("map-reduce.says.twice", |world| Some(world.monitor().twice)),
+    ];
+    const STAFF: u16 = 1;
+
+    fn names(count: u16, _: &Config) -> Names {
+        control_nodes::names(count)
+    }
+
+    fn place(world: &World<Self>) -> Place {
+        control_nodes::rows(1, world.node_count())
+    }
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(4, Config::default())
+    }
+
+    fn order(words: &[&str], all: Names) -> Option<(Whom, Message)> {
+        match *words {
+            ["job", text] => {
+                let job =
+                    Job::of(&crate::api::notation::unquoted(text).filter(|text| text.chars().count() <= LETTERS_MAX)?);
+                (!job.words.is_empty()).then(|| (Whom::Node(MASTER), Message::Submit(Rc::new(job))))
+            }
+            ["speed", name, percent] => control_nodes::percent_of(all, 1, name, percent)
+                .map(|(id, speed)| (Whom::Node(id), Message::Speed(speed))),
+            _ => None,
+        }
+    }
+
+    /// `finished`, `done 5` (so many tasks), `count be 2`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        Some(match *words {
+            ["finished"] => world.monitor().took.is_some(),
+            ["done", count] => {
+                world.monitor().curve.points().last().map_or(0, |last| last.1) == count.parse::<u32>().ok()?
+            }
+            ["count", wanted, count] => {
+                world.disk(MASTER)?.output.values().find_map(|counts| counts.get(wanted)) == Some(&count.parse().ok()?)
+            }
+            _ => return None,
+        })
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        world.node(MASTER).and_then(Node::master).is_some_and(|master| master.is_finished(world.config()))
+    }
+}

@@ -1,0 +1,195 @@
+//! The picture: tasks on the master's card, executions along time, and the words that were counted.
+
+use super::job::LETTERS_MAX;
+use super::node::{Input, Message, Node, Outcome, Role, Timer};
+use super::properties::Monitor;
+use super::worker::Stage;
+use super::{Config, MapReduce};
+use crate::api::figures;
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{Glyph, Picture};
+use crate::blocks::cards::{count_badge, data_field, field, plain_card, timer_arc};
+use crate::blocks::chart::Chart;
+use crate::blocks::control_nodes;
+use crate::blocks::control_nodes::{MASTER, servers};
+use crate::blocks::numbers::small;
+use crate::blocks::why::{answer, names, obstacles};
+use consistory_kernel::{MS, ProcessId, Time, World};
+use consistory_scene::{
+    Board, Card, Cell, Curve, Emphasis, Exhibit, Field, Pen, Plot, Sign, Strip, Subject, Table, Text, Tone, Why,
+};
+use std::rc::Rc;
+
+messages! { Message, bytes Message::size, {
+    Assign = "Assign" filled 'T' Square "map-reduce.says.assign",
+    Done = "Done" hollow 'T' Square "map-reduce.says.done",
+    Release = "Release" filled 'R' Triangle "map-reduce.says.release",
+    Fetch = "Fetch" filled 'F' Diamond "map-reduce.says.fetch",
+    Part = "Part" hollow 'F' Diamond "map-reduce.says.part",
+    Beat = "Heartbeat" filled 'H' Circle "map-reduce.says.beat",
+    Submit = "Job" filled 'J' Hexagon "map-reduce.says.submit",
+    Speed = "Speed" filled 'O' Hexagon "map-reduce.says.speed",
+} }
+
+impl Message {
+    /// The words that it carries.
+    fn words(&self) -> Vec<(&Rc<str>, &u32)> {
+        match self {
+            Self::Assign(_, Input::Words(words)) => words.iter().map(|word| (word, &1)).collect(),
+            Self::Done(_, Outcome::Reduced(counts)) => counts.iter().collect(),
+            Self::Part(_, parts) => parts.iter().flat_map(|(_, counts)| counts.iter()).collect(),
+            _ => Vec::new(),
+        }
+    }
+
+    fn size(&self) -> u32 {
+        32 + small(self.words().iter().map(|(word, _)| word.len() + 4).sum::<usize>())
+    }
+}
+
+impl Picture for MapReduce {
+    const HELD: Option<&'static str> = Some("map-reduce.held");
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let config = world.config();
+        let cell = |task: u32, state| Cell::new(config.name(task).to_string(), tone(config, task), Text::key(state));
+        match &node.role {
+            Role::Master(master) => {
+                let all = config.maps + config.reduces;
+                let left: Vec<u32> = (0..all).filter(|task| !master.is_done(config, *task)).collect();
+                let state = |task: &u32| {
+                    if master.running.values().any(|(attempt, _)| attempt.task == *task) {
+                        cell(*task, "map-reduce.state.running")
+                    } else {
+                        cell(*task, "map-reduce.state.idle").open()
+                    }
+                };
+                Card {
+                    badge: count_badge("map-reduce.left", left.len()),
+                    strip: Some(Strip::queue("map-reduce.tasks", left.iter().map(state))),
+                    ..plain_card(world, id, "map-reduce.role.master", Emphasis::Strong)
+                }
+            }
+            Role::Worker(worker) => {
+                let role = match worker.stage {
+                    Some(Stage::Mapping(_)) => "map-reduce.role.maps",
+                    Some(Stage::Fetching { .. }) => "map-reduce.role.fetches",
+                    Some(Stage::Reducing(_)) => "map-reduce.role.reduces",
+                    Some(Stage::Ended(_)) => "map-reduce.role.reports",
+                    None => "map-reduce.role.idle",
+                };
+                let task = worker.doing().map(|attempt| attempt.task);
+                Card {
+                    tone: task.map_or(Tone::Neutral, |task| tone(config, task)),
+                    badge: Text::plain(task.map(|task| config.name(task).to_string()).unwrap_or_default()),
+                    timer: timer_arc(world, id, Timer::Finish, "map-reduce.timer"),
+                    strip: Some(Strip::last(
+                        "map-reduce.outputs",
+                        worker.outputs.keys().map(|task| cell(*task, "map-reduce.state.done")),
+                    )),
+                    fields: Vec::from_iter(
+                        (worker.speed != 100).then(|| field("map-reduce.speed", format!("{}%", worker.speed))),
+                    ),
+                    ..plain_card(world, id, role, Emphasis::Plain)
+                }
+            }
+        }
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        message.look().glyph(
+            Sign::None,
+            match message {
+                Message::Beat(_) | Message::Release(_) => Tone::Muted,
+                Message::Assign(_, Input::Words(_)) | Message::Done(_, Outcome::Mapped) => Tone::Epoch(1),
+                _ => Tone::Epoch(3),
+            },
+        )
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        message.words().into_iter().take(8).map(|(word, count)| data_field(word, count)).collect()
+    }
+
+    fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
+        Some(
+            world
+                .monitor()
+                .curve
+                .curve(Text::key("map-reduce.says.curve"), Some(world.config().maps + world.config().reduces)),
+        )
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let paste = Exhibit::Paste { says: "map-reduce.says.paste", keyword: "job", most: LETTERS_MAX };
+        let offers = Exhibit::Offers(vec![
+            ("map-reduce.says.slow", "speed n1 25%".into()),
+            ("map-reduce.says.fast", "speed n1 100%".into()),
+        ]);
+        Some(figures::board(
+            "map-reduce.says.board",
+            [lanes(world), paste, figures::exhibit(world), offers].into_iter().chain(output(world)).collect(),
+        ))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        let (Subject::Node(_), Some(master)) = (subject, world.node(MASTER).and_then(Node::master)) else {
+            return Vec::new();
+        };
+        let busy: Vec<_> = master.running.keys().copied().collect();
+        let claim = if master.is_finished(world.config()) {
+            Text::key("map-reduce.finished")
+        } else {
+            Text::key("map-reduce.why.waits").with("nodes", names(world, &busy))
+        };
+        vec![answer(
+            claim,
+            Text::key("map-reduce.why.rule"),
+            "§3.3",
+            obstacles(world, MASTER, &servers(world.node_count()).collect::<Vec<_>>()),
+        )]
+    }
+}
+
+fn tone(config: &Config, task: u32) -> Tone {
+    Tone::Epoch(if task < config.maps { 1 } else { 3 })
+}
+
+fn lanes(world: &World<MapReduce>) -> Exhibit {
+    let Monitor { bars, begun: (_, begun), took, .. } = world.monitor();
+    let span = took.unwrap_or(world.time() - begun).max(1).next_multiple_of(100 * MS);
+    let mut plot = Plot::new(Text::key("map-reduce.says.lanes"));
+    let lane = control_nodes::lanes(&mut plot, world.node_count());
+    plot.columns = (0..=2).map(|half| (half * Plot::SIDE / 2, Chart::time(span * half / 2))).collect();
+    for bar in bars {
+        let ([left, right], (top, bottom)) = (
+            [bar.from, bar.to.unwrap_or(world.time())].map(|time| (time - begun).min(span) * Plot::SIDE / span),
+            lane(bar.worker),
+        );
+        plot.line(
+            if bar.is_repeated { Pen::Dashed } else { Pen::Thick },
+            tone(world.config(), bar.attempt.task),
+            &[(left, top), (right, top), (right, bottom), (left, bottom), (left, top)],
+        );
+    }
+    Exhibit::Plot(plot)
+}
+
+fn output(world: &World<MapReduce>) -> Option<Exhibit> {
+    let mut best: Vec<(&Rc<str>, &u32)> = Vec::new();
+    for word in world.disk(MASTER)?.output.values().flat_map(|counts| counts.iter()) {
+        best.insert(best.partition_point(|other| other.1 >= word.1), word);
+        best.truncate(10);
+    }
+    let rows: Vec<_> =
+        best.iter().map(|(word, count)| vec![Text::plain(word.to_string()), Chart::count((**count).into())]).collect();
+    (!rows.is_empty()).then(|| {
+        Exhibit::Table(Table {
+            says: Text::key("map-reduce.says.output"),
+            columns: &["map-reduce.says.word", "map-reduce.says.count"],
+            rows,
+            present: None,
+        })
+    })
+}

@@ -1,0 +1,152 @@
+//! A worker. The output of its map tasks stays with it, and goes with it.
+
+use super::job::Counts;
+use super::node::{Attempt, Deed, Input, Message, Outcome, Timer};
+use super::{MapReduce, job};
+use crate::blocks::control_nodes::MASTER;
+use crate::blocks::numbers::permille;
+use consistory_kernel::{Cx, Event, Map, ProcessId};
+use std::rc::Rc;
+
+/// How far an execution is.
+#[derive(Clone, Debug, Hash)]
+pub(super) enum Stage {
+    Mapping(Vec<Rc<str>>),
+    Fetching {
+        missing: Vec<(ProcessId, u32)>,
+        sum: Counts,
+        words: u32,
+        ticks: u32,
+        patience: u32,
+    },
+    Reducing(Counts),
+    /// It says so until the master has heard.
+    Ended(Outcome),
+}
+
+#[derive(Clone, Debug, Default, Hash)]
+pub(super) struct Worker {
+    /// The newest that it was given.
+    last: Option<Attempt>,
+    pub(super) stage: Option<Stage>,
+    pub(super) outputs: Map<u32, Rc<[Counts]>>,
+    /// In percent.
+    pub(super) speed: u32,
+}
+
+impl Worker {
+    pub(super) fn start(cx: &mut Cx<'_, MapReduce>) -> Self {
+        cx.set_timer(Timer::Tick, 1..=cx.config().heartbeat);
+        Self { speed: 100, ..Self::default() }
+    }
+
+    /// What it works on.
+    pub(super) fn doing(&self) -> Option<Attempt> {
+        self.last.filter(|_| !matches!(self.stage, None | Some(Stage::Ended(_))))
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, MapReduce>, event: Event<MapReduce>, deeds: &mut Vec<Deed>) {
+        match (event, self.last, &mut self.stage) {
+            (Event::Message { from, message }, ..) => return self.on_message(cx, from, message),
+            (Event::Timer(Timer::Finish), Some(attempt), Some(Stage::Mapping(words))) => {
+                self.outputs.insert(attempt.task, job::map(words, cx.config().reduces).into());
+                self.stage = Some(Stage::Ended(Outcome::Mapped));
+                deeds.push(Deed::Finished(attempt));
+            }
+            (Event::Timer(Timer::Finish), Some(attempt), Some(Stage::Reducing(sum))) => {
+                self.stage = Some(Stage::Ended(Outcome::Reduced(core::mem::take(sum))));
+                deeds.push(Deed::Finished(attempt));
+            }
+            (Event::Timer(Timer::Tick), _, Some(Stage::Fetching { missing, ticks, patience, .. })) => {
+                *ticks += 1;
+                if *ticks > *patience {
+                    self.stage = Some(Stage::Ended(Outcome::Missing(core::mem::take(missing))));
+                } else if *ticks > 1 {
+                    self.fetch(cx);
+                }
+            }
+            _ => {}
+        }
+        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        cx.send(
+            MASTER,
+            match (self.last, &self.stage) {
+                (Some(attempt), Some(Stage::Ended(outcome))) => Message::Done(attempt, outcome.clone()),
+                _ => Message::Beat(self.last),
+            },
+        );
+    }
+
+    fn on_message(&mut self, cx: &mut Cx<'_, MapReduce>, from: ProcessId, message: Message) {
+        let is_current = |attempt: Attempt| self.last.is_some_and(|last| last.start == attempt.start);
+        match message {
+            Message::Speed(speed) => self.speed = speed,
+            Message::Release(attempt) if self.last == Some(attempt) => self.stage = None,
+            Message::Assign(attempt, input) if Some(attempt) > self.last => {
+                if !is_current(attempt) {
+                    self.outputs.clear();
+                }
+                self.last = Some(attempt);
+                cx.cancel_timer(Timer::Finish);
+                match input {
+                    Input::Words(words) => self.work(cx, Stage::Mapping(words), 1_000),
+                    Input::Sources { from: mut missing, words, patience } => {
+                        for (source, _) in missing.iter_mut().filter(|(_, task)| self.outputs.contains_key(task)) {
+                            *source = cx.me();
+                        }
+                        self.stage = Some(Stage::Fetching { missing, sum: Counts::new(), words, ticks: 0, patience });
+                        self.fetch(cx);
+                    }
+                }
+            }
+            Message::Fetch(attempt, tasks) if is_current(attempt) => {
+                let part = |task: u32| {
+                    Some((task, self.outputs.get(&task)?[(attempt.task - cx.config().maps) as usize].clone()))
+                };
+                let parts = tasks.into_iter().filter_map(part).collect();
+                self.tell(cx, from, Message::Part(attempt, parts));
+            }
+            Message::Part(attempt, parts) if self.last == Some(attempt) => {
+                let Some(Stage::Fetching { missing, sum, words, .. }) = &mut self.stage else { return };
+                for (task, counts) in parts {
+                    if let Some(place) = missing.iter().position(|source| *source == (from, task)) {
+                        missing.remove(place);
+                        job::add(sum, &counts);
+                    }
+                }
+                if missing.is_empty() {
+                    let share = permille(u64::from(sum.values().sum::<u32>() * cx.config().reduces), (*words).into());
+                    let stage = Stage::Reducing(core::mem::take(sum));
+                    self.work(cx, stage, share.unwrap_or(0));
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// For so many thousandths of an average task.
+    fn work(&mut self, cx: &mut Cx<'_, MapReduce>, stage: Stage, share: u64) {
+        self.stage = Some(stage);
+        cx.wake_in(Timer::Finish, cx.config().task * share / (10 * u64::from(self.speed)));
+    }
+
+    fn fetch(&mut self, cx: &mut Cx<'_, MapReduce>) {
+        let (Some(attempt), Some(Stage::Fetching { missing, .. })) = (self.last, &self.stage) else { return };
+        let mut wanted: Map<ProcessId, Vec<u32>> = Map::new();
+        for (worker, task) in missing {
+            wanted.entry(*worker).or_default().push(*task);
+        }
+        while let Some((worker, tasks)) = wanted.pop_first() {
+            self.tell(cx, worker, Message::Fetch(attempt, tasks));
+        }
+    }
+
+    /// Sends a message; to itself without the network.
+    fn tell(&mut self, cx: &mut Cx<'_, MapReduce>, to: ProcessId, message: Message) {
+        if to == cx.me() {
+            self.on_message(cx, to, message);
+        } else {
+            cx.send(to, message);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+//! What the registry knows of the majority vote: metrics.
+
+use super::mutants::Mutant;
+use super::{Config, MajorityVote, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{Metric, MutantInfo, Property, Spec, calm_setup, parse_process};
+use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
+
+impl Spec for MajorityVote {
+    folder!("majority-vote");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const NODES_MAX: u16 = 9;
+    const METRICS: &'static [Metric] = &[Metric { name: "time_to_decision_ms" }, Metric { name: "message_delays" }];
+
+    fn defaults() -> Setup<Self> {
+        Setup {
+            // A client that asks a second process proposes the same there, which does no harm.
+            policy: ClientPolicy { retry_after: 1_000 * MS, give_up_after: 4_000 * MS },
+            ..calm_setup(5, Config { durable: true, repeat: 200 * MS })
+        }
+    }
+
+    fn promises(setup: &Setup<Self>) -> bool {
+        setup.config.durable
+    }
+
+    /// `voted n1`, `voted n1 7`, `voted all`, `decided any`, `decided n1`, `decided all`: of the processes that are up.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let seen = world.observation(ProcessId(0));
+        let process = |name: &str| parse_process(world.node_count(), 0, name);
+        let so = match words {
+            ["voted", "all"] => seen.up().all(|(_, node)| node.vote.is_some()),
+            ["voted", name] => world.node(process(name)?).is_some_and(|node| node.vote.is_some()),
+            ["voted", name, value] => {
+                let value = value.parse::<i64>().ok()?;
+                world.node(process(name)?).is_some_and(|node| node.vote.is_some_and(|vote| vote.value == value))
+            }
+            ["decided", "any"] => seen.up().any(|(_, node)| node.decision.is_some()),
+            ["decided", "all"] => seen.up().all(|(_, node)| node.decision.is_some()),
+            ["decided", name] => world.node(process(name)?).is_some_and(|node| node.decision.is_some()),
+            _ => return None,
+        };
+        Some(so)
+    }
+
+    fn eventually(world: &World<Self>, property: usize) -> bool {
+        let seen = world.observation(ProcessId(0));
+        let decided = seen.up().map(|(_, node)| node.decision.is_some());
+        property == usize::from(properties::TERMINATION) && world.monitor().consensus.has_ended(decided)
+    }
+
+    fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
+        let monitor = world.monitor();
+        match metric {
+            0 => {
+                let (begun, decided) = (monitor.consensus.first_proposed_at(), monitor.decided_at);
+                begun.zip(decided).map(|(begun, decided)| decided.saturating_sub(begun)).into_iter().collect()
+            }
+            _ => monitor.delays.iter().copied().collect(),
+        }
+    }
+}

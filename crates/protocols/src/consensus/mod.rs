@@ -1,0 +1,11 @@
+//! Consensus on a single value and on a replicated log: majority voting, Paxos, Multi-Paxos and Raft.
+
+pub mod majority_vote;
+pub mod multi_paxos;
+pub mod paxos;
+pub mod raft;
+pub mod raft_production;
+pub mod single_value;
+
+#[doc(hidden)]
+pub use crate::compat::consensus_root::*;

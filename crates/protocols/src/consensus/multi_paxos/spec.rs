@@ -1,0 +1,141 @@
+//! What the registry knows of Multi-Paxos: parsers, metrics.
+
+use super::ballot::Ballot;
+use super::mutants::Mutant;
+use super::node::Node;
+use super::{Config, Directive, Given, MultiPaxos, Span, properties, view};
+use crate::api::metadata::folder;
+use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of, process_name};
+use crate::blocks::replicated_log;
+use crate::blocks::replicated_log::{ReplicatedLog, leader};
+use consistory_kernel::{ProcessId, Setup, World};
+
+impl Spec for MultiPaxos {
+    folder!("multi-paxos");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const DIRECTIVES: &'static [&'static str] = &["log", "promised"];
+    const NODES_MAX: u16 = 9;
+    const METRICS: &'static [Metric] = &[
+        Metric { name: "time_to_leader_ms" },
+        Metric { name: "elections" },
+        Metric { name: "split_votes" },
+        Metric { name: "commit_latency_ms" },
+    ];
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(5, Config::usual())
+    }
+
+    /// Those of Raft, where a term is a round and committed means that everything up to the slot is chosen; and `leased n1`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let ["leased", name] = words else { return replicated_log::condition(world, words) };
+        let id = names_of(world).parse(0, name)?;
+        let clock = world.process(id).map_or(0, |process| process.local(world.time()));
+        Some(world.node(id).is_some_and(|node| node.holds_lease(view::quorum(world), clock)))
+    }
+
+    fn parse_directive(keyword: &str, arguments: &[&str], names: Names) -> Option<Directive> {
+        match (keyword, arguments) {
+            ("log", spans) => {
+                let spans: Vec<Span> = spans.iter().map(|span| parse_span(span)).collect::<Option<_>>()?;
+                let rises = spans.windows(2).all(|pair| pair[0].last < pair[1].first);
+                rises.then_some(Directive::Log(spans))
+            }
+            ("promised", [round, node]) => {
+                let round = round.parse::<u32>().ok().filter(|round| (1..=ROUND_MAX).contains(round))?;
+                Some(Directive::Promised(Ballot { round, node: names.parse(0, node)? }))
+            }
+            _ => None,
+        }
+    }
+
+    fn directive_text(directive: &Directive) -> (&'static str, String) {
+        match directive {
+            Directive::Log(spans) => ("log", spans.iter().map(span_text).collect::<Vec<_>>().join(" ")),
+            Directive::Promised(Ballot { round, node }) => {
+                ("promised", format!("{round} {}", process_name(Self::NODES_MAX, *node)))
+            }
+        }
+    }
+
+    fn eventually(world: &World<Self>, property: usize) -> bool {
+        property == usize::from(properties::PROGRESS) && makes_progress(world)
+    }
+
+    fn dispensable(world: &World<Self>) -> Vec<ProcessId> {
+        replicated_log::dispensable(world)
+    }
+
+    fn lost_writes(world: &World<Self>) -> Option<u64> {
+        Some(world.monitor().writes.lost())
+    }
+
+    fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
+        let monitor = world.monitor();
+        match metric {
+            0 => leader(world).and_then(|(id, _)| monitor.won_at.get(&id)).copied().into_iter().collect(),
+            1 => vec![monitor.elections],
+            2 => vec![monitor.split_votes],
+            _ => monitor.commit_latencies.iter().copied().collect(),
+        }
+    }
+}
+
+/// An initial log has at most so many slots, and rounds up to that.
+const SLOT_MAX: u32 = 999;
+const ROUND_MAX: u32 = 1_000;
+
+/// `5:2` (slot 5 accepted in round 2), `1-134:1*` (these slots, known to be chosen), `136:-` (a hole).
+fn parse_span(text: &str) -> Option<Span> {
+    let (slots, what) = text.split_once(':')?;
+    let number = |text: &str| text.parse::<u32>().ok();
+    let (first, last) = match slots.split_once('-') {
+        Some((first, last)) => (number(first)?, number(last)?),
+        None => (number(slots)?, number(slots)?),
+    };
+    let given = match what.strip_suffix('*') {
+        _ if what == "-" => None,
+        Some(round) => Some(Given { round: number(round)?, chosen: true }),
+        None => Some(Given { round: number(what)?, chosen: false }),
+    };
+    let fits = (1..=SLOT_MAX).contains(&first) && (first..=SLOT_MAX).contains(&last);
+    let is_round = given.is_none_or(|given| (1..=ROUND_MAX).contains(&given.round));
+    (fits && is_round).then_some(Span { first, last, given })
+}
+
+fn span_text(span: &Span) -> String {
+    let Span { first, last, given } = span;
+    let slots = if first == last { first.to_string() } else { format!("{first}-{last}") };
+    match given {
+        None => format!("{slots}:-"),
+        Some(Given { round, chosen }) => format!("{slots}:{round}{}", if *chosen { "*" } else { "" }),
+    }
+}
+
+impl ReplicatedLog for MultiPaxos {
+    fn is_leader(node: &Node) -> bool {
+        node.is_leader()
+    }
+
+    fn epoch(node: &Node) -> (u32, ProcessId) {
+        (node.promised.round, node.promised.node)
+    }
+
+    fn committed(node: &Node) -> u32 {
+        node.log.prefix()
+    }
+
+    fn digest(node: &Node) -> (u32, u64) {
+        (node.applied, node.chain(node.applied))
+    }
+}
+
+/// One leader, known to a majority, that has chosen everything that it has proposed or has to propose.
+fn makes_progress(world: &World<MultiPaxos>) -> bool {
+    let Some((id, node)) = leader(world) else { return false };
+    let seen = world.observation(ProcessId(0));
+    let followers = seen.up().filter(|(_, other)| other.leader == Some(id) && other.promised == node.promised);
+    let waits = node.leading().is_some_and(|leading| !leading.queue.is_empty());
+    followers.count() > usize::from(world.node_count() / 2) && node.log.prefix() == node.log.last() && !waits
+}

@@ -1,0 +1,95 @@
+//! What the registry knows of Paxos: conditions, metrics.
+
+use super::mutants::Mutant;
+use super::proposer::Phase;
+use super::roles::{Quorums, Roles};
+use super::{Config, Paxos, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
+
+impl Spec for Paxos {
+    folder!("paxos");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const NODES_MAX: u16 = 9;
+    const METRICS: &'static [Metric] =
+        &[Metric { name: "time_to_chosen_ms" }, Metric { name: "ballots" }, Metric { name: "message_delays" }];
+
+    fn defaults() -> Setup<Self> {
+        Setup {
+            // A client that asks a second proposer proposes the same there, which does no harm.
+            policy: ClientPolicy { retry_after: 1_000 * MS, give_up_after: 4_000 * MS },
+            ..calm_setup(5, Config::usual())
+        }
+    }
+
+    /// Quorums must intersect.
+    fn promises(setup: &Setup<Self>) -> bool {
+        let roles = Roles::new(setup.nodes, &setup.config);
+        Quorums::new(roles, &setup.config).intersect(roles)
+    }
+
+    fn names(nodes: u16, config: &Config) -> Names {
+        Roles::new(nodes, config).names()
+    }
+
+    /// `chosen`, `chosen 7`, `decided any`, `decided n1`, `decided all`, `preparing n1`, `accepting n1`, `preempted n1`,
+    /// `promised n1 2` (a round), `accepted n1 7`, `round 3`: of the nodes that are up, but for `chosen`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let seen = world.observation(ProcessId(0));
+        let names = names_of(world);
+        let node = |name: &str| names.parse(0, name).map(|id| world.node(id));
+        let phase = |name: &str, is_meant: fn(Phase) -> bool| {
+            let attempt = node(name)?.and_then(|node| node.proposer.attempt);
+            Some(attempt.is_some_and(|attempt| is_meant(attempt.phase)))
+        };
+        let mut informed = seen.up().filter(|(id, node)| node.roles.is_informed(*id)).map(|(_, node)| node);
+        let so = match words {
+            ["chosen"] => world.monitor().chosen.is_some(),
+            ["chosen", value] => {
+                let value = value.parse::<i64>().ok()?;
+                world.monitor().chosen.is_some_and(|chosen| chosen.value.value == value)
+            }
+            ["decided", "any"] => informed.any(|node| node.learner.decided.is_some()),
+            ["decided", "all"] => informed.all(|node| node.learner.decided.is_some()),
+            ["decided", name] => node(name)?.is_some_and(|node| node.learner.decided.is_some()),
+            ["preparing", name] => phase(name, |phase| matches!(phase, Phase::Prepare { .. }))?,
+            ["accepting", name] => phase(name, |phase| matches!(phase, Phase::Accept { .. }))?,
+            ["preempted", name] => phase(name, |phase| matches!(phase, Phase::Preempted { .. }))?,
+            ["promised", name, round] => {
+                let round = round.parse::<u32>().ok()?;
+                node(name)?.is_some_and(|node| node.durable.promised.round >= round)
+            }
+            ["accepted", name, value] => {
+                let value = value.parse::<i64>().ok()?;
+                node(name)?.is_some_and(|node| node.durable.accepted.is_some_and(|vote| vote.value.value == value))
+            }
+            ["round", round] => {
+                let round = round.parse::<u32>().ok()?;
+                seen.up().any(|(_, node)| node.durable.round >= round)
+            }
+            _ => return None,
+        };
+        Some(so)
+    }
+
+    fn eventually(world: &World<Self>, property: usize) -> bool {
+        let seen = world.observation(ProcessId(0));
+        let informed = seen.up().filter(|(id, node)| node.roles.is_informed(*id));
+        let decided = informed.map(|(_, node)| node.learner.decided.is_some());
+        property == usize::from(properties::TERMINATION) && world.monitor().consensus.has_ended(decided)
+    }
+
+    fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
+        let monitor = world.monitor();
+        match metric {
+            0 => {
+                let (begun, chosen) = (monitor.consensus.first_proposed_at(), monitor.chosen);
+                begun.zip(chosen).map(|(begun, chosen)| chosen.at.saturating_sub(begun)).into_iter().collect()
+            }
+            1 => vec![monitor.ballots],
+            _ => monitor.delays.iter().copied().collect(),
+        }
+    }
+}

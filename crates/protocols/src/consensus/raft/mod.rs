@@ -1,0 +1,99 @@
+//! Raft, from "In Search of an Understandable Consensus Algorithm (Extended Version)", Ongaro and Ousterhout 2014.
+//!
+//! The state machine follows Figure 2 to the letter: [`node`] holds the state and the rules for servers,
+//! [`election`] `RequestVote`, [`replication`] `AppendEntries` and commitment, [`log`] the log, [`message`] the RPCs.
+//! Added from the same paper: the fast back-up of §5.3, the leader's no-op at the start of its term and client
+//! sessions (§8). Reads go through the log. [`properties`] judges Figure 3, [`mutants`] switches rules off,
+//! [`view`] draws, [`snapshot`] compacts the log (§7). Not included: membership changes (§6).
+
+pub(crate) mod election;
+pub mod log;
+pub mod message;
+pub mod mutants;
+pub mod node;
+pub mod properties;
+pub(crate) mod replication;
+pub mod snapshot;
+mod spec;
+#[cfg(test)]
+mod tests;
+pub(crate) mod view;
+mod why;
+#[cfg(test)]
+mod why_tests;
+
+use crate::blocks::kv;
+use consistory_kernel::{Cx, Event, MS, Parameter, ParameterKind, ProcessId, Protocol, Time, parameters};
+use message::Message;
+use mutants::Mutant;
+use node::{Durable, Node};
+use properties::Monitor;
+
+pub use Raft as Registered;
+
+/// The protocol.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Raft;
+
+/// Parameters, the same on every server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Config {
+    /// The election timeout is drawn from this range, both ends included, in microseconds.
+    pub election_timeout: (Time, Time),
+    /// The leader's `AppendEntries` interval, and the retry interval of RPCs, in microseconds.
+    pub heartbeat: Time,
+    /// Most entries in one `AppendEntries`, and most keys in one `InstallSnapshot`.
+    pub batch: u32,
+    /// A server takes a snapshot when it has applied so many entries since the last; 0 for never.
+    pub snapshot_every: u32,
+}
+
+/// The timers of a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// The election timeout.
+    Election,
+    /// The leader's heartbeat.
+    Heartbeat,
+    /// The candidate's retry of `RequestVote`.
+    VoteRetry,
+}
+
+/// How a run prepares a server before its first boot.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Directive {
+    /// A log with entries of these terms; the current term is at least the last one's.
+    Log(Vec<u32>),
+    /// A current term, with the vote cast in it.
+    Term(u32, Option<ProcessId>),
+}
+
+impl Protocol for Raft {
+    type Config = Config;
+    type Node = Node;
+    type Durable = Durable;
+    type Message = Message;
+    type Timer = Timer;
+    type Op = kv::Op;
+    type Mutant = Mutant;
+    type Monitor = Monitor;
+
+    const PARAMETERS: &'static [Parameter<Config>] = parameters! { "raft.parameter." {
+        live election_timeout: ParameterKind::Range(MS, 60_000 * MS),
+        live heartbeat: ParameterKind::Duration(MS, 60_000 * MS),
+        live batch: ParameterKind::Number(1, 1_000),
+        live snapshot_every: ParameterKind::Number(0, 100_000),
+    } };
+
+    fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {
+        Node::start(cx, durable)
+    }
+
+    fn step(cx: &mut Cx<'_, Self>, node: &mut Node, event: Event<Self>) {
+        node.step(cx, event);
+    }
+
+    fn times_out(timer: Timer) -> bool {
+        timer == Timer::Election
+    }
+}

@@ -1,0 +1,375 @@
+//! The properties of the paper's Figure 3, judged after every step, and what the metrics count.
+//!
+//! Each log entry carries a digest of its prefix, so that each property costs a few comparisons a step.
+
+use super::Raft;
+use super::log::Command;
+use super::node::{Node, Role};
+use crate::api::metadata::{Part, properties};
+use crate::blocks::acknowledged_writes::Acknowledged;
+use crate::blocks::applied_log::{Applied, Asked, Heard};
+use crate::blocks::kv::{Op, Store};
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling, Time};
+use consistory_scene::Harm;
+
+properties! { "raft.property." {
+    /// "At most one leader can be elected in a given term" (§5.2).
+    ELECTION_SAFETY = always "election-safety" from "§5.2";
+    /// "A leader never overwrites or deletes entries in its log; it only appends new entries" (§5.3).
+    LEADER_APPEND_ONLY = always "leader-append-only" from "§5.3";
+    /// "If two logs contain an entry with the same index and term, then the logs are identical in all entries up through the given index" (§5.3).
+    LOG_MATCHING = always "log-matching" from "§5.3";
+    /// "If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all higher-numbered terms" (§5.4).
+    ///
+    /// It is committed from the moment at which a majority has stored an entry of the term in which it is itself, that one or
+    /// a later one, whether a leader knows it yet or not; and also once a leader takes it for committed, rightly or not.
+    LEADER_COMPLETENESS = always "leader-completeness" from "§5.4";
+    /// "If a server has applied a log entry at a given index, no other server will ever apply a different log entry for the same index" (§5.4.3).
+    STATE_MACHINE_SAFETY = always "state-machine-safety" from "§5.4.3", of(Part::Agreement);
+    /// A leader is elected.
+    LEADER_ELECTED = sometimes "leader-elected" from "§5.2";
+    /// An entry is committed.
+    ENTRY_COMMITTED = sometimes "entry-committed" from "§5.3";
+    /// An election ends without a winner, because several candidates split the vote (§5.2).
+    VOTE_SPLIT = sometimes "vote-split" from "§5.2", harmful(Harm::Setback);
+    /// A server deletes an uncommitted entry that conflicts with its leader's (§5.3).
+    ENTRY_OVERWRITTEN = sometimes "entry-overwritten" from "§5.3";
+    /// One leader, known to a majority, whose commit index has reached the end of its log.
+    PROGRESS = eventually "progress" from "§5.6", of(Part::Termination);
+    /// Servers apply only no-ops, and what clients have asked under the number that they gave it.
+    VALIDITY = always "validity" from "Cachin, Guerraoui, Rodrigues 2011, UC2", of(Part::Validity);
+    /// No server ever applies two different entries at one index, not even after a restart.
+    INTEGRITY = always "integrity" from "Cachin, Guerraoui, Rodrigues 2011, UC3", of(Part::Integrity);
+    /// A snapshot is what the entries that it replaces make of the state machine (§7).
+    FAITHFUL_SNAPSHOTS = always "faithful-snapshots" from "§7";
+} }
+
+/// What judges the properties along a run.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    seen: Vec<Seen>,
+    leaders: Map<u32, ProcessId>,
+    /// By index: the term and prefix digest of the first entry ever seen there, and when it appeared.
+    entries: Chunks<Known>,
+    /// Entries that appeared at an index with another term.
+    others: Map<(u32, u32), u64>,
+    committed: Chunks<Committed>,
+    /// By term and server: up to which index it stored the log of the term's leader while it was in that term itself.
+    stored: Map<(u32, ProcessId), u32>,
+    applied: Applied,
+    /// The writes that leaders have answered, and how many of them are lost.
+    pub writes: Acknowledged,
+    asked: Asked,
+    /// For each server, the index of its last snapshot and what the entries up to there give.
+    replayed: Vec<(u32, Store)>,
+    election: Election,
+    /// Elections begun.
+    pub elections: u64,
+    /// Terms that ended without a leader although several servers stood in them.
+    pub split_votes: u64,
+    /// How long each entry took from its leader's log to commitment, in microseconds.
+    pub commit_latencies: Chunks<Time>,
+    /// For each server, when it last became leader.
+    pub won_at: Map<ProcessId, Time>,
+}
+
+/// A server as it was after its last step.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+struct Seen {
+    up: bool,
+    term: u32,
+    standing: Standing,
+    length: u32,
+    chain: u64,
+    commit: u32,
+    applied: u32,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+enum Standing {
+    #[default]
+    Follower,
+    Candidate,
+    Leader,
+}
+
+#[derive(Clone, Copy, Debug, Hash)]
+struct Known {
+    term: u32,
+    chain: u64,
+    appeared: Time,
+}
+
+#[derive(Clone, Copy, Debug, Hash)]
+struct Committed {
+    chain: u64,
+    /// The term of the leader that committed it.
+    in_term: u32,
+}
+
+/// The latest term in which somebody stood.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+struct Election {
+    term: u32,
+    candidates: u16,
+    won: bool,
+}
+
+impl Observer<Raft> for Monitor {
+    /// Judges the server that has just made a step.
+    fn observe(&mut self, world: &Observation<'_, Raft>, ruling: &mut Ruling) {
+        if self.seen.len() < world.nodes.len() {
+            self.seen.resize(world.nodes.len(), Seen::default());
+            self.replayed.resize_with(world.nodes.len(), Default::default);
+        }
+        let me = world.changed;
+        let before = self.seen[me.index()];
+        let Some(node) = world.node() else {
+            self.seen[me.index()] = Seen::default();
+            return;
+        };
+        if let Some(heard) = &node.heard.0 {
+            self.asked.hear(heard);
+        }
+        let log = &node.durable.log;
+        let now = Seen {
+            up: true,
+            term: node.term(),
+            standing: standing(node),
+            length: log.last_index(),
+            chain: log.chain(log.last_index()),
+            commit: node.commit,
+            applied: node.applied,
+        };
+        self.seen[me.index()] = now;
+        if (now.length, now.chain) != (before.length, before.chain) {
+            self.on_log_change(world, node, before, now, ruling);
+            self.on_store(world, node, ruling);
+        }
+        if now.standing == Standing::Candidate && (before.standing, before.term) != (now.standing, now.term) {
+            self.on_candidate(now.term, ruling);
+        }
+        if now.standing == Standing::Leader && (before.standing != Standing::Leader || before.term != now.term) {
+            self.on_leader(world, node, now.term, before.term, ruling);
+        }
+        if now.commit > before.commit && now.standing == Standing::Leader {
+            self.on_commit(world, node, ruling);
+        }
+        if log.base != self.replayed[me.index()].0 {
+            self.on_snapshot(me, node, ruling);
+        }
+        if now.applied > before.applied {
+            self.on_apply(world, node, before.applied, ruling);
+        }
+    }
+}
+
+impl Monitor {
+    /// Log Matching and Leader Append-Only.
+    fn on_log_change(
+        &mut self,
+        world: &Observation<'_, Raft>,
+        node: &Node,
+        before: Seen,
+        now: Seen,
+        ruling: &mut Ruling,
+    ) {
+        let me = world.changed;
+        let log = &node.durable.log;
+        let kept = now.length >= before.length && log.chain(before.length) == before.chain;
+        if before.up && !kept {
+            // A candidate that has won in this very step is the leader of its term already.
+            let leads = now.standing == Standing::Leader && now.term == before.term;
+            if leads && before.standing != Standing::Follower {
+                ruling.violate(LEADER_APPEND_ONLY, &[me]);
+            }
+            ruling.reach(ENTRY_OVERWRITTEN);
+        }
+        let registered = (1..=now.length).rev().find(|index| {
+            let term = log.term(*index).unwrap_or(0);
+            self.known_chain(*index, term) == Some(log.chain(*index))
+        });
+        for index in registered.unwrap_or(0) + 1..=now.length {
+            let (term, chain) = (log.term(index).unwrap_or(0), log.chain(index));
+            if self.known_chain(index, term).is_some_and(|known| known != chain) {
+                let other = world.up().find(|(id, other)| {
+                    let log = &other.durable.log;
+                    *id != me && log.term(index) == Some(term) && log.chain(index) != chain
+                });
+                if let Some((other, _)) = other {
+                    ruling.violate(LOG_MATCHING, &[me.min(other), me.max(other)]);
+                }
+            }
+            self.register(index, Known { term, chain, appeared: world.time });
+        }
+    }
+
+    fn on_snapshot(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
+        let (log, (last, store)) = (&node.durable.log, &mut self.replayed[me.index()]);
+        if log.base < *last {
+            (*last, *store) = Default::default();
+        }
+        for entry in (*last + 1..=log.base).filter_map(|index| log.entry(index)) {
+            if let Command::Client { client, serial, op } = entry.command {
+                store.apply(client, serial, op);
+            }
+        }
+        *last = log.base;
+        if *store != *node.durable.snapshot {
+            ruling.violate(FAITHFUL_SNAPSHOTS, &[me]);
+        }
+    }
+
+    fn known_chain(&self, index: u32, term: u32) -> Option<u64> {
+        let known = self.entries.get(index as usize - 1)?;
+        if known.term == term { Some(known.chain) } else { self.others.get(&(index, term)).copied() }
+    }
+
+    fn register(&mut self, index: u32, entry: Known) {
+        match self.entries.get_mut(index as usize - 1) {
+            None => self.entries.push(entry),
+            Some(known) if known.term == entry.term => known.chain = entry.chain,
+            Some(_) => {
+                self.others.insert((index, entry.term), entry.chain);
+            }
+        }
+    }
+
+    /// Counts elections; a term that several stood in and nobody won is a split vote once the next begins.
+    fn on_candidate(&mut self, term: u32, ruling: &mut Ruling) {
+        self.elections += 1;
+        if term > self.election.term {
+            if self.election.candidates > 1 && !self.election.won {
+                self.split_votes += 1;
+                ruling.reach(VOTE_SPLIT);
+            }
+            self.election = Election { term, candidates: 0, won: false };
+        }
+        if term == self.election.term {
+            self.election.candidates += 1;
+        }
+    }
+
+    /// Election Safety, and Leader Completeness of the new leader.
+    fn on_leader(
+        &mut self,
+        world: &Observation<'_, Raft>,
+        node: &Node,
+        term: u32,
+        term_before: u32,
+        ruling: &mut Ruling,
+    ) {
+        let me = world.changed;
+        if term_before < term {
+            // It stood and won in one step: a cluster of one.
+            self.on_candidate(term, ruling);
+        }
+        ruling.reach(LEADER_ELECTED);
+        self.won_at.insert(me, world.time);
+        if term == self.election.term {
+            self.election.won = true;
+        }
+        let first = *self.leaders.entry(term).or_insert(me);
+        if first != me {
+            ruling.violate(ELECTION_SAFETY, &[first.min(me), first.max(me)]);
+        }
+        self.writes.compare(|index| node.durable.log.chain(index), ruling);
+        let earlier = (0..self.committed.len()).rev().find_map(|slot| {
+            let committed = self.committed.get(slot)?;
+            (committed.in_term < term).then_some((slot, committed.chain))
+        });
+        if let Some((slot, chain)) = earlier
+            && node.durable.log.chain(index_of(slot)) != chain
+        {
+            ruling.violate(LEADER_COMPLETENESS, &[me]);
+        }
+    }
+
+    /// What a majority has stored of the term that it is in is committed (§5.4.2), and everything before it.
+    fn on_store(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut Ruling) {
+        let last = node.durable.log.last();
+        if last.term != node.term() {
+            return;
+        }
+        let own = self.stored.entry((last.term, world.changed)).or_default();
+        *own = last.index.max(*own);
+        let of = |(id, _)| self.stored.get(&(last.term, ProcessId(id))).copied().unwrap_or(0);
+        let mut stored: Vec<u32> = (0..).zip(world.nodes).map(of).collect();
+        stored.sort_unstable();
+        // A majority has stored at least that.
+        let index = stored[(stored.len() - 1) / 2].min(last.index);
+        if node.durable.log.term(index) == Some(last.term) {
+            self.commit(world, node, index, ruling);
+        }
+    }
+
+    /// What a leader takes for committed.
+    fn on_commit(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut Ruling) {
+        ruling.reach(ENTRY_COMMITTED);
+        for slot in self.commit_latencies.len()..node.commit as usize {
+            let appeared = self.entries.get(slot).map_or(world.time, |entry| entry.appeared);
+            self.commit_latencies.push(world.time - appeared);
+        }
+        self.commit(world, node, node.commit, ruling);
+    }
+
+    /// Remembers what is committed in the term of a server, and checks the leaders of higher terms for it.
+    fn commit(&mut self, world: &Observation<'_, Raft>, node: &Node, index: u32, ruling: &mut Ruling) {
+        let log = &node.durable.log;
+        let known = self.committed.len();
+        for slot in known..index as usize {
+            self.committed.push(Committed { chain: log.chain(index_of(slot)), in_term: node.term() });
+        }
+        if self.committed.len() == known {
+            return;
+        }
+        let chain = log.chain(index);
+        for (id, other) in world.up() {
+            if other.is_leader() && other.term() > node.term() && other.durable.log.chain(index) != chain {
+                ruling.violate(LEADER_COMPLETENESS, &[id]);
+            }
+        }
+    }
+
+    /// State Machine Safety; each index as a consensus object.
+    fn on_apply(&mut self, world: &Observation<'_, Raft>, node: &Node, from: u32, ruling: &mut Ruling) {
+        let log = &node.durable.log;
+        for index in from + 1..=node.applied {
+            let command = log.entry(index).map(|entry| entry.command);
+            if let Some(Command::Client { client, serial, op }) = command
+                && !self.asked.has(&Heard { client, serial, op })
+            {
+                ruling.violate(VALIDITY, &[world.changed]);
+            }
+            if let Some(Command::Client { op, .. }) = command
+                && node.is_leader()
+                && !matches!(op, Op::Read(_))
+            {
+                self.writes.acknowledge(index, log.chain(index), ruling);
+            }
+            let difference = self.applied.apply(world.changed, index, log.chain(index));
+            if difference.from_itself {
+                ruling.violate(INTEGRITY, &[world.changed]);
+            }
+            if let Some(first) = difference.from_first {
+                let holder = world.up().find(|(_, node)| node.durable.log.chain(index) == first);
+                let mut nodes = vec![world.changed];
+                nodes.extend(holder.map(|(id, _)| id));
+                nodes.sort_unstable();
+                ruling.violate(STATE_MACHINE_SAFETY, &nodes);
+            }
+        }
+    }
+}
+
+fn standing(node: &Node) -> Standing {
+    match node.role {
+        Role::Follower => Standing::Follower,
+        Role::Candidate { .. } => Standing::Candidate,
+        Role::Leader { .. } => Standing::Leader,
+    }
+}
+
+fn index_of(slot: usize) -> u32 {
+    u32::try_from(slot).unwrap_or(u32::MAX - 1) + 1
+}

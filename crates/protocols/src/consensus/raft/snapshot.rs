@@ -1,0 +1,136 @@
+//! Log compaction (§7), and the `InstallSnapshot` RPC of Figure 13.
+
+use super::Raft;
+use super::election::number;
+use super::log::{Log, Position};
+use super::message::{Message, Outcome};
+use super::mutants::Mutant;
+use super::node::{Node, Write};
+use crate::blocks::applied_log::Aside;
+use crate::blocks::kv::Store;
+use consistory_kernel::{Cx, MarkKind, ProcessId};
+use std::rc::Rc;
+
+/// A part of a snapshot.
+#[derive(Clone, Debug, Hash)]
+pub struct Chunk {
+    /// `lastIncludedIndex` and `lastIncludedTerm`.
+    pub last: Position,
+    /// `offset`, in keys.
+    pub offset: u32,
+    /// `data[]`.
+    pub data: Store,
+    /// `done`.
+    pub done: bool,
+    /// For the properties: the entries that the snapshot stands for.
+    pub(super) replaced: Aside<Log>,
+}
+
+/// A snapshot on its way. The leader keeps it although it takes newer ones, or a busy one would begin again for ever.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Transfer {
+    to: ProcessId,
+    last: Position,
+    store: Rc<Store>,
+    offset: u32,
+}
+
+impl Node {
+    /// "Each server takes snapshots independently, covering just the committed entries in its log."
+    pub(super) fn maybe_compact(&mut self, cx: &mut Cx<'_, Raft>) {
+        let every = cx.config().snapshot_every;
+        if every > 0 && (self.durable.log.base + every..=self.durable.log.last_index()).contains(&self.applied) {
+            let mut store = self.store.clone();
+            if cx.is_off(Mutant::SnapshotWithoutSessions) {
+                store.forget_sessions();
+            }
+            self.write_log(cx, Write::Snapshot(self.applied, Rc::new(store), None));
+            cx.note("raft.snapshot.taken", &[("index", number(self.applied))]);
+        }
+    }
+
+    /// "The leader has already discarded the next log entry that it needs to send to a follower."
+    pub(super) fn send_chunk(&mut self, cx: &mut Cx<'_, Raft>, to: ProcessId, next: u32) {
+        let begun = self.take_transfer(to).filter(|transfer| transfer.last.index >= next);
+        let log = &self.durable.log;
+        let transfer = begun.unwrap_or_else(|| {
+            let last = Position { index: log.base, term: log.term(log.base).unwrap_or(0) };
+            Transfer { to, last, store: Rc::clone(&self.durable.snapshot), offset: 0 }
+        });
+        self.send_next(cx, transfer);
+    }
+
+    fn take_transfer(&mut self, to: ProcessId) -> Option<Transfer> {
+        let place = self.outgoing.iter().position(|transfer| transfer.to == to)?;
+        Some(self.outgoing.swap_remove(place))
+    }
+
+    fn send_next(&mut self, cx: &mut Cx<'_, Raft>, transfer: Transfer) {
+        let Transfer { to, last, offset, .. } = transfer;
+        let (data, done) = transfer.store.chunk(offset, cx.config().batch);
+        let mut replaced = self.durable.log.clone();
+        replaced.base = last.index;
+        replaced.truncate_from(last.index + 1);
+        let chunk = Rc::new(Chunk { last, offset, data, done, replaced: Aside(replaced) });
+        cx.send(to, Message::InstallSnapshot { term: self.term(), chunk });
+        self.outgoing.push(transfer);
+    }
+
+    /// `InstallSnapshot`, receiver.
+    pub(super) fn on_install_snapshot(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32, chunk: Rc<Chunk>) {
+        let (index, mut wanted) = (chunk.last.index, Some(0));
+        if term == self.term() {
+            self.recognise(cx, from, term);
+            wanted = self.receive(cx, chunk);
+        }
+        cx.send(from, Message::Installed { term: self.term(), index, wanted });
+    }
+
+    /// Steps 2 to 8; the offset that is needed next. All snapshots up to one index are the same, whoever sends them.
+    fn receive(&mut self, cx: &mut Cx<'_, Raft>, chunk: Rc<Chunk>) -> Option<u32> {
+        let Position { index, term } = chunk.last;
+        if index <= self.durable.log.base {
+            return None;
+        }
+        let (_, mut store) = self.incoming.take().filter(|(last, _)| *last == index).unwrap_or_default();
+        let fits = store.keys() == chunk.offset;
+        if fits {
+            store.extend(&chunk.data);
+        }
+        if !(fits && chunk.done) {
+            if fits {
+                cx.note("raft.snapshot.part", &[]);
+            }
+            return Some(self.incoming.insert((index, store)).1.keys());
+        }
+        let retains = self.durable.log.term(index) == Some(term);
+        if !retains || self.applied < index {
+            (self.store, self.commit, self.applied) = (store.clone(), index, index);
+        }
+        self.write_log(cx, Write::Snapshot(index, Rc::new(store), (!retains).then_some(chunk)));
+        cx.mark(MarkKind::Milestone, "raft.snapshot.installed", &[("index", number(index))]);
+        None
+    }
+
+    /// `InstallSnapshot`, leader: the next chunk, or the entries after the snapshot.
+    pub(super) fn on_installed(
+        &mut self,
+        cx: &mut Cx<'_, Raft>,
+        from: ProcessId,
+        term: u32,
+        index: u32,
+        wanted: Option<u32>,
+    ) {
+        let Some(offset) = wanted else {
+            return self.on_appended(cx, from, term, Outcome::Accepted { matched: index });
+        };
+        let is_news =
+            |transfer: &Transfer| (transfer.to, transfer.last.index) == (from, index) && transfer.offset != offset;
+        if term == self.term()
+            && self.outgoing.iter().any(is_news)
+            && let Some(transfer) = self.take_transfer(from)
+        {
+            self.send_next(cx, Transfer { offset, ..transfer });
+        }
+    }
+}

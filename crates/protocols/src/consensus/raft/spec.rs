@@ -1,0 +1,101 @@
+//! What the registry knows of Raft: parsers, metrics.
+
+use super::mutants::Mutant;
+use super::node::Node;
+use super::{Config, Directive, Raft, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, process_name};
+use crate::blocks::replicated_log;
+use crate::blocks::replicated_log::{ReplicatedLog, leader, log_text, parse_log};
+use consistory_kernel::{ProcessId, Setup, World};
+
+impl Spec for Raft {
+    folder!("raft");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const DIRECTIVES: &'static [&'static str] = &["log", "term"];
+    const NODES_MAX: u16 = 9;
+    const METRICS: &'static [Metric] = &[
+        Metric { name: "time_to_leader_ms" },
+        Metric { name: "elections" },
+        Metric { name: "split_votes" },
+        Metric { name: "commit_latency_ms" },
+    ];
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(5, Config::paper())
+    }
+
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        replicated_log::condition(world, words)
+    }
+
+    fn parse_directive(keyword: &str, arguments: &[&str], names: Names) -> Option<Directive> {
+        match (keyword, arguments) {
+            ("log", terms) => parse_log(terms).map(Directive::Log),
+            ("term", [term]) => Some(Directive::Term(term.parse().ok()?, None)),
+            ("term", [term, "vote", node]) => Some(Directive::Term(term.parse().ok()?, Some(names.parse(0, node)?))),
+            _ => None,
+        }
+    }
+
+    fn directive_text(directive: &Directive) -> (&'static str, String) {
+        match directive {
+            Directive::Log(terms) => ("log", log_text(terms)),
+            Directive::Term(term, None) => ("term", term.to_string()),
+            Directive::Term(term, Some(vote)) => {
+                ("term", format!("{term} vote {}", process_name(Self::NODES_MAX, *vote)))
+            }
+        }
+    }
+
+    fn eventually(world: &World<Self>, property: usize) -> bool {
+        property == usize::from(properties::PROGRESS) && makes_progress(world)
+    }
+
+    fn dispensable(world: &World<Self>) -> Vec<ProcessId> {
+        replicated_log::dispensable(world)
+    }
+
+    fn lost_writes(world: &World<Self>) -> Option<u64> {
+        Some(world.monitor().writes.lost())
+    }
+
+    fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
+        let monitor = world.monitor();
+        match metric {
+            0 => leader(world).and_then(|(id, _)| monitor.won_at.get(&id)).copied().into_iter().collect(),
+            1 => vec![monitor.elections],
+            2 => vec![monitor.split_votes],
+            _ => monitor.commit_latencies.iter().copied().collect(),
+        }
+    }
+}
+
+impl ReplicatedLog for Raft {
+    fn is_leader(node: &Node) -> bool {
+        node.is_leader()
+    }
+
+    fn epoch(node: &Node) -> (u32, ProcessId) {
+        // Nobody owns a term.
+        (node.term(), ProcessId(0))
+    }
+
+    fn committed(node: &Node) -> u32 {
+        node.commit
+    }
+
+    fn digest(node: &Node) -> (u32, u64) {
+        let log = &node.durable.log;
+        (log.last_index(), log.chain(log.last_index()))
+    }
+}
+
+/// One leader, known to a majority, whose commit index has reached the end of its log.
+fn makes_progress(world: &World<Raft>) -> bool {
+    let Some((leader, node)) = leader(world) else { return false };
+    let seen = world.observation(ProcessId(0));
+    let followers = seen.up().filter(|(_, other)| other.leader == Some(leader) && other.term() == node.term());
+    followers.count() > usize::from(world.node_count() / 2) && node.commit == node.durable.log.last_index()
+}

@@ -1,0 +1,34 @@
+//! What the answers look at, and how they put it: servers, leaders, obstacles, numbers.
+
+use crate::blocks::replicated_log::Majorities;
+use crate::blocks::why::{about, armed, number};
+use crate::consensus::raft::log::{Log, Position};
+use crate::consensus::raft::mutants::Mutant;
+use crate::consensus::raft::node::Node;
+use crate::consensus::raft::{Raft, Timer};
+use consistory_kernel::{ArmedTimer, ProcessId, World};
+use consistory_scene::Text;
+
+/// The log of a server; of one that is down, what its disk has.
+pub(super) fn log_of(world: &World<Raft>, id: ProcessId) -> Option<&Log> {
+    world.node(id).map(|node| &node.durable.log).or_else(|| world.disk(id).map(|disk| &disk.log))
+}
+
+/// The election timeout that is still to come.
+pub(super) fn timeout(world: &World<Raft>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
+    armed(world, id, Timer::Election)
+}
+
+pub(super) fn at_position(key: &'static str, id: ProcessId, last: Position) -> Text {
+    about(key, id).with("index", number(last.index)).with("log_term", number(last.term))
+}
+
+pub(super) fn commit_index(id: ProcessId, node: &Node) -> Text {
+    about("raft.why.commit_index", id).with("commit", number(node.commit))
+}
+
+impl Majorities for Raft {
+    const SMALL_QUORUM: Mutant = Mutant::SmallQuorum;
+    const ELECTION: Timer = Timer::Election;
+    const LEADERLESS: [&'static str; 2] = ["raft.why.no_leader", "raft.why.next_timeout"];
+}

@@ -1,0 +1,124 @@
+//! Requests: writes go through the log, once each (§6.3); reads may pass it by, with a read index (§6.4) or a lease (§6.4.1).
+
+use super::disk::Content;
+use super::node::{Node, Role};
+use super::properties::Deed;
+use super::{Config, Mutant, RaftProduction, Reads};
+use crate::blocks::kv::Op;
+use crate::consensus::raft::election::number;
+use crate::consensus::raft::log::Command;
+use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request, Time};
+
+/// A read that waits until a quorum has answered a round of heartbeats.
+#[derive(Clone, Copy, Debug, Hash)]
+pub(super) struct Read {
+    pub(super) client: ProcessId,
+    pub(super) serial: u32,
+    pub(super) round: u32,
+    op: Op,
+}
+
+impl Node {
+    pub(super) fn on_request(&mut self, cx: &mut Cx<'_, RaftProduction>, request: &Request<RaftProduction>) {
+        let Request { client, serial, op } = *request;
+        let Some(office) = self.office() else { return self.redirect(cx, client, serial) };
+        if matches!(op, Op::Read(_)) && cx.config().reads != Reads::Log {
+            return self.on_read(cx, Read { client, serial, round: office.round + 1, op });
+        }
+        if let Some(successor) = office.successor {
+            cx.note("raft-production.sends_on", &[("client", Fact::Process(client)), ("to", Fact::Process(successor))]);
+            return cx.reply(client, serial, Answer::Redirect(Some(successor)));
+        }
+        match self.store.session(client) {
+            Some((last, reply)) if *last == serial => cx.reply(client, serial, Answer::Done(reply.clone())),
+            Some((last, _)) if *last > serial => {}
+            _ if self.open_request(client, serial).is_some() => {}
+            _ => self.append_as_leader(cx, Content::Command(Command::Client { client, serial, op })),
+        }
+    }
+
+    /// No leader will ever call on a server outside the cluster, and one that stands may be outside without knowing: these name
+    /// the voters that they know, in turn.
+    fn redirect(&mut self, cx: &mut Cx<'_, RaftProduction>, client: ProcessId, serial: u32) {
+        let (voters, asker) = (self.members().voting(), ("client", Fact::Process(client)));
+        let expects_leader = self.leader.is_some() || matches!(self.role, Role::Follower) && voters.contains(cx.me());
+        let others = || voters.without(cx.me()).nodes();
+        let next = others().find(|id| *id > self.referred).or_else(|| others().next()).filter(|_| !expects_leader);
+        if let Some(to) = next {
+            self.referred = to;
+            cx.note("raft-production.refers", &[asker, ("to", Fact::Process(to))]);
+        } else {
+            cx.note(
+                "raft.redirected",
+                &[asker, ("leader", self.leader.map_or(Fact::Word("raft.nobody"), Fact::Process))],
+            );
+        }
+        cx.reply(client, serial, Answer::Redirect(next.or(self.leader)));
+    }
+
+    fn on_read(&mut self, cx: &mut Cx<'_, RaftProduction>, read: Read) {
+        let (is_leased, client) = (self.holds_lease(cx.config(), cx.now()), read.client);
+        let Role::Leader(office) = &mut self.role else { return };
+        if office.reads.iter().any(|known| known.client == client && known.serial >= read.serial) {
+            return;
+        }
+        office.reads.retain(|known| known.client != client);
+        self.deeds.0.push(Deed::IsAsked(client));
+        if is_leased {
+            self.deeds.0.push(Deed::ReadsLeased(client));
+            return self.answer_read(cx, read, "raft-production.read.leased");
+        }
+        office.reads.push(read);
+        if !cx.is_off(Mutant::SkipReadRound) {
+            office.round = read.round;
+            cx.note("raft-production.read.round", &[("client", Fact::Process(client)), ("round", number(read.round))]);
+            self.broadcast(cx);
+        }
+        self.serve_reads(cx);
+    }
+
+    /// Answers the reads that are confirmed. The state machine is at the commit index, and so at their read index or past it.
+    pub(super) fn serve_reads(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+        if !self.is_established() && !cx.is_off(Mutant::ReadBeforeCommit) {
+            return;
+        }
+        let members = self.members();
+        while let Role::Leader(office) = &mut self.role
+            && let Some(&read) = office.reads.first()
+            && (members.is_quorum(office.those(&|about| about.beat.round >= read.round))
+                || cx.is_off(Mutant::SkipReadRound))
+        {
+            office.reads.remove(0);
+            self.deeds.0.push(Deed::Reads(read.client));
+            self.answer_read(cx, read, "raft-production.read.served");
+        }
+    }
+
+    fn answer_read(&mut self, cx: &mut Cx<'_, RaftProduction>, read: Read, note: &'static str) {
+        cx.note(note, &[("client", Fact::Process(read.client)), ("index", number(self.commit))]);
+        cx.reply(read.client, read.serial, Answer::Done(self.store.execute(read.op)));
+    }
+
+    /// Whether it may answer reads by itself when its clock shows that.
+    pub(super) fn holds_lease(&self, config: &Config, clock: Time) -> bool {
+        let Some(office) = self.office().filter(|office| config.reads == Reads::Lease && !office.waived) else {
+            return false;
+        };
+        self.is_established() && self.members().is_quorum(office.those(&|about| about.beat.until > clock))
+    }
+
+    /// The uncommitted entry that holds a client's request.
+    pub(super) fn open_request(&self, client: ProcessId, serial: u32) -> Option<u32> {
+        let log = &self.durable.log;
+        (self.commit + 1..=log.last_index()).find(|index| {
+            let Some(Content::Command(command)) = log.entry(*index).map(|entry| entry.command) else { return false };
+            matches!(command, Command::Client { client: whose, serial: which, .. } if (whose, which) == (client, serial))
+        })
+    }
+}
+
+/// The end of a lease that is asked for now. A tenth is left for clocks that run up to 5 % fast or slow.
+pub(super) fn lease_end(cx: &Cx<'_, RaftProduction>) -> Time {
+    let Config { reads, lease, .. } = *cx.config();
+    if reads == Reads::Lease { cx.now() + lease - lease / 10 } else { 0 }
+}

@@ -1,0 +1,61 @@
+//! What a server keeps through a crash.
+
+use super::members::Members;
+use crate::consensus::raft::log;
+use crate::consensus::raft::log::{Entry, Log};
+use consistory_kernel::{Never, ProcessId, Storage};
+use std::rc::Rc;
+
+/// What an entry holds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Content {
+    /// Something for the state machine.
+    Command(log::Command),
+    /// A configuration. It is in force wherever it is the last of the log, committed or not (§4.1).
+    Members(Members),
+}
+
+/// Persistent state.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Durable {
+    /// `currentTerm`.
+    pub term: u32,
+    /// `votedFor`.
+    pub vote: Option<ProcessId>,
+    /// `log[]`.
+    pub log: Log<Content>,
+    /// The configurations of the log, with their indices.
+    pub(super) changes: Vec<(u32, Members)>,
+}
+
+/// A forced write.
+#[derive(Clone, Debug, Hash)]
+pub enum Write {
+    /// A term, with the vote in it.
+    Term(u32, Option<ProcessId>),
+    /// One more entry.
+    Append(Rc<Entry<Content>>),
+    /// The entries from that index on are gone.
+    Truncate(u32),
+}
+
+impl Storage for Durable {
+    type Write = Write;
+    type Directive = Never;
+
+    fn write(&mut self, write: &Write) {
+        match *write {
+            Write::Term(term, vote) => (self.term, self.vote) = (term, vote),
+            Write::Append(ref entry) => {
+                self.log.append(Rc::clone(entry));
+                if let Content::Members(members) = entry.command {
+                    self.changes.push((self.log.last_index(), members));
+                }
+            }
+            Write::Truncate(from) => {
+                self.log.truncate_from(from);
+                self.changes.retain(|(index, _)| *index < from);
+            }
+        }
+    }
+}

@@ -1,0 +1,189 @@
+//! Elections (§3.4), with Pre-Vote (§9.6), loyalty to a leader that is heard (§4.2.3) and the check of the quorum (§6.2).
+
+use super::disk::Content;
+use super::message::{Beat, Campaign, Message};
+use super::node::{Node, Office, Progress, Role};
+use super::properties::Deed;
+use super::{Config, Mutant, RaftProduction, Reads, Timer};
+use crate::consensus::raft::election::{comparison, number};
+use crate::consensus::raft::log::{Command, Position};
+use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Time};
+
+impl Node {
+    pub(super) fn on_timeout(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+        if self.has_granted_lease(cx.config()) {
+            cx.note("raft-production.bound", &[]);
+            Self::reset_election_timer(cx);
+        } else if self.may_stand(cx.me()) {
+            self.stand(cx, if cx.config().pre_vote { Campaign::Trial } else { Campaign::Election });
+        } else {
+            self.leader = None;
+            Self::reset_election_timer(cx);
+        }
+    }
+
+    pub(super) fn stand(&mut self, cx: &mut Cx<'_, RaftProduction>, campaign: Campaign) {
+        let (me, term) = (cx.me(), self.term() + 1);
+        self.become_follower(cx);
+        let facts = [("term", number(term))];
+        match campaign {
+            Campaign::Trial => cx.note("raft-production.trial", &facts),
+            Campaign::Election => cx.mark(MarkKind::Milestone, "raft.election", &facts),
+            Campaign::Succession => cx.mark(MarkKind::Milestone, "raft-production.succeeds", &facts),
+        }
+        if campaign != Campaign::Trial {
+            self.set_term(cx, term, Some(me));
+        }
+        self.role = Role::Candidate { campaign, votes: NodeSet::of(me), refused: NodeSet::EMPTY };
+        Self::reset_election_timer(cx);
+        let last = self.durable.log.last();
+        let request =
+            if self.is_trying() { Message::PreVote(term, last) } else { Message::RequestVote(term, last, campaign) };
+        for voter in self.members().voting().without(me).nodes() {
+            cx.send(voter, request.clone());
+        }
+        self.tally(cx, me, true);
+    }
+
+    /// A pre-vote binds nobody: nothing is written, and no timer restarts.
+    pub(super) fn on_pre_vote(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, term: u32, last: Position) {
+        let granted = self.considers(cx, from, term, last);
+        if granted {
+            self.deeds.0.push(Deed::Backs(from, term));
+            cx.note("raft-production.would_vote", &[("candidate", Fact::Process(from)), ("term", number(term))]);
+        }
+        cx.send(from, Message::PreVoted(if granted { term } else { self.term() }, granted));
+    }
+
+    /// Whoever is asked answers, whatever its own configuration says: the candidate's may be newer (§4.1).
+    pub(super) fn on_request_vote(
+        &mut self,
+        cx: &mut Cx<'_, RaftProduction>,
+        from: ProcessId,
+        term: u32,
+        last: Position,
+    ) {
+        let granted = self.considers(cx, from, term, last);
+        if granted {
+            if self.durable.vote.is_none() {
+                self.set_term(cx, term, Some(from));
+            }
+            Self::reset_election_timer(cx);
+            cx.note("raft.vote.granted", &comparison(from, term, last, self.durable.log.last()));
+        }
+        cx.send(from, Message::Vote(self.term(), granted));
+    }
+
+    /// Whether a candidate can have its vote in a term, with the reason noted if not.
+    fn considers(&self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, term: u32, last: Position) -> bool {
+        let mine = self.durable.log.last();
+        let facts @ [candidate, asked, ..] = comparison(from, term, last, mine);
+        let is_rival = |other: &ProcessId| *other != from && term == self.term();
+        if term < self.term() {
+            cx.note("raft.vote.denied.term", &[candidate, asked, ("current", number(self.term()))]);
+        } else if let Some(other) = self.durable.vote.filter(is_rival) {
+            cx.note("raft.vote.denied.voted", &[candidate, asked, ("vote", Fact::Process(other))]);
+        } else if is_behind(last, mine) {
+            cx.note("raft.vote.denied.log", &facts);
+        } else if self.leader.as_ref().is_some_and(is_rival) {
+            cx.note("raft-production.has_leader", &[candidate, asked]);
+        } else {
+            return true;
+        }
+        false
+    }
+
+    /// Counts an answer to the present campaign.
+    pub(super) fn tally(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, granted: bool) {
+        let members = self.members();
+        let Role::Candidate { campaign, votes, refused } = &mut self.role else { return };
+        if granted {
+            votes.insert(from);
+        } else {
+            refused.insert(from);
+        }
+        if members.is_quorum(*votes) {
+            if *campaign == Campaign::Trial {
+                self.stand(cx, Campaign::Election);
+            } else {
+                self.become_leader(cx);
+            }
+        } else if !members.is_quorum(NodeSet::ALL - *refused) {
+            cx.note("raft-production.lost", &[]);
+            self.become_follower(cx);
+        }
+    }
+
+    fn become_leader(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+        for timer in [Timer::Election, Timer::Loyalty] {
+            cx.cancel_timer(timer);
+        }
+        let next = self.durable.log.last_index() + 1;
+        let mut progress = vec![Progress { next, ..Progress::default() }; usize::from(cx.nodes())];
+        // It backs itself for as long as it leads.
+        progress[cx.me().index()].beat = Beat { round: u32::MAX, until: Time::MAX };
+        self.role = Role::Leader(Office { progress, recent: next, ..Office::default() });
+        (self.leader, self.loyal) = (Some(cx.me()), false);
+        self.deeds.0.push(Deed::Wins);
+        cx.mark(MarkKind::Leader, "raft.leader", &[("term", number(self.term()))]);
+        cx.wake_in(Timer::Heartbeat, cx.config().heartbeat);
+        cx.wake_in(Timer::Check, cx.config().election_timeout.1);
+        self.append_as_leader(cx, Content::Command(Command::NoOp));
+    }
+
+    /// A leader that has heard no quorum for an election timeout steps down.
+    pub(super) fn check_quorum(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+        let members = self.members();
+        let Role::Leader(office) = &mut self.role else { return };
+        if cx.config().check_quorum && !members.is_quorum(office.heard.with(cx.me())) {
+            cx.mark(MarkKind::Milestone, "raft-production.out_of_touch", &[]);
+            return self.become_follower(cx);
+        }
+        if !cx.is_off(Mutant::CountOldContact) {
+            office.heard = NodeSet::EMPTY;
+        }
+        office.recent = self.durable.log.last_index();
+        self.deeds.0.push(Deed::Stays);
+        cx.wake_in(Timer::Check, cx.config().election_timeout.1);
+    }
+
+    /// It backs nobody else for the least election timeout, and for as long as a lease lasts.
+    pub(super) fn pledge(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+        let lease = if cx.config().reads == Reads::Lease { cx.config().lease } else { 0 };
+        self.loyal = true;
+        cx.wake_in(Timer::Loyalty, cx.config().election_timeout.0.max(lease));
+    }
+
+    /// The operator knows the leader to be dead, so that nobody need wait for it. A lease cannot be taken back.
+    pub(super) fn forget_leader(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+        if self.has_granted_lease(cx.config()) {
+            cx.note("raft-production.bound", &[]);
+        } else if self.office().is_none() && self.leader.take().is_some() {
+            cx.note("raft-production.forgets", &[]);
+        }
+    }
+
+    pub(super) fn disregards_candidates(&self, config: &Config) -> bool {
+        let knows_leader = self.office().is_some() || self.loyal && self.leader.is_some();
+        config.sticky && knows_leader || self.has_granted_lease(config)
+    }
+
+    fn has_granted_lease(&self, config: &Config) -> bool {
+        self.loyal && config.reads == Reads::Lease
+    }
+
+    /// Until its removal is committed, a voter may be the only one that can win (§4.2.2).
+    pub(super) fn may_stand(&self, me: ProcessId) -> bool {
+        (self.members().voting() | self.former().voting()).contains(me)
+    }
+
+    /// Whether it asks for pre-votes.
+    pub fn is_trying(&self) -> bool {
+        matches!(self.role, Role::Candidate { campaign: Campaign::Trial, .. })
+    }
+}
+
+/// Whether a log that ends there is less up to date than another (§3.6.1).
+pub(super) fn is_behind(last: Position, other: Position) -> bool {
+    (last.term, last.index) < (other.term, other.index)
+}

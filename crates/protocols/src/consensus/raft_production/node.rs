@@ -1,0 +1,249 @@
+//! A server's state, and the dispatch of events.
+
+use super::clients::Read;
+use super::disk::{Durable, Write};
+use super::members::Members;
+use super::message::{Beat, Campaign, Change, Message, Order};
+use super::properties::Deed;
+use super::{Mutant, RaftProduction, Reads, Timer};
+use crate::blocks::applied_log::Aside;
+use crate::blocks::kv::Store;
+use crate::consensus::raft::election::number;
+use consistory_kernel::{Answer, Cx, Event, Fact, MarkKind, NodeSet, ProcessId, Time};
+
+/// A running server.
+#[derive(Clone, Debug, Hash)]
+pub struct Node {
+    /// Its copy of the persistent state.
+    pub durable: Durable,
+    /// `commitIndex`, and `lastApplied` too: what is committed is applied in the same step.
+    pub commit: u32,
+    /// What it is in its term.
+    pub role: Role,
+    /// The leader that it knows.
+    pub leader: Option<ProcessId>,
+    pub(super) store: Store,
+    /// The configuration before the first of the log.
+    first: Members,
+    /// Whether it has heard a leader so lately that it backs nobody else.
+    pub(super) loyal: bool,
+    /// The operator's last change. A leader keeps it until it is made; others until they hear a leader, which was told too.
+    pub(super) wanted: Option<Change>,
+    /// The voter that it last sent a client to, for want of a leader.
+    pub(super) referred: ProcessId,
+    /// What its clock showed in the last step.
+    pub(super) clock: Aside<Time>,
+    /// What it did in that step, for the properties.
+    pub(super) deeds: Aside<Vec<Deed>>,
+}
+
+/// What a server is in its term.
+#[derive(Clone, Debug, Hash)]
+pub enum Role {
+    /// Answers candidates and leaders. Learners and servers outside the cluster do too.
+    Follower,
+    /// Asks for votes or pre-votes.
+    Candidate {
+        /// For what.
+        campaign: Campaign,
+        /// Who said yes.
+        votes: NodeSet,
+        /// Who said no.
+        refused: NodeSet,
+    },
+    /// Serves the clients.
+    Leader(Office),
+}
+
+/// What only a leader knows.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Office {
+    /// By server, itself included.
+    pub progress: Vec<Progress>,
+    /// Who has answered since the last check.
+    pub(super) heard: NodeSet,
+    /// The latest round for reads.
+    pub(super) round: u32,
+    pub(super) reads: Vec<Read>,
+    /// To whom it is handing over.
+    pub(super) successor: Option<ProcessId>,
+    /// Whether it has given up leases for this term: a `TimeoutNow` may arrive however late.
+    pub(super) waived: bool,
+    /// A learner with this entry has caught up: it was the last one less than an election timeout ago.
+    pub(super) recent: u32,
+}
+
+/// What a leader knows of a server.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+pub struct Progress {
+    /// `matchIndex`.
+    pub matched: u32,
+    pub(super) next: u32,
+    pub(super) flow: Flow,
+    /// The commit index that it was sent last.
+    pub(super) told: u32,
+    /// The latest that it has answered.
+    pub(super) beat: Beat,
+}
+
+/// How entries go to a server.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) enum Flow {
+    /// Where the logs match is unknown: one message may try.
+    #[default]
+    Probe,
+    /// That one is unanswered.
+    Wait,
+    /// They match, and entries go without waiting for answers.
+    Stream,
+}
+
+impl Office {
+    /// The servers of which something is known.
+    pub(super) fn those(&self, so: &dyn Fn(&Progress) -> bool) -> NodeSet {
+        (0..).zip(&self.progress).filter(|(_, about)| so(about)).map(|(id, _)| ProcessId(id)).collect()
+    }
+}
+
+impl Node {
+    pub(super) fn start(cx: &mut Cx<'_, RaftProduction>, durable: &Durable) -> Self {
+        cx.epoch(u64::from(durable.term));
+        let mut node = Self {
+            durable: durable.clone(),
+            commit: 0,
+            role: Role::Follower,
+            leader: None,
+            store: Store::default(),
+            first: Members::first(cx.nodes(), cx.config()),
+            loyal: false,
+            wanted: None,
+            referred: cx.me(),
+            clock: Aside(cx.now()),
+            deeds: Aside::default(),
+        };
+        // It may have granted a lease just before it crashed.
+        if cx.config().reads == Reads::Lease && durable.term > 0 {
+            node.pledge(cx);
+        }
+        Self::reset_election_timer(cx);
+        node
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, RaftProduction>, event: Event<RaftProduction>) {
+        self.deeds.0.clear();
+        self.clock = Aside(cx.now());
+        match event {
+            Event::Client(request) => return self.on_request(cx, &request),
+            Event::Message { from, message } => self.on_message(cx, from, message),
+            Event::Timer(Timer::Election) => self.on_timeout(cx),
+            Event::Timer(Timer::Heartbeat) => self.on_heartbeat(cx),
+            Event::Timer(Timer::Loyalty) => self.loyal = false,
+            Event::Timer(Timer::Check) => self.check_quorum(cx),
+            Event::Timer(Timer::Transfer) => self.abandon_transfer(cx),
+        }
+        self.serve_reads(cx);
+        self.pursue_change(cx);
+    }
+
+    fn on_message(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, message: Message) {
+        let term = message.term();
+        if term > self.term() {
+            let is_challenge = matches!(message, Message::PreVote(..) | Message::RequestVote(_, _, Campaign::Election));
+            if is_challenge && self.disregards_candidates(cx.config()) {
+                return cx.note("raft-production.disregards", &[("candidate", Fact::Process(from))]);
+            }
+            let is_future = matches!(message, Message::PreVoted(_, true))
+                || matches!(message, Message::PreVote(..)) && !cx.is_off(Mutant::AdoptPreVoteTerm);
+            if !is_future {
+                if self.office().is_some() {
+                    cx.mark(
+                        MarkKind::Milestone,
+                        "raft.stepped_down",
+                        &[("term", number(term)), ("because", Fact::Process(from))],
+                    );
+                }
+                self.become_follower(cx);
+                self.set_term(cx, term, None);
+            }
+        }
+        match message {
+            Message::PreVote(_, last) => self.on_pre_vote(cx, from, term, last),
+            Message::RequestVote(_, last, _) => self.on_request_vote(cx, from, term, last),
+            Message::PreVoted(_, granted) if self.is_trying() && (!granted || term == self.term() + 1) => {
+                self.tally(cx, from, granted);
+            }
+            Message::Vote(_, granted) if !self.is_trying() && term == self.term() => self.tally(cx, from, granted),
+            Message::AppendEntries(_, append) => self.on_append_entries(cx, from, term, &append),
+            Message::Appended(_, outcome, beat) if term == self.term() => self.on_appended(cx, from, outcome, beat),
+            Message::TimeoutNow(_) if term == self.term() && self.may_stand(cx.me()) => {
+                self.stand(cx, Campaign::Succession);
+            }
+            Message::Order(Order::Transfer(to)) => self.begin_transfer(cx, to),
+            Message::Order(Order::Change(change)) => self.on_change(cx, change),
+            Message::Order(Order::Forget) => self.forget_leader(cx),
+            Message::PreVoted(..) | Message::Vote(..) | Message::Appended(..) | Message::TimeoutNow(_) => {}
+        }
+    }
+
+    /// Ends a candidacy or an office; it then knows no leader.
+    pub(super) fn become_follower(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+        self.leader = None;
+        match core::mem::replace(&mut self.role, Role::Follower) {
+            Role::Follower | Role::Candidate { .. } => {}
+            Role::Leader(office) => {
+                for timer in [Timer::Heartbeat, Timer::Check, Timer::Transfer] {
+                    cx.cancel_timer(timer);
+                }
+                for read in office.reads {
+                    cx.reply(read.client, read.serial, Answer::Redirect(None));
+                }
+                Self::reset_election_timer(cx);
+            }
+        }
+    }
+
+    pub(super) fn set_term(&mut self, cx: &mut Cx<'_, RaftProduction>, term: u32, vote: Option<ProcessId>) {
+        cx.store(&mut self.durable, Write::Term(term, vote));
+        cx.epoch(u64::from(term));
+    }
+
+    pub(super) fn reset_election_timer(cx: &mut Cx<'_, RaftProduction>) {
+        let (low, high) = cx.config().election_timeout;
+        cx.set_timer(Timer::Election, low..=high);
+    }
+
+    /// Its current term.
+    pub fn term(&self) -> u32 {
+        self.durable.term
+    }
+
+    /// What it knows as the leader, if it is one.
+    pub fn office(&self) -> Option<&Office> {
+        if let Role::Leader(office) = &self.role { Some(office) } else { None }
+    }
+
+    /// The configuration that it goes by.
+    pub fn members(&self) -> Members {
+        self.members_at(u32::MAX)
+    }
+
+    /// The last configuration up to an index of its log.
+    pub fn members_at(&self, index: u32) -> Members {
+        self.durable.changes.iter().rfind(|(at, _)| *at <= index).map_or(self.first, |(_, members)| *members)
+    }
+
+    /// The index of its configuration, unless it knows that to be committed.
+    pub(super) fn open_change(&self) -> Option<u32> {
+        self.durable.changes.last().map(|(index, _)| *index).filter(|index| *index > self.commit)
+    }
+
+    /// The configuration that it would fall back to if it lost an uncommitted one; else its own.
+    pub(super) fn former(&self) -> Members {
+        self.members_at(self.open_change().map_or(u32::MAX, |index| index - 1))
+    }
+
+    /// Whether an entry of its term is committed.
+    pub(super) fn is_established(&self) -> bool {
+        self.durable.log.term(self.commit) == Some(self.term())
+    }
+}

@@ -1,0 +1,248 @@
+//! What each extension promises, and those of Raft's own properties that extensions endanger, judged after every step.
+
+use super::RaftProduction;
+use super::election::is_behind;
+use super::members::Members;
+use super::node::Node;
+use crate::api::metadata::properties;
+use crate::api::spec::Property;
+use crate::blocks::acknowledged_writes::Acknowledged;
+use crate::blocks::applied_log::{Applied, Aside};
+use crate::consensus::raft::log::Position;
+use crate::consensus::raft::properties as plain;
+use consistory_kernel::{Map, NodeSet, Observation, Observer, ProcessId, Ruling, Time};
+use consistory_scene::Harm;
+
+/// A property of plain Raft, with its place in the dissertation.
+const fn inherited(number: u8, source: &'static str) -> Property {
+    Property { source, part: None, ..plain::ROWS[number as usize] }
+}
+
+properties! { "raft-production.property." {
+    /// A term has one leader at most.
+    ELECTION_SAFETY = (inherited(plain::ELECTION_SAFETY, "§3.4"));
+    /// What a leader has committed, every later one has.
+    LEADER_COMPLETENESS = (inherited(plain::LEADER_COMPLETENESS, "§3.6"));
+    /// No two servers apply different entries at one index.
+    STATE_MACHINE_SAFETY = (inherited(plain::STATE_MACHINE_SAFETY, "§3.6.3"));
+    /// With Pre-Vote, a term is begun only by a server that a quorum would vote for, or that the leader has named.
+    BACKED_TERMS = always "backed-terms" from "§9.6";
+    /// A leader that checks its quorum stays only if one has answered since the last check.
+    LEADER_IN_TOUCH = always "leader-in-touch" from "§6.2";
+    /// A read reflects every write acknowledged before it arrived; under a lease, as long as clocks keep their bound.
+    FRESH_READS = always "fresh-reads" from "§6.4";
+    /// Nobody holds a lease once a later leader is elected, as long as clocks keep their bound.
+    EXCLUSIVE_LEASE = always "exclusive-lease" from "§6.4.1";
+    /// Who is told to take over has the leader's whole log.
+    SUCCESSOR_READY = always "successor-ready" from "§3.10";
+    /// A server that lacks a committed entry has no quorum, in its own configuration, whose logs would let it win.
+    QUORUMS_OVERLAP = always "quorums-overlap" from "§4.1";
+    /// A read is answered after a round of heartbeats.
+    INDEX_READ = sometimes "index-read" from "§6.4";
+    /// A read is answered under a lease.
+    LEASE_READ = sometimes "lease-read" from "§6.4.1";
+    /// A read misses an acknowledged write, whatever the clocks did.
+    STALE_READ = sometimes "stale-read" from "§6.4.1", harmful(Harm::Damage);
+    /// The successor that a leader named wins the next term.
+    TRANSFERRED = sometimes "transferred" from "§3.10";
+    /// A learner becomes a voter.
+    PROMOTED = sometimes "promoted" from "§4.2.1";
+    /// One leader, known to a quorum, has committed its whole log.
+    PROGRESS = (inherited(plain::PROGRESS, "§3.9"));
+} }
+
+/// What a server did in a step, as far as its state afterwards does not tell.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Deed {
+    /// It grants a pre-vote for a term.
+    Backs(ProcessId, u32),
+    Wins,
+    Hears(ProcessId),
+    /// It leads on after a check of its quorum.
+    Stays,
+    HandsOver(ProcessId),
+    Commits(u32),
+    /// It answers the write at an index.
+    Acknowledges(u32),
+    /// A client's read arrives.
+    IsAsked(ProcessId),
+    Reads(ProcessId),
+    ReadsLeased(ProcessId),
+}
+
+/// What judges the properties along a run.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    seen: Vec<Seen>,
+    /// The highest term that anybody has been in.
+    term: u32,
+    /// The highest term that was won, and when.
+    won: (u32, Aside<Time>),
+    leaders: Map<u32, ProcessId>,
+    /// By term: the last index that its leader committed, and the digest of the log up to there.
+    committed: Map<u32, (u32, u64)>,
+    applied: Applied,
+    /// The highest index of a write that was answered.
+    acknowledged: u32,
+    /// By server and client: what that was when the read arrived.
+    owed: Map<(ProcessId, ProcessId), u32>,
+    /// Whether some clock has been more than 5 % fast or slow between two steps.
+    clocks_drift: bool,
+    pub(super) writes: Acknowledged,
+}
+
+/// A server as it was after its last step, be it up or down now.
+#[derive(Clone, Copy, Debug, Default, Hash)]
+struct Seen {
+    term: u32,
+    last: Position,
+    members: Members,
+    commit: u32,
+    /// The true time, and what its clock showed.
+    times: Aside<(Time, Time)>,
+    /// Who would vote for it in the term that nobody has begun yet.
+    backers: NodeSet,
+    /// The last term that a leader asked it to begin.
+    named_for: u32,
+    heard: NodeSet,
+}
+
+impl Observer<RaftProduction> for Monitor {
+    fn observe(&mut self, world: &Observation<'_, RaftProduction>, ruling: &mut Ruling) {
+        self.seen.resize(world.nodes.len(), Seen::default());
+        let (me, Some(node)) = (world.changed, world.node()) else { return };
+        let (before, log, members) = (self.seen[me.index()], &node.durable.log, node.members());
+        let (time, clock) = before.times.0;
+        let passed = world.made_at.saturating_sub(time);
+        // Clocks round to microseconds.
+        self.clocks_drift |= node.clock.0.abs_diff(clock + passed) > passed / 20 + 2;
+        if node.term() > self.term {
+            let is_backed = before.named_for == node.term() || before.members.is_quorum(before.backers.with(me));
+            if world.config.pre_vote && !is_backed {
+                ruling.violate(BACKED_TERMS, &[me]);
+            }
+            self.term = node.term();
+            for seen in &mut self.seen {
+                seen.backers = NodeSet::EMPTY;
+            }
+        }
+        let seen = &mut self.seen[me.index()];
+        *seen = Seen {
+            term: node.term(),
+            last: log.last(),
+            members,
+            commit: node.commit,
+            times: Aside((world.made_at, node.clock.0)),
+            ..*seen
+        };
+        for deed in &node.deeds.0 {
+            self.on_deed(world, node, before.members, *deed, ruling);
+        }
+        for index in before.commit + 1..=node.commit {
+            if self.applied.apply(me, index, log.chain(index)).from_first.is_some() {
+                ruling.violate(STATE_MACHINE_SAFETY, &[me]);
+            }
+        }
+        if node.office().is_some() && !(before.members.learners & members.voters).is_empty() {
+            ruling.reach(PROMOTED);
+        }
+        let is_superseded = self.won.0 > node.term() && self.won.1.0 <= world.made_at;
+        if is_superseded && !self.clocks_drift && node.holds_lease(world.config, node.clock.0) {
+            ruling.violate(EXCLUSIVE_LEASE, &[me]);
+        }
+    }
+}
+
+impl Monitor {
+    /// Judges a deed of a server that began its step with these members.
+    fn on_deed(
+        &mut self,
+        world: &Observation<'_, RaftProduction>,
+        node: &Node,
+        members: Members,
+        deed: Deed,
+        ruling: &mut Ruling,
+    ) {
+        let (me, log) = (world.changed, &node.durable.log);
+        match deed {
+            Deed::Backs(candidate, term) if term > self.term => self.seen[candidate.index()].backers.insert(me),
+            Deed::Backs(..) => {}
+            Deed::Wins => self.on_leader(world, node, ruling),
+            Deed::Hears(from) => self.seen[me.index()].heard.insert(from),
+            Deed::Stays => {
+                let heard = core::mem::take(&mut self.seen[me.index()].heard);
+                if world.config.check_quorum && !members.is_quorum(heard.with(me)) {
+                    ruling.violate(LEADER_IN_TOUCH, &[me]);
+                }
+            }
+            Deed::HandsOver(to) => {
+                let successor = &mut self.seen[to.index()];
+                successor.named_for = successor.named_for.max(node.term() + 1);
+                if successor.term <= node.term() && successor.last != log.last() {
+                    ruling.violate(SUCCESSOR_READY, &[me.min(to), me.max(to)]);
+                }
+            }
+            Deed::Commits(index) => self.on_commit(world, node, index, ruling),
+            Deed::Acknowledges(index) => {
+                self.acknowledged = self.acknowledged.max(index);
+                self.writes.acknowledge(index, log.chain(index), ruling);
+            }
+            Deed::IsAsked(client) => {
+                self.owed.insert((me, client), self.acknowledged);
+            }
+            Deed::Reads(client) | Deed::ReadsLeased(client) => {
+                let is_leased = matches!(deed, Deed::ReadsLeased(_));
+                ruling.reach(if is_leased { LEASE_READ } else { INDEX_READ });
+                if self.owed.get(&(me, client)).is_some_and(|owed| *owed > node.commit) {
+                    ruling.reach(STALE_READ);
+                    if !(is_leased && self.clocks_drift) {
+                        ruling.violate(FRESH_READS, &[me]);
+                    }
+                }
+            }
+        }
+    }
+
+    fn on_leader(&mut self, world: &Observation<'_, RaftProduction>, node: &Node, ruling: &mut Ruling) {
+        let (me, term, log) = (world.changed, node.term(), &node.durable.log);
+        self.seen[me.index()].heard = NodeSet::EMPTY;
+        if self.seen[me.index()].named_for == term {
+            ruling.reach(TRANSFERRED);
+        }
+        let first = *self.leaders.entry(term).or_insert(me);
+        if first != me {
+            ruling.violate(ELECTION_SAFETY, &[first.min(me), first.max(me)]);
+        }
+        if self.committed.iter().any(|(earlier, (index, chain))| *earlier < term && log.chain(*index) != *chain) {
+            ruling.violate(LEADER_COMPLETENESS, &[me]);
+        }
+        for (id, other) in world.up().filter(|(_, other)| other.term() < term && !self.clocks_drift) {
+            let (time, clock) = self.seen[id.index()].times.0;
+            if other.holds_lease(world.config, clock + (world.time - time)) {
+                ruling.violate(EXCLUSIVE_LEASE, &[id]);
+            }
+        }
+        if term > self.won.0 {
+            self.won = (term, Aside(world.time));
+            self.writes.compare(|index| log.chain(index), ruling);
+        }
+    }
+
+    /// Nobody without the entry leads a later term, or could come to.
+    fn on_commit(&mut self, world: &Observation<'_, RaftProduction>, node: &Node, index: u32, ruling: &mut Ruling) {
+        let (term, chain) = (node.term(), node.durable.log.chain(index));
+        self.committed.insert(term, (index, chain));
+        for (id, other) in world.up() {
+            if other.office().is_some() && other.term() > term && other.durable.log.chain(index) != chain {
+                ruling.violate(LEADER_COMPLETENESS, &[id]);
+            }
+        }
+        let servers = || (0..).map(ProcessId).zip(&self.seen);
+        for (id, rival) in servers().filter(|(_, rival)| is_behind(rival.last, Position { index, term })) {
+            let willing = servers().filter(|(_, voter)| !is_behind(rival.last, voter.last)).map(|(id, _)| id);
+            if rival.members.voting().contains(id) && rival.members.is_quorum(willing.collect()) {
+                ruling.violate(QUORUMS_OVERLAP, &[id.min(world.changed), id.max(world.changed)]);
+            }
+        }
+    }
+}

@@ -1,0 +1,144 @@
+//! What the registry knows of it: defaults, the operator's statements, conditions.
+
+use super::message::{Change, Message, Order};
+use super::node::Node;
+use super::{Changes, Config, Mutant, RaftProduction, Reads, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::blocks::replicated_log;
+use crate::blocks::replicated_log::{ReplicatedLog, leader};
+use crate::blocks::why::{alive, clock};
+use consistory_kernel::{ProcessId, Setup, Whom, World};
+
+impl Spec for RaftProduction {
+    folder!("raft-production");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const NODES_MAX: u16 = 9;
+    const ORDERS: &'static [(&'static str, &'static str)] = &[
+        ("transfer n2", "raft-production.order.transfer"),
+        ("add n4", "raft-production.order.add"),
+        ("learner n4", "raft-production.order.learner"),
+        ("remove n1", "raft-production.order.remove"),
+        ("voters n3 n4 n5", "raft-production.order.voters"),
+        ("finish", "raft-production.order.finish"),
+        ("forget n2", "raft-production.order.forget"),
+    ];
+    const TRIED: &'static [&'static str] = &[
+        "transfer ?",
+        "transfer ?",
+        "add ?",
+        "add ?",
+        "remove ?",
+        "remove ?",
+        "remove ?",
+        "learner ?",
+        "voters ? ?",
+        "voters ? ? ? ? ?",
+        "finish",
+        "forget ?",
+    ];
+
+    fn defaults() -> Setup<Self> {
+        let crate::consensus::raft::Config { election_timeout, heartbeat, batch, .. } =
+            crate::consensus::raft::Config::paper();
+        let config = Config {
+            pre_vote: true,
+            check_quorum: true,
+            sticky: true,
+            reads: Reads::Index,
+            lease: election_timeout.0,
+            transfer: true,
+            catch_up: true,
+            changes: Changes::Single,
+            learners: 0,
+            spares: 0,
+            election_timeout,
+            heartbeat,
+            batch,
+        };
+        calm_setup(5, config)
+    }
+
+    /// The operator does not know who leads, and tells everybody.
+    fn order(words: &[&str], names: Names) -> Option<(Whom, Message)> {
+        let (keyword, servers) = words.split_first()?;
+        let servers: Vec<ProcessId> = servers.iter().map(|name| names.parse(0, name)).collect::<Option<_>>()?;
+        let order = match (*keyword, &servers[..]) {
+            ("forget", &[id]) => return Some((Whom::Node(id), Message::Order(Order::Forget))),
+            ("transfer", &[id]) => Order::Transfer(id),
+            ("add", &[id]) => Order::Change(Change::Add(id)),
+            ("learner", &[id]) => Order::Change(Change::Learner(id)),
+            ("remove", &[id]) => Order::Change(Change::Remove(id)),
+            ("voters", [_, ..]) => Order::Change(Change::Voters(servers.into_iter().collect())),
+            ("finish", []) => Order::Change(Change::Finish),
+            _ => return None,
+        };
+        Some((Whom::All, Message::Order(order)))
+    }
+
+    /// Those of Raft; `leased n1`, `pre-candidate n1`, `entries n1 4`, `members n1 are n1 n2 & n2 n3 + n4`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let [what @ ("leased" | "pre-candidate" | "entries" | "members"), name, rest @ ..] = words else {
+            return replicated_log::condition(world, words);
+        };
+        let id = names_of(world).parse(0, name)?;
+        let node = world.node(id);
+        Some(match (*what, rest) {
+            ("leased", []) => node.is_some_and(|node| node.holds_lease(world.config(), clock(world, id))),
+            ("pre-candidate", []) => node.is_some_and(Node::is_trying),
+            ("entries", [count]) => node.map(|node| node.durable.log.last_index()) == Some(count.parse().ok()?),
+            ("members", ["are", members @ ..]) => {
+                node.is_some_and(|node| node.members().to_string() == members.join(" "))
+            }
+            _ => return None,
+        })
+    }
+
+    fn eventually(world: &World<Self>, property: usize) -> bool {
+        let Some((id, node)) = leader(world).filter(|_| property == usize::from(properties::PROGRESS)) else {
+            return false;
+        };
+        let followers = alive(world).filter(|(_, other)| other.leader == Some(id) && other.term() == node.term());
+        node.members().is_quorum(followers.map(|(id, _)| id).collect()) && node.commit == node.durable.log.last_index()
+    }
+
+    /// A minority of the voters, unless these are about to change.
+    fn dispensable(world: &World<Self>) -> Vec<ProcessId> {
+        let Some((id, node)) = leader(world) else { return Vec::new() };
+        let members = node.members();
+        let is_wanted = alive(world).any(|(id, other)| members.voters.contains(id) && other.wanted.is_some());
+        let mut messages = world.flights().filter_map(|flight| flight.body.message());
+        let is_ordered = messages.any(|message| matches!(message.get(), Message::Order(Order::Change(_))));
+        if is_wanted || is_ordered || members.is_joint() || node.open_change().is_some() {
+            return Vec::new();
+        }
+        [id].into_iter()
+            .chain(members.voters.without(id).nodes())
+            .take(usize::from(members.voters.count() - 1) / 2)
+            .collect()
+    }
+
+    fn lost_writes(world: &World<Self>) -> Option<u64> {
+        Some(world.monitor().writes.lost())
+    }
+}
+
+impl ReplicatedLog for RaftProduction {
+    fn is_leader(node: &Node) -> bool {
+        node.office().is_some()
+    }
+
+    fn epoch(node: &Node) -> (u32, ProcessId) {
+        (node.term(), ProcessId(0))
+    }
+
+    fn committed(node: &Node) -> u32 {
+        node.commit
+    }
+
+    fn digest(node: &Node) -> (u32, u64) {
+        let log = &node.durable.log;
+        (log.last_index(), log.chain(log.last_index()))
+    }
+}

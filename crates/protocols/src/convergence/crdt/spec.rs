@@ -1,0 +1,42 @@
+//! What the registry knows of a replicated data type.
+
+use super::{Config, Crdt, Datatype, Ship, properties};
+use crate::api::spec::{MutantInfo, Property, Spec, names_of, sticky_setup};
+use crate::api::words::Words;
+use crate::blocks::why::alive;
+use consistory_kernel::{MS, Setup, World};
+
+impl<D: Datatype> Spec for Crdt<D> {
+    const ID: &'static str = D::ID;
+    const TITLE: &'static str = D::TITLE;
+    const SUMMARY: &'static str = D::SUMMARY;
+    const SCENARIOS: &'static [&'static str] = D::SCENARIOS;
+    const WORDS: &'static [Words] = D::WORDS;
+    const ANSWERS: &'static [Words] = D::ANSWERS;
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = D::MUTANTS;
+    const NODES_MAX: u16 = 9;
+
+    fn defaults() -> Setup<Self> {
+        sticky_setup(3, Config { kind: D::Kind::default(), ship: Ship::States, every: 100 * MS })
+    }
+
+    /// `agreed`; `shows n1 12`, `shows all "milk"`: the value as a card has it.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        match words {
+            ["agreed"] => Some(Self::eventually(world, usize::from(properties::AGREEMENT))),
+            ["shows", who, value @ ..] if !value.is_empty() => {
+                let one = if *who == "all" { None } else { Some(names_of(world).parse(0, who)?) };
+                let mut meant = alive(world).filter(|(id, _)| one.is_none_or(|one| one == *id)).peekable();
+                Some(meant.peek().is_some() && meant.all(|(_, node)| node.data().value() == value.join(" ")))
+            }
+            _ => None,
+        }
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        let pairs = || alive(world).zip(alive(world).skip(1)).map(|((_, one), (_, other))| (one, other));
+        pairs().all(|(one, other)| one.clock() == other.clock())
+            && pairs().all(|(one, other)| one.data().value() == other.data().value())
+    }
+}

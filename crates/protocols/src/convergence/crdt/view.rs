@@ -1,0 +1,144 @@
+//! The picture: each copy with what it keeps, the last merge as a join, and why a copy is behind.
+
+use super::node::{Message, Node};
+use super::{Crdt, Datatype};
+use crate::api::metadata::messages;
+use crate::api::spec::{ClientOp, Picture};
+use crate::blocks::cards::{arc, field, first_entries, plain_card, process_text, tone_of};
+use crate::blocks::replica_table;
+use crate::blocks::why::{about, answer, names, nodes, number, obstacle, obstacles, unanswered};
+use consistory_kernel::{ProcessId, World};
+use consistory_scene::{Board, Card, Cell, Editor, Emphasis, Exhibit, Field, Strip, Subject, Text, Why};
+
+messages! { Message<D: Datatype>, bytes Message::size, {
+    State = "State" filled 'S' Square "crdt.says.state",
+    Operations = "Operations" filled 'O' Circle "crdt.says.operations",
+    Delta = "Delta" filled 'D' Diamond "crdt.says.delta",
+    Ack = "Ack" hollow 'A' Circle "crdt.says.ack",
+} }
+
+impl<D: Datatype> Message<D> {
+    /// A frame of 20 bytes, and what is in it.
+    fn size(&self) -> u32 {
+        let body = match self {
+            Self::State(state) | Self::Delta(state, _) => state.data.bytes() + state.clock.bytes(),
+            Self::Operations(updates) => updates.iter().map(|update| update.bytes as usize).sum(),
+            Self::Ack(clock, _) => clock.bytes(),
+        };
+        u32::try_from(20 + body).unwrap_or(u32::MAX)
+    }
+}
+
+impl<D: Datatype> Picture for Crdt<D> {
+    const HELD: Option<&'static str> = replica_table::HELD;
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node<D>) -> Card {
+        let (role, emphasis) = if lacking(world, node).is_empty() {
+            ("crdt.role.current", Emphasis::Plain)
+        } else {
+            ("crdt.role.behind", Emphasis::Tentative)
+        };
+        let value = node.data().value();
+        Card {
+            tone: tone_of(id),
+            badge: Text::plain(if value.chars().count() <= 6 { value.as_str() } else { "" }),
+            timer: world.timers(id).first().map(|armed| arc("crdt.timer", armed)),
+            strip: Self::stored(&node.durable),
+            fields: vec![field("crdt.field.value", shortened(&value))],
+            ..plain_card(world, id, role, emphasis)
+        }
+    }
+
+    fn stored(disk: &Self::Durable) -> Option<Strip> {
+        Some(Strip::last(D::SAYS, disk.state.data.cells().into_iter()))
+    }
+
+    fn node_fields(world: &World<Self>, _: ProcessId, node: &Node<D>) -> Vec<Field> {
+        vec![
+            field("crdt.field.value", node.data().value()),
+            field("crdt.field.updates", node.clock().text(world.node_count())),
+            field("crdt.field.bytes", node.data().bytes()),
+        ]
+    }
+
+    fn message_fields(message: &Message<D>) -> Vec<Field> {
+        match message {
+            Message::State(state) | Message::Delta(state, _) => vec![
+                field("crdt.field.value", shortened(&state.data.kept())),
+                field("crdt.field.updates", state.clock.text(1)),
+            ],
+            Message::Operations(updates) => {
+                vec![field("crdt.field.updates", first_entries(updates.iter().map(|update| update.op.text())))]
+            }
+            Message::Ack(clock, _) => vec![field("crdt.field.updates", clock.text(1))],
+        }
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let counts = |id| {
+            let clock = world.disk(id).map(|disk| disk.state.clock.clone()).unwrap_or_default();
+            let strip = |source| {
+                let cell = Cell::new(clock.of(source).to_string(), tone_of(source), process_text(source));
+                let lacks = clock.of(source) < world.monitor().updates.counts().of(source);
+                Strip::set("crdt.says.board", [if lacks { cell.open() } else { cell }].into_iter())
+            };
+            nodes(world).map(strip).collect()
+        };
+        let mut board = replica_table::table(
+            "crdt.says.board",
+            world.node_count(),
+            nodes(world).map(process_text).collect(),
+            &counts,
+        );
+        let editors: Vec<Editor> = nodes(world).filter_map(|id| editor(world, id)).collect();
+        board.exhibits.extend((!editors.is_empty()).then_some(Exhibit::Editors(editors)));
+        if let Some(([at, from], [mine, theirs, merged])) = &world.monitor().merge.0 {
+            let parts =
+                [("crdt.says.had", at, mine), ("crdt.says.sent", from, theirs), ("crdt.says.merged", at, merged)];
+            let parts = parts.map(|(key, id, state)| Field {
+                name: about(key, *id),
+                value: Text::plain(shortened(&state.data.kept())),
+            });
+            board.exhibits.push(Exhibit::Join(Box::new(parts)));
+        }
+        Some(board)
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        match subject {
+            Subject::Operation(client) => unanswered(world, client, "why.answers_alone"),
+            Subject::Entry(..) => Vec::new(),
+            Subject::Node(id) => {
+                let Some(node) = world.node(id) else { return Vec::new() };
+                let sources = lacking(world, node);
+                let mut facts = obstacles(world, id, &sources);
+                if !sources.is_empty() {
+                    facts.insert(0, Text::key("crdt.why.lacks").with("nodes", names(world, &sources)));
+                }
+                if !node.early.is_empty() {
+                    facts.push(Text::key("crdt.why.early").with("count", number(node.early.len())));
+                }
+                let claim = about("crdt.why.has", id).with("count", number(node.clock().total()));
+                let claim = claim.with("total", number(world.monitor().updates.counts().total()));
+                vec![answer(claim, Text::key(D::SAYS), "Shapiro et al. 2011", facts)]
+            }
+        }
+    }
+}
+
+/// The nodes of which a replica lacks updates.
+fn lacking<D: Datatype>(world: &World<Crdt<D>>, node: &Node<D>) -> Vec<ProcessId> {
+    nodes(world).filter(|id| node.clock().of(*id) < world.monitor().updates.counts().of(*id)).collect()
+}
+
+/// The first client types at the first node, and so on.
+fn editor<D: Datatype>(world: &World<Crdt<D>>, node: ProcessId) -> Option<Editor> {
+    let client = ProcessId(world.node_count() + node.0);
+    let is_ready = world.client(client)?.pending.is_none() && obstacle(world, client, node).is_none();
+    let is_offline = nodes(world).all(|other| other == node || !world.network().passes(node, other));
+    Some(Editor { node, client, is_ready, is_offline, stretches: world.disk(node)?.state.data.stretches()? })
+}
+
+fn shortened(text: &str) -> String {
+    text.char_indices().nth(60).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}

@@ -1,0 +1,125 @@
+//! The G-counter and the PN-counter (Shapiro et al. 2011): each node counts for itself, and the value is the sum.
+
+use crate::api::metadata::folder;
+use crate::api::spec::MutantInfo;
+use crate::blocks::cards::tone_of;
+use crate::blocks::counter::Op;
+use crate::blocks::register::Reply;
+use crate::blocks::why::about;
+use crate::convergence::crdt;
+use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, Ship, Source};
+use consistory_kernel::{Chosen, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
+use consistory_scene::Cell;
+
+/// The protocol.
+pub type Registered = Crdt<Counter>;
+
+/// What each node has added, and what it has subtracted: both only grow.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Counter(Map<(ProcessId, bool), i64>);
+
+/// Which counter.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Kind {
+    /// It only grows.
+    Growing,
+    /// Two of these, of which the second is subtracted.
+    #[default]
+    Signed,
+}
+
+choices! { Kind {
+    Growing = "g-counter", "crdt-counter.parameter.kind.g";
+    Signed = "pn-counter", "crdt-counter.parameter.kind.pn";
+} }
+
+/// A node adds a number.
+#[derive(Clone, Copy, Debug, Hash)]
+pub struct Effect {
+    source: ProcessId,
+    amount: i64,
+    /// The naive way: the amount is the new total.
+    is_total: bool,
+}
+
+impl Counter {
+    fn shares(&self) -> impl Iterator<Item = (ProcessId, i64)> {
+        self.0.iter().map(|((node, subtracts), amount)| (*node, if *subtracts { -amount } else { *amount }))
+    }
+
+    fn sum(&self) -> i64 {
+        self.shares().map(|(_, share)| share).sum()
+    }
+}
+
+impl Datatype for Counter {
+    type Op = Op;
+    type Kind = Kind;
+    type Effect = Effect;
+
+    folder!("crdt-counter" and crdt);
+    const PARAMETERS: &'static [Parameter<Config<Kind>>] = parameters! { "crdt.parameter." {
+        fixed kind: ParameterKind::Choice(Kind::CHOICES),
+        fixed ship: ParameterKind::Choice(Ship::CHOICES),
+        live every: crdt::EVERY,
+    } };
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const SAYS: &'static str = "crdt-counter.cells";
+    const DONE: Reply = Reply::Written;
+
+    fn query(&self, op: &Op, _: u32) -> Option<Reply> {
+        (*op == Op::Read).then(|| Reply::Read(Some(self.sum())))
+    }
+
+    fn prepare(&self, kind: Kind, op: &Op, source: Source<'_>) -> Result<Effect, &'static str> {
+        match *op {
+            Op::Add(amount) if amount >= 0 || kind == Kind::Signed => {
+                Ok(Effect { source: source.node, amount: amount.into(), is_total: false })
+            }
+            Op::Add(_) | Op::Read => Err("crdt.only_grows"),
+        }
+    }
+
+    fn naive(&self, _: Kind, effect: &Effect) -> Effect {
+        Effect { amount: self.sum() + effect.amount, is_total: true, ..*effect }
+    }
+
+    fn apply(&mut self, effect: &Effect) {
+        if effect.is_total {
+            self.0.clear();
+        }
+        *self.0.entry((effect.source, effect.amount < 0)).or_default() += effect.amount.abs();
+    }
+
+    /// Not the amount, which would count twice if it came twice, but all of that node's share.
+    fn delta(&self, effect: &Effect) -> Self {
+        let place = (effect.source, effect.amount < 0);
+        Self([(place, self.0.get(&place).copied().unwrap_or(0))].into())
+    }
+
+    fn join(&mut self, other: &Self) {
+        for (place, theirs) in &other.0 {
+            let mine = self.0.entry(*place).or_default();
+            *mine = (*mine).max(*theirs);
+        }
+    }
+
+    fn bytes(&self) -> usize {
+        11 * self.0.len()
+    }
+
+    fn value(&self) -> String {
+        self.sum().to_string()
+    }
+
+    fn cells(&self) -> Vec<Cell> {
+        self.shares()
+            .map(|(node, share)| Cell::new(format!("{share:+}"), tone_of(node), about("crdt.from", node)))
+            .collect()
+    }
+
+    fn kept(&self) -> String {
+        let shares: Vec<String> = self.shares().map(|(node, share)| format!("n{}:{share:+}", node.0 + 1)).collect();
+        format!("{} ({})", self.sum(), shares.join(" "))
+    }
+}

@@ -1,0 +1,97 @@
+//! A store of last-writer-wins registers, or of multi-value registers (Shapiro et al. 2011).
+
+use crate::api::metadata::folder;
+use crate::api::spec::MutantInfo;
+use crate::blocks::causality::VectorClock;
+use crate::blocks::register::{Op, Reply};
+use crate::blocks::versions::{Version, Versions};
+use crate::convergence::crdt;
+use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, Ship, Source};
+use consistory_kernel::{Chosen, Parameter, ParameterKind, choices, parameters};
+use consistory_scene::Cell;
+
+/// The protocol.
+pub type Registered = Crdt<Versions>;
+
+/// What becomes of concurrent writes.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Kind {
+    /// The one with the later time stamp stays.
+    #[default]
+    LastWriter,
+    /// All stay, until somebody who has seen them writes.
+    MultiValue,
+}
+
+choices! { Kind {
+    LastWriter = "last-writer-wins", "crdt-register.parameter.kind.lww";
+    MultiValue = "multi-value", "crdt-register.parameter.kind.mv";
+} }
+
+/// A write.
+#[derive(Clone, Debug, Hash)]
+pub struct Effect {
+    version: Version,
+    /// The naive way: it stays because it arrives last.
+    overwrites: bool,
+}
+
+impl Datatype for Versions {
+    type Op = Op;
+    type Kind = Kind;
+    type Effect = Effect;
+
+    folder!("crdt-register" and crdt);
+    const PARAMETERS: &'static [Parameter<Config<Kind>>] = parameters! { "crdt.parameter." {
+        fixed kind: ParameterKind::Choice(Kind::CHOICES),
+        fixed ship: ParameterKind::Choice(Ship::CHOICES),
+        live every: crdt::EVERY,
+    } };
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS.split_at(2).0;
+    const SAYS: &'static str = "crdt-register.cells";
+    const DONE: Reply = Reply::Written;
+
+    fn query(&self, op: &Op, _: u32) -> Option<Reply> {
+        (!op.is_write()).then(|| self.read(op.key()))
+    }
+
+    fn prepare(&self, kind: Kind, op: &Op, source: Source<'_>) -> Result<Effect, &'static str> {
+        let Op::Write(key, value) = *op else { unreachable!("a read is a query") };
+        let seen = if kind == Kind::MultiValue { source.clock.clone() } else { VectorClock::default() };
+        let (time, writer) = (self.stamp(key, source.now), source.node);
+        Ok(Effect {
+            version: Version { key, time, writer, number: source.clock.of(writer), value, seen },
+            overwrites: false,
+        })
+    }
+
+    fn naive(&self, _: Kind, effect: &Effect) -> Effect {
+        Effect { overwrites: true, ..effect.clone() }
+    }
+
+    fn apply(&mut self, effect: &Effect) {
+        if effect.overwrites {
+            self.overwrite(&effect.version);
+        } else {
+            self.keep(&effect.version);
+        }
+    }
+
+    fn join(&mut self, other: &Self) {
+        for version in &other.0 {
+            self.keep(version);
+        }
+    }
+
+    fn bytes(&self) -> usize {
+        self.0.iter().map(|version| 30 + version.seen.bytes()).sum()
+    }
+
+    fn value(&self) -> String {
+        self.text()
+    }
+
+    fn cells(&self) -> Vec<Cell> {
+        self.0.iter().map(Version::cell).collect()
+    }
+}

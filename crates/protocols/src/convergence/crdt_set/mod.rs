@@ -1,0 +1,156 @@
+//! The G-set, the 2P-set and the observed-remove set (Shapiro et al. 2011).
+//!
+//! Each addition has a tag, and a removal buries the tags that it has observed. In a 2P-set all additions of a member have the
+//! same tag, so that it is buried for good; a G-set has no removal.
+
+mod op;
+
+use crate::api::metadata::folder;
+use crate::api::spec::MutantInfo;
+use crate::blocks::cards::first_entries;
+use crate::blocks::causality::VectorClock;
+use crate::blocks::kv::Key;
+use crate::convergence::crdt;
+use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, Ship, Source};
+use consistory_kernel::{Chosen, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
+use consistory_scene::{Arg, Cell, Text, Tone};
+use op::{Op, Reply, listed};
+
+/// The protocol.
+pub type Registered = Crdt<Members>;
+
+/// What is known of everything that was ever added.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+pub struct Members(Map<Key, Tags>);
+
+/// A tag is a node and the number of its update. Who has observed one has observed that node's earlier ones, so that the last
+/// of each node stands for them all.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+struct Tags {
+    added: VectorClock,
+    buried: VectorClock,
+}
+
+impl Tags {
+    fn is_present(&self) -> bool {
+        !self.buried.covers(&self.added)
+    }
+}
+
+/// Which set.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Kind {
+    /// It only grows.
+    Growing,
+    /// What was removed never returns.
+    TwoPhase,
+    /// An addition outlives every removal that has not observed it.
+    #[default]
+    ObservedRemove,
+}
+
+choices! { Kind {
+    Growing = "g-set", "crdt-set.parameter.kind.g";
+    TwoPhase = "2p-set", "crdt-set.parameter.kind.two";
+    ObservedRemove = "or-set", "crdt-set.parameter.kind.or";
+} }
+
+/// What an update does.
+#[derive(Clone, Debug, Hash)]
+pub enum Effect {
+    /// Adds tags, or buries them.
+    Tag(Members),
+    /// The naive way: these members are in or out, whatever else has happened to them.
+    Plain(Members),
+    /// The naive way where nothing is removed: this is the new set.
+    Whole(Members),
+}
+
+impl Members {
+    fn present(&self) -> Vec<Key> {
+        self.0.iter().filter(|(_, tags)| tags.is_present()).map(|(member, _)| *member).collect()
+    }
+}
+
+impl Datatype for Members {
+    type Op = Op;
+    type Kind = Kind;
+    type Effect = Effect;
+
+    folder!("crdt-set" and crdt);
+    const PARAMETERS: &'static [Parameter<Config<Kind>>] = parameters! { "crdt.parameter." {
+        fixed kind: ParameterKind::Choice(Kind::CHOICES),
+        fixed ship: ParameterKind::Choice(Ship::CHOICES),
+        live every: crdt::EVERY,
+    } };
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS.split_at(2).0;
+    const SAYS: &'static str = "crdt-set.cells";
+    const DONE: Reply = None;
+
+    fn query(&self, op: &Op, _: u32) -> Option<Reply> {
+        (*op == Op::Read).then(|| Some(self.present()))
+    }
+
+    fn prepare(&self, kind: Kind, op: &Op, source: Source<'_>) -> Result<Effect, &'static str> {
+        let (Op::Add(member) | Op::Remove(member)) = *op else { unreachable!("a read is a query") };
+        let mut tags = Tags::default();
+        match (matches!(op, Op::Add(_)), kind) {
+            (true, Kind::ObservedRemove) => tags.added.raise(source.node, source.clock.of(source.node)),
+            (true, Kind::Growing | Kind::TwoPhase) => tags.added.tick(ProcessId(0)),
+            (false, Kind::Growing) => return Err("crdt.only_grows"),
+            (false, Kind::TwoPhase | Kind::ObservedRemove) => {
+                tags.buried = self.0.get(&member).map(|tags| tags.added.clone()).unwrap_or_default();
+            }
+        }
+        Ok(Effect::Tag(Self([(member, tags)].into())))
+    }
+
+    fn naive(&self, kind: Kind, effect: &Effect) -> Effect {
+        let mut changed = self.delta(effect);
+        if kind != Kind::Growing {
+            return Effect::Plain(changed);
+        }
+        changed.join(self);
+        Effect::Whole(changed)
+    }
+
+    fn apply(&mut self, effect: &Effect) {
+        match effect {
+            Effect::Tag(changed) => self.join(changed),
+            Effect::Plain(changed) => self.0.extend(changed.0.clone()),
+            Effect::Whole(whole) => self.clone_from(whole),
+        }
+    }
+
+    fn join(&mut self, other: &Self) {
+        for (member, theirs) in &other.0 {
+            let mine = self.0.entry(*member).or_default();
+            mine.added.join(&theirs.added);
+            mine.buried.join(&theirs.buried);
+        }
+    }
+
+    fn bytes(&self) -> usize {
+        self.0.values().map(|tags| 8 + tags.added.bytes() + tags.buried.bytes()).sum()
+    }
+
+    fn value(&self) -> String {
+        listed(&self.present())
+    }
+
+    fn cells(&self) -> Vec<Cell> {
+        let cell = |(member, tags): (&Key, &Tags)| {
+            let title = Text::key("crdt-set.tags").with("added", Arg::Plain(tags.added.text(1)));
+            let cell =
+                Cell::new(member.to_string(), Tone::Neutral, title.with("buried", Arg::Plain(tags.buried.text(1))));
+            if tags.is_present() { cell } else { cell.open() }
+        };
+        self.0.iter().map(cell).collect()
+    }
+
+    fn kept(&self) -> String {
+        first_entries(
+            self.0.iter().map(|(member, tags)| format!("{member} {}", if tags.is_present() { '✓' } else { '✗' })),
+        )
+    }
+}

@@ -1,0 +1,88 @@
+//! What clients ask of a text, and what they are told.
+
+use crate::api::notation::{quoted, unquoted};
+use crate::api::spec::ClientOp;
+use crate::blocks::why::number;
+use consistory_checks::{Call, Object, Value};
+use consistory_kernel::{OpKind, Operation};
+use consistory_scene::Text;
+
+/// An operation on the text. A position is the number of letters before it, as the node that is asked sees them.
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+pub enum Op {
+    /// Reads it.
+    Read,
+    /// Puts letters at a position.
+    Type(u32, String),
+    /// Removes so many letters from a position on.
+    Erase(u32, u32),
+}
+
+/// To whoever reads: the text, and how many edits have made it.
+pub(super) type Reply = Option<(String, u32)>;
+
+impl Operation for Op {
+    type Reply = Reply;
+    type Memory = ();
+
+    fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
+        let letter = char::from(b'a' + u8::try_from(value.rem_euclid(26)).ok()?);
+        let position = key * u32::try_from(value.rem_euclid(7)).ok()?;
+        Some(match kind {
+            OpKind::Read | OpKind::ReadList => Self::Read,
+            OpKind::Write => Self::Type(position, letter.into()),
+            OpKind::Append => Self::Type(super::LETTERS_MAX, letter.into()),
+            OpKind::CompareAndSet => Self::Erase(position, 1),
+        })
+    }
+}
+
+impl ClientOp for Op {
+    /// Positions mean something else at every copy. What is judged is how many edits a read reflects.
+    const OBJECT: Object = Object::Counter;
+    const FORMS: &'static [&'static str] = &["type 0 \"milk\"", "erase 0 4", "read"];
+
+    fn parse(text: &str) -> Option<Self> {
+        let (head, rest) = text.split_at(text.find('"').unwrap_or(text.len()));
+        match (&head.split_whitespace().collect::<Vec<_>>()[..], rest.trim_end()) {
+            (["read"], "") => Some(Self::Read),
+            (["erase", position, count], "") => Some(Self::Erase(position.parse().ok()?, count.parse().ok()?)),
+            (["type", position], word) => Some(Self::Type(position.parse().ok()?, unquoted(word)?)),
+            _ => None,
+        }
+    }
+
+    fn text(&self) -> String {
+        match self {
+            Self::Read => "read".to_owned(),
+            Self::Type(position, letters) => format!("type {position} {}", quoted(letters)),
+            Self::Erase(position, count) => format!("erase {position} {count}"),
+        }
+    }
+
+    fn label(&self) -> Text {
+        match self {
+            Self::Read => Text::key("crdt-text.read"),
+            Self::Type(_, letters) => Text::plain(format!("+ {}", quoted(letters))),
+            Self::Erase(position, count) => {
+                Text::key("crdt-text.erase").with("count", number(*count)).with("position", number(*position))
+            }
+        }
+    }
+
+    fn answered(&self, reply: &Reply) -> Text {
+        reply.as_ref().map_or_else(|| self.label(), |(text, _)| Text::plain(format!("→ {}", quoted(text))))
+    }
+
+    fn call(&self) -> (Value, Call) {
+        (Value::Nil, if *self == Self::Read { Call::Read } else { Call::Increment(1) })
+    }
+
+    fn returned(reply: &Reply) -> Option<Value> {
+        Some(reply.as_ref().map_or(Value::Nil, |(_, edits)| Value::Number(i64::from(*edits))))
+    }
+
+    fn reply_text(reply: &Reply) -> String {
+        reply.as_ref().map_or_else(|| "ok".to_owned(), |(text, _)| quoted(text))
+    }
+}

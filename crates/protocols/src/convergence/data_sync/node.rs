@@ -1,0 +1,190 @@
+//! A peer: it serves clients from its own copy, and has damaged entries restored by the others.
+
+use super::table::{Entry, Table, Write, place_of};
+use super::wire::Parcel;
+use super::{Conflicts, DataSync, Mutant};
+use crate::blocks::applied_log::Aside;
+use crate::blocks::causality::VectorClock;
+use crate::blocks::kv::Key;
+use crate::blocks::register::{Op, Reply};
+use crate::blocks::versions::Version;
+use consistory_kernel::{Answer, Cx, Event, Fact, MarkKind, ProcessId, Request};
+use std::rc::Rc;
+
+/// What peers send each other.
+#[derive(Clone, Debug, Hash)]
+pub enum Message {
+    Ask(Wish),
+    Entries(Parcel, Cause),
+    /// Branches with their hashes, and the node that began the comparison.
+    Hashes(Vec<(u32, u64)>, ProcessId),
+    /// The sender has the receiver's changes up to that one.
+    Got(u32),
+}
+
+/// Which entries are meant.
+#[derive(Clone, Debug, Hash)]
+pub enum Wish {
+    All,
+    /// Those that changed after that change.
+    Since(u32),
+    These(Vec<u32>),
+    /// One that was discarded in that change.
+    Repair(u32, u32),
+}
+
+/// What entries tell besides themselves.
+#[derive(Clone, Copy, Debug, Hash)]
+pub enum Cause {
+    Copy,
+    /// They are all changes after the first number, up to the second.
+    Changes(u32, u32),
+    Repair(u32, u32),
+}
+
+/// What a step did, for the properties and the picture.
+#[derive(Clone, Debug)]
+pub(super) enum Deed {
+    Wrote(u32, Version),
+    /// It has merged these versions into its entry.
+    Took(Entry),
+    Served(Entry),
+    Discarded(u32),
+    Refused,
+    Sent(usize),
+    /// With whom, for whom; each branch, and whether it differs.
+    Compared([ProcessId; 2], Vec<(u32, bool)>),
+}
+
+/// A running peer.
+#[derive(Clone, Debug, Hash)]
+pub struct Node {
+    pub(super) table: Table,
+    /// For each peer: up to which of its changes this node has them, and the other way round.
+    pub(super) heard: Vec<u32>,
+    pub(super) told: Vec<u32>,
+    last_peer: ProcessId,
+    /// Whether it has read its disk through since its last round.
+    is_checked: bool,
+    pub(super) deeds: Aside<Vec<Deed>>,
+}
+
+impl Node {
+    pub(super) fn start(cx: &mut Cx<'_, DataSync>, table: &Table) -> Self {
+        let zeros = vec![0; usize::from(cx.nodes())];
+        let mut node = Self {
+            table: table.clone(),
+            heard: zeros.clone(),
+            told: zeros,
+            last_peer: cx.me(),
+            is_checked: false,
+            deeds: Aside::default(),
+        };
+        let entries = cx.config().entries;
+        for number in table.writes..table.scattered.min(entries) {
+            // A prime above the number of entries meets each of them once.
+            let key = Key::parse(&format!("k{}", number * 1_657 % entries)).expect("five letters at most");
+            node.write(cx, key, i64::from(number) + 1, None);
+        }
+        Self::wait(cx);
+        node
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, DataSync>, event: Event<DataSync>) {
+        self.deeds.0.clear();
+        self.check(cx);
+        match event {
+            Event::Client(request) => self.on_request(cx, &request),
+            Event::Timer(()) => self.on_round(cx),
+            Event::Message { from, message } => match message {
+                Message::Ask(wish) => self.give(cx, from, wish),
+                Message::Entries(parcel, cause) => self.on_entries(cx, from, &parcel, cause),
+                Message::Hashes(hashes, caller) => self.on_hashes(cx, from, &hashes, caller),
+                Message::Got(change) => self.told[from.index()] = change,
+            },
+        }
+    }
+
+    fn on_request(&mut self, cx: &mut Cx<'_, DataSync>, &Request { client, serial, op }: &Request<DataSync>) {
+        let place = place_of(op.key(), cx.config().entries);
+        let answer = match op {
+            Op::Read(key) => {
+                let entry = self.table.entry(place);
+                let reply = entry.versions.read(key);
+                self.deeds.0.push(Deed::Served(entry));
+                let is_missing = reply == Reply::Read(None) && self.table.wanted.contains_key(&place);
+                if is_missing { Answer::Failed } else { Answer::Done(reply) }
+            }
+            Op::Write(key, value) => {
+                if serial > self.table.served.last(client) {
+                    self.write(cx, key, value, Some((client, serial)));
+                    cx.mark(
+                        MarkKind::Commit,
+                        "data-sync.writes",
+                        &[("key", key.fact()), ("value", Fact::Number(value)), ("entry", Fact::count(place))],
+                    );
+                }
+                Answer::Done(Reply::Written)
+            }
+        };
+        cx.reply(client, serial, answer);
+    }
+
+    fn write(&mut self, cx: &mut Cx<'_, DataSync>, key: Key, value: i64, request: Option<(ProcessId, u32)>) {
+        let Entry { place, mut versions, .. } = self.table.entry(place_of(key, cx.config().entries));
+        let (writer, number, mut seen) = (cx.me(), self.table.writes + 1, VectorClock::default());
+        if cx.config().conflicts == Conflicts::KeepBoth {
+            versions.of(key).for_each(|version| seen.join(&version.seen));
+            seen.raise(writer, number);
+        }
+        let version = Version { key, time: versions.stamp(key, cx.now()), writer, number, value, seen };
+        versions.keep(&version);
+        cx.store(&mut self.table, Write::Own(Rc::new(Entry::new(place, versions)), request));
+        self.deeds.0.push(Deed::Wrote(place, version));
+    }
+
+    fn on_round(&mut self, cx: &mut Cx<'_, DataSync>) {
+        Self::wait(cx);
+        if let Some(peer) = cx.peer_after(self.last_peer) {
+            self.last_peer = peer;
+            self.ask_for_repairs(cx, peer);
+            self.call(cx, peer);
+        }
+        let filled: Vec<u32> = self.table.filled().map(|entry| entry.place).collect();
+        if !filled.is_empty() && cx.happens(cx.config().rot) {
+            let place = filled[cx.choose("data-sync.choice.rot", u32::try_from(filled.len()).unwrap_or(1)) as usize];
+            cx.mark(MarkKind::Fault, "data-sync.rots", &[("entry", Fact::count(place))]);
+            cx.store(&mut self.table, Write::Rot(place));
+        }
+        self.is_checked = false;
+    }
+
+    /// Discards what fails its checksum, before anything is done with it.
+    fn check(&mut self, cx: &mut Cx<'_, DataSync>) {
+        if cx.is_off(Mutant::NoChecksum) || core::mem::replace(&mut self.is_checked, true) {
+            return;
+        }
+        let damaged: Vec<u32> =
+            self.table.filled().filter(|entry| !entry.is_sound()).map(|entry| entry.place).collect();
+        for place in damaged {
+            cx.mark(MarkKind::Milestone, "data-sync.discards", &[("entry", Fact::count(place))]);
+            cx.store(&mut self.table, Write::Discard(place, cx.peers().collect()));
+            self.deeds.0.push(Deed::Discarded(place));
+            for peer in cx.peers() {
+                self.ask_for_repairs(cx, peer);
+            }
+        }
+    }
+
+    /// Every peer is asked: any of them may have a version that the others lack, and believe that this node has it.
+    fn ask_for_repairs(&self, cx: &mut Cx<'_, DataSync>, peer: ProcessId) {
+        for (place, (change, _)) in self.table.wanted.iter().filter(|(_, (_, peers))| peers.contains(peer)) {
+            cx.send(peer, Message::Ask(Wish::Repair(*place, *change)));
+        }
+    }
+
+    fn wait(cx: &mut Cx<'_, DataSync>) {
+        let every = cx.config().every;
+        cx.set_timer((), every / 2..=every);
+    }
+}

@@ -1,0 +1,71 @@
+//! What the registry knows of data synchronisation.
+
+use super::table::place_of;
+use super::{Config, Conflicts, DataSync, Direction, Method, Mutant, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, names_of, sticky_setup};
+use crate::blocks::kv::Key;
+use crate::blocks::why::alive;
+use consistory_kernel::{MS, Setup, World};
+
+/// Bytes a second that a node can send, so that their number shows as time.
+const BANDWIDTH: u64 = 250_000;
+
+impl Spec for DataSync {
+    folder!("data-sync");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const NODES_MAX: u16 = 9;
+    const DIRECTIVES: &'static [&'static str] = &["scattered"];
+    const METRICS: &'static [Metric] = &[Metric { name: "hashes" }, Metric { name: "entries" }];
+
+    fn defaults() -> Setup<Self> {
+        let config = Config {
+            entries: 16,
+            method: Method::Tree,
+            direction: Direction::Both,
+            conflicts: Conflicts::LastWriter,
+            compression: false,
+            batch: 256,
+            every: 400 * MS,
+            noise: 0,
+            rot: 0,
+        };
+        let mut setup = sticky_setup(3, config);
+        setup.network.bandwidth = BANDWIDTH;
+        setup
+    }
+
+    /// `agreed`; `stores n1 x 1`, `stores n1 x 1 2`: the values that stand there; `hashes 21`, `entries 1`: so many were
+    /// compared, and sent.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        Some(match words {
+            ["agreed"] => Self::eventually(world, usize::from(properties::AGREEMENT)),
+            ["hashes", count] => world.monitor().hashes.0 == count.parse().ok()?,
+            ["entries", count] => world.monitor().entries.0 == count.parse().ok()?,
+            ["stores", name, key, values @ ..] => {
+                let key = Key::parse(key)?;
+                let entry = world.disk(names_of(world).parse(0, name)?)?.entry(place_of(key, world.config().entries));
+                entry.versions.of(key).map(|version| version.value.to_string()).eq(values.iter().copied())
+            }
+            _ => return None,
+        })
+    }
+
+    fn parse_directive(_: &str, arguments: &[&str], _: Names) -> Option<u32> {
+        let [count] = arguments else { return None };
+        count.parse().ok()
+    }
+
+    fn directive_text(count: &u32) -> (&'static str, String) {
+        ("scattered", count.to_string())
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        alive(world).zip(alive(world).skip(1)).all(|((_, one), (_, other))| one.table.filled().eq(other.table.filled()))
+    }
+
+    fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
+        vec![if metric == 0 { world.monitor().hashes.0 } else { world.monitor().entries.0 }]
+    }
+}

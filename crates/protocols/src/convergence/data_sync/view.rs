@@ -1,0 +1,180 @@
+//! The picture: the copies, the hash tree as far as it was descended, and the costs.
+
+use super::DataSync;
+use super::node::{Message, Node, Wish};
+use super::properties::Descent;
+use super::table::{Entry, Table};
+use crate::api::metadata::messages;
+use crate::api::spec::Picture;
+use crate::blocks::cards::{arc, field, first_entries, plain_card, word_field};
+use crate::blocks::kv::Key;
+use crate::blocks::replica_table;
+use crate::blocks::why::{about, answer, names, nodes, number, obstacles, unanswered};
+use consistory_kernel::{Map, ProcessId, World};
+use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Exhibit, Field, Pen, Plot, Strip, Subject, Text, Tone, Why};
+
+messages! { Message, bytes Message::size, {
+    Ask = "Ask" filled 'Q' Circle "data-sync.says.ask",
+    Entries = "Entries" filled 'E' Square "data-sync.says.entries",
+    Hashes = "Hashes" filled 'H' Diamond "data-sync.says.hashes",
+    Got = "Got" hollow 'A' Circle "data-sync.says.got",
+} }
+
+impl Message {
+    /// A frame of 28 bytes, and what is in it.
+    fn size(&self) -> u32 {
+        let body = match self {
+            Self::Ask(Wish::These(places)) => 4 * places.len(),
+            Self::Ask(_) | Self::Got(_) => 0,
+            Self::Entries(parcel, _) => parcel.bytes.len(),
+            Self::Hashes(hashes, _) => 12 * hashes.len(),
+        };
+        u32::try_from(28 + body).unwrap_or(u32::MAX)
+    }
+}
+
+impl Picture for DataSync {
+    const HELD: Option<&'static str> = replica_table::HELD;
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let root = node.table.hash_of(1, world.config().entries.next_power_of_two());
+        let (role, emphasis) = if node.table.wanted.is_empty() {
+            ("data-sync.role.peer", Emphasis::Plain)
+        } else {
+            ("data-sync.role.mending", Emphasis::Tentative)
+        };
+        Card {
+            tone: Tone::epoch(root),
+            badge: Text::plain(short(root)),
+            timer: world.timers(id).first().map(|armed| arc("data-sync.timer", armed)),
+            strip: Self::stored(&node.table),
+            fields: vec![field(
+                "data-sync.field.filled",
+                format!("{}/{}", node.table.filled().count(), world.config().entries),
+            )],
+            ..plain_card(world, id, role, emphasis)
+        }
+    }
+
+    fn stored(disk: &Table) -> Option<Strip> {
+        Some(Strip::set("data-sync.cells", cells(disk).into_iter().map(|(_, cell)| cell)))
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        let entries = |text: String| field("data-sync.field.entries", text);
+        vec![match message {
+            Message::Ask(Wish::All) => word_field("data-sync.field.entries", "data-sync.says.all"),
+            Message::Ask(Wish::Since(change)) | Message::Got(change) => field("data-sync.field.change", change),
+            Message::Ask(Wish::These(places)) => entries(first_entries(places.iter().map(u32::to_string))),
+            Message::Ask(Wish::Repair(place, _)) => entries(place.to_string()),
+            Message::Entries(parcel, _) => {
+                entries(first_entries(parcel.entries().iter().map(|entry| entry.versions.text())))
+            }
+            Message::Hashes(hashes, _) => {
+                field("data-sync.field.hashes", first_entries(hashes.iter().map(|(_, hash)| short(*hash))))
+            }
+        }]
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let mut board = replica_table::board("data-sync.cells", world.node_count(), &|id| {
+            world.disk(id).map(cells).unwrap_or_default()
+        });
+        let monitor = world.monitor();
+        board
+            .exhibits
+            .extend(monitor.descent.0.as_ref().map(|descent| Exhibit::Plot(tree(descent, world.config().entries))));
+        board.exhibits.push(Exhibit::Figures(vec![
+            field("data-sync.says.compared", monitor.hashes.0),
+            field("data-sync.says.sent", monitor.entries.0),
+            field("data-sync.says.bytes", world.counters().bytes),
+        ]));
+        Some(board)
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        match subject {
+            Subject::Operation(client) => unanswered(world, client, "why.answers_alone"),
+            Subject::Entry(..) => Vec::new(),
+            Subject::Node(id) => {
+                let Some(mine) = world.disk(id) else { return Vec::new() };
+                let differs =
+                    |other: &ProcessId| world.disk(*other).is_some_and(|theirs| !theirs.filled().eq(mine.filled()));
+                let others: Vec<ProcessId> = nodes(world).filter(differs).collect();
+                let claim = if others.is_empty() {
+                    about("data-sync.why.same", id)
+                } else {
+                    about("data-sync.why.differs", id).with("nodes", names(world, &others))
+                };
+                let mut facts = obstacles(world, id, &others);
+                for (place, (_, peers)) in &mine.wanted {
+                    facts.push(
+                        Text::key("data-sync.why.wanted")
+                            .with("entry", number(*place))
+                            .with("nodes", names(world, &peers.to_vec())),
+                    );
+                }
+                vec![answer(claim, Text::key("data-sync.why.rule"), "Demers et al. 1987", facts)]
+            }
+        }
+    }
+}
+
+fn short(hash: u64) -> String {
+    format!("#{:04x}", hash >> 48)
+}
+
+fn cells(table: &Table) -> Vec<(Key, Cell)> {
+    let mut cells = Vec::new();
+    for entry @ Entry { versions, .. } in table.filled() {
+        let marked = |cell: Cell| if entry.is_sound() { cell } else { Cell { tone: Tone::Bad, ..cell.open() } };
+        cells.extend(versions.0.iter().map(|version| (version.key, marked(version.cell()))));
+    }
+    cells
+}
+
+/// The branches that were looked at. A few take a step to the left or the right at each level, so that a deep path stays
+/// readable; many stand above their entries.
+fn tree(Descent { pair, branches }: &Descent, entries: u32) -> Plot {
+    let depth = entries.next_power_of_two().ilog2();
+    let found = branches.iter().filter(|(branch, differs)| **differs && branch.ilog2() == depth).count();
+    let says = about("data-sync.says.tree", pair[0])
+        .with("other", Arg::Process(pair[1]))
+        .with("hashes", number(branches.len()));
+    let mut plot = Plot::new(says.with("found", number(found)).with("total", number(entries)));
+    let (mut across, mut last) = (Map::<u32, u64>::new(), (u32::MAX, 0));
+    for &branch in branches.keys() {
+        let wished = across.get(&(branch / 2)).map_or(u64::from(depth), |above| above + 2 * u64::from(branch % 2) - 1);
+        last = (branch.ilog2(), if last.0 == branch.ilog2() { wished.max(last.1 + 2) } else { wished });
+        across.insert(branch, last.1);
+    }
+    let is_sparse = branches.len() < 100;
+    let width = across.values().copied().fold(2 * u64::from(depth), u64::max);
+    let height = |level: u32| Plot::SIDE * u64::from(level) / u64::from(depth);
+    let at = |branch: u32| {
+        let halves = 2_u64 << branch.ilog2();
+        let (place, of) =
+            if is_sparse { (across[&branch], width) } else { (2 * u64::from(branch) + 1 - halves, halves) };
+        (Plot::SIDE * place / of, height(branch.ilog2()))
+    };
+    for (&branch, &differs) in branches.iter().rev() {
+        let tone = if differs { Tone::Warning } else { Tone::Muted };
+        plot.line(
+            if differs && is_sparse { Pen::Thick } else { Pen::Thin },
+            tone,
+            &[at((branch / 2).max(1)), at(branch)],
+        );
+        if is_sparse {
+            plot.line(Pen::Dots, tone, &[at(branch)]);
+        }
+        if differs && branch.ilog2() == depth && found <= 3 {
+            plot.columns.push((at(branch).0, Text::plain((branch - (1 << depth)).to_string())));
+        }
+    }
+    plot.rows = (0..=depth)
+        .rev()
+        .step_by(2)
+        .map(|level| (height(level), Text::plain((1_u32 << (depth - level)).to_string())))
+        .collect();
+    plot
+}

@@ -1,0 +1,79 @@
+//! Entries as bytes: numbers of 64 bits, with Adler-32 for each entry, and deflated on request.
+
+use super::table::Entry;
+use crate::blocks::causality::VectorClock;
+use crate::blocks::kv::Key;
+use crate::blocks::versions::{Version, Versions};
+use consistory_kernel::ProcessId;
+use miniz_oxide::{MZ_ADLER32_INIT, deflate, inflate, mz_adler32_oxide};
+
+/// Entries on their way.
+#[derive(Clone, Debug, Hash)]
+pub struct Parcel {
+    pub(super) bytes: Vec<u8>,
+    is_deflated: bool,
+}
+
+impl Parcel {
+    pub(super) fn of(entries: &[Entry]) -> Self {
+        let mut bytes = Vec::new();
+        for entry in entries {
+            bytes.extend(u64::from(entry.checksum).to_le_bytes());
+            bytes.extend(record(entry.place, &entry.versions));
+        }
+        Self { bytes, is_deflated: false }
+    }
+
+    pub(super) fn deflated(self) -> Self {
+        Self { bytes: deflate::compress_to_vec(&self.bytes, 1), is_deflated: true }
+    }
+
+    pub(super) fn entries(&self) -> Vec<Entry> {
+        let inflated = self.is_deflated.then(|| inflate::decompress_to_vec(&self.bytes).unwrap_or_default());
+        let mut numbers =
+            inflated.as_ref().unwrap_or(&self.bytes).as_chunks().0.iter().copied().map(u64::from_le_bytes);
+        core::iter::from_fn(|| read(&mut numbers)).collect()
+    }
+}
+
+pub(super) fn checksum(place: u32, versions: &Versions) -> u32 {
+    mz_adler32_oxide(MZ_ADLER32_INIT, &record(place, versions))
+}
+
+fn record(place: u32, versions: &Versions) -> Vec<u8> {
+    let mut numbers = vec![place.into(), versions.0.len() as u64];
+    for Version { key, time, writer, number, value, seen } in &versions.0 {
+        numbers.extend([
+            u64::from_le_bytes(key.0),
+            *time,
+            writer.0.into(),
+            (*number).into(),
+            value.cast_unsigned(),
+            seen.counts().count() as u64,
+        ]);
+        numbers.extend(seen.counts().map(|(_, count)| u64::from(count)));
+    }
+    numbers.into_iter().flat_map(u64::to_le_bytes).collect()
+}
+
+fn read(numbers: &mut dyn Iterator<Item = u64>) -> Option<Entry> {
+    fn next<T: TryFrom<u64>>(numbers: &mut dyn Iterator<Item = u64>) -> Option<T> {
+        numbers.next()?.try_into().ok()
+    }
+    let mut entry = Entry { checksum: next(numbers)?, place: next(numbers)?, versions: Versions::default() };
+    for _ in 0..numbers.next()? {
+        let mut version = Version {
+            key: Key(numbers.next()?.to_le_bytes()),
+            time: next(numbers)?,
+            writer: ProcessId(next(numbers)?),
+            number: next(numbers)?,
+            value: numbers.next()?.cast_signed(),
+            seen: VectorClock::default(),
+        };
+        for process in 0..next(numbers)? {
+            version.seen.raise(ProcessId(process), next(numbers)?);
+        }
+        entry.versions.0.push(version);
+    }
+    Some(entry)
+}

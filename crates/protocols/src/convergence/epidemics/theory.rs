@@ -1,0 +1,167 @@
+//! How far an update should have come: the averages of the paper's models, for a crowd so large that chance evens out.
+//!
+//! Who has not heard is the share `s`; who spreads is divided by how many rounds in vain lie behind it. With synchronous
+//! rounds a step is a round, as in the recurrences of §1.3; else it is a small part of one, as in the differential equations
+//! of §1.4.
+
+use super::neighbours::Peers;
+use super::{Config, Direction, Rounds, Spread, Stop};
+use consistory_kernel::Time;
+
+/// Steps in a round where nodes call at times of their own.
+const STEPS: u32 = 8;
+/// Rounds after which nobody looks any more.
+const ROUNDS_MAX: u32 = 400;
+
+/// How many should know an update at which time after its first round began, until nothing changes any more; nothing where
+/// the paper has no model: of neighbours, of mail, and of calls that are refused.
+pub fn expected(config: &Config, nodes: u16) -> Vec<(Time, u32)> {
+    let has_model = config.peers == Peers::All && config.connections == 0 && nodes > 1;
+    let is_spread = matches!(config.spread, Spread::Rumour | Spread::AntiEntropy);
+    if !has_model || !is_spread {
+        return Vec::new();
+    }
+    let steps = if config.rounds == Rounds::Synchronous { 1 } else { STEPS };
+    let mut crowd = Crowd::new(config, nodes, steps);
+    let mut points = vec![(0, 1)];
+    for step in 1..=ROUNDS_MAX * steps {
+        crowd.step();
+        points.push((config.every * u64::from(step) / u64::from(steps), crowd.know()));
+        if crowd.is_over() {
+            break;
+        }
+    }
+    points
+}
+
+/// The shares of a crowd.
+struct Crowd<'a> {
+    config: &'a Config,
+    nodes: f64,
+    /// The part of a round that a step is.
+    part: f64,
+    /// Who has not heard.
+    susceptible: f64,
+    /// Who spreads, by rounds in vain; with a coin all are alike, and so they are where nobody ever stops.
+    infective: Vec<f64>,
+}
+
+#[expect(
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "the result is a number of nodes, which is at least 0 and at most 65,535"
+)]
+impl<'a> Crowd<'a> {
+    fn new(config: &'a Config, nodes: u16, steps: u32) -> Self {
+        let nodes = f64::from(nodes);
+        let counts = config.spread == Spread::Rumour && config.stop == Stop::Counter;
+        let mut infective = vec![0.0; if counts { config.k as usize } else { 1 }];
+        infective[0] = 1.0 / nodes;
+        Self { config, nodes, part: 1.0 / f64::from(steps), susceptible: 1.0 - 1.0 / nodes, infective }
+    }
+
+    /// How many know.
+    fn know(&self) -> u32 {
+        (self.nodes * (1.0 - self.susceptible)).round() as u32
+    }
+
+    /// Whether nothing will change that a person could see.
+    fn is_over(&self) -> bool {
+        let spreading: f64 = self.infective.iter().sum();
+        self.nodes * self.susceptible.min(spreading) < 0.05
+    }
+
+    fn step(&mut self) {
+        let (part, known) = (self.part, self.susceptible);
+        let all: f64 = self.infective.iter().sum();
+        let (pushes, pulls) = (self.config.direction.pushes(), self.config.direction.pulls());
+        let untold = if pushes { (-all * part).exp() } else { 1.0 };
+        let unanswered = if pulls { 1.0 - all * part } else { 1.0 };
+        self.susceptible = known * untold * unanswered;
+        let heard = known - self.susceptible;
+        if self.config.spread == Spread::AntiEntropy {
+            self.infective[0] += heard;
+            return;
+        }
+        let (news, vain) = self.outcomes(known);
+        let leaves = if self.config.stop == Stop::Coin { 1.0 / f64::from(self.config.k) } else { 1.0 };
+        let mut next = vec![0.0; self.infective.len()];
+        next[0] += heard;
+        for (place, share) in self.infective.iter().enumerate() {
+            // News sets the counter back.
+            next[0] += share * news;
+            next[place] += share * (1.0 - news - vain);
+            match self.config.stop {
+                Stop::Counter if place + 1 < next.len() => next[place + 1] += share * vain,
+                Stop::Counter => {}
+                Stop::Coin => next[place] += share * vain * (1.0 - leaves),
+            }
+        }
+        self.infective = next;
+    }
+
+    /// The probabilities that a node which spreads told somebody news in a step, and that it told somebody, but no news.
+    fn outcomes(&self, susceptible: f64) -> (f64, f64) {
+        let part = self.part;
+        // Its own call, and those of whoever asks it, whose number has a Poisson distribution.
+        let (calls, asked) = match self.config.direction {
+            Direction::Push => (part, 0.0),
+            Direction::Pull => (0.0, part),
+            Direction::PushPull => (part, part),
+        };
+        let no_news = (1.0 - calls * susceptible) * (-asked * susceptible).exp();
+        let silent = (1.0 - calls) * (-asked).exp();
+        if self.config.feedback { (1.0 - no_news, no_news - silent) } else { (0.0, 1.0 - silent) }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::expected;
+    use crate::api::spec::Spec;
+    use crate::convergence::epidemics::{Config, Direction, Epidemics, Rounds, Spread, Stop};
+
+    fn last(change: impl FnOnce(&mut Config)) -> f64 {
+        let mut config = Epidemics::defaults().config;
+        config.k = 1;
+        change(&mut config);
+        let (_, know) = *expected(&config, 10_000).last().expect("a model");
+        1.0 - f64::from(know) / 10_000.0
+    }
+
+    /// `s = e^(−(k+1)(1−s))`, as §1.4 has it for feedback and a coin, in continuous time.
+    #[test]
+    fn the_residue_is_that_of_the_closed_form() {
+        for (k, published) in [(1, 0.2032), (2, 0.0595), (3, 0.0198)] {
+            let residue = last(|config| {
+                (config.k, config.stop, config.rounds) = (k, Stop::Coin, Rounds::Continuous);
+            });
+            assert!((residue - published).abs() < 0.012, "k = {k}: {residue}, not {published}");
+        }
+    }
+
+    /// Tables 1 and 3.
+    #[test]
+    fn the_residue_is_near_that_of_the_tables() {
+        for (k, direction, published) in [
+            (1, Direction::Push, 0.18),
+            (2, Direction::Push, 0.037),
+            (3, Direction::Push, 0.011),
+            (1, Direction::Pull, 0.031),
+        ] {
+            let residue = last(|config| (config.k, config.direction) = (k, direction));
+            assert!((residue / published - 1.0).abs() < 0.12, "{direction:?}, k = {k}: {residue}, not {published}");
+        }
+    }
+
+    /// `p → p²` (§1.3).
+    #[test]
+    fn the_last_ones_are_quick_to_ask() {
+        let mut config = Epidemics::defaults().config;
+        (config.spread, config.direction) = (Spread::AntiEntropy, Direction::Pull);
+        let points = expected(&config, 10_000);
+        let missing: Vec<f64> = points.iter().map(|(_, know)| 1.0 - f64::from(*know) / 10_000.0).collect();
+        let late = missing.windows(2).find(|pair| pair[0] < 0.5).expect("half of them know in the end");
+        assert!((late[1] - late[0] * late[0]).abs() < 0.001, "{late:?}");
+    }
+}

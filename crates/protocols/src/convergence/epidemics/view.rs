@@ -1,0 +1,268 @@
+//! The picture: a node's card, a node of a crowd, the messages' glyphs, the inspector's fields, the curve.
+
+use super::item::{Item, Known};
+use super::message::Message;
+use super::neighbours::Peers;
+use super::node::Node;
+use super::{Epidemics, Rounds, Spread, theory, why};
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{Glyph, Picture, process_name};
+use crate::blocks::cards::{arc, data_field, field, plain_card, process_text, sign, text_field, time_field};
+use crate::blocks::kv::Key;
+use crate::blocks::measurement::Members;
+use crate::blocks::replica_table;
+use crate::blocks::why::number;
+use consistory_kernel::{Chosen, ProcessId, Time, World};
+use consistory_scene::{
+    Arg, Aspect, Board, Card, Cell, Curve, Dots, Emphasis, Field, NodeLook, NodeSign, Sign, Subject, Text, TimerArc,
+    Tone, Why,
+};
+
+/// The places of the looks.
+const NOT_HEARD: u8 = 0;
+const HEARS: u8 = 1;
+const SPREADS: u8 = 2;
+const KNOWS: u8 = 3;
+
+/// Where one stretch of rounds ends and the next begins.
+const ROUNDS: [Time; 6] = [5, 10, 15, 20, 30, 40];
+
+/// Of a node that heard in some stretch of rounds.
+const fn within(says: &'static str, tone: u8) -> NodeLook {
+    NodeLook { says, tone: Tone::Epoch(tone), sign: NodeSign::Full }
+}
+
+messages! { Message, bytes Message::size, {
+    Tell = "Rumours" filled 'R' Circle "epidemics.says.tell",
+    Ask = "Ask" filled 'A' Square "epidemics.says.ask",
+    Answer = "Answer" hollow 'R' Circle "epidemics.says.answer",
+    Feedback = "Feedback" hollow 'F' Circle "epidemics.says.feedback",
+    Busy = "Busy" hollow 'B' Triangle "epidemics.says.busy",
+    Compare = "Compare" filled 'S' Diamond "epidemics.says.compare",
+    Want = "Want" hollow 'W' Diamond "epidemics.says.want",
+    Update = "Update" hollow 'U' Square "epidemics.says.update",
+    Mail = "Mail" filled 'M' Circle "epidemics.says.mail",
+} }
+
+impl Picture for Epidemics {
+    const LOOKS: &'static [NodeLook] = &[
+        NodeLook { says: "epidemics.role.not_heard", tone: Tone::Muted, sign: NodeSign::Point },
+        NodeLook { says: "epidemics.role.hears", tone: Tone::Warning, sign: NodeSign::Hollow },
+        NodeLook { says: "epidemics.role.spreads", tone: Tone::Epoch(1), sign: NodeSign::Full },
+        NodeLook { says: "epidemics.role.knows", tone: Tone::Epoch(1), sign: NodeSign::Small },
+    ];
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let look = look(world, node);
+        let emphasis = match look {
+            HEARS => Emphasis::Tentative,
+            SPREADS => Emphasis::Strong,
+            _ => Emphasis::Plain,
+        };
+        let newest = node.known.iter().max_by_key(|known| known.item.stamp);
+        let heard = newest.filter(|known| known.since > 0).map(|known| round(world, known.since));
+        let config = world.config();
+        let counts = config.spread == Spread::Rumour && config.stop == super::Stop::Counter && config.k > 1;
+        let rumour = node.rumours.iter().max_by_key(|rumour| rumour.stamp).filter(|_| counts);
+        Card {
+            tone: newest.map_or(Tone::Neutral, |known| tone(world, &known.item)),
+            badge: heard.unwrap_or_else(|| Text::plain("")),
+            timer: timer(world, id),
+            // Rounds in vain, up to the one in which it loses interest.
+            dots: rumour.map(|rumour| {
+                let total = u16::try_from(config.k).unwrap_or(u16::MAX);
+                Dots { have: u16::try_from(rumour.vain).unwrap_or(total).min(total), quorum: total, total }
+            }),
+            fields: node.known.iter().map(|known| data_field(known.item.key, value_text(&known.item))).collect(),
+            ..plain_card(world, id, Self::LOOKS[usize::from(look)].says, emphasis)
+        }
+    }
+
+    fn look_of(world: &World<Self>, _: ProcessId, node: &Node) -> u8 {
+        look(world, node)
+    }
+
+    const ASPECTS: &'static [Aspect] = &[Aspect {
+        says: "epidemics.aspect.when",
+        looks: &[
+            NodeLook { says: "epidemics.role.not_heard", tone: Tone::Muted, sign: NodeSign::Point },
+            within("epidemics.aspect.rounds_5", 1),
+            within("epidemics.aspect.rounds_10", 2),
+            within("epidemics.aspect.rounds_15", 3),
+            within("epidemics.aspect.rounds_20", 4),
+            within("epidemics.aspect.rounds_30", 5),
+            within("epidemics.aspect.rounds_40", 1),
+            within("epidemics.aspect.later", 2),
+        ],
+    }];
+
+    /// In which round it heard of the update that was written last.
+    fn aspect_of(world: &World<Self>, _: usize, node: &Node) -> u8 {
+        let Some(((key, stamp), update)) = world.monitor().newest() else { return NOT_HEARD };
+        let Some(known) = node.known(key).filter(|known| known.item.stamp >= stamp) else { return NOT_HEARD };
+        let every = world.config().every;
+        let rounds = (known.since / every).saturating_sub(update.written_at / every);
+        ROUNDS.into_iter().fold(1, |place, begins| place + u8::from(rounds >= begins))
+    }
+
+    fn curve(world: &World<Self>, now: Time) -> Option<Curve> {
+        let (key, update) = world.monitor().newest_at(now)?;
+        let config = world.config();
+        let start = match config.rounds {
+            Rounds::Synchronous => update.written_at.next_multiple_of(config.every),
+            Rounds::Continuous => update.written_at,
+        };
+        let theory = theory::expected(config, world.members());
+        Some(Curve {
+            says: Text::key("epidemics.curve").with("key", Arg::Plain(key.to_string())),
+            of: Some(u32::from(world.members())),
+            measured: update.curve.points().to_vec(),
+            theory: theory.into_iter().map(|(time, count)| (start + time, count)).collect(),
+        })
+    }
+
+    /// From whom each had the update that was written last.
+    fn thread(world: &World<Self>, id: ProcessId) -> Vec<(ProcessId, Time)> {
+        let Some(((key, stamp), _)) = world.monitor().newest() else { return Vec::new() };
+        let mut thread = Vec::new();
+        // Clocks that were set back could make a circle of it.
+        let mut met = Members::default();
+        let mut at = Some(id);
+        while let Some(id) = at.filter(|id| met.insert(*id)) {
+            let known = world.node(id).and_then(|node| node.known(key)).filter(|known| known.item.stamp == stamp);
+            let Some(known) = known else { break };
+            thread.push((id, known.since));
+            at = known.from;
+        }
+        thread.reverse();
+        thread
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        let outcome = match message {
+            Message::Feedback { heard } => sign(heard.iter().any(|(.., was_news)| *was_news)),
+            Message::Tell { .. }
+            | Message::Ask { .. }
+            | Message::Answer { .. }
+            | Message::Busy { .. }
+            | Message::Compare { .. }
+            | Message::Want { .. }
+            | Message::Update { .. }
+            | Message::Mail(_) => Sign::None,
+        };
+        let tone = if message.items().is_empty() { Tone::Neutral } else { Tone::Epoch(1) };
+        message.look().glyph(outcome, tone)
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        match message {
+            Message::Feedback { heard } => {
+                let news = |was_news: &bool| if *was_news { "epidemics.news" } else { "epidemics.no_news" };
+                heard.iter().map(|(key, _, was_news)| named(*key, Text::key(news(was_news)))).collect()
+            }
+            Message::Compare { stamps, direction, .. } => {
+                let direction = Text::key(direction.choice().label);
+                let mut fields = vec![text_field("epidemics.parameter.direction", direction)];
+                fields.extend(stamps.iter().map(|(key, stamp)| named(*key, stamp_text(stamp.time, stamp.node))));
+                fields
+            }
+            Message::Want { keys } => keys.iter().map(|key| field("epidemics.field.wanted", key)).collect(),
+            Message::Busy { refused } => items(refused),
+            Message::Tell { .. }
+            | Message::Ask { .. }
+            | Message::Answer { .. }
+            | Message::Update { .. }
+            | Message::Mail(_) => items(message.items()),
+        }
+    }
+
+    fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
+        let mut fields: Vec<Field> = node.known.iter().flat_map(|known| known_fields(world, known)).collect();
+        let (nodes, peers) = (world.node_count(), world.config().peers);
+        if peers != Peers::All {
+            let names: Vec<String> = peers.of(id, nodes).map(|peer| process_name(nodes, peer)).collect();
+            fields.push(field("epidemics.field.neighbours", names.join(" ")));
+        }
+        if let Some(timer) = timer(world, id) {
+            fields.push(time_field("epidemics.timer.call", "epidemics.at_time", timer.fires_at));
+        }
+        fields
+    }
+
+    const HELD: Option<&'static str> = replica_table::HELD;
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let cell =
+            |item: &Item| Cell::new(value_text(item), tone(world, item), stamp_text(item.stamp.time, item.stamp.node));
+        let held =
+            |id| world.disk(id).into_iter().flat_map(|disk| &disk.items).map(|item| (item.key, cell(item))).collect();
+        Some(replica_table::board("epidemics.says.board", world.node_count(), &held))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        why::why(world, subject)
+    }
+}
+
+/// How a node stands to the update that was written last.
+fn look(world: &World<Epidemics>, node: &Node) -> u8 {
+    let Some(((key, stamp), _)) = world.monitor().newest() else { return NOT_HEARD };
+    let Some(known) = node.known(key).filter(|known| known.item.stamp >= stamp) else { return NOT_HEARD };
+    let every = world.config().every;
+    if world.time() / every == known.since / every {
+        HEARS
+    } else if world.config().spread == Spread::AntiEntropy
+        || node.rumours.iter().any(|rumour| rumour.stamp == known.item.stamp)
+    {
+        SPREADS
+    } else {
+        KNOWS
+    }
+}
+
+/// Equal updates have equal tints, so that they can be followed from node to node.
+fn tone(world: &World<Epidemics>, item: &Item) -> Tone {
+    let update = world.monitor().updates.get(&(item.key, item.stamp));
+    update.map_or(Tone::Neutral, |update| Tone::epoch(u64::from(update.number)))
+}
+
+/// The round of a time.
+fn round(world: &World<Epidemics>, time: Time) -> Text {
+    Text::key("epidemics.round").with("round", number(time / world.config().every))
+}
+
+fn timer(world: &World<Epidemics>, id: ProcessId) -> Option<TimerArc> {
+    let calls = matches!(world.config().spread, Spread::Rumour | Spread::AntiEntropy);
+    Some(arc("epidemics.timer.call", world.timers(id).first().filter(|_| calls)?))
+}
+
+fn value_text(item: &Item) -> String {
+    item.value.map_or("†".to_owned(), |value| value.to_string())
+}
+
+fn stamp_text(time: Time, node: ProcessId) -> Text {
+    Text::key("epidemics.stamp").with("time", Arg::Time(time)).with("node", Arg::Process(node))
+}
+
+fn named(name: Key, value: Text) -> Field {
+    Field { name: Text::plain(name.to_string()), value }
+}
+
+fn items(items: &[Item]) -> Vec<Field> {
+    items.iter().map(|item| data_field(item.key, value_text(item))).collect()
+}
+
+/// An item with its time stamp, and from whom the node has it.
+fn known_fields(world: &World<Epidemics>, known: &Known) -> Vec<Field> {
+    let item = &known.item;
+    let mut fields = vec![
+        data_field(item.key, value_text(item)),
+        text_field("epidemics.field.stamp", stamp_text(item.stamp.time, item.stamp.node)),
+    ];
+    if let Some(from) = known.from {
+        fields.push(text_field("epidemics.field.from", process_text(from)));
+        fields.push(text_field("epidemics.field.since", round(world, known.since)));
+    }
+    fields
+}

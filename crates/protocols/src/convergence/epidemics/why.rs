@@ -1,0 +1,67 @@
+//! Why a node has not heard an update, or from whom it has it; and why a client has no answer.
+
+use super::{Direction, Epidemics, Spread};
+use crate::api::spec::ClientOp;
+use crate::blocks::why::{about, answer, number, obstacles, waiting};
+use consistory_kernel::{ProcessId, World};
+use consistory_scene::{Arg, Subject, Text, Why};
+
+const UPDATES: &str = "Demers et al. 1987, §1.1";
+
+/// The answers to a question about the world as it stands; none where there is no such thing.
+pub(super) fn why(world: &World<Epidemics>, subject: Subject) -> Vec<Why> {
+    match subject {
+        Subject::Node(id) => of_node(world, id).into_iter().collect(),
+        // There is no log.
+        Subject::Entry(..) => Vec::new(),
+        Subject::Operation(client) => of_operation(world, client).into_iter().collect(),
+    }
+}
+
+/// How a node stands to the update that was written last.
+fn of_node(world: &World<Epidemics>, id: ProcessId) -> Option<Why> {
+    let ((key, stamp), update) = world.monitor().newest()?;
+    let known = world.node(id)?.known(key).filter(|known| known.item.stamp >= stamp);
+    let about_it = |text: &'static str| about(text, id).with("key", Arg::Plain(key.to_string()));
+    let count = Text::key("epidemics.why.count").with("count", number(update.count));
+    let count = count.with("total", number(world.members()));
+    let mut facts = vec![count];
+    if world.config().spread == Spread::Rumour {
+        facts.push(Text::key("epidemics.why.spreading").with("count", number(world.monitor().spreading())));
+    }
+    let claim = match known {
+        None => about_it("epidemics.why.not_heard"),
+        Some(known) => match known.from {
+            Some(from) => about_it("epidemics.why.heard").with("from", Arg::Process(from)),
+            None => about_it("epidemics.why.written"),
+        },
+    };
+    let (rule, source) = rule(world);
+    Some(answer(claim, Text::key(rule), source, facts))
+}
+
+/// How updates spread under the present parameters.
+fn rule(world: &World<Epidemics>) -> (&'static str, &'static str) {
+    match (world.config().spread, world.config().direction) {
+        (Spread::Rumour, Direction::Push) => ("epidemics.why.rule.push", "Demers et al. 1987, §1.4"),
+        (Spread::Rumour, Direction::Pull) => ("epidemics.why.rule.pull", "Demers et al. 1987, §1.4"),
+        (Spread::Rumour, Direction::PushPull) => ("epidemics.why.rule.push_pull", "Demers et al. 1987, §1.4"),
+        (Spread::AntiEntropy, _) => ("epidemics.why.rule.anti_entropy", "Demers et al. 1987, §1.3"),
+        (Spread::DirectMail, _) => ("epidemics.why.rule.direct_mail", "Demers et al. 1987, §1.2"),
+        (Spread::Flood, _) => ("epidemics.why.rule.flood", ""),
+    }
+}
+
+/// A node answers at once: only the network, or the node itself, can be the reason.
+fn of_operation(world: &World<Epidemics>, client: ProcessId) -> Option<Why> {
+    let waiting = waiting(world, client)?;
+    let mut facts = waiting.facts.clone();
+    facts.extend(obstacles(world, client, &[waiting.state.target]));
+    facts.push(waiting.patience("epidemics.why.patience"));
+    let rule = if waiting.op.call().1 == consistory_checks::Call::Read {
+        "epidemics.why.rule.read"
+    } else {
+        "epidemics.why.rule.write"
+    };
+    Some(Why { since: waiting.since, ..answer(waiting.claim, Text::key(rule), UPDATES, facts) })
+}

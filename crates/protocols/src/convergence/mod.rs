@@ -1,0 +1,9 @@
+//! Eventual consistency: CRDTs, data synchronisation and gossip.
+
+pub mod crdt;
+pub mod crdt_counter;
+pub mod crdt_register;
+pub mod crdt_set;
+pub mod crdt_text;
+pub mod data_sync;
+pub mod epidemics;

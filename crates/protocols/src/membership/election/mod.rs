@@ -1,0 +1,128 @@
+//! Leader election without consensus: the bully algorithm (Garcia-Molina 1982) in the three messages of the textbooks,
+//! and the ring of Chang and Roberts (1979). Heartbeats of the leader tell when to elect anew.
+
+mod node;
+pub mod properties;
+mod ring;
+mod spec;
+mod view;
+
+use crate::api::metadata::mutants;
+use crate::blocks::hashing;
+use consistory_kernel::{
+    Chosen, Cx, Event, MS, Never, Parameter, ParameterKind, ProcessId, Protocol, Time, choices, parameters,
+};
+use std::rc::Rc;
+
+pub use Election as Registered;
+
+/// The protocol.
+#[derive(Clone, Copy, Debug)]
+pub struct Election;
+
+/// Parameters.
+#[derive(Clone, Debug)]
+pub struct Config {
+    /// Algorithm.
+    algorithm: Algorithm,
+    /// Order on the ring.
+    order: Order,
+    /// Wait for an answer.
+    timeout: Time,
+    /// Time between heartbeats.
+    heartbeat: Time,
+    /// The nodes in their order on the ring.
+    ring: Rc<[ProcessId]>,
+}
+
+impl Default for Config {
+    fn default() -> Self {
+        Self {
+            algorithm: Algorithm::Bully,
+            order: Order::Random,
+            timeout: 60 * MS,
+            heartbeat: 100 * MS,
+            ring: Rc::default(),
+        }
+    }
+}
+
+impl Config {
+    fn place(&self, node: ProcessId) -> usize {
+        self.ring.iter().position(|id| *id == node).unwrap_or(0)
+    }
+
+    fn after(&self, node: ProcessId) -> ProcessId {
+        self.ring[(self.place(node) + 1) % self.ring.len()]
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum Algorithm {
+    Bully,
+    Ring,
+}
+
+choices! { Algorithm {
+    Bully = "bully", "election.parameter.algorithm.bully";
+    Ring = "ring", "election.parameter.algorithm.ring";
+} }
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum Order {
+    Random,
+    Rising,
+    Falling,
+}
+
+choices! { Order {
+    Random = "random", "election.parameter.order.random";
+    Rising = "rising", "election.parameter.order.rising";
+    Falling = "falling", "election.parameter.order.falling";
+} }
+
+mutants! { "election.mutant." {
+    /// Bully: a node does not answer the call of a lower one.
+    NoAnswer = "no-answer" breaks "highest-wins",
+    /// Ring: a node passes on lower numbers than its own.
+    PassAll = "pass-all" breaks "highest-wins",
+} }
+
+impl Protocol for Election {
+    type Config = Config;
+    type Node = node::Node;
+    type Durable = ();
+    type Message = node::Message;
+    type Timer = node::Timer;
+    type Op = Never;
+    type Mutant = Mutant;
+    type Monitor = properties::Monitor;
+
+    const PARAMETERS: &'static [Parameter<Config>] = parameters! { "election.parameter." {
+        fixed algorithm: ParameterKind::Choice(Algorithm::CHOICES),
+        fixed order: ParameterKind::Choice(Order::CHOICES),
+        fixed timeout: ParameterKind::Duration(MS, 60_000 * MS),
+        live heartbeat: ParameterKind::Duration(5 * MS, 60_000 * MS),
+    } };
+
+    fn derive(config: &mut Config, count: u16, seed: u64) {
+        let all: Vec<_> = (0..count).map(ProcessId).collect();
+        config.ring = match config.order {
+            Order::Rising => all.into(),
+            Order::Falling => all.into_iter().rev().collect(),
+            Order::Random => hashing::Circle::new(seed, &all, 1).from(0).collect(),
+        };
+    }
+
+    fn times_out(timer: node::Timer) -> bool {
+        timer == node::Timer::Stand
+    }
+
+    fn start(cx: &mut Cx<'_, Self>, (): &()) -> Self::Node {
+        node::Node::start(cx)
+    }
+
+    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
+        node.step(cx, event);
+    }
+}

@@ -1,0 +1,174 @@
+//! What both algorithms share: standing, winning, and following as long as heartbeats come.
+
+use super::{Algorithm, Election, Mutant};
+use crate::blocks::applied_log::Aside;
+use crate::blocks::numbers::small;
+use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Time};
+
+/// What nodes send each other.
+#[derive(Clone, Debug, Hash)]
+pub enum Message {
+    Call,
+    Reply,
+    Coordinator,
+    /// A candidate on its way round, with when it stood.
+    Token {
+        candidate: ProcessId,
+        begun: Time,
+        hop: u32,
+    },
+    Elected {
+        leader: ProcessId,
+        hop: u32,
+    },
+    Taken(u32),
+    Beat,
+}
+
+/// The timers of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    /// No leader is heard: it stands.
+    Stand,
+    /// No higher node has answered: it wins.
+    Win,
+    Beat,
+    Hop(u32),
+}
+
+/// A running node.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Node {
+    pub(super) leader: Option<ProcessId>,
+    /// Since when it takes part in an election.
+    pub(super) begun: Option<Time>,
+    /// What it has passed on, and to whom, until that is acknowledged.
+    pub(super) hops: Map<u32, (ProcessId, Message)>,
+    pub(super) hop: u32,
+    settled_until: Time,
+    /// Of the last step: when the election began that it won, and its messages for elections.
+    pub(super) deeds: Aside<(Option<Time>, u64)>,
+}
+
+impl Node {
+    pub(super) fn start(cx: &mut Cx<'_, Election>) -> Self {
+        let mut node = Self { hop: small(cx.pick(1 << 30)), ..Self::default() };
+        node.stand(cx);
+        node
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, Election>, event: Event<Election>) {
+        self.deeds = Aside::default();
+        match event {
+            Event::Timer(Timer::Stand) => self.stand(cx),
+            Event::Timer(Timer::Win) => self.win(cx, self.begun.unwrap_or(0)),
+            Event::Timer(Timer::Beat) => {
+                for peer in cx.peers() {
+                    cx.send(peer, Message::Beat);
+                }
+                cx.wake_in(Timer::Beat, cx.config().heartbeat);
+            }
+            Event::Timer(Timer::Hop(hop)) => {
+                if let Some((silent, message)) = self.hops.remove(&hop) {
+                    self.pass_beyond(cx, silent, message);
+                }
+            }
+            Event::Message { from, message } => match message {
+                Message::Call if cx.is_off(Mutant::NoAnswer) => {}
+                Message::Call => {
+                    self.send(cx, from, if self.leads(cx.me()) { Message::Coordinator } else { Message::Reply });
+                    // A call that has crossed the news of a winner would begin it all again.
+                    if cx.now() >= self.settled_until {
+                        self.challenge(cx);
+                    }
+                }
+                Message::Reply => cx.cancel_timer(Timer::Win),
+                Message::Coordinator => {
+                    self.settled_until = cx.now() + cx.config().timeout;
+                    self.follow(cx, from);
+                }
+                Message::Beat => self.follow(cx, from),
+                Message::Taken(hop) => {
+                    self.hops.remove(&hop);
+                    cx.cancel_timer(Timer::Hop(hop));
+                }
+                Message::Token { hop, .. } | Message::Elected { hop, .. } => {
+                    cx.send(from, Message::Taken(hop));
+                    self.on_round(cx, message);
+                }
+            },
+        }
+    }
+
+    pub(super) fn leads(&self, me: ProcessId) -> bool {
+        self.leader == Some(me)
+    }
+
+    pub(super) fn send(&mut self, cx: &mut Cx<'_, Election>, to: ProcessId, message: Message) {
+        self.deeds.0.1 += 1;
+        cx.send(to, message);
+    }
+
+    /// A lower node wants to lead.
+    pub(super) fn challenge(&mut self, cx: &mut Cx<'_, Election>) {
+        if self.begun.is_none() && !self.leads(cx.me()) {
+            self.stand(cx);
+        }
+    }
+
+    /// It takes part, and stands anew if nobody has won after as long as that can take.
+    pub(super) fn take_part(&mut self, cx: &mut Cx<'_, Election>) {
+        (self.leader, self.begun) = (None, Some(cx.now()));
+        cx.cancel_timer(Timer::Beat);
+        let waits = match cx.config().algorithm {
+            Algorithm::Bully => 4,
+            Algorithm::Ring => 2 * u64::from(cx.nodes()),
+        };
+        cx.wake_in(Timer::Stand, waits * cx.config().timeout);
+    }
+
+    fn stand(&mut self, cx: &mut Cx<'_, Election>) {
+        let me = cx.me();
+        self.take_part(cx);
+        cx.note("election.stands", &[]);
+        match cx.config().algorithm {
+            Algorithm::Ring => self.pass_beyond(cx, me, Message::Token { candidate: me, begun: cx.now(), hop: 0 }),
+            Algorithm::Bully if me.0 + 1 == cx.nodes() => self.win(cx, cx.now()),
+            Algorithm::Bully => {
+                for higher in cx.peers().filter(|peer| *peer > me) {
+                    self.send(cx, higher, Message::Call);
+                }
+                cx.wake_in(Timer::Win, cx.config().timeout);
+            }
+        }
+    }
+
+    pub(super) fn win(&mut self, cx: &mut Cx<'_, Election>, begun: Time) {
+        let me = cx.me();
+        (self.leader, self.begun, self.deeds.0.0) = (Some(me), None, Some(begun));
+        cx.mark(MarkKind::Leader, "election.wins", &[]);
+        cx.cancel_timer(Timer::Stand);
+        cx.wake_in(Timer::Beat, cx.config().heartbeat);
+        match cx.config().algorithm {
+            Algorithm::Ring => self.pass_beyond(cx, me, Message::Elected { leader: me, hop: 0 }),
+            Algorithm::Bully => {
+                for lower in (0..me.0).map(ProcessId) {
+                    self.send(cx, lower, Message::Coordinator);
+                }
+            }
+        }
+    }
+
+    pub(super) fn follow(&mut self, cx: &mut Cx<'_, Election>, leader: ProcessId) {
+        if leader < cx.me() {
+            return self.challenge(cx);
+        }
+        if self.leader.replace(leader) != Some(leader) {
+            cx.note("election.follows", &[("leader", Fact::Process(leader))]);
+        }
+        self.begun = None;
+        cx.cancel_timer(Timer::Win);
+        cx.cancel_timer(Timer::Beat);
+        cx.wake_in(Timer::Stand, 2 * cx.config().heartbeat + cx.config().timeout);
+    }
+}

@@ -1,0 +1,55 @@
+//! What an election without a majority can promise.
+
+use super::Election;
+use super::node::Node;
+use crate::api::metadata::properties;
+use crate::blocks::applied_log::Aside;
+use crate::blocks::measurement::Series;
+use crate::blocks::numbers::small;
+use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling, Set, Time};
+use consistory_scene::Harm;
+
+properties! { "election.property." {
+    /// Nobody wins while a higher node has been up for the whole election.
+    HIGHEST_WINS = always "highest-wins" from "Garcia-Molina 1982", unless(Some("election.beyond"));
+    /// Two nodes believe at once that they lead.
+    TWO_LEADERS = sometimes "two-leaders" from "Garcia-Molina 1982", harmful(Harm::Damage);
+    /// Every node that is up follows the highest of them.
+    AGREED = eventually "agreed" from "Chang, Roberts 1979";
+} }
+
+/// What judges the properties along a run, and counts.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    up_since: Map<ProcessId, Time>,
+    pub(super) leaders: Set<ProcessId>,
+    pub(super) curve: Series,
+    pub(super) messages: u64,
+    pub(super) wins: u64,
+}
+
+impl Observer<Election> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, Election>, ruling: &mut Ruling) {
+        let me = seen.changed;
+        if seen.node().is_some_and(|node| node.leads(me)) {
+            self.leaders.insert(me);
+        } else {
+            self.leaders.remove(&me);
+        }
+        self.curve.set(seen.time, small(self.leaders.len()));
+        if self.leaders.len() > 1 {
+            ruling.reach(TWO_LEADERS);
+        }
+        let Some(&Node { deeds: Aside((won, sent)), .. }) = seen.node() else {
+            self.up_since.remove(&me);
+            return;
+        };
+        self.up_since.entry(me).or_insert(seen.time);
+        self.messages += sent;
+        let Some(begun) = won else { return };
+        self.wins += 1;
+        if let Some((higher, _)) = self.up_since.iter().find(|(id, since)| **id > me && **since <= begun) {
+            ruling.violate(HIGHEST_WINS, &[me, *higher]);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+//! What the registry knows of it: statements, conditions and figures.
+
+use super::{Algorithm, Config, Election, Mutant, Order, properties};
+use crate::api::figures::Counted;
+use crate::api::metadata::folder;
+use crate::api::spec::{Bears, MutantInfo, Property, Spec, calm_setup, names_of};
+use crate::blocks::numbers::{real, small, whole};
+use crate::blocks::why::{alive, is_timely, nodes};
+use consistory_kernel::{Setup, World};
+use consistory_scene::{KeyRing, Place};
+
+impl Spec for Election {
+    folder!("election");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const HASTE: u8 = 1;
+    const NODES_MAX: u16 = 256;
+    const BEARS: Bears = Bears::Crashes;
+    const TRIED: &'static [&'static str] = &["set heartbeat=50ms", "set heartbeat=100ms"];
+    const FIGURES: &'static [Counted<Self>] = &[
+        ("election.says.leaders", |world| Some(world.monitor().leaders.len() as u64)),
+        ("election.says.elections", |world| Some(world.monitor().wins)),
+        ("election.says.election_messages", |world| Some(world.monitor().messages)),
+        ("election.says.theory_messages", |world| Some(expected(world))),
+    ];
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(5, Config::default())
+    }
+
+    fn promises(setup: &Setup<Self>) -> bool {
+        is_timely(&setup.network, 2, setup.config.timeout)
+    }
+
+    fn place(world: &World<Self>) -> Place {
+        if world.config().algorithm == Algorithm::Bully {
+            return Place::Rows(vec![world.node_count()]);
+        }
+        let place = |id| small(world.config().place(id)) * (u32::MAX / u32::from(world.node_count()));
+        Place::Ring(KeyRing { nodes: nodes(world).map(place).collect(), keys: Vec::new() })
+    }
+
+    /// `agreed`, `leader n5`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        match words {
+            ["agreed"] => Some(Self::eventually(world, 0)),
+            ["leader", name] => Some(world.monitor().leaders.contains(&names_of(world).parse(0, name)?)),
+            _ => None,
+        }
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        let highest = alive(world).last().map(|(id, _)| id);
+        alive(world).all(|(_, node)| node.leader == highest)
+    }
+}
+
+/// n² − 1 for the bully; on a ring n for the news, and 2n − 1, n(n + 1)/2 or on the average n·Hₙ before it.
+fn expected(world: &World<Election>) -> u64 {
+    let n = u64::from(world.node_count());
+    match (world.config().algorithm, world.config().order) {
+        (Algorithm::Bully, _) => n * n - 1,
+        (_, Order::Rising) => 3 * n - 1,
+        (_, Order::Falling) => n * (n + 3) / 2,
+        (_, Order::Random) => n + whole((1..=n).map(|rank| real(n) / real(rank)).sum()),
+    }
+}

@@ -1,0 +1,88 @@
+//! The picture: each card has the tone of the leader that it follows.
+
+use super::Election;
+use super::node::{Message, Node, Timer};
+use crate::api::figures;
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{Glyph, Picture};
+use crate::blocks::cards::{plain_card, process_text, text_field, timer_arc, tone_of};
+use crate::blocks::why::{about, answer, nodes, obstacles};
+use consistory_kernel::{ProcessId, Time, World};
+use consistory_scene::{Arg, Board, Card, Curve, Emphasis, Field, NodeLook, NodeSign, Sign, Subject, Text, Tone, Why};
+
+messages! { Message, bytes |_| 24, {
+    Call = "Election" filled 'E' Square "election.says.call",
+    Reply = "Answer" hollow 'E' Square "election.says.reply",
+    Coordinator = "Coordinator" filled 'L' Diamond "election.says.coordinator",
+    Token = "Candidate" filled 'N' Square "election.says.token",
+    Elected = "Elected" filled 'W' Diamond "election.says.elected",
+    Taken = "Taken" hollow 'T' Circle "election.says.taken",
+    Beat = "Heartbeat" filled 'H' Circle "election.says.beat",
+} }
+
+impl Picture for Election {
+    const HELD: Option<&'static str> = Some("election.held");
+    const LOOKS: &'static [NodeLook] = &[
+        NodeLook { says: "election.role.electing", tone: Tone::Warning, sign: NodeSign::Hollow },
+        NodeLook { says: "election.role.follower", tone: Tone::Epoch(1), sign: NodeSign::Small },
+        NodeLook { says: "election.role.leader", tone: Tone::Epoch(1), sign: NodeSign::Full },
+    ];
+
+    fn look_of(_: &World<Self>, id: ProcessId, node: &Node) -> u8 {
+        u8::from(node.leader.is_some()) + u8::from(node.leads(id))
+    }
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let look = usize::from(Self::look_of(world, id, node));
+        Card {
+            tone: tone_of(node.leader.unwrap_or(id)),
+            badge: node
+                .leader
+                .filter(|leader| *leader != id)
+                .map_or(Text::plain(""), |leader| about("election.badge", leader)),
+            timer: timer_arc(world, id, Timer::Win, "election.timer.win")
+                .or_else(|| timer_arc(world, id, Timer::Stand, "election.timer.stand")),
+            ..plain_card(
+                world,
+                id,
+                <Self as Picture>::LOOKS[look].says,
+                [Emphasis::Tentative, Emphasis::Plain, Emphasis::Strong][look],
+            )
+        }
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        message.look().glyph(Sign::None, named(message).map_or(Tone::Neutral, tone_of))
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        Vec::from_iter(named(message).map(|id| text_field("election.says.candidate", process_text(id))))
+    }
+
+    fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
+        Some(world.monitor().curve.curve(Text::key("election.says.leaders"), None))
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        Some(figures::board("election.says.board", vec![figures::exhibit(world)]))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        let Subject::Node(id) = subject else { return Vec::new() };
+        let Some(node) = world.node(id) else { return Vec::new() };
+        let claim = node.leader.map_or(about("election.why.none", id), |leader| {
+            about("election.why.believes", id).with("leader", Arg::Process(leader))
+        });
+        let higher: Vec<_> = nodes(world).filter(|other| *other > node.leader.unwrap_or(id)).collect();
+        vec![answer(claim, Text::key("election.why.rule"), "Garcia-Molina 1982", obstacles(world, id, &higher))]
+    }
+}
+
+fn named(message: &Message) -> Option<ProcessId> {
+    if let Message::Token { candidate: id, .. } | Message::Elected { leader: id, .. } = message {
+        Some(*id)
+    } else {
+        None
+    }
+}

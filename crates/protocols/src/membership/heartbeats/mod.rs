@@ -1,0 +1,103 @@
+//! Every node sends heartbeats to every other, and declares dead whom it has not heard for too long: after a fixed time,
+//! or when the suspicion φ reaches a threshold (Hayashibara et al. 2004). `phi` has the statistics.
+
+mod node;
+mod phi;
+pub mod properties;
+mod spec;
+mod view;
+
+use crate::api::metadata::mutants;
+use crate::blocks::numbers::real;
+use consistory_kernel::{Chosen, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+
+pub use Heartbeats as Registered;
+
+/// The protocol.
+#[derive(Clone, Copy, Debug)]
+pub struct Heartbeats;
+
+/// Parameters.
+#[derive(Clone, Debug)]
+pub struct Config {
+    /// Detector.
+    detector: Method,
+    /// Time between heartbeats.
+    interval: Time,
+    /// Fixed timeout.
+    timeout: Time,
+    /// Threshold of φ.
+    threshold: u32,
+    /// Gaps that φ remembers.
+    window: u32,
+    /// Least deviation that φ assumes.
+    deviation: Time,
+    /// For each threshold, how many deviations above the mean φ reaches it.
+    deviations: [f64; 16],
+}
+
+impl Default for Config {
+    fn default() -> Self {
+        Self {
+            detector: Method::Timeout,
+            interval: 100 * MS,
+            timeout: 150 * MS,
+            threshold: 3,
+            window: 100,
+            deviation: 10 * MS,
+            deviations: [0.0; 16],
+        }
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum Method {
+    Timeout,
+    Phi,
+}
+
+choices! { Method {
+    Timeout = "timeout", "heartbeats.parameter.detector.timeout";
+    Phi = "phi", "heartbeats.parameter.detector.phi";
+} }
+
+mutants! { "heartbeats.mutant." {
+    /// A node that was declared dead stays so, though its heartbeats arrive.
+    NeverForgive = "never-forgive" breaks "forgives",
+} }
+
+impl Protocol for Heartbeats {
+    type Config = Config;
+    type Node = node::Node;
+    type Durable = ();
+    type Message = node::Message;
+    type Timer = node::Timer;
+    type Op = Never;
+    type Mutant = Mutant;
+    type Monitor = properties::Monitor;
+
+    const PARAMETERS: &'static [Parameter<Config>] = parameters! { "heartbeats.parameter." {
+        live detector: ParameterKind::Choice(Method::CHOICES),
+        live interval: ParameterKind::Duration(MS, 60_000 * MS),
+        live timeout: ParameterKind::Duration(MS, 600_000 * MS),
+        live threshold: ParameterKind::Number(1, 16),
+        fixed window: ParameterKind::Number(2, 1_000),
+        live deviation: ParameterKind::Duration(100, 60_000 * MS),
+    } };
+
+    fn derive(config: &mut Config, _: u16, _: u64) {
+        config.deviations = core::array::from_fn(|place| phi::deviations_for(real(place as u64 + 1)));
+    }
+
+    fn times_out(timer: node::Timer) -> bool {
+        timer != node::Timer::Beat
+    }
+
+    fn start(cx: &mut Cx<'_, Self>, (): &()) -> Self::Node {
+        node::Node::start(cx)
+    }
+
+    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
+        node.step(cx, &event);
+    }
+}

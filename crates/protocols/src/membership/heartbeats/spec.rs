@@ -1,0 +1,50 @@
+//! What the registry knows of it: statements, conditions and figures.
+
+use super::node::Node;
+use super::properties::Monitor;
+use super::{Config, Heartbeats, Mutant, properties, view};
+use crate::api::figures::Counted;
+use crate::api::metadata::folder;
+use crate::api::spec::{MutantInfo, Property, Spec, calm_setup};
+use crate::membership::detection;
+use crate::membership::detection::{Detector, Opinion, Score};
+use consistory_kernel::{ProcessId, Setup, World};
+
+impl Spec for Heartbeats {
+    folder!("heartbeats" and detection);
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const HASTE: u8 = 2;
+    const NODES_MAX: u16 = 64;
+    const FIGURES: &'static [Counted<Self>] = &[
+        Self::COMPLETENESS,
+        Self::ACCURACY,
+        Self::TIME,
+        Self::ALARMS,
+        ("heartbeats.says.phi_milli", |world| {
+            view::longest_silence(world).map(|(_, _, watch, silence)| watch.gaps.phi(world.config(), silence))
+        }),
+    ];
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(4, Config::default())
+    }
+
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        detection::condition(world, words)
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        detection::is_exact(world)
+    }
+}
+
+impl Detector for Heartbeats {
+    fn doubts(node: &Node) -> impl Iterator<Item = (ProcessId, Opinion)> {
+        node.watches.iter().filter(|(_, watch)| watch.is_dead).map(|(id, _)| (*id, Opinion::Dead))
+    }
+
+    fn score(monitor: &Monitor) -> &Score {
+        &monitor.score
+    }
+}

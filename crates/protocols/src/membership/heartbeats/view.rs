@@ -1,0 +1,102 @@
+//! The picture: how near each node is to declaring another dead, and how φ grows.
+
+use super::node::{Message, Node, Timer, Watch};
+use super::{Heartbeats, Method};
+use crate::api::metadata::messages;
+use crate::api::spec::Picture;
+use crate::blocks::cards::timer_arc;
+use crate::blocks::chart::Chart;
+use crate::blocks::numbers::small;
+use crate::blocks::why::{about, alive, clock};
+use crate::membership::detection;
+use consistory_kernel::{MS, ProcessId, Time, World};
+use consistory_scene::{Arg, Board, Card, Exhibit, Field, Gauge, Pen, Subject, Why};
+
+messages! { Message, bytes |_| 24, {
+    Beat = "Heartbeat" filled 'H' Circle "heartbeats.says.beat",
+} }
+
+impl Picture for Heartbeats {
+    const HELD: Option<&'static str> = detection::HELD;
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let gauge = |(peer, watch): (&ProcessId, &Watch)| {
+            let (config, silence) = (world.config(), clock(world, id).saturating_sub(watch.heard_at));
+            let (have, mark, says) = match config.detector {
+                Method::Timeout => (
+                    silence,
+                    config.timeout,
+                    about("heartbeats.silent", *peer).with("time", Arg::Time(silence / MS * MS)),
+                ),
+                Method::Phi => {
+                    let phi = watch.gaps.phi(config, silence);
+                    (
+                        phi,
+                        1_000 * u64::from(config.threshold),
+                        about("heartbeats.phi", *peer)
+                            .with("phi", Arg::Plain(format!("{}.{}", phi / 1_000, phi % 1_000 / 100))),
+                    )
+                }
+            };
+            Gauge { says, have: small(have), mark: small(mark), of: small(mark * 5 / 4) }
+        };
+        Card {
+            gauge: node.watches.iter().min_by_key(|(_, watch)| watch.heard_at).map(gauge),
+            timer: timer_arc(world, id, Timer::Beat, "heartbeats.timer"),
+            ..detection::card(world, id, node)
+        }
+    }
+
+    fn node_fields(world: &World<Self>, _: ProcessId, node: &Node) -> Vec<Field> {
+        node.watches
+            .iter()
+            .map(|(peer, watch)| Field {
+                name: about("heartbeats.says.patience", *peer),
+                value: Chart::time(watch.patience(world.config())),
+            })
+            .collect()
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        Some(detection::board(world, (world.config().detector == Method::Phi).then(|| growth(world)).flatten()))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        match world.config().detector {
+            Method::Timeout => detection::why(world, subject, "heartbeats.why.timeout", "Chandra, Toueg 1996"),
+            Method::Phi => detection::why(world, subject, "heartbeats.why.phi", "Hayashibara et al. 2004"),
+        }
+    }
+}
+
+/// Who has not heard whom for the longest time.
+pub(super) fn longest_silence(world: &World<Heartbeats>) -> Option<(ProcessId, ProcessId, &Watch, Time)> {
+    let all = alive(world).flat_map(|(id, node)| {
+        node.watches
+            .iter()
+            .map(move |(peer, watch)| (id, *peer, watch, clock(world, id).saturating_sub(watch.heard_at)))
+    });
+    all.max_by_key(|(.., silence)| *silence)
+}
+
+fn growth(world: &World<Heartbeats>) -> Option<Exhibit> {
+    let ((id, peer, watch, silence), config) = (longest_silence(world)?, world.config());
+    let (end, threshold) = (watch.patience(config), 1_000 * u64::from(config.threshold));
+    let says = about("heartbeats.says.growth", id).with("other", Arg::Process(peer));
+    let mut chart = Chart::new(
+        says,
+        (end, (threshold + 2_000).next_multiple_of(2_000)),
+        [Chart::time, |phi| Chart::count(phi / 1_000)],
+    );
+    chart.line(Pen::Dashed, &[(0, threshold), (u64::MAX, threshold)]);
+    for (pen, until) in [(Pen::Dashed, end), (Pen::Thick, silence.min(end))] {
+        chart.line(
+            pen,
+            &(0..=40)
+                .map(|step| until * step / 40)
+                .map(|time| (time, watch.gaps.phi(config, time)))
+                .collect::<Vec<_>>(),
+        );
+    }
+    Some(chart.shown())
+}

@@ -1,0 +1,78 @@
+//! What the lock service and the store promise.
+
+use super::Leases;
+use super::node::{Deed, LOCK};
+use crate::api::metadata::properties;
+use crate::blocks::measurement::Series;
+use consistory_kernel::{NodeSet, Observation, Observer, Ruling, Time};
+use consistory_scene::Harm;
+
+properties! { "leases.property." {
+    /// Every write that the store takes makes the counter exactly one higher.
+    NO_LOST_UPDATE = always "no-lost-update" from "Kleppmann 2016", unless(Some("leases.beyond"));
+    /// Each new lease has a higher token than all before.
+    TOKENS_RISE = always "tokens-rise" from "Burrows 2006";
+    /// By the lock service's own clock, a lease begins only when the last has ended.
+    ONE_LEASE = always "one-lease" from "Gray, Cheriton 1989";
+    /// A worker still believes in its lease when another has the next.
+    TWO_HOLDERS = sometimes "two-holders" from "Kleppmann 2016", harmful(Harm::Setback);
+    /// The store turns a former holder away.
+    FENCED = sometimes "fenced" from "Burrows 2006";
+    /// Exactly one worker holds the lease, and the store knows its token.
+    SERVED = eventually "served" from "Gray, Cheriton 1989";
+} }
+
+/// What judges the properties along a run, and counts.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    token: u32,
+    /// When the last lease ends, by the clock of the lock service.
+    until: Time,
+    pub(super) holders: NodeSet,
+    pub(super) curve: Series,
+    pub(super) writes: u64,
+    pub(super) refused: u64,
+}
+
+impl Observer<Leases> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, Leases>, ruling: &mut Ruling) {
+        let me = seen.changed;
+        if seen.node().is_some_and(|node| node.turn.is_some()) {
+            self.holders.insert(me);
+        } else {
+            self.holders.remove(me);
+        }
+        self.curve.set(seen.time, self.holders.count().into());
+        if self.holders.count() > 1 {
+            ruling.reach(TWO_HOLDERS);
+        }
+        let Some(node) = seen.node() else { return };
+        match node.deed.0 {
+            Some(Deed::Granted { is_new, at }) => {
+                if is_new && node.kept.token <= self.token {
+                    ruling.violate(TOKENS_RISE, &[me]);
+                }
+                if is_new && at < self.until {
+                    ruling.violate(ONE_LEASE, &[me]);
+                }
+                (self.token, self.until) = (node.kept.token, at + seen.config.lease);
+            }
+            Some(Deed::Wrote { before }) => {
+                self.writes += 1;
+                if node.kept.counter != before + 1 {
+                    ruling.violate(NO_LOST_UPDATE, &[me]);
+                }
+            }
+            Some(Deed::Refused) => {
+                self.refused += 1;
+                ruling.reach(FENCED);
+            }
+            // A whole lease after a restart is enough, also on a clock that was set back meanwhile.
+            None => {
+                if let Some((LOCK, until)) = node.lease {
+                    self.until = self.until.min(until);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,56 @@
+//! What the registry knows of it: statements, conditions and figures.
+
+use super::node::STORE;
+use super::{Config, Leases, Mutant, properties};
+use crate::api::figures::Counted;
+use crate::api::metadata::folder;
+use crate::api::spec::{Group, MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::blocks::control_nodes;
+use crate::blocks::why::alive;
+use consistory_kernel::{Setup, World};
+use consistory_scene::Place;
+
+impl Spec for Leases {
+    folder!("leases");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const HASTE: u8 = 2;
+    const NODES_MAX: u16 = 11;
+    const STAFF: u16 = 2;
+    const FIGURES: &'static [Counted<Self>] = &[
+        ("leases.says.holders", |world| Some(world.monitor().holders.count().into())),
+        ("leases.says.counter", |world| Some(world.disk(STORE)?.counter.into())),
+        ("leases.says.lost_updates", Self::lost_writes),
+        ("leases.says.refused", |world| Some(world.monitor().refused)),
+    ];
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(4, Config::default())
+    }
+
+    fn promises(setup: &Setup<Self>) -> bool {
+        setup.config.fencing
+    }
+
+    fn names(count: u16, _: &Config) -> Names {
+        Names::of(&[Group::single("lock"), Group::single("store"), Group::numbered("n", count - 2)])
+    }
+
+    fn place(world: &World<Self>) -> Place {
+        control_nodes::rows(2, world.node_count())
+    }
+
+    /// `holder n1`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let ["holder", name] = words else { return None };
+        Some(world.monitor().holders.contains(names_of(world).parse(0, name)?))
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        alive(world).filter_map(|(_, node)| Some(node.turn?.0)).eq(world.disk(STORE).map(|kept| kept.token))
+    }
+
+    fn lost_writes(world: &World<Self>) -> Option<u64> {
+        Some(world.monitor().writes.saturating_sub(world.disk(STORE)?.counter.into()))
+    }
+}

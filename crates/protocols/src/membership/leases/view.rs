@@ -1,0 +1,92 @@
+//! The picture: a lease is an arc, a token a tone.
+
+use super::Leases;
+use super::node::{LOCK, Message, Node, STORE, Timer};
+use crate::api::figures;
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{EpochName, Glyph, Picture};
+use crate::blocks::cards::{count_badge, field, plain_card, process_text, text_field, timer_arc};
+use crate::blocks::why::{about, answer, obstacles};
+use consistory_kernel::{ProcessId, Time, World};
+use consistory_scene::{Board, Card, Curve, Emphasis, Field, Sign, Subject, Text, Tone, Why};
+
+messages! { Message, bytes |_| 32, {
+    Acquire = "Acquire" filled 'L' Diamond "leases.says.acquire",
+    Granted = "Granted" hollow 'L' Diamond "leases.says.granted",
+    Read = "Read" filled 'R' Circle "leases.says.read",
+    Counter = "Value" hollow 'R' Circle "leases.says.value",
+    Write = "Write" filled 'W' Square "leases.says.write",
+    Refused = "Refused" hollow 'X' Triangle "leases.says.refusal",
+} }
+
+const TOKEN: EpochName = EpochName { word: "leases.token", number: "token" };
+
+impl Picture for Leases {
+    const HELD: Option<&'static str> = Some("leases.held");
+    const EPOCHS: Option<EpochName> = Some(TOKEN);
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let token = u64::from(node.turn.map_or(node.kept.token, |turn| turn.0));
+        let (role, emphasis, fact) = match id {
+            LOCK => (
+                "leases.role.lock",
+                Emphasis::Plain,
+                holder(world).map(|holder| text_field("leases.holder", process_text(holder))),
+            ),
+            STORE => ("leases.role.store", Emphasis::Plain, None),
+            _ if node.turn.is_some() => ("leases.role.holder", Emphasis::Strong, None),
+            _ => ("leases.role.waits", Emphasis::Plain, None),
+        };
+        Card {
+            tone: Tone::epoch(token),
+            badge: if token == 0 { Text::plain("") } else { TOKEN.of(token) },
+            timer: timer_arc(world, id, Timer::End, "leases.timer"),
+            fields: Vec::from_iter(fact),
+            role: if id == STORE { count_badge(role, node.kept.counter) } else { Text::key(role) },
+            ..plain_card(world, id, role, emphasis)
+        }
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        message.look().glyph(Sign::None, Tone::epoch(carried(message).0.into()))
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        let (token, value) = carried(message);
+        [field("leases.says.token", token)]
+            .into_iter()
+            .chain(value.map(|value| field("leases.counter", value)))
+            .collect()
+    }
+
+    fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
+        Some(world.monitor().curve.curve(Text::key("leases.says.holders"), None))
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        Some(figures::board("leases.says.board", vec![figures::exhibit(world)]))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        let Subject::Node(id) = subject else { return Vec::new() };
+        let claim = holder(world).map_or(Text::key("leases.why.nobody"), |holder| about("leases.why.holder", holder));
+        vec![answer(claim, Text::key("leases.why.rule"), "Gray, Cheriton 1989", obstacles(world, LOCK, &[id]))]
+    }
+}
+
+fn holder(world: &World<Leases>) -> Option<ProcessId> {
+    let (holder, until) = world.node(LOCK)?.lease?;
+    (holder != LOCK && crate::blocks::why::clock(world, LOCK) < until).then_some(holder)
+}
+
+/// Its token, and its value.
+fn carried(message: &Message) -> (u32, Option<u32>) {
+    match *message {
+        Message::Acquire { token, .. }
+        | Message::Granted { token, .. }
+        | Message::Refused(token)
+        | Message::Read((token, _)) => (token, None),
+        Message::Counter((token, _), value) | Message::Write((token, _), value) => (token, Some(value)),
+    }
+}

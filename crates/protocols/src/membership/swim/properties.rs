@@ -1,0 +1,93 @@
+//! What SWIM promises, and the figures of its paper.
+
+use super::Swim;
+use super::members::News;
+use super::node::Deed;
+use crate::api::metadata::properties;
+use crate::blocks::measurement::{Members, Series, Tally};
+use crate::membership::detection::{Opinion, Score};
+use consistory_kernel::{Observation, Observer, ProcessId, Ruling, Set};
+use consistory_scene::Harm;
+
+properties! { "swim.property." {
+    /// No incarnation of a member is declared dead that was not suspected before.
+    SUSPECTED_FIRST = always "suspected-first" from "§4.2";
+    /// What a node believes of a member never goes back to an earlier incarnation.
+    NEWEST_WINS = always "newest-wins" from "§4.2";
+    /// A member hears that it is doubted, and raises its incarnation number.
+    REFUTED = sometimes "refuted" from "§4.2";
+    /// A node that runs is declared dead.
+    FALSE_ALARM = sometimes "false-alarm" from "Chandra, Toueg 1996", harmful(Harm::Setback);
+    /// Every node takes exactly those for dead that have crashed.
+    EXACT = eventually "exact" from "Chandra, Toueg 1996";
+} }
+
+/// What judges the properties along a run, and counts.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    pub(super) score: Score,
+    suspected: Set<(ProcessId, u32)>,
+    /// Crashed, and not pinged since.
+    unnoticed: Members,
+    /// From a crash to the first ping, in thousandths of a period.
+    pub(super) first_pings: Tally,
+    /// Probes of members that run, and how many of them failed.
+    pub(super) probes: u64,
+    pub(super) failed: u64,
+    /// The node that crashed last, and how many have come to doubt it.
+    pub(super) victim: Option<ProcessId>,
+    doubters: Members,
+    count: u32,
+    pub(super) curve: Series,
+}
+
+impl Observer<Swim> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, Swim>, ruling: &mut Ruling) {
+        self.score.see(seen);
+        let Some(node) = seen.node() else {
+            self.unnoticed.insert(seen.changed);
+            (self.victim, self.doubters, self.count) = (Some(seen.changed), Members::default(), 0);
+            return self.curve.set(seen.time, 0);
+        };
+        for deed in &node.deeds.0 {
+            match *deed {
+                Deed::Pinged(target) => {
+                    if let Some(since) = self.score.down.get(&target)
+                        && self.unnoticed.remove(target)
+                    {
+                        self.first_pings.add((seen.time - since) * 1_000 / seen.config.period);
+                    }
+                }
+                Deed::Probed { target, is_answered } => {
+                    if seen.nodes[target.index()].is_some() {
+                        self.probes += 1;
+                        self.failed += u64::from(!is_answered);
+                    }
+                }
+                Deed::Refuted => ruling.reach(REFUTED),
+                Deed::Learnt { before, news: News { about, belief: (incarnation, opinion), .. } } => {
+                    if incarnation < before.0 {
+                        ruling.violate(NEWEST_WINS, &[seen.changed]);
+                    }
+                    if opinion == Opinion::Suspect {
+                        self.suspected.insert((about, incarnation));
+                    }
+                    if opinion == Opinion::Dead && !self.suspected.contains(&(about, incarnation)) {
+                        ruling.violate(SUSPECTED_FIRST, &[seen.changed, about]);
+                    }
+                    if opinion == Opinion::Dead && before.1 != opinion && !self.score.declare(about, seen.time) {
+                        ruling.reach(FALSE_ALARM);
+                    }
+                    if self.victim == Some(about) {
+                        if opinion == Opinion::Alive {
+                            self.count -= u32::from(self.doubters.remove(seen.changed));
+                        } else {
+                            self.count += u32::from(self.doubters.insert(seen.changed));
+                        }
+                        self.curve.set(seen.time, self.count);
+                    }
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+//! What the registry knows of it: statements, conditions and figures.
+
+use super::node::Node;
+use super::properties::Monitor;
+use super::{Config, Mutant, Swim, properties};
+use crate::api::figures::Counted;
+use crate::api::metadata::folder;
+use crate::api::spec::{MutantInfo, Property, Spec, calm_setup};
+use crate::blocks::numbers::permille;
+use crate::membership::detection;
+use crate::membership::detection::{Detector, Opinion, Score};
+use consistory_kernel::{ProcessId, Setup, World};
+
+impl Spec for Swim {
+    folder!("swim" and detection);
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const HASTE: u8 = 2;
+    const NODES_MAX: u16 = 10_000;
+    const FIGURES: &'static [Counted<Self>] = &[
+        Self::COMPLETENESS,
+        Self::ACCURACY,
+        Self::TIME,
+        Self::ALARMS,
+        ("swim.says.first_ping_milli", |world| world.monitor().first_pings.mean(1)),
+        ("swim.says.failed_probes_ppm", |world| permille(1_000 * world.monitor().failed, world.monitor().probes)),
+    ];
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(6, Config::default())
+    }
+
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        detection::condition(world, words)
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        detection::is_exact(world)
+    }
+}
+
+impl Detector for Swim {
+    fn doubts(node: &Node) -> impl Iterator<Item = (ProcessId, Opinion)> {
+        node.members.iter().map(|(id, member)| (*id, member.belief.1)).filter(|(_, opinion)| *opinion != Opinion::Alive)
+    }
+
+    fn score(monitor: &Monitor) -> &Score {
+        &monitor.score
+    }
+}

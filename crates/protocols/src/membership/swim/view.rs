@@ -1,0 +1,80 @@
+//! The picture: whom each node probes and doubts, and how the news of a crash spreads.
+
+use super::Swim;
+use super::node::{Message, Node, SICKEST, Timer};
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{Glyph, Picture};
+use crate::blocks::cards::{count_badge, process_text, text_field, timer_arc};
+use crate::blocks::numbers::small;
+use crate::membership::detection;
+use consistory_kernel::{ProcessId, Time, World};
+use consistory_scene::{Board, Card, Curve, Field, Gauge, NodeLook, NodeSign, Sign, Subject, Text, Tone, Why};
+
+messages! { Message, bytes |message| 30 + 9 * small(message.packet().news.len()), {
+    Ping = "Ping" filled 'P' Circle "swim.says.ping",
+    Ack = "Ack" hollow 'P' Circle "swim.says.ack",
+    PingReq = "PingReq" filled 'R' Diamond "swim.says.ping_req",
+    Nack = "Nack" hollow 'N' Diamond "swim.says.nack",
+} }
+
+impl Picture for Swim {
+    const HELD: Option<&'static str> = detection::HELD;
+    const LOOKS: &'static [NodeLook] = &[
+        NodeLook { says: "swim.look.unaware", tone: Tone::Muted, sign: NodeSign::Point },
+        NodeLook { says: "swim.look.suspects", tone: Tone::Warning, sign: NodeSign::Hollow },
+        NodeLook { says: "swim.look.knows", tone: Tone::Epoch(1), sign: NodeSign::Full },
+    ];
+
+    fn look_of(world: &World<Self>, _: ProcessId, node: &Node) -> u8 {
+        world.monitor().victim.map_or(0, |victim| node.belief(victim).1 as u8)
+    }
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let probe = node.probe.as_ref().filter(|probe| !probe.is_answered);
+        Card {
+            tone: Tone::epoch(node.incarnation.into()),
+            badge: count_badge("swim.incarnation", node.incarnation),
+            timer: timer_arc(world, id, Timer::Period, "swim.timer"),
+            gauge: world.config().lifeguard.then(|| Gauge {
+                says: count_badge("swim.sickness", node.sickness + 1),
+                have: node.sickness,
+                mark: 0,
+                of: SICKEST,
+            }),
+            fields: Vec::from_iter(probe.map(|probe| text_field("swim.pings", process_text(probe.target)))),
+            ..detection::card(world, id, node)
+        }
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        message.look().glyph(Sign::None, if message.packet().news.is_empty() { Tone::Neutral } else { Tone::Warning })
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        message
+            .packet()
+            .news
+            .iter()
+            .map(|news| Field {
+                name: detection::text(news.about, news.belief.1),
+                value: count_badge("swim.incarnation", news.belief.0),
+            })
+            .collect()
+    }
+
+    fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
+        world
+            .monitor()
+            .victim
+            .map(|_| world.monitor().curve.curve(Text::key("swim.says.curve"), Some(u32::from(world.node_count()) - 1)))
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        Some(detection::board(world, None))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        detection::why(world, subject, "swim.why.rule", "§4.2")
+    }
+}

@@ -1,0 +1,226 @@
+//! A node receives posts as the network brings them, and delivers them as the order permits.
+
+use super::{Broadcast, Mutant, Order};
+use crate::blocks::causality::{ByOrigin, VectorClock};
+use crate::blocks::deduplication::Served;
+use crate::blocks::kv::{Op, Reply, Store};
+use consistory_kernel::{Answer, Chunks, Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Storage};
+use std::rc::Rc;
+
+/// Posts of one sender that are sent again at once.
+const RESENT_MAX: usize = 32;
+/// Posts of one sender that may wait at a node: beyond them it refuses its clients, and lets others send theirs again.
+const WAITING_MAX: usize = 64;
+
+/// What is broadcast.
+#[derive(Debug, Hash)]
+pub struct Post {
+    pub(super) sender: ProcessId,
+    /// Which of the sender's posts it is, from 1.
+    pub(super) number: u32,
+    /// What the sender had delivered.
+    pub(super) after: VectorClock,
+    /// Its Lamport time.
+    pub(super) time: u32,
+    pub(super) op: Op,
+    request: (ProcessId, u32),
+}
+
+/// What nodes send each other.
+#[derive(Clone, Debug, Hash)]
+pub enum Message {
+    Post(Rc<Post>),
+    /// The posts that the sender has, and its Lamport time: whatever it posts from now on is later.
+    Ack(VectorClock, u32),
+}
+
+/// What survives a crash.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Durable {
+    pub(super) received: ByOrigin<Rc<Post>>,
+    /// Received as well, but behind a gap.
+    early: Map<(ProcessId, u32), Rc<Post>>,
+    /// Received and not delivered, by time and sender.
+    pub(super) waiting: Map<(u32, ProcessId), Rc<Post>>,
+    pub(super) delivered: Chunks<Rc<Post>>,
+    /// The highest number that it has delivered of each sender.
+    pub(super) done: VectorClock,
+    pub(super) time: u32,
+    pub(super) store: Store,
+    /// What came of the last delivery.
+    result: Option<Reply>,
+    served: Served,
+}
+
+/// A forced write.
+#[derive(Clone, Debug, Hash)]
+pub enum Write {
+    Receive(Rc<Post>),
+    Deliver(Rc<Post>),
+}
+
+impl Storage for Durable {
+    type Write = Write;
+    type Directive = Never;
+
+    fn write(&mut self, write: &Write) {
+        match write {
+            Write::Receive(post) => {
+                let (client, serial) = post.request;
+                self.served.remember(client, serial.max(self.served.last(client)));
+                self.time = self.time.max(post.time);
+                self.waiting.insert((post.time, post.sender), Rc::clone(post));
+                self.early.insert((post.sender, post.number), Rc::clone(post));
+                while let Some(next) = self.early.remove(&(post.sender, self.received.counts().of(post.sender) + 1)) {
+                    self.received.put(next.sender, next.number, next);
+                }
+            }
+            Write::Deliver(post) => {
+                self.waiting.remove(&(post.time, post.sender));
+                self.delivered.push(Rc::clone(post));
+                self.done.raise(post.sender, post.number);
+                self.result = Some(self.store.execute(post.op));
+            }
+        }
+    }
+}
+
+/// A running node.
+#[derive(Clone, Debug, Hash)]
+pub struct Node {
+    pub(super) durable: Durable,
+    /// What each node has acknowledged.
+    acks: Vec<(VectorClock, u32)>,
+    /// What it had received when its timer fired last: whoever lacks any of that now is sent it.
+    overdue: VectorClock,
+}
+
+impl Node {
+    pub(super) fn start(cx: &mut Cx<'_, Broadcast>, durable: &Durable) -> Self {
+        Self::wait(cx);
+        let acks = vec![(VectorClock::default(), 0); usize::from(cx.nodes())];
+        Self { durable: durable.clone(), acks, overdue: durable.received.counts().clone() }
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, Broadcast>, event: Event<Broadcast>) {
+        match event {
+            Event::Client(request) => self.on_request(cx, &request),
+            Event::Timer(()) => self.resend(cx),
+            Event::Message { from, message: Message::Post(post) } => self.on_post(cx, from, &post),
+            Event::Message { from, message: Message::Ack(has, time) } => {
+                let known = &mut self.acks[from.index()];
+                known.0.join(&has);
+                known.1 = time.max(known.1);
+            }
+        }
+        while let Some(post) = self.next_due(cx) {
+            cx.store(&mut self.durable, Write::Deliver(Rc::clone(&post)));
+            match self.durable.result.clone().filter(|_| post.sender == cx.me()) {
+                Some(reply) => {
+                    cx.mark(MarkKind::Commit, "broadcast.delivers", &facts(&post));
+                    cx.reply(post.request.0, post.request.1, Answer::Done(reply));
+                }
+                None => cx.note("broadcast.delivers", &facts(&post)),
+            }
+        }
+    }
+
+    fn on_request(&mut self, cx: &mut Cx<'_, Broadcast>, &Request { client, serial, op }: &Request<Broadcast>) {
+        let (durable, sender) = (&mut self.durable, cx.me());
+        if let Op::Read(_) = op {
+            return cx.reply(client, serial, Answer::Done(durable.store.execute(op)));
+        }
+        if serial <= durable.served.last(client) {
+            return;
+        }
+        let number = durable.received.counts().of(sender) + 1;
+        if number.saturating_sub(durable.done.of(sender)) as usize > WAITING_MAX {
+            return cx.reply(client, serial, Answer::Failed);
+        }
+        let post = Rc::new(Post {
+            sender,
+            number,
+            after: durable.done.clone(),
+            time: durable.time + 1,
+            op,
+            request: (client, serial),
+        });
+        for peer in cx.peers() {
+            cx.send(peer, Message::Post(Rc::clone(&post)));
+        }
+        cx.note("broadcast.posts", &[("number", Fact::count(number))]);
+        cx.store(durable, Write::Receive(post));
+    }
+
+    fn on_post(&mut self, cx: &mut Cx<'_, Broadcast>, from: ProcessId, post: &Rc<Post>) {
+        if post.number.saturating_sub(self.durable.done.of(post.sender)) as usize > WAITING_MAX
+            && cx.config().order != Order::Total
+        {
+            return;
+        }
+        let is_new = post.number > self.durable.received.counts().of(post.sender)
+            && !self.durable.early.contains_key(&(post.sender, post.number));
+        if is_new || cx.is_off(Mutant::DeliverTwice) {
+            cx.store(&mut self.durable, Write::Receive(Rc::clone(post)));
+            if !self.may_deliver(cx, post) {
+                cx.note("broadcast.holds", &facts(post));
+            }
+        }
+        for peer in cx.peers().filter(|peer| is_new || *peer == from) {
+            cx.send(peer, Message::Ack(self.durable.received.counts().clone(), self.durable.time));
+        }
+    }
+
+    fn resend(&mut self, cx: &mut Cx<'_, Broadcast>) {
+        Self::wait(cx);
+        // In total order this is also how a lost acknowledgement is asked for.
+        let relays = cx.config().relay || cx.config().order == Order::Total;
+        for peer in cx.peers() {
+            for post in self.durable.received.between(&self.acks[peer.index()].0, &self.overdue, RESENT_MAX) {
+                if post.sender != peer && (relays || post.sender == cx.me()) {
+                    cx.send(peer, Message::Post(post));
+                }
+            }
+        }
+        self.overdue = self.durable.received.counts().clone();
+    }
+
+    fn next_due(&self, cx: &Cx<'_, Broadcast>) -> Option<Rc<Post>> {
+        self.durable.waiting.values().find(|post| self.may_deliver(cx, post)).cloned()
+    }
+
+    fn may_deliver(&self, cx: &Cx<'_, Broadcast>, post: &Post) -> bool {
+        let order = match cx.config().order {
+            Order::Fifo if cx.is_off(Mutant::IgnoreNumbers) => Order::Any,
+            Order::Causal if cx.is_off(Mutant::IgnoreVectors) => Order::Fifo,
+            Order::Total if cx.is_off(Mutant::IgnoreSilence) => Order::Causal,
+            order => order,
+        };
+        !cx.peers().any(|peer| self.waits_for(order, post, peer))
+    }
+
+    /// Whether something of a peer must come before a post can be delivered.
+    pub(super) fn waits_for(&self, order: Order, post: &Post, peer: ProcessId) -> bool {
+        let Durable { done, received, .. } = &self.durable;
+        match order {
+            Order::Any => false,
+            Order::Fifo => peer == post.sender && done.of(peer) + 1 < post.number,
+            Order::Causal => done.of(peer) < post.after.of(peer),
+            Order::Total => {
+                // Links reorder: an acknowledgement counts once all that was posted before it is here.
+                let (count, (has, time)) = (received.counts().of(peer), &self.acks[peer.index()]);
+                let acknowledged = if has.of(peer) <= count { *time } else { 0 };
+                received.get(peer, count).map_or(0, |last| last.time).max(acknowledged) < post.time
+            }
+        }
+    }
+
+    fn wait(cx: &mut Cx<'_, Broadcast>) {
+        let retry = cx.config().retry;
+        cx.set_timer((), retry..=retry);
+    }
+}
+
+fn facts(post: &Post) -> [(&'static str, Fact); 2] {
+    [("from", Fact::Process(post.sender)), ("number", Fact::count(post.number))]
+}

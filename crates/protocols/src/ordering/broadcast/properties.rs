@@ -1,0 +1,73 @@
+//! The orders, judged from what each node has delivered.
+
+use super::{Broadcast, Order};
+use crate::api::metadata::properties;
+use crate::blocks::causality::VectorClock;
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling, Set};
+use consistory_scene::Harm;
+
+const CACHIN: &str = "Cachin, Guerraoui, Rodrigues 2011";
+
+properties! { "broadcast.property." {
+    /// No node delivers a post twice.
+    AT_MOST_ONCE = always "at-most-once" from CACHIN;
+    /// None of the next three happens where the chosen order forbids it.
+    CHOSEN_ORDER = always "chosen-order" from CACHIN;
+    /// A post is delivered before an earlier one of its sender.
+    OVERTAKEN = sometimes "overtaken" from CACHIN, harmful(Harm::Setback);
+    /// A post is delivered before one that its sender had delivered.
+    ANSWER_FIRST = sometimes "answer-first" from "Birman et al. 1991", harmful(Harm::Setback);
+    /// Two nodes deliver different posts at the same place of their orders.
+    ORDERS_DIFFER = sometimes "orders-differ" from "Lamport 1978", harmful(Harm::Setback);
+    /// What a node that is up has received, all of them have delivered.
+    AGREEMENT = eventually "agreement" from CACHIN;
+} }
+
+/// What one node has delivered.
+#[derive(Clone, Debug, Default, Hash)]
+struct Delivered {
+    count: u32,
+    gapless: VectorClock,
+    ahead: Set<(ProcessId, u32)>,
+}
+
+/// What judges the properties along a run.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    nodes: Map<ProcessId, Delivered>,
+    /// At each place, the post that was delivered there first.
+    order: Chunks<(ProcessId, u32)>,
+}
+
+impl Observer<Broadcast> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, Broadcast>, ruling: &mut Ruling) {
+        let (me, Some(node)) = (seen.changed, seen.node()) else { return };
+        let Delivered { count, gapless, ahead } = self.nodes.entry(me).or_default();
+        // Only a disk that forgets makes them fewer.
+        *count = u32::try_from(node.durable.delivered.len()).unwrap_or(u32::MAX).min(*count);
+        for post in node.durable.delivered.iter_from(*count as usize) {
+            let name = (post.sender, post.number);
+            if post.number <= gapless.of(post.sender) || !ahead.insert(name) {
+                ruling.violate(AT_MOST_ONCE, &[me]);
+            }
+            if self.order.len() == *count as usize {
+                self.order.push(name);
+            }
+            let faults = [
+                (post.number > gapless.of(post.sender) + 1, OVERTAKEN, Order::Fifo),
+                (!gapless.covers(&post.after), ANSWER_FIRST, Order::Causal),
+                (self.order.get(*count as usize) != Some(&name), ORDERS_DIFFER, Order::Total),
+            ];
+            for (_, property, forbidden) in faults.into_iter().filter(|(is_so, ..)| *is_so) {
+                ruling.reach(property);
+                if seen.config.order >= forbidden {
+                    ruling.violate(CHOSEN_ORDER, &[me]);
+                }
+            }
+            while ahead.remove(&(post.sender, gapless.of(post.sender) + 1)) {
+                gapless.tick(post.sender);
+            }
+            *count += 1;
+        }
+    }
+}

@@ -1,0 +1,34 @@
+//! What the registry knows of broadcast.
+
+use super::{Broadcast, Config, Mutant, Order, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{MutantInfo, Property, Spec, names_of, sticky_setup};
+use crate::blocks::why::alive;
+use consistory_kernel::{MS, Setup, World};
+
+impl Spec for Broadcast {
+    folder!("broadcast");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const NODES_MAX: u16 = 9;
+
+    fn defaults() -> Setup<Self> {
+        sticky_setup(3, Config { order: Order::Causal, relay: true, retry: 150 * MS })
+    }
+
+    /// `agreed`; `delivered n1 2`, `waiting n1 1`: so many posts.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let disk = |name| world.disk(names_of(world).parse(0, name)?);
+        Some(match words {
+            ["agreed"] => Self::eventually(world, usize::from(properties::AGREEMENT)),
+            ["delivered", name, count] => disk(name)?.delivered.len() == count.parse().ok()?,
+            ["waiting", name, count] => disk(name)?.waiting.len() == count.parse().ok()?,
+            _ => return None,
+        })
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        let disks = || alive(world).map(|(_, node)| &node.durable);
+        disks().all(|one| one.waiting.is_empty() && disks().all(|other| *one.received.counts() == other.done))
+    }
+}

@@ -1,0 +1,119 @@
+//! The picture: what each node has delivered, what it holds back, and why.
+
+use super::node::{Durable, Message, Node, Post};
+use super::{Broadcast, Order};
+use crate::ClientOp;
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{Glyph, Picture};
+use crate::blocks::cards::{field, plain_card, store_fields, text_field, tone_of};
+use crate::blocks::kv::Op;
+use crate::blocks::replica_table;
+use crate::blocks::why::{about, answer, names, nodes, obstacles, unanswered};
+use consistory_kernel::{ProcessId, World};
+use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Field, Sign, Strip, Subject, Text, Tone, Why};
+
+messages! { Message, bytes Message::size, {
+    Post = "Post" filled 'P' Square "broadcast.says.post",
+    Ack = "Ack" hollow 'A' Circle "broadcast.says.ack",
+} }
+
+impl Message {
+    fn size(&self) -> u32 {
+        u32::try_from(match self {
+            Self::Post(post) => 54 + post.after.bytes(),
+            Self::Ack(has, _) => 24 + has.bytes(),
+        })
+        .unwrap_or(u32::MAX)
+    }
+}
+
+impl Picture for Broadcast {
+    const HELD: Option<&'static str> = Some("broadcast.held");
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let (role, emphasis) = if node.durable.waiting.is_empty() {
+            ("broadcast.role.node", Emphasis::Plain)
+        } else {
+            ("broadcast.role.holding", Emphasis::Tentative)
+        };
+        Card {
+            tone: tone_of(id),
+            badge: Text::plain(if world.config().order == Order::Total {
+                format!("L {}", node.durable.time)
+            } else {
+                String::new()
+            }),
+            strip: Self::stored(&node.durable),
+            fields: store_fields(&node.durable.store),
+            ..plain_card(world, id, role, emphasis)
+        }
+    }
+
+    fn stored(disk: &Durable) -> Option<Strip> {
+        let before = disk.delivered.len().saturating_sub(Strip::MOST as usize);
+        let held = disk.waiting.values().map(|post| cell(post).open());
+        let cells: Vec<Cell> = disk.delivered.iter_from(before).map(|post| cell(post)).chain(held).collect();
+        let strip = Strip::last("broadcast.cells", cells.into_iter());
+        Some(Strip { hidden: strip.hidden + u32::try_from(before).ok()?, ..strip })
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        message
+            .look()
+            .glyph(Sign::None, if let Message::Post(post) = message { tone_of(post.sender) } else { Tone::Neutral })
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        match message {
+            Message::Post(post) => vec![
+                text_field("broadcast.field.post", post.op.label()),
+                field("broadcast.field.after", post.after.text(1)),
+                field("broadcast.field.time", post.time),
+            ],
+            Message::Ack(has, time) => {
+                vec![field("broadcast.field.has", has.text(1)), field("broadcast.field.time", time)]
+            }
+        }
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let row = |id| world.disk(id).and_then(Self::stored).into_iter().collect();
+        Some(replica_table::table("broadcast.cells", world.node_count(), vec![Text::key("broadcast.says.order")], &row))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        let order = world.config().order;
+        let rule = match order {
+            Order::Any => "broadcast.why.any",
+            Order::Fifo => "broadcast.why.fifo",
+            Order::Causal => "broadcast.why.causal",
+            Order::Total => "broadcast.why.total",
+        };
+        match subject {
+            Subject::Operation(client) => unanswered(world, client, rule),
+            Subject::Entry(..) => Vec::new(),
+            Subject::Node(id) => {
+                let Some(node) = world.node(id) else { return Vec::new() };
+                let (claim, facts) = node.durable.waiting.values().next().map_or(
+                    (about("broadcast.why.free", id), Vec::new()),
+                    |post| {
+                        let awaited: Vec<ProcessId> =
+                            nodes(world).filter(|peer| *peer != id && node.waits_for(order, post, *peer)).collect();
+                        let claim = about("broadcast.why.holds", id).with("post", Arg::Text(Box::new(post.op.label())));
+                        (claim.with("nodes", names(world, &awaited)), obstacles(world, id, &awaited))
+                    },
+                );
+                vec![answer(claim, Text::key(rule), "", facts)]
+            }
+        }
+    }
+}
+
+fn cell(post: &Post) -> Cell {
+    let label = match post.op {
+        Op::Write(_, value) | Op::Append(_, value) | Op::CompareAndSet(.., value) => value.to_string(),
+        Op::Read(key) => key.to_string(),
+    };
+    Cell::new(label, tone_of(post.sender), post.op.label())
+}

@@ -1,0 +1,239 @@
+//! A branch: its payments, the marker-sending and the marker-receiving rule, and the sum of the records.
+
+use super::channel::Channel;
+use super::{ChandyLamport, Mutant};
+use crate::blocks::applied_log::Aside;
+use crate::blocks::counter::Op;
+use crate::blocks::deduplication::Served;
+use crate::blocks::register::Reply;
+use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Request};
+
+/// Messages to one peer that may be unacknowledged before payments to it pause.
+const WINDOW: usize = 4;
+
+/// A snapshot: who began it, and which of theirs it is.
+pub(super) type Name = (ProcessId, u32);
+
+/// What branches send each other, each after its number in its channel.
+#[derive(Clone, Copy, Debug, Hash)]
+pub enum Message {
+    Money(u32, i64),
+    Marker(u32, Name),
+    /// What the sender has recorded, to whoever began.
+    Report(u32, Name, i64),
+    Ack(u32),
+}
+
+impl Message {
+    pub(super) fn number(self) -> u32 {
+        let (Self::Money(number, _) | Self::Marker(number, _) | Self::Report(number, ..) | Self::Ack(number)) = self;
+        number
+    }
+}
+
+/// The timers of a branch.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    Pay,
+    Repeat,
+}
+
+/// A branch's part of a snapshot.
+#[derive(Clone, Copy, Debug, Hash)]
+pub(super) struct Record {
+    pub(super) balance: i64,
+    /// What has arrived since, ahead of the markers.
+    pub(super) in_flight: i64,
+    /// The peers whose marker is still to come.
+    pub(super) open: NodeSet,
+}
+
+/// A snapshot at the branch that began it.
+#[derive(Clone, Copy, Debug, Hash)]
+pub(super) struct Count {
+    request: (ProcessId, u32),
+    sum: i64,
+    pub(super) missing: NodeSet,
+}
+
+/// What survives a crash; it is written whole.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct State {
+    pub(super) balance: i64,
+    channels: Map<ProcessId, Channel>,
+    pub(super) records: Map<Name, Record>,
+    pub(super) count: Option<Count>,
+    begun: u32,
+    served: Served,
+}
+
+/// What a step did, in order, for the properties.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Deed {
+    Deposited(i64),
+    /// To whom or from whom, and the number of the message.
+    Paid(ProcessId, u32),
+    Received(ProcessId, u32),
+    Recorded(Name),
+    Closed(Name, Record),
+    Counted(Name, i64),
+}
+
+/// A running branch.
+#[derive(Clone, Debug, Hash)]
+pub struct Node {
+    pub(super) state: State,
+    last_peer: ProcessId,
+    pub(super) deeds: Aside<Vec<Deed>>,
+}
+
+impl Node {
+    pub(super) fn start(cx: &mut Cx<'_, ChandyLamport>, state: &State) -> Self {
+        Self::wait(cx, Timer::Pay);
+        Self::wait(cx, Timer::Repeat);
+        Self { state: state.clone(), last_peer: cx.me(), deeds: Aside::default() }
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, ChandyLamport>, event: Event<ChandyLamport>) {
+        self.deeds.0.clear();
+        match event {
+            Event::Client(request) => self.on_request(cx, &request),
+            Event::Timer(Timer::Pay) => {
+                if !self.pay(cx) {
+                    return;
+                }
+            }
+            // If these two are forgotten, something is repeated once more.
+            Event::Timer(Timer::Repeat) => {
+                for peer in cx.peers() {
+                    self.channel(peer).overdue().for_each(|message| cx.send(peer, message));
+                }
+                return Self::wait(cx, Timer::Repeat);
+            }
+            Event::Message { from, message: Message::Ack(last) } => {
+                return self.channel(from).unacknowledged.retain(|number, _| *number > last);
+            }
+            Event::Message { from, message } => {
+                for message in self.channel(from).receive(message, !cx.is_off(Mutant::NoFifo)) {
+                    self.on_message(cx, from, message);
+                }
+                cx.send(from, Message::Ack(self.channel(from).received));
+            }
+        }
+        cx.persist(self.state.clone().into());
+    }
+
+    fn on_request(&mut self, cx: &mut Cx<'_, ChandyLamport>, &Request { client, serial, op }: &Request<ChandyLamport>) {
+        if serial <= self.state.served.last(client) {
+            return;
+        }
+        self.state.served.remember(client, serial);
+        match op {
+            Op::Add(amount) => {
+                self.state.balance += i64::from(amount);
+                self.deeds.0.push(Deed::Deposited(amount.into()));
+                cx.reply(client, serial, Answer::Done(Reply::Written));
+            }
+            Op::Read if self.state.count.is_some() => {
+                cx.note("chandy-lamport.busy", &[]);
+                cx.reply(client, serial, Answer::Failed);
+            }
+            Op::Read => {
+                self.state.begun += 1;
+                self.state.count =
+                    Some(Count { request: (client, serial), sum: 0, missing: cx.peers().chain([cx.me()]).collect() });
+                self.on_marker(cx, cx.me(), (cx.me(), self.state.begun));
+            }
+        }
+    }
+
+    /// Sends half of the balance to the next peer, if it can.
+    fn pay(&mut self, cx: &mut Cx<'_, ChandyLamport>) -> bool {
+        Self::wait(cx, Timer::Pay);
+        let (amount, Some(peer)) = ((self.state.balance + 1) / 2, cx.peer_after(self.last_peer)) else { return false };
+        self.last_peer = peer;
+        if amount <= 0 || self.channel(peer).unacknowledged.len() >= WINDOW {
+            return false;
+        }
+        self.state.balance -= amount;
+        let money = self.channel(peer).post(|number| Message::Money(number, amount));
+        cx.send(peer, money);
+        cx.note("chandy-lamport.pays", &[("amount", Fact::Number(amount)), ("to", Fact::Process(peer))]);
+        self.deeds.0.push(Deed::Paid(peer, money.number()));
+        true
+    }
+
+    fn on_message(&mut self, cx: &mut Cx<'_, ChandyLamport>, from: ProcessId, message: Message) {
+        match message {
+            Message::Money(number, amount) => {
+                self.state.balance += amount;
+                self.deeds.0.push(Deed::Received(from, number));
+                for record in self.state.records.values_mut() {
+                    if record.open.contains(from) && !cx.is_off(Mutant::IgnoreChannels) {
+                        record.in_flight += amount;
+                        cx.note(
+                            "chandy-lamport.catches",
+                            &[("amount", Fact::Number(amount)), ("from", Fact::Process(from))],
+                        );
+                    }
+                }
+            }
+            Message::Marker(_, name) => self.on_marker(cx, from, name),
+            Message::Report(_, name, amount) => self.on_report(cx, from, name, amount),
+            Message::Ack(_) => {}
+        }
+    }
+
+    /// At the first marker a branch records its balance and sends markers before anything else. Each marker ends the
+    /// recording of its channel.
+    fn on_marker(&mut self, cx: &mut Cx<'_, ChandyLamport>, from: ProcessId, name: Name) {
+        let mut record = self.state.records.remove(&name).unwrap_or_else(|| {
+            cx.mark(MarkKind::Milestone, "chandy-lamport.records", &[("amount", Fact::Number(self.state.balance))]);
+            self.deeds.0.push(Deed::Recorded(name));
+            for peer in cx.peers() {
+                cx.send(peer, self.channel(peer).post(|number| Message::Marker(number, name)));
+            }
+            Record { balance: self.state.balance, in_flight: 0, open: cx.peers().collect() }
+        });
+        record.open.remove(from);
+        if !record.open.is_empty() {
+            self.state.records.insert(name, record);
+            return;
+        }
+        self.deeds.0.push(Deed::Closed(name, record));
+        let amount = record.balance + record.in_flight;
+        if name.0 == cx.me() {
+            self.on_report(cx, name.0, name, amount);
+        } else {
+            cx.send(name.0, self.channel(name.0).post(|number| Message::Report(number, name, amount)));
+        }
+    }
+
+    fn on_report(&mut self, cx: &mut Cx<'_, ChandyLamport>, from: ProcessId, name: Name, amount: i64) {
+        let Some(count) = &mut self.state.count else { return };
+        count.sum += amount;
+        count.missing.remove(from);
+        if let Some(Count { request: (client, serial), sum, .. }) =
+            self.state.count.take_if(|count| count.missing.is_empty())
+        {
+            cx.mark(MarkKind::Commit, "chandy-lamport.counts", &[("amount", Fact::Number(sum))]);
+            cx.reply(client, serial, Answer::Done(Reply::Read(Some(sum))));
+            self.deeds.0.push(Deed::Counted(name, sum));
+        }
+    }
+
+    fn channel(&mut self, peer: ProcessId) -> &mut Channel {
+        self.state.channels.entry(peer).or_default()
+    }
+
+    fn wait(cx: &mut Cx<'_, ChandyLamport>, timer: Timer) {
+        let config = cx.config();
+        cx.set_timer(
+            timer,
+            match timer {
+                Timer::Pay => config.every / 2..=config.every,
+                Timer::Repeat => config.retry..=config.retry,
+            },
+        );
+    }
+}

@@ -1,0 +1,30 @@
+//! What the registry knows of snapshots.
+
+use super::{ChandyLamport, Config, Mutant, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{MutantInfo, Property, Spec, names_of, sticky_setup};
+use consistory_kernel::{MS, Setup, World};
+
+impl Spec for ChandyLamport {
+    folder!("chandy-lamport");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const NODES_MAX: u16 = 9;
+
+    fn defaults() -> Setup<Self> {
+        sticky_setup(3, Config { every: 100 * MS, retry: 150 * MS })
+    }
+
+    /// `recording n1`; `counted 100`: the sum of the last snapshot.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        Some(match words {
+            ["recording", name] => !world.disk(names_of(world).parse(0, name)?)?.records.is_empty(),
+            ["counted", sum] => world.monitor().last.0.as_ref().map(|last| last.2) == Some(sum.parse().ok()?),
+            _ => return None,
+        })
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        world.monitor().open.is_empty()
+    }
+}

@@ -1,0 +1,144 @@
+//! A node stamps three kinds of events: a write, the sending of its registers, and their receipt.
+
+use super::{Clocks, Decides, Mutant};
+use crate::blocks::applied_log::Aside;
+use crate::blocks::causality::{Hybrid, VectorClock};
+use crate::blocks::deduplication::Served;
+use crate::blocks::register::{Op, Reply};
+use crate::blocks::versions::{Version, Versions};
+use consistory_kernel::{Answer, Cx, Event, Fact, MS, MarkKind, ProcessId, Request};
+
+/// What the four clocks say of an event.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Stamps {
+    /// In milliseconds.
+    pub(super) physical: u64,
+    pub(super) lamport: u64,
+    pub(super) hybrid: Hybrid,
+    pub(super) vector: VectorClock,
+}
+
+/// What nodes send each other.
+#[derive(Clone, Debug, Hash)]
+pub enum Message {
+    Tell(Stamps, Versions),
+}
+
+/// What survives a crash; it is written whole.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct State {
+    pub(super) last: Stamps,
+    pub(super) values: Versions,
+    served: Served,
+}
+
+/// The event of a step, for the properties.
+#[derive(Clone, Debug)]
+pub(super) enum Deed {
+    Wrote { stays: bool },
+    Sent,
+    Received(Stamps),
+}
+
+/// A running node.
+#[derive(Clone, Debug, Hash)]
+pub struct Node {
+    pub(super) state: State,
+    last_peer: ProcessId,
+    pub(super) deed: Aside<Option<Deed>>,
+}
+
+impl Node {
+    pub(super) fn start(cx: &mut Cx<'_, Clocks>, state: &State) -> Self {
+        let mut state = state.clone();
+        if cx.is_off(Mutant::ForgetClocks) {
+            state.last = Stamps::default();
+        }
+        Self::wait(cx);
+        Self { state, last_peer: cx.me(), deed: Aside(None) }
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, Clocks>, event: Event<Clocks>) {
+        self.deed = Aside(match event {
+            Event::Client(request) => self.on_request(cx, &request),
+            Event::Timer(()) => {
+                Self::wait(cx);
+                cx.peer_after(self.last_peer).map(|peer| {
+                    self.last_peer = peer;
+                    self.tick(cx);
+                    cx.send(peer, Message::Tell(self.state.last.clone(), self.state.values.clone()));
+                    Deed::Sent
+                })
+            }
+            Event::Message { from, message: Message::Tell(stamps, values) } => {
+                let last = &mut self.state.last;
+                if !cx.is_off(Mutant::IgnoreStamps) {
+                    last.lamport = last.lamport.max(stamps.lamport);
+                    last.hybrid = last.hybrid.max(stamps.hybrid);
+                    last.vector.join(&stamps.vector);
+                }
+                self.tick(cx);
+                for version in &values.0 {
+                    self.state.values.keep(version);
+                }
+                cx.note(
+                    "clocks.receives",
+                    &[
+                        ("from", Fact::Process(from)),
+                        ("theirs", Fact::count(stamps.lamport)),
+                        ("mine", Fact::count(self.state.last.lamport)),
+                    ],
+                );
+                Some(Deed::Received(stamps))
+            }
+        });
+        if self.deed.0.is_some() {
+            cx.persist(self.state.clone().into());
+        }
+    }
+
+    fn on_request(
+        &mut self,
+        cx: &mut Cx<'_, Clocks>,
+        &Request { client, serial, op }: &Request<Clocks>,
+    ) -> Option<Deed> {
+        cx.reply(
+            client,
+            serial,
+            Answer::Done(if op.is_write() { Reply::Written } else { self.state.values.read(op.key()) }),
+        );
+        let Op::Write(key, value) = op else { return None };
+        if serial <= self.state.served.last(client) {
+            return None;
+        }
+        self.state.served.remember(client, serial);
+        self.tick(cx);
+        let (last, writer, decides) = (&self.state.last, cx.me(), cx.config().decides);
+        let time = match decides {
+            Decides::Physical => last.physical,
+            Decides::Lamport | Decides::Vector => last.lamport,
+            // A run has fewer events than 24 bits count.
+            Decides::Hybrid => last.hybrid.time << 24 | u64::from(last.hybrid.count),
+        };
+        let seen = if decides == Decides::Vector { last.vector.clone() } else { VectorClock::default() };
+        let stays = self.state.values.keep(&Version { key, time, writer, number: last.vector.of(writer), value, seen });
+        let (mark, word) = if stays { (MarkKind::Commit, "clocks.writes") } else { (MarkKind::Loss, "clocks.loses") };
+        cx.mark(mark, word, &[("key", key.fact()), ("value", Fact::Number(value))]);
+        Some(Deed::Wrote { stays })
+    }
+
+    /// Every event advances every clock.
+    fn tick(&mut self, cx: &Cx<'_, Clocks>) {
+        let last = &mut self.state.last;
+        last.physical = cx.now() / MS;
+        last.lamport += 1;
+        last.vector.tick(cx.me());
+        let floor = if cx.is_off(Mutant::NoCounter) { last.hybrid.time + 1 } else { 0 };
+        last.hybrid = last.hybrid.next(last.physical.max(floor));
+    }
+
+    fn wait(cx: &mut Cx<'_, Clocks>) {
+        let every = cx.config().every;
+        cx.set_timer((), every / 2..=every);
+    }
+}

@@ -1,0 +1,60 @@
+//! What logical clocks promise, and where physical ones mislead.
+
+use super::Clocks;
+use super::node::{Deed, Stamps};
+use crate::api::metadata::properties;
+use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling};
+use consistory_scene::Harm;
+
+const LAMPORT: &str = "Lamport 1978";
+
+properties! { "clocks.property." {
+    /// If one event happened before another, each logical clock gives it the smaller stamp.
+    CLOCK_CONDITION = always "clock-condition" from LAMPORT;
+    /// A hybrid clock's time is at least its node's, and at most one that some physical clock has shown.
+    NEAR_PHYSICAL = always "near-physical" from "Kulkarni et al. 2014";
+    /// Two concurrent events have different Lamport numbers.
+    FALSE_CAUSALITY = sometimes "false-causality" from "Mattern 1989";
+    /// By physical clocks an event comes before its cause.
+    BACKWARDS = sometimes "backwards" from LAMPORT, harmful(Harm::Setback);
+    /// A write loses to a value that its node had already.
+    LATER_LOSES = sometimes "later-loses" from LAMPORT, harmful(Harm::Damage);
+    /// All nodes that are up have the same values.
+    AGREEMENT = eventually "agreement" from LAMPORT;
+} }
+
+/// What judges the properties along a run.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    last: Map<ProcessId, Stamps>,
+    highest: u64,
+    pub(super) lost_writes: u64,
+}
+
+impl Observer<Clocks> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, Clocks>, ruling: &mut Ruling) {
+        let (me, Some(node)) = (seen.changed, seen.node()) else { return };
+        let (now, Some(deed)) = (&node.state.last, &node.deed.0) else { return };
+        let sent = if let Deed::Received(stamps) = deed { Some(stamps) } else { None };
+        // Happened-before is the closure of these two, and so is the order of stamps.
+        for cause in self.last.insert(me, now.clone()).iter().chain(sent) {
+            if now.lamport <= cause.lamport || now.hybrid <= cause.hybrid || !now.vector.is_after(&cause.vector) {
+                ruling.violate(CLOCK_CONDITION, &[me]);
+            }
+            if now.physical < cause.physical {
+                ruling.reach(BACKWARDS);
+            }
+        }
+        self.highest = self.highest.max(now.physical);
+        if !(now.physical..=self.highest).contains(&now.hybrid.time) {
+            ruling.violate(NEAR_PHYSICAL, &[me]);
+        }
+        if self.last.values().any(|other| other.lamport != now.lamport && !now.vector.covers(&other.vector)) {
+            ruling.reach(FALSE_CAUSALITY);
+        }
+        if matches!(deed, Deed::Wrote { stays: false }) {
+            self.lost_writes += 1;
+            ruling.reach(LATER_LOSES);
+        }
+    }
+}

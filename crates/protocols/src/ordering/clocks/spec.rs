@@ -1,0 +1,43 @@
+//! What the registry knows of the clocks.
+
+use super::{Clocks, Config, Decides, Mutant, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{MutantInfo, Property, Spec, names_of, sticky_setup};
+use crate::blocks::why::alive;
+use consistory_kernel::{MS, Setup, World};
+
+impl Spec for Clocks {
+    folder!("clocks");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const NODES_MAX: u16 = 9;
+
+    fn defaults() -> Setup<Self> {
+        sticky_setup(3, Config { decides: Decides::Lamport, every: 150 * MS })
+    }
+
+    /// `agreed`; of a node's last event `lamport n1 3`, `hybrid n1 200+2`, `vector n1 [3 0 1]`; `shows n1 x=1`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        if words == ["agreed"] {
+            return Some(Self::eventually(world, usize::from(properties::AGREEMENT)));
+        }
+        let [what, name, expected @ ..] = words else { return None };
+        let state = world.disk(names_of(world).parse(0, name)?)?;
+        let shown = match *what {
+            "lamport" => state.last.lamport.to_string(),
+            "hybrid" => state.last.hybrid.to_string(),
+            "vector" => state.last.vector.text(world.node_count()),
+            "shows" => state.values.text(),
+            _ => return None,
+        };
+        Some(shown == expected.join(" "))
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        alive(world).zip(alive(world).skip(1)).all(|((_, one), (_, other))| one.state.values == other.state.values)
+    }
+
+    fn lost_writes(world: &World<Self>) -> Option<u64> {
+        Some(world.monitor().lost_writes)
+    }
+}

@@ -1,0 +1,102 @@
+//! The picture: the stamps of each node's last event, and how these events stand to each other.
+
+use super::node::{Message, Node, Stamps, State};
+use super::{Clocks, Decides};
+use crate::api::metadata::messages;
+use crate::api::spec::Picture;
+use crate::blocks::cards::{arc, data_field, field, plain_card, process_text, tone_of};
+use crate::blocks::replica_table;
+use crate::blocks::why::{about, answer, nodes, number, unanswered};
+use consistory_kernel::{MS, ProcessId, World};
+use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Exhibit, Field, Strip, Subject, Text, Why};
+
+messages! { Message, bytes Message::size, {
+    Tell = "Tell" filled 'T' Circle "clocks.says.tell",
+} }
+
+impl Message {
+    fn size(&self) -> u32 {
+        let Self::Tell(stamps, values) = self;
+        u32::try_from(48 + stamps.vector.bytes() + 30 * values.0.len()).unwrap_or(u32::MAX)
+    }
+}
+
+impl Picture for Clocks {
+    const HELD: Option<&'static str> = Some("clocks.held");
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let State { last, values, .. } = &node.state;
+        let count = |of| Cell::new(last.vector.of(of).to_string(), tone_of(of), process_text(of));
+        Card {
+            tone: tone_of(id),
+            badge: match world.config().decides {
+                Decides::Physical => Text::key("plain").with("text", Arg::Time(last.physical * MS)),
+                Decides::Hybrid => Text::plain(last.hybrid.to_string()),
+                Decides::Lamport | Decides::Vector => Text::plain(format!("L {}", last.lamport)),
+            },
+            timer: world.timers(id).first().map(|armed| arc("clocks.timer", armed)),
+            strip: Some(Strip::last("clocks.cells", (0..world.node_count()).map(ProcessId).map(count))),
+            fields: values.0.iter().map(|version| data_field(version.key, version.value)).collect(),
+            ..plain_card(world, id, "clocks.role", Emphasis::Plain)
+        }
+    }
+
+    fn node_fields(world: &World<Self>, _: ProcessId, node: &Node) -> Vec<Field> {
+        readings(&node.state.last, world.node_count()).map(|(name, value)| field(name, value)).into()
+    }
+
+    fn message_fields(Message::Tell(stamps, _): &Message) -> Vec<Field> {
+        readings(stamps, 1).map(|(name, value)| field(name, value)).into()
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let row = |id| {
+            let strip = |(name, value)| {
+                Strip::set("clocks.says.board", [Cell::new(value, tone_of(id), Text::key(name))].into_iter())
+            };
+            world.disk(id).map(|state| readings(&state.last, world.node_count()).map(strip).into()).unwrap_or_default()
+        };
+        let columns = readings(&Stamps::default(), 0).map(|(name, _)| Text::key(name)).into();
+        let offers = [("clocks.says.forward", "jump n1 +200ms"), ("clocks.says.back", "jump n1 -200ms")];
+        let exhibits = vec![Exhibit::Offers(offers.map(|(name, statement)| (name, statement.to_owned())).into())];
+        Some(Board { exhibits, ..replica_table::table("clocks.says.board", world.node_count(), columns, &row) })
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        match subject {
+            Subject::Operation(client) => unanswered(world, client, "why.answers_alone"),
+            Subject::Entry(..) => Vec::new(),
+            Subject::Node(id) => {
+                let Some(State { last: mine, .. }) = world.disk(id).map(AsRef::as_ref) else { return Vec::new() };
+                let relation = |other| {
+                    let theirs = &world
+                        .disk(other)
+                        .filter(|state| other != id && state.last.lamport.min(mine.lamport) > 0)?
+                        .last;
+                    let key = match (mine.vector.covers(&theirs.vector), theirs.vector.covers(&mine.vector)) {
+                        (true, _) => "clocks.why.after",
+                        (_, true) => "clocks.why.before",
+                        _ => "clocks.why.concurrent",
+                    };
+                    Some(about(key, other).with("number", number(theirs.lamport)))
+                };
+                let claim = about("clocks.why.last", id).with("number", number(mine.lamport));
+                vec![answer(
+                    claim,
+                    Text::key("clocks.why.rule"),
+                    "Mattern 1989",
+                    nodes(world).filter_map(relation).collect(),
+                )]
+            }
+        }
+    }
+}
+
+fn readings(stamps: &Stamps, nodes: u16) -> [(&'static str, String); 4] {
+    [
+        ("clocks.physical", stamps.physical.to_string()),
+        ("clocks.lamport", stamps.lamport.to_string()),
+        ("clocks.hybrid", stamps.hybrid.to_string()),
+        ("clocks.vector", stamps.vector.text(nodes)),
+    ]
+}

@@ -1,0 +1,76 @@
+//! What the registry knows of it: statements, conditions and figures.
+
+use super::node::Message;
+use super::{Chord, Config, Mutant, properties};
+use crate::api::figures::Counted;
+use crate::api::metadata::folder;
+use crate::api::spec::{Bears, Metric, MutantInfo, Names, Property, Spec, names_of};
+use crate::blocks::kv::Key;
+use crate::blocks::why::{alive, is_timely};
+use crate::partitioning::dht;
+use consistory_kernel::{ProcessId, Setup, Whom, World};
+use consistory_scene::{KeyRing, Place};
+
+impl Spec for Chord {
+    folder!("chord" and dht);
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const HASTE: u8 = 1;
+    const NODES_MAX: u16 = 10_000;
+    const BEARS: Bears = Bears::Crashes;
+    const ORDERS: &'static [(&'static str, &'static str)] = dht::ORDERS;
+    const TRIED: &'static [&'static str] =
+        &["lookups 2", "lookups 1", "lookups 1", "leave ?", "join ?", "join ?", "join ?"];
+    const METRICS: &'static [Metric] = &[Metric { name: "hops" }];
+    const FIGURES: &'static [Counted<Self>] = &[
+        (dht::FIGURES[0], |world| Some(world.monitor().lookups.count)),
+        (dht::FIGURES[1], |world| Some(world.monitor().lookups.missed)),
+        (dht::FIGURES[2], |world| world.monitor().lookups.hops.mean(1_000)),
+        (dht::FIGURES[3], |world| world.monitor().lookups.times.mean(1)),
+        ("chord.says.moved", |world| Some(world.monitor().moved)),
+        ("chord.says.lost", |world| Some(world.monitor().lost)),
+    ];
+
+    fn defaults() -> Setup<Self> {
+        dht::setup(Config::default())
+    }
+
+    fn promises(setup: &Setup<Self>) -> bool {
+        is_timely(&setup.network, 2, setup.config.timeout)
+    }
+
+    fn order(words: &[&str], _: Names) -> Option<(Whom, Message)> {
+        Some((dht::ordered(words)?, Message::Lookup))
+    }
+
+    fn place(world: &World<Self>) -> Place {
+        let keys = world.monitor().kept.keys().take(64).map(|key| (dht::place_of(*key), key.to_string())).collect();
+        Place::Ring(KeyRing { nodes: world.config().ids.of.clone(), keys })
+    }
+
+    fn links(world: &World<Self>) -> Vec<(ProcessId, ProcessId)> {
+        alive(world).filter_map(|(id, node)| Some((id, *node.successors.first()?))).collect()
+    }
+
+    /// `ideal`, `successor n1 n4`, `stores n1 x`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let id = |name| names_of(world).parse(0, name);
+        Some(match *words {
+            ["ideal"] => world.monitor().ideal_since.is_some(),
+            ["successor", of, next] => world.node(id(of)?).and_then(|node| node.successors.first()) == Some(&id(next)?),
+            ["stores", name, key] => {
+                let key = Key::parse(key)?;
+                world.node(id(name)?).is_some_and(|node| node.keys.contains_key(&key))
+            }
+            _ => return None,
+        })
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        world.monitor().ideal_since.is_some()
+    }
+
+    fn metric(world: &World<Self>, _: usize) -> Vec<u64> {
+        world.monitor().lookups.hops.values()
+    }
+}

@@ -1,0 +1,181 @@
+//! The picture: nodes at their places, their fingers, and the chords of the last lookup.
+
+use super::keys::Held;
+use super::node::{Message, Node, Timer};
+use super::{Chord, degrees};
+use crate::api::figures;
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{Glyph, Names, Picture};
+use crate::blocks::cards::{data_field, field, plain_card, text_field, timer_arc};
+use crate::blocks::kv::Key;
+use crate::blocks::numbers::{small, whole};
+use crate::blocks::why::{about, answer, names, number, obstacles, unanswered};
+use crate::partitioning::dht;
+use consistory_kernel::{ProcessId, Time, World};
+use consistory_scene::{
+    Arg, Board, Card, Cell, Curve, Emphasis, Exhibit, Field, Figure, NodeLook, Pen, Plot, Sign, Strip, Subject, Text,
+    Tone, Why,
+};
+
+messages! { Message, bytes Message::size, {
+    Lookup = "Lookup" filled 'L' Hexagon "chord.says.lookup",
+    Find = "FindSuccessor" filled 'F' Diamond "chord.says.find",
+    Taken = "Taken" hollow 'T' Circle "chord.says.taken",
+    Found = "Found" hollow 'F' Diamond "chord.says.found",
+    Ask = "Stabilise" filled 'S' Circle "chord.says.ask",
+    State = "Neighbours" hollow 'S' Circle "chord.says.state",
+    Notify = "Notify" filled 'N' Triangle "chord.says.notify",
+    Goodbye = "Goodbye" filled 'B' Triangle "chord.says.goodbye",
+    Put = "Put" filled 'P' Square "chord.says.put",
+    Get = "Get" filled 'G' Square "chord.says.get",
+    Done = "Done" hollow 'D' Square "chord.says.done",
+    Keys = "Keys" filled 'K' Square "chord.says.keys",
+} }
+
+impl Message {
+    fn size(&self) -> u32 {
+        32 + small(match self {
+            Self::Keys(keys) => 24 * keys.len(),
+            Self::Put { .. } => 24,
+            Self::Found { successors, .. } | Self::State { successors, .. } | Self::Goodbye { successors, .. } => {
+                6 * successors.len()
+            }
+            _ => 0,
+        })
+    }
+}
+
+impl Picture for Chord {
+    const HELD: Option<&'static str> = dht::HELD;
+    const LOOKS: &'static [NodeLook] = dht::LOOKS;
+
+    fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
+        if node.is_member() { 2 * u8::from(node.searches.values().any(|search| search.goal.is_asked())) } else { 1 }
+    }
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let cell = |(key, held): (&Key, &Held)| Cell {
+            committed: node.owns(world.config(), id, *key),
+            ..dht::cell(*key, held.item)
+        };
+        let role = dht::LOOKS[usize::from(Self::look_of(world, id, node))].says;
+        Card {
+            badge: Text::plain(format!("{}°", degrees(world.config().place(id)))),
+            timer: timer_arc(world, id, Timer::Stabilise, "chord.timer"),
+            strip: Some(Strip::set("chord.cells", node.keys.iter().map(cell))),
+            ties: fingers(id, node),
+            fields: vec![listed("chord.next", &node.successors)],
+            ..plain_card(world, id, role, if node.is_member() { Emphasis::Plain } else { Emphasis::Tentative })
+        }
+    }
+
+    fn node_fields(_: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
+        vec![
+            listed("chord.says.before", node.predecessor.as_slice()),
+            listed("chord.next", &node.successors),
+            listed("chord.says.fingers", &fingers(id, node)),
+        ]
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        message.look().glyph(
+            Sign::None,
+            match message {
+                Message::Find { .. } | Message::Found { .. } => Tone::Epoch(1),
+                Message::Put { .. } | Message::Get { .. } | Message::Done { .. } => Tone::Epoch(2),
+                _ => Tone::Muted,
+            },
+        )
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        match message {
+            Message::Find { query, .. } | Message::Found { query, .. } => vec![
+                field("chord.says.place", format!("{}°", degrees(query.place))),
+                listed("chord.says.path", &query.path),
+            ],
+            Message::State { predecessor, successors } | Message::Goodbye { predecessor, successors } => {
+                vec![listed("chord.says.before", predecessor.as_slice()), listed("chord.next", successors)]
+            }
+            Message::Put { key, item, .. } => vec![data_field(key, item.value)],
+            Message::Keys(keys) => keys.iter().take(8).map(|(key, item)| data_field(key, item.value)).collect(),
+            _ => Vec::new(),
+        }
+    }
+
+    fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
+        let mistaken = &world.monitor().mistaken;
+        (mistaken.points().len() > 1)
+            .then(|| mistaken.curve(Text::key("chord.says.curve"), Some(world.node_count().into())))
+    }
+
+    fn thread(world: &World<Self>, id: ProcessId) -> Vec<(ProcessId, Time)> {
+        dht::thread(world.node(id).and_then(|node| node.last.0.as_deref()), world.time())
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let expected = whole(500.0 * libm::log2(world.members().into()));
+        let says = Text::key("chord.says.chart")
+            .with("mean", Arg::Text(Box::new(Figure { name: dht::FIGURES[2], value: Some(expected) }.shown())));
+        let exhibits = [
+            Some(dht::offers()),
+            chords(world),
+            world.monitor().lookups.chart(says, Some(expected)),
+            Some(figures::exhibit(world)),
+        ];
+        Some(figures::board("chord.says.board", exhibits.into_iter().flatten().collect()))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        match subject {
+            Subject::Operation(client) => unanswered(world, client, dht::WAITS),
+            Subject::Entry(..) => Vec::new(),
+            Subject::Node(id) => {
+                let Some(node) = world.node(id) else { return Vec::new() };
+                let at = |id| number(degrees(world.config().place(id)));
+                let claim = match node.predecessor {
+                    Some(before) => about("chord.why.owns", id).with("from", at(before)).with("to", at(id)),
+                    None => about("chord.why.owns_none", id),
+                };
+                vec![answer(
+                    claim,
+                    Text::key("chord.why.rule"),
+                    "Stoica et al. 2001",
+                    obstacles(world, id, &node.successors),
+                )]
+            }
+        }
+    }
+}
+
+fn fingers(id: ProcessId, node: &Node) -> Vec<ProcessId> {
+    let mut fingers = node.fingers.to_vec();
+    fingers.retain(|finger| *finger != id);
+    fingers.dedup();
+    fingers
+}
+
+fn listed(name: &'static str, ids: &[ProcessId]) -> Field {
+    let names = crate::blocks::why::listed(ids.iter().map(|id| Names::plain(u16::MAX).name(*id)));
+    text_field(name, Text::key("plain").with("text", names))
+}
+
+/// The bare circle with the last lookup.
+fn chords(world: &World<Chord>) -> Option<Exhibit> {
+    let last = world.monitor().lookups.last.as_ref()?;
+    let point = |place: u32| {
+        let at = consistory_scene::layout::around(f64::from(place) / f64::from(u32::MAX));
+        (whole(500.0 + 480.0 * at.x), whole(500.0 + 480.0 * at.y))
+    };
+    let says = about("chord.says.chords", last.found?)
+        .with("place", number(degrees(last.place)))
+        .with("nodes", names(world, &last.path));
+    let mut plot = Plot { is_square: true, ..Plot::new(says) };
+    plot.lines.push((Pen::Thin, Tone::Muted, (0..=64_u32).map(|step| point(step << 26)).collect()));
+    let stops: Vec<_> = last.path.iter().map(|id| point(world.config().place(*id))).collect();
+    plot.line(Pen::Thick, Tone::Epoch(1), &stops);
+    plot.line(Pen::Dots, Tone::Epoch(1), &stops);
+    plot.line(Pen::Dots, Tone::Good, &[point(last.place)]);
+    Some(Exhibit::Plot(plot))
+}

@@ -1,0 +1,95 @@
+//! The k-buckets (§2.2). Bucket i has contacts that share exactly i leading bits with the node.
+
+use super::lookup::Goal;
+use super::node::{Deed, Message, Node, Timer};
+use super::{Kademlia, Mutant};
+use crate::partitioning::dht;
+use consistory_kernel::{Cx, Fact, ProcessId};
+
+impl Node {
+    /// It starts with k random nodes of each bucket's subtree, as after a long life.
+    pub(super) fn fill_buckets(&mut self, cx: &mut Cx<'_, Kademlia>) {
+        let config = cx.config().clone();
+        for bucket in 0..32 {
+            let subtree = config.subtree(config.place(cx.me()) ^ 1 << (31 - bucket), bucket + 1);
+            let full = self.contacts.len() + config.k as usize;
+            for _ in 0..subtree.len().min(config.k as usize) {
+                let (before, after) = subtree.split_at(cx.pick(subtree.len()));
+                let known = &self.contacts[full - config.k as usize..];
+                let new = after
+                    .iter()
+                    .chain(before)
+                    .map(|(_, id)| *id)
+                    .find(|id| id.0 < config.ids.founders && !known.contains(id));
+                self.contacts.extend(new);
+            }
+        }
+    }
+
+    /// A message has come from a node. A ping must not lead to another, or they would never end.
+    pub(super) fn see(&mut self, cx: &mut Cx<'_, Kademlia>, sender: ProcessId, may_ping: bool) {
+        if sender == cx.me() {
+            return;
+        }
+        if self.pinged.remove(&sender).is_some() {
+            cx.cancel_timer(Timer::Ping(sender));
+        }
+        let is_new = !self.contacts.contains(&sender);
+        self.contacts.retain(|known| *known != sender);
+        let bucket = cx.config().bucket(cx.me(), sender);
+        let mut others = self.contacts.iter().copied().filter(|known| cx.config().bucket(cx.me(), *known) == bucket);
+        if let Some(oldest) = others.next().filter(|_| others.count() + 1 >= cx.config().k as usize) {
+            if !cx.is_off(Mutant::EvictOldest) {
+                if may_ping && self.pinged.insert(oldest, sender).is_none() {
+                    cx.send(oldest, Message::Ping);
+                    cx.wake_in(Timer::Ping(oldest), cx.config().timeout);
+                }
+                return;
+            }
+            self.evict(cx, oldest);
+        }
+        if is_new {
+            self.introduce(cx, sender);
+        }
+        self.contacts.push(sender);
+    }
+
+    /// A new contact gets the keys to which it is among the k closest, from the node that was the closest (§2.5).
+    fn introduce(&self, cx: &mut Cx<'_, Kademlia>, new: ProcessId) {
+        for (key, item) in self.keys.iter() {
+            let distance = |id: ProcessId| cx.config().place(id) ^ dht::place_of(*key);
+            let closer = |than| {
+                self.contacts.iter().copied().chain([cx.me()]).filter(|id| distance(*id) < distance(than)).count()
+            };
+            if closer(cx.me()) == 0 && closer(new) < cx.config().k as usize {
+                cx.send(new, Message::Store { key: *key, item: *item, asker: None });
+            }
+        }
+    }
+
+    pub(super) fn evict(&mut self, cx: &mut Cx<'_, Kademlia>, contact: ProcessId) {
+        let Some(place) = self.contacts.iter().position(|known| *known == contact) else { return };
+        self.contacts.remove(place);
+        self.deeds.0.push(Deed::Evicted(contact));
+        cx.note("kademlia.evicts", &[("other", Fact::Process(contact))]);
+    }
+
+    /// Its k closest contacts to a place.
+    pub(super) fn closest(&mut self, cx: &Cx<'_, Kademlia>, place: u32) -> Vec<ProcessId> {
+        self.deeds.0.push(Deed::Consulted(place));
+        let mut all: Vec<_> = self.contacts.iter().map(|id| (cx.config().place(*id) ^ place, *id)).collect();
+        all.sort_unstable();
+        all.into_iter().take(cx.config().k as usize).map(|(_, id)| id).collect()
+    }
+
+    /// The bucket of its closest neighbour.
+    pub(super) fn depth(&self, cx: &Cx<'_, Kademlia>) -> u32 {
+        self.contacts.iter().map(|id| cx.config().bucket(cx.me(), *id)).max().unwrap_or(0)
+    }
+
+    /// Looks up a random place of a bucket.
+    pub(super) fn refresh(&mut self, cx: &mut Cx<'_, Kademlia>, bucket: u32) {
+        let away = (dht::any_place(cx) | 1 << 31) >> bucket;
+        self.search(cx, cx.config().place(cx.me()) ^ away, Goal::Refresh);
+    }
+}

@@ -1,0 +1,57 @@
+//! What the registry knows of it: statements, conditions and figures.
+
+use super::node::Message;
+use super::{Config, Kademlia, Mutant, properties};
+use crate::api::figures::Counted;
+use crate::api::metadata::folder;
+use crate::api::spec::{Bears, Metric, MutantInfo, Names, Property, Spec, names_of};
+use crate::blocks::kv::Key;
+use crate::blocks::why::is_timely;
+use crate::partitioning::dht;
+use consistory_kernel::{Setup, Whom, World};
+
+impl Spec for Kademlia {
+    folder!("kademlia" and dht);
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const HASTE: u8 = 1;
+    const NODES_MAX: u16 = 10_000;
+    const BEARS: Bears = Bears::Crashes;
+    const ORDERS: &'static [(&'static str, &'static str)] = dht::ORDERS;
+    const TRIED: &'static [&'static str] =
+        &["lookups 2", "lookups 1", "lookups 1", "leave ?", "join ?", "join ?", "join ?"];
+    const METRICS: &'static [Metric] = &[Metric { name: "hops" }];
+    const FIGURES: &'static [Counted<Self>] = &[
+        (dht::FIGURES[0], |world| Some(world.monitor().lookups.count)),
+        (dht::FIGURES[1], |world| Some(world.monitor().lookups.missed)),
+        (dht::FIGURES[2], |world| world.monitor().lookups.hops.mean(1_000)),
+        (dht::FIGURES[3], |world| world.monitor().lookups.times.mean(1)),
+    ];
+
+    fn defaults() -> Setup<Self> {
+        dht::setup(Config::default())
+    }
+
+    fn promises(setup: &Setup<Self>) -> bool {
+        is_timely(&setup.network, 2, setup.config.timeout)
+    }
+
+    fn order(words: &[&str], _: Names) -> Option<(Whom, Message)> {
+        Some((dht::ordered(words)?, Message::Lookup))
+    }
+
+    /// `knows n1 n4`, `stores n1 x`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let [what, name, other] = *words else { return None };
+        let node = world.node(names_of(world).parse(0, name)?);
+        match what {
+            "knows" => names_of(world).parse(0, other).map(|id| node.is_some_and(|node| node.contacts.contains(&id))),
+            "stores" => Key::parse(other).map(|key| node.is_some_and(|node| node.keys.contains_key(&key))),
+            _ => None,
+        }
+    }
+
+    fn metric(world: &World<Self>, _: usize) -> Vec<u64> {
+        world.monitor().lookups.hops.values()
+    }
+}

@@ -1,0 +1,140 @@
+//! The picture: identifiers as bits, buckets, and the tree with the last lookup.
+
+use super::Kademlia;
+use super::node::{Message, Node};
+use crate::api::figures;
+use crate::api::metadata::messages;
+use crate::api::spec::{Names, Picture};
+use crate::blocks::cards::{data_field, field, first_entries, plain_card, process_text};
+use crate::blocks::chart::Chart;
+use crate::blocks::numbers::small;
+use crate::blocks::why::{about, answer, names, number, obstacles, unanswered};
+use crate::partitioning::dht;
+use consistory_kernel::{ProcessId, Time, World};
+use consistory_scene::{
+    Arg, Board, Card, Emphasis, Exhibit, Field, NodeLook, Pen, Plot, Strip, Subject, Table, Text, Tone, Why,
+};
+
+messages! { Message, bytes |message| if let Message::Nodes { nodes, .. } = message { 32 + 10 * small(nodes.len()) } else { 40 }, {
+    Lookup = "Lookup" filled 'L' Hexagon "kademlia.says.lookup",
+    Ping = "Ping" filled 'P' Circle "kademlia.says.ping",
+    Pong = "Pong" hollow 'P' Circle "kademlia.says.pong",
+    FindNode = "FindNode" filled 'F' Diamond "kademlia.says.find_node",
+    FindValue = "FindValue" filled 'V' Diamond "kademlia.says.find_value",
+    Nodes = "Nodes" hollow 'F' Diamond "kademlia.says.nodes",
+    Found = "Value" hollow 'V' Diamond "kademlia.says.found",
+    Store = "Store" filled 'S' Square "kademlia.says.store",
+    Stored = "Stored" hollow 'S' Square "kademlia.says.stored",
+} }
+
+/// So many levels of the tree are drawn, and so many bits shown.
+const LEVELS: u32 = 6;
+
+impl Picture for Kademlia {
+    const HELD: Option<&'static str> = dht::HELD;
+    const LOOKS: &'static [NodeLook] = dht::LOOKS;
+
+    fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
+        if node.door.is_some() { 1 } else { 2 * u8::from(node.searches.values().any(|search| search.goal.is_asked())) }
+    }
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        Card {
+            badge: Text::plain(bits(world.config().place(id), LEVELS)),
+            ties: node.contacts.clone(),
+            strip: Some(Strip::set("kademlia.cells", node.keys.iter().map(|(key, item)| dht::cell(*key, *item)))),
+            fields: vec![field("kademlia.contacts", node.contacts.len())],
+            ..plain_card(world, id, dht::LOOKS[usize::from(Self::look_of(world, id, node))].says, Emphasis::Plain)
+        }
+    }
+
+    fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
+        let of = |bucket| {
+            let contacts: Vec<_> =
+                node.contacts.iter().copied().filter(|other| world.config().bucket(id, *other) == bucket).collect();
+            let name = Text::key("kademlia.says.bucket")
+                .with("bits", Arg::Plain(bits(world.config().place(*contacts.first()?), bucket + 1)));
+            Some(Field { name, value: Text::key("plain").with("text", names(world, &contacts)) })
+        };
+        (0..32).filter_map(of).collect()
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        match message {
+            Message::FindNode { place, .. } => vec![field("kademlia.says.place", bits(*place, 16))],
+            Message::FindValue { key, .. } => vec![data_field(key, bits(dht::place_of(*key), 16))],
+            Message::Nodes { nodes, .. } => {
+                vec![field("kademlia.contacts", first_entries(nodes.iter().map(|id| Names::plain(u16::MAX).name(*id))))]
+            }
+            Message::Store { key, item, .. } => vec![data_field(key, item.value)],
+            _ => Vec::new(),
+        }
+    }
+
+    fn thread(world: &World<Self>, id: ProcessId) -> Vec<(ProcessId, Time)> {
+        dht::thread(world.node(id).and_then(|node| node.last.0.as_deref()), world.time())
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let chart = world.monitor().lookups.chart(Text::key("kademlia.says.chart"), None);
+        let exhibits = [Some(dht::offers()), Some(tree(world)), way(world), chart, Some(figures::exhibit(world))];
+        Some(figures::board("kademlia.says.board", exhibits.into_iter().flatten().collect()))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        match subject {
+            Subject::Operation(client) => unanswered(world, client, dht::WAITS),
+            Subject::Entry(..) => Vec::new(),
+            Subject::Node(id) => Vec::from_iter(world.node(id).map(|node| {
+                let claim = about("kademlia.why.knows", id).with("count", number(node.contacts.len()));
+                answer(claim, Text::key("kademlia.why.rule"), "§2.2", obstacles(world, id, &node.contacts))
+            })),
+        }
+    }
+}
+
+/// The leading bits of a place.
+fn bits(place: u32, count: u32) -> String {
+    (0..count).map(|bit| if place << bit >> 31 == 1 { '1' } else { '0' }).collect()
+}
+
+fn tree(world: &World<Kademlia>) -> Exhibit {
+    let branch = |place: u32| {
+        (0..=LEVELS)
+            .map(|level| {
+                (
+                    ((2 * (u64::from(place) >> (32 - level)) + 1) * Plot::SIDE) >> (level + 1),
+                    u64::from(level) * Plot::SIDE / u64::from(LEVELS),
+                )
+            })
+            .collect()
+    };
+    let mut plot = Plot::new(Text::key("kademlia.says.tree"));
+    let leaves = (0..1 << LEVELS)
+        .map(|leaf| leaf << (32 - LEVELS))
+        .filter(|place| world.config().subtree(*place, LEVELS).iter().any(|(_, id)| world.node(*id).is_some()));
+    plot.lines.extend(leaves.map(|place| (Pen::Thin, Tone::Muted, branch(place))));
+    if let Some(last) = &world.monitor().lookups.last {
+        plot.lines.extend(last.path.iter().map(|id| (Pen::Thick, Tone::Epoch(1), branch(world.config().place(*id)))));
+        plot.lines.push((Pen::Dashed, Tone::Warning, branch(last.place)));
+    }
+    Exhibit::Plot(plot)
+}
+
+fn way(world: &World<Kademlia>) -> Option<Exhibit> {
+    let (last, shown) = (world.monitor().lookups.last.as_ref()?, (world.node_count().ilog2() + 2).max(LEVELS));
+    let row = |id: &ProcessId| {
+        let place = world.config().place(*id);
+        vec![
+            process_text(*id),
+            Text::plain(bits(place, shown)),
+            Chart::count((place ^ last.place).leading_zeros().into()),
+        ]
+    };
+    Some(Exhibit::Table(Table {
+        says: Text::key("kademlia.says.way").with("bits", Arg::Plain(bits(last.place, shown))),
+        columns: &["kademlia.says.node", "kademlia.says.id", "kademlia.says.shared"],
+        rows: last.path.iter().map(row).collect(),
+        present: None,
+    }))
+}

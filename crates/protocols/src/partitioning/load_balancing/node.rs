@@ -1,0 +1,114 @@
+//! The three roles, and what passes between them.
+
+use super::LoadBalancing;
+use super::balancer::Balancer;
+use super::server::Server;
+use super::users::Users;
+use crate::blocks::applied_log::Aside;
+use consistory_kernel::{Cx, Event, ProcessId, Time};
+use std::rc::Rc;
+
+pub(super) const USERS: ProcessId = ProcessId(0);
+pub(super) const BALANCER: ProcessId = ProcessId(1);
+/// The id of the first server.
+pub(super) const FIRST: u16 = 2;
+
+/// A request, and which of its copies.
+pub(super) type Attempt = (u64, u8);
+
+/// A copy of a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub struct Job {
+    pub(super) attempt: Attempt,
+    /// How long it takes at full speed.
+    pub(super) work: Time,
+    pub(super) key: u32,
+}
+
+/// What a statement changes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Change {
+    Burst(u32),
+    Speed(u32),
+    Weight(ProcessId, u32),
+}
+
+/// What nodes send each other.
+#[derive(Clone, Debug, Hash)]
+pub enum Message {
+    Work(Job),
+    Done { attempt: Attempt, is_good: bool },
+    Cancel(Attempt),
+    Check(u32),
+    Healthy(u32),
+    Idle,
+    Hello,
+    Order(Change),
+}
+
+/// The timers of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    Arrival,
+    Deadline,
+    Breaker,
+    Checks,
+    Loads,
+    Return(ProcessId),
+    Finish(u32),
+}
+
+/// What a step did, for whoever judges and counts.
+#[derive(Clone, Debug)]
+pub(super) enum Deed {
+    Booted,
+    Asked(u64),
+    Repeated,
+    Ended { request: u64, took: Option<Time> },
+    Sent(ProcessId, u32),
+    Queued,
+    Worked { request: u64, took: Time },
+}
+
+#[derive(Clone, Debug, Hash)]
+pub(super) enum Role {
+    Users(Box<Users>),
+    Balancer(Box<Balancer>),
+    Server(Server),
+}
+
+/// A running node.
+#[derive(Clone, Debug, Hash)]
+pub struct Node {
+    pub(super) role: Role,
+    pub(super) deeds: Aside<Vec<Deed>>,
+}
+
+impl Node {
+    pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>, lives: &Rc<u32>) -> Self {
+        let role = match cx.me() {
+            USERS => Role::Users(Users::start(cx, **lives).into()),
+            BALANCER => Role::Balancer(Balancer::start(cx).into()),
+            _ => Role::Server(Server::start(cx)),
+        };
+        Self { role, deeds: Aside(vec![Deed::Booted]) }
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, LoadBalancing>, event: &Event<LoadBalancing>) {
+        let deeds = &mut self.deeds.0;
+        deeds.clear();
+        match &mut self.role {
+            Role::Users(users) => users.step(cx, event, deeds),
+            Role::Balancer(balancer) => balancer.step(cx, event, deeds),
+            Role::Server(server) => server.step(cx, event, deeds),
+        }
+    }
+
+    pub(super) fn server(&self) -> Option<&Server> {
+        if let Role::Server(server) = &self.role { Some(server) } else { None }
+    }
+
+    pub(super) fn balancer(&self) -> Option<&Balancer> {
+        if let Role::Balancer(balancer) = &self.role { Some(balancer) } else { None }
+    }
+}

@@ -1,0 +1,122 @@
+//! What users, balancer and servers promise, and what is measured.
+
+use super::LoadBalancing;
+use super::node::{Deed, Node, USERS};
+use super::users::{RESERVE, key_of};
+use crate::api::metadata::properties;
+use crate::blocks::measurement::{Series, Tally};
+use crate::blocks::numbers::{permille, small};
+use consistory_kernel::{Map, Observation, Observer, PPM, ProcessId, Ruling, Time};
+use consistory_scene::Harm;
+use std::collections::BTreeSet;
+
+properties! { "load-balancing.property." {
+    /// However many copies are sent, a request ends once.
+    ANSWERED_ONCE = always "answered-once" from "Dean, Barroso 2013";
+    /// Retries and hedges are at most the budget's share of all requests, and ten more.
+    WITHIN_BUDGET = always "within-budget" from "Beyer et al. 2016";
+    /// A server that was taken out gets no request, unless too few are left.
+    ONLY_HEALTHY = always "only-healthy" from "Beyer et al. 2016";
+    /// No request joins a queue that is full.
+    BOUNDED_QUEUES = always "bounded-queues" from "Beyer et al. 2016";
+    /// A server finishes a request that has already ended.
+    WASTED_WORK = sometimes "wasted-work" from "Bronson et al. 2021", harmful(Harm::Setback);
+    /// The balancer uses every server that is up, and the breaker is closed.
+    IN_SERVICE = eventually "in-service" from "Beyer et al. 2016";
+} }
+
+/// What judges the properties along a run, and counts.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    pub(super) open: BTreeSet<u64>,
+    /// How often each server was sent the hot key.
+    pub(super) hot: Map<ProcessId, u64>,
+    /// Retries that the budget has permitted and that were not made, in millionths.
+    allowance: i64,
+    pub(super) times: Tally,
+    /// The same in thousandths of the mean service time.
+    pub(super) services: Tally,
+    pub(super) failed: u64,
+    pub(super) repeated: u64,
+    pub(super) wasted: Time,
+    /// By node: how many wait, and for how long it has worked.
+    pub(super) loads: Vec<(u32, Time)>,
+    pub(super) waiting: u32,
+    pub(super) longest: u32,
+    pub(super) curve: Series,
+}
+
+impl Observer<LoadBalancing> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, LoadBalancing>, ruling: &mut Ruling) {
+        let (me, config) = (seen.changed, seen.config);
+        self.loads.resize(seen.nodes.len(), (0, 0));
+        let waiting = seen.node().and_then(Node::server).map_or(0, |server| small(server.queue.len()));
+        self.waiting = self.waiting + waiting - core::mem::replace(&mut self.loads[me.index()].0, waiting);
+        self.longest = self.longest.max(waiting);
+        self.curve.set(seen.time, self.waiting);
+        let Some(node) = seen.node() else { return };
+        for deed in &node.deeds.0 {
+            match *deed {
+                Deed::Booted => {
+                    if me == USERS {
+                        self.allowance = RESERVE.into();
+                        self.open.clear();
+                    }
+                }
+                Deed::Asked(request) => {
+                    self.open.insert(request);
+                    self.allowance += i64::from(config.budget);
+                }
+                Deed::Repeated => {
+                    self.repeated += 1;
+                    if config.budget > 0 {
+                        self.allowance -= i64::from(PPM);
+                    }
+                    if self.allowance < 0 {
+                        ruling.violate(WITHIN_BUDGET, &[me]);
+                    }
+                }
+                Deed::Ended { request, took } => {
+                    if !self.open.remove(&request) {
+                        ruling.violate(ANSWERED_ONCE, &[me]);
+                    }
+                    if let Some(took) = took {
+                        self.times.add(took);
+                        self.services.add(permille(took, config.mean()).unwrap_or(0));
+                    } else {
+                        self.failed += 1;
+                    }
+                }
+                Deed::Sent(server, key) => {
+                    if key == key_of(0) {
+                        *self.hot.entry(server).or_default() += 1;
+                    }
+                    if node
+                        .balancer()
+                        .is_some_and(|balancer| balancer.known[server.index()].is_out() && !balancer.panics(config))
+                    {
+                        ruling.violate(ONLY_HEALTHY, &[me, server]);
+                    }
+                }
+                Deed::Queued => {
+                    if (1..waiting).contains(&config.queue) {
+                        ruling.violate(BOUNDED_QUEUES, &[me]);
+                    }
+                }
+                Deed::Worked { request, took } => {
+                    self.loads[me.index()].1 += took;
+                    if !self.open.contains(&request) {
+                        self.wasted += took;
+                        ruling.reach(WASTED_WORK);
+                    }
+                }
+            }
+        }
+    }
+}
+
+impl Monitor {
+    pub(super) fn work(&self) -> Time {
+        self.loads.iter().map(|(_, work)| work).sum()
+    }
+}

@@ -1,0 +1,72 @@
+//! A server: first come, first served. It does not learn that a user has given up.
+
+use super::node::{BALANCER, Change, Deed, Job, Message, Timer};
+use super::{LoadBalancing, Mutant, Policy};
+use crate::blocks::numbers::{permille, small};
+use consistory_kernel::{Cx, Event, Map, Time};
+use std::collections::VecDeque;
+
+#[derive(Clone, Debug, Default, Hash)]
+pub(super) struct Server {
+    /// Each with the health check that came after it, which waits its turn too.
+    pub(super) queue: VecDeque<(Job, Option<u32>)>,
+    /// By a number of their own, with how long they take.
+    pub(super) serving: Map<u32, (Job, Time)>,
+    begun: u32,
+    /// In percent.
+    pub(super) speed: u32,
+    restarted_at: Option<Time>,
+}
+
+impl Server {
+    pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>) -> Self {
+        if !cx.is_founding() {
+            cx.send(BALANCER, Message::Hello);
+        }
+        Self { speed: 100, restarted_at: (!cx.is_founding()).then(|| cx.now()), ..Self::default() }
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, LoadBalancing>, event: &Event<LoadBalancing>, deeds: &mut Vec<Deed>) {
+        match *event {
+            Event::Message { message: Message::Work(job), .. } => {
+                let is_full = (1..=small(self.queue.len())).contains(&cx.config().queue);
+                if is_full && !(job.attempt.1 > 1 && cx.is_off(Mutant::RetriesPass)) {
+                    return cx.send(BALANCER, Message::Done { attempt: job.attempt, is_good: false });
+                }
+                self.queue.push_back((job, None));
+                deeds.push(Deed::Queued);
+            }
+            Event::Message { message: Message::Check(check), .. } => match self.queue.back_mut() {
+                Some((_, behind)) => *behind = Some(check),
+                None => cx.send(BALANCER, Message::Healthy(check)),
+            },
+            Event::Message { message: Message::Order(Change::Speed(speed)), .. } => self.speed = speed,
+            Event::Timer(Timer::Finish(number)) => {
+                let Some((Job { attempt, .. }, took)) = self.serving.remove(&number) else { return };
+                deeds.push(Deed::Worked { request: attempt.0, took });
+                cx.send(BALANCER, Message::Done { attempt, is_good: true });
+                if self.queue.is_empty() && cx.config().policy == Policy::IdleQueue {
+                    cx.send(BALANCER, Message::Idle);
+                }
+            }
+            Event::Message { .. } | Event::Timer(_) => {}
+            Event::Client(ref request) => match request.op {},
+        }
+        if self.serving.len() < cx.config().capacity as usize
+            && let Some((job, check)) = self.queue.pop_front()
+        {
+            if let Some(check) = check {
+                cx.send(BALANCER, Message::Healthy(check));
+            }
+            // A cold server begins at a quarter of its speed.
+            let warmth = self
+                .restarted_at
+                .and_then(|since| permille(cx.now().saturating_sub(since), cx.config().warm_up))
+                .map_or(1_000, |share| 250 + share.min(1_000) * 3 / 4);
+            let takes = job.work * 100_000 / (u64::from(self.speed) * warmth);
+            self.begun += 1;
+            self.serving.insert(self.begun, (job, takes));
+            cx.wake_in(Timer::Finish(self.begun), takes);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+//! What the registry knows of it: statements, conditions and figures.
+
+use super::balancer::Known;
+use super::node::{BALANCER, Change, FIRST, Message, Role, USERS};
+use super::users::Breaker;
+use super::{Config, LoadBalancing, Mutant, properties, theory, view};
+use crate::api::figures::Counted;
+use crate::api::metadata::folder;
+use crate::api::spec::{Group, Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::blocks::control_nodes;
+use crate::blocks::numbers::permille;
+use crate::blocks::why::alive;
+use consistory_kernel::{Latency, Setup, Whom, World};
+use consistory_scene::Place;
+
+impl Spec for LoadBalancing {
+    folder!("load-balancing");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const HASTE: u8 = 2;
+    const NODES_MAX: u16 = 10_000 + FIRST;
+    const STAFF: u16 = FIRST;
+    const ORDERS: &'static [(&'static str, &'static str)] = &[
+        ("burst 50", "load-balancing.order.burst"),
+        ("speed n1 50%", "load-balancing.order.speed"),
+        ("weight n1 50%", "load-balancing.order.weight"),
+    ];
+    const TRIED: &'static [&'static str] = &[
+        "burst 8",
+        "speed ? 50%",
+        "speed ? 200%",
+        "weight ? 30%",
+        "set timeout=80ms",
+        "set timeout=30ms retries=2",
+        "set hedge=20ms",
+        "set checks=100ms",
+        "set checks=0ms stale=100ms",
+        "set slow_start=300ms warm_up=300ms",
+        "set policy=bounded-loads",
+    ];
+    const METRICS: &'static [Metric] = &[Metric { name: "service_times_permille" }];
+    const FIGURES: &'static [Counted<Self>] = &[
+        ("load-balancing.says.mean_ms", |world| world.monitor().times.mean(1)),
+        ("load-balancing.says.theory_ms", theory::expected),
+        ("load-balancing.says.p50_ms", |world| world.monitor().times.percentile(50)),
+        ("load-balancing.says.p99_ms", |world| world.monitor().times.percentile(99)),
+        ("load-balancing.says.answered", |world| Some(world.monitor().times.count())),
+        ("load-balancing.says.failed", |world| Some(world.monitor().failed)),
+        ("load-balancing.says.unanswered", |world| Some(world.monitor().open.len() as u64)),
+        ("load-balancing.says.busy_permille", |world| {
+            permille(
+                world.monitor().work(),
+                world.time() * u64::from(world.node_count() - FIRST) * u64::from(world.config().capacity),
+            )
+        }),
+        ("load-balancing.says.imbalance_milli", |world| {
+            permille(
+                world.monitor().loads.iter().map(|(_, work)| work).max()? * u64::from(world.node_count() - FIRST),
+                world.monitor().work(),
+            )
+        }),
+        ("load-balancing.says.longest_queue", |world| Some(world.monitor().longest.into())),
+        ("load-balancing.says.waiting", |world| Some(world.monitor().waiting.into())),
+        ("load-balancing.says.affinity_permille", |world| {
+            permille(*world.monitor().hot.values().max()?, world.monitor().hot.values().sum())
+        }),
+        ("load-balancing.says.repeated", |world| Some(world.monitor().repeated)),
+    ];
+
+    /// The network takes next to no time, as in queueing theory.
+    fn defaults() -> Setup<Self> {
+        let mut setup = calm_setup(FIRST + 4, Config::default());
+        setup.network.latency = Latency::Constant(1);
+        setup.limits.steps = 8_000_000;
+        setup
+    }
+
+    fn names(count: u16, _: &Config) -> Names {
+        Names::of(&[Group::single("users"), Group::single("lb"), Group::numbered("n", count - FIRST)])
+    }
+
+    fn place(world: &World<Self>) -> Place {
+        control_nodes::rows(FIRST, world.node_count())
+    }
+
+    fn order(words: &[&str], all: Names) -> Option<(Whom, Message)> {
+        let (whom, change) = match *words {
+            ["burst", count] => {
+                (USERS, Change::Burst(count.parse().ok().filter(|count| (1..=10_000).contains(count))?))
+            }
+            ["speed", name, percent] => {
+                control_nodes::percent_of(all, FIRST, name, percent).map(|(id, speed)| (id, Change::Speed(speed)))?
+            }
+            ["weight", name, percent] => control_nodes::percent_of(all, FIRST, name, percent)
+                .map(|(id, weight)| (BALANCER, Change::Weight(id, weight)))?,
+            _ => return None,
+        };
+        Some((Whom::Node(whom), Message::Order(change)))
+    }
+
+    /// `out n1`, `queue n1 14`, `sent n1 50`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let id = names_of(world).parse(0, words.get(1)?)?;
+        let known = view::known(world, id);
+        Some(match *words {
+            ["out", _] => known.is_some_and(Known::is_out),
+            ["sent", _, count] => known.map(|known| known.sent) == Some(count.parse().ok()?),
+            ["queue", _, count] => world.monitor().loads[id.index()].0 == count.parse::<u32>().ok()?,
+            _ => return None,
+        })
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        alive(world).all(|(id, node)| match &node.role {
+            Role::Users(users) => users.breaker == Breaker::Closed,
+            Role::Balancer(_) | Role::Server(_) => view::known(world, id).is_some_and(|known| !known.is_out()),
+        })
+    }
+
+    fn metric(world: &World<Self>, _: usize) -> Vec<u64> {
+        world.monitor().services.values()
+    }
+}

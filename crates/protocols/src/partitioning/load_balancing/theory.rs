@@ -1,0 +1,64 @@
+//! The supermarket model for many servers: a share λ^((dⁱ − 1)/(d − 1)) of them has at least i requests.
+
+use super::{Config, LoadBalancing, Policy};
+use crate::blocks::numbers::{real, whole};
+use consistory_kernel::{Latency, MS, PPM, Time, World};
+
+/// The mean of a distribution. The kernel cuts a heavy tail at an hour.
+pub(super) fn mean(of: &Latency) -> Time {
+    match of {
+        Latency::Constant(time) | Latency::Exponential(time) => *time,
+        Latency::Uniform(low, high) => low.midpoint(*high),
+        Latency::Pareto { scale, shape_milli } => {
+            let (reach, flat) = (
+                libm::log(real(3_600_000 * MS) / real(*scale).max(1.0)).max(0.0),
+                1.0 - f64::from(*shape_milli) / 1_000.0,
+            );
+            whole(
+                real(*scale)
+                    * (1.0 + if *shape_milli == 1_000 { reach } else { (libm::exp(flat * reach) - 1.0) / flat }),
+            )
+        }
+        Latency::Mixture(parts) => {
+            parts.iter().map(|(weight, part)| u64::from(*weight) * mean(part)).sum::<u64>() / u64::from(PPM)
+        }
+    }
+}
+
+/// For each i, how likely a request finds at least i before it; none where the model is not about these parameters.
+fn before(config: &Config) -> Option<impl Iterator<Item = f64>> {
+    let choices = match config.policy {
+        Policy::Random => 1,
+        Policy::Choices if config.stale == 0 => config.choices,
+        _ => return None,
+    };
+    let fits = matches!(config.service(), Latency::Exponential(_))
+        && (config.capacity, config.queue, config.timeout, config.hedge) == (1, 0, 0, 0)
+        && config.utilisation <= 990_000;
+    let load = f64::from(config.utilisation) / f64::from(PPM);
+    fits.then(|| {
+        core::iter::successors(Some(1.0), move |last| Some(libm::exp(f64::from(choices) * libm::log(load * last))))
+            .take_while(|share| *share > 1e-7)
+    })
+}
+
+/// The four ways through the network.
+fn travel(world: &World<LoadBalancing>) -> Time {
+    4 * mean(&world.network().latency)
+}
+
+/// The mean time from a request to its answer.
+pub(super) fn expected(world: &World<LoadBalancing>) -> Option<Time> {
+    Some(travel(world) + whole(before(world.config())?.sum::<f64>() * real(world.config().mean())))
+}
+
+/// The share of the requests that are answered within a time, in thousandths.
+pub(super) fn within(world: &World<LoadBalancing>, time: Time) -> Option<u64> {
+    let services = real(time.saturating_sub(travel(world))) / real(world.config().mean());
+    let (mut poisson, mut late) = (libm::exp(-services), 0.0);
+    for (count, share) in (1..).zip(before(world.config())?) {
+        late += poisson * share;
+        poisson *= services / f64::from(count);
+    }
+    Some(whole(1_000.0 * (1.0 - late)))
+}

@@ -1,0 +1,208 @@
+//! The picture: queues on the cards, and the times of answers beside theory.
+
+use super::balancer::Known;
+use super::node::{BALANCER, Job, Message, Node, Role};
+use super::server::Server;
+use super::users::Breaker;
+use super::{LoadBalancing, theory};
+use crate::api::figures;
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{Glyph, Picture};
+use crate::blocks::cards::{arc, count_badge, field, plain_card, text_field};
+use crate::blocks::chart::Chart;
+use crate::blocks::numbers::{permille, small};
+use crate::blocks::why::{about, answer, obstacles};
+use consistory_kernel::{MS, ProcessId, Time, World};
+use consistory_scene::{
+    Arg, Board, Card, Cell, Curve, Emphasis, Exhibit, Field, NodeLook, NodeSign, Pen, Sign, Strip, Subject, Text, Tone,
+    Why,
+};
+
+messages! { Message, bytes |_| 64, {
+    Work = "Request" filled 'R' Circle "load-balancing.says.work",
+    Done = "Response" hollow 'R' Circle "load-balancing.says.done",
+    Cancel = "Cancel" filled 'X' Triangle "load-balancing.says.cancel",
+    Check = "Check" filled 'H' Diamond "load-balancing.says.check",
+    Healthy = "Healthy" hollow 'H' Diamond "load-balancing.says.healthy",
+    Idle = "Idle" filled 'I' Square "load-balancing.says.idle",
+    Hello = "Hello" filled 'B' Square "load-balancing.says.hello",
+    Order = "Order" filled 'O' Hexagon "load-balancing.says.order",
+} }
+
+impl Picture for LoadBalancing {
+    const HELD: Option<&'static str> = Some("load-balancing.held");
+    const LOOKS: &'static [NodeLook] = &[
+        NodeLook { says: "load-balancing.role.idle", tone: Tone::Muted, sign: NodeSign::Point },
+        NodeLook { says: "load-balancing.role.busy", tone: Tone::Epoch(1), sign: NodeSign::Small },
+        NodeLook { says: "load-balancing.look.some", tone: Tone::Epoch(1), sign: NodeSign::Hollow },
+        NodeLook { says: "load-balancing.look.many", tone: Tone::Warning, sign: NodeSign::Full },
+    ];
+
+    fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
+        node.server().map_or(1, |server| match server.queue.len() {
+            0 => u8::from(!server.serving.is_empty()),
+            1..=3 => 2,
+            _ => 3,
+        })
+    }
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        match &node.role {
+            Role::Users(users) => Card {
+                fields: vec![field("load-balancing.open", users.open.len())],
+                ..if users.breaker == Breaker::Closed {
+                    plain_card(world, id, "load-balancing.role.users", Emphasis::Plain)
+                } else {
+                    plain_card(world, id, "load-balancing.role.tripped", Emphasis::Tentative)
+                }
+            },
+            Role::Balancer(balancer) => Card {
+                fields: vec![field("load-balancing.usable", balancer.usable.len())],
+                ..plain_card(world, id, "load-balancing.role.balancer", Emphasis::Strong)
+            },
+            Role::Server(server) => server_card(world, id, server),
+        }
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        let (sign, tone) = match message {
+            Message::Work(job) => (Sign::None, tone(job)),
+            Message::Done { is_good: false, .. } => (Sign::Minus, Tone::Bad),
+            _ => (Sign::None, Tone::Muted),
+        };
+        message.look().glyph(sign, tone)
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        if let Message::Work(job) = message {
+            vec![
+                text_field("load-balancing.parameter.service", Chart::time(job.work)),
+                field("load-balancing.says.attempt", job.attempt.1),
+            ]
+        } else {
+            Vec::new()
+        }
+    }
+
+    fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
+        Some(world.monitor().curve.curve(Text::key("load-balancing.says.waiting"), None))
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let offers = [
+            ("load-balancing.says.burst", "burst 50"),
+            ("load-balancing.says.halve", "speed n1 50%"),
+            ("load-balancing.says.restore", "speed n1 100%"),
+            ("load-balancing.says.weight", "weight n1 50%"),
+        ];
+        let exhibits = [
+            Some(Exhibit::Offers(offers.map(|(name, statement)| (name, statement.into())).into())),
+            times(world),
+            Some(figures::exhibit(world)),
+        ];
+        Some(figures::board("load-balancing.says.board", exhibits.into_iter().flatten().collect()))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        let Subject::Node(id) = subject else { return Vec::new() };
+        let (Some(server), Some(known)) = (world.node(id).and_then(Node::server), known(world, id)) else {
+            return Vec::new();
+        };
+        let wait = server.queue.iter().map(|(job, _)| job.work).sum::<Time>() * 100
+            / u64::from(server.speed * world.config().capacity);
+        let claim = about("load-balancing.why.waits", id).with("time", Arg::Time(wait));
+        let rule = if known.is_sick {
+            "load-balancing.why.sick"
+        } else if known.is_ejected {
+            "load-balancing.why.ejected"
+        } else {
+            "load-balancing.why.rule"
+        };
+        let count = if world.config().stale > 0 { known.reported } else { known.open };
+        vec![answer(
+            claim,
+            Text::key(rule),
+            "",
+            [count_badge("load-balancing.why.believes", count)]
+                .into_iter()
+                .chain(obstacles(world, BALANCER, &[id]))
+                .collect(),
+        )]
+    }
+}
+
+pub(super) fn known(world: &World<LoadBalancing>, id: ProcessId) -> Option<&Known> {
+    world.node(BALANCER)?.balancer()?.known.get(id.index())
+}
+
+fn tone(job: &Job) -> Tone {
+    if job.attempt.1 > 1 { Tone::Warning } else { Tone::Epoch(1) }
+}
+
+fn server_card(world: &World<LoadBalancing>, id: ProcessId, server: &Server) -> Card {
+    let cell = |job: &Job| Cell::new((job.work / MS).to_string(), tone(job), Chart::time(job.work));
+    let cells =
+        server.serving.values().map(|(job, _)| cell(job)).chain(server.queue.iter().map(|(job, _)| cell(job).open()));
+    let mut strip =
+        Strip::queue("load-balancing.cells", cells.take(Strip::MOST as usize).collect::<Vec<_>>().into_iter());
+    strip.hidden = small(server.serving.len() + server.queue.len() - strip.cells.len());
+    let (role, emphasis) = if known(world, id).is_some_and(Known::is_out) {
+        ("load-balancing.role.out", Emphasis::Tentative)
+    } else {
+        (
+            if server.serving.is_empty() { "load-balancing.role.idle" } else { "load-balancing.role.busy" },
+            Emphasis::Plain,
+        )
+    };
+    let mean = world.config().mean();
+    let speed = (server.speed != 100).then(|| field("load-balancing.speed", format!("{}%", server.speed)));
+    Card {
+        badge: count_badge("load-balancing.queue", server.queue.len()),
+        tone: if server.queue.len() > 3 { Tone::Warning } else { Tone::Neutral },
+        strip: Some(strip),
+        pile: server
+            .queue
+            .iter()
+            .take(200)
+            .map(|(job, _)| small(job.work * 1_000 / (mean * u64::from(server.speed))).clamp(1, 1_000))
+            .collect(),
+        timer: world.timers(id).first().map(|armed| arc("load-balancing.timer", armed)),
+        fields: known(world, id)
+            .map(|known| field("load-balancing.sent", known.sent))
+            .into_iter()
+            .chain(speed)
+            .collect(),
+        ..plain_card(world, id, role, emphasis)
+    }
+}
+
+fn times(world: &World<LoadBalancing>) -> Option<Exhibit> {
+    let times = &world.monitor().times;
+    let says = if theory::expected(world).is_some() {
+        "load-balancing.says.chart_theory"
+    } else {
+        "load-balancing.says.chart"
+    };
+    let mut chart = Chart::new(Text::key(says), (times.percentile(99)?, 1_000), [Chart::time, Chart::share]);
+    chart.line(
+        Pen::Dashed,
+        &(0..=40)
+            .map(|step| chart.right() * step / 40)
+            .filter_map(|time| Some((time, theory::within(world, time)?)))
+            .collect::<Vec<_>>(),
+    );
+    let all = times.count() + world.monitor().failed + world.monitor().open.len() as u64;
+    let first = times.sizes().take(1).map(|(time, _)| (time, 0));
+    chart.line(
+        Pen::Thick,
+        &first
+            .chain(times.sizes())
+            .scan(0, |below, (time, count)| {
+                *below += count;
+                Some((time, permille(*below, all)?))
+            })
+            .collect::<Vec<_>>(),
+    );
+    Some(chart.shown())
+}

@@ -1,0 +1,109 @@
+//! The master: a new view whenever a server has come, gone or restarted, or a dial was turned.
+
+use super::node::{Message, Timer};
+use super::schemes::{Layout, Owners};
+use super::{Config, Placement};
+use crate::blocks::applied_log::Aside;
+use crate::blocks::control_nodes::Silence;
+use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId};
+use core::cell::OnceCell;
+use std::rc::Rc;
+
+/// Who is there, and how keys are placed among them.
+#[derive(Clone, Debug, Hash)]
+pub struct View {
+    pub(super) epoch: u32,
+    pub(super) layout: Layout,
+    /// The members before they last changed.
+    pub(super) before: NodeSet,
+    /// What every server can compute from the layout; it is done once for all.
+    pub(super) owners: Aside<Vec<Owners>>,
+    /// For each scheme, what [`Layout::compare`] says, once a reader has asked.
+    pub(super) compared: Aside<OnceCell<Vec<[u64; 2]>>>,
+}
+
+impl View {
+    pub(super) fn new(config: &Config, epoch: u32, layout: Layout, before: NodeSet) -> Rc<Self> {
+        Rc::new(Self { epoch, layout, before, owners: Aside(layout.owners(config)), compared: Aside::default() })
+    }
+}
+
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Master {
+    pub(super) view: Option<Rc<View>>,
+    epoch: u32,
+    lives: Map<ProcessId, u32>,
+    /// Heartbeats of these lives may still be on their way.
+    departed: Map<ProcessId, u32>,
+    silence: Silence,
+    is_changed: bool,
+    /// After a restart it listens for so many ticks.
+    listens: u8,
+}
+
+impl Master {
+    pub(super) fn start(cx: &mut Cx<'_, Placement>, epoch: &Rc<u32>) -> Self {
+        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        let view = cx.config().first.clone().filter(|_| cx.is_founding());
+        let lives = view.iter().flat_map(|view| view.layout.members.nodes()).map(|id| (id, 0)).collect();
+        Self {
+            listens: if view.is_some() { 0 } else { Silence::LIMIT },
+            view,
+            epoch: (**epoch).max(1),
+            lives,
+            silence: Silence::new(cx.nodes()),
+            is_changed: false,
+            departed: Map::new(),
+        }
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, Placement>, event: &Event<Placement>) {
+        match *event {
+            Event::Message { from, message: Message::Beat { life, epoch } }
+                if self.departed.get(&from) != Some(&life) =>
+            {
+                self.silence.end(from);
+                self.is_changed |= self.lives.insert(from, life) != Some(life) || epoch > self.epoch;
+                self.epoch = self.epoch.max(epoch);
+                if let Some(view) = self.view.clone().filter(|view| view.epoch > epoch && !self.is_changed) {
+                    cx.send(from, Message::Members(view));
+                }
+            }
+            Event::Message { from, message: Message::Goodbye { life } } => {
+                self.departed.insert(from, life);
+                self.lives.remove(&from);
+                self.announce(cx);
+            }
+            Event::Message { .. } => {}
+            Event::Timer(_) => {
+                cx.wake_in(Timer::Tick, cx.config().heartbeat);
+                for dead in self.silence.tick() {
+                    self.lives.remove(&dead);
+                }
+                self.listens = self.listens.saturating_sub(1);
+                self.announce(cx);
+            }
+            Event::Client(ref request) => match request.op {},
+        }
+    }
+
+    fn announce(&mut self, cx: &mut Cx<'_, Placement>) {
+        if self.listens > 0 || self.lives.is_empty() {
+            return;
+        }
+        let layout = Layout::new(cx.config(), self.lives.keys().copied().collect());
+        if !core::mem::take(&mut self.is_changed) && self.view.as_ref().is_some_and(|view| view.layout == layout) {
+            return;
+        }
+        self.epoch += 1;
+        cx.persist(Rc::new(self.epoch));
+        let before = self.view.as_ref().map_or(layout.members, |view| {
+            if view.layout.members == layout.members { view.before } else { view.layout.members }
+        });
+        let view = self.view.insert(View::new(cx.config(), self.epoch, layout, before));
+        cx.mark(MarkKind::Milestone, "placement.announces", &[("count", Fact::count(layout.members.count()))]);
+        for member in layout.members.nodes() {
+            cx.send(member, Message::Members(Rc::clone(view)));
+        }
+    }
+}

@@ -1,0 +1,83 @@
+//! The two roles, and what passes between them. Keys are numbers, and lie in memory only.
+
+use super::Placement;
+use super::master::{Master, View};
+use super::server::Server;
+use crate::blocks::applied_log::Aside;
+use crate::blocks::control_nodes::MASTER;
+use consistory_kernel::{Cx, Event};
+use std::rc::Rc;
+
+/// What nodes send each other.
+#[derive(Clone, Debug, Hash)]
+pub enum Message {
+    /// `life` is drawn at each boot.
+    Beat {
+        life: u32,
+        epoch: u32,
+    },
+    Goodbye {
+        life: u32,
+    },
+    Members(Rc<View>),
+    Offer(Vec<u32>),
+    Keys(Vec<u32>),
+    /// From a server that leaves under that view.
+    Bequest(u32, Vec<u32>),
+    Receipt {
+        epoch: u32,
+        has: Vec<u32>,
+        lacks: Vec<u32>,
+    },
+}
+
+/// The timers of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    Tick,
+    Leave,
+}
+
+/// What a step did, for whoever judges and counts.
+#[derive(Clone, Debug)]
+pub(super) enum Deed {
+    Took(u32),
+    Forgot(u32),
+}
+
+#[derive(Clone, Debug, Hash)]
+pub(super) enum Role {
+    Master(Master),
+    Server(Server),
+}
+
+/// A running node.
+#[derive(Clone, Debug, Hash)]
+pub struct Node {
+    pub(super) role: Role,
+    pub(super) deeds: Aside<Vec<Deed>>,
+}
+
+impl Node {
+    pub(super) fn start(cx: &mut Cx<'_, Placement>, disk: &Rc<u32>) -> Self {
+        let role =
+            if cx.me() == MASTER { Role::Master(Master::start(cx, disk)) } else { Role::Server(Server::start(cx)) };
+        Self { role, deeds: Aside::default() }
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, Placement>, event: Event<Placement>) {
+        self.deeds.0.clear();
+        match &mut self.role {
+            Role::Master(master) => master.step(cx, &event),
+            Role::Server(server) => server.step(cx, event, &mut self.deeds.0),
+        }
+    }
+
+    pub(super) fn master(&self) -> Option<&Master> {
+        if let Role::Master(master) = &self.role { Some(master) } else { None }
+    }
+
+    pub(super) fn server(&self) -> Option<&Server> {
+        if let Role::Server(server) = &self.role { Some(server) } else { None }
+    }
+}

@@ -1,0 +1,60 @@
+//! What the hand-over promises.
+
+use super::Placement;
+use super::node::Deed;
+use crate::api::metadata::properties;
+use consistory_kernel::{NodeSet, Observation, Observer, Ruling};
+use consistory_scene::Harm;
+
+properties! { "placement.property." {
+    /// A server forgets a key only when another has stored it.
+    MOVED_SAFELY = always "moved-safely" from "Karger et al. 1997";
+    /// The only server that had a key has crashed.
+    KEY_LOST = sometimes "key-lost" from "Karger et al. 1997", harmful(Harm::Damage);
+    /// Every key that is left is at its owners, and nowhere else.
+    PLACED = eventually "placed" from "Karger et al. 1997";
+} }
+
+/// What judges the properties along a run, and counts.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    /// By key: who has it, and whether a copy has gone with its server.
+    pub(super) holders: Vec<(NodeSet, bool)>,
+    pub(super) moved: u64,
+}
+
+impl Observer<Placement> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, Placement>, ruling: &mut Ruling) {
+        let me = seen.changed;
+        if self.holders.is_empty() {
+            self.holders =
+                seen.config.first.iter().flat_map(|view| &view.owners.0).map(|owners| (owners.all, false)).collect();
+        }
+        let Some(node) = seen.node() else {
+            for (holders, is_hit) in self.holders.iter_mut().filter(|(holders, _)| holders.contains(me)) {
+                (*holders, *is_hit) = (holders.without(me), true);
+                if holders.is_empty() && seen.is_member(me) {
+                    ruling.reach(KEY_LOST);
+                }
+            }
+            return;
+        };
+        for deed in &node.deeds.0 {
+            match *deed {
+                Deed::Took(key) => {
+                    self.holders[key as usize].0.insert(me);
+                    self.moved += 1;
+                }
+                Deed::Forgot(key) => {
+                    let (holders, is_hit) = &mut self.holders[key as usize];
+                    holders.remove(me);
+                    match (holders.is_empty(), is_hit) {
+                        (true, true) => ruling.reach(KEY_LOST),
+                        (true, false) => ruling.violate(MOVED_SAFELY, &[me]),
+                        (false, _) => {}
+                    }
+                }
+            }
+        }
+    }
+}

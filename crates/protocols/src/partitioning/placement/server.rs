@@ -1,0 +1,144 @@
+//! A server offers each key to its owners, and forgets one that is not its own once all of them have it.
+
+use super::master::View;
+use super::node::{Deed, Message, Timer};
+use super::schemes::Layout;
+use super::{Mutant, Placement};
+use crate::blocks::control_nodes::MASTER;
+use crate::blocks::numbers::small;
+use consistory_kernel::{Cx, Event, Fact, Map, NodeSet, ProcessId};
+use std::rc::Rc;
+
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Server {
+    life: u32,
+    /// Who has left under this view: its receipts are worth nothing.
+    departed: NodeSet,
+    pub(super) view: Option<Rc<View>>,
+    /// By key, if it has it: who else is known to, under this view.
+    pub(super) held: Vec<Option<NodeSet>>,
+}
+
+impl Server {
+    pub(super) fn start(cx: &mut Cx<'_, Placement>) -> Self {
+        cx.set_timer(Timer::Tick, 1..=cx.config().heartbeat);
+        let view = cx.config().first.clone().filter(|_| cx.is_founding());
+        let held = (0..cx.config().keys as usize)
+            .map(|key| Some(view.as_ref()?.owners.0[key].all).filter(|all| all.contains(cx.me())))
+            .collect();
+        Self {
+            life: if view.is_some() { 0 } else { 1 + small(cx.pick(1 << 30)) },
+            view,
+            held,
+            departed: NodeSet::EMPTY,
+        }
+    }
+
+    pub(super) fn epoch(&self) -> u32 {
+        self.view.as_ref().map_or(0, |view| view.epoch)
+    }
+
+    pub(super) fn keys(&self) -> impl Iterator<Item = u32> {
+        (0..).zip(&self.held).filter(|(_, held)| held.is_some()).map(|(key, _)| key)
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, Placement>, event: Event<Placement>, deeds: &mut Vec<Deed>) {
+        let epoch = self.epoch();
+        match event {
+            Event::Timer(Timer::Tick) => {
+                cx.wake_in(Timer::Tick, cx.config().heartbeat);
+                cx.send(MASTER, Message::Beat { life: self.life, epoch });
+                if let Some(view) = &self.view {
+                    self.send_to_owners(cx, view, &|keys| Message::Offer(keys));
+                }
+            }
+            Event::Timer(Timer::Leave) => {
+                cx.send(MASTER, Message::Goodbye { life: self.life });
+                let rest = self
+                    .view
+                    .as_ref()
+                    .map(|view| Layout { members: view.layout.members.without(cx.me()), ..view.layout });
+                if let Some(rest) = rest.filter(|rest| !rest.members.is_empty()) {
+                    self.send_to_owners(cx, &View::new(cx.config(), epoch, rest, rest.members), &|keys| {
+                        Message::Bequest(epoch, keys)
+                    });
+                }
+            }
+            Event::Message { from, message } => self.on_message(cx, from, message, deeds),
+        }
+    }
+
+    /// To each owner, the keys that it is not known to have.
+    fn send_to_owners(&self, cx: &mut Cx<'_, Placement>, view: &View, message: &dyn Fn(Vec<u32>) -> Message) {
+        let mut parcels: Map<ProcessId, Vec<u32>> = Map::new();
+        for ((key, held), owners) in (0..).zip(&self.held).zip(&view.owners.0) {
+            for owner in (owners.all.without(cx.me()) - held.unwrap_or(NodeSet::ALL)).nodes() {
+                parcels.entry(owner).or_default().push(key);
+            }
+        }
+        while let Some((owner, keys)) = parcels.pop_first() {
+            cx.send(owner, message(keys));
+        }
+    }
+
+    fn on_message(&mut self, cx: &mut Cx<'_, Placement>, from: ProcessId, message: Message, deeds: &mut Vec<Deed>) {
+        let own = self.epoch();
+        match message {
+            Message::Members(view) if view.epoch > own => {
+                (self.view, self.departed) = (Some(view), NodeSet::EMPTY);
+                for known in self.held.iter_mut().flatten() {
+                    *known = NodeSet::EMPTY;
+                }
+            }
+            Message::Offer(keys) => {
+                let (has, lacks) = keys.iter().partition(|key| self.held[**key as usize].is_some());
+                cx.send(from, Message::Receipt { epoch: own, has, lacks });
+            }
+            Message::Bequest(epoch, keys) => {
+                // A later view is without it, or with another in its place.
+                if epoch >= own {
+                    self.departed.insert(from);
+                }
+                for known in self.held.iter_mut().flatten() {
+                    known.remove(from);
+                }
+                self.on_message(cx, from, Message::Keys(keys), deeds);
+            }
+            Message::Receipt { .. } if self.departed.contains(from) => {}
+            Message::Keys(keys) => {
+                for key in &keys {
+                    self.held[*key as usize].get_or_insert_with(|| {
+                        deeds.push(Deed::Took(*key));
+                        NodeSet::EMPTY
+                    });
+                }
+                if !deeds.is_empty() {
+                    cx.note("placement.takes", &[("from", Fact::Process(from)), ("count", Fact::count(deeds.len()))]);
+                }
+                cx.send(from, Message::Receipt { epoch: own, has: keys, lacks: Vec::new() });
+            }
+            // Under another view, the sender may itself be about to forget them.
+            Message::Receipt { epoch, mut has, mut lacks } if epoch == own || cx.is_off(Mutant::AnyView) => {
+                let Some(view) = &self.view else { return };
+                lacks.retain(|key| self.held[*key as usize].is_some());
+                if cx.is_off(Mutant::HandOverBeforeCopy) {
+                    has.extend(&lacks);
+                }
+                if !lacks.is_empty() {
+                    cx.send(from, Message::Keys(lacks));
+                }
+                for key in has {
+                    let (held, owners) = (&mut self.held[key as usize], view.owners.0[key as usize].all);
+                    let is_spare = |known: &mut NodeSet| {
+                        known.insert(from);
+                        !owners.contains(cx.me()) && (owners - *known).is_empty()
+                    };
+                    if held.take_if(is_spare).is_some() {
+                        deeds.push(Deed::Forgot(key));
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,163 @@
+//! The picture: how full each server is, which keys it has, and what the last change would cost under each scheme.
+
+use super::master::View;
+use super::node::{Message, Node};
+use super::schemes::Layout;
+use super::{Placement, Scheme, schemes};
+use crate::api::figures;
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{Glyph, Picture, names_of};
+use crate::blocks::cards::{count_badge, field, plain_card, tone_of};
+use crate::blocks::chart::Chart;
+use crate::blocks::control_nodes::{MASTER, servers};
+use crate::blocks::numbers::small;
+use crate::blocks::why::{about, answer, number, obstacles};
+use consistory_kernel::{Chosen, ProcessId, World};
+use consistory_scene::{
+    Board, Card, Emphasis, Exhibit, Field, Gauge, Pen, Plot, Sign, Subject, Table, Text, Tone, Why,
+};
+use std::rc::Rc;
+
+messages! { Message, bytes Message::size, {
+    Beat = "Heartbeat" filled 'H' Circle "placement.says.beat",
+    Goodbye = "Goodbye" filled 'B' Triangle "placement.says.goodbye",
+    Members = "View" filled 'V' Diamond "placement.says.view",
+    Offer = "Offer" filled 'O' Square "placement.says.offer",
+    Keys = "Keys" filled 'K' Square "placement.says.keys",
+    Bequest = "Bequest" filled 'L' Square "placement.says.bequest",
+    Receipt = "Receipt" hollow 'K' Square "placement.says.receipt",
+} }
+
+impl Message {
+    fn size(&self) -> u32 {
+        32 + small(match self {
+            Self::Keys(keys) | Self::Bequest(_, keys) => 100 * keys.len(),
+            Self::Offer(keys) => 4 * keys.len(),
+            Self::Receipt { has, lacks, .. } => 4 * (has.len() + lacks.len()),
+            _ => 0,
+        })
+    }
+}
+
+impl Picture for Placement {
+    const HELD: Option<&'static str> = Some("placement.held");
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let Some(server) = node.server() else {
+            return Card {
+                badge: newest(world).map_or(Text::plain(""), |view| count_badge("placement.view", view.epoch)),
+                ..plain_card(world, id, "placement.role.master", Emphasis::Strong)
+            };
+        };
+        let (have, config) = (small(server.keys().count()), world.config());
+        let even = (config.keys * config.replicas
+            / server.view.as_ref().map_or(1, |view| view.layout.members.count().into()))
+        .min(config.keys);
+        let says = count_badge("placement.share", even);
+        Card {
+            tone: tone_of(id),
+            badge: count_badge("placement.keys", have),
+            gauge: Some(Gauge { says, have, mark: even, of: 2 * even }),
+            ..plain_card(world, id, "placement.role.server", Emphasis::Plain)
+        }
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        message.look().glyph(
+            Sign::None,
+            match message {
+                Message::Keys(_) | Message::Bequest(..) => Tone::Epoch(1),
+                Message::Beat { .. } => Tone::Muted,
+                _ => Tone::Neutral,
+            },
+        )
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        match message {
+            Message::Keys(keys) | Message::Offer(keys) | Message::Receipt { has: keys, .. } => {
+                vec![field("placement.held", keys.len())]
+            }
+            _ => Vec::new(),
+        }
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let is_absent = |id: &ProcessId| {
+            world.process(*id).is_some_and(|process| process.status == consistory_kernel::ProcessStatus::Absent)
+        };
+        let offers = [
+            ("placement.says.join", "join", servers(world.node_count()).find(is_absent)),
+            ("placement.says.leave", "leave", servers(world.node_count()).filter(|id| !is_absent(id)).skip(1).last()),
+        ];
+        let offers = offers
+            .into_iter()
+            .filter_map(|(name, verb, id)| Some((name, format!("{verb} {}", names_of(world).name(id?)))))
+            .collect();
+        let exhibits =
+            [Some(Exhibit::Offers(offers)), Some(band(world)), compared(world), Some(figures::exhibit(world))];
+        Some(figures::board("placement.says.board", exhibits.into_iter().flatten().collect()))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        let Subject::Node(id) = subject else { return Vec::new() };
+        let Some((server, view)) =
+            world.node(id).and_then(Node::server).and_then(|server| Some((server, server.view.as_ref()?)))
+        else {
+            return Vec::new();
+        };
+        let claim = about("placement.why.has", id)
+            .with("count", number(server.keys().count()))
+            .with("due", number(view.owners.0.iter().filter(|owners| owners.all.contains(id)).count()));
+        let (rule, source) = match view.layout.scheme {
+            Scheme::Modulo => ("placement.why.modulo", ""),
+            Scheme::Ring => ("placement.why.ring", "Karger et al. 1997"),
+            Scheme::Rendezvous => ("placement.why.rendezvous", "Thaler, Ravishankar 1998"),
+            Scheme::Jump => ("placement.why.jump", "Lamping, Veach 2014"),
+            Scheme::Maglev => ("placement.why.maglev", "Eisenbud et al. 2016"),
+            Scheme::BoundedLoads => ("placement.why.bounded", "Mirrokni et al. 2018"),
+        };
+        vec![answer(claim, Text::key(rule), source, obstacles(world, id, &[MASTER]))]
+    }
+}
+
+pub(super) fn newest(world: &World<Placement>) -> Option<&Rc<View>> {
+    world.node(MASTER)?.master()?.view.as_ref()
+}
+
+/// A row for each server, and in it a tick for each key, in the tone of its first owner of all.
+fn band(world: &World<Placement>) -> Exhibit {
+    let mut plot = Plot::new(Text::key("placement.says.band"));
+    let (config, lane) = (world.config(), crate::blocks::control_nodes::lanes(&mut plot, world.node_count()));
+    for ((key, (holders, _)), once) in
+        (0..300).zip(&world.monitor().holders).zip(config.first.iter().flat_map(|view| &view.owners.0))
+    {
+        let x = ((schemes::hash(config, key) >> 32) * Plot::SIDE) >> 32;
+        for id in holders.nodes() {
+            plot.line(Pen::Thick, tone_of(once.first), &[(x, lane(id).0), (x, lane(id).1)]);
+        }
+    }
+    Exhibit::Plot(plot)
+}
+
+fn compared(world: &World<Placement>) -> Option<Exhibit> {
+    let view = newest(world)?;
+    let all = view.compared.0.get_or_init(|| {
+        Scheme::VALUES
+            .iter()
+            .map(|scheme| Layout { scheme: *scheme, ..view.layout }.compare(world.config(), view.before))
+            .collect()
+    });
+    let rows = Scheme::CHOICES
+        .iter()
+        .zip(all)
+        .map(|(scheme, [moved, fullest])| vec![Text::key(scheme.label), Chart::count(*moved), Chart::count(*fullest)])
+        .collect();
+    Some(Exhibit::Table(Table {
+        says: Text::key("placement.says.compared"),
+        columns: &["placement.parameter.scheme", "placement.says.moved", "placement.says.fullest"],
+        rows,
+        present: Some(view.layout.scheme as usize),
+    }))
+}

@@ -1,0 +1,269 @@
+//! What the protocol promises, judged after every step by the order of tags.
+//!
+//! An atomic register needs more than a look at the replicas: what an operation returns is compared with what had been
+//! returned before it began. The monitor keeps the greatest tag of a completed operation of each register, and for each
+//! client's last operation what that tag was at its beginning, so that every step costs a few comparisons. An operation
+//! begins when a replica first hears of it and ends with its first answer, whichever replicas work on it, and however
+//! often: that is what its client sees.
+
+use super::Abd;
+use super::message::{Tag, Version};
+use super::node::{Asked, Completed, Node, Phase};
+use super::places::Places;
+use crate::api::metadata::properties;
+use crate::blocks::kv::Key;
+use crate::blocks::register::Op;
+use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling};
+use core::cmp::Ordering;
+
+const ABD: &str = "Attiya, Bar-Noy, Dolev 1995";
+const MULTI_WRITER: &str = "Lynch, Shvartsman 1997";
+
+properties! { "abd.property." {
+    /// An operation that begins after another has completed has no smaller tag; a write has a greater one. Then reads and
+    /// writes take effect in the order of their tags, each between its beginning and its end (Lynch, "Distributed
+    /// Algorithms", 1996, Lemma 13.16). Of a write with two tags the one counts that somebody saw first.
+    ATOMICITY = always "atomicity" from "Lynch 1996, Lemma 13.16", unless(Some("abd.beyond"));
+    /// No two values of a register are written with the same tag.
+    UNIQUE_TAGS = always "unique-tags" from MULTI_WRITER;
+    /// As long as a replica runs, the tag of its copy of a register never gets smaller.
+    MONOTONE_REPLICAS = always "monotone-replicas" from ABD;
+    /// Two clients' writes of one register run at the same time.
+    CONCURRENT_WRITES = sometimes "concurrent-writes" from MULTI_WRITER;
+    /// A read writes back what some replica did not have.
+    READ_REPAIRS = sometimes "read-repairs" from ABD;
+    /// A majority has answered, and an operation is complete.
+    MAJORITY_ANSWERED = sometimes "majority-answered" from ABD;
+    /// No operation waits for a majority at a replica that is up.
+    PROGRESS = eventually "progress" from ABD;
+} }
+
+/// What judges the properties along a run.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    /// By replica: what it was after its last step; nothing while it is down.
+    seen: Vec<Seen>,
+    /// For each register, the greatest tag of an operation that is complete.
+    completed: Map<Key, Tag>,
+    /// Each client's last operation.
+    last: Map<ProcessId, Begun>,
+    /// The operations that run, by coordinator and client.
+    running: Map<(ProcessId, ProcessId), Asked>,
+    /// The numbers that each writer has used for each register, as long as they rise.
+    written: Map<(Key, ProcessId), Chunks<Written>>,
+    /// What was written with a number that does not rise.
+    others: Map<(Key, Tag), Written>,
+    places: Places,
+}
+
+/// What was written with a tag.
+#[derive(Clone, Copy, Debug, Hash)]
+struct Written {
+    number: u32,
+    value: i64,
+    /// Whether somebody has read it, or knows that it is written.
+    is_seen: bool,
+}
+
+/// A replica after its last step.
+#[derive(Clone, Debug, Default, Hash)]
+struct Seen {
+    /// The tags of its copies.
+    tags: Map<Key, Tag>,
+    /// What that step completed.
+    completed: Option<Completed>,
+}
+
+/// A client's last operation.
+#[derive(Clone, Copy, Debug, Hash)]
+struct Begun {
+    asked: Asked,
+    /// The greatest tag of a completed operation when it began.
+    floor: Tag,
+    /// What the first answer to it rests on.
+    answer: Option<Tag>,
+    /// Whether the client has heard that.
+    is_heard: bool,
+}
+
+impl Observer<Abd> for Monitor {
+    /// Judges the replica that has just made a step.
+    fn observe(&mut self, world: &Observation<'_, Abd>, ruling: &mut Ruling) {
+        if self.seen.len() < world.nodes.len() {
+            self.seen.resize(world.nodes.len(), Seen::default());
+        }
+        self.on_heard(world);
+        let me = world.changed;
+        let Some(node) = world.node() else {
+            self.seen[me.index()] = Seen::default();
+            self.running.retain(|(coordinator, _), _| *coordinator != me);
+            return;
+        };
+        let before = core::mem::replace(&mut self.seen[me.index()].completed, node.completed);
+        if let Some(done) = node.completed.filter(|done| before != Some(*done)) {
+            ruling.reach(MAJORITY_ANSWERED);
+            self.on_completed(me, done, ruling);
+        }
+        self.on_running(me, node, ruling);
+        self.on_copies(me, node, ruling);
+        if node.repaired {
+            ruling.reach(READ_REPAIRS);
+        }
+    }
+}
+
+impl Monitor {
+    /// Atomicity, of the operation that the step has completed.
+    fn on_completed(&mut self, me: ProcessId, done: Completed, ruling: &mut Ruling) {
+        let Completed { asked, version } = done;
+        let key = asked.op.key();
+        self.on_version(key, version, ruling);
+        self.on_tagged(asked, version.tag);
+        // One that began and ended in the same step was never seen to run.
+        self.on_asked(asked);
+        let Some(begun) = self.last.get_mut(&asked.client).filter(|begun| begun.asked == asked) else { return };
+        if begun.answer.is_some() {
+            // Done a second time: its client has gone on, or will hear one of the two answers.
+            return;
+        }
+        begun.answer = Some(version.tag);
+        let floor = begun.floor;
+        let place = match asked.op {
+            Op::Read(_) => self.see(key, version.tag),
+            Op::Write(..) => self.places.of(key, version.tag),
+        };
+        let is_in_order = match asked.op {
+            Op::Read(_) => place >= floor,
+            Op::Write(..) => place > floor,
+        };
+        if !is_in_order {
+            ruling.violate(ATOMICITY, &[me]);
+        }
+        let greatest = self.completed.entry(key).or_insert(Tag::INITIAL);
+        *greatest = place.max(*greatest);
+    }
+
+    /// Notices which clients have heard that their writes are done.
+    fn on_heard(&mut self, world: &Observation<'_, Abd>) {
+        let is_new = |(client, begun): &(&ProcessId, &mut Begun)| {
+            !begun.is_heard && begun.asked.op.is_write() && world.answered(**client) == begun.asked.serial
+        };
+        let mut heard = Vec::new();
+        for (_, begun) in self.last.iter_mut().filter(is_new) {
+            begun.is_heard = true;
+            heard.extend(begun.answer.map(|tag| (begun.asked.op.key(), tag)));
+        }
+        for (key, tag) in heard {
+            self.see(key, tag);
+        }
+    }
+
+    /// Somebody sees what was written with a tag: where that stands.
+    fn see(&mut self, key: Key, tag: Tag) -> Tag {
+        if let Some(written) = self.written_with(key, tag) {
+            written.is_seen = true;
+        }
+        self.places.see(key, tag)
+    }
+
+    /// Notices the operations that begin and end at the replica, and the tags of writes.
+    fn on_running(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
+        let runs = |client: &ProcessId, asked: &Asked| {
+            node.running.get(client).is_some_and(|operation| operation.asked == *asked)
+        };
+        self.running.retain(|(coordinator, client), asked| *coordinator != me || runs(client, asked));
+        for (client, operation) in &node.running {
+            if let Phase::Update { version } = operation.phase {
+                self.on_tagged(operation.asked, version.tag);
+            }
+            if !self.running.contains_key(&(me, *client)) {
+                self.on_begun((me, *client), operation.asked, ruling);
+            }
+        }
+    }
+
+    fn on_begun(&mut self, place: (ProcessId, ProcessId), asked: Asked, ruling: &mut Ruling) {
+        let key = asked.op.key();
+        let rivals = |other: &Asked| other.client != asked.client && other.op.is_write() && other.op.key() == key;
+        if asked.op.is_write() && self.running.values().any(rivals) {
+            ruling.reach(CONCURRENT_WRITES);
+        }
+        self.on_asked(asked);
+        self.running.insert(place, asked);
+    }
+
+    /// A replica hears of an operation, perhaps not as the first.
+    fn on_asked(&mut self, asked: Asked) {
+        if self.last.get(&asked.client).is_none_or(|begun| begun.asked.serial < asked.serial) {
+            let floor = self.completed.get(&asked.op.key()).copied().unwrap_or(Tag::INITIAL);
+            self.last.insert(asked.client, Begun { asked, floor, answer: None, is_heard: false });
+        }
+    }
+
+    /// A write has a tag.
+    fn on_tagged(&mut self, asked: Asked, tag: Tag) {
+        if asked.op.is_write() {
+            let key = asked.op.key();
+            let (written, others) = (&self.written, &self.others);
+            let is_seen = |tag: Tag| {
+                let known = written.get(&(key, tag.writer)).and_then(|written| written.get(find(written, tag.number)?));
+                known.or_else(|| others.get(&(key, tag))).is_some_and(|written| written.is_seen)
+            };
+            self.places.tagged((asked.client, asked.serial), key, tag, is_seen);
+        }
+    }
+
+    /// Monotone Replicas; and what a replica has, somebody has written.
+    fn on_copies(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
+        for (key, version) in &node.durable.registers {
+            let before = self.seen[me.index()].tags.insert(*key, version.tag);
+            if before == Some(version.tag) {
+                continue;
+            }
+            if before > Some(version.tag) {
+                ruling.violate(MONOTONE_REPLICAS, &[me]);
+            }
+            self.on_version(*key, *version, ruling);
+        }
+    }
+
+    /// Unique Tags, of a version that has left its writer.
+    fn on_version(&mut self, key: Key, version: Version, ruling: &mut Ruling) {
+        let Version { tag, value: Some(value) } = version else { return };
+        let new = Written { number: tag.number, value, is_seen: false };
+        let written = self.written.entry((key, tag.writer)).or_default();
+        if written.last().is_none_or(|last| last.number < tag.number) {
+            written.push(new);
+            return;
+        }
+        if find(written, tag.number).is_none() {
+            self.others.entry((key, tag)).or_insert(new);
+        }
+        if self.written_with(key, tag).is_some_and(|first| first.value != value) {
+            ruling.violate(UNIQUE_TAGS, &[tag.writer]);
+        }
+    }
+
+    /// What was written with a tag, as far as it has left its writer.
+    fn written_with(&mut self, key: Key, tag: Tag) -> Option<&mut Written> {
+        let written = self.written.get_mut(&(key, tag.writer))?;
+        match find(written, tag.number) {
+            Some(place) => written.get_mut(place),
+            None => self.others.get_mut(&(key, tag)),
+        }
+    }
+}
+
+/// The place of that number, in a list whose numbers rise.
+fn find(written: &Chunks<Written>, number: u32) -> Option<usize> {
+    let (mut from, mut until) = (0, written.len());
+    while from < until {
+        let middle = usize::midpoint(from, until);
+        match written.get(middle)?.number.cmp(&number) {
+            Ordering::Equal => return Some(middle),
+            Ordering::Less => from = middle + 1,
+            Ordering::Greater => until = middle,
+        }
+    }
+    None
+}

@@ -1,0 +1,87 @@
+//! What the registry knows of ABD: parsers.
+
+use super::message::{Tag, Version};
+use super::mutants::Mutant;
+use super::node::Node;
+use super::{Abd, Config, Directive, Writers, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup, parse_process, process_name};
+use crate::blocks::kv::Key;
+use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
+
+/// The highest number of a prepared copy, so that writers can go on from there.
+const NUMBER_MAX: u32 = 1_000_000;
+
+impl Spec for Abd {
+    folder!("abd");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const DIRECTIVES: &'static [&'static str] = &["register"];
+    const NODES_MAX: u16 = 9;
+
+    fn defaults() -> Setup<Self> {
+        Setup {
+            // A client gives up before it would ask another replica: that one would write a second time, with a tag of
+            // its own.
+            policy: ClientPolicy { retry_after: 10_000 * MS, give_up_after: 2_000 * MS },
+            ..calm_setup(5, Config { writers: Writers::Many, retry: 100 * MS })
+        }
+    }
+
+    /// A client must give up before it asks a second replica, unless there is only one that writes.
+    fn promises(setup: &Setup<Self>) -> bool {
+        setup.config.writers == Writers::One || setup.policy.give_up_after <= setup.policy.retry_after
+    }
+
+    /// `quiet`, `querying n1`, `updating n1`, `stores n1 x 1`, `stores all x 1`, `tag x 3`: of the replicas that are up.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let seen = world.observation(ProcessId(0));
+        let replica = |name: &str| parse_process(world.node_count(), 0, name);
+        let so = match words {
+            ["quiet"] => is_quiet(world),
+            ["querying", name] => world.node(replica(name)?).is_some_and(Node::is_querying),
+            ["updating", name] => world.node(replica(name)?).is_some_and(Node::is_updating),
+            ["stores", "all", key, value] => {
+                let (key, value) = (Key::parse(key)?, value.parse::<i64>().ok()?);
+                seen.up().all(|(_, node)| node.durable.version(key).value == Some(value))
+            }
+            ["stores", name, key, value] => {
+                let (key, value) = (Key::parse(key)?, value.parse::<i64>().ok()?);
+                world.node(replica(name)?).is_some_and(|node| node.durable.version(key).value == Some(value))
+            }
+            ["tag", key, number] => {
+                let (key, number) = (Key::parse(key)?, number.parse::<u32>().ok()?);
+                seen.up().any(|(_, node)| node.durable.version(key).tag.number >= number)
+            }
+            _ => return None,
+        };
+        Some(so)
+    }
+
+    /// `register n1 x 5 3 n2`: n1 holds x = 5, which n2 wrote with the number 3.
+    fn parse_directive(keyword: &str, arguments: &[&str], names: Names) -> Option<Directive> {
+        match (keyword, arguments) {
+            ("register", [key, value, number, writer]) => {
+                let number = number.parse::<u32>().ok().filter(|number| (1..=NUMBER_MAX).contains(number))?;
+                let tag = Tag { number, writer: names.parse(0, writer)? };
+                Some(Directive { key: Key::parse(key)?, version: Version { tag, value: Some(value.parse().ok()?) } })
+            }
+            _ => None,
+        }
+    }
+
+    fn directive_text(directive: &Directive) -> (&'static str, String) {
+        let Directive { key, version } = directive;
+        let writer = process_name(Self::NODES_MAX, version.tag.writer);
+        ("register", format!("{key} {} {} {writer}", version.value.unwrap_or(0), version.tag.number))
+    }
+
+    fn eventually(world: &World<Self>, property: usize) -> bool {
+        property == usize::from(properties::PROGRESS) && is_quiet(world)
+    }
+}
+
+/// No replica that is up coordinates anything.
+fn is_quiet(world: &World<Abd>) -> bool {
+    world.observation(ProcessId(0)).up().all(|(_, node)| node.running.is_empty())
+}

@@ -1,0 +1,81 @@
+//! The master (§3.1). It never removes the last server that has the history.
+
+use super::node::{Chain, Disk, Message, Timer, Write};
+use super::{ChainReplication, Mutant, server};
+use crate::blocks::control_nodes::Silence;
+use consistory_kernel::{Answer, Cx, Event, Fact, MarkKind, ProcessId, Request};
+
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Master {
+    pub(super) chain: Chain,
+    lives: Vec<u32>,
+    silence: Silence,
+}
+
+impl Master {
+    pub(super) fn start(cx: &mut Cx<'_, ChainReplication>, disk: &Disk) -> Self {
+        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        Self {
+            chain: disk.chain.clone().unwrap_or_else(|| Chain::first(cx.nodes())),
+            lives: vec![0; cx.nodes().into()],
+            silence: Silence::new(cx.nodes()),
+        }
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, ChainReplication>, event: &Event<ChainReplication>) {
+        match *event {
+            Event::Client(Request { client, serial, op }) => {
+                cx.reply(client, serial, Answer::Redirect(server::in_charge(&self.chain, op)));
+            }
+            Event::Timer(_) => {
+                cx.wake_in(Timer::Tick, cx.config().heartbeat);
+                self.silence.tick();
+                for link in self.chain.links.clone() {
+                    if self.silence.is_dead(link) {
+                        self.remove(cx, link);
+                    }
+                }
+            }
+            Event::Message { from, message: Message::Beat { life, epoch, since } } => {
+                self.silence.end(from);
+                self.lives[from.index()] = life;
+                let is_new = self.chain.is_growing && self.chain.links.last() == Some(&from);
+                if since == 0 && !is_new {
+                    self.remove(cx, from);
+                }
+                if is_new && since == self.chain.epoch {
+                    self.chain.is_growing = false;
+                    self.announce(cx, "chain-replication.promotes", from);
+                } else if !self.chain.is_growing && !self.chain.links.contains(&from) {
+                    self.chain.links.push(from);
+                    self.chain.is_growing = !cx.is_off(Mutant::NoHistory);
+                    self.announce(cx, "chain-replication.adds", from);
+                } else if epoch < self.chain.epoch {
+                    cx.send(from, Message::Links { life, chain: self.chain.clone() });
+                }
+            }
+            Event::Message { .. } => {}
+        }
+    }
+
+    fn remove(&mut self, cx: &mut Cx<'_, ChainReplication>, server: ProcessId) {
+        let Chain { links, is_growing, .. } = &mut self.chain;
+        let is_new = *is_growing && links.last() == Some(&server);
+        if !links.contains(&server) || !is_new && links.len() - usize::from(*is_growing) == 1 {
+            return;
+        }
+        links.retain(|id| *id != server);
+        *is_growing &= !is_new;
+        self.announce(cx, "chain-replication.removes", server);
+    }
+
+    fn announce(&mut self, cx: &mut Cx<'_, ChainReplication>, what: &'static str, server: ProcessId) {
+        self.chain.epoch += 1;
+        cx.persist(Write::Links(self.chain.clone()));
+        cx.epoch(self.chain.epoch.into());
+        cx.mark(MarkKind::Milestone, what, &[("server", Fact::Process(server))]);
+        for link in &self.chain.links {
+            cx.send(*link, Message::Links { life: self.lives[link.index()], chain: self.chain.clone() });
+        }
+    }
+}

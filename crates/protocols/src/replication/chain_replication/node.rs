@@ -1,0 +1,161 @@
+//! The two roles, their disks, and what passes between them.
+
+use super::ChainReplication;
+use super::master::Master;
+use super::server::Server;
+use crate::blocks::applied_log::{Aside, Heard};
+use crate::blocks::control_nodes::{MASTER, servers};
+use crate::blocks::kv;
+use consistory_kernel::{Chunks, Cx, Digest, Event, Never, ProcessId, Storage};
+use core::hash::Hash;
+
+/// The servers, from the head.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Chain {
+    pub(super) epoch: u32,
+    pub(super) links: Vec<ProcessId>,
+    /// Whether the last one is still to get the history; nobody is the tail meanwhile.
+    pub(super) is_growing: bool,
+}
+
+impl Chain {
+    pub(super) fn first(count: u16) -> Self {
+        Self { epoch: 1, links: servers(count).collect(), is_growing: false }
+    }
+
+    pub(super) fn tail(&self) -> Option<ProcessId> {
+        self.links.last().copied().filter(|_| !self.is_growing)
+    }
+
+    /// The server so many places behind another.
+    pub(super) fn beside(&self, server: ProcessId, places: isize) -> Option<ProcessId> {
+        self.links.get(self.links.iter().position(|id| *id == server)?.checked_add_signed(places)?).copied()
+    }
+}
+
+pub(super) type Update = Heard<kv::Op>;
+
+/// `Hist`: each update with a digest of all up to it.
+pub(super) type History = Chunks<(Update, u64)>;
+
+/// The digest of its first so many updates.
+pub(super) fn digest(history: &History, length: usize) -> Option<u64> {
+    length.checked_sub(1).map_or(Some(0), |last| Some(history.get(last)?.1))
+}
+
+/// What survives a crash.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Disk {
+    /// Of the master.
+    pub(super) chain: Option<Chain>,
+    pub(super) history: History,
+    /// The epoch in which the server was given its history; 0 on an empty disk.
+    pub(super) since: u32,
+}
+
+/// A forced write.
+#[derive(Clone, Debug, Hash)]
+pub enum Write {
+    Links(Chain),
+    Append(Update),
+    Replace(u32, History),
+}
+
+impl Storage for Disk {
+    type Write = Write;
+    type Directive = Never;
+
+    fn write(&mut self, write: &Write) {
+        match write {
+            Write::Links(chain) => self.chain = Some(chain.clone()),
+            Write::Replace(since, history) => (self.since, self.history) = (*since, history.clone()),
+            Write::Append(update) => {
+                let mut all = Digest::default();
+                (self.history.last().map(|last| last.1), update).hash(&mut all);
+                self.history.push((*update, all.value()));
+            }
+        }
+    }
+}
+
+/// What nodes send each other.
+#[derive(Clone, Debug, Hash)]
+pub enum Message {
+    /// They follow the first `after` updates.
+    Updates {
+        epoch: u32,
+        after: u32,
+        updates: Vec<Update>,
+    },
+    Ack {
+        epoch: u32,
+        length: u32,
+    },
+    Transfer {
+        epoch: u32,
+        history: History,
+    },
+    /// `life` is drawn at each boot. A server believes only a master that has heard it in this life.
+    Beat {
+        life: u32,
+        epoch: u32,
+        since: u32,
+    },
+    Links {
+        life: u32,
+        chain: Chain,
+    },
+}
+
+/// The timers of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    Tick,
+}
+
+/// What a step did, for whoever judges and counts.
+#[derive(Clone, Debug)]
+pub(super) enum Deed {
+    /// It has answered from so many updates.
+    Answered { length: u32, is_read: bool },
+}
+
+#[derive(Clone, Debug, Hash)]
+pub(super) enum Role {
+    Master(Master),
+    Server(Server),
+}
+
+/// A running node.
+#[derive(Clone, Debug, Hash)]
+pub struct Node {
+    pub(super) role: Role,
+    pub(super) deeds: Aside<Vec<Deed>>,
+}
+
+impl Node {
+    pub(super) fn start(cx: &mut Cx<'_, ChainReplication>, disk: &Disk) -> Self {
+        let role = if cx.me() == MASTER {
+            Role::Master(Master::start(cx, disk))
+        } else {
+            Role::Server(Server::start(cx, disk))
+        };
+        Self { role, deeds: Aside::default() }
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, ChainReplication>, event: Event<ChainReplication>) {
+        self.deeds.0.clear();
+        match &mut self.role {
+            Role::Master(master) => master.step(cx, &event),
+            Role::Server(server) => server.step(cx, event, &mut self.deeds.0),
+        }
+    }
+
+    pub(super) fn master(&self) -> Option<&Master> {
+        if let Role::Master(master) = &self.role { Some(master) } else { None }
+    }
+
+    pub(super) fn server(&self) -> Option<&Server> {
+        if let Role::Server(server) = &self.role { Some(server) } else { None }
+    }
+}

@@ -1,0 +1,57 @@
+//! What a chain promises of servers that fail by stopping.
+
+use super::node::Deed;
+use super::{ChainReplication, node};
+use crate::api::metadata::properties;
+use consistory_kernel::{Observation, Observer, ProcessId, Ruling, Time};
+
+const BEYOND: Option<&str> = Some("chain-replication.beyond");
+
+properties! { "chain-replication.property." {
+    /// Every answer reflects all that any earlier answer reflected.
+    STRONG_CONSISTENCY = always "strong-consistency" from "§2", unless(BEYOND);
+    /// The history of a server is a prefix of that of the server before it.
+    UPDATE_PROPAGATION = always "update-propagation" from "§3.1", unless(BEYOND);
+    /// All servers that are up are in the chain, and have the same history.
+    WHOLE = eventually "whole" from "§3.1";
+} }
+
+/// What judges the properties along a run, and counts.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    /// The length and the digest of the longest history that an answer has reflected.
+    pub(super) told: (u32, u64),
+    /// When a server of the chain crashed, and how long it took the last time until the chain had closed.
+    broken_at: Option<Time>,
+    pub(super) recovery: Option<Time>,
+}
+
+impl Observer<ChainReplication> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, ChainReplication>, ruling: &mut Ruling) {
+        let me = seen.changed;
+        let at = |id: ProcessId| seen.nodes[id.index()].as_deref()?.server().filter(|server| server.is_linked(id));
+        if seen.node().is_none() && seen.up().any(|(id, _)| at(id).is_some_and(|other| other.chain.links.contains(&me)))
+        {
+            self.broken_at.get_or_insert(seen.time);
+        }
+        let (Some(node), Some(server)) = (seen.node(), at(me)) else { return };
+        let beside = |id| at(id).filter(|other| other.chain.epoch == server.chain.epoch);
+        if let Some(since) = self.broken_at.take_if(|_| server.chain.links.iter().all(|id| beside(*id).is_some())) {
+            self.recovery = Some(seen.time - since);
+        }
+        let history = &server.disk.history;
+        if let Some(previous) = server.chain.beside(me, -1)
+            && beside(previous).is_some_and(|other| {
+                node::digest(&other.disk.history, history.len()) != node::digest(history, history.len())
+            })
+        {
+            ruling.violate(UPDATE_PROPAGATION, &[previous, me]);
+        }
+        for &Deed::Answered { length, is_read } in &node.deeds.0 {
+            if (is_read || length >= self.told.0) && node::digest(history, self.told.0 as usize) != Some(self.told.1) {
+                ruling.violate(STRONG_CONSISTENCY, &[me]);
+            }
+            self.told = self.told.max((length, node::digest(history, length as usize).unwrap_or(0)));
+        }
+    }
+}

@@ -1,0 +1,188 @@
+//! A server (§3.1). The paper's links are reliable and keep the order; here updates are numbered, and sent again.
+
+use super::node::{Chain, Deed, Disk, History, Message, Timer, Update, Write};
+use super::{ChainReplication, Mutant};
+use crate::blocks::control_nodes::MASTER;
+use crate::blocks::kv;
+use crate::blocks::numbers::small;
+use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, ProcessId, Request};
+
+/// Who serves an operation.
+pub(super) fn in_charge(chain: &Chain, op: kv::Op) -> Option<ProcessId> {
+    if let kv::Op::Read(_) = op { chain.links.last() } else { chain.links.first() }.copied()
+}
+
+#[derive(Clone, Debug, Default, Hash)]
+pub(super) struct Server {
+    pub(super) disk: Disk,
+    pub(super) chain: Chain,
+    pub(super) store: kv::Store,
+    life: u32,
+    /// So many updates the tail is known to have; the rest is the paper's `Sent`.
+    pub(super) acked: u32,
+    /// For how many ticks that has not grown while there is a rest.
+    stalled: u32,
+    /// Updates that have overtaken others.
+    early: Map<u32, Update>,
+}
+
+impl Server {
+    pub(super) fn start(cx: &mut Cx<'_, ChainReplication>, disk: &Disk) -> Self {
+        let mut server = Self { disk: disk.clone(), ..Self::default() };
+        if cx.is_founding() {
+            server.chain = Chain::first(cx.nodes());
+            cx.epoch(1);
+            cx.store(&mut server.disk, Write::Replace(1, History::default()));
+        } else {
+            server.life = 1 + small(cx.pick(1 << 30));
+        }
+        server.replay();
+        cx.set_timer(Timer::Tick, 1..=cx.config().heartbeat);
+        server
+    }
+
+    fn replay(&mut self) {
+        self.store = kv::Store::default();
+        for (update, _) in self.disk.history.iter() {
+            self.store.apply(update.client, update.serial, update.op);
+        }
+    }
+
+    pub(super) fn length(&self) -> u32 {
+        small(self.disk.history.len())
+    }
+
+    /// Whether it is in the chain, with the history.
+    pub(super) fn is_linked(&self, me: ProcessId) -> bool {
+        self.chain.links.contains(&me)
+            && (!self.chain.is_growing || self.chain.links.last() != Some(&me) || self.disk.since == self.chain.epoch)
+    }
+
+    pub(super) fn step(
+        &mut self,
+        cx: &mut Cx<'_, ChainReplication>,
+        event: Event<ChainReplication>,
+        deeds: &mut Vec<Deed>,
+    ) {
+        let before = self.acked;
+        match event {
+            Event::Client(request) => self.on_request(cx, &request, deeds),
+            Event::Message { from, message } => self.on_message(cx, from, message),
+            Event::Timer(_) => {
+                self.beat(cx);
+                self.stalled = if self.acked < self.length() || self.chain.is_growing { self.stalled + 1 } else { 0 };
+                if self.stalled > small(self.chain.links.len()) {
+                    self.send_again(cx);
+                }
+            }
+        }
+        if self.chain.tail() == Some(cx.me()) && self.acked < self.length() {
+            cx.mark(MarkKind::Commit, "chain-replication.commits", &[("index", Fact::count(self.length()))]);
+            self.reply_after(cx, self.acked, deeds);
+            self.acked = self.length();
+        }
+        if self.acked > before {
+            self.stalled = 0;
+            if let Some(previous) = self.chain.beside(cx.me(), -1) {
+                cx.send(previous, Message::Ack { epoch: self.chain.epoch, length: self.acked });
+            }
+        }
+    }
+
+    fn beat(&self, cx: &mut Cx<'_, ChainReplication>) {
+        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        cx.send(MASTER, Message::Beat { life: self.life, epoch: self.chain.epoch, since: self.disk.since });
+    }
+
+    fn on_request(
+        &mut self,
+        cx: &mut Cx<'_, ChainReplication>,
+        &Request { client, serial, op }: &Request<ChainReplication>,
+        deeds: &mut Vec<Deed>,
+    ) {
+        let (is_read, server) = (matches!(op, kv::Op::Read(_)), in_charge(&self.chain, op));
+        if is_read && (self.chain.tail() == Some(cx.me()) || cx.is_off(Mutant::ReadAnywhere) && self.is_linked(cx.me()))
+        {
+            deeds.push(Deed::Answered { length: self.length(), is_read });
+            cx.reply(client, serial, Answer::Done(self.store.execute(op)));
+        } else if is_read || server != Some(cx.me()) {
+            cx.reply(client, serial, Answer::Redirect(server.filter(|id| *id != cx.me())));
+        } else {
+            // A retry goes down the chain as well: it changes nothing, and the tail answers it.
+            self.append(cx, Update { client, serial, op });
+            self.pass_on(cx, self.length() - 1);
+            if cx.is_off(Mutant::HeadReplies) {
+                self.reply_after(cx, self.length() - 1, deeds);
+            }
+        }
+    }
+
+    fn on_message(&mut self, cx: &mut Cx<'_, ChainReplication>, from: ProcessId, message: Message) {
+        let (own, length) = (self.chain.epoch, self.length());
+        match message {
+            Message::Links { life, chain } if life == self.life && chain.epoch > own => {
+                self.chain = chain;
+                self.early.clear();
+                self.send_again(cx);
+            }
+            Message::Transfer { epoch, history } if epoch == own && !self.is_linked(cx.me()) => {
+                cx.store(&mut self.disk, Write::Replace(epoch, history));
+                self.acked = 0;
+                self.replay();
+                self.beat(cx);
+            }
+            Message::Updates { epoch, after, updates } if epoch == own && self.is_linked(cx.me()) => {
+                let after = if cx.is_off(Mutant::SkipGaps) { after.min(length) } else { after };
+                for (place, update) in (after..).zip(updates).filter(|(place, _)| *place >= length) {
+                    self.early.insert(place, update);
+                }
+                while let Some(next) = self.early.remove(&self.length()) {
+                    self.append(cx, next);
+                }
+                self.pass_on(cx, length);
+                if after < self.acked {
+                    cx.send(from, Message::Ack { epoch, length: self.acked });
+                }
+            }
+            Message::Ack { epoch, length: acked } if epoch == own => self.acked = self.acked.max(acked.min(length)),
+            _ => {}
+        }
+    }
+
+    fn append(&mut self, cx: &mut Cx<'_, ChainReplication>, update: Update) {
+        cx.store(&mut self.disk, Write::Append(update));
+        self.store.apply(update.client, update.serial, update.op);
+    }
+
+    fn pass_on(&self, cx: &mut Cx<'_, ChainReplication>, after: u32) {
+        let Some(next) = self.chain.beside(cx.me(), 1).filter(|_| after < self.length()) else { return };
+        cx.send(
+            next,
+            Message::Updates {
+                epoch: self.chain.epoch,
+                after,
+                updates: self.disk.history.iter_from(after as usize).map(|(update, _)| *update).collect(),
+            },
+        );
+    }
+
+    /// The successor may be another one, or something was lost.
+    fn send_again(&mut self, cx: &mut Cx<'_, ChainReplication>) {
+        self.stalled = 0;
+        match self.chain.links[..] {
+            [.., me, new] if me == cx.me() && self.chain.is_growing => {
+                cx.send(new, Message::Transfer { epoch: self.chain.epoch, history: self.disk.history.clone() });
+            }
+            _ => self.pass_on(cx, self.acked),
+        }
+    }
+
+    fn reply_after(&self, cx: &mut Cx<'_, ChainReplication>, after: u32, deeds: &mut Vec<Deed>) {
+        deeds.push(Deed::Answered { length: self.length(), is_read: false });
+        for (Update { client, serial, .. }, _) in self.disk.history.iter_from(after as usize) {
+            if let Some((_, reply)) = self.store.session(*client).filter(|(last, _)| last == serial) {
+                cx.reply(*client, *serial, Answer::Done(reply.clone()));
+            }
+        }
+    }
+}

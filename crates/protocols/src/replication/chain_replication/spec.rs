@@ -1,0 +1,80 @@
+//! What the registry knows of it: statements, conditions and figures.
+
+use super::master::Master;
+use super::node::{Chain, Node};
+use super::{ChainReplication, Config, Mutant, properties};
+use crate::api::figures::Counted;
+use crate::api::metadata::folder;
+use crate::api::spec::{Bears, MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::blocks::control_nodes;
+use crate::blocks::control_nodes::{MASTER, servers};
+use crate::blocks::numbers::small;
+use crate::blocks::why::is_timely;
+use consistory_kernel::{ProcessId, Setup, World};
+use consistory_scene::Place;
+
+impl Spec for ChainReplication {
+    folder!("chain-replication");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const HASTE: u8 = 1;
+    const NODES_MAX: u16 = 8;
+    const BEARS: Bears = Bears::Crashes;
+    const FIGURES: &'static [Counted<Self>] = &[
+        ("chain-replication.says.recovery_ms", |world| world.monitor().recovery),
+        ("chain-replication.says.lost_updates", Self::lost_writes),
+    ];
+    const STAFF: u16 = 1;
+
+    fn names(count: u16, _: &Config) -> Names {
+        control_nodes::names(count)
+    }
+
+    fn place(world: &World<Self>) -> Place {
+        control_nodes::rows(1, world.node_count())
+    }
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(4, Config::default())
+    }
+
+    fn promises(setup: &Setup<Self>) -> bool {
+        is_timely(&setup.network, 1, setup.config.heartbeat)
+    }
+
+    fn links(world: &World<Self>) -> Vec<(ProcessId, ProcessId)> {
+        chain(world).links.windows(2).map(|pair| (pair[0], pair[1])).collect()
+    }
+
+    /// `whole`, `chain n1 n3`, `updates n2 3`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let id = |name: &&str| names_of(world).parse(0, name);
+        match words {
+            ["whole"] => Some(Self::eventually(world, 0)),
+            ["chain", links @ ..] => Some(links.iter().map(id).collect::<Option<Vec<_>>>()? == chain(world).links),
+            ["updates", name, count] => Some(world.disk(id(name)?)?.history.len() == count.parse::<usize>().ok()?),
+            _ => None,
+        }
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        let Some(Master { chain, .. }) = world.node(MASTER).and_then(Node::master) else { return false };
+        !chain.is_growing
+            && servers(world.node_count()).all(|id| match world.node(id).and_then(Node::server) {
+                Some(server) => {
+                    server.is_linked(id) && server.chain.epoch == chain.epoch && server.acked == server.length()
+                }
+                None => !chain.links.contains(&id),
+            })
+    }
+
+    fn lost_writes(world: &World<Self>) -> Option<u64> {
+        let kept = chain(world).links.iter().filter_map(|id| Some(world.disk(*id)?.history.len())).max()?;
+        Some(world.monitor().told.0.saturating_sub(small(kept)).into())
+    }
+}
+
+/// The chain as the master has it.
+fn chain(world: &World<ChainReplication>) -> Chain {
+    world.disk(MASTER).and_then(|disk| disk.chain.clone()).unwrap_or_else(|| Chain::first(world.node_count()))
+}

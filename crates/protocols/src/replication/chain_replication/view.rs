@@ -1,0 +1,152 @@
+//! The picture: a history fills from head to tail, and turns solid on the way back.
+
+use super::ChainReplication;
+use super::node::{Chain, Disk, Message, Node, Role};
+use crate::api::figures;
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{ClientOp, EpochName, Glyph, Picture};
+use crate::blocks::cards::{data_field, plain_card, store_fields, text_field};
+use crate::blocks::control_nodes::MASTER;
+use crate::blocks::numbers::small;
+use crate::blocks::replica_table;
+use crate::blocks::why::{about, answer, names, number, obstacles, unanswered};
+use consistory_kernel::{ProcessId, World};
+use consistory_scene::{Board, Card, Cell, Emphasis, Field, Sign, Strip, Subject, Text, Tone, Why};
+
+messages! { Message, bytes Message::size, {
+    Updates = "Update" filled 'U' Square "chain-replication.says.update",
+    Ack = "Ack" hollow 'U' Square "chain-replication.says.ack",
+    Transfer = "History" filled 'S' Diamond "chain-replication.says.transfer",
+    Beat = "Heartbeat" filled 'H' Circle "chain-replication.says.beat",
+    Links = "Chain" filled 'L' Triangle "chain-replication.says.links",
+} }
+
+impl Message {
+    fn updates(&self) -> usize {
+        match self {
+            Self::Updates { updates, .. } => updates.len(),
+            Self::Transfer { history, .. } => history.len(),
+            _ => 0,
+        }
+    }
+
+    fn size(&self) -> u32 {
+        32 + 24 * small(self.updates())
+    }
+}
+
+const CHAIN: EpochName = EpochName { word: "chain-replication.epoch", number: "epoch" };
+
+impl Picture for ChainReplication {
+    const HELD: Option<&'static str> = Some("chain-replication.held");
+    const EPOCHS: Option<EpochName> = Some(CHAIN);
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let (chain, card) = match &node.role {
+            Role::Master(master) => (
+                &master.chain,
+                Card {
+                    fields: vec![text_field(
+                        "chain-replication.links",
+                        Text::key("plain").with("text", names(world, &master.chain.links)),
+                    )],
+                    ..plain_card(world, id, "chain-replication.role.master", Emphasis::Plain)
+                },
+            ),
+            Role::Server(server) => {
+                let (role, emphasis) = match (
+                    server.is_linked(id),
+                    server.chain.links.first() == Some(&id),
+                    server.chain.tail() == Some(id),
+                ) {
+                    (false, ..) => ("chain-replication.role.joins", Emphasis::Tentative),
+                    (_, true, true) => ("chain-replication.role.both", Emphasis::Strong),
+                    (_, true, _) => ("chain-replication.role.head", Emphasis::Strong),
+                    (_, _, true) => ("chain-replication.role.tail", Emphasis::Strong),
+                    _ => ("chain-replication.role.middle", Emphasis::Plain),
+                };
+                (
+                    &server.chain,
+                    Card {
+                        strip: Some(strip(&server.disk, server.acked)),
+                        fields: store_fields(&server.store),
+                        ..plain_card(world, id, role, emphasis)
+                    },
+                )
+            }
+        };
+        Card { tone: Tone::epoch(chain.epoch.into()), badge: CHAIN.of(chain.epoch.into()), ..card }
+    }
+
+    fn stored(disk: &Disk) -> Option<Strip> {
+        Some(strip(disk, 0))
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        message.look().glyph(
+            Sign::None,
+            match message {
+                Message::Beat { .. } => Tone::Muted,
+                Message::Updates { epoch, .. }
+                | Message::Ack { epoch, .. }
+                | Message::Transfer { epoch, .. }
+                | Message::Links { chain: Chain { epoch, .. }, .. } => Tone::epoch((*epoch).into()),
+            },
+        )
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        if let Message::Updates { after, updates, .. } = message {
+            (after + 1..).zip(updates).take(8).map(|(place, update)| data_field(place, update.op)).collect()
+        } else {
+            Vec::new()
+        }
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let row = |id| {
+            Vec::from_iter(
+                world
+                    .disk(id)
+                    .map(|disk| strip(disk, world.node(id).and_then(Node::server).map_or(0, |server| server.acked))),
+            )
+        };
+        let mut board = replica_table::table(
+            "chain-replication.cells",
+            world.node_count(),
+            vec![Text::key("chain-replication.held")],
+            &row,
+        );
+        board.rows.remove(MASTER.index());
+        Some(Board { exhibits: vec![figures::exhibit(world)], ..board })
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        const RULE: &str = "chain-replication.why.rule";
+        match subject {
+            Subject::Operation(client) => unanswered(world, client, RULE),
+            Subject::Entry(..) => Vec::new(),
+            Subject::Node(id) => Vec::from_iter(world.node(id).and_then(Node::server).map(|server| {
+                answer(
+                    about("chain-replication.why.sent", id).with("count", number(server.length() - server.acked)),
+                    Text::key(RULE),
+                    "§3.1",
+                    obstacles(world, id, &server.chain.links),
+                )
+            })),
+        }
+    }
+}
+
+fn strip(disk: &Disk, acked: u32) -> Strip {
+    let cell = |place: usize| Cell {
+        committed: small(place) < acked,
+        ..Cell::new(
+            (place + 1).to_string(),
+            Tone::Client,
+            disk.history.get(place).map_or(Text::plain(""), |(update, _)| ClientOp::label(&update.op)),
+        )
+    };
+    Strip::last("chain-replication.cells", (0..disk.history.len()).map(cell))
+}

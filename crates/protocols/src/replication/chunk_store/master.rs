@@ -1,0 +1,149 @@
+//! The master keeps nothing on its disk: servers tell it what they have (§2.6.2). The rarest chunks are repaired first (§4.3).
+
+use super::node::{Held, Message, Timer};
+use super::{ChunkStore, Config, Mutant, node, racks};
+use crate::blocks::control_nodes::{Silence, servers};
+use crate::blocks::numbers::small;
+use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Set};
+use std::rc::Rc;
+
+/// A copy that it has ordered.
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Repair {
+    from: ProcessId,
+    to: ProcessId,
+    ticks_left: u64,
+}
+
+#[derive(Clone, Debug, Hash)]
+pub(super) struct Master {
+    /// By server, its last report; nothing of the dead.
+    reports: Vec<Held>,
+    /// The same by chunk.
+    holders: Vec<Vec<ProcessId>>,
+    /// The chunks that have some copies, but not the right number, by that number.
+    odd: Set<(u32, u32)>,
+    pub(super) repairs: Map<u32, Repair>,
+    pub(super) silence: Silence,
+    /// After a restart it listens for so many ticks.
+    listens: u8,
+}
+
+impl Master {
+    pub(super) fn start(cx: &mut Cx<'_, ChunkStore>) -> Self {
+        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        let config = cx.config();
+        let mut master = Self {
+            reports: vec![Held::default(); cx.nodes().into()],
+            holders: vec![Vec::new(); config.chunks as usize],
+            odd: Set::new(),
+            repairs: Map::new(),
+            silence: Silence::new(cx.nodes()),
+            listens: Silence::LIMIT,
+        };
+        if cx.is_founding() {
+            master.listens = 0;
+            for id in servers(cx.nodes()) {
+                master.learn(config, id, Rc::clone(&config.given[id.index()]));
+            }
+        }
+        master
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, ChunkStore>, event: Event<ChunkStore>) {
+        if let Event::Message { from, message: Message::Report(held) } = event {
+            self.silence.end(from);
+            let before = self.repairs.len();
+            self.repairs.retain(|chunk, repair| repair.to != from || !held.contains(chunk));
+            self.learn(cx.config(), from, held);
+            if self.repairs.len() < before {
+                self.repair(cx);
+            }
+            return;
+        }
+        cx.wake_in(Timer::Tick, cx.config().heartbeat);
+        for dead in self.silence.tick() {
+            cx.mark(
+                MarkKind::Milestone,
+                "chunk-store.misses",
+                &[("server", Fact::Process(dead)), ("count", Fact::count(self.reports[dead.index()].len()))],
+            );
+            self.learn(cx.config(), dead, Held::default());
+        }
+        self.repairs.retain(|_, repair| {
+            repair.ticks_left -= 1;
+            repair.ticks_left > 0 && !self.silence.is_dead(repair.from) && !self.silence.is_dead(repair.to)
+        });
+        self.listens = self.listens.saturating_sub(1);
+        if self.listens == 0 {
+            self.repair(cx);
+            self.trim(cx);
+        }
+    }
+
+    fn learn(&mut self, config: &Config, server: ProcessId, held: Held) {
+        for (chunk, has) in node::changes(&self.reports[server.index()], &held) {
+            let holders = &mut self.holders[chunk as usize];
+            self.odd.remove(&(small(holders.len()), chunk));
+            if has {
+                holders.push(server);
+            } else {
+                holders.retain(|id| *id != server);
+            }
+            if ![0, config.copies].contains(&small(holders.len())) {
+                self.odd.insert((small(holders.len()), chunk));
+            }
+        }
+        self.reports[server.index()] = held;
+    }
+
+    /// A server sends one chunk at a time, and receives one.
+    fn repair(&mut self, cx: &mut Cx<'_, ChunkStore>) {
+        let config = cx.config().clone();
+        let mut busy = vec![(false, false); cx.nodes().into()];
+        for repair in self.repairs.values() {
+            busy[repair.from.index()].0 = true;
+            busy[repair.to.index()].1 = true;
+        }
+        for (_, chunk) in self.odd.iter().take_while(|(count, _)| *count < config.copies) {
+            if (1..=small(self.repairs.len())).contains(&config.repairs) {
+                return;
+            }
+            let holders = &self.holders[*chunk as usize];
+            let Some(from) =
+                holders.iter().copied().find(|id| !busy[id.index()].0).filter(|_| !self.repairs.contains_key(chunk))
+            else {
+                continue;
+            };
+            let free = servers(cx.nodes()).filter(|id| !self.silence.is_dead(*id) && !holders.contains(id));
+            let best = free.min_by_key(|id| {
+                (racks::misfit(&config, holders, *id), busy[id.index()].1, self.reports[id.index()].len())
+            });
+            let Some(to) = best.filter(|id| !busy[id.index()].1) else { continue };
+            (busy[from.index()].0, busy[to.index()].1) = (true, true);
+            self.repairs.insert(
+                *chunk,
+                Repair { from, to, ticks_left: config.copying() / config.heartbeat + u64::from(Silence::LIMIT) },
+            );
+            cx.send(from, Message::Repair { chunk: *chunk, to });
+        }
+    }
+
+    fn trim(&self, cx: &mut Cx<'_, ChunkStore>) {
+        let (mut orders, wanted): (Map<ProcessId, Vec<u32>>, _) = (Map::new(), cx.config().copies);
+        for (_, chunk) in self.odd.iter().rev().take_while(|(count, _)| *count > wanted) {
+            let holders = &self.holders[*chunk as usize];
+            let spare = if cx.is_off(Mutant::TrimAny) {
+                Some(holders[cx.pick(holders.len())])
+            } else {
+                racks::least_needed(cx.config(), *chunk, holders)
+            };
+            if let Some(spare) = spare {
+                orders.entry(spare).or_default().push(*chunk);
+            }
+        }
+        while let Some((server, chunks)) = orders.pop_first() {
+            cx.send(server, Message::Delete(chunks));
+        }
+    }
+}

@@ -1,0 +1,122 @@
+//! Replicated chunks with repair, after the Google File System (Ghemawat, Gobioff and Leung 2003).
+//!
+//! `master` learns from heartbeats who has what, and orders copies; `server` sends them at a limited rate; `racks`
+//! chooses where they go.
+
+mod master;
+mod node;
+pub mod properties;
+mod racks;
+mod server;
+mod spec;
+mod view;
+
+use crate::api::metadata::mutants;
+use crate::blocks::numbers::small;
+use consistory_kernel::{Chosen, Cx, Event, MS, Never, Parameter, ParameterKind, Protocol, Time, choices, parameters};
+use std::rc::Rc;
+
+pub use ChunkStore as Registered;
+
+/// The protocol.
+#[derive(Clone, Copy, Debug)]
+pub struct ChunkStore;
+
+/// Parameters.
+#[derive(Clone, Debug)]
+pub struct Config {
+    /// Chunks of 1 MB.
+    chunks: u32,
+    /// Copies of a chunk.
+    copies: u32,
+    /// Racks.
+    racks: u32,
+    /// Copies go.
+    placement: Spread,
+    /// Repair bandwidth of a server, MB/s.
+    bandwidth: u32,
+    /// Repairs at a time (0: as many as can be).
+    repairs: u32,
+    /// Time between heartbeats.
+    heartbeat: Time,
+    /// By node, the chunks that it starts with.
+    given: Rc<[node::Held]>,
+}
+
+impl Default for Config {
+    fn default() -> Self {
+        Self {
+            chunks: 12,
+            copies: 3,
+            racks: 3,
+            placement: Spread::Racks,
+            bandwidth: 20,
+            repairs: 0,
+            heartbeat: 60 * MS,
+            given: Rc::default(),
+        }
+    }
+}
+
+impl Config {
+    /// How long a server takes to send a chunk.
+    fn copying(&self) -> Time {
+        1_000 * MS / u64::from(self.bandwidth)
+    }
+
+    /// The copies that a chunk should have, and can.
+    fn wanted(&self) -> u32 {
+        self.copies.min(small(self.given.len() - 1))
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+enum Spread {
+    Racks,
+    Random,
+    OneRack,
+}
+
+choices! { Spread {
+    Racks = "racks", "chunk-store.parameter.placement.racks";
+    Random = "random", "chunk-store.parameter.placement.random";
+    OneRack = "one-rack", "chunk-store.parameter.placement.one-rack";
+} }
+
+mutants! { "chunk-store.mutant." {
+    /// Of too many copies the master deletes any one, though an earlier deletion may be on its way.
+    TrimAny = "trim-any" breaks "enough-copies",
+} }
+
+impl Protocol for ChunkStore {
+    type Config = Config;
+    type Node = node::Node;
+    type Durable = node::Held;
+    type Message = node::Message;
+    type Timer = node::Timer;
+    type Op = Never;
+    type Mutant = Mutant;
+    type Monitor = properties::Monitor;
+
+    const PARAMETERS: &'static [Parameter<Config>] = parameters! { "chunk-store.parameter." {
+        fixed chunks: ParameterKind::Number(1, 10_000),
+        fixed copies: ParameterKind::Number(1, 9),
+        fixed racks: ParameterKind::Number(1, 100),
+        fixed placement: ParameterKind::Choice(Spread::CHOICES),
+        live bandwidth: ParameterKind::Number(1, 10_000),
+        live repairs: ParameterKind::Number(0, 1_000),
+        live heartbeat: ParameterKind::Duration(5 * MS, 60_000 * MS),
+    } };
+
+    fn derive(config: &mut Config, count: u16, seed: u64) {
+        config.given = racks::deal(config, count, seed);
+    }
+
+    fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {
+        node::Node::start(cx, disk)
+    }
+
+    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
+        node.step(cx, event);
+    }
+}

@@ -1,0 +1,71 @@
+//! The two roles, and what passes between them.
+
+use super::ChunkStore;
+use super::master::Master;
+use super::server::Server;
+use crate::blocks::control_nodes::MASTER;
+use consistory_kernel::{Cx, Event, ProcessId, Set};
+use std::rc::Rc;
+
+/// The chunks on a disk.
+pub(super) type Held = Rc<Set<u32>>;
+
+/// What nodes send each other.
+#[derive(Clone, Debug, Hash)]
+pub enum Message {
+    Report(Held),
+    Repair { chunk: u32, to: ProcessId },
+    Chunk(u32),
+    Delete(Vec<u32>),
+}
+
+/// The timers of a node.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Timer {
+    Tick,
+    Sent,
+}
+
+/// The chunks that only one of the two has, each with whether that is the new one.
+pub(super) fn changes(old: &Held, new: &Held) -> Vec<(u32, bool)> {
+    if Rc::ptr_eq(old, new) {
+        return Vec::new();
+    }
+    let gone = old.iter().filter(|chunk| !new.contains(chunk)).map(|chunk| (*chunk, false));
+    gone.chain(new.iter().filter(|chunk| !old.contains(chunk)).map(|chunk| (*chunk, true))).collect()
+}
+
+#[derive(Clone, Debug, Hash)]
+pub(super) enum Role {
+    Master(Master),
+    Server(Server),
+}
+
+/// A running node.
+#[derive(Clone, Debug, Hash)]
+pub struct Node {
+    pub(super) role: Role,
+}
+
+impl Node {
+    pub(super) fn start(cx: &mut Cx<'_, ChunkStore>, disk: &Held) -> Self {
+        let role =
+            if cx.me() == MASTER { Role::Master(Master::start(cx)) } else { Role::Server(Server::start(cx, disk)) };
+        Self { role }
+    }
+
+    pub(super) fn step(&mut self, cx: &mut Cx<'_, ChunkStore>, event: Event<ChunkStore>) {
+        match &mut self.role {
+            Role::Master(master) => master.step(cx, event),
+            Role::Server(server) => server.step(cx, event),
+        }
+    }
+
+    pub(super) fn master(&self) -> Option<&Master> {
+        if let Role::Master(master) = &self.role { Some(master) } else { None }
+    }
+
+    pub(super) fn server(&self) -> Option<&Server> {
+        if let Role::Server(server) = &self.role { Some(server) } else { None }
+    }
+}

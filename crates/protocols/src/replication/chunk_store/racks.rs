@@ -1,0 +1,56 @@
+//! Where copies go (§4.2). Servers stand in the racks in turn: n1 in the first, n2 in the second.
+
+use super::node::Held;
+use super::{Config, Spread};
+use crate::blocks::control_nodes::servers;
+use crate::blocks::hashing::hash_of;
+use consistory_kernel::{ProcessId, Set};
+use std::rc::Rc;
+
+pub(super) fn rack(config: &Config, server: ProcessId) -> u32 {
+    u32::from(server.0 - 1) % config.racks + 1
+}
+
+/// How ill a server suits one more copy beside these.
+pub(super) fn misfit(config: &Config, holders: &[ProcessId], server: ProcessId) -> usize {
+    let near = holders.iter().filter(|id| rack(config, **id) == rack(config, server)).count();
+    match config.placement {
+        Spread::Racks => near,
+        Spread::Random => 0,
+        Spread::OneRack => holders.len() - near,
+    }
+}
+
+/// The last copy in an order that never changes, the first of each rack before the second of any. The first copies of that
+/// order are never deleted, however old the master's knowledge is.
+pub(super) fn least_needed(config: &Config, chunk: u32, holders: &[ProcessId]) -> Option<ProcessId> {
+    let rank = |id: ProcessId| hash_of(0, chunk.into(), id.0.into());
+    holders.iter().copied().max_by_key(|id| {
+        (
+            holders
+                .iter()
+                .filter(|other| rack(config, **other) == rack(config, *id) && rank(**other) < rank(*id))
+                .count(),
+            rank(*id),
+        )
+    })
+}
+
+/// By node, the chunks that it starts with.
+pub(super) fn deal(config: &Config, count: u16, seed: u64) -> Rc<[Held]> {
+    let mut given = vec![Set::new(); count.into()];
+    for chunk in 0..config.chunks {
+        let mut holders = Vec::new();
+        for _ in 0..config.copies {
+            holders.extend(
+                servers(count)
+                    .filter(|id| !holders.contains(id))
+                    .min_by_key(|id| (misfit(config, &holders, *id), hash_of(seed, chunk.into(), id.0.into()))),
+            );
+        }
+        for holder in holders {
+            given[holder.index()].insert(chunk);
+        }
+    }
+    given.into_iter().map(Rc::new).collect()
+}

@@ -1,0 +1,47 @@
+//! What the registry knows of it: statements, conditions and figures.
+
+use super::{ChunkStore, Config, Mutant, properties};
+use crate::api::figures::Counted;
+use crate::api::metadata::folder;
+use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup};
+use crate::blocks::control_nodes;
+use consistory_kernel::{Setup, World};
+use consistory_scene::Place;
+
+impl Spec for ChunkStore {
+    folder!("chunk-store");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const HASTE: u8 = 2;
+    const NODES_MAX: u16 = 501;
+    const FIGURES: &'static [Counted<Self>] = &[
+        ("chunk-store.says.stored_mb", |world| {
+            Some(world.monitor().counts.iter().map(|[stored, _]| u64::from(*stored)).sum())
+        }),
+        ("chunk-store.says.short", |world| Some(world.monitor().short.into())),
+        ("chunk-store.says.lost_chunks", |world| Some(world.monitor().lost)),
+        ("chunk-store.says.recovery_ms", |world| world.monitor().recovery),
+    ];
+    const STAFF: u16 = 1;
+
+    fn names(count: u16, _: &Config) -> Names {
+        control_nodes::names(count)
+    }
+
+    fn place(world: &World<Self>) -> Place {
+        control_nodes::rows(1, world.node_count())
+    }
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(7, Config::default())
+    }
+
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        (words == ["repaired"]).then(|| Self::eventually(world, 0))
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        world.monitor().short == 0
+            && world.monitor().counts.iter().all(|[_, served]| *served <= world.config().wanted())
+    }
+}

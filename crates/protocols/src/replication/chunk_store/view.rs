@@ -1,0 +1,158 @@
+//! The picture: chunks on the cards, the rarest last, and all of them by their number of copies.
+
+use super::node::{Held, Message, Node, Role, Timer};
+use super::{ChunkStore, racks};
+use crate::api::figures;
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{Glyph, Picture, names_of};
+use crate::blocks::cards::{count_badge, field, first_entries, plain_card, timer_arc};
+use crate::blocks::chart::Chart;
+use crate::blocks::control_nodes;
+use crate::blocks::control_nodes::{MASTER, servers};
+use crate::blocks::numbers::small;
+use crate::blocks::why::{alive, answer, obstacles};
+use consistory_kernel::{ProcessId, Time, World};
+use consistory_scene::{
+    Board, Card, Cell, Curve, Emphasis, Exhibit, Field, NodeLook, NodeSign, Sign, Strip, Subject, Text, Tone, Why,
+};
+
+messages! { Message, bytes |message| if let Message::Chunk(_) = message { 1_000_000 } else { 64 }, {
+    Report = "Heartbeat" filled 'H' Circle "chunk-store.says.report",
+    Repair = "Repair" filled 'R' Diamond "chunk-store.says.repair",
+    Chunk = "Chunk" filled 'D' Square "chunk-store.says.data",
+    Delete = "Delete" filled 'X' Triangle "chunk-store.says.delete",
+} }
+
+const CELLS: &str = "chunk-store.cells";
+
+impl Picture for ChunkStore {
+    const HELD: Option<&'static str> = Some("chunk-store.held");
+    const LOOKS: &'static [NodeLook] = &[
+        NodeLook { says: "chunk-store.role.server", tone: Tone::Muted, sign: NodeSign::Small },
+        NodeLook { says: "chunk-store.role.copies", tone: Tone::Epoch(1), sign: NodeSign::Full },
+    ];
+
+    fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
+        node.server().is_some_and(|server| server.sending.is_some()).into()
+    }
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        match &node.role {
+            Role::Master(master) => Card {
+                fields: vec![field("chunk-store.repairs", master.repairs.len())],
+                ..plain_card(world, id, "chunk-store.role.master", Emphasis::Strong)
+            },
+            Role::Server(server) => {
+                let reach = |chunk: u32| world.monitor().counts[chunk as usize][1];
+                let (mut chunks, short): (Vec<u32>, Vec<u32>) =
+                    server.held.iter().partition(|chunk| reach(**chunk) >= world.config().wanted());
+                chunks.extend(short);
+                let cell = |chunk: u32| Cell {
+                    committed: reach(chunk) >= world.config().wanted(),
+                    ..Cell::new(
+                        (chunk + 1).to_string(),
+                        tone(world, reach(chunk)),
+                        count_badge("chunk-store.count", reach(chunk)),
+                    )
+                };
+                let rack = racks::rack(world.config(), id);
+                Card {
+                    tone: Tone::epoch(rack.into()),
+                    badge: count_badge("chunk-store.rack", rack),
+                    strip: Some(Strip::last(CELLS, chunks.into_iter().map(cell))),
+                    timer: timer_arc(world, id, Timer::Sent, "chunk-store.timer"),
+                    ..plain_card(
+                        world,
+                        id,
+                        if server.sending.is_some() { "chunk-store.role.copies" } else { "chunk-store.role.server" },
+                        Emphasis::Plain,
+                    )
+                }
+            }
+        }
+    }
+
+    fn stored(disk: &Held) -> Option<Strip> {
+        Some(Strip::set(
+            CELLS,
+            disk.iter().map(|chunk| Cell::new((chunk + 1).to_string(), Tone::Muted, Text::key("chunk-store.stored"))),
+        ))
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        message.look().glyph(Sign::None, if let Message::Report(_) = message { Tone::Muted } else { Tone::Warning })
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        let chunks = match message {
+            Message::Report(held) => held.iter().copied().collect(),
+            Message::Repair { chunk, .. } | Message::Chunk(chunk) => vec![*chunk],
+            Message::Delete(chunks) => chunks.clone(),
+        };
+        vec![field("chunk-store.held", first_entries(chunks.iter().map(|chunk| (chunk + 1).to_string())))]
+    }
+
+    /// Theory: what is missing, divided by the rate of all that can help.
+    fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
+        let (config, mut curve) =
+            (world.config(), world.monitor().curve.curve(Text::key("chunk-store.says.short"), None));
+        let (time, most) = curve.measured.iter().copied().rev().max_by_key(|(_, short)| *short)?;
+        let helpers = small(alive(world).filter(|(id, _)| *id != MASTER).count());
+        let helpers = if config.repairs == 0 { helpers } else { helpers.min(config.repairs) };
+        let noticed = time + u64::from(control_nodes::Silence::LIMIT) * config.heartbeat;
+        if most > 0 && helpers > 0 {
+            curve.theory = vec![
+                (time, most),
+                (noticed, most),
+                (noticed + u64::from(most.div_ceil(helpers)) * config.copying(), 0),
+            ];
+        }
+        Some(curve)
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let counts = &world.monitor().counts;
+        let with = |served: u32| Field {
+            name: count_badge("chunk-store.says.with", served),
+            value: Chart::count(
+                counts.iter().filter(|count| count[1].min(world.config().wanted()) == served).count() as u64
+            ),
+        };
+        let offer = alive(world)
+            .filter(|(id, _)| *id != MASTER)
+            .last()
+            .map(|(id, _)| ("chunk-store.says.destroy", format!("crash {} lose-disk", names_of(world).name(id))));
+        Some(figures::board(
+            "chunk-store.says.board",
+            vec![
+                Exhibit::Offers(Vec::from_iter(offer)),
+                Exhibit::Figures((0..=world.config().wanted()).rev().map(with).collect()),
+                figures::exhibit(world),
+            ],
+        ))
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        let (Subject::Node(_), Some(master)) = (subject, world.node(MASTER).and_then(Node::master)) else {
+            return Vec::new();
+        };
+        let dead: Vec<_> = servers(world.node_count()).filter(|id| master.silence.is_dead(*id)).collect();
+        vec![answer(
+            count_badge("chunk-store.why.repairs", master.repairs.len()),
+            Text::key("chunk-store.why.rule"),
+            "§4.3",
+            obstacles(world, MASTER, &dead),
+        )]
+    }
+}
+
+fn tone(world: &World<ChunkStore>, served: u32) -> Tone {
+    if served >= world.config().wanted() {
+        Tone::Neutral
+    } else if served > 1 {
+        Tone::Warning
+    } else {
+        Tone::Bad
+    }
+}

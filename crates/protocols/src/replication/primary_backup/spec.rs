@@ -1,0 +1,104 @@
+//! What the registry knows of primary-backup replication: parsers, metrics.
+
+use super::mutants::Mutant;
+use super::node::Node;
+use super::{Config, Directive, PrimaryBackup, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, parse_process};
+use crate::blocks::replicated_log;
+use crate::blocks::replicated_log::{ReplicatedLog, log_text, parse_log};
+use consistory_kernel::{ProcessId, Setup, World};
+
+impl Spec for PrimaryBackup {
+    folder!("primary-backup");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const DIRECTIVES: &'static [&'static str] = &["log"];
+    const NODES_MAX: u16 = 7;
+    const METRICS: &'static [Metric] =
+        &[Metric { name: "failovers" }, Metric { name: "rollbacks" }, Metric { name: "stale_reads" }];
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(3, Config::semi_synchronous())
+    }
+
+    /// `primary`, `primary n2`, `backup n1`, `epoch 2`, `acknowledged 4`, `applied 3 n2`, `logs equal`: of the nodes that are up.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        let node = |name: &str| parse_process(world.node_count(), 0, name).map(|id| world.node(id));
+        match words {
+            ["backup", name] => Some(node(name)?.is_some_and(Node::is_backup)),
+            ["applied", index, name] => {
+                let index = index.parse::<u32>().ok()?;
+                Some(node(name)?.is_some_and(|node| node.applied >= index))
+            }
+            [Self::LEADER, ..] | [Self::EPOCH | Self::COMMITTED, _] | ["logs", "equal"] => {
+                replicated_log::condition(world, words)
+            }
+            _ => None,
+        }
+    }
+
+    fn parse_directive(keyword: &str, arguments: &[&str], _: Names) -> Option<Directive> {
+        if keyword == "log" { parse_log(arguments).map(Directive::Log) } else { None }
+    }
+
+    fn directive_text(directive: &Directive) -> (&'static str, String) {
+        let Directive::Log(rounds) = directive;
+        ("log", log_text(rounds))
+    }
+
+    fn eventually(world: &World<Self>, property: usize) -> bool {
+        property == usize::from(properties::PROGRESS) && makes_progress(world)
+    }
+
+    fn lost_writes(world: &World<Self>) -> Option<u64> {
+        Some(world.monitor().writes.lost())
+    }
+
+    fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
+        let monitor = world.monitor();
+        match metric {
+            0 => vec![monitor.failovers],
+            1 => vec![monitor.rollbacks],
+            _ => vec![monitor.stale_reads],
+        }
+    }
+}
+
+impl ReplicatedLog for PrimaryBackup {
+    const LEADER: &'static str = "primary";
+    const EPOCH: &'static str = "epoch";
+    const COMMITTED: &'static str = "acknowledged";
+
+    fn is_leader(node: &Node) -> bool {
+        node.is_primary()
+    }
+
+    fn epoch(node: &Node) -> (u32, ProcessId) {
+        (node.epoch().round, node.epoch().node)
+    }
+
+    fn committed(node: &Node) -> u32 {
+        node.acknowledged
+    }
+
+    fn digest(node: &Node) -> (u32, u64) {
+        let log = &node.durable.log;
+        (log.last_index(), log.chain(log.last_index()))
+    }
+}
+
+/// One primary, and every node is up, in its epoch and with its log, all of which is acknowledged.
+fn makes_progress(world: &World<PrimaryBackup>) -> bool {
+    let seen = world.observation(ProcessId(0));
+    let mut primaries = seen.up().filter(|(_, node)| node.is_primary());
+    let (Some((_, primary)), None) = (primaries.next(), primaries.next()) else { return false };
+    let last = primary.durable.log.last_index();
+    let same = seen.up().filter(|(_, node)| {
+        let log = &node.durable.log;
+        node.epoch() == primary.epoch()
+            && log.last_index() == last
+            && log.chain(last) == primary.durable.log.chain(last)
+    });
+    same.count() == usize::from(world.node_count()) && primary.acknowledged == last
+}

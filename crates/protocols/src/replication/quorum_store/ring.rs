@@ -1,0 +1,61 @@
+//! Which nodes own a key: the first from its place on the ring on, clockwise (Dynamo, §4.2 and §4.3).
+//!
+//! Nodes stand at equal distances, as in the last of Dynamo's strategies, which gives each an equal share.
+
+use crate::blocks::kv::Key;
+use consistory_kernel::{Digest, ProcessId};
+use consistory_scene::KeyRing;
+use core::hash::Hasher;
+
+/// All nodes, in the order in which they are asked about a key: its owners first.
+pub fn order(key: Key, nodes: u16) -> impl Iterator<Item = ProcessId> + Clone {
+    let first = place(key, nodes);
+    (first..nodes).chain(0..first).map(ProcessId)
+}
+
+/// In which of so many equal parts of the ring a key has its place, from 0.
+pub fn place(key: Key, parts: u16) -> u16 {
+    // The upper half of the product: the hash as a part of the ring.
+    u16::try_from((u128::from(hash(key)) * u128::from(parts)) >> 64).unwrap_or(0)
+}
+
+fn hash(key: Key) -> u64 {
+    let mut digest = Digest::default();
+    digest.write(&key.0);
+    digest.value()
+}
+
+/// The ring with these keys as it is drawn. A node stands at the end of its part, and the first at 12 o'clock.
+pub fn drawn(nodes: u16, keys: impl Iterator<Item = Key>) -> KeyRing {
+    let part = u32::MAX / u32::from(nodes);
+    let mark = |key: Key| (u32::try_from(hash(key) >> 32).unwrap_or(0).wrapping_sub(part), key.to_string());
+    KeyRing { nodes: (0..nodes).map(|node| u32::from(node) * part).collect(), keys: keys.map(mark).collect() }
+}
+
+/// How many owners a key has.
+pub fn copies(replicas: u32, nodes: u16) -> usize {
+    usize::from(nodes).min(replicas as usize)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{drawn, order};
+    use crate::blocks::kv::Key;
+    use consistory_kernel::ProcessId;
+
+    #[test]
+    fn every_node_is_there_once_and_keys_are_spread() {
+        let mut first = [0; 5];
+        for number in 0..1_000 {
+            let key = Key::parse(&format!("k{number}")).expect("a key");
+            let nodes: Vec<ProcessId> = order(key, 5).collect();
+            let next = |pair: &[ProcessId]| pair[1].0 == (pair[0].0 + 1) % 5;
+            assert!(nodes.len() == 5 && nodes.windows(2).all(next), "{nodes:?}");
+            let ring = drawn(5, [key].into_iter());
+            let next = ring.nodes.iter().position(|place| *place >= ring.keys[0].0).unwrap_or(0);
+            assert_eq!(next, nodes[0].index(), "its first owner is drawn next to {key}, clockwise");
+            first[nodes[0].index()] += 1;
+        }
+        assert!(first.iter().all(|count| (140..260).contains(count)), "{first:?}");
+    }
+}

@@ -1,0 +1,168 @@
+//! How likely a read is stale: measured in this run, beside what Bailis et al. 2012 predict.
+
+use super::{Asks, Config, QuorumStore, ring};
+use crate::blocks::why::number;
+use consistory_kernel::{Chooser, Latency, MS, Map, Purpose, Set, Time, World};
+use consistory_scene::{Arg, Exhibit, Field, Pen, Plot, Text, Tone};
+
+/// Writes and reads of the prediction.
+const TRIALS: u64 = 2_000;
+/// Reads that make a point of the chart.
+const READS_LEAST: u64 = 10;
+/// Ages are told apart from this one on, and double so often along the chart.
+const FINEST: Time = 125;
+const DOUBLINGS: u64 = 14;
+
+/// The paper's fits of travel times: of writes, and of the other three.
+const FITS: [(&str, [&str; 2]); 3] = [
+    ("quorum-store.says.ssd", [SSD, SSD]),
+    ("quorum-store.says.disk", ["0.38*pareto:1.05ms,1.51+0.62*exp:5.464ms", SSD]),
+    (
+        "quorum-store.says.yammer",
+        ["0.939*pareto:3ms,3.35+0.061*exp:357.143ms", "0.982*pareto:1.5ms,3.8+0.018*exp:46.083ms"],
+    ),
+];
+const SSD: &str = "0.9122*pareto:0.235ms,10+0.0878*exp:0.602ms";
+
+/// Reads by the time since the last write of their key was acknowledged, since the parameters last changed.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Ages {
+    config: Option<Config>,
+    /// For each doubling: reads, the stale ones, and the sum of their ages.
+    reads: Map<u32, [u64; 3]>,
+}
+
+impl Ages {
+    pub(super) fn count(&mut self, config: &Config, age: Time, is_stale: bool) {
+        if self.config.as_ref() != Some(config) {
+            *self = Self { config: Some(config.clone()), reads: Map::new() };
+        }
+        let [reads, stale, ages] = self.reads.entry((age / FINEST + 1).ilog2()).or_default();
+        *reads += 1;
+        *stale += u64::from(is_stale);
+        *ages += age;
+    }
+}
+
+/// The WARS model, by the paper's Monte Carlo method with a fixed seed. For each trial, until how long after the
+/// acknowledgement a read would have been stale.
+fn predicted(config: &Config, network: &Latency, copies: usize, trials: u64) -> Vec<Time> {
+    let mut dice = Chooser::seeded(1);
+    let ways = [&config.write_latency, &config.ack_latency, &config.request_latency, &config.response_latency];
+    let trial = |_| {
+        let times: Vec<[Time; 4]> = (0..copies)
+            .map(|_| ways.map(|way| dice.latency(Purpose::Network, way.as_ref().unwrap_or(network))))
+            .collect();
+        let first = |quorum: u32, way: usize| {
+            let order: Set<(Time, usize)> = times.iter().map(|of| of[way] + of[way + 1]).zip(0..).collect();
+            order.into_iter().take(quorum as usize)
+        };
+        let acknowledged = first(config.write_quorum, 0).next_back().map_or(0, |(time, _)| time);
+        first(config.read_quorum, 2)
+            .map(|(_, copy)| times[copy][0].saturating_sub(acknowledged + times[copy][2]))
+            .min()
+            .unwrap_or(0)
+    };
+    (0..trials).map(trial).collect()
+}
+
+/// The chart, or the versions behind where only quorums are asked; and the published fits to try.
+pub(super) fn exhibits(world: &World<QuorumStore>) -> Vec<Exhibit> {
+    let (config, copies) = (world.config(), ring::copies(world.config().replicas, world.node_count()));
+    if (config.read_quorum + config.write_quorum) as usize > copies {
+        return Vec::new();
+    }
+    if config.asks != Asks::All {
+        return vec![behind(world, copies as u64)];
+    }
+    let offer = |(name, [write, other]): (_, [&str; 2])| {
+        (
+            name,
+            format!("set write_latency={write} ack_latency={other} request_latency={other} response_latency={other}"),
+        )
+    };
+    vec![Exhibit::Plot(chart(world, copies)), Exhibit::Offers(FITS.map(offer).into())]
+}
+
+fn chart(world: &World<QuorumStore>, copies: usize) -> Plot {
+    let trials = predicted(world.config(), &world.network().latency, copies, TRIALS);
+    let chance = |age: Time| 1_000 * trials.iter().filter(|until| age < **until).count() as u64 / TRIALS;
+    let theory: Vec<_> =
+        (0..=DOUBLINGS).map(|power| (FINEST << power) - FINEST).map(|age| (age, chance(age))).collect();
+    let ages = &world.monitor().ages.0;
+    let counted = || ages.reads.values().filter(|_| ages.config.as_ref() == Some(world.config()));
+    let measured: Vec<_> = counted()
+        .filter(|[reads, ..]| *reads >= READS_LEAST)
+        .map(|[reads, stale, ages]| (ages / reads, 1_000 * stale / reads))
+        .collect();
+    let top = theory.iter().chain(&measured).map(|(_, permille)| *permille).fold(1, u64::max).next_multiple_of(20);
+    let across = |age: Time| {
+        let power = (age / FINEST + 1).ilog2();
+        ((Plot::SIDE * u64::from(power) + Plot::SIDE * (age + FINEST) / (FINEST << power) - Plot::SIDE) / DOUBLINGS)
+            .min(Plot::SIDE)
+    };
+    let at = |&(age, permille): &(Time, u64)| (across(age), Plot::SIDE - Plot::SIDE * permille / top);
+    let [reads, stale] = [0, 1].map(|place| number(counted().map(|counts| counts[place]).sum::<u64>()));
+    let mut plot = Plot::new(
+        Text::key("quorum-store.says.chart")
+            .with("reads", reads)
+            .with("stale", stale)
+            .with("chance", percent(chance(0))),
+    );
+    plot.line(Pen::Thin, Tone::Muted, &[(0, 0), (0, Plot::SIDE), (Plot::SIDE, Plot::SIDE)]);
+    for (pen, tone, points) in [
+        (Pen::Dashed, Tone::Neutral, &theory),
+        (Pen::Thick, Tone::epoch(1), &measured),
+        (Pen::Dots, Tone::epoch(1), &measured),
+    ] {
+        plot.lines.push((pen, tone, points.iter().map(at).collect()));
+    }
+    plot.rows =
+        [0, top / 2, top].map(|permille| (at(&(0, permille)).1, Text::plain(format!("{}%", permille / 10)))).into();
+    plot.columns = [0, 1, 10, 100, 1_000].map(|age: u64| (across(age * MS), Text::plain(age.to_string()))).into();
+    plot
+}
+
+/// k-staleness: (C(N−W, R) / C(N, R))^k.
+fn behind(world: &World<QuorumStore>, copies: u64) -> Exhibit {
+    let ways = |among: u64| (0..world.config().read_quorum).map(|taken| among - u64::from(taken)).product::<u64>();
+    let (missing, all) = (ways(copies - u64::from(world.config().write_quorum)), ways(copies));
+    let from =
+        |versions: u32| world.monitor().behind.iter().skip(versions as usize).copied().map(u64::from).sum::<u64>();
+    let row = |versions| Field {
+        name: Text::key("quorum-store.says.behind").with("count", number(versions)),
+        value: Text::key("quorum-store.says.against")
+            .with("measured", percent(1_000 * from(versions) / from(0).max(1)))
+            .with("theory", percent(1_000 * missing.pow(versions) / all.pow(versions))),
+    };
+    Exhibit::Figures((1..=3).map(row).collect())
+}
+
+fn percent(permille: u64) -> Arg {
+    Arg::Plain(format!("{}.{}%", permille / 10, permille % 10))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::api::notation::parse_latency;
+
+    /// As in the paper: so many of a thousand reads are fresh, so many milliseconds after the write.
+    #[test]
+    fn the_prediction_is_the_published_one() {
+        for (fit, age, published, near) in
+            [(0, 0, 974, 3), (0, 5, 999, 1), (1, 0, 439, 8), (1, 10, 925, 5), (2, 0, 893, 8), (2, 1_364, 999, 1)]
+        {
+            let [write, other] = FITS[fit].1.map(parse_latency);
+            let config = Config {
+                read_quorum: 1,
+                write_quorum: 1,
+                write_latency: write,
+                ..<QuorumStore as crate::Spec>::defaults().config
+            };
+            let trials = predicted(&config, &other.expect("a distribution"), 3, 100_000);
+            let fresh = trials.iter().filter(|until| age * MS >= **until).count() / 100;
+            assert!(fresh.abs_diff(published) <= near, "fit {fit} after {age} ms: {fresh}");
+        }
+    }
+}

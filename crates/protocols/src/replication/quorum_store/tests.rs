@@ -1,0 +1,123 @@
+//! The store on the kernel; random faults and mutants are tested in `crates/lab`, and so are the published figures.
+
+use super::op::{Op, values};
+use super::{QuorumStore, Versions};
+use crate::api::spec::{ClientOp, Spec};
+use crate::blocks::kv::Key;
+use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, PPM, ProcessId, Setup, StepId, World};
+
+/// Peter and Mary, after five nodes.
+const PETER: ProcessId = ProcessId(5);
+const MARY: ProcessId = ProcessId(6);
+
+struct Run {
+    world: World<QuorumStore>,
+    journal: Journal,
+}
+
+impl Run {
+    fn new(setup: &Setup<QuorumStore>) -> Self {
+        let mut journal = Journal::from_step(StepId(0));
+        let world = World::new(setup, &mut journal).expect("a setup that can run");
+        Self { world, journal }
+    }
+
+    fn with(versions: Versions) -> Self {
+        let mut setup = QuorumStore::defaults();
+        setup.config.versions = versions;
+        Self::new(&setup)
+    }
+
+    fn apply(&mut self, edit: &Edit) {
+        self.world.apply(edit, &mut self.journal).expect("it can be done now");
+    }
+
+    /// A client asks the first owner of the key, and everything comes to rest.
+    fn invoke(&mut self, client: ProcessId, op: &str) {
+        let op = Op::parse(op).expect("an operation");
+        self.apply(&Edit::invoke(client, op, Some(ProcessId(0))));
+        let until = Moment::after(self.world.time() + 300 * MS);
+        self.world.run_to(until, &mut self.journal);
+    }
+
+    /// What each node has of the key that the first three own.
+    fn copies(&self) -> Vec<String> {
+        let key = Key::parse("seat").expect("a key");
+        (0..5).map(|id| values(&self.world.disk(ProcessId(id)).expect("a node").copy(key))).collect()
+    }
+}
+
+#[test]
+fn three_of_five_keep_a_key() {
+    let mut run = Run::new(&QuorumStore::defaults());
+    run.invoke(PETER, "write seat 1");
+    assert_eq!(run.copies(), ["1", "1", "1", "∅", "∅"]);
+    run.invoke(MARY, "read seat");
+    assert_eq!(run.world.counters().operations_ok, 2);
+    assert_eq!(QuorumStore::condition(&run.world, &["quiet"]), Some(true));
+    assert!(run.world.findings().is_empty());
+}
+
+/// Almeida et al., Table 1: Peter writes, Mary writes without having read, Peter writes again.
+#[test]
+fn each_way_of_telling_versions_apart_keeps_what_the_paper_says() {
+    let cases = [
+        (Versions::LastWriterWins, "3"),
+        (Versions::Server, "1 | 2 | 3"),
+        (Versions::Client, "2 | 3"),
+        (Versions::Dotted, "2 | 3"),
+    ];
+    for (versions, left) in cases {
+        let mut run = Run::with(versions);
+        run.invoke(PETER, "write seat 1");
+        run.invoke(MARY, "write seat 2");
+        run.invoke(PETER, "write seat 3");
+        assert_eq!(run.copies()[..3], [left; 3], "{versions:?}");
+        assert!(run.world.findings().is_empty(), "{versions:?}");
+    }
+}
+
+#[test]
+fn who_has_read_all_values_replaces_them_all() {
+    for versions in [Versions::Server, Versions::Client, Versions::Dotted] {
+        let mut run = Run::with(versions);
+        run.invoke(PETER, "write seat 1");
+        run.invoke(MARY, "write seat 2");
+        run.invoke(PETER, "read seat");
+        run.invoke(PETER, "write seat 3");
+        assert_eq!(run.copies()[..3], ["3"; 3], "{versions:?}");
+    }
+}
+
+#[test]
+fn a_request_that_arrives_twice_is_done_once() {
+    let mut setup = QuorumStore::defaults();
+    (setup.config.versions, setup.network.duplicate) = (Versions::Dotted, PPM);
+    let mut run = Run::new(&setup);
+    run.invoke(PETER, "write seat 1");
+    assert_eq!(run.copies()[..3], ["1"; 3]);
+}
+
+/// Only the keys in parts of the ring that differ travel, and both sides end up with all of them.
+#[test]
+fn a_comparison_sends_what_differs() {
+    let mut setup = QuorumStore::defaults();
+    (setup.nodes, setup.config.hinted_handoff) = (3, false);
+    let mut run = Run::new(&setup);
+    let (first_client, second) = (ProcessId(3), ProcessId(1));
+    let keys = ["a", "b", "c", "d", "e", "f", "g", "h"];
+    for key in keys {
+        run.invoke(first_client, &format!("write {key} 1"));
+    }
+    run.apply(&Edit::Crash(second, DiskFate::Kept));
+    run.invoke(first_client, "write c 2");
+    run.apply(&Edit::Restart(second));
+    let before = run.world.counters().bytes;
+    let until = Moment::after(run.world.time() + 3_000 * MS);
+    run.world.run_to(until, &mut run.journal);
+    let of_second = run.world.disk(second).expect("a node");
+    assert_eq!(values(&of_second.copy(Key::parse("c").expect("a key"))), "2");
+    assert!(of_second.copies.len() == keys.len() && QuorumStore::condition(&run.world, &["agreed"]) == Some(true));
+    // Eight comparisons, and one copy both ways: all eight copies would be more.
+    assert!(run.world.counters().bytes - before < 1_200, "{} bytes", run.world.counters().bytes - before);
+}

@@ -1,0 +1,104 @@
+//! Anti-entropy: two owners compare hash trees of what both own, and send each other only what differs (Dynamo, §4.7).
+//!
+//! The leaves are equal parts of the ring, in which the keys have their places. Who is sent some hashes answers with those of
+//! the next level where its own are others, and with its copies where there is no next level.
+
+use super::message::Message;
+use super::node::Node;
+use super::version::Kept;
+use super::{QuorumStore, Timer, ring};
+use crate::blocks::kv::Key;
+use consistory_kernel::{Cx, Digest, Fact, ProcessId};
+use core::hash::{Hash, Hasher};
+use std::rc::Rc;
+
+/// Branches are numbered from 1, the root; those of one are numbered twice that, and one more. Leaves have these numbers.
+const LEAVES: core::ops::Range<u32> = 16..32;
+
+/// A copy with its key.
+pub type Entry = (Key, Rc<Kept>);
+
+impl Node {
+    /// Arms the timer of the next comparison.
+    pub(super) fn plan_comparison(cx: &mut Cx<'_, QuorumStore>) {
+        let every = cx.config().anti_entropy;
+        if ring::copies(cx.config().replicas, cx.nodes()) > 1 {
+            cx.set_timer(Timer::Compare, every..=every);
+        }
+    }
+
+    /// Compares with the next node, one after the other.
+    pub(super) fn compare(&mut self, cx: &mut Cx<'_, QuorumStore>) {
+        let peers = cx.nodes() - 1;
+        let peer = ProcessId((cx.me().0 + 1 + self.compared % peers) % cx.nodes());
+        self.compared = self.compared.wrapping_add(1);
+        let root = self.branch_hash(cx, peer, 1);
+        cx.send(peer, Message::Compare { hashes: vec![(1, root)] });
+        Self::plan_comparison(cx);
+    }
+
+    /// Somebody has sent hashes: what is below those that differ.
+    pub(super) fn on_hashes(&mut self, cx: &mut Cx<'_, QuorumStore>, from: ProcessId, hashes: &[(u32, u64)]) {
+        let differ = |(branch, hash): &&(u32, u64)| self.branch_hash(cx, from, *branch) != *hash;
+        let differing: Vec<u32> = hashes.iter().filter(differ).map(|(branch, _)| *branch).collect();
+        let (leaves, inner): (Vec<u32>, Vec<u32>) = differing.into_iter().partition(|branch| LEAVES.contains(branch));
+        if !inner.is_empty() {
+            let below = inner.iter().flat_map(|branch| [2 * branch, 2 * branch + 1]);
+            let hashes = below.map(|branch| (branch, self.branch_hash(cx, from, branch))).collect();
+            cx.send(from, Message::Compare { hashes });
+        }
+        if !leaves.is_empty() {
+            let entries = self.entries_in(cx, from, &leaves);
+            cx.note("quorum-store.differs", &[("from", Fact::Process(from))]);
+            cx.send(from, Message::Exchange { leaves, entries, is_answer: false });
+        }
+    }
+
+    /// Somebody has sent its copies of some parts of the ring; the first to do so is sent this node's in return.
+    pub(super) fn on_exchange(
+        &mut self,
+        cx: &mut Cx<'_, QuorumStore>,
+        from: ProcessId,
+        leaves: Vec<u32>,
+        entries: &[Entry],
+        is_answer: bool,
+    ) {
+        for (key, kept) in entries {
+            self.store(cx, *key, kept, ("quorum-store.compared", from));
+        }
+        if !is_answer {
+            let entries = self.entries_in(cx, from, &leaves);
+            cx.send(from, Message::Exchange { leaves, entries, is_answer: true });
+        }
+    }
+
+    fn entries_in(&self, cx: &Cx<'_, QuorumStore>, peer: ProcessId, leaves: &[u32]) -> Vec<Entry> {
+        self.shared(cx, peer).filter(|(key, _)| leaves.contains(&leaf(*key))).collect()
+    }
+
+    /// The copies of keys that a peer owns as well.
+    fn shared(&self, cx: &Cx<'_, QuorumStore>, peer: ProcessId) -> impl Iterator<Item = Entry> {
+        let (nodes, copies) = (cx.nodes(), ring::copies(cx.config().replicas, cx.nodes()));
+        let owned = move |key: Key| ring::order(key, nodes).take(copies).any(|owner| owner == peer);
+        let entries = self.durable.copies.iter().map(|(key, kept)| (*key, Rc::clone(kept)));
+        entries.filter(move |(key, _)| owned(*key))
+    }
+
+    /// The hash of a branch: of the copies in a leaf, else of the two hashes below.
+    fn branch_hash(&self, cx: &Cx<'_, QuorumStore>, peer: ProcessId, branch: u32) -> u64 {
+        let mut digest = Digest::default();
+        if branch < LEAVES.start {
+            for below in [2 * branch, 2 * branch + 1] {
+                digest.word(self.branch_hash(cx, peer, below));
+            }
+        } else {
+            self.entries_in(cx, peer, &[branch]).hash(&mut digest);
+        }
+        digest.finish()
+    }
+}
+
+/// The leaf in which a key has its place.
+fn leaf(key: Key) -> u32 {
+    LEAVES.start + u32::from(ring::place(key, 16))
+}

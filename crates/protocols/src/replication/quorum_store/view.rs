@@ -1,0 +1,197 @@
+//! The picture: a node's card, the messages' glyphs, the inspector's fields.
+
+use super::coordinator::Operation;
+use super::message::Message;
+use super::node::{Durable, Node};
+use super::op::{Op, values};
+use super::version::{Kept, Version};
+use super::{QuorumStore, Timer, why};
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{ClientOp, Glyph, Picture, process_name};
+use crate::blocks::cards::{arc, data_field, field, plain_card, process_text, text_field, time_field};
+use crate::blocks::kv::Key;
+use crate::blocks::replica_table;
+use consistory_kernel::{ProcessId, World};
+use consistory_scene::{
+    Arg, Board, Card, Cell, Dots, Emphasis, Field, Sign, Strip, Subject, Text, TimerArc, Tone, Why,
+};
+
+messages! { Message, bytes Message::size, {
+    Write = "Write" filled 'W' Circle "quorum-store.says.write",
+    Ack = "Ack" hollow 'W' Circle "quorum-store.says.ack",
+    Read = "Read" filled 'R' Square "quorum-store.says.read",
+    Response = "Response" hollow 'R' Square "quorum-store.says.response",
+    Repair = "Repair" filled 'P' Diamond "quorum-store.says.repair",
+    Handoff = "Handoff" filled 'H' Triangle "quorum-store.says.handoff",
+    Taken = "Taken" hollow 'H' Triangle "quorum-store.says.taken",
+    Compare = "Compare" filled 'T' Diamond "quorum-store.says.compare",
+    Exchange = "Exchange" filled 'E' Diamond "quorum-store.says.exchange",
+} }
+
+/// Values that a badge has room for.
+const VALUES: usize = 3;
+
+impl Picture for QuorumStore {
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let operation = present(node);
+        let (role, emphasis) = match operation.map(|operation| &operation.asked.op) {
+            None if node.durable.hints.is_empty() => ("quorum-store.role.node", Emphasis::Plain),
+            None => ("quorum-store.role.stands_in", Emphasis::Tentative),
+            Some(Op::Read(_)) => ("quorum-store.role.reads", Emphasis::Strong),
+            Some(Op::Write(..)) => ("quorum-store.role.writes", Emphasis::Strong),
+        };
+        let hints = node.durable.hints.iter().map(|((key, owner), kept)| {
+            data_field(format!("{key} → {}", process_name(world.node_count(), *owner)), values(kept))
+        });
+        let newest = node.durable.copies.values().filter_map(|kept| kept.newest()).max();
+        Card {
+            tone: newest.map_or(Tone::Neutral, tone),
+            badge: badge(node),
+            timer: timer(world, id),
+            // Who has answered, up to the quorum.
+            dots: operation.map(|operation| dots(world, operation)),
+            strip: Self::stored(&node.durable),
+            fields: replica_table(node).map(|(key, kept)| data_field(key, values(kept))).chain(hints).collect(),
+            ..plain_card(world, id, role, emphasis)
+        }
+    }
+
+    fn stored(disk: &Durable) -> Option<Strip> {
+        let hints: Vec<Cell> =
+            disk.hints.iter().map(|((key, owner), kept)| hint(&key.to_string(), *owner, kept)).collect();
+        (!hints.is_empty()).then(|| Strip::set("quorum-store.says.hints", hints.into_iter()))
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        let newest = message.kept().and_then(|(_, kept)| kept.newest());
+        message.look().glyph(Sign::None, newest.map_or(Tone::Neutral, tone))
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        let mut fields = match (message, message.kept()) {
+            (Message::Exchange { entries, .. }, _) => {
+                entries.iter().flat_map(|(key, kept)| version_fields(*key, kept)).collect()
+            }
+            (_, Some((key, kept))) => version_fields(key, kept),
+            (_, None) => Vec::new(),
+        };
+        match message {
+            Message::Write { owner, .. } | Message::Ack { owner, .. } | Message::Response { owner, .. } => {
+                fields.push(text_field("quorum-store.field.owner", process_text(*owner)));
+            }
+            Message::Read { key, owner, .. } => {
+                fields.push(field("quorum-store.field.key", key));
+                fields.push(text_field("quorum-store.field.owner", process_text(*owner)));
+            }
+            Message::Compare { hashes } => {
+                fields.extend(hashes.iter().map(|(branch, hash)| data_field(branch, format!("{:08x}", hash >> 32))));
+            }
+            Message::Repair { .. } | Message::Handoff { .. } | Message::Taken { .. } | Message::Exchange { .. } => {}
+        }
+        fields
+    }
+
+    fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
+        let mut fields: Vec<Field> = replica_table(node).flat_map(|(key, kept)| version_fields(key, kept)).collect();
+        for ((key, owner), kept) in &node.durable.hints {
+            fields.push(text_field("quorum-store.field.for", process_text(*owner)));
+            fields.extend(version_fields(*key, kept));
+        }
+        for operation in node.running.values() {
+            let client = process_name(world.node_count(), operation.asked.client);
+            let answers = format!("{}/{}", operation.answers(), operation.places.len());
+            fields.push(field(
+                "quorum-store.field.coordinates",
+                format!("{client} {} ({answers})", operation.asked.op.text()),
+            ));
+        }
+        if let Some(timer) = timer(world, id) {
+            fields.push(time_field("quorum-store.timer.patience", "quorum-store.at_time", timer.fires_at));
+        }
+        fields
+    }
+
+    const HELD: Option<&'static str> = replica_table::HELD;
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let held = |id| {
+            let Some(disk) = world.disk(id) else { return Vec::new() };
+            let own = disk.copies.iter().flat_map(|(key, kept)| {
+                kept.versions
+                    .iter()
+                    .map(|(version, _)| (*key, Cell::new(version.value.to_string(), tone(version), written(version))))
+            });
+            own.chain(disk.hints.iter().map(|((key, owner), kept)| (*key, hint(&values(kept), *owner, kept)))).collect()
+        };
+        Some(Board {
+            exhibits: super::staleness::exhibits(world),
+            ..replica_table::board("quorum-store.says.board", world.node_count(), &held)
+        })
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        why::why(world, subject)
+    }
+}
+
+/// The operation that a client of a node waits for.
+fn present(node: &Node) -> Option<&Operation> {
+    node.running.values().rev().find(|operation| !operation.is_answered)
+}
+
+fn dots(world: &World<QuorumStore>, operation: &Operation) -> Dots {
+    let number = |count: usize| u16::try_from(count).unwrap_or(u16::MAX);
+    let quorum = number(operation.quorum(world.config()));
+    Dots { have: number(operation.answers()), quorum, total: number(operation.places.len()) }
+}
+
+/// The copy that was written last: where there is no room for more, that is what matters.
+fn badge(node: &Node) -> Text {
+    let Some((key, kept)) = replica_table(node).max_by_key(|(_, kept)| kept.newest()) else { return Text::plain("") };
+    let mut values: Vec<String> = kept.versions.iter().map(|(version, _)| version.value.to_string()).collect();
+    if values.len() > VALUES {
+        values.truncate(VALUES - 1);
+        values.push("…".to_owned());
+    }
+    Text::plain(format!("{key} {}", values.join("|")))
+}
+
+fn timer(world: &World<QuorumStore>, id: ProcessId) -> Option<TimerArc> {
+    let patient = |timer: Timer| matches!(timer, Timer::Patience(_));
+    let armed = world.timers(id).iter().filter(|armed| patient(armed.timer)).min_by_key(|armed| armed.fires_at)?;
+    Some(arc("quorum-store.timer.patience", armed))
+}
+
+fn replica_table(node: &Node) -> impl Iterator<Item = (Key, &Kept)> {
+    node.durable.copies.iter().map(|(key, kept)| (*key, &**kept))
+}
+
+/// Equal values have equal tints, so that they can be followed from node to node.
+fn tone(version: &Version) -> Tone {
+    Tone::epoch(version.value.unsigned_abs())
+}
+
+/// The values of a key, each with its time, and what was seen in all.
+fn version_fields(key: Key, kept: &Kept) -> Vec<Field> {
+    let mut fields = vec![data_field(key, values(kept))];
+    for (version, _) in &kept.versions {
+        fields.push(text_field("quorum-store.field.written", written(version)));
+    }
+    fields
+}
+
+/// When a version was written, and by whom.
+fn written(version: &Version) -> Text {
+    let at = Text::key("quorum-store.written_at").with("time", Arg::Time(version.at));
+    let at = at.with("value", Arg::Number(version.value)).with("node", Arg::Process(version.dot.actor.process));
+    at.with("number", Arg::Number(version.dot.number.into()))
+}
+
+/// What a node keeps for an owner, as a dashed cell.
+fn hint(what: &str, owner: ProcessId, kept: &Kept) -> Cell {
+    let title =
+        Text::key("quorum-store.hint_cell").with("values", Arg::Plain(values(kept))).with("node", Arg::Process(owner));
+    let label = format!("{what}→{}", process_name(u16::MAX, owner));
+    Cell::new(label, kept.newest().map_or(Tone::Neutral, tone), title).open()
+}

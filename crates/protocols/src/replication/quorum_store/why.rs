@@ -1,0 +1,93 @@
+//! Why an operation waits, and why a node holds what it holds.
+
+use super::coordinator::Operation;
+use super::op::{Op, values};
+use super::{QuorumStore, ring};
+use crate::api::spec::ClientOp;
+use crate::blocks::kv::Key;
+use crate::blocks::why::{about, answer, names, nodes, number, obstacles, waiting};
+use consistory_kernel::{ProcessId, World};
+use consistory_scene::{Arg, Subject, Text, Why};
+use core::iter::once;
+
+/// Where the rules stand.
+const QUORUMS: &str = "DeCandia et al. 2007, §4.5";
+const HINTS: &str = "DeCandia et al. 2007, §4.6";
+
+/// The answers to a question about the world as it stands; none where there is no such thing.
+pub(super) fn why(world: &World<QuorumStore>, subject: Subject) -> Vec<Why> {
+    match subject {
+        Subject::Node(id) => of_node(world, id),
+        // There is no log.
+        Subject::Entry(..) => Vec::new(),
+        Subject::Operation(client) => of_operation(world, client),
+    }
+}
+
+/// What a node coordinates, what it keeps for others, and whose copies it has.
+fn of_node(world: &World<QuorumStore>, id: ProcessId) -> Vec<Why> {
+    let Some(disk) = world.disk(id) else { return Vec::new() };
+    let running = world.node(id).into_iter().flat_map(|node| node.running.values());
+    let mut answers: Vec<Why> = running.map(|operation| waits(world, id, operation)).collect();
+    for ((key, owner), kept) in &disk.hints {
+        let claim = copy(about("quorum-store.why.stands_in", id), *key, &values(kept));
+        let facts = obstacles(world, id, &[*owner]);
+        let rule = Text::key("quorum-store.why.rule.stands_in");
+        answers.push(answer(claim.with("owner", Arg::Process(*owner)), rule, HINTS, facts));
+    }
+    let copies = ring::copies(world.config().replicas, world.node_count());
+    let facts = world.monitor().keys().map(|key| {
+        let owners: Vec<ProcessId> = ring::order(key, world.node_count()).take(copies).collect();
+        let held = if owners.contains(&id) { "quorum-store.why.owns" } else { "quorum-store.why.owns_not" };
+        copy(about(held, id), key, &values(&disk.copy(key))).with("nodes", names(world, &owners))
+    });
+    let claim = about("quorum-store.why.copies", id).with("count", number(disk.copies.len()));
+    let rule = Text::key("quorum-store.why.rule.ring").with("replicas", number(copies));
+    answers.push(answer(claim, rule, "DeCandia et al. 2007, §4.3", facts.collect()));
+    answers
+}
+
+/// Who has answered for which copy, and who has not.
+fn waits(world: &World<QuorumStore>, id: ProcessId, operation: &Operation) -> Why {
+    let quorum = number(operation.quorum(world.config()));
+    let answered: Vec<ProcessId> = operation.places.iter().filter_map(|place| place.answer).collect();
+    let silent = operation.places.iter().filter(|place| place.answer.is_none());
+    let silent: Vec<ProcessId> = silent.map(|place| place.asked).collect();
+    let mut facts = vec![Text::key("quorum-store.why.answered").with("nodes", names(world, &answered))];
+    if !silent.is_empty() {
+        facts.push(Text::key("quorum-store.why.silent").with("nodes", names(world, &silent)));
+    }
+    facts.extend(obstacles(world, id, &silent));
+    let (claim, rule) = if operation.is_answered {
+        ("quorum-store.why.lingers", "quorum-store.why.rule.lingers")
+    } else {
+        ("quorum-store.why.waits", "quorum-store.why.rule.waits")
+    };
+    let label = Arg::Text(Box::new(operation.asked.op.label()));
+    let claim = about(claim, id).with("client", Arg::Process(operation.asked.client)).with("operation", label);
+    let kind = if matches!(operation.asked.op, Op::Read(_)) { "R" } else { "W" };
+    let rule = Text::key(rule).with("quorum", quorum).with("dial", Arg::Plain(kind.to_owned()));
+    answer(claim, rule.with("replicas", number(operation.places.len())), QUORUMS, facts)
+}
+
+/// Why a client has no answer; nothing if it waits for none.
+fn of_operation(world: &World<QuorumStore>, client: ProcessId) -> Vec<Why> {
+    let Some(waiting) = waiting(world, client) else { return Vec::new() };
+    let mut facts = waiting.facts.clone();
+    facts.extend(obstacles(world, client, &[waiting.state.target]));
+    facts.push(waiting.patience("quorum-store.why.patience"));
+    let rule = Text::key("quorum-store.why.rule.answer");
+    let first = Why { since: waiting.since, ..answer(waiting.claim, rule, QUORUMS, facts) };
+    let serial = waiting.state.serial;
+    let coordinated = nodes(world).filter_map(|id| {
+        let mut running = world.node(id)?.running.values();
+        let own = running.find(|operation| (operation.asked.client, operation.asked.serial) == (client, serial))?;
+        Some(waits(world, id, own))
+    });
+    once(first).chain(coordinated).collect()
+}
+
+/// A text about a copy of a key.
+fn copy(text: Text, key: Key, values: &str) -> Text {
+    text.with("key", Arg::Plain(key.to_string())).with("value", Arg::Plain(values.to_owned()))
+}

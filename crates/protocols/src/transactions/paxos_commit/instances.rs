@@ -1,0 +1,95 @@
+//! The instances of Paxos as a witness of all acceptors sees them: what is chosen, and whether promises are kept.
+//!
+//! A value is chosen in an instance when F + 1 acceptors have accepted it in one ballot, whether anybody knows it or
+//! not.
+
+use super::PaxosCommit;
+use super::acceptor::{Deed, forget_old};
+use super::ballot::{Ballot, Value, Votes};
+use super::properties::{INSTANCE_AGREEMENT, PROMISE_KEPT};
+use crate::transactions::atomic_commit::TxnId;
+use consistory_kernel::{Map, NodeSet, Observation, ProcessId, Ruling};
+
+/// All instances of the last transactions of each client.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Instances {
+    /// By acceptor and transaction the highest ballot that it has promised or accepted.
+    kept: Vec<Map<TxnId, Ballot>>,
+    tallies: Map<TxnId, Vec<Tally>>,
+}
+
+/// Who has accepted a value in an instance.
+#[derive(Clone, Copy, Debug, Hash)]
+struct Tally {
+    rm: ProcessId,
+    ballot: Ballot,
+    value: Value,
+    /// Who has.
+    acceptors: NodeSet,
+}
+
+impl Instances {
+    /// Judges the node that has just made a step.
+    pub fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut Ruling) {
+        if self.kept.len() < world.nodes.len() {
+            self.kept.resize(world.nodes.len(), Map::new());
+        }
+        let me = world.changed;
+        let Some(node) = world.node() else { return };
+        let nodes = u16::try_from(world.nodes.len()).unwrap_or(u16::MAX);
+        let quorum = u32::from(world.config.roles(nodes).quorum());
+        for deed in &node.deeds {
+            let (txn, ballot) = match deed {
+                Deed::Promised { txn, ballot } | Deed::Accepted { txn, ballot, .. } => (*txn, *ballot),
+            };
+            if self.kept[me.index()].get(&txn).is_some_and(|kept| ballot < *kept) {
+                ruling.violate(PROMISE_KEPT, &[me]);
+            }
+            self.keep(me, txn, ballot);
+            if let Deed::Accepted { votes, .. } = deed {
+                self.on_accepted(me, txn, ballot, votes, quorum, ruling);
+            }
+        }
+    }
+
+    fn keep(&mut self, me: ProcessId, txn: TxnId, ballot: Ballot) {
+        let kept = &mut self.kept[me.index()];
+        if !kept.contains_key(&txn) {
+            forget_old(kept, txn);
+        }
+        let highest = kept.entry(txn).or_default();
+        *highest = (*highest).max(ballot);
+    }
+
+    /// An acceptor has accepted: judges the instances in which it has.
+    fn on_accepted(
+        &mut self,
+        me: ProcessId,
+        txn: TxnId,
+        ballot: Ballot,
+        votes: &Votes,
+        quorum: u32,
+        ruling: &mut Ruling,
+    ) {
+        if !self.tallies.contains_key(&txn) {
+            forget_old(&mut self.tallies, txn);
+        }
+        let tallies = self.tallies.entry(txn).or_default();
+        for (rm, value) in votes {
+            let is_same = |tally: &Tally| tally.rm == *rm && tally.ballot == ballot && tally.value == *value;
+            match tallies.iter_mut().find(|tally| is_same(tally)) {
+                Some(tally) => tally.acceptors.insert(me),
+                None => tallies.push(Tally { rm: *rm, ballot, value: *value, acceptors: NodeSet::of(me) }),
+            }
+            let is_chosen = |tally: &&Tally| tally.rm == *rm && u32::from(tally.acceptors.count()) >= quorum;
+            let acceptors_of = |wanted: Value| {
+                let chosen = tallies.iter().filter(is_chosen).filter(|tally| tally.value == wanted);
+                chosen.fold(NodeSet::EMPTY, |set, tally| set | tally.acceptors)
+            };
+            let (prepared, aborted) = (acceptors_of(Value::Prepared), acceptors_of(Value::Aborted));
+            if !prepared.is_empty() && !aborted.is_empty() {
+                ruling.violate(INSTANCE_AGREEMENT, &(prepared | aborted).to_vec());
+            }
+        }
+    }
+}

@@ -1,0 +1,54 @@
+//! The properties, judged after every step: those of all atomic commit protocols, those of the instances of Paxos, and
+//! what this protocol is known for.
+
+use super::instances::Instances;
+use super::{MANAGER, PaxosCommit};
+use crate::transactions::atomic_commit::judge::Judge;
+use crate::transactions::atomic_commit::spec::commit_properties;
+use consistory_kernel::{Observation, Observer, Ruling};
+use consistory_scene::Harm;
+
+const PAXOS: &str = "Gray, Lamport 2006, §4.1";
+const PAXOS_COMMIT: &str = "Gray, Lamport 2006, §4.2";
+
+commit_properties! { "paxos-commit.property.", doubt from PAXOS_COMMIT, atomic unless None; {
+    /// No instance of Paxos chooses two values.
+    INSTANCE_AGREEMENT = always "instance-agreement" from PAXOS;
+    /// No acceptor accepts or promises a ballot below one that it has promised.
+    PROMISE_KEPT = always "promise-kept" from PAXOS;
+    /// A leader decides by a ballot above 0.
+    BALLOT_RAISED = sometimes "ballot-raised" from PAXOS_COMMIT;
+    /// A leader decides while the transaction manager is down.
+    RESOLVED_WITHOUT_MANAGER = sometimes "resolved-without-tm" from PAXOS_COMMIT;
+    /// An RM in doubt has asked everybody who could lead, and nobody could tell.
+    BLOCKED = sometimes "blocked" from PAXOS_COMMIT, harmful(Harm::Setback);
+} }
+
+/// What judges the properties along a run.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    /// What all atomic commit protocols are judged by.
+    pub judge: Judge,
+    /// What the acceptors have chosen.
+    pub instances: Instances,
+}
+
+impl Observer<PaxosCommit> for Monitor {
+    /// Judges the node that has just made a step.
+    fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut Ruling) {
+        self.judge.observe(world, ruling);
+        self.instances.observe(world, ruling);
+        let Some(node) = world.node() else { return };
+        if node.has_raised {
+            ruling.reach(BALLOT_RAISED);
+            if world.nodes[MANAGER.index()].is_none() {
+                ruling.reach(RESOLVED_WITHOUT_MANAGER);
+            }
+        }
+        let nodes = u16::try_from(world.nodes.len()).unwrap_or(u16::MAX);
+        let candidates = world.config.roles(nodes).candidate_count();
+        if node.site.parts.values().any(|joined| joined.is_blocked(candidates)) {
+            ruling.reach(BLOCKED);
+        }
+    }
+}

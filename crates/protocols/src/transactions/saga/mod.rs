@@ -1,0 +1,86 @@
+//! Two ways to do without atomic commit: a saga commits each step by itself, and compensates if a later one fails (Garcia-Molina
+//! and Salem 1987); try-confirm-cancel reserves first (Helland 2007).
+//!
+//! `coordinator` drives a transaction, `ledger` is what a participant does with its step.
+
+mod coordinator;
+mod ledger;
+mod node;
+pub mod properties;
+mod spec;
+mod view;
+
+use crate::api::metadata::mutants;
+use consistory_kernel::{
+    Chosen, Cx, Event, MS, Parameter, ParameterKind, Ppm, ProcessId, Protocol, Time, choices, parameters,
+};
+
+pub use Saga as Registered;
+
+/// The protocol.
+#[derive(Clone, Copy, Debug)]
+pub struct Saga;
+
+/// The node that coordinates.
+const COORDINATOR: ProcessId = ProcessId(0);
+
+/// Parameters.
+#[derive(Clone, Debug)]
+pub struct Config {
+    style: Style,
+    retry: Time,
+    /// How often a step is sent before the transaction is given up.
+    attempts: u32,
+    /// How likely a compensation or a cancellation fails.
+    undo_fails: Ppm,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Style {
+    Saga,
+    Tcc,
+}
+
+choices! { Style {
+    Saga = "saga", "saga.parameter.style.saga";
+    Tcc = "tcc", "saga.parameter.style.tcc";
+} }
+
+mutants! { "saga.mutant." {
+    /// A step that comes again is done again.
+    RepeatSteps = "repeat-steps" breaks "all-or-nothing",
+    /// A compensation that comes before its step leaves no trace.
+    ForgetEarlyUndo = "forget-early-undo" breaks "all-or-nothing",
+    /// A compensation that fails is not tried again.
+    GiveUp = "give-up" breaks "all-or-nothing",
+    /// A try does not count what others have reserved.
+    IgnoreReservations = "ignore-reservations" breaks "covered",
+} }
+
+impl Protocol for Saga {
+    type Config = Config;
+    type Node = node::Node;
+    type Durable = node::Durable;
+    type Message = node::Message;
+    type Timer = u32;
+    type Op = crate::transactions::atomic_commit::op::Transaction;
+    type Mutant = Mutant;
+    type Monitor = properties::Monitor;
+
+    const PARAMETERS: &'static [Parameter<Config>] = parameters! { "saga.parameter." {
+        fixed style: ParameterKind::Choice(Style::CHOICES),
+        live retry: ParameterKind::Duration(MS, 600_000 * MS),
+        live attempts: ParameterKind::Number(1, 100),
+        live undo_fails: ParameterKind::Ratio(1_000_000),
+    } };
+
+    const HAS_ONE_SERVER: bool = true;
+
+    fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node {
+        node::Node::start(cx, durable)
+    }
+
+    fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>) {
+        node.step(cx, event);
+    }
+}

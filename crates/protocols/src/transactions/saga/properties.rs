@@ -1,0 +1,118 @@
+//! What is kept without atomic commit, and what is not.
+
+use super::Saga;
+use super::coordinator::Run;
+use super::node::Deed;
+use crate::api::metadata::properties;
+use crate::blocks::kv::Key;
+use crate::transactions::atomic_commit::op::Action;
+use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling};
+use consistory_scene::Harm;
+use std::rc::Rc;
+
+const SAGAS: &str = "Garcia-Molina, Salem 1987";
+
+properties! { "saga.property." {
+    /// When a transaction ends, each of its steps is in effect once, or none is; and nothing more is done for it afterwards.
+    ALL_OR_NOTHING = always "all-or-nothing" from SAGAS;
+    /// No step and no confirmation takes more than is there.
+    COVERED = always "covered" from "Helland 2007";
+    /// A transaction meets a key of another that is in effect at some participants and not at others.
+    HALF_SEEN = sometimes "half-seen" from SAGAS, harmful(Harm::Damage);
+    /// A compensation takes back what was spent.
+    OVERDRAWN = sometimes "overdrawn" from SAGAS, harmful(Harm::Damage);
+    /// No transaction is open.
+    SETTLED = eventually "settled" from SAGAS;
+} }
+
+/// A transaction that has not ended.
+#[derive(Clone, Debug, Hash)]
+struct Open {
+    run: Rc<Run>,
+    /// At each participant, how often its step is in effect, and how often reserved.
+    stands: Map<ProcessId, [i32; 2]>,
+    /// What it has added to all values together.
+    added: i64,
+}
+
+/// What judges the properties along a run.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Monitor {
+    open: Map<u32, Open>,
+    values: Map<ProcessId, Map<Key, i64>>,
+}
+
+impl Observer<Saga> for Monitor {
+    fn observe(&mut self, seen: &Observation<'_, Saga>, ruling: &mut Ruling) {
+        let (me, Some(node)) = (seen.changed, seen.node()) else { return };
+        let Some((id, deed)) = &node.deed.0 else { return };
+        let change = match deed {
+            Deed::Began(run) => {
+                let stands = run.steps.iter().map(|(holder, _)| (*holder, [0, 0])).collect();
+                self.open.insert(*id, Open { run: Rc::clone(run), stands, added: 0 });
+                return;
+            }
+            Deed::Ended { commits } => {
+                if !self.open.remove(id).is_some_and(|open| open.is_whole(*commits)) {
+                    ruling.violate(ALL_OR_NOTHING, &[me]);
+                }
+                return;
+            }
+            Deed::Did => [1, 0],
+            Deed::Undid => [-1, 0],
+            Deed::Reserved => [0, 1],
+            Deed::Confirmed => [1, -1],
+            Deed::Cancelled => [0, -1],
+        };
+        let values = &node.durable.ledger.values;
+        let before = self.values.insert(me, values.clone()).unwrap_or_default();
+        let Some(open) = self.open.get_mut(id) else { return ruling.violate(ALL_OR_NOTHING, &[me]) };
+        let stand = open.stands.entry(me).or_default();
+        *stand = [stand[0] + change[0], stand[1] + change[1]];
+        open.added = open.added.wrapping_add(sum(values.values().copied())).wrapping_sub(sum(before.values().copied()));
+        let run = Rc::clone(&open.run);
+        let here = || run.steps.iter().filter(|(holder, _)| *holder == me).flat_map(|(_, actions)| actions);
+        let sinks =
+            |key: &Key| values.get(key).is_some_and(|now| *now < before.get(key).map_or(0, |then| (*then).min(0)));
+        let is_set = |key: &Key| here().any(|action| matches!(action, Action::Write(set, _) if set == key));
+        if here().any(|action| matches!(action, Action::Add(key, by) if by.signum() * i64::from(change[0]) < 0 && sinks(key) && !is_set(key))) {
+            if change[0] < 0 { ruling.reach(OVERDRAWN); } else { ruling.violate(COVERED, &[me]); }
+        }
+        let meets = |other: &Open| {
+            other
+                .run
+                .op
+                .actions()
+                .iter()
+                .any(|theirs| theirs.changes() && here().any(|mine| mine.key() == theirs.key()))
+        };
+        if matches!(deed, Deed::Did | Deed::Reserved)
+            && self.open.iter().any(|(other, open)| other != id && open.is_half() && meets(open))
+        {
+            ruling.reach(HALF_SEEN);
+        }
+    }
+}
+
+impl Open {
+    fn is_half(&self) -> bool {
+        let changing = || self.run.steps.iter().filter(|(_, actions)| actions.iter().any(|action| action.changes()));
+        [0, 1].iter().all(|times| changing().any(|(holder, _)| self.stands[holder][0] == *times))
+    }
+
+    /// Of one that only adds, the values themselves must say so too.
+    fn is_whole(&self, commits: bool) -> bool {
+        let amount = |action: &Action| match action {
+            Action::Add(_, by) if commits => Some(*by),
+            Action::Add(..) | Action::Read(_) => Some(0),
+            Action::Write(..) => None,
+        };
+        let amounts: Option<Vec<i64>> = self.run.op.actions().iter().map(amount).collect();
+        self.stands.values().all(|stand| *stand == [i32::from(commits), 0])
+            && amounts.is_none_or(|amounts| sum(amounts.into_iter()) == self.added)
+    }
+}
+
+pub(super) fn sum(values: impl Iterator<Item = i64>) -> i64 {
+    values.fold(0, i64::wrapping_add)
+}

@@ -1,0 +1,40 @@
+//! What the registry knows of sagas.
+
+use super::{COORDINATOR, Config, Mutant, Saga, Style, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{Group, MutantInfo, Names, Property, Spec, calm_setup};
+use crate::blocks::kv::Key;
+use crate::blocks::why::nodes;
+use consistory_kernel::{MS, Setup, World};
+
+impl Spec for Saga {
+    folder!("saga");
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const NODES_MAX: u16 = 9;
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(4, Config { style: Style::Saga, retry: 100 * MS, attempts: 3, undo_fails: 0 })
+    }
+
+    fn names(nodes: u16, _: &Config) -> Names {
+        Names::of(&[Group::single("tm"), Group::numbered("rm", nodes - 1)])
+    }
+
+    /// `quiet`: no transaction is open; `value x 5`.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        Some(match words {
+            ["quiet"] => Self::eventually(world, usize::from(properties::SETTLED)),
+            ["value", key, value] => {
+                let key = Key::parse(key)?;
+                nodes(world).find_map(|id| world.disk(id)?.ledger.values.get(&key).copied())
+                    == Some(value.parse().ok()?)
+            }
+            _ => return None,
+        })
+    }
+
+    fn eventually(world: &World<Self>, _: usize) -> bool {
+        world.disk(COORDINATOR).is_none_or(|disk| disk.runs.is_empty())
+    }
+}

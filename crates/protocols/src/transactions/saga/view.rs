@@ -1,0 +1,171 @@
+//! The picture: open transactions at the coordinator, values and steps at the participants, and the sum of all values.
+
+use super::coordinator::Phase;
+use super::ledger::{Record, Stand};
+use super::node::{Durable, Message, Node};
+use super::properties::sum;
+use super::{COORDINATOR, Saga};
+use crate::ClientOp;
+use crate::api::message_style::Looks;
+use crate::api::metadata::messages;
+use crate::api::spec::{Glyph, Picture};
+use crate::blocks::cards::{arc, data_field, field, first_entries, plain_card, sign};
+use crate::blocks::kv::Key;
+use crate::blocks::replica_table;
+use crate::blocks::why::{answer, names, nodes, number, obstacles, unanswered};
+use crate::transactions::atomic_commit::op::{Action, Transaction, values_text};
+use consistory_kernel::{ProcessId, World};
+use consistory_scene::{Board, Card, Cell, Emphasis, Exhibit, Field, Sign, Strip, Subject, Text, Tone, Why};
+
+messages! { Message, bytes Message::size, {
+    Do = "Do" filled 'D' Square "saga.says.do",
+    Done = "Done" hollow 'D' Square "saga.says.done",
+    Undo = "Undo" filled 'U' Triangle "saga.says.undo",
+    Confirm = "Confirm" filled 'F' Circle "saga.says.confirm",
+    Settled = "Settled" hollow 'A' Circle "saga.says.settled",
+} }
+
+impl Message {
+    fn size(&self) -> u32 {
+        let body = match self {
+            Self::Do(_, actions, _) => 4 + 17 * actions.len(),
+            Self::Done(_, reads) => 9 * reads.as_ref().map_or(0, Vec::len),
+            Self::Undo(_) | Self::Confirm(_) | Self::Settled(..) => 0,
+        };
+        u32::try_from(25 + body).unwrap_or(u32::MAX)
+    }
+
+    fn id(&self) -> u32 {
+        let (Self::Do(id, ..) | Self::Done(id, _) | Self::Undo(id) | Self::Confirm(id) | Self::Settled(id, _)) = self;
+        *id
+    }
+}
+
+impl Picture for Saga {
+    const HELD: Option<&'static str> = Some("saga.held");
+
+    fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
+        let Durable { runs, ledger, .. } = &node.durable;
+        let (role, emphasis) = match runs.values().any(|run| run.phase == Phase::Backward) {
+            _ if id != COORDINATOR => ("saga.role.participant", Emphasis::Plain),
+            true => ("saga.role.undoing", Emphasis::Tentative),
+            false => ("saga.role.coordinator", Emphasis::Strong),
+        };
+        Card {
+            badge: Text::plain(
+                ledger.values.first_key_value().map(|(key, value)| format!("{key} {value}")).unwrap_or_default(),
+            ),
+            timer: world.timers(id).first().map(|armed| arc("saga.timer", armed)),
+            strip: Self::stored(&node.durable),
+            fields: ledger.values.iter().map(|(key, value)| data_field(key, value)).collect(),
+            ..plain_card(world, id, role, emphasis)
+        }
+    }
+
+    fn stored(disk: &Durable) -> Option<Strip> {
+        let open = disk
+            .runs
+            .iter()
+            .map(|(id, run)| Cell::new(format!("T{id}"), Tone::epoch((*id).into()), run.op.label()).open());
+        let step = |(id, Record { stand, actions, .. }): (&u32, &Record)| {
+            let title = Transaction::new(actions).map_or_else(|| Text::key("saga.void"), |step| step.label());
+            let cell = Cell::new(format!("T{id}"), Tone::epoch((*id).into()), title);
+            match stand {
+                Stand::Done => cell,
+                Stand::Reserved => cell.open(),
+                Stand::Void => Cell { label: format!("T{id}✗"), tone: Tone::Muted, ..cell },
+            }
+        };
+        Some(Strip::last(
+            "saga.cells",
+            open.chain(disk.ledger.records.iter().map(step)).collect::<Vec<_>>().into_iter(),
+        ))
+    }
+
+    fn glyph(message: &Message) -> Glyph {
+        let sign = match message {
+            Message::Done(_, reads) => sign(reads.is_some()),
+            Message::Settled(_, is_done) => sign(*is_done),
+            Message::Do(..) | Message::Undo(_) | Message::Confirm(_) => Sign::None,
+        };
+        message.look().glyph(sign, Tone::epoch(message.id().into()))
+    }
+
+    fn message_fields(message: &Message) -> Vec<Field> {
+        let mut fields = vec![field("saga.field.id", format!("T{}", message.id()))];
+        match message {
+            Message::Do(_, actions, _) => {
+                fields.push(field("saga.field.step", first_entries(actions.iter().map(Action::to_string))));
+            }
+            Message::Done(_, Some(reads)) if !reads.is_empty() => {
+                fields.push(field("saga.field.reads", values_text(reads)));
+            }
+            Message::Done(..) | Message::Undo(_) | Message::Confirm(_) | Message::Settled(..) => {}
+        }
+        fields
+    }
+
+    fn board(world: &World<Self>) -> Option<Board> {
+        let held = |id| {
+            let Some(Durable { ledger, .. }) = world.disk(id) else { return Vec::new() };
+            let value = |(key, value): (&Key, &i64)| {
+                (
+                    *key,
+                    Cell::new(
+                        value.to_string(),
+                        if *value < 0 { Tone::Bad } else { Tone::Neutral },
+                        Text::plain(key.to_string()),
+                    ),
+                )
+            };
+            let mut cells: Vec<_> = ledger.values.iter().map(value).collect();
+            for (id, record) in ledger.records.iter().filter(|(_, record)| record.stand == Stand::Reserved) {
+                for action in &record.actions {
+                    let label = match action {
+                        Action::Add(_, by) => format!("{by:+}"),
+                        Action::Write(_, value) => format!("←{value}"),
+                        Action::Read(_) => continue,
+                    };
+                    cells.push((
+                        action.key(),
+                        Cell::new(label, Tone::epoch((*id).into()), Text::plain(format!("T{id}"))).open(),
+                    ));
+                }
+            }
+            cells
+        };
+        let total =
+            sum(nodes(world).filter_map(|id| world.disk(id)).flat_map(|disk| disk.ledger.values.values().copied()));
+        let figures = vec![field("saga.says.sum", total), field("saga.says.open", world.disk(COORDINATOR)?.runs.len())];
+        Some(Board {
+            exhibits: vec![Exhibit::Figures(figures)],
+            ..replica_table::board("saga.says.board", world.node_count(), &held)
+        })
+    }
+
+    fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
+        let mut answers = match subject {
+            Subject::Operation(client) => unanswered(world, client, "saga.why.answer"),
+            Subject::Entry(..) | Subject::Node(_) => Vec::new(),
+        };
+        for (id, run) in world.disk(COORDINATOR).into_iter().flat_map(|disk| &disk.runs) {
+            let takes_part = |node| node == COORDINATOR || run.steps.iter().any(|(holder, _)| *holder == node);
+            if subject == Subject::Operation(run.client) || matches!(subject, Subject::Node(node) if takes_part(node)) {
+                let awaited = run.awaited(world.config().style);
+                let rule = match run.phase {
+                    Phase::Forward => "saga.why.forward",
+                    Phase::Confirming => "saga.why.confirming",
+                    Phase::Backward => "saga.why.backward",
+                };
+                let claim = Text::key("saga.why.waits").with("id", number(*id)).with("nodes", names(world, &awaited));
+                answers.push(answer(
+                    claim,
+                    Text::key(rule),
+                    "",
+                    obstacles(world, COORDINATOR, &[&[COORDINATOR], &awaited[..]].concat()),
+                ));
+            }
+        }
+        answers
+    }
+}

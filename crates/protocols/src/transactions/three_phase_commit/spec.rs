@@ -1,0 +1,77 @@
+//! What the registry knows of three-phase commit: parsers, metrics.
+
+use super::mutants::Mutant;
+use super::node::{Node, Stage};
+use super::{Config, MANAGER, ThreePhaseCommit, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{Bears, Group, Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
+use crate::blocks::why::alive;
+use crate::transactions::atomic_commit::spec::some;
+use crate::transactions::atomic_commit::{Directive, spec};
+use consistory_kernel::{Network, ProcessId, Setup, World};
+
+impl Spec for ThreePhaseCommit {
+    folder!("three-phase-commit" and spec);
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const DIRECTIVES: &'static [&'static str] = &["vote"];
+    const NODES_MAX: u16 = 8;
+    const BEARS: Bears = Bears::Crashes;
+    const METRICS: &'static [Metric] = spec::METRICS;
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(4, Config::textbook())
+    }
+
+    /// Atomicity needs time-outs that tell failures from slowness, and a network that loses nothing.
+    fn promises(setup: &Setup<Self>) -> bool {
+        let Network { loss, reorder, latency, link_latency, .. } = &setup.network;
+        let is_between_nodes = |(from, to): &(ProcessId, ProcessId)| from.max(to).0 < setup.nodes;
+        let own = link_latency.iter().filter(|(link, _)| is_between_nodes(link)).map(|(_, latency)| latency);
+        let mut latencies = own.chain([latency]);
+        *loss == 0 && *reorder == 0 && latencies.all(|latency| setup.config.suits(setup.nodes, latency))
+    }
+
+    fn names(nodes: u16, _: &Config) -> Names {
+        Names::of(&[Group::single("tm"), Group::numbered("rm", nodes.saturating_sub(1))])
+    }
+
+    /// `working rm1`, `working 2`, `uncertain rm1`, `committable 2`, `failed rm1`, `coordinator rm1`: of the nodes that
+    /// are up; a number in the place of a name asks for at least so many.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        match words {
+            ["failed", whom] => some(world, whom, |node| node.has(|part| part.has_failed)),
+            ["coordinator", whom] => some(world, whom, |node| node.has(|part| part.lead.is_some())),
+            ["working", whom] => in_stage(world, whom, Stage::Working),
+            ["uncertain", whom] => in_stage(world, whom, Stage::Uncertain),
+            ["committable", whom] => in_stage(world, whom, Stage::Committable),
+            _ => spec::condition(world, words),
+        }
+    }
+
+    fn parse_directive(keyword: &str, arguments: &[&str], _: Names) -> Option<Directive> {
+        Directive::parse(keyword, arguments)
+    }
+
+    fn directive_text(directive: &Directive) -> (&'static str, String) {
+        directive.text()
+    }
+
+    fn eventually(world: &World<Self>, property: usize) -> bool {
+        property == usize::from(properties::TERMINATION) && spec::is_quiet(world)
+    }
+
+    fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
+        spec::metric(world, metric)
+    }
+}
+
+/// Whether a node of that name has a transaction in that stage, or so many participants have.
+fn in_stage(world: &World<ThreePhaseCommit>, whom: &str, stage: Stage) -> Option<bool> {
+    let is_there = |node: &Node| node.has(|part| part.stage == stage);
+    if names_of(world).parse(0, whom).is_some() {
+        return some(world, whom, is_there);
+    }
+    let count: usize = whom.parse().ok()?;
+    Some(alive(world).filter(|(id, node)| *id != MANAGER && is_there(node)).count() >= count)
+}

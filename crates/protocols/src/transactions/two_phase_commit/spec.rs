@@ -1,0 +1,67 @@
+//! What the registry knows of two-phase commit: parsers, metrics.
+
+use super::mutants::Mutant;
+use super::node::{Joined, Node};
+use super::{Begin, Config, TwoPhaseCommit, properties};
+use crate::api::metadata::folder;
+use crate::api::spec::{Group, Metric, MutantInfo, Names, Property, Spec, calm_setup};
+use crate::blocks::why::alive;
+use crate::transactions::atomic_commit::spec::some;
+use crate::transactions::atomic_commit::{Directive, spec};
+use consistory_kernel::{Setup, World};
+
+impl Spec for TwoPhaseCommit {
+    folder!("two-phase-commit" and spec);
+    const PROPERTIES: &'static [Property] = properties::ROWS;
+    const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
+    const DIRECTIVES: &'static [&'static str] = &["vote"];
+    const NODES_MAX: u16 = 8;
+    const METRICS: &'static [Metric] = spec::METRICS;
+
+    fn defaults() -> Setup<Self> {
+        calm_setup(4, Config::textbook())
+    }
+
+    /// The coordinator stands above the participants; where it is on the first one's node, that node is rm1.
+    fn names(nodes: u16, config: &Config) -> Names {
+        match config.begin(nodes) {
+            Begin::Coordinator | Begin::Participant => {
+                Names::of(&[Group::single("tm"), Group::numbered("rm", nodes - 1)])
+            }
+            Begin::Together => Names::of(&[Group::numbered("rm", nodes)]),
+        }
+    }
+
+    /// `collecting`, `blocked rm1`, `voted 2`: of the nodes that are up.
+    fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
+        match words {
+            ["collecting"] => Some(alive(world).any(|(_, node)| node.is_collecting())),
+            ["blocked", whom] => {
+                let is_blocked = |node: &Node| node.site.parts.values().any(Joined::is_blocked);
+                some(world, whom, is_blocked)
+            }
+            ["voted", count] => {
+                let count: usize = count.parse().ok()?;
+                let has_votes = |node: &Node| node.coordinated.values().any(|known| known.votes.len() >= count);
+                Some(alive(world).any(|(_, node)| has_votes(node)))
+            }
+            _ => spec::condition(world, words),
+        }
+    }
+
+    fn parse_directive(keyword: &str, arguments: &[&str], _: Names) -> Option<Directive> {
+        Directive::parse(keyword, arguments)
+    }
+
+    fn directive_text(directive: &Directive) -> (&'static str, String) {
+        directive.text()
+    }
+
+    fn eventually(world: &World<Self>, property: usize) -> bool {
+        property == usize::from(properties::TERMINATION) && spec::is_quiet(world)
+    }
+
+    fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
+        spec::metric(world, metric)
+    }
+}

@@ -97,7 +97,7 @@
 
   // For visits without a network, once there is nothing better to do. Where the browser forbids it, the page needs one.
   function keep() {
-    const workers = self === top && navigator.serviceWorker;
+    const workers = self === top && "offline" in element.dataset && navigator.serviceWorker;
     if (!workers) return;
     const loaded = () => performance.getEntriesByType("resource").map((entry) => entry.name);
     workers.register(addressOf("offline.js")).then(() => workers.ready).then(({ active }) => active.postMessage(loaded()), () => {});

@@ -5,27 +5,28 @@ use std::ffi::OsString;
 use anyhow::{Context, Result, bail, ensure};
 use lexopt::prelude::*;
 
-use crate::steps;
+use crate::verify::steps;
 
 /// The text of `cargo xtask help`.
 pub(crate) const HELP: &str = "\
 cargo xtask COMMAND
 
   serve [--port N] [--dev]        build the page and serve it at 127.0.0.1 (port 8080, or the next free one)
-  build [--dev]                   build the page into dist/ and print what its first load weighs
-  release                         the page as one archive for any static host, and as one file for a disk
-  test [--fast] [--only STEP]     every check, in order, up to the first failure
-       [--only STEP -- ARGUMENT…] one step; for native, wasm and browsers the arguments go to the test runner
-  tidy                            the repository's own rules, without building anything
-  bench [NAME]                    measure the core natively and the page in a browser, or what has a name that begins so
-  soak [--seeds A..B]             many seeds of random faults
-  new-protocol NAME               a folder of crates/protocols/src with a sketch that works, registered
-  help                            this text
+  build [--dev]                   build the page into dist/ and print its download sizes
+  release                         pack the page as an archive for static hosts, and as a single file
+  test [--fast] [--only STEP]     run every check, in order, up to the first failure
+       [--only STEP -- ARGUMENT…] run one step; native, wasm and browsers pass the arguments to the test runner
+  tidy                            check the repository's own rules, without building anything
+  bench [NAME]                    run all benchmarks, or those whose names start with NAME
+  soak [--seeds A..B]             run many seeds with random faults
+  new-protocol NAME [--family F]  create and register a protocol from the template [default family: replication]
+  help                            print this text
 
-Steps of test: tools format tidy clippy clippy-wasm native wasm build supply-chain browsers
+Steps of test: tools format tidy scripts clippy clippy-wasm native template wasm build trunk supply-chain browsers
   --fast runs format tidy clippy clippy-wasm native.
 
---dev builds without optimisation. Tools are installed once into ${CONSISTORY_TOOLS:-~/.cache/consistory/tools}.
+--dev runs Trunk: no optimisation and no code splitting, and `serve --dev` reloads the page after each edit.
+Tools are installed once into ${CONSISTORY_TOOLS:-~/.cache/consistory/tools}.
 ";
 
 /// How much the compiler is asked to optimise the page.
@@ -57,11 +58,13 @@ pub(crate) enum Command {
     Tidy,
     Bench { name: Option<String> },
     Soak { arguments: Vec<OsString> },
-    NewProtocol { name: String },
+    NewProtocol { name: String, family: String },
     Help,
 }
 
 const DEFAULT_PORT: u16 = 8080;
+/// The family of the template, which is a primary with backups.
+const DEFAULT_FAMILY: &str = "replication";
 
 pub(crate) fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Command> {
     let mut parser = lexopt::Parser::from_args(arguments);
@@ -156,12 +159,15 @@ fn bench(parser: &mut lexopt::Parser) -> Result<Command> {
 }
 
 fn new_protocol(parser: &mut lexopt::Parser) -> Result<Command> {
-    let name = match parser.next()? {
-        Some(Value(name)) => name.string()?,
-        Some(other) => return Err(other.unexpected().into()),
-        None => bail!("new-protocol takes the name of the protocol"),
-    };
-    without_arguments(parser, Command::NewProtocol { name })
+    let (mut name, mut family) = (None, DEFAULT_FAMILY.to_owned());
+    while let Some(argument) = parser.next()? {
+        match argument {
+            Value(value) if name.is_none() => name = Some(value.string()?),
+            Long("family") => family = parser.value()?.string()?,
+            other => return Err(other.unexpected().into()),
+        }
+    }
+    Ok(Command::NewProtocol { name: name.context("new-protocol takes the name of the protocol")?, family })
 }
 
 fn without_arguments(parser: &mut lexopt::Parser, command: Command) -> Result<Command> {
@@ -204,8 +210,9 @@ mod tests {
         check("bench step", &Command::Bench { name });
         let arguments = vec!["--seeds".into(), "1..9".into()];
         check("soak --seeds 1..9", &Command::Soak { arguments });
-        let name = "paxos".into();
-        check("new-protocol paxos", &Command::NewProtocol { name });
+        let new_protocol = |family: &str| Command::NewProtocol { name: "zab".into(), family: family.into() };
+        check("new-protocol zab", &new_protocol("replication"));
+        check("new-protocol zab --family consensus", &new_protocol("consensus"));
     }
 
     #[test]

@@ -7,14 +7,10 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
-use crate::arguments::Profile;
-use crate::browsers::{self, Browsers};
-use crate::build;
-use crate::lighthouse;
-use crate::process;
-use crate::progress;
-use crate::repository;
-use crate::steps;
+use crate::tools::browsers;
+use crate::tools::browsers::Browsers;
+use crate::verify::steps;
+use crate::{lighthouse, page, process, progress, repository};
 
 /// Where the measurements of the page are: a test of each name that is ignored otherwise.
 const PAGE: &str = "tests/browser/tests/bench.rs";
@@ -52,7 +48,7 @@ pub(crate) fn run(name: Option<&str>) -> Result<()> {
     if chosen.page.is_empty() && !chosen.has_lighthouse {
         return Ok(());
     }
-    build::run(Profile::Release)?;
+    page::run()?;
     if !chosen.page.is_empty() {
         progress::step("measure the page", || in_browsers(&chosen.page))?;
     }

@@ -1,37 +1,25 @@
 //! The project's own commands, run as `cargo xtask COMMAND`; `cargo xtask help` lists them.
 
 mod arguments;
-mod assemble;
 mod bench;
-mod bind;
-mod browsers;
-mod build;
-mod debian;
-mod finish;
-mod first_load;
-mod grouping;
-mod join;
-mod later_loads;
 mod lighthouse;
-mod narrow;
 mod new_protocol;
-mod pack;
+mod page;
 mod process;
 mod progress;
 mod release;
 mod serve;
 mod soak;
-mod split;
-mod steps;
 mod tidy;
 mod tools;
+mod trunk;
 mod verify;
 mod workspace;
 
 use std::ffi::OsString;
 use std::process::ExitCode;
 
-use arguments::Command;
+use arguments::{Command, Profile};
 
 use consistory_site::{repository, server};
 
@@ -46,13 +34,14 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     };
     let outcome = match command {
         Command::Serve { port, profile } => serve::run(port, profile),
-        Command::Build { profile } => build::run(profile),
+        Command::Build { profile: Profile::Release } => page::run(),
+        Command::Build { profile: Profile::Dev } => trunk::build(&repository::dist()),
         Command::Release => release::run(),
         Command::Test(selection) => verify::run(&selection),
         Command::Tidy => tidy::run(),
         Command::Bench { name } => bench::run(name.as_deref()),
         Command::Soak { arguments } => soak::run(&arguments),
-        Command::NewProtocol { name } => new_protocol::run(&name),
+        Command::NewProtocol { name, family } => new_protocol::run(&name, &family),
         Command::Help => {
             print!("{}", arguments::HELP);
             Ok(())

@@ -7,11 +7,9 @@ use std::process::Command;
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use crate::browsers;
-use crate::process;
-use crate::repository;
 use crate::server::Site;
-use crate::tools;
+use crate::tools::browsers;
+use crate::{process, repository, tools};
 
 /// Prints a line for each category, and one for each audit that found something.
 pub(crate) fn run() -> Result<()> {

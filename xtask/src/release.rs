@@ -9,9 +9,8 @@ use consistory_site::{gzip, page_in_one_file};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipWriter};
 
-use crate::arguments::Profile;
-use crate::repository::{self, files};
-use crate::{build, progress};
+use crate::repository::files;
+use crate::{page, progress, repository};
 
 /// The page in one file, as it is called in the archive.
 const SINGLE: &str = "consistory.html";
@@ -21,7 +20,7 @@ const TEXTS: [&str; 4] = ["html", "js", "css", "wasm"];
 
 /// Builds the page and packs it.
 pub(crate) fn run() -> Result<()> {
-    build::run(Profile::Release)?;
+    page::run()?;
     let target = repository::root().join("target");
     let (archive, page) = (target.join("consistory.zip"), target.join(SINGLE));
     progress::step("pack the release", || pack(&repository::dist(), &archive, &page))?;

@@ -1,27 +1,35 @@
 //! `cargo xtask serve`: the built page on this machine only.
 
+use std::net::{Ipv4Addr, TcpListener};
+
 use anyhow::{Result, bail};
 
 use crate::arguments::Profile;
-use crate::build;
-use crate::repository;
-use crate::server::{Server, Site};
+use crate::server::Site;
+use crate::trunk;
+use crate::{page, repository};
 
 /// How many ports to try from the one asked for on.
 const PORTS_TRIED: u16 = 20;
 
 /// Builds and serves until interrupted.
 pub(crate) fn run(port: u16, profile: Profile) -> Result<()> {
-    build::files(profile)?;
-    let server = start(port)?;
+    if profile == Profile::Dev {
+        // The listener only finds a free port, and is dropped before Trunk starts.
+        let free = on_free_port(port, |port| TcpListener::bind((Ipv4Addr::LOCALHOST, port))?.local_addr())?;
+        return trunk::serve(free.port());
+    }
+    page::build()?;
+    let server = on_free_port(port, |port| Site::new(repository::dist()).start_at(port))?;
     println!("Consistory is at {} (Ctrl-C ends)", server.address());
     server.wait();
     Ok(())
 }
 
-fn start(port: u16) -> Result<Server> {
+/// Calls `listen` with `port` and its successors until one is not in use.
+fn on_free_port<T>(port: u16, listen: impl Fn(u16) -> std::io::Result<T>) -> Result<T> {
     for candidate in port..port.saturating_add(PORTS_TRIED) {
-        match Site::new(repository::dist()).start_at(candidate) {
+        match listen(candidate) {
             Ok(server) => return Ok(server),
             Err(error) if error.kind() == std::io::ErrorKind::AddrInUse => {}
             Err(error) => {

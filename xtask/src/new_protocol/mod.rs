@@ -25,12 +25,14 @@ const TEMPLATE: &str = "crates/protocols/template";
 const REGISTRY: &str = "        $to! {";
 
 /// Makes the protocol, and says what to do next.
-pub(crate) fn run(name: &str) -> Result<()> {
-    let folder = create(repository::root(), name)?;
+pub(crate) fn run(name: &str, family: &str) -> Result<()> {
+    let folder = create(repository::root(), name, family)?;
     let folder = folder.strip_prefix(repository::root()).unwrap_or(&folder);
     println!(
         "{folder} is registered: a sketch of a primary with backups that runs and is tested. Next:
 
+  UPDATE_EXPECT=1 cargo test -p consistory-protocols --lib bibliography
+                              adds the references of its documentation to the bibliography
   UPDATE_EXPECT=1 cargo test -p consistory-session --test session gallery::
                               writes the transcript of its scenario; read it
   cargo test -p consistory-protocols -p consistory-session -p consistory-lab
@@ -43,23 +45,31 @@ pub(crate) fn run(name: &str) -> Result<()> {
 
 /// Copies the sketch below `root` under that name and registers it; returns its folder. Nothing is written if it may not
 /// have that name.
-fn create(root: &Path, name: &str) -> Result<PathBuf> {
+fn create(root: &Path, name: &str, family: &str) -> Result<PathBuf> {
     let name = Name::parse(name)?;
-    let library = root.join(SOURCES).join("lib.rs");
-    let registered = register(&read(&library)?, &name)
-        .with_context(|| format!("could not find the list of protocols in {}", library.display()))?;
+    let sources = root.join(SOURCES);
+    let registry = sources.join("registry.rs");
+    let registry_text = read(&registry)?;
+    let families = families(&registry_text);
+    ensure!(families.contains(&family), "there is no family `{family}`; choose one of {}", families.join(", "));
+    let registered = register(&registry_text, &name)
+        .with_context(|| format!("could not find the list of protocols in {}", registry.display()))?;
+    let family_module = sources.join(family).join("mod.rs");
+    let declared = declare(&read(&family_module)?, &name)
+        .with_context(|| format!("could not find the modules in {}", family_module.display()))?;
     let sketch = sketch(root)?;
     name.must_be_free(root, &sketch)?;
-    let folder = root.join(SOURCES).join(name.module());
+    let folder = sources.join(family).join(name.module());
     for (path, text) in sketch {
         let file = folder.join(path);
         let parent = file.parent().unwrap_or(&folder);
         std::fs::create_dir_all(parent).with_context(|| format!("could not make {}", parent.display()))?;
         write(&file, &name.instead_of_the_template_s(&text))?;
     }
-    write(&library, &registered)?;
+    write(&registry, &registered)?;
+    write(&family_module, &declared)?;
     // Another name gives another order of names and other lengths of lines.
-    process::run(Command::new("rustfmt").args(["--edition", "2024"]).arg(&library))?;
+    process::run(Command::new("rustfmt").args(["--edition", "2024"]).arg(&family_module))?;
     Ok(folder)
 }
 
@@ -71,15 +81,25 @@ fn sketch(root: &Path) -> Result<Vec<(String, String)>> {
     paths.into_iter().map(|path| Ok((path.clone(), read(&folder.join(path))?))).collect()
 }
 
-/// The library with one more module and one more word in the registry; `None` when it has another form.
-fn register(library: &str, name: &Name) -> Option<String> {
-    let id = name.module();
-    let (before, list) = library.split_once(&format!("\n{REGISTRY}"))?;
+/// The families whose folders the registry imports.
+fn families(registry: &str) -> Vec<&str> {
+    registry
+        .lines()
+        .filter_map(|line| line.trim().strip_prefix("pub(super) use crate::")?.strip_suffix("::*;"))
+        .collect()
+}
+
+/// Appends the protocol to the registry's list. Returns `None` if the list is not found.
+fn register(registry: &str, name: &Name) -> Option<String> {
+    let (before, list) = registry.split_once(&format!("\n{REGISTRY}"))?;
     let (list, after) = list.split_once("\n        }")?;
-    let library = format!("{before}\n{REGISTRY}{list}\n            {id}\n        }}{after}");
-    // The first place is as good as any: rustfmt sorts modules.
-    let (before, after) = library.split_once("\npub mod ")?;
-    Some(format!("{before}\npub mod {id};\npub mod {after}"))
+    Some(format!("{before}\n{REGISTRY}{list}\n            {}\n        }}{after}", name.module()))
+}
+
+/// Declares the protocol's module in its family. The position does not matter, since rustfmt sorts modules.
+fn declare(family: &str, name: &Name) -> Option<String> {
+    let (before, after) = family.split_once("\npub mod ")?;
+    Some(format!("{before}\npub mod {};\npub mod {after}", name.module()))
 }
 
 fn read(file: &Path) -> Result<String> {

@@ -75,9 +75,11 @@ impl Name {
     /// Refuses a name that stands for something already: below `root`, or in the files of the sketch.
     pub(super) fn must_be_free(&self, root: &Path, sketch: &[(String, String)]) -> Result<()> {
         let id = self.module();
-        let sources = root.join(SOURCES);
-        ensure!(!sources.join(id).exists(), "there is a `{id}` in {SOURCES} already; choose another name");
-        let is_module = id == TEMPLATE_ID || sources.join(format!("{id}.rs")).exists();
+        let sources = tidy::paths_below(&root.join(SOURCES))?;
+        // Protocol ids are unique across families, and a family's name is taken too.
+        let has_module = |name: &str| sources.iter().any(|path| path.split('/').take(2).any(|part| part == name));
+        ensure!(!has_module(id), "there is a `{id}` in {SOURCES} already; choose another name");
+        let is_module = id == TEMPLATE_ID || has_module(&format!("{id}.rs"));
         let is_part =
             sketch.iter().any(|(path, text)| *path == format!("{id}.rs") || has_word(text, &self.type_name()));
         if is_module || is_part {

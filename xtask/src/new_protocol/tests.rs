@@ -40,7 +40,7 @@ fn the_sketch_is_copied_under_the_new_name_and_registered() {
     let root = copy.path();
     // One name before and one behind the others, in the order of letters.
     for (name, type_name) in [("zero_phase", "ZeroPhase"), ("abd2", "Abd2")] {
-        let folder = create(root, name).unwrap();
+        let folder = create(root, name, "replication").unwrap();
         let made = tidy::paths_below(&folder).unwrap();
         assert_eq!(made, tidy::paths_below(&root.join(TEMPLATE)).unwrap());
         for path in &made {
@@ -54,8 +54,9 @@ fn the_sketch_is_copied_under_the_new_name_and_registered() {
         assert!(read(&folder, "scenarios/01-first.scn").contains(&format!("\nprotocol {id}\n")));
         assert_formatted(root);
     }
-    let library = read(root, "crates/protocols/src/lib.rs");
-    assert!(library.contains("\npub mod zero_phase;\n") && library.contains("\npub mod abd2;\n"), "{library}");
+    let family = read(root, "crates/protocols/src/replication/mod.rs");
+    assert!(family.contains("\npub mod zero_phase;\n") && family.contains("\npub mod abd2;\n"), "{family}");
+    let library = read(root, "crates/protocols/src/registry.rs");
     let (_, registry) = library.rsplit_once("$to! {\n").expect("a list");
     let new = "\n            zero_phase\n            abd2\n        }\n";
     assert!(registry.starts_with("            raft\n") && registry.contains(new), "{library}");
@@ -88,39 +89,42 @@ fn names_that_are_malformed_or_taken_are_refused_and_nothing_is_written() {
         ("kernel", "begin with `kernel.`"),
         ("problem", "begin with `problem.`"),
     ] {
-        let error = create(copy.path(), name).unwrap_err().to_string();
+        let error = create(copy.path(), name, "replication").unwrap_err().to_string();
         assert!(error.starts_with('`') || error.starts_with("there is"), "{name}: {error}");
         assert!(error.contains(because), "{name}: {error}");
     }
+    let error = create(copy.path(), "zab", "blocks").unwrap_err().to_string();
+    assert!(error.starts_with("there is no family `blocks`; choose one of compute, consensus, "), "{error}");
     assert_eq!(tidy::paths_below(copy.path()).unwrap(), before);
     assert_eq!(
-        read(copy.path(), "crates/protocols/src/lib.rs"),
-        read(repository::root(), "crates/protocols/src/lib.rs")
+        read(copy.path(), "crates/protocols/src/registry.rs"),
+        read(repository::root(), "crates/protocols/src/registry.rs")
     );
 }
 
-/// Some minutes: the crates are compiled anew, and the generic tests try thousands of storms.
+/// Runs the generic tests for the new protocol only, and lints it.
 #[test]
-#[ignore = "compiles a copy of the checkout; `cargo test -p xtask -- --ignored a_new_protocol` runs it"]
+#[ignore = "compiles a copy of the checkout; `cargo xtask test` runs it as its step `template`"]
 fn a_new_protocol_passes_the_generic_tests_and_the_lints() {
     let copy = copy_of(|_| true);
-    create(copy.path(), "zero_phase").unwrap();
+    create(copy.path(), "zero_phase", "replication").unwrap();
     let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| repository::root().join("target").into());
-    let cargo = |arguments: &[&str]| {
+    let cargo = |arguments: &str| {
         let mut command = Command::new("cargo");
-        command
-            .args(arguments)
-            .args(["--offline", "--quiet"])
-            .current_dir(copy.path())
-            .env("CARGO_TARGET_DIR", &target);
+        command.args(arguments.split(' ')).current_dir(copy.path()).env("CARGO_TARGET_DIR", &target);
+        // One small protocol needs no optimisation. These settings also keep the copy's artifacts apart from the
+        // checkout's in the shared target folder, while the dependencies are reused.
+        command.envs([("CARGO_PROFILE_TEST_OPT_LEVEL", "0"), ("CARGO_PROFILE_TEST_DEBUG", "0")]);
+        command.envs([("CARGO_PROFILE_DEV_DEBUG", "0"), ("CARGO_INCREMENTAL", "0"), ("PROTOCOL", "zero-phase")]);
         command
     };
-    let core = ["--package=consistory-protocols", "--package=consistory-session", "--package=consistory-lab"];
-    let transcripts = &["test", "--package=consistory-session", "--test=session"];
-    process::run(cargo(transcripts).env("UPDATE_EXPECT", "1")).unwrap();
-    let tests = [&["test", "--package=consistory-cli"], &core[..]].concat();
-    // The published figures are Raft's.
-    process::run(cargo(&tests).args(["--", "--skip=elections"])).unwrap();
-    let lints = [&["clippy", "--all-targets"], &core[..]].concat();
-    process::run(cargo(&lints).args(["--", "--deny=warnings"])).unwrap();
+    // The same packages in every command, so that they are compiled once.
+    let packages = "--offline --package=consistory-protocols --package=consistory-session --package=consistory-lab";
+    let test = |arguments: &str| cargo(&format!("test {packages} {arguments}"));
+    process::run(&mut test("--test=words")).unwrap();
+    process::run(&mut test("--test=folders --test=generic -- every_folder storms:: replays:: extremes::")).unwrap();
+    process::run(test("--test=session -- gallery::").env("UPDATE_EXPECT", "1")).unwrap();
+    let scenario = read(copy.path(), "crates/protocols/src/replication/zero_phase/scenarios/01-first.scn");
+    assert!(scenario.contains(" end events="), "the transcript was not written:\n{scenario}");
+    process::run(&mut cargo("clippy --offline --package=consistory-protocols -- --deny=warnings")).unwrap();
 }

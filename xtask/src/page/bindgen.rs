@@ -6,11 +6,8 @@ use std::process::Command;
 use anyhow::{Context, Result, anyhow};
 use wasm_bindgen_cli_support::Bindgen;
 
-use crate::arguments::Profile;
-use crate::process;
-use crate::repository;
-use crate::split;
-use crate::tools;
+use crate::page::split;
+use crate::{process, repository, tools};
 
 /// What both files are called until they are named by what is in them.
 const NAME: &str = "page";
@@ -26,7 +23,7 @@ pub(crate) struct Bound {
 }
 
 /// Binds what [`split::run`] left.
-pub(crate) fn run(profile: Profile) -> Result<Bound> {
+pub(crate) fn run() -> Result<Bound> {
     let folder = repository::root().join("target/page-bound");
     let mut bindgen = Bindgen::new();
     bindgen.web(true)?.out_name(NAME).typescript(false).input_path(split::main());
@@ -35,8 +32,7 @@ pub(crate) fn run(profile: Profile) -> Result<Bound> {
     let script = repository::read_text(&folder.join(format!("{NAME}.js")))?;
     let main = folder.join(format!("{NAME}_bg.wasm"));
     let chunks = split::chunks()?;
-    let is_optimised = profile == Profile::Release && tools::BINARYEN.is_obtainable();
-    let main = if is_optimised { optimised(&main, &chunks)? } else { main };
+    let main = if tools::BINARYEN.is_obtainable() { optimised(&main, &chunks)? } else { main };
     let chunk = |path: &PathBuf| Ok((file_name(path), read(path)?));
     let chunks = chunks.iter().map(chunk).collect::<Result<_>>()?;
     Ok(Bound { script, wasm: read(&main)?, chunks })

@@ -1,144 +1,106 @@
-//! Decides which pieces of the page share a file.
+//! Decides which of the splitter's modules share a file.
 //!
-//! Whoever needs a piece loads its whole file. Two files become one while that saves more in requests than it costs in bytes
-//! that somebody loads for nothing, the best pair first.
+//! The splitter writes one module for every set of split points that have code in common. With 33 protocols that is
+//! hundreds of modules, most of them tiny. Code that one split point uses goes into a file named after it. Shared modules
+//! are merged greedily for as long as the requests saved outweigh the bytes that a split point downloads without needing them.
 
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap};
 
-/// What one more file costs its reader, in bytes before compression: headers, waiting, imports, and a compressor that begins anew.
-const REQUEST: usize = 8000;
-/// The border that every visitor of the page crosses.
-pub(crate) const TOOLS: &str = "tools";
-/// How many times as much a byte counts there.
-const EVERYBODY: usize = 12;
-/// The same where a protocol is opened, for which the visitor waits.
-const WAITING: usize = 4;
-/// What follows the name of a protocol in that of the border of its answers.
-pub(crate) const ASKED: &str = "_asked";
-/// What the splitter calls a piece that one border needs begins with this; the border's name follows.
-const OWNED: &str = "split_";
+use super::{PROTOCOL_PREFIX, TOOLS};
 
-/// What some borders need, and no other.
-pub(crate) struct Piece<'a> {
-    pub(crate) name: &'a str,
-    pub(crate) readers: BTreeSet<&'a str>,
-    pub(crate) size: usize,
+/// The cost of one more request, in uncompressed bytes. A larger value gives fewer and larger files.
+const REQUEST_COST_BYTES: usize = 60_000;
+
+/// One or more of the splitter's modules.
+pub(super) struct Chunk<'a> {
+    pub(super) modules: Vec<&'a str>,
+    /// The split points that load it.
+    pub(super) users: BTreeSet<&'a str>,
+    pub(super) size: usize,
 }
 
-struct File<'a> {
-    pieces: Vec<&'a str>,
-    /// By border, whether it is loaded there.
-    readers: Vec<bool>,
-    size: usize,
-    /// The border after which it is named.
-    owner: Option<usize>,
-}
-
-struct Border {
-    weight: usize,
-    /// The borders that are crossed before it, so that their files cost it nothing.
-    after: Vec<usize>,
-}
-
-fn borders(names: &[&str]) -> Vec<Border> {
-    let place = |name: &str| names.iter().position(|known| *known == name);
-    let border = |name: &&str| match *name {
-        TOOLS => Border { weight: EVERYBODY, after: Vec::new() },
-        _ if place(&format!("{name}{ASKED}")).is_some() => Border { weight: WAITING, after: Vec::new() },
-        _ => Border { weight: 1, after: name.strip_suffix(ASKED).and_then(place).into_iter().collect() },
-    };
-    names.iter().map(border).collect()
-}
-
-/// What is saved if two files become one, if anything. A file that has the name of a border stays that border's.
-fn saving(borders: &[Border], one: &File<'_>, other: &File<'_>) -> Option<usize> {
-    let either = |border: usize| one.readers[border] || other.readers[border];
-    match (one.owner, other.owner) {
-        (Some(_), Some(_)) => return None,
-        (Some(owner), None) | (None, Some(owner)) => {
-            let is_stranger = |border: usize| border != owner && !borders[border].after.contains(&owner);
-            if (0..borders.len()).any(|border| either(border) && is_stranger(border)) {
-                return None;
-            }
+/// Groups the chunks into files. Returns the modules of each file, by the file's name without its extension.
+pub(super) fn group(chunks: Vec<Chunk<'_>>) -> BTreeMap<String, Vec<&str>> {
+    let mut files: BTreeMap<String, Vec<&str>> = BTreeMap::new();
+    let mut shared = Vec::new();
+    for mut chunk in chunks {
+        // The page loads the tools before any other panel, so only a protocol can need their code without them.
+        if chunk.users.contains(TOOLS) {
+            chunk.users.retain(|user| *user == TOOLS || user.starts_with(PROTOCOL_PREFIX));
         }
-        (None, None) => {}
+        match chunk.users.first() {
+            Some(only) if chunk.users.len() == 1 => files.entry((*only).to_owned()).or_default().extend(chunk.modules),
+            _ => shared.push(chunk),
+        }
     }
-    let cost = |size: usize, reads: &dyn Fn(usize) -> bool| {
-        let pays = |(place, border): &(usize, &Border)| reads(*place) && !border.after.iter().copied().any(reads);
-        (size + REQUEST) * borders.iter().enumerate().filter(pays).map(|(_, border)| border.weight).sum::<usize>()
-    };
-    let apart = cost(one.size, &|border| one.readers[border]) + cost(other.size, &|border| other.readers[border]);
-    apart.checked_sub(cost(one.size + other.size, &either)).filter(|saved| *saved > 0)
+    files.extend(merge_greedily(shared).enumerate().map(|(index, chunk)| (format!("shared_{index}"), chunk.modules)));
+    files
 }
 
-/// By the names of files, their pieces.
-pub(crate) fn files<'a>(pieces: &[Piece<'a>]) -> BTreeMap<String, Vec<&'a str>> {
-    let names: BTreeSet<&str> = pieces.iter().flat_map(|piece| piece.readers.iter().copied()).collect();
-    let names: Vec<&str> = names.into_iter().collect();
-    let borders = borders(&names);
-    let alone = |piece: &Piece<'a>| File {
-        pieces: vec![piece.name],
-        readers: names.iter().map(|name| piece.readers.contains(name)).collect(),
-        size: piece.size,
-        owner: names.iter().position(|name| piece.name.strip_prefix(OWNED) == Some(name)),
-    };
-    let mut new: Vec<File<'a>> = pieces.iter().map(alone).collect();
-    let mut files: BTreeMap<usize, File<'a>> = BTreeMap::new();
-    let (mut pairs, mut count) = (BinaryHeap::new(), 0);
+/// Repeatedly merges the two chunks that save the most, until no pair saves anything.
+fn merge_greedily(mut pending: Vec<Chunk<'_>>) -> impl Iterator<Item = Chunk<'_>> {
+    let mut chunks: BTreeMap<usize, Chunk<'_>> = BTreeMap::new();
+    let mut candidates = BinaryHeap::new();
+    let mut id = 0;
     loop {
-        for file in new.drain(..) {
-            count += 1;
-            pairs.extend(files.iter().filter_map(|(id, other)| Some((saving(&borders, &file, other)?, *id, count))));
-            files.insert(count, file);
+        for chunk in pending.drain(..) {
+            id += 1;
+            candidates
+                .extend(chunks.iter().filter_map(|(other_id, other)| Some((saving(&chunk, other)?, *other_id, id))));
+            chunks.insert(id, chunk);
         }
-        let Some((_, one, other)) = pairs.pop() else { break };
-        if files.contains_key(&other)
-            && let Some(one) = files.remove(&one)
-            && let Some(other) = files.remove(&other)
+        let Some((_, first, second)) = candidates.pop() else { return chunks.into_values() };
+        // A candidate is stale once either of its chunks has been merged.
+        if chunks.contains_key(&second)
+            && let Some(first) = chunks.remove(&first)
+            && let Some(second) = chunks.remove(&second)
         {
-            new.push(File {
-                pieces: [one.pieces, other.pieces].concat(),
-                readers: one.readers.iter().zip(other.readers).map(|(one, other)| *one || other).collect(),
-                size: one.size + other.size,
-                owner: one.owner.or(other.owner),
+            pending.push(Chunk {
+                modules: [first.modules, second.modules].concat(),
+                users: &first.users | &second.users,
+                size: first.size + second.size,
             });
         }
     }
-    let with_name = |mut file: File<'a>| {
-        file.pieces.sort_unstable();
-        let owned = file.owner.map(|owner| format!("{OWNED}{}", names[owner]));
-        (owned.unwrap_or_else(|| file.pieces[0].to_owned()), file.pieces)
-    };
-    files.into_values().map(with_name).collect()
+}
+
+/// The bytes saved over all split points by merging two chunks, or `None` if merging saves nothing.
+fn saving(first: &Chunk<'_>, second: &Chunk<'_>) -> Option<usize> {
+    let both = first.users.intersection(&second.users).count();
+    let wasted = first.size * (second.users.len() - both) + second.size * (first.users.len() - both);
+    (both * REQUEST_COST_BYTES).checked_sub(wasted).filter(|saved| *saved > 0)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn grouped(pieces: &[(&'static str, &'static str, usize)]) -> Vec<String> {
-        let piece =
-            |&(name, readers, size): &(_, &'static str, _)| Piece { name, readers: readers.split(' ').collect(), size };
-        let pieces: Vec<Piece<'_>> = pieces.iter().map(piece).collect();
-        files(&pieces).iter().map(|(file, pieces)| format!("{file}: {}", pieces.join(" "))).collect()
+    fn grouped(modules: &[(&'static str, &'static str, usize)]) -> Vec<String> {
+        let chunk = |&(name, users, size): &(_, &'static str, _)| Chunk {
+            modules: vec![name],
+            users: users.split(' ').collect(),
+            size,
+        };
+        let files = group(modules.iter().map(chunk).collect());
+        files.iter().map(|(file, modules)| format!("{file}: {}", modules.join(" "))).collect()
     }
 
     #[test]
-    fn small_pieces_go_where_the_fewest_load_them_for_nothing() {
-        let files = grouped(&[
-            ("chunk_1", "abd paxos paxos_asked", 9),
-            ("chunk_2", "paxos paxos_asked", 20_000),
-            ("chunk_3", "paxos paxos_asked", 9),
-            ("split_abd", "abd", 70_000),
-            ("split_paxos", "paxos", 9),
-        ]);
-        assert_eq!(files, ["chunk_1: chunk_1", "split_abd: split_abd", "split_paxos: chunk_2 chunk_3 split_paxos"]);
+    fn code_of_one_split_point_gets_a_file_named_after_it() {
+        let files = grouped(&[("a", "protocol_abd", 9), ("b", "protocol_paxos", 9), ("c", "protocol_abd", 9)]);
+        assert_eq!(files, ["protocol_abd: a c", "protocol_paxos: b"]);
     }
 
     #[test]
-    fn everybody_loads_a_few_bytes_for_nothing_but_not_many() {
-        let with = |size| grouped(&[("chunk_1", "tools why history", 50_000), ("chunk_2", "why history", size)]);
-        assert_eq!(with(100), ["chunk_1: chunk_1 chunk_2"]);
-        assert_eq!(with(2000), ["chunk_1: chunk_1", "chunk_2: chunk_2"]);
+    fn shared_code_is_merged_only_while_that_wastes_less_than_a_request() {
+        let with = |size| grouped(&[("a", "why history", size), ("b", "why history guide", 500_000)]);
+        assert_eq!(with(REQUEST_COST_BYTES), ["shared_0: a b"]);
+        assert_eq!(with(2 * REQUEST_COST_BYTES), ["shared_0: a", "shared_1: b"]);
+    }
+
+    #[test]
+    fn panels_share_the_file_of_the_tools_but_protocols_do_not() {
+        let files = grouped(&[("a", "tools", 9), ("b", "tools history", 9), ("c", "tools protocol_abd", 9)]);
+        assert_eq!(files, ["shared_0: c", "tools: a b"]);
     }
 }

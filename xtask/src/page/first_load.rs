@@ -70,7 +70,7 @@ pub(crate) fn weigh(dist: &Path) -> Result<FirstLoad> {
     let has_wasm = load.files.keys().any(|path| extension(path) == "wasm");
     ensure!(
         has_wasm,
-        "index.html names no .wasm file, so its weight would be wrong; teach xtask/src/first_load.rs how the page finds it"
+        "index.html names no .wasm file, so its weight would be wrong; teach xtask/src/page/first_load.rs how the page finds it"
     );
     Ok(load)
 }

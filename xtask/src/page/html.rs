@@ -1,15 +1,15 @@
-//! The start page and the files beside it, put together as the `data-trunk` links in `index.html` and `Trunk.toml` say.
+//! Writes `index.html` and the files beside it, following the same `data-trunk` links and `Trunk.toml` patterns as Trunk.
 //!
-//! This is the part of Trunk that the page needs. Trunk itself takes longer to install than the page takes to build, and
-//! it can neither build one package of a workspace nor split it.
+//! Unlike Trunk, it concatenates the style sheets into one file and enables the service worker.
 
 use std::path::Path;
 
 use anyhow::{Context, Result, bail};
 use toml::Table;
 
-use crate::finish::digest;
-use crate::repository::{self, read_text, write};
+use crate::page::bundle::digest;
+use crate::repository;
+use crate::repository::{read_text, write};
 
 /// How a link begins that is for whoever puts the page together, and not for a browser.
 const LINK: &str = "<link data-trunk ";
@@ -48,6 +48,7 @@ impl Plan {
     pub(crate) fn assemble(&self, root: &Path, folder: &Path, script: &str, wasm: &str) -> Result<()> {
         let text = read_text(&root.join("index.html"))?;
         let mut page = String::with_capacity(text.len());
+        let mut styles = Vec::new();
         for line in text.lines() {
             let Some(link) = line.trim_start().strip_prefix(LINK) else {
                 page.push_str(line);
@@ -57,14 +58,15 @@ impl Plan {
             let indent = &line[..line.len() - line.trim_start().len()];
             let written = match attribute(link, "rel")? {
                 "css" => {
-                    let name = copy_named(root, folder, attribute(link, "href")?)?;
-                    format!("<link rel=\"stylesheet\" href=\"{}{name}\">", self.base)
+                    styles.extend(read(root, attribute(link, "href")?)?);
+                    continue;
                 }
                 "copy-file" => {
                     copy(root, folder, attribute(link, "href")?)?;
                     continue;
                 }
-                "rust" => self.filled(&self.script, script, wasm),
+                // `src/boot.js` registers a service worker only if its own element has this attribute.
+                "rust" => self.filled(&self.script, script, wasm).replacen("></script>", " data-offline></script>", 1),
                 other => bail!("index.html asks for rel=\"{other}\", which nobody has needed yet: {line}"),
             };
             page.push_str(indent);
@@ -72,7 +74,10 @@ impl Plan {
             page.push('\n');
         }
         let preload = self.filled(&self.preload, script, wasm);
-        let page = page.replacen(END_OF_HEAD, &format!("{preload}{END_OF_HEAD}"), 1);
+        let sheet = format!("styles-{:016x}.css", digest(&[&styles], &[]));
+        write(&folder.join(&sheet), &styles)?;
+        let link = format!("<link rel=\"stylesheet\" href=\"{}{sheet}\">", self.base);
+        let page = page.replacen(END_OF_HEAD, &format!("{link}{preload}{END_OF_HEAD}"), 1);
         write(&folder.join("index.html"), page.as_bytes())
     }
 }
@@ -91,15 +96,6 @@ fn copy(root: &Path, folder: &Path, file: &str) -> Result<()> {
     write(&folder.join(name), &read(root, file)?)
 }
 
-/// Copies a file under a name that tells what is in it, so that a browser never takes an older one.
-fn copy_named(root: &Path, folder: &Path, file: &str) -> Result<String> {
-    let bytes = read(root, file)?;
-    let (stem, end) = file.rsplit('/').next().and_then(|name| name.rsplit_once('.')).unwrap_or((file, ""));
-    let name = format!("{stem}-{:016x}.{end}", digest(&[&bytes], &[]));
-    write(&folder.join(&name), &bytes)?;
-    Ok(name)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -107,7 +103,9 @@ mod tests {
     const PLAN: &str = "[build]\npublic_url = './'\npattern_script = '<script src=\"{base}boot.js\" data-js=\"{base}{js}\" \
         data-wasm=\"{base}{wasm}\"></script>'\npattern_preload = '<link rel=\"modulepreload\" href=\"{base}{js}\">'\n";
 
-    fn assembled(links: &str) -> Result<(String, Vec<String>)> {
+    type Files = Vec<(String, Vec<u8>)>;
+
+    fn assembled(links: &str) -> Result<(String, Files)> {
         let (root, folder) = (tempfile::tempdir()?, tempfile::tempdir()?);
         std::fs::create_dir(root.path().join("styles"))?;
         std::fs::write(root.path().join("styles/base.css"), "a { color: red }")?;
@@ -118,23 +116,24 @@ mod tests {
         let mut files = repository::files(folder.path())?;
         let place = files.iter().position(|(name, _)| name == "index.html").context("no start page")?;
         let (_, text) = files.remove(place);
-        Ok((String::from_utf8(text)?, files.into_iter().map(|(name, _)| name).collect()))
+        Ok((String::from_utf8(text)?, files))
     }
 
     #[test]
     fn each_link_becomes_what_a_browser_reads() {
-        let (page, files) = assembled("<link data-trunk rel=\"css\" href=\"styles/base.css\">").unwrap();
-        let [style] = files.as_slice() else { panic!("{files:?}") };
-        assert!(style.starts_with("base-") && Path::new(style).extension().is_some_and(|end| end == "css"), "{style}");
-        assert!(page.contains(&format!("\n  <link rel=\"stylesheet\" href=\"./{style}\">\n")), "{page}");
+        let link = "<link data-trunk rel=\"css\" href=\"styles/base.css\">";
+        let (page, files) = assembled(&[link, link].join("\n")).unwrap();
+        let [(style, text)] = files.as_slice() else { panic!("{files:?}") };
+        assert_eq!(*text, b"a { color: red }".repeat(2));
+        assert!(page.contains(&format!("<link rel=\"stylesheet\" href=\"./{style}\">")), "{page}");
         assert!(page.contains("<link rel=\"modulepreload\" href=\"./a.js\"></head>"), "{page}");
 
         let (page, files) = assembled("<link data-trunk rel=\"copy-file\" href=\"boot.js\">").unwrap();
-        assert_eq!(files, ["boot.js"]);
+        assert!(files.contains(&("boot.js".to_owned(), b"start()".to_vec())), "{files:?}");
         assert!(!page.contains("boot.js"), "{page}");
 
         let (page, _) = assembled("<link data-trunk rel=\"rust\">").unwrap();
-        let script = "<script src=\"./boot.js\" data-js=\"./a.js\" data-wasm=\"./a.wasm\"></script>";
+        let script = "<script src=\"./boot.js\" data-js=\"./a.js\" data-wasm=\"./a.wasm\" data-offline></script>";
         assert!(page.contains(script), "{page}");
     }
 

@@ -6,12 +6,12 @@ use std::path::Path;
 
 use anyhow::{Context, Result, anyhow};
 
-use crate::first_load::brotli_size;
-use crate::pack::Borders;
+use crate::page::first_load::brotli_size;
+use crate::page::loader::ChunkUsers;
 
 /// By the names of borders, what comes when one is crossed.
 #[derive(Debug, Default)]
-pub(crate) struct LaterLoads(pub(crate) BTreeMap<String, Load>);
+pub(crate) struct LazyLoads(pub(crate) BTreeMap<String, Load>);
 
 /// What comes at a border, in bytes after brotli.
 #[derive(Clone, Copy, Debug, Default)]
@@ -22,7 +22,7 @@ pub(crate) struct Load {
     pub(crate) largest: usize,
 }
 
-impl fmt::Display for LaterLoads {
+impl fmt::Display for LazyLoads {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         writeln!(out, "{:<40} {:>9} {:>9} {:>9}", "later, bytes after brotli", "files", "largest", "all")?;
         self.0.iter().try_for_each(|(border, Load { bytes, files, largest })| {
@@ -32,7 +32,7 @@ impl fmt::Display for LaterLoads {
 }
 
 /// Weighs the files of a built page.
-pub(crate) fn weigh(dist: &Path, borders: &Borders) -> Result<LaterLoads> {
+pub(crate) fn weigh(dist: &Path, chunk_users: &ChunkUsers) -> Result<LazyLoads> {
     let weighed = |file: &String| {
         let path = dist.join(file);
         let content = std::fs::read(&path).with_context(|| format!("could not read {}", path.display()))?;
@@ -40,18 +40,18 @@ pub(crate) fn weigh(dist: &Path, borders: &Borders) -> Result<LaterLoads> {
     };
     // Compressing as well as a host does takes a second for a large file.
     let sizes = std::thread::scope(|threads| {
-        let weighing: Vec<_> = borders.keys().map(|file| threads.spawn(move || weighed(file))).collect();
+        let weighing: Vec<_> = chunk_users.keys().map(|file| threads.spawn(move || weighed(file))).collect();
         let ended = weighing.into_iter().map(|size| size.join().map_err(|_| anyhow!("a thread ended early"))?);
         ended.collect::<Result<Vec<_>>>()
     })?;
     let mut loads = BTreeMap::new();
-    for (readers, size) in borders.values().zip(sizes) {
+    for (readers, size) in chunk_users.values().zip(sizes) {
         for border in readers {
             let load: &mut Load = loads.entry(border.clone()).or_default();
             *load = Load { bytes: load.bytes + size, files: load.files + 1, largest: load.largest.max(size) };
         }
     }
-    Ok(LaterLoads(loads))
+    Ok(LazyLoads(loads))
 }
 
 #[cfg(test)]
@@ -67,12 +67,14 @@ mod tests {
             std::fs::write(dist.path().join(name), bytes).unwrap();
         }
         let readers = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<BTreeSet<_>>();
-        let borders =
-            Borders::from([("own.wasm".to_owned(), readers(&["a"])), ("shared.wasm".to_owned(), readers(&["a", "b"]))]);
-        let LaterLoads(loads) = weigh(dist.path(), &borders).unwrap();
+        let chunk_users = ChunkUsers::from([
+            ("own.wasm".to_owned(), readers(&["a"])),
+            ("shared.wasm".to_owned(), readers(&["a", "b"])),
+        ]);
+        let LazyLoads(loads) = weigh(dist.path(), &chunk_users).unwrap();
         assert!(loads["a"].bytes > loads["b"].bytes && loads["b"].bytes > 90, "{loads:?}");
         assert_eq!((loads["a"].files, loads["a"].largest), (2, loads["b"].bytes));
         std::fs::remove_file(dist.path().join("own.wasm")).unwrap();
-        assert!(format!("{:#}", weigh(dist.path(), &borders).unwrap_err()).starts_with("could not read"));
+        assert!(format!("{:#}", weigh(dist.path(), &chunk_users).unwrap_err()).starts_with("could not read"));
     }
 }

@@ -1,7 +1,4 @@
-//! Puts the pieces of the page that are loaded later into few files.
-//!
-//! The splitter makes a piece for every set of readers: what exactly two of ten protocols share is one, and there are
-//! hundreds. Most are tiny. Each reader needs all of its pieces before it can run, so that more files would only take longer.
+//! Merges the splitter's modules into the files that [`chunks`] chooses, and rewrites the script that loads them.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
@@ -9,41 +6,22 @@ use std::path::Path;
 
 use anyhow::{Context, Result, ensure};
 
-use crate::grouping::{Piece, files};
-use crate::join::join;
+use crate::page::chunks::{self, Chunk};
+use crate::page::merge::{self, merge};
+use crate::page::split::LINK_SCRIPT;
 use crate::repository::{read_text, write};
-use crate::split::LINK_SCRIPT;
 
 /// By the name of each border, the pieces that are loaded when it is crossed, as the splitter tells them.
 pub(crate) type Needs = BTreeMap<String, Vec<String>>;
 
-/// What loads a file that lies beside the page or in it, and that hosts may call something else than wasm.
-const FILE: &str = "
-function file(name) {
-    return () => {
-        const held = globalThis.consistoryFile;
-        // Each in a task of its own: to begin a dozen at once stalls a phone.
-        const soon = () => new Promise((go) => setTimeout(go));
-        const coming = held ? held(name) : soon().then(() => fetch(new URL(name, import.meta.url)));
-        // Whoever waits for it is told; nobody else has to be.
-        coming.catch(() => {});
-        return async (imports) => {
-            const response = await coming;
-            if (!response.ok) throw new Error(`${response.status} ${response.statusText}: ${response.url}`);
-            if (response.headers.get('Content-Type') === 'application/wasm') {
-                return WebAssembly.instantiateStreaming(response, imports);
-            }
-            return WebAssembly.instantiate(await response.arrayBuffer(), imports);
-        };
-    };
-}
-";
+/// Defines `fetchChunk`.
+const FETCH_CHUNK: &str = include_str!("fetch_chunk.js");
 
 /// By the names of files, the borders at which they are loaded.
-pub(crate) type Borders = BTreeMap<String, BTreeSet<String>>;
+pub(crate) type ChunkUsers = BTreeMap<String, BTreeSet<String>>;
 
 /// Packs the pieces in a folder, and writes the script that loads them. Tells who loads which file.
-pub(crate) fn run(folder: &Path, needs: &Needs) -> Result<Borders> {
+pub(crate) fn run(folder: &Path, needs: &Needs) -> Result<ChunkUsers> {
     let read = |piece: &str| {
         let file = folder.join(format!("{piece}.wasm"));
         std::fs::read(&file).with_context(|| format!("could not read {}", file.display()))
@@ -51,31 +29,31 @@ pub(crate) fn run(folder: &Path, needs: &Needs) -> Result<Borders> {
     let (mut pieces, mut contents) = (Vec::new(), BTreeMap::new());
     for (piece, readers) in readers(needs) {
         let bytes = read(piece)?;
-        pieces.push(Piece { name: piece, readers, size: bytes.len() });
+        pieces.push(Chunk { modules: vec![piece], users: readers, size: merge::payload_size(&bytes)? });
         contents.insert(piece, bytes);
     }
-    let files = files(&pieces);
+    let files = chunks::group(pieces);
     let mut of = BTreeMap::new();
     for (file, names) in &files {
         let bytes: Vec<Vec<u8>> = names.iter().filter_map(|name| contents.remove(name)).collect();
-        let joined = join(&bytes)?;
+        let merged = merge(&bytes)?;
         for name in names {
             of.insert(*name, file.as_str());
             let old = folder.join(format!("{name}.wasm"));
             std::fs::remove_file(&old).with_context(|| format!("could not remove {}", old.display()))?;
         }
-        write(&folder.join(format!("{file}.wasm")), &joined)?;
+        write(&folder.join(format!("{file}.wasm")), &merged)?;
     }
     let script = folder.join(LINK_SCRIPT);
     write(&script, loading(&read_text(&script)?, needs, &of)?.as_bytes())?;
-    let mut borders = Borders::new();
+    let mut chunk_users = ChunkUsers::new();
     for (border, pieces) in needs {
         for piece in pieces {
             let file = of.get(piece.as_str()).map_or(piece.as_str(), |file| file);
-            borders.entry(format!("{file}.wasm")).or_default().insert(border.clone());
+            chunk_users.entry(format!("{file}.wasm")).or_default().insert(border.clone());
         }
     }
-    Ok(borders)
+    Ok(chunk_users)
 }
 
 /// The pieces with their readers.
@@ -96,15 +74,15 @@ fn loading(script: &str, needs: &Needs, files: &BTreeMap<&str, &str>) -> Result<
     for function in ["makeLoad(fetcher, deps)", "wrapAsyncCb(callee)", "getSharedImports()"] {
         ensure!(kept.contains(function), "the link script has no {function} any more; see what it has instead");
     }
-    let mut text = format!("{kept}{FILE}");
+    let mut text = format!("{kept}\n{FETCH_CHUNK}");
     let shared: BTreeSet<&str> = files.values().copied().collect();
     for file in &shared {
         // Writing to a string cannot fail, here and below.
-        let _ = writeln!(text, "const {file} = makeLoad(file(\"./{file}.wasm\"), []);");
+        let _ = writeln!(text, "const load_{file} = makeLoad(fetchChunk(\"./{file}.wasm\"), []);");
     }
     for (border, pieces) in needs {
         let of_border: BTreeSet<&str> = pieces.iter().filter_map(|piece| files.get(piece.as_str()).copied()).collect();
-        let of_border = of_border.into_iter().collect::<Vec<_>>().join(", ");
+        let of_border = of_border.iter().map(|file| format!("load_{file}")).collect::<Vec<_>>().join(", ");
         let _ = writeln!(
             text,
             "export const __wasm_split_load_{border} = wrapAsyncCb(makeLoad(() => async () => ({{}}), [{of_border}]));"
@@ -122,7 +100,7 @@ mod tests {
         BTreeMap::from([
             ("abd".to_owned(), of(&["chunk_1", "split_abd"])),
             ("paxos".to_owned(), of(&["chunk_1", "chunk_2", "chunk_3", "split_paxos"])),
-            ("paxos_asked".to_owned(), of(&["chunk_1", "chunk_2", "chunk_3"])),
+            ("multi_paxos".to_owned(), of(&["chunk_1", "chunk_2", "chunk_3"])),
         ])
     }
 
@@ -143,11 +121,12 @@ mod tests {
             let line = written.lines().find(|line| line.contains(&format!("_load_{border} = wrapAsyncCb("))).unwrap();
             line[line.rfind('[').unwrap()..].to_owned()
         };
-        assert_eq!(awaited("abd"), "[shared, split_abd]));");
-        assert_eq!(awaited("paxos"), "[chunk_2, shared]));");
-        assert_eq!(awaited("paxos_asked"), "[chunk_2, shared]));");
+        assert_eq!(awaited("abd"), "[load_shared, load_split_abd]));");
+        assert_eq!(awaited("paxos"), "[load_chunk_2, load_shared]));");
+        assert_eq!(awaited("multi_paxos"), "[load_chunk_2, load_shared]));");
         assert!(
-            written.contains("const shared = makeLoad(file(\"./shared.wasm\"), []);") && !written.contains("obsolete")
+            written.contains("const load_shared = makeLoad(fetchChunk(\"./shared.wasm\"), []);")
+                && !written.contains("obsolete")
         );
         assert!(loading("import x", &needs(), &files).is_err());
     }

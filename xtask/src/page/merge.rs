@@ -10,16 +10,29 @@ use wasm_encoder::{EntityType, Module, TypeSection};
 use wasmparser::{Parser, Payload, TypeRef};
 
 /// The modules as one.
-pub(crate) fn join(modules: &[Vec<u8>]) -> Result<Vec<u8>> {
-    let mut joined = Joined::default();
+pub(crate) fn merge(modules: &[Vec<u8>]) -> Result<Vec<u8>> {
+    let mut merged = Merged::default();
     for module in modules {
-        joined.add(module)?;
+        merged.add(module)?;
     }
-    Ok(joined.finish())
+    Ok(merged.finish())
+}
+
+/// The bytes that a module adds to a merged one: its code and data, without the types that every module repeats.
+pub(crate) fn payload_size(module: &[u8]) -> Result<usize> {
+    let mut size = 0;
+    for payload in Parser::new(0).parse_all(module) {
+        size += match payload.context("could not read a part of the page")? {
+            Payload::CodeSectionStart { range, .. } => range.end - range.start,
+            Payload::DataSection(section) => section.range().end - section.range().start,
+            _ => 0,
+        };
+    }
+    Ok(usize::try_from(size)?)
 }
 
 #[derive(Default)]
-struct Joined {
+struct Merged {
     /// The first module's types, as they are written: all have the same.
     written_types: Vec<u8>,
     types: TypeSection,
@@ -30,19 +43,19 @@ struct Joined {
     elements: ElementSection,
     code: CodeSection,
     data: DataSection,
-    before: Before,
+    offsets: Offsets,
 }
 
 /// What the modules before the present one have, and which of all globals its own are.
 #[derive(Default)]
-struct Before {
+struct Offsets {
     functions: u32,
     elements: u32,
     data: u32,
     globals: Vec<u32>,
 }
 
-impl Reencode for Before {
+impl Reencode for Offsets {
     type Error = std::convert::Infallible;
 
     fn function_index(&mut self, own: u32) -> Result<u32, reencode::Error<Self::Error>> {
@@ -66,18 +79,18 @@ fn unwritable(error: &reencode::Error) -> anyhow::Error {
     anyhow!("could not write a part of the page with others: {error}")
 }
 
-impl Joined {
+impl Merged {
     fn add(&mut self, module: &[u8]) -> Result<()> {
-        self.before.globals.clear();
+        self.offsets.globals.clear();
         for payload in Parser::new(0).parse_all(module) {
-            let Self { before, types, functions, elements, code, data, .. } = self;
+            let Self { offsets, types, functions, elements, code, data, .. } = self;
             match payload.context("could not read a part of the page")? {
                 Payload::TypeSection(section) => {
                     let range = section.range();
                     let written = &module[usize::try_from(range.start)?..usize::try_from(range.end)?];
                     if self.written_types.is_empty() {
                         written.clone_into(&mut self.written_types);
-                        before.parse_type_section(types, section).map_err(|error| unwritable(&error))?;
+                        offsets.parse_type_section(types, section).map_err(|error| unwritable(&error))?;
                     }
                     ensure!(self.written_types == written, "the parts of the page have different types");
                 }
@@ -87,16 +100,16 @@ impl Joined {
                     }
                 }
                 Payload::FunctionSection(section) => {
-                    before.parse_function_section(functions, section).map_err(|error| unwritable(&error))?;
+                    offsets.parse_function_section(functions, section).map_err(|error| unwritable(&error))?;
                 }
                 Payload::ElementSection(section) => {
-                    before.parse_element_section(elements, section).map_err(|error| unwritable(&error))?;
+                    offsets.parse_element_section(elements, section).map_err(|error| unwritable(&error))?;
                 }
                 Payload::CodeSectionEntry(body) => {
-                    before.parse_function_body(code, body).map_err(|error| unwritable(&error))?;
+                    offsets.parse_function_body(code, body).map_err(|error| unwritable(&error))?;
                 }
                 Payload::DataSection(section) => {
-                    before.parse_data_section(data, section).map_err(|error| unwritable(&error))?;
+                    offsets.parse_data_section(data, section).map_err(|error| unwritable(&error))?;
                 }
                 Payload::ExportSection(section) => {
                     ensure!(section.count() == 0, "a part of the page exports something");
@@ -109,9 +122,9 @@ impl Joined {
                 other => bail!("a part of the page has what the splitter did not write so far: {other:?}"),
             }
         }
-        self.before.functions = self.functions.len();
-        self.before.elements = self.elements.len();
-        self.before.data = self.data.len();
+        self.offsets.functions = self.functions.len();
+        self.offsets.elements = self.elements.len();
+        self.offsets.data = self.data.len();
         Ok(())
     }
 
@@ -128,7 +141,7 @@ impl Joined {
         }
         if is_global(&kind) {
             let globals = self.imported[..place].iter().filter(|(_, is_global)| *is_global);
-            self.before.globals.push(u32::try_from(globals.count())?);
+            self.offsets.globals.push(u32::try_from(globals.count())?);
         }
         Ok(())
     }
@@ -144,7 +157,7 @@ impl Joined {
 
 #[cfg(test)]
 mod tests {
-    use super::join;
+    use super::merge;
     use wasm_encoder::{
         CodeSection, ConstExpr, DataSection, ElementSection, Elements, EntityType, Function, FunctionSection,
         GlobalType, ImportSection, MemoryType, Module, RefType, TableType, TypeSection, ValType,
@@ -183,10 +196,10 @@ mod tests {
 
     #[test]
     fn each_part_calls_and_reads_its_own() {
-        let joined = join(&[part(&["stack"], 1), part(&["other", "stack"], 3), part(&["stack", "third"], 5)]).unwrap();
-        wasmparser::validate(&joined).unwrap();
+        let merged = merge(&[part(&["stack"], 1), part(&["other", "stack"], 3), part(&["stack", "third"], 5)]).unwrap();
+        wasmparser::validate(&merged).unwrap();
         let (mut calls, mut globals, mut listed, mut texts) = (Vec::new(), Vec::new(), Vec::new(), 0);
-        for payload in Parser::new(0).parse_all(&joined) {
+        for payload in Parser::new(0).parse_all(&merged) {
             match payload.unwrap() {
                 Payload::CodeSectionEntry(body) => {
                     for operator in body.get_operators_reader().unwrap() {
@@ -219,7 +232,7 @@ mod tests {
         let mut types = TypeSection::new();
         types.ty().function([ValType::I64], []);
         module.section(&types);
-        let error = join(&[part(&["stack"], 1), module.finish()]).unwrap_err().to_string();
+        let error = merge(&[part(&["stack"], 1), module.finish()]).unwrap_err().to_string();
         assert_eq!(error, "the parts of the page have different types");
     }
 }

@@ -1,36 +1,45 @@
-//! The page, built into `dist/`: files that any static host serves under any path.
+//! Builds the optimised, split page into `dist/`: files that any static host can serve under any path.
+//!
+//! Trunk cannot split a wasm file, so this module runs the steps itself: cargo, [`split`], [`bindgen`], [`bundle`].
+
+mod bindgen;
+mod bundle;
+mod chunks;
+pub(crate) mod first_load;
+mod html;
+pub(crate) mod lazy_loads;
+mod loader;
+mod merge;
+mod split;
+mod webkit;
 
 use std::path::PathBuf;
 
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use crate::arguments::Profile;
-use crate::finish;
-use crate::first_load::{self, FirstLoad};
-use crate::later_loads::{self, LaterLoads};
-use crate::pack::Borders;
-use crate::process;
-use crate::progress;
-use crate::repository;
-use crate::tools;
+use crate::{process, progress, repository, tools};
+use first_load::FirstLoad;
+use lazy_loads::LazyLoads;
+use loader::ChunkUsers;
 
 /// The package of the page.
 const PAGE: &str = "consistory-web";
+/// The split point that every visitor loads shortly after the start.
+pub(crate) const TOOLS: &str = "tools";
+/// The name of a protocol's split point is this prefix followed by the protocol's folder.
+pub(crate) const PROTOCOL_PREFIX: &str = "protocol_";
 
-/// Builds, and prints what a first visit downloads where that says something.
-pub(crate) fn run(profile: Profile) -> Result<()> {
-    match profile {
-        Profile::Release => {
-            let (first, later) = weighed()?;
-            print!("{first}\n{later}");
-        }
-        // Weighing takes three times as long as building, and an unoptimised page weighs what it likes.
-        Profile::Dev => {
-            files(profile)?;
-        }
-    }
+/// Builds the page and prints its download sizes.
+pub(crate) fn run() -> Result<()> {
+    let (first, lazy) = build_and_measure()?;
+    print!("{first}\n{lazy}");
     Ok(())
+}
+
+/// Whether `dist/` holds a page that this module built. Trunk writes to the same folder, but without a service worker.
+pub(crate) fn is_built() -> bool {
+    repository::dist().join(bundle::SERVICE_WORKER).is_file()
 }
 
 /// Installs what the build needs, where it is missing.
@@ -48,33 +57,26 @@ pub(crate) fn ensure_tools() -> Result<()> {
     Ok(())
 }
 
-/// Builds the optimised page into `dist/` and weighs it.
-pub(crate) fn weighed() -> Result<(FirstLoad, LaterLoads)> {
-    let borders = files(Profile::Release)?;
-    let first = first_load::weigh(&repository::dist()).context("could not weigh the first load")?;
-    let later = later_loads::weigh(&repository::dist(), &borders).context("could not weigh what is loaded later")?;
-    Ok((first, later))
+/// Builds the page and measures its downloads.
+pub(crate) fn build_and_measure() -> Result<(FirstLoad, LazyLoads)> {
+    let chunk_users = build()?;
+    let dist = repository::dist();
+    let first = first_load::weigh(&dist).context("could not measure the first load")?;
+    let lazy = lazy_loads::weigh(&dist, &chunk_users).context("could not measure the lazily loaded files")?;
+    Ok((first, lazy))
 }
 
-/// Builds into `dist/`, and tells who loads which file later.
-pub(crate) fn files(profile: Profile) -> Result<Borders> {
+/// Builds the page into `dist/`. Returns the split points that load each lazily loaded file.
+pub(crate) fn build() -> Result<ChunkUsers> {
     ensure_tools()?;
-    let title = match profile {
-        Profile::Release => "build the page",
-        Profile::Dev => "build the page, unoptimised",
-    };
-    let compiled = progress::step(title, || compile(profile))?;
-    progress::step("finish the page's files", || finish::run(&compiled, profile))
+    let compiled = progress::step("compile the page", compile)?;
+    progress::step("split, optimise and bundle the page", || bundle::run(&compiled))
 }
 
-/// Compiles the page, and answers with the file that came out.
-fn compile(profile: Profile) -> Result<PathBuf> {
-    let profile = match profile {
-        Profile::Release => "page",
-        Profile::Dev => "dev",
-    };
+/// Compiles the page and returns the path of its wasm file.
+fn compile() -> Result<PathBuf> {
     let mut command = process::cargo(["build", "--package", PAGE, "--target=wasm32-unknown-unknown"]);
-    command.args(["--profile", profile, "--message-format=json-render-diagnostics"]);
+    command.args(["--features=split", "--profile=page", "--message-format=json-render-diagnostics"]);
     let told = process::capture(&mut command)?;
     told.lines().find_map(wasm).context("cargo names no wasm file of the page")
 }

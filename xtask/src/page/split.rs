@@ -6,7 +6,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result, anyhow};
 
-use crate::pack::{self, Borders};
+use crate::page::loader;
+use crate::page::loader::ChunkUsers;
 use crate::repository;
 
 /// The part that is loaded at once.
@@ -27,7 +28,7 @@ pub(crate) fn main() -> PathBuf {
 }
 
 /// Splits one file into [`folder`], and tells who loads which part.
-pub(crate) fn run(input: &Path) -> Result<Borders> {
+pub(crate) fn run(input: &Path) -> Result<ChunkUsers> {
     let folder = folder();
     repository::empty(&folder)?;
     let wasm = std::fs::read(input).with_context(|| format!("could not read {}", input.display()))?;
@@ -40,7 +41,7 @@ pub(crate) fn run(input: &Path) -> Result<Borders> {
     let split = wasm_split_cli_support::transform(options)
         .map_err(|error| anyhow!("{error:#}"))
         .with_context(|| format!("could not split {}", input.display()))?;
-    pack::run(&folder, &split.prefetch_map.into_iter().collect())
+    loader::run(&folder, &split.prefetch_map.into_iter().collect())
 }
 
 /// The files that are loaded later, in the order of their names.

@@ -17,7 +17,7 @@ use wasmparser::{ExternalKind, FunctionBody, Operator, Parser, Payload, TypeRef}
 const MOST: usize = 6;
 
 /// The same module with narrow functions only.
-pub(crate) fn narrow(wasm: &[u8]) -> Result<Vec<u8>> {
+pub(crate) fn pad_results(wasm: &[u8]) -> Result<Vec<u8>> {
     let mut narrowing = Narrowing::read(wasm)?;
     let mut module = wasm_encoder::Module::new();
     narrowing
@@ -81,7 +81,7 @@ impl Narrowing {
         ensure!(
             self.further_of(function) == 0,
             "{name} passes more than {MOST} values between wasm and scripts, which is not safe in WebKit on Linux \
-             (xtask/src/narrow.rs says why): pass fewer at once"
+             (xtask/src/page/webkit.rs says why): pass fewer at once"
         );
         Ok(())
     }
@@ -225,7 +225,7 @@ mod tests {
             let wasm = module(arguments);
             wasmparser::validate(&wasm).unwrap();
             assert_eq!(widest(&wasm), arguments.saturating_sub(1 + MOST));
-            let narrow = narrow(&wasm).unwrap();
+            let narrow = pad_results(&wasm).unwrap();
             wasmparser::validate(&narrow).unwrap();
             assert_eq!(widest(&narrow), 0, "{arguments} arguments");
         }
@@ -234,7 +234,7 @@ mod tests {
     #[test]
     fn a_narrow_module_stays_as_it_is() {
         let wasm = module(1 + MOST);
-        assert_eq!(narrow(&wasm).unwrap(), wasm);
+        assert_eq!(pad_results(&wasm).unwrap(), wasm);
     }
 
     #[test]
@@ -245,7 +245,7 @@ mod tests {
         imports.import("./page.js", "setTransform", EntityType::Function(0));
         let mut module = Module::new();
         module.section(&types).section(&imports);
-        let error = narrow(&module.finish()).unwrap_err().to_string();
+        let error = pad_results(&module.finish()).unwrap_err().to_string();
         assert!(error.starts_with("setTransform passes more than 6 values"), "{error}");
     }
 }

@@ -7,10 +7,8 @@ use std::process::{Child, Command, Stdio};
 
 use anyhow::{Context, Result};
 
-use crate::debian;
-use crate::process;
-use crate::repository;
-use crate::tools;
+use crate::tools::debian;
+use crate::{process, repository, tools};
 
 /// The package of the suite.
 pub(crate) const PACKAGE: &str = "consistory-browser-tests";
@@ -26,6 +24,11 @@ pub(crate) fn ensure_tools() -> Result<()> {
     debian::ensure()?;
     tools::GECKODRIVER.ensure()?;
     tools::AXE.ensure()
+}
+
+/// Where the suite finds the page as Trunk builds it.
+pub(crate) fn trunk_dist() -> PathBuf {
+    repository::root().join("target/trunk-dist")
 }
 
 /// Chromium's driver; also for the wasm tests.
@@ -52,6 +55,7 @@ impl Browsers {
             ("CONSISTORY_MINIBROWSER", mini_browser()?.into()),
             ("CONSISTORY_AXE", tools::AXE.file("axe.min.js").into()),
             ("CONSISTORY_DIST", repository::dist().into()),
+            ("CONSISTORY_TRUNK_DIST", trunk_dist().into()),
             ("DISPLAY", display.name.clone().into()),
             // WebKit in a virtual display, as root: neither a graphics card nor a sandbox of its own is to be had.
             ("WEBKIT_DISABLE_COMPOSITING_MODE", "1".into()),

@@ -2,6 +2,9 @@
 //!
 //! They live outside the checkout and outside `target/`, so that a fresh clone or a `cargo clean` does not cost ten minutes.
 
+pub(crate) mod browsers;
+mod debian;
+
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -26,6 +29,8 @@ enum Source {
     Cargo(&'static [&'static str]),
     /// `npm install`.
     Npm,
+    /// `micromamba create`, from conda-forge.
+    Conda,
 }
 
 /// What shows that an installation was finished, and is the version asked for.
@@ -43,6 +48,22 @@ pub(crate) const WASM_BINDGEN: Tool = Tool {
     version: "0.2.130",
     source: Source::Cargo(&[]),
     proof: Proof::Prints { program: "wasm-bindgen", text: "wasm-bindgen 0.2.130" },
+};
+
+/// Builds the unsplit page and serves it with live reload. 0.22 needs a newer Rust.
+pub(crate) const TRUNK: Tool = Tool {
+    name: "trunk",
+    version: "0.21.14",
+    source: Source::Cargo(&["--locked", "--no-default-features", "--features=rustls"]),
+    proof: Proof::Prints { program: "trunk", text: "trunk 0.21.14" },
+};
+
+/// Checks the GitHub workflows.
+pub(crate) const ACTIONLINT: Tool = Tool {
+    name: "actionlint",
+    version: "1.7.12",
+    source: Source::Conda,
+    proof: Proof::Prints { program: "actionlint", text: "1.7.12" },
 };
 
 /// `wasm-opt`. Debian's is too old to read what today's compiler writes.
@@ -107,9 +128,9 @@ impl Tool {
     }
 
     /// The folder of its programs.
-    fn programs(&self) -> PathBuf {
+    pub(crate) fn programs(&self) -> PathBuf {
         match self.source {
-            Source::Cargo(_) => self.folder().join("bin"),
+            Source::Cargo(_) | Source::Conda => self.folder().join("bin"),
             Source::Npm => self.folder().join("node_modules/.bin"),
         }
     }
@@ -117,8 +138,8 @@ impl Tool {
     /// A program of this tool.
     pub(crate) fn program(&self, name: &str) -> PathBuf {
         match self.source {
-            Source::Cargo(_) if self.is_on_path() => name.into(),
-            Source::Cargo(_) | Source::Npm => self.installed(name),
+            Source::Cargo(_) | Source::Conda if self.is_on_path() => name.into(),
+            Source::Cargo(_) | Source::Conda | Source::Npm => self.installed(name),
         }
     }
 
@@ -131,7 +152,7 @@ impl Tool {
     /// Whether somebody has installed this very version already: compiling it again would take minutes.
     fn is_on_path(&self) -> bool {
         match (&self.source, &self.proof) {
-            (Source::Cargo(_), Proof::Prints { program, text }) => {
+            (Source::Cargo(_) | Source::Conda, Proof::Prints { program, text }) => {
                 process::ask(Command::new(program).arg("--version")).is_some_and(|output| output.contains(text))
             }
             _ => false,
@@ -148,8 +169,9 @@ impl Tool {
         let installer = match self.source {
             Source::Cargo(_) => "cargo",
             Source::Npm => "npm",
+            Source::Conda => "micromamba",
         };
-        process::find_on_path(installer).is_some() || self.is_complete()
+        process::find_on_path(installer).is_some() || self.is_complete() || self.is_on_path()
     }
 
     fn folder(&self) -> PathBuf {
@@ -176,6 +198,7 @@ impl Tool {
         match self.source {
             Source::Cargo(arguments) => self.install_with_cargo(arguments, &folder)?,
             Source::Npm => self.install_with_npm(&folder)?,
+            Source::Conda => self.install_with_micromamba(&folder)?,
         }
         ensure!(
             self.is_complete(),
@@ -193,6 +216,14 @@ impl Tool {
         let mut command = process::cargo(["install", self.name, "--version", self.version]);
         command.args(["--debug", "--force", "--root"]).arg(folder).args(arguments).env("CARGO_PROFILE_DEV_DEBUG", "0");
         process::run(&mut command)
+    }
+
+    fn install_with_micromamba(&self, folder: &Path) -> Result<()> {
+        // micromamba refuses a folder that exists and is not one of its environments.
+        std::fs::remove_dir_all(folder).with_context(|| format!("could not remove {}", folder.display()))?;
+        let mut command = Command::new("micromamba");
+        command.args(["create", "--yes", "--quiet", "--override-channels", "--channel=conda-forge", "--prefix"]);
+        process::run(command.arg(folder).arg(format!("{}={}", self.name, self.version)))
     }
 
     fn install_with_npm(&self, folder: &Path) -> Result<()> {

@@ -1,12 +1,14 @@
 //! `cargo xtask test`: runs steps up to the first that fails, and says how long each took.
 
+pub(crate) mod steps;
+
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail};
 
 use crate::arguments::Selection;
 use crate::progress;
-use crate::steps::{Action, STEPS, Step};
+use crate::verify::steps::{Action, STEPS, Step};
 
 /// Runs the selected steps.
 pub(crate) fn run(selection: &Selection) -> Result<()> {

@@ -3,31 +3,27 @@
 use std::ffi::OsString;
 use std::process::Command;
 
-use anyhow::{Result, ensure};
+use anyhow::{Context, Result, ensure};
 
-use crate::arguments::Profile;
-use crate::browsers::{self, Browsers};
-use crate::build;
-use crate::grouping::{ASKED, TOOLS};
-use crate::later_loads::{LaterLoads, Load};
-use crate::process;
-use crate::progress;
-use crate::repository;
-use crate::tidy;
-use crate::tools;
-use crate::workspace::{self, Package};
+use crate::page::lazy_loads::{LazyLoads, Load};
+use crate::page::{PROTOCOL_PREFIX, TOOLS};
+use crate::tools::browsers;
+use crate::tools::browsers::Browsers;
+use crate::trunk;
+use crate::workspace::Package;
+use crate::{page, process, progress, repository, tidy, tools, workspace};
 
 /// What a first visit may cost over the wire.
 const FIRST_LOAD_BROTLI_BYTES_MAX: usize = 450_000;
 /// What every visitor downloads after that, unasked.
 const TOOLS_BROTLI_BYTES_MAX: usize = 350_000;
-/// The same of all that comes when a protocol is opened, and of each file of its answers.
+/// The most that opening a protocol may download, shared files included.
 const PROTOCOL_BROTLI_BYTES_MAX: usize = 150_000;
 /// The test binary of a package that runs inside a browser.
 const WASM_TEST: &str = "wasm";
 const WASM_TARGET: &str = "--target=wasm32-unknown-unknown";
 /// What never runs in a page.
-const NATIVE_ONLY: [&str; 4] = ["consistory-cli", "consistory-site", browsers::PACKAGE, OWN];
+const NATIVE_ONLY: [&str; 5] = ["consistory-cli", "consistory-compat-tests", "consistory-site", browsers::PACKAGE, OWN];
 /// This package.
 const OWN: &str = "xtask";
 
@@ -48,15 +44,18 @@ pub(crate) enum Action {
 }
 
 /// All steps, in order.
-pub(crate) const STEPS: [Step; 10] = [
+pub(crate) const STEPS: [Step; 13] = [
     slow("tools", "programs that later steps need", Action::Plain(every_tool)),
     fast("format", "formatting", Action::Plain(format)),
     fast("tidy", "the repository's own rules", Action::Plain(tidy::run)),
+    slow("scripts", "lints and types of JavaScript, lints of workflows", Action::Plain(scripts)),
     fast("clippy", "lints, native", Action::Plain(clippy)),
     fast("clippy-wasm", "lints, wasm32", Action::Plain(clippy_wasm)),
     fast("native", "native tests", Action::Runner(native_tests)),
+    slow("template", "a protocol made by new-protocol passes its tests", Action::Plain(template)),
     slow("wasm", "tests inside headless Chromium", Action::Runner(wasm_tests)),
     slow("build", "release build and the weight of its first load", Action::Plain(build_within_budget)),
+    slow("trunk", "development build with Trunk", Action::Plain(trunk_build)),
     slow("supply-chain", "licences, bans, sources, unused dependencies, packages", Action::Plain(supply_chain)),
     slow("browsers", "the built page in three browsers", Action::Runner(browser_tests)),
 ];
@@ -79,13 +78,37 @@ pub(crate) fn takes_arguments(name: &str) -> bool {
 /// before the tests have run.
 fn every_tool() -> Result<()> {
     browsers::ensure_tools()?;
-    build::ensure_tools()?;
-    tools::WASM_BINDGEN.ensure()?;
+    page::ensure_tools()?;
+    trunk::ensure_tools()?;
     supply_chain_tools()
 }
 
 fn format() -> Result<()> {
     process::run(&mut process::cargo(["fmt", "--all", "--check"]))
+}
+
+fn scripts() -> Result<()> {
+    let npm = process::find_on_path("npm").context("npm is not on PATH; install Node.js 20.19 or newer")?;
+    for arguments in [&["ci", "--no-audit", "--no-fund", "--ignore-scripts"][..], &["run", "lint"], &["run", "types"]] {
+        process::run(Command::new(&npm).args(arguments).current_dir(repository::root()))?;
+    }
+    if !tools::ACTIONLINT.is_obtainable() {
+        progress::note("the workflows are not checked: install actionlint 1.7.12, or micromamba, which fetches it.");
+        return Ok(());
+    }
+    tools::ACTIONLINT.ensure()?;
+    // Named explicitly, because actionlint finds them itself only in a git checkout.
+    let workflows = repository::root().join(".github/workflows");
+    let files = repository::files(&workflows)?.into_iter().map(|(name, _)| workflows.join(name));
+    process::run(Command::new(tools::ACTIONLINT.program("actionlint")).args(files))
+}
+
+fn template() -> Result<()> {
+    process::run(&mut process::cargo(["test", "--package", OWN, "--lib", "--", "--ignored", "new_protocol::"]))
+}
+
+fn trunk_build() -> Result<()> {
+    trunk::build(&browsers::trunk_dist())
 }
 
 fn clippy() -> Result<()> {
@@ -98,6 +121,8 @@ fn clippy_wasm() -> Result<()> {
     let in_pages = packages.iter().filter(|package| !NATIVE_ONLY.contains(&package.name.as_str()));
     let mut command = process::cargo(["clippy", WASM_TARGET]);
     select(&mut command, in_pages);
+    // The native lints cover the page without this feature.
+    command.arg("--features=consistory-web/split");
     process::run(command.args(["--", "-D", "warnings"]))?;
     if !packages.iter().any(has_wasm_test) {
         return Ok(());
@@ -108,7 +133,7 @@ fn clippy_wasm() -> Result<()> {
 }
 
 fn native_tests(arguments: &[OsString]) -> Result<()> {
-    // With the page, which is no default member: what it decides below the browser is tested natively.
+    // The page is included: its logic below the components is tested natively.
     let all = ["--workspace", "--exclude", browsers::PACKAGE];
     if !arguments.is_empty() {
         return native_tests_of(&all, arguments);
@@ -144,7 +169,7 @@ fn wasm_tests(arguments: &[OsString]) -> Result<()> {
 
 /// `cargo test` for wasm32, which Chromium runs.
 pub(crate) fn in_headless_chromium() -> Result<Command> {
-    build::ensure_tools()?;
+    page::ensure_tools()?;
     browsers::ensure_tools()?;
     tools::WASM_BINDGEN.ensure()?;
     let runner = tools::WASM_BINDGEN.program("wasm-bindgen-test-runner");
@@ -166,19 +191,18 @@ pub(crate) fn in_headless_chromium() -> Result<Command> {
 }
 
 fn build_within_budget() -> Result<()> {
-    let (load, LaterLoads(later)) = build::weighed()?;
-    print!("{load}\n{}", LaterLoads(later.clone()));
+    let (load, LazyLoads(later)) = page::build_and_measure()?;
+    print!("{load}\n{}", LazyLoads(later.clone()));
     let brotli = load.total().brotli;
     ensure!(
         brotli <= FIRST_LOAD_BROTLI_BYTES_MAX,
         "the first load is {brotli} bytes after brotli and may be {FIRST_LOAD_BROTLI_BYTES_MAX}; \
          load something later, or leave it out"
     );
-    for (border, Load { bytes, largest, .. }) in &later {
-        let (bytes, most) = match border.as_str() {
-            TOOLS => (*bytes, TOOLS_BROTLI_BYTES_MAX),
-            _ if later.contains_key(&format!("{border}{ASKED}")) => (*bytes, PROTOCOL_BROTLI_BYTES_MAX),
-            _ if border.ends_with(ASKED) => (*largest, PROTOCOL_BROTLI_BYTES_MAX),
+    for (border, Load { bytes, .. }) in later {
+        let most = match border.as_str() {
+            TOOLS => TOOLS_BROTLI_BYTES_MAX,
+            _ if border.starts_with(PROTOCOL_PREFIX) => PROTOCOL_BROTLI_BYTES_MAX,
             _ => continue,
         };
         ensure!(bytes <= most, "{border} takes {bytes} bytes after brotli and may take {most}; load some of it later");
@@ -209,10 +233,13 @@ fn supply_chain() -> Result<()> {
 }
 
 fn browser_tests(arguments: &[OsString]) -> Result<()> {
-    if repository::dist().join("index.html").is_file() {
+    if page::is_built() {
         progress::note("dist/ is tested as it was last built; `cargo xtask build` renews it.");
     } else {
-        build::run(Profile::Release)?;
+        page::run()?;
+    }
+    if !browsers::trunk_dist().join("index.html").is_file() {
+        trunk_build()?;
     }
     let browsers = Browsers::start()?;
     let mut command = process::cargo(["test", "--package", browsers::PACKAGE]);

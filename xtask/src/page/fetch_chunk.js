@@ -1,0 +1,26 @@
+// Appended to the splitter's loader script: fetches one lazily loaded wasm file.
+
+/**
+ * Returns a function that starts the download, and that in turn returns the function that instantiates the module.
+ *
+ * @param {string} name The file's URL, relative to the page's script.
+ * @returns {() => (imports: WebAssembly.Imports) => Promise<WebAssembly.WebAssemblyInstantiatedSource>}
+ */
+export function fetchChunk(name) {
+  return () => {
+    // In the single-file build, boot.js provides the files.
+    const { consistoryFile } = /** @type {{ consistoryFile?: (name: string) => Promise<Response> }} */ (globalThis);
+    const pending = consistoryFile ? consistoryFile(name) : fetch(new URL(name, import.meta.url));
+    // The failure is reported where the response is awaited, which may be later.
+    pending.catch(() => {});
+    return async (imports) => {
+      const response = await pending;
+      if (!response.ok) throw new Error(`${response.status} ${response.statusText}: ${response.url}`);
+      // Streaming compilation requires this content type, which not every host sends.
+      if (response.headers.get("Content-Type") === "application/wasm") {
+        return WebAssembly.instantiateStreaming(response, imports);
+      }
+      return WebAssembly.instantiate(await response.arrayBuffer(), imports);
+    };
+  };
+}

@@ -1,0 +1,40 @@
+//! Runs stock Trunk, which builds the page as one wasm file, with the tools that it needs installed and on its `PATH`.
+
+use std::path::Path;
+use std::process::Command;
+
+use anyhow::{Context, Result};
+
+use crate::{process, repository, tools};
+
+/// Installs Trunk and what it needs for a development build.
+pub(crate) fn ensure_tools() -> Result<()> {
+    tools::ensure_wasm_target()?;
+    tools::TRUNK.ensure()?;
+    tools::WASM_BINDGEN.ensure()
+}
+
+/// Builds the unoptimised page into `dist`.
+pub(crate) fn build(dist: &Path) -> Result<()> {
+    process::run(trunk("build")?.arg("--dist").arg(dist))
+}
+
+/// Serves the unoptimised page until interrupted, and reloads it whenever a source file changes.
+pub(crate) fn serve(port: u16) -> Result<()> {
+    process::run(trunk("serve")?.args(["--port", &port.to_string()]))
+}
+
+fn trunk(subcommand: &str) -> Result<Command> {
+    ensure_tools()?;
+    // Trunk downloads wasm-bindgen only if it does not find the right version on the PATH.
+    let inherited = std::env::var_os("PATH").unwrap_or_default();
+    let folders = std::iter::once(tools::WASM_BINDGEN.programs()).chain(std::env::split_paths(&inherited));
+    let path = std::env::join_paths(folders).context("the path of the tools folder contains a path separator")?;
+    let mut command = Command::new(tools::TRUNK.program("trunk"));
+    command.args(["--skip-version-check", subcommand]).env("PATH", path).current_dir(repository::root());
+    // Trunk rejects the usual `NO_COLOR=1`: it accepts only `true` and `false`.
+    if std::env::var_os("NO_COLOR").is_some_and(|value| !value.is_empty()) {
+        command.env("NO_COLOR", "true");
+    }
+    Ok(command)
+}

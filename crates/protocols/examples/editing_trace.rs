@@ -1,6 +1,6 @@
-//! Replays a recorded editing session on the shared text, and compares the result with the session's own.
+//! Replays a recorded editing trace on the RGA text CRDT, and checks the result against the trace's final text.
 //!
-//! It reads a sequential trace of <https://github.com/josephg/editing-traces> from standard input.
+//! Reads a sequential trace from <https://github.com/josephg/editing-traces> on standard input.
 
 use consistory_kernel::ProcessId;
 use consistory_protocols::convergence::crdt_text::Rga;

@@ -1,5 +1,6 @@
-//! Coordinated checkpoints (Koo and Toueg 1987) of a computation in steps, each of which needs the results of all workers
-//! from the step before. When one worker loses its memory, all go back. Young (1974) says how often to save.
+//! Coordinated checkpointing (Koo and Toueg 1987) of a bulk-synchronous computation, in which each step needs all
+//! workers' results from the previous one. When one worker loses its state, all roll back. Young (1974) gives the
+//! optimal checkpoint interval.
 
 mod node;
 pub mod properties;
@@ -12,22 +13,22 @@ use std::rc::Rc;
 
 pub use Checkpoints as Registered;
 
-/// The protocol.
+/// The coordinated checkpointing protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Checkpoints;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Steps between checkpoints.
+    /// The checkpoint interval, in steps.
     every: u32,
-    /// Time of a step.
+    /// The duration of a step.
     work: Time,
-    /// Time to write a checkpoint.
+    /// The time needed to write a checkpoint.
     cost: Time,
-    /// Mean time between failures of a worker (0: none).
+    /// A worker's mean time between failures, or 0 for no failures.
     mtbf: Time,
-    /// The master asks again after.
+    /// The master's retransmission timeout.
     retry: Time,
 }
 
@@ -48,9 +49,9 @@ impl Config {
 }
 
 mutants! { "checkpoints.mutant." {
-    /// A worker writes its new checkpoint over the old one.
+    /// A worker overwrites its previous checkpoint with the new one.
     Overwrite = "overwrite" breaks "recoverable",
-    /// Each worker goes back to its own newest checkpoint, complete or not.
+    /// Each worker restores its own newest checkpoint, even if that is not globally complete.
     RestoreNewest = "restore-newest" breaks "same-result",
 } }
 

@@ -1,4 +1,4 @@
-//! The master gives all workers the same task, and the next when all have done it.
+//! The master assigns the same task to all workers, and the next one once all have finished.
 
 use super::{Checkpoints, Mutant};
 use crate::blocks::control_nodes::{MASTER, servers};
@@ -6,17 +6,17 @@ use crate::blocks::hashing::hash_of;
 use consistory_kernel::{Cx, Event, Fact, Latency, Map, MarkKind, ProcessId, Time};
 use std::rc::Rc;
 
-/// A step, and a number after it: a worker's state, or the master's sum of all states.
+/// A step number and the value after that step: a worker's state or, on the master, the sum of all states.
 pub(super) type State = (u32, u64);
 
-/// The master's life, and the number of a task in it.
+/// Identifies a task by the master's incarnation and a sequence number.
 type Turn = (u32, u32);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Task {
-    /// The step after that one.
+    /// Computes the step that follows the given one.
     Compute(State),
-    /// Checkpoints before the `complete` one are needed no longer.
+    /// Writes a checkpoint. Checkpoints older than `complete` can be deleted.
     Save {
         step: u32,
         complete: u32,
@@ -24,7 +24,7 @@ pub enum Task {
     Restore(u32),
 }
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Do(Turn, Task),
@@ -40,11 +40,11 @@ pub enum Timer {
     Fail,
 }
 
-/// What survives a crash.
+/// Durable state, which survives a crash.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Saved {
     life: u32,
-    /// Of the master only the last complete checkpoint. Step 0 needs none.
+    /// The checkpoints by step. The master stores only the last complete one. Step 0 needs no checkpoint.
     pub(super) states: Map<u32, u64>,
 }
 
@@ -54,21 +54,21 @@ impl Saved {
     }
 }
 
-/// What a worker makes of its state and the sum of all.
+/// Returns a worker's next state, given its current state and the sum of all states.
 pub(super) fn compute(worker: ProcessId, state: u64, sum: u64) -> u64 {
     hash_of(worker.0.into(), state, sum)
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Node {
     pub(super) saved: Saved,
-    /// None of a worker that has lost its memory.
+    /// The current state, or `None` on a worker that has lost it.
     pub(super) state: Option<State>,
     turn: Turn,
-    /// What is being done.
+    /// The task in progress.
     pub(super) task: Option<Task>,
-    /// Of the master: who has done it, with what result.
+    /// On the master: the results of the workers that have finished the task.
     pub(super) done: Map<ProcessId, u64>,
 }
 

@@ -1,4 +1,4 @@
-//! The job beside the same job without failures.
+//! Checks the job against a failure-free reference execution.
 
 use super::{Checkpoints, node};
 use crate::api::metadata::properties;
@@ -12,16 +12,16 @@ properties! { "checkpoints.property." {
     RECOVERABLE = always "recoverable" from "Koo, Toueg 1987";
     /// Every step has the result that it would have without failures.
     SAME_RESULT = always "same-result" from "Koo, Toueg 1987";
-    /// Steps that were done must be done again.
+    /// A rollback discards completed steps.
     ROLLED_BACK = sometimes "rolled-back" from "Young 1974", harmful(Harm::Setback);
-    /// All workers are as far as the job has ever been.
+    /// All nodes have caught up with the highest step that the job has reached.
     CAUGHT_UP = eventually "caught-up" from "Young 1974";
 } }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    /// The run without failures: the workers' last states, and the sum after each step.
+    /// The reference execution: the workers' latest states, and the sum after each step.
     states: Vec<u64>,
     sums: Chunks<u64>,
     complete: u32,
@@ -29,7 +29,8 @@ pub struct Monitor {
     pub(super) highest: u32,
     pub(super) lost: u64,
     pub(super) curve: Series,
-    /// When a node lost its memory, and how long it took the last time until the job was further than ever.
+    /// The time of the failure being recovered from, and how long the last recovery took to pass the previous highest
+    /// step.
     failed_at: Option<Time>,
     pub(super) recovery: Option<Time>,
 }

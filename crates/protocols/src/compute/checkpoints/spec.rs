@@ -1,4 +1,4 @@
-//! What the registry knows of it: statements, conditions and figures.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::{Checkpoints, Config, Mutant, properties, view};
 use crate::api::figures::Counted;
@@ -37,7 +37,7 @@ impl Spec for Checkpoints {
         calm_setup(4, Config::default())
     }
 
-    /// `saved n1 3`: it has the checkpoint of that step; `saved m 3`: that is complete.
+    /// Supports `saved n1 3` (the worker has the checkpoint of step 3) and `saved m 3` (that checkpoint is complete).
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let ["saved", name, step] = words else { return None };
         Some(world.disk(names_of(world).parse(0, name)?)?.states.contains_key(&step.parse::<u32>().ok()?))

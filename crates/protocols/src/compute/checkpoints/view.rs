@@ -1,4 +1,4 @@
-//! The picture: steps and checkpoints on the cards, progress as a saw, and what the interval costs.
+//! Renders each node's step and checkpoints, the job's progress, and efficiency by checkpoint interval.
 
 use super::Checkpoints;
 use super::node::{Message, Node, Saved, Task, Timer};
@@ -105,12 +105,12 @@ pub(super) fn useful(world: &World<Checkpoints>) -> Option<u64> {
     permille(u64::from(world.monitor().step) * world.config().work, world.time())
 }
 
-/// The mean time between failures of the whole job.
+/// Returns the mean time between failures of the whole job.
 fn lifetime(world: &World<Checkpoints>) -> Option<f64> {
     (world.config().mtbf > 0).then(|| real(world.config().mtbf) / f64::from(world.node_count() - 1))
 }
 
-/// √(2 · cost · lifetime), in steps.
+/// Returns Young's optimal checkpoint interval, √(2 · cost · MTBF), in steps.
 pub(super) fn young(world: &World<Checkpoints>) -> Option<u64> {
     Some(whole(libm::sqrt(2.0 * real(world.config().cost) * lifetime(world)?) / real(world.config().work)).max(1))
 }

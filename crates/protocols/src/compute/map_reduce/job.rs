@@ -1,31 +1,32 @@
-//! The job: its text in pieces, map and reduce.
+//! The word count job: input splits and the map and reduce functions.
 
 use crate::blocks::hashing::hash_of;
 use crate::blocks::numbers::index;
 use consistory_kernel::Map;
 use std::rc::Rc;
 
-/// A text has at most so many characters.
+/// The maximum length of an input text, in characters.
 pub(super) const LETTERS_MAX: usize = 20_000;
 
-/// Words, and how often each occurs.
+/// The number of occurrences of each word.
 pub(super) type Counts = Map<Rc<str>, u32>;
 
-/// A text, as its words.
+/// The input text, split into words.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Job {
     pub(super) words: Vec<Rc<str>>,
 }
 
 impl Job {
-    /// Letters and digits make words, with an apostrophe between them; each Chinese character is one.
+    /// Tokenises a text. A word consists of letters, digits and inner apostrophes, and each Chinese character is a
+    /// word.
     pub(super) fn of(text: &str) -> Self {
         let mut spaced = String::new();
         for letter in text.chars().flat_map(char::to_lowercase) {
             match letter {
                 '\u{3400}'..='\u{9fff}' | '\u{20000}'..='\u{323af}' => spaced.extend([' ', letter, ' ']),
                 '\'' | '’' => spaced.push('\''),
-                // Accents that stand apart from their letters.
+                // Combining diacritical marks.
                 '\u{300}'..='\u{36f}' => spaced.push(letter),
                 _ => spaced.push(if letter.is_alphanumeric() { letter } else { ' ' }),
             }
@@ -40,14 +41,14 @@ impl Job {
         }
     }
 
-    /// The input of one of so many map tasks.
+    /// Returns the input split of map task `task` out of `tasks`.
     pub(super) fn split(&self, task: u32, of: u32) -> &[Rc<str>] {
         let at = |task: u32| self.words.len() * task as usize / of as usize;
         &self.words[at(task)..at(task + 1)]
     }
 }
 
-/// Map, with a combiner (§4.3): counts for each of so many reduce tasks.
+/// The map function, with a combiner (§4.3). Returns one partition of counts per reduce task.
 pub(super) fn map(words: &[Rc<str>], reduces: u32) -> Vec<Counts> {
     let mut parts = vec![Counts::new(); reduces as usize];
     for word in words {
@@ -58,7 +59,7 @@ pub(super) fn map(words: &[Rc<str>], reduces: u32) -> Vec<Counts> {
     parts
 }
 
-/// Reduce.
+/// The reduce function: adds `counts` to `sum`.
 pub(super) fn add(sum: &mut Counts, more: &Counts) {
     for (word, count) in more.iter() {
         *sum.entry(Rc::clone(word)).or_default() += count;

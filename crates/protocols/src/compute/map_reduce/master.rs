@@ -1,4 +1,4 @@
-//! The master (§3.2, §3.3, §3.6). After a restart it begins the job anew, and keeps the output that there is.
+//! The master (§3.2, §3.3, §3.6). After a restart it reruns the job but keeps the output that is already committed.
 
 use super::job::{Counts, Job};
 use super::node::{Attempt, Input, Message, Outcome, Timer};
@@ -8,26 +8,26 @@ use crate::blocks::numbers::small;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId};
 use std::rc::Rc;
 
-/// What lies in the file system that all share.
+/// The state stored in the shared file system.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Kept {
     pub(super) start: u32,
     pub(super) job: Rc<Job>,
-    /// By reduce task.
+    /// The committed output of each reduce task.
     pub(super) output: Map<u32, Rc<Counts>>,
 }
 
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Master {
     pub(super) kept: Kept,
-    /// Who has the output of which map task.
+    /// The workers that hold the output of each completed map task.
     mapped: Map<u32, Vec<ProcessId>>,
-    /// The last execution of whose end each worker has told.
+    /// The last attempt that each worker reported as finished.
     heard: Map<ProcessId, Attempt>,
-    /// What each worker is to do, and for how many ticks it has been.
+    /// Each worker's assigned attempt, and its age in ticks.
     pub(super) running: Map<ProcessId, (Attempt, u32)>,
     number: u32,
-    /// How often in this job a task did not arrive, or its input.
+    /// The number of times in this job that an assignment or a task's input did not arrive.
     setbacks: u32,
     silence: Silence,
 }
@@ -97,9 +97,9 @@ impl Master {
         self.schedule(cx);
     }
 
-    /// A worker that does something else than it was told to long ago has not heard of it, or has restarted.
+    /// Releases an old assignment that the worker is not running, because the message was lost or the worker restarted.
     fn check(&mut self, cx: &mut Cx<'_, MapReduce>, worker: ProcessId, doing: Option<Attempt>) {
-        // The master has lost its disk: workers must not take its tasks for old ones.
+        // The master has lost its disk. Move to a later epoch so that workers do not ignore new tasks as stale.
         if let Some(later) = doing.filter(|attempt| (attempt.start, attempt.number) > (self.kept.start, self.number)) {
             self.kept.start = later.start;
             self.begin(cx);
@@ -114,7 +114,7 @@ impl Master {
         }
     }
 
-    /// In ticks. It grows, for the network may be slow rather than broken.
+    /// Returns the timeout in ticks. It grows with each failure, because the network may be slow rather than broken.
     fn patience(&self) -> u32 {
         u32::from(Silence::LIMIT) + self.setbacks.min(20)
     }
@@ -178,7 +178,7 @@ impl Master {
         }
     }
 
-    /// Each free worker gets a task that nobody does; else, with backups, one that only one does.
+    /// Assigns each idle worker an unassigned task or, if backup tasks are enabled, one with a single running attempt.
     fn schedule(&mut self, cx: &mut Cx<'_, MapReduce>) {
         let config = cx.config().clone();
         if self.is_finished(&config) {
@@ -186,7 +186,7 @@ impl Master {
         }
         let is_mapped = self.mapped.len() == config.maps as usize;
         let phase = if is_mapped { config.maps..config.maps + config.reduces } else { 0..config.maps };
-        // After a setback others come first: they may reach what these could not.
+        // After a failure, start at a random worker: another one may be able to reach the input.
         let (workers, first) = (servers(cx.nodes()), if self.setbacks > 0 { cx.pick(cx.nodes().into()) } else { 0 });
         for worker in workers.clone().cycle().skip(first).take(workers.len()) {
             if self.silence.is_dead(worker) || self.running.contains_key(&worker) {

@@ -1,6 +1,7 @@
-//! `MapReduce` (Dean and Ghemawat 2004), counting the words of a text.
+//! `MapReduce` (Dean and Ghemawat 2004), running a word count.
 //!
-//! `job` cuts the text and has the two functions, `master` hands tasks out, `worker` does them.
+//! `job` splits the input and defines the map and reduce functions, `master` schedules tasks, and `worker` executes
+//! them.
 
 mod job;
 mod master;
@@ -17,22 +18,22 @@ use std::rc::Rc;
 
 pub use MapReduce as Registered;
 
-/// The protocol.
+/// The `MapReduce` protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct MapReduce;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Map tasks.
+    /// The number of map tasks.
     maps: u32,
-    /// Reduce tasks.
+    /// The number of reduce tasks.
     reduces: u32,
-    /// Time of an average task.
+    /// The duration of an average task.
     task: Time,
-    /// Backup copies of the last tasks.
+    /// Whether the master schedules backup tasks (speculative execution) for stragglers.
     backups: bool,
-    /// Time between heartbeats.
+    /// The heartbeat interval.
     heartbeat: Time,
 }
 
@@ -43,7 +44,7 @@ impl Default for Config {
 }
 
 impl Config {
-    /// `M1`, `R2`.
+    /// Returns a task's display name, such as `M1` or `R2`.
     fn name(&self, task: u32) -> Key {
         let name =
             task.checked_sub(self.maps).map_or_else(|| format!("M{}", task + 1), |part| format!("R{}", part + 1));
@@ -52,9 +53,9 @@ impl Config {
 }
 
 mutants! { "map-reduce.mutant." {
-    /// Reducers read the output of every execution of a map task.
+    /// Reducers read the output of every attempt of a map task.
     CountEveryMap = "count-every-map" breaks "counted-once",
-    /// A reduce task adds to the output instead of replacing it.
+    /// A reduce task appends to the output instead of replacing it.
     AppendOutput = "append-output" breaks "counted-once",
 } }
 

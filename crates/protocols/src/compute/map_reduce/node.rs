@@ -1,4 +1,4 @@
-//! The two roles, and what passes between them.
+//! The two roles and their messages.
 
 use super::MapReduce;
 use super::job::{Counts, Job};
@@ -9,20 +9,22 @@ use crate::blocks::control_nodes::MASTER;
 use consistory_kernel::{Cx, Event, ProcessId};
 use std::rc::Rc;
 
-/// One execution of a task: which start of a job it belongs to, and its number in that.
+/// One execution of a task, identified by the job epoch and a sequence number. The epoch advances whenever a job starts
+/// or restarts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Attempt {
     pub(super) start: u32,
     pub(super) number: u32,
-    /// Map tasks come first, then reduce tasks.
+    /// The task index. Map tasks come first, then reduce tasks.
     pub(super) task: u32,
 }
 
-/// What a task works on.
+/// The input of a task.
 #[derive(Clone, Debug, Hash)]
 pub enum Input {
     Words(Vec<Rc<str>>),
-    /// Who has the output of which map task, how many words the text has, and for how many ticks to try.
+    /// For a reduce task: the worker that holds each map task's output, the input's word count, and the fetch timeout
+    /// in ticks.
     Sources {
         from: Vec<(ProcessId, u32)>,
         words: u32,
@@ -30,21 +32,21 @@ pub enum Input {
     },
 }
 
-/// How an execution has ended.
+/// The result of an attempt.
 #[derive(Clone, Debug, Hash)]
 pub enum Outcome {
     Mapped,
     Reduced(Counts),
-    /// It could not read these outputs.
+    /// The worker could not fetch these map outputs.
     Missing(Vec<(ProcessId, u32)>),
 }
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Assign(Attempt, Input),
     Done(Attempt, Outcome),
-    /// The execution is needed no longer.
+    /// The attempt is no longer needed.
     Release(Attempt),
     Fetch(Attempt, Vec<u32>),
     Part(Attempt, Vec<(u32, Counts)>),
@@ -60,7 +62,7 @@ pub enum Timer {
     Finish,
 }
 
-/// What a step did, for whoever judges and counts.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
     Finished(Attempt),
@@ -72,7 +74,7 @@ pub(super) enum Role {
     Worker(Worker),
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) role: Role,

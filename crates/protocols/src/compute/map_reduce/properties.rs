@@ -1,4 +1,4 @@
-//! The output beside a plain count of the text, and who has worked on what.
+//! Checks the output against a sequential word count, and records each worker's task attempts.
 
 use super::job::{Counts, Job};
 use super::master::Kept;
@@ -13,32 +13,32 @@ use consistory_scene::Harm;
 use std::rc::Rc;
 
 properties! { "map-reduce.property." {
-    /// Every part of the output is what one machine without failures would have counted.
+    /// Every output partition equals the result of a sequential, failure-free run.
     COUNTED_ONCE = always "counted-once" from "§3.3";
-    /// A task is finished twice. Whatever else it does, such as sending a mail, happens twice.
+    /// A task finishes twice, so any side effect, such as sending an email, happens twice.
     RAN_TWICE = sometimes "ran-twice" from "§3.3", harmful(Harm::Setback);
-    /// All parts of the output are there.
+    /// All output partitions are committed.
     FINISHED = eventually "finished" from "§3.1";
 } }
 
-/// An execution.
+/// The time span of one attempt on a worker.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Bar {
     pub(super) worker: ProcessId,
     pub(super) attempt: Attempt,
     pub(super) from: Time,
     pub(super) to: Option<Time>,
-    /// Whether the task had been begun before.
+    /// Whether the task had an earlier attempt.
     pub(super) is_repeated: bool,
 }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     job: Rc<Job>,
-    /// The parts of the output that have been judged.
+    /// The output partitions that have been checked.
     judged: Map<u32, Rc<Counts>>,
-    /// The first start of this job, and when that was.
+    /// The first epoch of this job, and its start time.
     pub(super) begun: (u32, Time),
     pub(super) took: Option<Time>,
     pub(super) bars: Vec<Bar>,

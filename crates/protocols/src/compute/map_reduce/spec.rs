@@ -1,4 +1,4 @@
-//! What the registry knows of it: statements, conditions and figures.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::job::{Job, LETTERS_MAX};
 use super::node::{Message, Node};
@@ -60,7 +60,7 @@ impl Spec for MapReduce {
         }
     }
 
-    /// `finished`, `done 5` (so many tasks), `count be 2`.
+    /// Supports `finished`, `done 5` for the number of completed tasks, and `count be 2` for a word's count.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         Some(match *words {
             ["finished"] => world.monitor().took.is_some(),

@@ -1,4 +1,4 @@
-//! The picture: tasks on the master's card, executions along time, and the words that were counted.
+//! Renders the master's task list, a timeline of attempts, and the most frequent words.
 
 use super::job::LETTERS_MAX;
 use super::node::{Input, Message, Node, Outcome, Role, Timer};
@@ -33,7 +33,7 @@ messages! { Message, bytes Message::size, {
 } }
 
 impl Message {
-    /// The words that it carries.
+    /// Returns the words that the message carries, with their counts.
     fn words(&self) -> Vec<(&Rc<str>, &u32)> {
         match self {
             Self::Assign(_, Input::Words(words)) => words.iter().map(|word| (word, &1)).collect(),

@@ -1,4 +1,4 @@
-//! A worker. The output of its map tasks stays with it, and goes with it.
+//! A worker. Map output is stored locally and is lost when the worker fails.
 
 use super::job::Counts;
 use super::node::{Attempt, Deed, Input, Message, Outcome, Timer};
@@ -8,7 +8,7 @@ use crate::blocks::numbers::permille;
 use consistory_kernel::{Cx, Event, Map, ProcessId};
 use std::rc::Rc;
 
-/// How far an execution is.
+/// The stage of the current attempt.
 #[derive(Clone, Debug, Hash)]
 pub(super) enum Stage {
     Mapping(Vec<Rc<str>>),
@@ -20,17 +20,17 @@ pub(super) enum Stage {
         patience: u32,
     },
     Reducing(Counts),
-    /// It says so until the master has heard.
+    /// The worker reports the outcome repeatedly until the master responds.
     Ended(Outcome),
 }
 
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Worker {
-    /// The newest that it was given.
+    /// The most recently assigned attempt.
     last: Option<Attempt>,
     pub(super) stage: Option<Stage>,
     pub(super) outputs: Map<u32, Rc<[Counts]>>,
-    /// In percent.
+    /// The speed in percent.
     pub(super) speed: u32,
 }
 
@@ -40,7 +40,7 @@ impl Worker {
         Self { speed: 100, ..Self::default() }
     }
 
-    /// What it works on.
+    /// Returns the attempt that is in progress.
     pub(super) fn doing(&self) -> Option<Attempt> {
         self.last.filter(|_| !matches!(self.stage, None | Some(Stage::Ended(_))))
     }
@@ -124,7 +124,7 @@ impl Worker {
         }
     }
 
-    /// For so many thousandths of an average task.
+    /// Starts a stage that takes `share` thousandths of an average task's time.
     fn work(&mut self, cx: &mut Cx<'_, MapReduce>, stage: Stage, share: u64) {
         self.stage = Some(stage);
         cx.wake_in(Timer::Finish, cx.config().task * share / (10 * u64::from(self.speed)));
@@ -141,7 +141,7 @@ impl Worker {
         }
     }
 
-    /// Sends a message; to itself without the network.
+    /// Sends a message, or handles it directly if it is addressed to this node.
     fn tell(&mut self, cx: &mut Cx<'_, MapReduce>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);

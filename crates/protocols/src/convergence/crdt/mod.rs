@@ -1,7 +1,8 @@
-//! What all conflict-free replicated data types have in common (Shapiro et al. 2011): every node takes updates by itself, and
-//! they travel as whole states, as operations or as deltas.
+//! The framework shared by all conflict-free replicated data types (Shapiro et al. 2011). Each replica accepts updates
+//! without coordination, and propagates them by state-based, operation-based or delta-state replication.
 //!
-//! A folder implements [`Datatype`]. `node` ships its updates, `properties` judges the copies, `view` draws them.
+//! Each data type implements [`Datatype`]. `node` replicates its updates, `properties` checks convergence, and `view`
+//! renders the replicas.
 
 mod node;
 pub mod properties;
@@ -23,109 +24,114 @@ use node::{Durable, Message, Node};
 
 pub(crate) const WORDS: Words = words!("crdt");
 
-/// The limits of [`Config::every`].
+/// The valid range of [`Config::every`].
 pub(crate) const EVERY: ParameterKind = ParameterKind::Duration(MS, 600_000 * MS);
 
-/// A replicated data type, as the state of one copy.
+/// A replicated data type. A value is the state of one replica.
 pub trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static {
-    /// What clients ask.
+    /// The client operation.
     type Op: ClientOp;
-    /// Which of its variants a run has.
+    /// Selects the variant of the data type, such as G-Counter or PN-Counter.
     type Kind: Copy + Debug + Default;
-    /// What an update does to every copy. Those of concurrent updates commute.
+    /// The effect of an update, applied at every replica. Effects of concurrent updates commute.
     type Effect: Clone + Debug + Hash;
 
-    /// See [`crate::Spec::ID`]; `folder!` writes it, and the next five.
+    /// See [`crate::Spec::ID`]. `folder!` generates this constant and the next five.
     const ID: &'static str;
-    /// The word key of its name.
+    /// The translation key of the data type's name.
     const TITLE: &'static str;
-    /// The word key of a sentence about it.
+    /// The translation key of a one-sentence summary.
     const SUMMARY: &'static str;
-    /// Its scenarios.
+    /// The source texts of the scenarios.
     const SCENARIOS: &'static [&'static str];
-    /// The words that its runs show.
+    /// The translations needed to display a run.
     const WORDS: &'static [Words];
-    /// The words that are asked for.
+    /// The translations that are loaded on demand.
     const ANSWERS: &'static [Words] = &[];
-    /// Its parameters.
+    /// The configurable parameters.
     const PARAMETERS: &'static [Parameter<Config<Self::Kind>>];
-    /// The first rows of [`Mutant`], as far as they harm it.
+    /// The prefix of [`Mutant::ROWS`] that breaks this data type.
     const MUTANTS: &'static [MutantInfo];
-    /// The word key of what its cells are, and how two copies merge.
+    /// The translation key of the text that explains the cells and the merge rule.
     const SAYS: &'static str;
-    /// What a client is told of an update.
+    /// The response to a successful update.
     const DONE: <Self::Op as Operation>::Reply;
 
-    /// The answer to an operation that only reads, at a copy of so many updates.
+    /// Returns the result of a read-only operation, or `None` for an update. `updates` is the number of updates that
+    /// the replica has applied.
     fn query(&self, op: &Self::Op, updates: u32) -> Option<<Self::Op as Operation>::Reply>;
-    /// The effect of an update, decided at its source; or the word key of why it is refused.
+    /// Computes the effect of an update at its source replica, or returns the translation key of the reason for
+    /// rejecting it.
     fn prepare(&self, kind: Self::Kind, op: &Self::Op, source: Source<'_>) -> Result<Self::Effect, &'static str>;
-    /// What somebody would send in its place who has not heard of such types.
+    /// Returns the effect that a naive, non-convergent implementation would send instead of `effect`.
     fn naive(&self, kind: Self::Kind, effect: &Self::Effect) -> Self::Effect;
-    /// Performs an effect: once, and after all that its source had performed.
+    /// Applies an effect. The caller guarantees exactly-once, causal delivery.
     fn apply(&mut self, effect: &Self::Effect);
-    /// A small state that brings any copy the effect which this one has just performed.
+    /// Returns the delta state for an effect that this replica has just applied. Joining it into any replica applies
+    /// the update there.
     #[must_use]
     fn delta(&self, effect: &Self::Effect) -> Self {
         let mut delta = Self::default();
         delta.apply(effect);
         delta
     }
-    /// The least upper bound: commutative, associative and idempotent.
+    /// Merges `other` by taking the least upper bound. Must be commutative, associative and idempotent.
     fn join(&mut self, other: &Self);
 
-    /// Its size on the wire.
+    /// Returns the encoded size in bytes.
     fn bytes(&self) -> usize;
-    /// All that a client could read of it.
+    /// Returns the client-visible value as text.
     fn value(&self) -> String;
-    /// What it keeps in order to merge.
+    /// Returns the internal state, including merge metadata, as cells for display.
     fn cells(&self) -> Vec<Cell>;
-    /// The same in a line.
+    /// Returns a one-line summary of the internal state.
     fn kept(&self) -> String {
         self.value()
     }
-    /// Of a text, what an [`Editor`] shows.
+    /// For a text type, returns the runs that an [`consistory_scene::Editor`] displays: text, author's colour, and
+    /// whether the run is deleted.
     fn stretches(&self) -> Option<Vec<(String, Tone, bool)>> {
         None
     }
 }
 
-/// Where and when an update is made.
+/// The context in which an update originates.
 #[derive(Clone, Copy, Debug)]
 pub struct Source<'a> {
-    /// The node.
+    /// The source replica.
     pub node: ProcessId,
-    /// The updates that it has, this one included.
+    /// The replica's version vector, including this update.
     pub clock: &'a VectorClock,
-    /// What its own clock shows.
+    /// The replica's local time.
     pub now: Time,
 }
 
-/// The protocol that replicates a data type.
+/// The replication protocol for data type `D`.
 #[derive(Clone, Debug)]
 pub struct Crdt<D>(PhantomData<fn() -> D>);
 
 impl<D: Clone> Copy for Crdt<D> {}
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config<K> {
     /// The variant of the data type.
     pub kind: K,
-    /// What travels.
+    /// The replication style.
     pub ship: Ship,
-    /// How long a node waits at most before it turns to the next peer, in microseconds.
+    /// The maximum interval between synchronisation rounds, in microseconds. Each round contacts the next peer.
     pub every: Time,
 }
 
-/// What travels between the copies.
+/// The replication style: what replicas send to each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ship {
-    /// The whole state, again and again.
+    /// State-based: the full state, sent periodically.
     States,
-    /// Each effect, by reliable causal broadcast.
+    /// Operation-based: each effect, sent by reliable causal broadcast.
     Operations,
-    /// The join of the deltas that a peer has not acknowledged (Almeida, Shoker and Baquero 2018, Algorithm 2).
+    /// Delta-state: the join of the deltas that a peer has not acknowledged (Almeida, Shoker and Baquero 2018,
+    /// Algorithm 2).
     Deltas,
 }
 
@@ -136,11 +142,11 @@ choices! { Ship {
 } }
 
 mutants! { "crdt.mutant." {
-    /// What arrives is taken as it is: a state in the place of one's own, an operation as [`Datatype::naive`] has it.
+    /// A received state overwrites the local one, and an operation is applied in its [`Datatype::naive`] form.
     Naive = "naive" breaks "strong-convergence",
-    /// Of two states the one with more updates stays, whole.
+    /// A merge keeps the state with more updates and discards the other.
     LongerWins = "longer-wins" breaks "every-update-counts",
-    /// Operations are performed as they arrive: twice, and before those that they follow.
+    /// Operations are applied on arrival, without deduplication or causal ordering.
     AnyDelivery = "any-delivery" breaks "every-update-counts",
 } }
 

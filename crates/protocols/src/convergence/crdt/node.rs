@@ -1,4 +1,4 @@
-//! A replica: it answers by itself, and tells the others afterwards.
+//! A replica. It serves clients locally and propagates updates asynchronously.
 
 use super::{Crdt, Datatype, Mutant, Ship, Source};
 use crate::blocks::applied_log::Aside;
@@ -8,14 +8,15 @@ use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, Never, ProcessId
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// Deltas that a node keeps; who lacks older ones is sent the whole state.
+/// The capacity of the delta buffer. A peer that needs older deltas receives the full state.
 const DELTAS_MAX: usize = 64;
-/// So far ahead of its source's next one an operation is kept; later ones come again.
+/// The maximum distance, in sequence numbers, at which an out-of-order operation is buffered. Operations further ahead
+/// are dropped and retransmitted later.
 const EARLY_MAX: u32 = 256;
-/// Operations of one source that are sent again in one message.
+/// The maximum number of operations per source in one retransmission.
 const RESENT_MAX: usize = 1_024;
 
-/// A state or a delta, with the updates that are in it.
+/// A full state or a delta, with its version vector.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct State<D> {
     pub(super) data: D,
@@ -29,15 +30,15 @@ impl<D: Datatype> State<D> {
     }
 }
 
-/// An update as its source has prepared it.
+/// An update as prepared by its source replica.
 #[derive(Clone, Debug, Hash)]
 pub struct Update<D: Datatype> {
     pub(super) source: ProcessId,
-    /// What the source had before.
+    /// The causal dependencies: the source's version vector before the update.
     pub(super) after: VectorClock,
     pub(super) op: D::Op,
     pub(super) effect: D::Effect,
-    /// What is performed instead where that rule is off.
+    /// The effect to apply instead under [`Mutant::Naive`].
     naive: Option<D::Effect>,
     pub(super) bytes: u32,
 }
@@ -48,32 +49,32 @@ impl<D: Datatype> Update<D> {
     }
 }
 
-/// What replicas send each other.
+/// Messages between replicas.
 #[derive(Clone, Debug, Hash)]
 pub enum Message<D: Datatype> {
     State(Rc<State<D>>),
     Operations(Vec<Rc<Update<D>>>),
-    /// The sender's changes up to that number.
+    /// The join of the sender's deltas up to the given sequence number.
     Delta(Rc<State<D>>, u32),
-    /// The updates that the sender has, and the number of the delta that it answers.
+    /// The sender's version vector, and the sequence number of the acknowledged delta.
     Ack(VectorClock, u32),
 }
 
-/// What survives a crash.
+/// Durable state, which survives a crash.
 #[derive(Clone, Default, Hash)]
 pub struct Durable<D: Datatype> {
     pub(super) state: Rc<State<D>>,
-    /// How often the state has changed.
+    /// The number of state changes so far, which is also the last delta's sequence number.
     pub(super) changes: u32,
-    /// The operations that it has performed, to be passed on.
+    /// The applied operations, retained for retransmission.
     log: ByOrigin<Rc<Update<D>>>,
     served: Served,
 }
 
-/// A forced write.
+/// A synchronous write to stable storage.
 #[derive(Clone, Hash)]
 pub enum Write<D: Datatype> {
-    /// With the request, where the update is the node's own.
+    /// Applies an update. A local update also records the client and serial number of its request.
     Apply(Rc<Update<D>>, Option<(ProcessId, u32)>),
     Merged(Rc<State<D>>),
 }
@@ -99,22 +100,22 @@ impl<D: Datatype> Storage for Durable<D> {
     }
 }
 
-/// What a step did, for the properties.
+/// An event that a step reports to the monitor.
 #[derive(Clone)]
 pub(super) enum Deed<D: Datatype> {
     Made(Rc<Update<D>>),
     Merged { from: ProcessId, mine: Rc<State<D>>, theirs: Rc<State<D>> },
 }
 
-/// A running replica.
+/// The in-memory state of a replica.
 #[derive(Clone, Hash)]
 pub struct Node<D: Datatype> {
     pub(super) durable: Durable<D>,
-    /// The deltas of its last changes.
+    /// The deltas of the most recent changes.
     deltas: VecDeque<Rc<State<D>>>,
-    /// Operations that came before those that they follow.
+    /// Operations that wait for their causal dependencies.
     pub(super) early: Map<(ProcessId, u32), Rc<Update<D>>>,
-    /// What each peer has acknowledged.
+    /// The version vector and delta sequence number that each peer has acknowledged.
     acks: Vec<(VectorClock, u32)>,
     last_peer: ProcessId,
     pub(super) deed: Aside<Option<Deed<D>>>,
@@ -207,7 +208,7 @@ impl<D: Datatype> Node<D> {
         self.deed = Aside(Some(Deed::Made(update)));
     }
 
-    /// Tells the next peer what it may lack.
+    /// Sends the next peer the updates that it may be missing.
     fn on_turn(&mut self, cx: &mut Cx<'_, Crdt<D>>) {
         Self::wait(cx);
         let Some(peer) = cx.peer_after(self.last_peer) else { return };
@@ -224,7 +225,7 @@ impl<D: Datatype> Node<D> {
             }
             Ship::Deltas if *acknowledged >= self.durable.changes => {}
             Ship::Deltas => {
-                // Who does not join can do nothing with a part.
+                // These mutants do not join states, so they need the full state instead of a delta.
                 let joins = !cx.is_off(Mutant::Naive) && !cx.is_off(Mutant::LongerWins);
                 let first = self.deltas.len().checked_sub((self.durable.changes - acknowledged) as usize);
                 let interval = first.filter(|_| joins).map_or(whole, |first| {
@@ -258,7 +259,7 @@ impl<D: Datatype> Node<D> {
         self.deed = Aside(Some(Deed::Merged { from, mine, theirs }));
     }
 
-    /// Causal delivery, exactly once.
+    /// Delivers operations exactly once and in causal order.
     fn on_operation(&mut self, cx: &mut Cx<'_, Crdt<D>>, update: Rc<Update<D>>) {
         let facts =
             |update: &Update<D>| [("from", Fact::Process(update.source)), ("number", Fact::count(update.number()))];

@@ -1,4 +1,4 @@
-//! Strong eventual consistency, and that what the copies agree on is right.
+//! Checks strong eventual consistency, and that the replicas converge to the correct value.
 
 use super::node::{Deed, State, Update};
 use super::{Crdt, Datatype};
@@ -11,26 +11,26 @@ use std::rc::Rc;
 const SHAPIRO: &str = "Shapiro et al. 2011";
 
 properties! { "crdt.property." {
-    /// Replicas that have the same updates have the same value.
+    /// Replicas that have applied the same updates have the same value.
     STRONG_CONVERGENCE = always "strong-convergence" from SHAPIRO;
-    /// A replica's value is what the effects of its updates give, each performed once and in causal order.
+    /// A replica's value equals the result of applying each of its updates once, in causal order.
     EVERY_UPDATE_COUNTS = always "every-update-counts" from SHAPIRO;
-    /// An update is made without knowledge of an earlier one.
+    /// Two updates are concurrent.
     CONCURRENT = sometimes "concurrent" from SHAPIRO;
-    /// All replicas that are up have the same updates and the same value.
+    /// All live replicas have the same updates and the same value.
     AGREEMENT = eventually "agreement" from SHAPIRO;
 } }
 
-/// A merge: at which node and from which; its own state, what arrived, and the result.
+/// A merge as `([receiver, sender], [local state, received state, result])`.
 pub(super) type Merge<D> = ([ProcessId; 2], [Rc<State<D>>; 3]);
 
-/// What judges the properties along a run.
+/// Checks the properties during a run.
 #[derive(Clone, Default, Hash)]
 pub struct Monitor<D: Datatype> {
     pub(super) updates: ByOrigin<Rc<Update<D>>>,
-    /// For each node, what it should have, and after which of its changes.
+    /// For each replica, its change count when last observed and its expected state.
     expected: Vec<(u32, State<D>)>,
-    /// The last merge of concurrent states; as long as there was none, the last of any.
+    /// The last merge of concurrent states or, until there is one, the last merge of any kind.
     pub(super) merge: Aside<Option<Merge<D>>>,
 }
 
@@ -42,7 +42,7 @@ impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
         if core::mem::replace(changes, node.durable.changes) == node.durable.changes {
             return;
         }
-        // A disk that forgets does no harm until the node gives a number to a second update.
+        // Lost disk writes are harmless until the replica reuses a sequence number.
         if !node.clock().covers(&expected.clock) {
             *expected = State::default();
         }
@@ -66,7 +66,7 @@ impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
             None => {}
         }
         let news = self.updates.between(&expected.clock, node.clock(), usize::MAX);
-        // An update knows more than each that it follows.
+        // An update's version vector has a greater sum than that of any of its dependencies, so this order is causal.
         let ordered: Map<_, _> = news.iter().map(|update| ((update.after.total(), update.source), update)).collect();
         for update in ordered.values() {
             expected.data.apply(&update.effect);

@@ -1,4 +1,4 @@
-//! What the registry knows of a replicated data type.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::{Config, Crdt, Datatype, Ship, properties};
 use crate::api::spec::{MutantInfo, Property, Spec, names_of, sticky_setup};
@@ -21,7 +21,7 @@ impl<D: Datatype> Spec for Crdt<D> {
         sticky_setup(3, Config { kind: D::Kind::default(), ship: Ship::States, every: 100 * MS })
     }
 
-    /// `agreed`; `shows n1 12`, `shows all "milk"`: the value as a card has it.
+    /// Supports `agreed`, and `shows n1 12` or `shows all "milk"` for the displayed value.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         match words {
             ["agreed"] => Some(Self::eventually(world, usize::from(properties::AGREEMENT))),

@@ -1,4 +1,4 @@
-//! The laws of a join on states and deltas that random histories reach, and each type against what it is specified to be.
+//! Property tests: the semilattice laws hold for reachable states and deltas, and each type matches its specification.
 
 use super::{Datatype, Source};
 use crate::ClientOp;
@@ -11,10 +11,10 @@ use crate::convergence::{crdt_counter, crdt_register, crdt_set, crdt_text};
 use consistory_kernel::{Chosen, OpKind, Operation, ProcessId};
 use proptest::prelude::*;
 
-/// At a replica: an update of a kind on a key, or else a merge with another replica.
+/// `(replica, action, key)`. Actions 0 to 2 are updates of the key; the others merge with another replica.
 type Move = (u16, usize, u32);
 
-/// An update in the words of a scenario, with what it had seen.
+/// An update as scenario tokens, with its version vector.
 type Made = (Vec<String>, VectorClock);
 
 fn moves() -> impl Strategy<Value = Vec<Move>> {
@@ -27,7 +27,7 @@ fn joined<D: Datatype>(one: &D, other: &D) -> D {
     both
 }
 
-/// Checks the laws, and returns the value of all updates together, and these.
+/// Runs the actions and checks the join laws. Returns the converged value and all updates.
 fn play<D: Datatype>(kind: D::Kind, moves: &[Move]) -> (String, Vec<Made>) {
     let mut replicas = vec![(D::default(), VectorClock::default()); 3];
     let (mut states, mut made, mut by_effects) = (vec![D::default()], Vec::new(), D::default());

@@ -1,4 +1,4 @@
-//! The picture: each copy with what it keeps, the last merge as a join, and why a copy is behind.
+//! Renders each replica's state and the last merge, and explains why a replica is behind.
 
 use super::node::{Message, Node};
 use super::{Crdt, Datatype};
@@ -18,7 +18,7 @@ messages! { Message<D: Datatype>, bytes Message::size, {
 } }
 
 impl<D: Datatype> Message<D> {
-    /// A frame of 20 bytes, and what is in it.
+    /// Returns the wire size in bytes: a 20-byte header plus the payload.
     fn size(&self) -> u32 {
         let body = match self {
             Self::State(state) | Self::Delta(state, _) => state.data.bytes() + state.clock.bytes(),
@@ -126,12 +126,12 @@ impl<D: Datatype> Picture for Crdt<D> {
     }
 }
 
-/// The nodes of which a replica lacks updates.
+/// Returns the source replicas whose updates `node` has not fully applied.
 fn lacking<D: Datatype>(world: &World<Crdt<D>>, node: &Node<D>) -> Vec<ProcessId> {
     nodes(world).filter(|id| node.clock().of(*id) < world.monitor().updates.counts().of(*id)).collect()
 }
 
-/// The first client types at the first node, and so on.
+/// Builds the text editor for a replica. Client i edits at replica i.
 fn editor<D: Datatype>(world: &World<Crdt<D>>, node: ProcessId) -> Option<Editor> {
     let client = ProcessId(world.node_count() + node.0);
     let is_ready = world.client(client)?.pending.is_none() && obstacle(world, client, node).is_none();

@@ -1,4 +1,4 @@
-//! The G-counter and the PN-counter (Shapiro et al. 2011): each node counts for itself, and the value is the sum.
+//! G-Counter and PN-Counter (Shapiro et al. 2011). Each replica has its own count, and the value is the sum.
 
 use crate::api::metadata::folder;
 use crate::api::spec::MutantInfo;
@@ -11,19 +11,19 @@ use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, Ship, Source};
 use consistory_kernel::{Chosen, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
 use consistory_scene::Cell;
 
-/// The protocol.
+/// The replicated counter protocol.
 pub type Registered = Crdt<Counter>;
 
-/// What each node has added, and what it has subtracted: both only grow.
+/// The total increments and total decrements of each replica. Both grow monotonically.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Counter(Map<(ProcessId, bool), i64>);
 
-/// Which counter.
+/// The counter variant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
-    /// It only grows.
+    /// G-Counter: increments only.
     Growing,
-    /// Two of these, of which the second is subtracted.
+    /// PN-Counter: the difference of two G-Counters.
     #[default]
     Signed,
 }
@@ -33,12 +33,12 @@ choices! { Kind {
     Signed = "pn-counter", "crdt-counter.parameter.kind.pn";
 } }
 
-/// A node adds a number.
+/// An increment or decrement by one replica.
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Effect {
     source: ProcessId,
     amount: i64,
-    /// The naive way: the amount is the new total.
+    /// Set in the naive variant, where `amount` is the new total.
     is_total: bool,
 }
 
@@ -91,7 +91,7 @@ impl Datatype for Counter {
         *self.0.entry((effect.source, effect.amount < 0)).or_default() += effect.amount.abs();
     }
 
-    /// Not the amount, which would count twice if it came twice, but all of that node's share.
+    /// Returns the source's entire count. The increment alone would not be idempotent.
     fn delta(&self, effect: &Effect) -> Self {
         let place = (effect.source, effect.amount < 0);
         Self([(place, self.0.get(&place).copied().unwrap_or(0))].into())

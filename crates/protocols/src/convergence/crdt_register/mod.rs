@@ -1,4 +1,4 @@
-//! A store of last-writer-wins registers, or of multi-value registers (Shapiro et al. 2011).
+//! A map of last-writer-wins or multi-value registers (Shapiro et al. 2011).
 
 use crate::api::metadata::folder;
 use crate::api::spec::MutantInfo;
@@ -10,16 +10,16 @@ use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, Ship, Source};
 use consistory_kernel::{Chosen, Parameter, ParameterKind, choices, parameters};
 use consistory_scene::Cell;
 
-/// The protocol.
+/// The replicated register protocol.
 pub type Registered = Crdt<Versions>;
 
-/// What becomes of concurrent writes.
+/// The rule that resolves concurrent writes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
-    /// The one with the later time stamp stays.
+    /// The write with the latest timestamp wins.
     #[default]
     LastWriter,
-    /// All stay, until somebody who has seen them writes.
+    /// Concurrent values are retained until a write that has observed them replaces them.
     MultiValue,
 }
 
@@ -32,7 +32,7 @@ choices! { Kind {
 #[derive(Clone, Debug, Hash)]
 pub struct Effect {
     version: Version,
-    /// The naive way: it stays because it arrives last.
+    /// Set in the naive variant, where the last write to arrive wins.
     overwrites: bool,
 }
 

@@ -1,7 +1,7 @@
-//! The G-set, the 2P-set and the observed-remove set (Shapiro et al. 2011).
+//! G-Set, 2P-Set and OR-Set (Shapiro et al. 2011).
 //!
-//! Each addition has a tag, and a removal buries the tags that it has observed. In a 2P-set all additions of a member have the
-//! same tag, so that it is buried for good; a G-set has no removal.
+//! Each add creates a tag, and a remove tombstones the tags that it has observed. In a 2P-Set, all adds of an element
+//! share one tag, so removal is permanent. A G-Set does not support removal.
 
 mod op;
 
@@ -16,15 +16,15 @@ use consistory_kernel::{Chosen, Map, Parameter, ParameterKind, ProcessId, choice
 use consistory_scene::{Arg, Cell, Text, Tone};
 use op::{Op, Reply, listed};
 
-/// The protocol.
+/// The replicated set protocol.
 pub type Registered = Crdt<Members>;
 
-/// What is known of everything that was ever added.
+/// The tags of every element that has ever been added.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Members(Map<Key, Tags>);
 
-/// A tag is a node and the number of its update. Who has observed one has observed that node's earlier ones, so that the last
-/// of each node stands for them all.
+/// The added and removed tags of one element. A tag is a replica id and a sequence number. Observing a tag implies
+/// having observed that replica's earlier ones, so a vector clock represents a set of tags.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Tags {
     added: VectorClock,
@@ -37,14 +37,14 @@ impl Tags {
     }
 }
 
-/// Which set.
+/// The set variant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Kind {
-    /// It only grows.
+    /// G-Set: elements cannot be removed.
     Growing,
-    /// What was removed never returns.
+    /// 2P-Set: a removed element cannot be added again.
     TwoPhase,
-    /// An addition outlives every removal that has not observed it.
+    /// OR-Set: an add survives every remove that has not observed it.
     #[default]
     ObservedRemove,
 }
@@ -55,14 +55,14 @@ choices! { Kind {
     ObservedRemove = "or-set", "crdt-set.parameter.kind.or";
 } }
 
-/// What an update does.
+/// The effect of an add or a remove.
 #[derive(Clone, Debug, Hash)]
 pub enum Effect {
-    /// Adds tags, or buries them.
+    /// Adds or tombstones tags.
     Tag(Members),
-    /// The naive way: these members are in or out, whatever else has happened to them.
+    /// Naive variant: overwrites the state of these elements, ignoring concurrent updates.
     Plain(Members),
-    /// The naive way where nothing is removed: this is the new set.
+    /// Naive variant of the G-Set: replaces the whole set.
     Whole(Members),
 }
 

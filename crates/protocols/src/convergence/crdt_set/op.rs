@@ -1,4 +1,4 @@
-//! What clients ask of a set, and what they are told.
+//! Client operations on a set, and their responses.
 
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
@@ -14,7 +14,7 @@ pub enum Op {
     Remove(Key),
 }
 
-/// The members, to whoever reads.
+/// The elements for a read, and `None` for an update.
 pub(super) type Reply = Option<Vec<Key>>;
 
 impl Operation for Op {

@@ -1,4 +1,4 @@
-//! A text that several people edit at once: `rga` is the sequence, `op` what they do to it.
+//! Collaborative text editing. `rga` is the sequence CRDT and `op` defines the client operations.
 
 mod op;
 mod rga;
@@ -16,18 +16,19 @@ pub use op::Op;
 use op::Reply;
 pub use rga::{Letter, Rga};
 
-/// The protocol.
+/// The replicated text protocol.
 pub type Registered = Crdt<Rga>;
 
-/// Letters that a node keeps before it refuses more: a run compares and draws whole texts at every edit.
+/// The number of characters, tombstones included, beyond which a replica rejects inserts. The limit exists because a
+/// run compares and renders whole texts on every edit.
 pub const LETTERS_MAX: u32 = 2_000;
 
-/// An edit: the letters that come or go.
+/// An edit: the inserted or deleted characters.
 #[derive(Clone, Debug, Hash)]
 pub struct Effect {
     letters: Vec<Letter>,
     position: u32,
-    /// The naive way: it is done at that position of every copy, whatever stands there.
+    /// Set in the naive variant, where every replica applies the edit at the same index regardless of concurrent edits.
     by_position: bool,
 }
 

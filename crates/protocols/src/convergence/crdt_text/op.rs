@@ -1,4 +1,4 @@
-//! What clients ask of a text, and what they are told.
+//! Client operations on a text, and their responses.
 
 use crate::api::notation::{quoted, unquoted};
 use crate::api::spec::ClientOp;
@@ -7,18 +7,18 @@ use consistory_checks::{Call, Object, Value};
 use consistory_kernel::{OpKind, Operation};
 use consistory_scene::Text;
 
-/// An operation on the text. A position is the number of letters before it, as the node that is asked sees them.
+/// An operation on the text. A position is a character index into the text of the replica that receives the request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Op {
-    /// Reads it.
+    /// Reads the text.
     Read,
-    /// Puts letters at a position.
+    /// Inserts a string at a position.
     Type(u32, String),
-    /// Removes so many letters from a position on.
+    /// `(position, count)`: deletes `count` characters starting at `position`.
     Erase(u32, u32),
 }
 
-/// To whoever reads: the text, and how many edits have made it.
+/// For a read, the text and the number of edits that it reflects. `None` for an edit.
 pub(super) type Reply = Option<(String, u32)>;
 
 impl Operation for Op {
@@ -38,7 +38,7 @@ impl Operation for Op {
 }
 
 impl ClientOp for Op {
-    /// Positions mean something else at every copy. What is judged is how many edits a read reflects.
+    /// Positions differ between replicas, so the history checker only considers how many edits a read reflects.
     const OBJECT: Object = Object::Counter;
     const FORMS: &'static [&'static str] = &["type 0 \"milk\"", "erase 0 4", "read"];
 

@@ -1,20 +1,21 @@
-//! The replicated growable array (Roh et al. 2011): each letter stands behind the one after which it was typed, and of several
-//! behind the same one the newest comes first. A letter that is removed stays, unseen, as a place for others.
+//! The replicated growable array (RGA; Roh et al. 2011). Each character follows the one after which it was inserted,
+//! and siblings are ordered newest first. A deleted character remains as a tombstone so that others can still refer to
+//! it.
 
 use consistory_kernel::{Map, ProcessId};
 use core::hash::{Hash, Hasher};
 
-/// A block is halved when it has more letters.
+/// A block is split in half when it exceeds this many characters.
 const BLOCK: usize = 256;
 
-/// The name of a letter for all time: a Lamport time stamp and its writer. The default is the beginning of the text.
+/// A character's unique id: a Lamport timestamp and the writer. The default value denotes the start of the text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct Id {
     time: u32,
     writer: u16,
 }
 
-/// A letter, and all that any copy needs to place it.
+/// A character with the metadata that a replica needs to integrate it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Letter {
     id: Id,
@@ -35,24 +36,24 @@ struct Block {
     seen: usize,
 }
 
-/// A block, and a place in it.
+/// A block index and an offset within that block.
 type Place = (usize, usize);
 
-/// Where the last edit was: the next one is probably near.
+/// The location of the last edit. It is cached because the next edit is usually nearby.
 #[derive(Clone, Copy, Debug, Default)]
 struct Finger {
     block: usize,
     offset: usize,
-    /// The letters that are seen in the blocks before it, and before it in its block.
+    /// The number of visible characters in earlier blocks, and before the cursor in its own block.
     before: usize,
     within: usize,
 }
 
-/// A text, or some letters of one.
+/// A text, or a delta that holds some of its characters.
 #[derive(Clone, Debug)]
 pub struct Rga {
     blocks: Vec<Block>,
-    /// In a delta, the letters whose predecessors it lacks.
+    /// In a delta, the characters whose predecessors are missing.
     loose: Map<Id, Letter>,
     time: u32,
     seen: usize,
@@ -78,7 +79,7 @@ impl Hash for Rga {
 }
 
 impl Rga {
-    /// Takes a letter in, or its removal; `false` where the one before it is unknown.
+    /// Integrates a character or its tombstone. Returns `false` if its predecessor is unknown.
     pub fn integrate(&mut self, letter: Letter) -> bool {
         let Some((block, offset)) = self.place_of(&letter) else { return false };
         self.point((block, offset));
@@ -104,20 +105,21 @@ impl Rga {
         true
     }
 
-    /// Takes letters in, and keeps those that have no place yet.
+    /// Integrates characters, and buffers those whose predecessors are missing.
     pub(super) fn merge<'a>(&mut self, letters: impl Iterator<Item = &'a Letter>) {
         for letter in letters {
             if !self.integrate(*letter) {
                 self.loose.entry(letter.id).or_insert(*letter).is_removed |= letter.is_removed;
             }
         }
-        // A letter is younger than the one before it, so that one pass in their order places all that can be placed.
+        // A character's id is greater than its predecessor's, so one pass in id order suffices.
         let mut loose = core::mem::take(&mut self.loose);
         loose.retain(|_, letter| !self.integrate(*letter));
         self.loose = loose;
     }
 
-    /// The letters of a text that is typed after so many of those that are seen, or at the end where there are fewer.
+    /// Returns the elements that insert `text` at visible index `position`, or at the end if `position` is beyond it.
+    /// Pass them to [`Self::integrate`].
     pub fn typed(&self, writer: ProcessId, position: usize, text: &str) -> Vec<Letter> {
         let before = position.min(self.seen).checked_sub(1).and_then(|last| self.seen_from(last).next());
         let mut after = before.map(|letter| letter.id).unwrap_or_default();
@@ -128,7 +130,8 @@ impl Rga {
         (self.time + 1..).zip(text.chars()).map(letter).collect()
     }
 
-    /// So many of the letters that are seen from a position on, as removed ones.
+    /// Returns tombstones for up to `count` visible characters starting at `position`. Pass them to
+    /// [`Self::integrate`].
     pub fn erased(&self, position: usize, count: usize) -> Vec<Letter> {
         if position >= self.seen {
             return Vec::new();
@@ -136,17 +139,18 @@ impl Rga {
         self.seen_from(position).take(count).map(|letter| Letter { is_removed: true, ..*letter }).collect()
     }
 
-    /// What is seen.
+    /// Returns the visible text.
     pub fn text(&self) -> String {
         self.letters().filter(|letter| !letter.is_removed).map(|letter| letter.sign).collect()
     }
 
-    /// All that is kept, in order.
+    /// Iterates over all elements in order, including tombstones.
     pub(super) fn letters(&self) -> impl Iterator<Item = &Letter> {
         self.blocks.iter().flat_map(|block| &block.letters).chain(self.loose.values())
     }
 
-    /// Where a letter stands, or belongs: behind its predecessor, and behind all newer ones that follow there.
+    /// Returns an element's location, or its insertion point: after its predecessor and any newer elements that follow
+    /// it.
     fn place_of(&self, letter: &Letter) -> Option<Place> {
         let Finger { block, offset, .. } = self.finger.get();
         let mut near = self.from((block, offset)).take(2);
@@ -163,7 +167,7 @@ impl Rga {
         Some(older.map_or((last, self.blocks[last].letters.len()), |(place, _)| place))
     }
 
-    /// Looks for a letter in ever wider circles around the finger.
+    /// Searches for an element, outwards from the cursor.
     fn find(&self, id: Id) -> Option<Place> {
         let Finger { block, offset, .. } = self.finger.get();
         if self.blocks[block].letters.get(offset).is_some_and(|letter| letter.id == id) {
@@ -184,7 +188,8 @@ impl Rga {
         })
     }
 
-    /// The letters that are seen, from a position on that there is. The finger goes there.
+    /// Moves the cursor to visible index `position`, which must exist, and iterates over the visible characters from
+    /// there.
     fn seen_from(&self, position: usize) -> impl Iterator<Item = &Letter> {
         loop {
             let Finger { block, before, .. } = self.finger.get();
@@ -208,7 +213,7 @@ impl Rga {
         self.from((finger.block, finger.offset)).map(|(_, letter)| letter).filter(|letter| !letter.is_removed)
     }
 
-    /// Moves the finger.
+    /// Moves the cursor and updates its counts.
     fn point(&self, (block, offset): Place) {
         let old = self.finger.get();
         let passed: usize =

@@ -1,4 +1,4 @@
-//! How two peers find what to send, and what becomes of it.
+//! The anti-entropy exchange: finding, sending and merging the entries that differ between two peers.
 
 use super::node::{Cause, Deed, Message, Node, Wish};
 use super::table::{Entry, Write};
@@ -20,7 +20,7 @@ impl Node {
         self.trade(cx, peer, cx.me(), mine, theirs);
     }
 
-    /// Gives and asks, as the direction has it for whoever called.
+    /// Requests and sends entries. The configured direction is relative to `initiator`.
     fn trade(&mut self, cx: &mut Cx<'_, DataSync>, peer: ProcessId, caller: ProcessId, mine: Wish, theirs: Wish) {
         let (inward, outward) =
             if caller == peer { (Direction::Push, Direction::Pull) } else { (Direction::Pull, Direction::Push) };
@@ -32,7 +32,7 @@ impl Node {
         }
     }
 
-    /// The two take turns: each answers a branch that differs with the hashes of its halves.
+    /// Descends the Merkle tree by one level: responds to each mismatching tree node with the hashes of its children.
     pub(super) fn on_hashes(
         &mut self,
         cx: &mut Cx<'_, DataSync>,
@@ -121,7 +121,7 @@ impl Node {
             );
         }
         match cause {
-            // What was damaged counts as not sent, and so is sent again.
+            // A batch with a corrupt entry is not acknowledged, so it is sent again.
             _ if !is_whole => {}
             Cause::Copy => {}
             Cause::Changes(after, last) => {

@@ -1,7 +1,8 @@
-//! Peers that bring their copies of a table in step: by sending all of it, what has changed, or what hash trees find to differ
-//! (Demers et al. 1987; Merkle 1987).
+//! Anti-entropy between replicas of a table, by full transfer, delta transfer or Merkle tree comparison (Demers et al.
+//! 1987; Merkle 1987).
 //!
-//! `table` is a copy, `wire` its bytes, `node` serves clients and mends damage, `exchange` has the three methods.
+//! `table` is a replica's data, `wire` encodes it, `node` serves clients and repairs corruption, and `exchange`
+//! implements the three methods.
 
 mod exchange;
 mod node;
@@ -16,11 +17,11 @@ use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Ppm, Pr
 
 pub use DataSync as Registered;
 
-/// The protocol.
+/// The data synchronisation protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct DataSync;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
     entries: u32,
@@ -28,12 +29,12 @@ pub struct Config {
     direction: Direction,
     conflicts: Conflicts,
     compression: bool,
-    /// Most entries in one message.
+    /// The maximum number of entries per message.
     batch: u32,
     every: Time,
-    /// How likely a bit of an entry flips on its way.
+    /// The probability that an entry is corrupted in transit.
     noise: Ppm,
-    /// How likely a bit flips on a node's disk after its round.
+    /// The probability that a bit flips on a node's disk after each of its rounds.
     rot: Ppm,
 }
 
@@ -75,9 +76,9 @@ choices! { Conflicts {
 } }
 
 mutants! { "data-sync.mutant." {
-    /// Nobody looks at checksums.
+    /// Checksums are not verified.
     NoChecksum = "no-checksum" breaks "no-corruption",
-    /// What arrives overwrites, whatever its version.
+    /// A received entry overwrites the local one regardless of its version.
     NoVersions = "no-versions" breaks "no-lost-update",
 } }
 

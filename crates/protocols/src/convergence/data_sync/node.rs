@@ -1,4 +1,4 @@
-//! A peer: it serves clients from its own copy, and has damaged entries restored by the others.
+//! A peer. It serves clients from its local replica and repairs corrupt entries from the other peers.
 
 use super::table::{Entry, Table, Write, place_of};
 use super::wire::Parcel;
@@ -11,60 +11,61 @@ use crate::blocks::versions::Version;
 use consistory_kernel::{Answer, Cx, Event, Fact, MarkKind, ProcessId, Request};
 use std::rc::Rc;
 
-/// What peers send each other.
+/// Messages between peers.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Ask(Wish),
     Entries(Parcel, Cause),
-    /// Branches with their hashes, and the node that began the comparison.
+    /// Merkle tree nodes with their hashes, and the initiator of the comparison.
     Hashes(Vec<(u32, u64)>, ProcessId),
-    /// The sender has the receiver's changes up to that one.
+    /// Acknowledges the receiver's changes up to this sequence number.
     Got(u32),
 }
 
-/// Which entries are meant.
+/// Selects the entries to transfer.
 #[derive(Clone, Debug, Hash)]
 pub enum Wish {
     All,
-    /// Those that changed after that change.
+    /// The entries that changed after this sequence number.
     Since(u32),
     These(Vec<u32>),
-    /// One that was discarded in that change.
+    /// The entry at this index, which was discarded in the change with this sequence number.
     Repair(u32, u32),
 }
 
-/// What entries tell besides themselves.
+/// The purpose of a batch of entries.
 #[derive(Clone, Copy, Debug, Hash)]
 pub enum Cause {
     Copy,
-    /// They are all changes after the first number, up to the second.
+    /// The batch holds all changes after the first sequence number, up to and including the second.
     Changes(u32, u32),
     Repair(u32, u32),
 }
 
-/// What a step did, for the properties and the picture.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
     Wrote(u32, Version),
-    /// It has merged these versions into its entry.
+    /// The node merged these received versions into its entry.
     Took(Entry),
     Served(Entry),
     Discarded(u32),
     Refused,
     Sent(usize),
-    /// With whom, for whom; each branch, and whether it differs.
+    /// The initiator and the responder, and each compared tree node with whether its hashes differ.
     Compared([ProcessId; 2], Vec<(u32, bool)>),
 }
 
-/// A running peer.
+/// The in-memory state of a peer.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) table: Table,
-    /// For each peer: up to which of its changes this node has them, and the other way round.
+    /// For each peer, the last of its changes that this node has received, and the last of this node's changes that it
+    /// has acknowledged.
     pub(super) heard: Vec<u32>,
     pub(super) told: Vec<u32>,
     last_peer: ProcessId,
-    /// Whether it has read its disk through since its last round.
+    /// Whether the disk has been scrubbed since the last round.
     is_checked: bool,
     pub(super) deeds: Aside<Vec<Deed>>,
 }
@@ -82,7 +83,7 @@ impl Node {
         };
         let entries = cx.config().entries;
         for number in table.writes..table.scattered.min(entries) {
-            // A prime above the number of entries meets each of them once.
+            // The stride is a prime greater than the table size, so it visits each entry once.
             let key = Key::parse(&format!("k{}", number * 1_657 % entries)).expect("five letters at most");
             node.write(cx, key, i64::from(number) + 1, None);
         }
@@ -159,7 +160,7 @@ impl Node {
         self.is_checked = false;
     }
 
-    /// Discards what fails its checksum, before anything is done with it.
+    /// Discards entries that fail their checksum, before they can be used.
     fn check(&mut self, cx: &mut Cx<'_, DataSync>) {
         if cx.is_off(Mutant::NoChecksum) || core::mem::replace(&mut self.is_checked, true) {
             return;
@@ -176,7 +177,8 @@ impl Node {
         }
     }
 
-    /// Every peer is asked: any of them may have a version that the others lack, and believe that this node has it.
+    /// Requests the entries that still need `peer`'s copy. Every peer is asked, because any of them may hold a version
+    /// that the others lack and believe that this node has it.
     fn ask_for_repairs(&self, cx: &mut Cx<'_, DataSync>, peer: ProcessId) {
         for (place, (change, _)) in self.table.wanted.iter().filter(|(_, (_, peers))| peers.contains(peer)) {
             cx.send(peer, Message::Ask(Wish::Repair(*place, *change)));

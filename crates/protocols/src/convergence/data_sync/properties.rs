@@ -1,4 +1,4 @@
-//! What synchronisation promises, and what it has cost.
+//! The properties of synchronisation, and its cost metrics.
 
 use super::DataSync;
 use super::node::Deed;
@@ -13,34 +13,34 @@ const DEMERS: &str = "Demers et al. 1987";
 const SALTZER: &str = "Saltzer et al. 1984";
 
 properties! { "data-sync.property." {
-    /// A version that a node has had goes only for one that replaces it by the conflict rule, or with a damaged entry.
+    /// A node loses a version only if the conflict rule supersedes it or its entry is corrupt.
     NO_LOST_UPDATE = always "no-lost-update" from DEMERS;
-    /// Whatever is taken from a peer or given to a client is as it was written.
+    /// Every version accepted from a peer or returned to a client equals what was written.
     NO_CORRUPTION = always "no-corruption" from SALTZER;
     /// A checksum fails.
     DAMAGE_FOUND = sometimes "damage-found" from SALTZER;
-    /// A damaged entry had a version that no other node has had.
+    /// A corrupt entry held the only copy of a version.
     LAST_COPY = sometimes "last-copy" from SALTZER, harmful(Harm::Damage);
-    /// All nodes that are up have the same.
+    /// All live nodes have the same entries.
     AGREEMENT = eventually "agreement" from DEMERS;
 } }
 
-/// A comparison of two trees: who called whom, and of each branch that was looked at whether it differs.
+/// A Merkle tree comparison: the initiator and the responder, and whether each visited tree node differs.
 #[derive(Clone, Debug)]
 pub(super) struct Descent {
     pub(super) pair: [ProcessId; 2],
     pub(super) branches: Map<u32, bool>,
 }
 
-/// What judges the properties along a run.
+/// Checks the properties during a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     written: ByOrigin<Version>,
-    /// By entry and node, what the conflict rule leaves of all that has come there.
+    /// For each entry and node, the result of applying the conflict rule to all versions that the node has received.
     due: Map<(u32, ProcessId), Versions>,
     pub(super) hashes: Aside<u64>,
     pub(super) entries: Aside<u64>,
-    /// The last one whose roots differed.
+    /// The last comparison in which the root hashes differed.
     pub(super) descent: Aside<Option<Descent>>,
 }
 

@@ -1,4 +1,4 @@
-//! What the registry knows of data synchronisation.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::table::place_of;
 use super::{Config, Conflicts, DataSync, Direction, Method, Mutant, properties};
@@ -8,7 +8,7 @@ use crate::blocks::kv::Key;
 use crate::blocks::why::alive;
 use consistory_kernel::{MS, Setup, World};
 
-/// Bytes a second that a node can send, so that their number shows as time.
+/// A node's outgoing bandwidth in bytes per second. It is limited so that transfer size is visible as time.
 const BANDWIDTH: u64 = 250_000;
 
 impl Spec for DataSync {
@@ -36,8 +36,8 @@ impl Spec for DataSync {
         setup
     }
 
-    /// `agreed`; `stores n1 x 1`, `stores n1 x 1 2`: the values that stand there; `hashes 21`, `entries 1`: so many were
-    /// compared, and sent.
+    /// Supports `agreed`; `stores n1 x 1` or `stores n1 x 1 2` for a key's stored values; and `hashes 21` and `entries
+    /// 1` for the numbers of hashes compared and entries sent.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         Some(match words {
             ["agreed"] => Self::eventually(world, usize::from(properties::AGREEMENT)),

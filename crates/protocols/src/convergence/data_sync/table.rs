@@ -1,4 +1,4 @@
-//! A copy of the table, as it is on a disk, and its hash tree.
+//! The on-disk table of one replica, and its Merkle tree.
 
 use super::wire;
 use crate::blocks::deduplication::Served;
@@ -8,7 +8,7 @@ use consistory_kernel::{Digest, Map, NodeSet, ProcessId, Storage};
 use core::hash::Hash;
 use std::rc::Rc;
 
-/// The versions at one place of the table, with their checksum.
+/// The versions at one table index, with their checksum.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
     pub(super) place: u32,
@@ -25,7 +25,7 @@ impl Entry {
         self.checksum == wire::checksum(self.place, &self.versions)
     }
 
-    /// Flips a bit of a value.
+    /// Flips one bit of a stored value.
     pub(super) fn damage(&mut self) {
         if let Some(version) = self.versions.0.last_mut() {
             version.value ^= 64;
@@ -33,28 +33,28 @@ impl Entry {
     }
 }
 
-/// What survives a crash.
+/// Durable state, which survives a crash.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Table {
-    /// The entries that were ever written, each with the number of its last change.
+    /// Every entry that has been written, with the sequence number of its last change.
     pub(super) entries: Map<u32, (u32, Rc<Entry>)>,
     pub(super) changes: u32,
-    /// The node's own writes.
+    /// The number of writes that originated at this node.
     pub(super) writes: u32,
-    /// Of entries that were found damaged: the number of that change, and the peers whose copy is still to come.
+    /// For each corrupt entry, the sequence number of its discard and the peers whose copy is still outstanding.
     pub(super) wanted: Map<u32, (u32, NodeSet)>,
     pub(super) served: Served,
-    /// So many entries it writes at its first start.
+    /// The number of entries that the node writes on its first start.
     pub(super) scattered: u32,
 }
 
-/// A forced write.
+/// A synchronous write to stable storage.
 #[derive(Clone, Debug, Hash)]
 pub enum Write {
-    /// A write of its own, and who asked for it.
+    /// A local write, with the client and serial number of its request, if any.
     Own(Rc<Entry>, Option<(ProcessId, u32)>),
     Taken(Rc<Entry>),
-    /// Not the node's doing.
+    /// Simulated bit rot in the entry at this index.
     Rot(u32),
     Discard(u32, NodeSet),
     Restored(u32, ProcessId),
@@ -109,12 +109,13 @@ impl Table {
             .map_or_else(|| Entry::new(place, Versions::default()), |(_, entry)| Entry::clone(entry))
     }
 
-    /// The entries in which something stands.
+    /// Iterates over the non-empty entries.
     pub(super) fn filled(&self) -> impl Iterator<Item = &Entry> {
         self.entries.values().map(|(_, entry)| &**entry).filter(|entry| !entry.versions.0.is_empty())
     }
 
-    /// The hash of a branch of the tree over so many leaves: 1 is the root, and the halves of `b` are `2b` and `2b + 1`.
+    /// Returns the hash of a node of the Merkle tree with `leaves` leaves. The root is 1, and the children of `b` are
+    /// `2b` and `2b + 1`.
     pub(super) fn hash_of(&self, branch: u32, leaves: u32) -> u64 {
         let width = leaves >> branch.ilog2();
         let first = branch * width - leaves;
@@ -132,7 +133,7 @@ impl Table {
     }
 }
 
-/// The entry of a key: 389 of `k389`; other names go by the sum of their bytes.
+/// Returns a key's table index: 389 for `k389`, and the sum of its bytes for other names, modulo the table size.
 pub(super) fn place_of(key: Key, entries: u32) -> u32 {
     let numbered = key.to_string().strip_prefix('k').and_then(|digits| digits.parse().ok());
     numbered.unwrap_or_else(|| key.0.iter().copied().map(u32::from).sum::<u32>()) % entries

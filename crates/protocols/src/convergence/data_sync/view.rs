@@ -1,4 +1,4 @@
-//! The picture: the copies, the hash tree as far as it was descended, and the costs.
+//! Renders the replicas, the visited part of the Merkle tree, and the transfer costs.
 
 use super::DataSync;
 use super::node::{Message, Node, Wish};
@@ -21,7 +21,7 @@ messages! { Message, bytes Message::size, {
 } }
 
 impl Message {
-    /// A frame of 28 bytes, and what is in it.
+    /// Returns the wire size in bytes: a 28-byte header plus the payload.
     fn size(&self) -> u32 {
         let body = match self {
             Self::Ask(Wish::These(places)) => 4 * places.len(),
@@ -133,8 +133,8 @@ fn cells(table: &Table) -> Vec<(Key, Cell)> {
     cells
 }
 
-/// The branches that were looked at. A few take a step to the left or the right at each level, so that a deep path stays
-/// readable; many stand above their entries.
+/// Plots the visited tree nodes. In a sparse tree each level shifts one step left or right, which keeps a deep path
+/// readable. In a dense tree each node is placed above its entries.
 fn tree(Descent { pair, branches }: &Descent, entries: u32) -> Plot {
     let depth = entries.next_power_of_two().ilog2();
     let found = branches.iter().filter(|(branch, differs)| **differs && branch.ilog2() == depth).count();

@@ -1,4 +1,5 @@
-//! Entries as bytes: numbers of 64 bits, with Adler-32 for each entry, and deflated on request.
+//! The wire format: entries as 64-bit integers, each entry with an Adler-32 checksum, optionally compressed with
+//! DEFLATE.
 
 use super::table::Entry;
 use crate::blocks::causality::VectorClock;
@@ -7,7 +8,7 @@ use crate::blocks::versions::{Version, Versions};
 use consistory_kernel::ProcessId;
 use miniz_oxide::{MZ_ADLER32_INIT, deflate, inflate, mz_adler32_oxide};
 
-/// Entries on their way.
+/// An encoded batch of entries.
 #[derive(Clone, Debug, Hash)]
 pub struct Parcel {
     pub(super) bytes: Vec<u8>,

@@ -1,4 +1,4 @@
-//! Calls: in each round a node draws whom it calls, and the two tell each other what is new.
+//! Gossip rounds: each node contacts a random peer, and the two exchange updates.
 
 use super::item::{Item, Known, Stamp, Write};
 use super::message::Message;
@@ -9,10 +9,10 @@ use crate::blocks::kv::Key;
 use consistory_kernel::{Cx, Fact, ProcessId, Time};
 use std::rc::Rc;
 
-/// So many peers are drawn before those that take part are looked for one by one.
+/// The number of random draws before peer selection falls back to listing the current members.
 const DRAWS: u32 = 32;
 
-/// Somebody to call: any of the peers that take part, each as likely as the others.
+/// Selects a peer uniformly at random among those that are cluster members.
 fn partner(cx: &mut Cx<'_, Epidemics>) -> Option<ProcessId> {
     let (peers, me, nodes) = (cx.config().peers, cx.me(), cx.nodes());
     let count = u32::from(peers.count(me, nodes));
@@ -29,7 +29,7 @@ fn partner(cx: &mut Cx<'_, Epidemics>) -> Option<ProcessId> {
 }
 
 impl Node {
-    /// The round that is over is counted, old certificates go, and the next call begins.
+    /// Evaluates the finished round, drops expired death certificates, and starts the next exchange.
     pub(super) fn on_round(&mut self, cx: &mut Cx<'_, Epidemics>) {
         self.taken = 0;
         self.hunts = cx.config().hunt;
@@ -39,7 +39,7 @@ impl Node {
         Self::wait(cx, false);
     }
 
-    /// The next call: at the next round of all, or one period after this one.
+    /// Schedules the next round: at the next global round boundary, or one interval from now.
     pub(super) fn wait(cx: &mut Cx<'_, Epidemics>, is_first: bool) {
         let every = cx.config().every;
         let wait = match cx.config().rounds {
@@ -79,7 +79,7 @@ impl Node {
         }
     }
 
-    /// Calls somebody, if there is something to say or to ask.
+    /// Contacts a random peer if there is anything to push or pull.
     fn call(&mut self, cx: &mut Cx<'_, Epidemics>) {
         let (direction, before) = (cx.config().direction, round_start(cx));
         let message = match cx.config().spread {
@@ -106,7 +106,7 @@ impl Node {
         }
     }
 
-    /// The rumours that a node tells in a round: those that it had when the round began.
+    /// Returns the hot rumours that the node had before the round began, and counts them as sent.
     fn spread(&mut self, before: Time) -> Rc<[Item]> {
         let (known, deeds) = (&self.known, &mut self.deeds);
         let told = self.rumours.iter_mut().filter_map(|rumour| {
@@ -159,7 +159,8 @@ impl Node {
         }
     }
 
-    /// Nobody listened: the call does not count, and the node tries somebody else if it may.
+    /// Handles a rejected connection. The contact does not count, and the node tries another peer if the hunt limit
+    /// allows.
     fn on_busy(&mut self, cx: &mut Cx<'_, Epidemics>, refused: &[Item]) {
         for item in refused {
             self.deeds.push(Deed::Refused(item.key, item.stamp));
@@ -183,7 +184,7 @@ impl Node {
         most == 0 || self.taken <= most
     }
 
-    /// Takes in rumours, and says which of them were news if that is wanted.
+    /// Receives rumours and, if feedback is enabled, reports which of them were new.
     fn listen(&mut self, cx: &mut Cx<'_, Epidemics>, from: ProcessId, rumours: &[Item], before: Time) {
         let heard: Rc<[(Key, Stamp, bool)]> =
             rumours.iter().map(|item| (item.key, item.stamp, self.hear(cx, from, *item, before))).collect();
@@ -192,7 +193,7 @@ impl Node {
         }
     }
 
-    /// Tells who has asked what it spreads itself.
+    /// Responds to a pull request with this node's hot rumours.
     fn answer(&mut self, cx: &mut Cx<'_, Epidemics>, to: ProcessId, before: Time) {
         let rumours = self.spread(before);
         if !rumours.is_empty() {
@@ -200,7 +201,7 @@ impl Node {
         }
     }
 
-    /// Sends what is newer here, and asks for what is newer there (`ResolveDifference`, §1.3).
+    /// Sends the items that are newer here and requests those that are newer at the peer (`ResolveDifference`, §1.3).
     fn compare(
         &mut self,
         cx: &mut Cx<'_, Epidemics>,
@@ -235,7 +236,8 @@ impl Node {
     }
 }
 
-/// When the present round began, by this node's clock; where nodes call at times of their own, everything counts.
+/// Returns the local start time of the current round. With continuous rounds it is `Time::MAX`, so every update is
+/// eligible.
 fn round_start(cx: &Cx<'_, Epidemics>) -> Time {
     match cx.config().rounds {
         Rounds::Synchronous => cx.now() - cx.now() % cx.config().every,

@@ -1,66 +1,67 @@
-//! What the database holds: items, each with the time stamp of the write that it stems from.
+//! The database: items, each with the timestamp of the write that produced it.
 
 use crate::blocks::deduplication::Served;
 use crate::blocks::kv::Key;
 use consistory_kernel::{Never, ProcessId, Storage, Time};
 
-/// What orders the writes of an item: the clock of the node that a client asked, then that node (§1.1).
+/// The timestamp that orders the writes of an item: the clock of the node that accepted the write, then its id (§1.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp {
-    /// What that clock showed, or more if the node had a later time of that item, or had given that one away.
+    /// The node's local time, raised if necessary to exceed the item's current timestamp and all that the node has
+    /// issued.
     pub time: Time,
-    /// The node.
+    /// The node that accepted the write.
     pub node: ProcessId,
 }
 
-/// An item as some write has left it.
+/// One version of an item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Item {
-    /// Which item.
+    /// The item's key.
     pub key: Key,
-    /// Which write.
+    /// The timestamp of the write.
     pub stamp: Stamp,
-    /// Its value; none of one that was deleted: a death certificate (§2).
+    /// The value, or `None` for a death certificate (§2).
     pub value: Option<i64>,
 }
 
-/// An item as a running node has it.
+/// An item in a node's memory, with when and from where it was received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Known {
     /// The item.
     pub item: Item,
-    /// Since when, by the node's clock; 0 for what it found on its disk.
+    /// The local time of receipt, or 0 if the item was loaded from disk.
     pub since: Time,
-    /// Whom it has it from; none where a client wrote it here, or it was on the disk.
+    /// The sender, or `None` if the item was written locally or loaded from disk.
     pub from: Option<ProcessId>,
 }
 
-/// What survives a crash.
+/// Durable state, which survives a crash.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Database {
-    /// The items, in the order of their keys.
+    /// The items, sorted by key.
     pub items: Vec<Item>,
-    /// No stamp of this node is later.
+    /// The latest timestamp that this node has issued.
     pub last: Time,
-    /// Whose writes were done here.
+    /// The client writes that this node has executed, for deduplication.
     pub served: Served,
 }
 
-/// A forced write.
+/// A synchronous write to stable storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Write {
-    /// An item that somebody else told of.
+    /// Stores an item received from a peer.
     Hear(Item),
-    /// An item that a client has written or deleted.
+    /// Stores an item that a client wrote or deleted.
     Serve {
         /// The item.
         item: Item,
-        /// Whose operation it was.
+        /// The requesting client.
         client: ProcessId,
-        /// The number of the operation.
+        /// The request's serial number.
         serial: u32,
     },
-    /// A death certificate is old enough.
+    /// Removes an expired death certificate.
     Forget(Key),
 }
 

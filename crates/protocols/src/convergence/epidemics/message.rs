@@ -1,4 +1,4 @@
-//! What nodes send each other.
+//! The gossip messages.
 
 use super::Direction;
 use super::item::{Item, Stamp};
@@ -6,65 +6,66 @@ use crate::blocks::kv::Key;
 use consistory_kernel::Time;
 use std::rc::Rc;
 
-/// What nodes send each other. `before` is when the round of the call began: what came later does not count in it.
+/// Messages between nodes. `before` is the start of the exchange's round: updates received later do not take part in
+/// it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A call that tells rumours.
+    /// Pushes rumours.
     Tell {
         /// The rumours.
         rumours: Rc<[Item]>,
-        /// When the round began.
+        /// The start of the round.
         before: Time,
-        /// Whether the caller wants to hear what the other one spreads.
+        /// Whether the initiator also pulls the peer's rumours.
         asks: bool,
     },
-    /// A call that asks for rumours.
+    /// Pulls rumours.
     Ask {
-        /// When the round began.
+        /// The start of the round.
         before: Time,
     },
-    /// Rumours for who has asked.
+    /// The response to a pull.
     Answer {
         /// The rumours.
         rumours: Rc<[Item]>,
-        /// When the round began.
+        /// The start of the round.
         before: Time,
     },
-    /// To who told rumours: which of them were news.
+    /// Tells the sender of rumours which of them were new.
     Feedback {
-        /// Each with whether it was.
+        /// Each rumour's key and timestamp, and whether it was new.
         heard: Rc<[(Key, Stamp, bool)]>,
     },
-    /// To who called: it has taken as many calls as it can.
+    /// Rejects a contact because the connection limit is reached.
     Busy {
-        /// What the call told, which was not listened to.
+        /// The pushed rumours, which were ignored.
         refused: Rc<[Item]>,
     },
-    /// A call that compares: what the caller has, by its time stamps.
+    /// Starts anti-entropy by sending the initiator's timestamps.
     Compare {
-        /// The time stamps of all its items.
+        /// The timestamps of all the initiator's items.
         stamps: Rc<[(Key, Stamp)]>,
-        /// When the round began.
+        /// The start of the round.
         before: Time,
-        /// Which way updates are to go.
+        /// The direction in which updates flow.
         direction: Direction,
     },
-    /// To who compared: what is newer there.
+    /// Requests the items that are newer at the initiator of anti-entropy.
     Want {
-        /// The items that are wanted.
+        /// The keys of the requested items.
         keys: Rc<[Key]>,
     },
-    /// What the other one lacked.
+    /// Items that the receiver is missing.
     Update {
         /// The items.
         items: Rc<[Item]>,
     },
-    /// An update, once, to who may not know it.
+    /// An update sent once, by direct mail or flooding.
     Mail(Item),
 }
 
 impl Message {
-    /// Bytes on the wire: a 20-byte frame, 8 for a key, a time and a value each, 2 for a node, 1 for a choice.
+    /// Returns the wire size in bytes: a 20-byte header, 8 per key, time or value, 2 per node id, and 1 per flag.
     pub(super) fn size(&self) -> u32 {
         const FRAME: u32 = 20;
         let (each, count) = match self {
@@ -84,7 +85,7 @@ impl Message {
         FRAME + own + each * u32::try_from(count).unwrap_or(u32::MAX / 64)
     }
 
-    /// The items that it carries.
+    /// Returns the items that the message carries.
     pub fn items(&self) -> &[Item] {
         match self {
             Self::Tell { rumours, .. } | Self::Answer { rumours, .. } => rumours,

@@ -1,11 +1,13 @@
-//! Epidemics: updates that spread through a replicated database as rumours and diseases do.
+//! Gossip (epidemic) protocols that spread updates through a replicated database.
 //!
-//! Demers, Greene, Hauser, Irish, Larson, Shenker, Sturgis, Swinehart and Terry, "Epidemic Algorithms for Replicated Database
-//! Maintenance", 1987. Every node may change an item, and calls another one now and then, drawn at random; nobody keeps a
-//! list of who knows what. Direct mail, anti-entropy and rumour mongering are the paper's; flooding is what one does where
-//! each node knows its neighbours only. [`item`] is what the database holds, [`message`] what is sent, [`node`] the state
-//! machine with [`calls`], [`rumours`] who loses interest when, [`neighbours`] whom a node can call, [`theory`] what the
-//! curve should be. [`properties`] judges and counts, [`mutants`] switches rules off, [`view`] draws.
+//! Source: Demers, Greene, Hauser, Irish, Larson, Shenker, Sturgis, Swinehart and Terry, "Epidemic Algorithms for
+//! Replicated Database Maintenance", 1987. Any node may update an item, and each node periodically contacts a random
+//! peer. No node tracks which peers have an update. Direct mail, anti-entropy and rumour mongering are from the paper.
+//! Flooding is the usual alternative when each node knows only its neighbours.
+//!
+//! [`item`] defines the database, [`message`] the messages, [`node`] and `gossip` the state machine, [`rumours`] the
+//! stopping rules, [`neighbours`] the topologies, and [`theory`] the analytical model. [`properties`] checks and
+//! measures a run, [`mutants`] lists the deliberate bugs, and `view` renders it.
 
 mod calls;
 pub mod item;
@@ -34,88 +36,89 @@ use properties::Monitor;
 
 pub use Epidemics as Registered;
 
-/// The protocol.
+/// The gossip protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Epidemics;
 
-/// Parameters, the same on every node.
+/// Protocol parameters, shared by all nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// How updates spread.
+    /// The dissemination method.
     pub spread: Spread,
-    /// Which way they go in a call.
+    /// The direction in which updates flow during an exchange.
     pub direction: Direction,
-    /// Whether who told a rumour hears if it was news.
+    /// Whether the recipient of a rumour reports if it was new (the paper's feedback, as opposed to blind, variant).
     pub feedback: bool,
-    /// How a node loses interest.
+    /// The rule by which a node loses interest in a rumour.
     pub stop: Stop,
-    /// After how many calls in vain it does, or on the average.
+    /// The number of rounds with only unnecessary contacts after which a node loses interest: exact for a counter, the
+    /// mean for a coin.
     pub k: u32,
-    /// Whether all call at the same time.
+    /// Whether rounds are synchronised across nodes.
     pub rounds: Rounds,
-    /// The time from one call of a node to its next, in microseconds.
+    /// The gossip interval, in microseconds.
     pub every: Time,
-    /// Whom a node can call.
+    /// The topology, which determines the peers that a node can contact.
     pub peers: Peers,
-    /// How many calls a node takes between two of its own; 0 for any number.
+    /// The connection limit: how many incoming contacts a node accepts per round. 0 means unlimited.
     pub connections: u32,
-    /// How many others a node tries when the one that it called was busy.
+    /// The paper's hunt limit: how many other peers a node tries after a busy peer rejects it.
     pub hunt: u32,
-    /// How long a node remembers that an item was deleted, in microseconds.
+    /// The retention time of death certificates (tombstones), in microseconds.
     pub certificates: Time,
 }
 
-/// How updates spread.
+/// The dissemination method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Spread {
-    /// Who has heard something tells others, until it loses interest (§1.4).
+    /// Rumour mongering: an infective node spreads an update until it loses interest (§1.4).
     Rumour,
-    /// Everybody compares all that it has with somebody, for ever (§1.3).
+    /// Anti-entropy: each node periodically compares its whole database with a random peer's (§1.3).
     AntiEntropy,
-    /// Who changes an item tells everybody, once (§1.2).
+    /// Direct mail: the node that accepts a write sends it once to all its peers (§1.2).
     DirectMail,
-    /// Who hears something for the first time tells all its neighbours but the one that it has it from.
+    /// Flooding: on first receipt, a node forwards an update to all neighbours except the sender.
     Flood,
 }
 
-/// Which way updates go in a call.
+/// The direction in which updates flow during an exchange.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Direction {
-    /// From who calls.
+    /// From the initiator to its peer.
     Push,
-    /// To who calls.
+    /// From the peer to the initiator.
     Pull,
-    /// Both ways.
+    /// In both directions.
     PushPull,
 }
 
 impl Direction {
-    /// Whether who calls tells.
+    /// Returns whether the initiator sends updates.
     pub fn pushes(self) -> bool {
         matches!(self, Self::Push | Self::PushPull)
     }
 
-    /// Whether who calls asks.
+    /// Returns whether the initiator requests updates.
     pub fn pulls(self) -> bool {
         matches!(self, Self::Pull | Self::PushPull)
     }
 }
 
-/// How a node loses interest in a rumour.
+/// The rule by which a node loses interest in a rumour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Stop {
-    /// After `k` rounds in vain, without one between them in which it was news to somebody.
+    /// After `k` rounds with only unnecessary contacts. A round that infects a peer resets the count.
     Counter,
-    /// In each round in vain with the probability 1/k.
+    /// With probability 1/k after each round with only unnecessary contacts.
     Coin,
 }
 
-/// When nodes call.
+/// The timing of gossip rounds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Rounds {
-    /// All at the same time. What a node hears in a round it passes on in the next.
+    /// All nodes gossip at the same time. An update received in one round is forwarded from the next round on.
     Synchronous,
-    /// Each at times of its own, and it passes on at once what it has heard.
+    /// Each node has its own phase, and an update can be forwarded as soon as it is received.
     Continuous,
 }
 
@@ -145,7 +148,7 @@ choices! { Rounds {
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// Its next call.
+    /// Starts the next gossip round.
     Call,
 }
 

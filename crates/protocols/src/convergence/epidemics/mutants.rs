@@ -1,10 +1,10 @@
-//! Rules that can be switched off, each with the property that must then fail.
+//! Deliberate bugs, each with the property that it violates.
 
 use crate::api::metadata::mutants;
 
 mutants! { "epidemics.mutant." {
-    /// A node takes whatever it is told, even if it has something newer.
+    /// A node accepts any received version, even if it has a newer one.
     TakeAny = "take-any" breaks "never-older",
-    /// A node that has an item already takes the newer time stamp, but keeps its value.
+    /// A node that already has an item adopts the newer timestamp but keeps its old value.
     HalfMerge = "half-merge" breaks "only-written",
 } }

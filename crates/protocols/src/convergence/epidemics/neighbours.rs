@@ -1,18 +1,18 @@
-//! Whom a node can call.
+//! Topologies: which peers a node can contact.
 
 use consistory_kernel::{ProcessId, choices};
 use consistory_scene::{Place, crowd_row, layout};
 
-/// Whom a node can call.
+/// The graph of peers that can contact each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Peers {
-    /// Everybody else.
+    /// A complete graph.
     All,
-    /// Those beside, above and below it on the stage of a crowd, where the nodes fill a square row by row.
+    /// A square grid, filled row by row as in the large-cluster view. A node has up to four neighbours.
     Grid,
-    /// Those before and after it.
+    /// A line: the previous and the next node.
     Line,
-    /// The one above it, and the two below it.
+    /// A binary tree: the parent and the two children.
     Tree,
 }
 
@@ -24,12 +24,12 @@ choices! { Peers {
 } }
 
 impl Peers {
-    /// The peers of a node among so many, in the order of their numbers.
+    /// Returns the peers of `node` in a cluster of `nodes` nodes, in id order.
     pub fn of(self, node: ProcessId, nodes: u16) -> impl Iterator<Item = ProcessId> {
         (0..self.count(node, nodes)).map(move |place| self.nth(node, nodes, place))
     }
 
-    /// Where so many nodes stand, so that neighbours are beside, above or below each other.
+    /// Returns a layout in which neighbours are adjacent.
     pub fn place(self, nodes: u16) -> Place {
         let row = crowd_row(nodes);
         match self {
@@ -42,13 +42,13 @@ impl Peers {
         }
     }
 
-    /// Who is whose neighbour, each pair once, where not everybody is everybody's.
+    /// Returns each edge of the topology once. The result is empty for the complete graph.
     pub fn links(self, nodes: u16) -> Vec<(ProcessId, ProcessId)> {
         let of = |node: ProcessId| self.near(node, nodes).into_iter().flatten().map(move |peer| (node, peer));
         (0..nodes).map(ProcessId).flat_map(of).filter(|(node, peer)| node < peer).collect()
     }
 
-    /// How many peers a node has among so many.
+    /// Returns the number of peers of `node` in a cluster of `nodes` nodes.
     pub fn count(self, node: ProcessId, nodes: u16) -> u16 {
         match self {
             Self::All => nodes.saturating_sub(1),
@@ -58,7 +58,7 @@ impl Peers {
         }
     }
 
-    /// The peer at a place, from 0; there must be one.
+    /// Returns the peer at the zero-based `index`, which must be less than [`Self::count`].
     pub fn nth(self, node: ProcessId, nodes: u16, place: u16) -> ProcessId {
         match self {
             Self::All => ProcessId(if place < node.0 { place } else { place + 1 }),
@@ -69,7 +69,7 @@ impl Peers {
         }
     }
 
-    /// At most four peers, where they are few.
+    /// Returns the neighbours of a node in a sparse topology. There are at most four.
     fn near(self, ProcessId(node): ProcessId, nodes: u16) -> [Option<ProcessId>; 4] {
         let at = |place: Option<u16>| place.filter(|place| *place < nodes).map(ProcessId);
         match self {
@@ -134,7 +134,7 @@ mod tests {
         assert_eq!(Peers::Grid.links(25).len(), 40);
     }
 
-    /// So that an update can reach everybody, and nobody is called who does not know the caller.
+    /// An update can only reach every node in a connected graph, and a contacted node must know its initiator.
     #[test]
     fn neighbours_are_mutual_and_hang_together() {
         for of in [Peers::All, Peers::Grid, Peers::Line, Peers::Tree] {

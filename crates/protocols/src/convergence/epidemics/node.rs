@@ -1,4 +1,4 @@
-//! A node: what it knows, what it spreads, and what it does with what it hears.
+//! A node's state, client requests, and the handling of received updates.
 
 use super::item::{Database, Item, Known, Stamp, Write};
 use super::message::Message;
@@ -10,39 +10,39 @@ use crate::blocks::deduplication::Served;
 use crate::blocks::kv::Key;
 use consistory_kernel::{Answer, Cx, Event, Fact, ProcessId, Request, Time};
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// The items that it has, in the order of their keys.
+    /// The node's items, sorted by key.
     pub known: Vec<Known>,
-    /// The rumours that it spreads; a crash ends them.
+    /// The hot rumours. They are lost in a crash.
     pub rumours: Vec<Rumour>,
-    /// Calls that it has taken since its own last one.
+    /// The number of incoming contacts since this node's last round.
     pub(super) taken: u32,
-    /// How many others it may still try in this round.
+    /// The number of further peers that the node may try in this round.
     pub(super) hunts: u32,
-    /// What is on its disk besides the items.
+    /// In-memory copies of [`Database::last`] and [`Database::served`].
     last: Time,
     served: Served,
-    /// What its last step did.
+    /// The monitor events of the last step.
     pub deeds: Vec<Deed>,
 }
 
-/// What a step did, for whoever judges and counts.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Deed {
-    /// A client has asked to write that.
+    /// A client wrote this item.
     Asked(Item),
-    /// The node took an item in, and had that of it before.
+    /// The node stored an item. The timestamp is that of the version it replaced.
     Heard(Item, Option<Stamp>),
-    /// It sent a copy to somebody.
+    /// The node sent an update to a peer.
     Sent(Key, Stamp),
-    /// Nobody listened to an earlier copy.
+    /// A busy peer rejected an update that was sent earlier.
     Refused(Key, Stamp),
 }
 
 impl Node {
-    /// Boots. What is on the disk is known, and no rumour.
+    /// Boots a node. Items loaded from disk are not hot rumours.
     pub(super) fn start(cx: &mut Cx<'_, Epidemics>, database: &Database) -> Self {
         let known = database.items.iter().map(|item| Known { item: *item, since: 0, from: None });
         let node = Self {
@@ -68,12 +68,12 @@ impl Node {
         }
     }
 
-    /// What it has of an item.
+    /// Returns the node's version of an item.
     pub fn known(&self, key: Key) -> Option<&Known> {
         self.known.binary_search_by_key(&key, |known| known.item.key).ok().and_then(|place| self.known.get(place))
     }
 
-    /// A client reads what this node has, or changes it here.
+    /// Serves a read or write from the local replica.
     fn on_request(&mut self, cx: &mut Cx<'_, Epidemics>, request: &Request<Epidemics>) {
         let Request { client, serial, op } = *request;
         match op {
@@ -82,7 +82,7 @@ impl Node {
                 cx.reply(client, serial, Answer::Done(Reply::Read(value)));
             }
             Op::Write(key, value) => {
-                // A copy of a request that was served does nothing, and so does one that its client has followed by another.
+                // Duplicate requests and requests that the client has superseded are not executed.
                 let last = self.served.last(client);
                 if serial > last {
                     let item = Item { key, stamp: self.next_stamp(cx, key), value };
@@ -99,16 +99,16 @@ impl Node {
         }
     }
 
-    /// Later than what the node has of that item, so that the write counts; and than all that it has given away, so that no
-    /// two writes have the same.
+    /// Returns a timestamp later than the item's current one, so that the write takes effect, and later than all that
+    /// this node has issued, so that it is unique.
     fn next_stamp(&mut self, cx: &Cx<'_, Epidemics>, key: Key) -> Stamp {
         let held = self.known(key).map_or(0, |known| known.item.stamp.time);
         self.last = cx.now().max(self.last.max(held) + 1);
         Stamp { time: self.last, node: cx.me() }
     }
 
-    /// Takes in what somebody tells, unless it has that or something newer; `before` is when the round began in which it
-    /// was told. Whether it was news then.
+    /// Stores a received item unless the node already has that version or a newer one. Returns whether the item was new
+    /// as of `before`, the start of the round in which it was sent.
     pub(super) fn hear(&mut self, cx: &mut Cx<'_, Epidemics>, from: ProcessId, item: Item, before: Time) -> bool {
         let held = self.known(item.key).map(|known| (known.item.stamp, known.since));
         let is_newer = held.is_none_or(|(stamp, _)| item.stamp > stamp);
@@ -120,11 +120,11 @@ impl Node {
             self.take(cx, item, Some(from));
             return true;
         }
-        // Of two that tell the same in one round, it is news to the receiver each time.
+        // If two peers send the same update in one round, it counts as new for both.
         is_same && held.is_some_and(|(_, since)| since >= before)
     }
 
-    /// Has an item from now on, and spreads it as the parameters say.
+    /// Stores an item in memory and disseminates it by the configured method.
     fn take(&mut self, cx: &mut Cx<'_, Epidemics>, told: Item, from: Option<ProcessId>) {
         let key = told.key;
         let place = self.known.binary_search_by_key(&key, |known| known.item.key);
@@ -148,7 +148,7 @@ impl Node {
         }
     }
 
-    /// Sends an update to all that it knows of, but not back.
+    /// Sends an update to every peer except its sender.
     fn mail(&mut self, cx: &mut Cx<'_, Epidemics>, item: Item, from: Option<ProcessId>) {
         for peer in cx.config().peers.of(cx.me(), cx.nodes()).filter(|peer| Some(*peer) != from) {
             if !cx.is_member(peer) {
@@ -160,7 +160,7 @@ impl Node {
     }
 }
 
-/// Whether a death certificate of that time has served its time (§2.1).
+/// Returns whether a death certificate with this timestamp has expired (§2.1).
 pub(super) fn is_old(cx: &Cx<'_, Epidemics>, stamp: Stamp) -> bool {
     cx.now() > stamp.time.saturating_add(cx.config().certificates)
 }

@@ -1,4 +1,4 @@
-//! What clients ask of the database, and what they are told.
+//! Client operations on the database, and their responses.
 
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
@@ -12,14 +12,14 @@ use std::fmt;
 /// An operation on an item.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Op {
-    /// Reads it.
+    /// Reads the item.
     Read(Key),
-    /// Sets it to a number; to nothing, which deletes it.
+    /// Writes a value, or deletes the item if the value is `None`.
     Write(Key, Option<i64>),
 }
 
 impl fmt::Display for Op {
-    /// The operation in the scenario language: `read x`, `write x 1`, `delete x`.
+    /// Formats the operation in the scenario language: `read x`, `write x 1`, `delete x`.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Read(key) => write!(formatter, "read {key}"),
@@ -33,7 +33,7 @@ impl Operation for Op {
     type Reply = Reply;
     type Memory = ();
 
-    /// An operation of that kind on an item by its number; none for what a database of plain items cannot do.
+    /// Builds a workload operation on the numbered key. Returns `None` for kinds that the database does not support.
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
         match kind {
             OpKind::Read => Some(Self::Read(Key::numbered(key))),
@@ -44,7 +44,7 @@ impl Operation for Op {
 }
 
 impl Op {
-    /// The item that it is about.
+    /// Returns the key of the item.
     pub fn key(self) -> Key {
         match self {
             Self::Read(key) | Self::Write(key, _) => key,

@@ -1,4 +1,4 @@
-//! What the protocol promises, judged after every step; and who has heard what.
+//! Checks the properties after every step, and tracks which nodes have received each update.
 
 use super::Epidemics;
 use super::item::{Item, Stamp};
@@ -16,59 +16,59 @@ const RUMOURS: &str = "Demers et al. 1987, §1.4";
 const UPDATES: &str = "Demers et al. 1987, §1.1";
 
 properties! { "epidemics.property." {
-    /// Nobody has what nobody wrote.
+    /// Every stored value was written by a client.
     ONLY_WRITTEN = always "only-written" from UPDATES;
-    /// No node takes something older for what it has.
+    /// No node replaces a version with an older one.
     NEVER_OLDER = always "never-older" from UPDATES;
-    /// Everybody has heard an update.
+    /// An update has reached every node.
     EVERYBODY = sometimes "everybody" from DEMERS;
-    /// Nobody spreads anything, and somebody has not heard the last update of an item.
+    /// No node is infective, yet some node has not received the latest update of an item (the paper's residue).
     LEFT_OUT = sometimes "left-out" from RUMOURS, harmful(Harm::Setback);
-    /// A node has an item again of which it knew that it was deleted.
+    /// A deleted item is resurrected at a node that had received its death certificate.
     CAME_BACK = sometimes "came-back" from DEATH, harmful(Harm::Damage);
-    /// All nodes that are up have the same.
+    /// All live nodes have the same items.
     AGREEMENT = eventually "agreement" from DEMERS, unless(Some("epidemics.beyond"));
 } }
 
-/// An update and how far it has come.
+/// An update and its propagation statistics.
 #[derive(Clone, Debug, Hash)]
 pub struct Update {
-    /// Which one it is, from 1 in the order of writing.
+    /// The update's position in write order, starting at 1.
     pub number: u32,
-    /// What was written; none where the item was deleted.
+    /// The written value, or `None` for a deletion.
     pub value: Option<i64>,
-    /// When.
+    /// The time of the write.
     pub written_at: Time,
-    /// When somebody heard it first, for the last time.
+    /// The time at which the update last reached a new node.
     pub last: Time,
-    /// How many of the nodes that take part have ever heard it.
+    /// The number of current members that have received the update.
     pub count: u32,
-    /// How many copies of it were sent, and not refused.
+    /// The number of copies sent, excluding rejected ones.
     pub sent: u64,
-    /// How the count has grown.
+    /// `count` over time.
     pub curve: Series,
-    /// Who has heard it, as long as that are not all.
+    /// The nodes that have received the update. Cleared once all have.
     heard: Members,
 }
 
 impl Update {
-    /// Whether a node has ever heard it.
+    /// Returns whether `node` has ever received the update.
     fn was_heard_by(&self, node: ProcessId) -> bool {
         self.count > 0 && (self.heard == Members::default() || self.heard.contains(node))
     }
 }
 
-/// What is kept of the run.
+/// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    /// The updates, by item and time stamp.
+    /// The updates, by key and timestamp.
     pub updates: Map<(Key, Stamp), Update>,
-    /// The update that was written last.
+    /// The most recently written update.
     pub last: Option<(Key, Stamp)>,
-    /// Who spreads rumours, and how many do.
+    /// The infective nodes and their number.
     spreads: Members,
     spreading: u32,
-    /// Who does not take part.
+    /// The nodes that are not cluster members.
     absent: Members,
 }
 
@@ -96,25 +96,25 @@ impl Observer<Epidemics> for Monitor {
 }
 
 impl Monitor {
-    /// The update that was written last, with its item and time stamp.
+    /// Returns the most recently written update, with its key and timestamp.
     pub fn newest(&self) -> Option<((Key, Stamp), &Update)> {
         let last = self.last?;
         Some((last, self.updates.get(&last)?))
     }
 
-    /// The update that had been written last at a time; before any, the first one.
+    /// Returns the latest update written at or before `time`, or the first update if there is none yet.
     pub fn newest_at(&self, time: Time) -> Option<(Key, &Update)> {
         let updates = || self.updates.iter().map(|((key, _), update)| (*key, update));
         let before = updates().filter(|(_, update)| update.written_at <= time).max_by_key(|(_, update)| update.number);
         before.or_else(|| updates().min_by_key(|(_, update)| update.number))
     }
 
-    /// How many nodes spread something.
+    /// Returns the number of infective nodes.
     pub fn spreading(&self) -> u32 {
         self.spreading
     }
 
-    /// A node takes part no longer: who comes in its place has heard nothing.
+    /// Records that a node left the cluster. A node that later joins with its id has received nothing.
     fn leave(&mut self, seen: &Observation<'_, Epidemics>, ruling: &mut Ruling) {
         if !self.absent.insert(seen.changed) {
             return;
@@ -133,7 +133,7 @@ impl Monitor {
         }
     }
 
-    /// A new node takes part. What all others have heard is no longer what everybody has.
+    /// Records that a node joined. Updates that had reached every member now lack this one.
     fn join(&mut self, seen: &Observation<'_, Epidemics>) {
         let others = (0..).map(ProcessId).take(seen.nodes.len());
         let others = others.filter(|node| *node != seen.changed && seen.is_member(*node));
@@ -168,7 +168,7 @@ impl Monitor {
         }
     }
 
-    /// The node that made the step has taken an item in.
+    /// Records that the node that took the step stored an item.
     fn hear(&mut self, seen: &Observation<'_, Epidemics>, item: &Item, before: Option<Stamp>, ruling: &mut Ruling) {
         if before.is_some_and(|before| before > item.stamp) {
             ruling.violate(NEVER_OLDER, &[seen.changed]);
@@ -193,7 +193,7 @@ impl Monitor {
         }
     }
 
-    /// Whether a node has heard that what is older than this was deleted since.
+    /// Returns whether `node` has received a death certificate that is newer than `item`.
     fn knew_of_death(&self, node: ProcessId, item: &Item) -> bool {
         let latest = Stamp { time: Time::MAX, node: ProcessId(u16::MAX) };
         let later = (Bound::Excluded((item.key, item.stamp)), Bound::Included((item.key, latest)));
@@ -201,7 +201,7 @@ impl Monitor {
         later.any(|update| update.value.is_none() && update.was_heard_by(node))
     }
 
-    /// Whether the node that made the step spreads something now.
+    /// Records whether the node that took the step is infective.
     fn set_spreading(&mut self, seen: &Observation<'_, Epidemics>, spreads: bool, ruling: &mut Ruling) {
         if spreads {
             self.spreading += u32::from(self.spreads.insert(seen.changed));
@@ -213,7 +213,7 @@ impl Monitor {
         }
     }
 
-    /// Whether somebody has not heard the last update of an item.
+    /// Returns whether some node has not received the latest update of some item.
     fn is_left_out(&self, nodes: u32) -> bool {
         let mut updates = self.updates.iter().peekable();
         while let Some(((key, _), update)) = updates.next() {
@@ -226,7 +226,7 @@ impl Monitor {
     }
 }
 
-/// How many nodes take part.
+/// Returns the number of cluster members.
 fn members(seen: &Observation<'_, Epidemics>) -> u32 {
     u32::try_from(seen.members()).unwrap_or(u32::MAX)
 }

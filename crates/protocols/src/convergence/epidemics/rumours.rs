@@ -1,22 +1,22 @@
-//! Rumours that a node spreads, and when it loses interest in them (§1.4).
+//! Hot rumours, and the rules for losing interest in them (§1.4).
 
 use super::item::Stamp;
 use super::{Epidemics, Stop};
 use crate::blocks::kv::Key;
 use consistory_kernel::Cx;
 
-/// A rumour that a node spreads.
+/// A hot rumour: an update that a node is spreading.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Rumour {
-    /// Which item.
+    /// The item's key.
     pub key: Key,
-    /// Which write.
+    /// The timestamp of the write.
     pub stamp: Stamp,
-    /// Rounds in vain since it was news to somebody.
+    /// The number of rounds with only unnecessary contacts since the rumour last infected a peer.
     pub vain: u32,
-    /// How often the node has told it since its last call.
+    /// The number of times the rumour was sent in this round.
     told: u32,
-    /// To how many of these it was news, and to how many it was not, as far as they have said so.
+    /// The numbers of recipients that reported the rumour as new and as already known.
     news: u32,
     known: u32,
 }
@@ -30,12 +30,12 @@ impl Rumour {
         self.told += 1;
     }
 
-    /// Who was called did not listen.
+    /// Undoes the count for a send that a busy peer rejected.
     pub(super) fn take_back(&mut self) {
         self.told = self.told.saturating_sub(1);
     }
 
-    /// Somebody says whether it was news.
+    /// Records a recipient's feedback.
     pub(super) fn hear_back(&mut self, was_news: bool) {
         if was_news {
             self.news += 1;
@@ -44,7 +44,7 @@ impl Rumour {
         }
     }
 
-    /// Counts the round that is over; whether the node has lost interest.
+    /// Evaluates the finished round. Returns whether the node loses interest.
     pub(super) fn cools(&mut self, cx: &mut Cx<'_, Epidemics>) -> bool {
         let feedback = cx.config().feedback;
         let (told, news, known) = (self.told, self.news, self.known);
@@ -53,7 +53,7 @@ impl Rumour {
             self.vain = 0;
             return false;
         }
-        // Who does not ask counts every telling.
+        // In the blind variant every contact counts as unnecessary.
         let was_in_vain = if feedback { known > 0 } else { told > 0 };
         if !was_in_vain {
             return false;

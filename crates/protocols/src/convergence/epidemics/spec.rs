@@ -1,4 +1,4 @@
-//! What the registry knows of epidemics: conditions, metrics.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::mutants::Mutant;
 use super::neighbours::Peers;
@@ -31,8 +31,8 @@ impl Spec for Epidemics {
             certificates: 60_000 * MS,
         };
         Setup {
-            // A client gives up before it would ask another node: that one would write a second time, with a time stamp of
-            // its own.
+            // A client times out before it would retry at another node, which would execute the write again under a new
+            // timestamp.
             policy: ClientPolicy { retry_after: 10_000 * MS, give_up_after: 2_000 * MS },
             ..calm_setup(9, config)
         }
@@ -46,8 +46,8 @@ impl Spec for Epidemics {
         world.config().peers.links(world.node_count())
     }
 
-    /// Of the update that was written last: `heard all`, `heard 500`, `heard n7`. `quiet`: nobody spreads anything.
-    /// `agreed`: all nodes that are up have the same.
+    /// Supports `heard all`, `heard 500` and `heard n7` for the latest update, `quiet` when no node is infective, and
+    /// `agreed` when all live nodes have the same items.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let newest = world.monitor().newest();
         let heard = newest.map_or(0, |(_, update)| update.count);
@@ -73,8 +73,8 @@ impl Spec for Epidemics {
         property == usize::from(properties::AGREEMENT) && is_agreed(world)
     }
 
-    /// One value for each update, in the order of items and then of writing: who never heard it, the copies of it that were
-    /// sent, and the round in which somebody heard it last, counted from the one in which it was written.
+    /// Returns one value per update, ordered by key and timestamp. The metrics are the number of susceptible nodes, the
+    /// number of copies sent, and the number of rounds until the update last reached a new node.
     fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
         let every = world.config().every;
         let nodes = u32::from(world.members());
@@ -87,7 +87,7 @@ impl Spec for Epidemics {
     }
 }
 
-/// All nodes that are up have the same items.
+/// Returns whether all live nodes have the same items.
 fn is_agreed(world: &World<Epidemics>) -> bool {
     let seen = world.observation(ProcessId(0));
     let mut nodes = seen.up().map(|(_, node)| node);

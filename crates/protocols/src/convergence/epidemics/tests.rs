@@ -1,5 +1,5 @@
-//! The protocol on the kernel; random faults and mutants are for the generic tests of the registry, the published tables for
-//! the lab's.
+//! Runs the protocol on the simulator. The generic registry tests cover random faults and mutants, and the lab's tests
+//! compare with the published tables.
 
 use super::neighbours::Peers;
 use super::op::{Op, Reply};
@@ -73,7 +73,7 @@ fn every_way_of_spreading_reaches_everybody() {
     }
 }
 
-/// A rumour with much patience does as well, and then everybody is silent.
+/// With a large `k`, rumour mongering also reaches every node, and then stops.
 #[test]
 fn a_rumour_ends() {
     for direction in [Direction::Push, Direction::Pull, Direction::PushPull] {
@@ -87,7 +87,7 @@ fn a_rumour_ends() {
     }
 }
 
-/// Maelstrom's guide: 2E − (n − 1) messages a broadcast, 56 on a grid of 25 nodes.
+/// Maelstrom's guide gives 2E − (n − 1) messages per broadcast, which is 56 on a grid of 25 nodes.
 #[test]
 fn flooding_costs_two_messages_a_link_but_one_for_each_newcomer() {
     for (peers, links) in [(Peers::Grid, 40), (Peers::Line, 24), (Peers::Tree, 24), (Peers::All, 300)] {
@@ -96,7 +96,7 @@ fn flooding_costs_two_messages_a_link_but_one_for_each_newcomer() {
         run.run(2_000 * MS);
         assert!(run.is("heard all"));
         let sent = run.world.counters().messages;
-        // Two that tell each other at once have both sent in vain; that is in the formula. Nothing else is sent.
+        // The formula includes redundant messages that cross on a link. No other messages are sent.
         assert_eq!(sent, 2 * links - 24, "{peers:?}");
     }
 }
@@ -112,7 +112,7 @@ fn the_later_write_wins_everywhere() {
     assert!(run.world.findings().is_empty());
 }
 
-/// A clock that is ahead wins; who has heard of its time gives a later one.
+/// A fast clock wins conflicts, but a node that has received its timestamp issues a later one.
 #[test]
 fn a_write_replaces_what_its_node_has_whatever_the_clocks_show() {
     let mut run = Run::new(3, |config| config.spread = Spread::AntiEntropy);
@@ -126,7 +126,7 @@ fn a_write_replaces_what_its_node_has_whatever_the_clocks_show() {
     assert!(run.world.findings().is_empty());
 }
 
-/// What is only taken away comes back from those who still have it; a death certificate keeps it away (§2).
+/// Without a death certificate, a replica that still has a deleted item resurrects it (§2).
 #[test]
 fn a_deleted_item_stays_away_as_long_as_its_certificate() {
     for (certificates, comes_back) in [(60_000 * MS, false), (200 * MS, true)] {
@@ -146,7 +146,7 @@ fn a_deleted_item_stays_away_as_long_as_its_certificate() {
     }
 }
 
-/// A node listens to so many calls a round. Callers who try somebody else instead find more that have not heard.
+/// With a connection limit, trying other peers after a rejection reaches more susceptible nodes.
 #[test]
 fn calls_beyond_the_limit_are_refused() {
     let heard = |hunt| {
@@ -173,7 +173,7 @@ fn a_copy_of_a_request_writes_nothing() {
     assert_eq!(run.world.monitor().updates.len(), 2);
 }
 
-/// What is counted is who takes part: a leaver takes what it knew along, and a newcomer has heard nothing.
+/// Only current members are counted: a leaving node no longer counts, and a joining node is susceptible.
 #[test]
 fn nodes_leave_and_join() {
     let mut run = Run::new(12, |config| config.spread = Spread::AntiEntropy);
@@ -188,7 +188,8 @@ fn nodes_leave_and_join() {
     run.run(3_000 * MS);
     assert!(run.is("heard all") && run.is("heard 9") && run.is("heard n10") && run.is("agreed"));
     assert_eq!(Epidemics::metric(&run.world, 0), [0], "nobody who takes part has not heard");
-    // Who has heard it leaves, and one in its place hears it again: a new one, with a clock and a processor of its own.
+    // An informed node leaves. Its replacement is a new machine, without the old skew and slowdown, and is infected
+    // again.
     run.edit(&Edit::Slow(ProcessId(3), 10 * MS));
     run.edit(&Edit::Skew(ProcessId(3), 100_000));
     run.edit(&Edit::Leave(ProcessId(3)));
@@ -202,7 +203,7 @@ fn nodes_leave_and_join() {
     assert!(run.world.findings().is_empty());
 }
 
-/// The last that had not heard leaves: then everybody has.
+/// When the last susceptible node leaves, the update has reached every member.
 #[test]
 fn everybody_is_who_takes_part() {
     let mut run = Run::new(3, |config| (config.spread, config.every) = (Spread::DirectMail, 10 * MS));

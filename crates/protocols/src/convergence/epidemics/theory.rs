@@ -1,20 +1,21 @@
-//! How far an update should have come: the averages of the paper's models, for a crowd so large that chance evens out.
+//! The expected spread of an update according to the paper's mean-field models, which assume a large population.
 //!
-//! Who has not heard is the share `s`; who spreads is divided by how many rounds in vain lie behind it. With synchronous
-//! rounds a step is a round, as in the recurrences of §1.3; else it is a small part of one, as in the differential equations
-//! of §1.4.
+//! The susceptible fraction is `s`. The infective fraction is split by counter value. With synchronous rounds, a step
+//! is one round, as in the recurrences of §1.3. Otherwise it is a fraction of a round, which approximates the
+//! differential equations of §1.4.
 
 use super::neighbours::Peers;
 use super::{Config, Direction, Rounds, Spread, Stop};
 use consistory_kernel::Time;
 
-/// Steps in a round where nodes call at times of their own.
+/// Integration steps per round when rounds are continuous.
 const STEPS: u32 = 8;
-/// Rounds after which nobody looks any more.
+/// The maximum number of rounds to compute.
 const ROUNDS_MAX: u32 = 400;
 
-/// How many should know an update at which time after its first round began, until nothing changes any more; nothing where
-/// the paper has no model: of neighbours, of mail, and of calls that are refused.
+/// Returns the expected number of nodes that have an update, by time since its first round began, until the count is
+/// stable. The result is empty where the paper has no model: sparse topologies, direct mail, flooding and connection
+/// limits.
 pub fn expected(config: &Config, nodes: u16) -> Vec<(Time, u32)> {
     let has_model = config.peers == Peers::All && config.connections == 0 && nodes > 1;
     let is_spread = matches!(config.spread, Spread::Rumour | Spread::AntiEntropy);
@@ -34,15 +35,15 @@ pub fn expected(config: &Config, nodes: u16) -> Vec<(Time, u32)> {
     points
 }
 
-/// The shares of a crowd.
+/// The susceptible and infective fractions of the population.
 struct Crowd<'a> {
     config: &'a Config,
     nodes: f64,
-    /// The part of a round that a step is.
+    /// The length of a step, as a fraction of a round.
     part: f64,
-    /// Who has not heard.
+    /// The fraction that has not received the update.
     susceptible: f64,
-    /// Who spreads, by rounds in vain; with a coin all are alike, and so they are where nobody ever stops.
+    /// The infective fractions, indexed by counter value. There is only one for the coin rule and for anti-entropy.
     infective: Vec<f64>,
 }
 
@@ -60,12 +61,12 @@ impl<'a> Crowd<'a> {
         Self { config, nodes, part: 1.0 / f64::from(steps), susceptible: 1.0 - 1.0 / nodes, infective }
     }
 
-    /// How many know.
+    /// Returns the number of nodes that have the update.
     fn know(&self) -> u32 {
         (self.nodes * (1.0 - self.susceptible)).round() as u32
     }
 
-    /// Whether nothing will change that a person could see.
+    /// Returns whether any further change would be too small to see.
     fn is_over(&self) -> bool {
         let spreading: f64 = self.infective.iter().sum();
         self.nodes * self.susceptible.min(spreading) < 0.05
@@ -88,7 +89,7 @@ impl<'a> Crowd<'a> {
         let mut next = vec![0.0; self.infective.len()];
         next[0] += heard;
         for (place, share) in self.infective.iter().enumerate() {
-            // News sets the counter back.
+            // Infecting a peer resets the counter.
             next[0] += share * news;
             next[place] += share * (1.0 - news - vain);
             match self.config.stop {
@@ -100,10 +101,11 @@ impl<'a> Crowd<'a> {
         self.infective = next;
     }
 
-    /// The probabilities that a node which spreads told somebody news in a step, and that it told somebody, but no news.
+    /// Returns the probabilities that, in one step, an infective node infects a peer, and that it makes only
+    /// unnecessary contacts.
     fn outcomes(&self, susceptible: f64) -> (f64, f64) {
         let part = self.part;
-        // Its own call, and those of whoever asks it, whose number has a Poisson distribution.
+        // The node's own push, and the Poisson-distributed number of pulls from other nodes.
         let (calls, asked) = match self.config.direction {
             Direction::Push => (part, 0.0),
             Direction::Pull => (0.0, part),
@@ -129,7 +131,7 @@ mod tests {
         1.0 - f64::from(know) / 10_000.0
     }
 
-    /// `s = e^(−(k+1)(1−s))`, as §1.4 has it for feedback and a coin, in continuous time.
+    /// `s = e^(−(k+1)(1−s))`: the result of §1.4 for feedback and a coin, in continuous time.
     #[test]
     fn the_residue_is_that_of_the_closed_form() {
         for (k, published) in [(1, 0.2032), (2, 0.0595), (3, 0.0198)] {
@@ -140,7 +142,7 @@ mod tests {
         }
     }
 
-    /// Tables 1 and 3.
+    /// Compares with Tables 1 and 3 of the paper.
     #[test]
     fn the_residue_is_near_that_of_the_tables() {
         for (k, direction, published) in [
@@ -154,7 +156,7 @@ mod tests {
         }
     }
 
-    /// `p → p²` (§1.3).
+    /// With pull, the susceptible fraction follows `p → p²` (§1.3).
     #[test]
     fn the_last_ones_are_quick_to_ask() {
         let mut config = Epidemics::defaults().config;

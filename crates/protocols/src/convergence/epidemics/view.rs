@@ -1,4 +1,4 @@
-//! The picture: a node's card, a node of a crowd, the messages' glyphs, the inspector's fields, the curve.
+//! Renders node cards, large-cluster markers, message glyphs, inspector fields and the infection curve.
 
 use super::item::{Item, Known};
 use super::message::Message;
@@ -19,16 +19,16 @@ use consistory_scene::{
     Tone, Why,
 };
 
-/// The places of the looks.
+/// Indices into `LOOKS`.
 const NOT_HEARD: u8 = 0;
 const HEARS: u8 = 1;
 const SPREADS: u8 = 2;
 const KNOWS: u8 = 3;
 
-/// Where one stretch of rounds ends and the next begins.
+/// The boundaries of the buckets that group nodes by the round of their infection.
 const ROUNDS: [Time; 6] = [5, 10, 15, 20, 30, 40];
 
-/// Of a node that heard in some stretch of rounds.
+/// Returns the marker for nodes that were infected within one bucket of rounds.
 const fn within(says: &'static str, tone: u8) -> NodeLook {
     NodeLook { says, tone: Tone::Epoch(tone), sign: NodeSign::Full }
 }
@@ -69,7 +69,7 @@ impl Picture for Epidemics {
             tone: newest.map_or(Tone::Neutral, |known| tone(world, &known.item)),
             badge: heard.unwrap_or_else(|| Text::plain("")),
             timer: timer(world, id),
-            // Rounds in vain, up to the one in which it loses interest.
+            // The counter's progress towards losing interest.
             dots: rumour.map(|rumour| {
                 let total = u16::try_from(config.k).unwrap_or(u16::MAX);
                 Dots { have: u16::try_from(rumour.vain).unwrap_or(total).min(total), quorum: total, total }
@@ -97,7 +97,7 @@ impl Picture for Epidemics {
         ],
     }];
 
-    /// In which round it heard of the update that was written last.
+    /// Returns the bucket of the round in which the node received the latest update.
     fn aspect_of(world: &World<Self>, _: usize, node: &Node) -> u8 {
         let Some(((key, stamp), update)) = world.monitor().newest() else { return NOT_HEARD };
         let Some(known) = node.known(key).filter(|known| known.item.stamp >= stamp) else { return NOT_HEARD };
@@ -122,11 +122,11 @@ impl Picture for Epidemics {
         })
     }
 
-    /// From whom each had the update that was written last.
+    /// Returns the path along which the latest update reached this node.
     fn thread(world: &World<Self>, id: ProcessId) -> Vec<(ProcessId, Time)> {
         let Some(((key, stamp), _)) = world.monitor().newest() else { return Vec::new() };
         let mut thread = Vec::new();
-        // Clocks that were set back could make a circle of it.
+        // Guards against a cycle, which a clock that was set back could cause.
         let mut met = Members::default();
         let mut at = Some(id);
         while let Some(id) = at.filter(|id| met.insert(*id)) {
@@ -205,7 +205,7 @@ impl Picture for Epidemics {
     }
 }
 
-/// How a node stands to the update that was written last.
+/// Returns a node's state with respect to the latest update, as an index into `LOOKS`.
 fn look(world: &World<Epidemics>, node: &Node) -> u8 {
     let Some(((key, stamp), _)) = world.monitor().newest() else { return NOT_HEARD };
     let Some(known) = node.known(key).filter(|known| known.item.stamp >= stamp) else { return NOT_HEARD };
@@ -221,13 +221,13 @@ fn look(world: &World<Epidemics>, node: &Node) -> u8 {
     }
 }
 
-/// Equal updates have equal tints, so that they can be followed from node to node.
+/// Returns the colour of an update, which is the same on every node so that its spread is visible.
 fn tone(world: &World<Epidemics>, item: &Item) -> Tone {
     let update = world.monitor().updates.get(&(item.key, item.stamp));
     update.map_or(Tone::Neutral, |update| Tone::epoch(u64::from(update.number)))
 }
 
-/// The round of a time.
+/// Returns the label of the round that contains `time`.
 fn round(world: &World<Epidemics>, time: Time) -> Text {
     Text::key("epidemics.round").with("round", number(time / world.config().every))
 }
@@ -253,7 +253,7 @@ fn items(items: &[Item]) -> Vec<Field> {
     items.iter().map(|item| data_field(item.key, value_text(item))).collect()
 }
 
-/// An item with its time stamp, and from whom the node has it.
+/// Returns the inspector fields of an item: its value, timestamp and sender.
 fn known_fields(world: &World<Epidemics>, known: &Known) -> Vec<Field> {
     let item = &known.item;
     let mut fields = vec![

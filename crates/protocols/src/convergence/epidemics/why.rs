@@ -1,4 +1,4 @@
-//! Why a node has not heard an update, or from whom it has it; and why a client has no answer.
+//! Explains whether and from where a node received an update, and why a client has no response.
 
 use super::{Direction, Epidemics, Spread};
 use crate::api::spec::ClientOp;
@@ -8,7 +8,7 @@ use consistory_scene::{Arg, Subject, Text, Why};
 
 const UPDATES: &str = "Demers et al. 1987, §1.1";
 
-/// The answers to a question about the world as it stands; none where there is no such thing.
+/// Explains the current state of `subject`. The result is empty if the subject does not exist.
 pub(super) fn why(world: &World<Epidemics>, subject: Subject) -> Vec<Why> {
     match subject {
         Subject::Node(id) => of_node(world, id).into_iter().collect(),
@@ -18,7 +18,7 @@ pub(super) fn why(world: &World<Epidemics>, subject: Subject) -> Vec<Why> {
     }
 }
 
-/// How a node stands to the update that was written last.
+/// Explains a node's state with respect to the latest update.
 fn of_node(world: &World<Epidemics>, id: ProcessId) -> Option<Why> {
     let ((key, stamp), update) = world.monitor().newest()?;
     let known = world.node(id)?.known(key).filter(|known| known.item.stamp >= stamp);
@@ -40,7 +40,7 @@ fn of_node(world: &World<Epidemics>, id: ProcessId) -> Option<Why> {
     Some(answer(claim, Text::key(rule), source, facts))
 }
 
-/// How updates spread under the present parameters.
+/// Returns the translation key and citation of the configured dissemination rule.
 fn rule(world: &World<Epidemics>) -> (&'static str, &'static str) {
     match (world.config().spread, world.config().direction) {
         (Spread::Rumour, Direction::Push) => ("epidemics.why.rule.push", "Demers et al. 1987, §1.4"),
@@ -52,7 +52,7 @@ fn rule(world: &World<Epidemics>) -> (&'static str, &'static str) {
     }
 }
 
-/// A node answers at once: only the network, or the node itself, can be the reason.
+/// Explains a pending operation. Nodes respond immediately, so only the network or a node fault can delay it.
 fn of_operation(world: &World<Epidemics>, client: ProcessId) -> Option<Why> {
     let waiting = waiting(world, client)?;
     let mut facts = waiting.facts.clone();

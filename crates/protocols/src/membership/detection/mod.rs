@@ -1,4 +1,5 @@
-//! What failure detectors share: their verdicts beside the truth (Chandra and Toueg 1996), and the grid of who suspects whom.
+//! Code shared by the failure detectors: completeness and accuracy metrics (Chandra and Toueg 1996), and the suspicion
+//! matrix.
 
 use crate::api::figures;
 use crate::api::figures::Counted;
@@ -11,59 +12,59 @@ use crate::blocks::why::{about, alive, answer, names, nodes, obstacles};
 use consistory_kernel::{Map, Observation, ProcessId, Protocol, Time, World};
 use consistory_scene::{Board, Card, Cell, Emphasis, Exhibit, Strip, Subject, Text, Tone, Why};
 
-/// The words that runs show.
+/// The translations needed to display a run.
 pub const WORDS: crate::api::words::Words = crate::api::words::words!("detection");
 
-/// The name of the panel with the board.
+/// The translation key of the board panel's title.
 pub const HELD: Option<&str> = Some("detection.held");
 
-/// What a node thinks of another; a later one outweighs an earlier.
+/// A node's status as seen by another node. A later variant overrides an earlier one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Opinion {
-    /// It runs.
+    /// The node is believed to be running.
     #[default]
     Alive,
-    /// It may have failed.
+    /// The node is suspected of having failed.
     Suspect,
-    /// It has failed.
+    /// The node has been declared failed.
     Dead,
 }
 
-/// A protocol whose nodes tell who has failed.
+/// A failure detection protocol.
 pub trait Detector: Spec {
-    /// All that a node does not take for alive.
+    /// Returns the peers that `node` suspects or has declared dead.
     fn doubts(node: &Self::Node) -> impl Iterator<Item = (ProcessId, Opinion)>;
-    /// How the run has done.
+    /// Returns the detection statistics of the run.
     fn score(monitor: &Self::Monitor) -> &Score;
 
-    /// The share of all pairs of a running and a crashed node in which the first knows it.
+    /// The fraction of (live, crashed) node pairs in which the first has declared the second dead.
     const COMPLETENESS: Counted<Self> = ("detection.says.completeness_permille", |world| {
         let [(known, all), _] = pairs(world);
         permille(known, all)
     });
-    /// The share of all pairs of running nodes in which the first does not take the second for dead.
+    /// The fraction of ordered pairs of live nodes in which the first has not declared the second dead.
     const ACCURACY: Counted<Self> = ("detection.says.accuracy_permille", |world| {
         let [_, (wrong, all)] = pairs(world);
         permille(all - wrong, all)
     });
-    /// From a crash until a node declares it, on the average.
+    /// The mean time from a crash until a node detects it.
     const TIME: Counted<Self> = ("detection.says.detection_ms", |world| Self::score(world.monitor()).times.mean(1));
-    /// How often a node has declared a running one dead.
+    /// The number of false positives: declarations that a live node is dead.
     const ALARMS: Counted<Self> =
         ("detection.says.false_alarms", |world| Some(Self::score(world.monitor()).false_alarms));
 }
 
-/// Verdicts beside the truth.
+/// Compares a detector's verdicts with the actual state of the nodes.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Score {
-    /// Since when those that are down have been.
+    /// The crash time of each node that is down.
     pub down: Map<ProcessId, Time>,
     times: Tally,
     false_alarms: u64,
 }
 
 impl Score {
-    /// A node has made a step, or has crashed.
+    /// Records that a node took a step or crashed.
     pub fn see<P: Protocol>(&mut self, seen: &Observation<'_, P>) {
         if seen.node().is_some() {
             self.down.remove(&seen.changed);
@@ -72,7 +73,7 @@ impl Score {
         }
     }
 
-    /// Somebody declares a node dead; whether it is.
+    /// Records a declaration that `node` is dead. Returns whether it is correct.
     pub fn declare(&mut self, node: ProcessId, now: Time) -> bool {
         let since = self.down.get(&node);
         match since {
@@ -83,7 +84,8 @@ impl Score {
     }
 }
 
-/// How many verdicts of death there are, and could be: of those that are down, and of those that are up.
+/// Returns `(declared dead, total)` for the pairs of a live observer and a crashed target, then for those with a live
+/// target.
 fn pairs<P: Detector>(world: &World<P>) -> [(u64, u64); 2] {
     let up = alive(world).count() as u64;
     let mut pairs = [(0, up * (u64::from(world.node_count()) - up)), (0, up * up.saturating_sub(1))];
@@ -93,7 +95,7 @@ fn pairs<P: Detector>(world: &World<P>) -> [(u64, u64); 2] {
     pairs
 }
 
-/// Whether all take exactly those for dead that are.
+/// Returns whether every live node has declared exactly the crashed nodes dead.
 pub fn is_exact<P: Detector>(world: &World<P>) -> bool {
     let [(known, all), (wrong, _)] = pairs(world);
     known == all && wrong == 0
@@ -103,7 +105,7 @@ fn opinion<P: Detector>(world: &World<P>, of: ProcessId, about: ProcessId) -> Op
     P::doubts(world.node(of)?).find(|(id, _)| *id == about).map(|(_, opinion)| opinion)
 }
 
-/// `exact`, `suspects n1 n2`, `dead n1 n2`: the first thinks so of the second.
+/// Evaluates `exact`, `suspects n1 n2` and `dead n1 n2`. The first node is the observer and the second the target.
 pub fn condition<P: Detector>(world: &World<P>, words: &[&str]) -> Option<bool> {
     let id = |name| names_of(world).parse(0, name);
     match *words {
@@ -116,7 +118,7 @@ pub fn condition<P: Detector>(world: &World<P>, words: &[&str]) -> Option<bool> 
 
 const CELLS: &str = "detection.cells";
 
-/// An opinion of a node, in words.
+/// Returns the label for a node's status.
 pub fn text(id: ProcessId, opinion: Opinion) -> Text {
     about(
         match opinion {
@@ -136,14 +138,14 @@ fn cell(label: String, id: ProcessId, opinion: Opinion) -> Cell {
     }
 }
 
-/// A card with those that its node doubts.
+/// Builds a card that lists the peers that a node suspects or has declared dead.
 pub fn card<P: Detector>(world: &World<P>, id: ProcessId, node: &P::Node) -> Card {
     let cells: Vec<_> = P::doubts(node).map(|(id, opinion)| cell(names_of(world).name(id), id, opinion)).collect();
     let role = if cells.is_empty() { "detection.role.trusts" } else { "detection.role.doubts" };
     Card { strip: Some(Strip::set(CELLS, cells.into_iter())), ..plain_card(world, id, role, Emphasis::Plain) }
 }
 
-/// The grid, below the figures and another exhibit.
+/// Builds the board with the suspicion matrix, the metrics and an optional extra widget.
 pub fn board<P: Detector>(world: &World<P>, other: Option<Exhibit>) -> Board {
     let shown = || nodes(world).take(8);
     let mark = |of, about| {
@@ -162,7 +164,7 @@ pub fn board<P: Detector>(world: &World<P>, other: Option<Exhibit>) -> Board {
     board
 }
 
-/// Whom a node doubts, by a rule, and what is really the matter with them.
+/// Explains which peers a node suspects under `rule`, and which faults actually affect them.
 pub fn why<P: Detector>(world: &World<P>, subject: Subject, rule: &'static str, source: &'static str) -> Vec<Why> {
     let Subject::Node(id) = subject else { return Vec::new() };
     let Some(node) = world.node(id) else { return Vec::new() };

@@ -1,5 +1,5 @@
-//! Leader election without consensus: the bully algorithm (Garcia-Molina 1982) in the three messages of the textbooks,
-//! and the ring of Chang and Roberts (1979). Heartbeats of the leader tell when to elect anew.
+//! Leader election without consensus: the bully algorithm (Garcia-Molina 1982) in its three-message textbook form, and
+//! the ring algorithm of Chang and Roberts (1979). Missing leader heartbeats trigger a new election.
 
 mod node;
 pub mod properties;
@@ -16,22 +16,22 @@ use std::rc::Rc;
 
 pub use Election as Registered;
 
-/// The protocol.
+/// The leader election protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Election;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Algorithm.
+    /// The election algorithm.
     algorithm: Algorithm,
-    /// Order on the ring.
+    /// The order of node ids on the ring.
     order: Order,
-    /// Wait for an answer.
+    /// The response timeout.
     timeout: Time,
-    /// Time between heartbeats.
+    /// The heartbeat interval.
     heartbeat: Time,
-    /// The nodes in their order on the ring.
+    /// The nodes in ring order.
     ring: Rc<[ProcessId]>,
 }
 
@@ -82,9 +82,9 @@ choices! { Order {
 } }
 
 mutants! { "election.mutant." {
-    /// Bully: a node does not answer the call of a lower one.
+    /// Bully: a node ignores election messages from lower nodes.
     NoAnswer = "no-answer" breaks "highest-wins",
-    /// Ring: a node passes on lower numbers than its own.
+    /// Ring: a node forwards candidates with lower ids than its own.
     PassAll = "pass-all" breaks "highest-wins",
 } }
 

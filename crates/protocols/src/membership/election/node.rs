@@ -1,17 +1,18 @@
-//! What both algorithms share: standing, winning, and following as long as heartbeats come.
+//! The node, with the bully algorithm and the parts that both algorithms share: campaigning, winning, and following a
+//! leader while its heartbeats arrive.
 
 use super::{Algorithm, Election, Mutant};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::numbers::small;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Time};
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Call,
     Reply,
     Coordinator,
-    /// A candidate on its way round, with when it stood.
+    /// A candidate's id travelling around the ring, with the start time of its election.
     Token {
         candidate: ProcessId,
         begun: Time,
@@ -28,25 +29,26 @@ pub enum Message {
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// No leader is heard: it stands.
+    /// No leader was heard from in time, so the node starts an election.
     Stand,
-    /// No higher node has answered: it wins.
+    /// No higher node responded in time, so the node wins.
     Win,
     Beat,
     Hop(u32),
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Node {
     pub(super) leader: Option<ProcessId>,
-    /// Since when it takes part in an election.
+    /// The time at which the node joined the current election.
     pub(super) begun: Option<Time>,
-    /// What it has passed on, and to whom, until that is acknowledged.
+    /// Forwarded ring messages and their recipients, until they are acknowledged.
     pub(super) hops: Map<u32, (ProcessId, Message)>,
     pub(super) hop: u32,
     settled_until: Time,
-    /// Of the last step: when the election began that it won, and its messages for elections.
+    /// For the monitor: the start time of the election that the last step won, if any, and the number of election
+    /// messages it sent.
     pub(super) deeds: Aside<(Option<Time>, u64)>,
 }
 
@@ -77,7 +79,7 @@ impl Node {
                 Message::Call if cx.is_off(Mutant::NoAnswer) => {}
                 Message::Call => {
                     self.send(cx, from, if self.leads(cx.me()) { Message::Coordinator } else { Message::Reply });
-                    // A call that has crossed the news of a winner would begin it all again.
+                    // An election message that crossed the winner's announcement must not restart the election.
                     if cx.now() >= self.settled_until {
                         self.challenge(cx);
                     }
@@ -109,14 +111,14 @@ impl Node {
         cx.send(to, message);
     }
 
-    /// A lower node wants to lead.
+    /// Starts an election in response to a lower node, unless this node is already a participant or the leader.
     pub(super) fn challenge(&mut self, cx: &mut Cx<'_, Election>) {
         if self.begun.is_none() && !self.leads(cx.me()) {
             self.stand(cx);
         }
     }
 
-    /// It takes part, and stands anew if nobody has won after as long as that can take.
+    /// Becomes a participant, and schedules a new election in case this one exceeds its maximum duration.
     pub(super) fn take_part(&mut self, cx: &mut Cx<'_, Election>) {
         (self.leader, self.begun) = (None, Some(cx.now()));
         cx.cancel_timer(Timer::Beat);

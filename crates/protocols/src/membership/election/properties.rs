@@ -1,4 +1,4 @@
-//! What an election without a majority can promise.
+//! The properties of leader election without a quorum.
 
 use super::Election;
 use super::node::Node;
@@ -10,15 +10,15 @@ use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling, Set, Time
 use consistory_scene::Harm;
 
 properties! { "election.property." {
-    /// Nobody wins while a higher node has been up for the whole election.
+    /// No node wins while a higher node has been up for the whole election.
     HIGHEST_WINS = always "highest-wins" from "Garcia-Molina 1982", unless(Some("election.beyond"));
-    /// Two nodes believe at once that they lead.
+    /// Split brain: two nodes consider themselves leader at the same time.
     TWO_LEADERS = sometimes "two-leaders" from "Garcia-Molina 1982", harmful(Harm::Damage);
-    /// Every node that is up follows the highest of them.
+    /// Every live node follows the highest live node.
     AGREED = eventually "agreed" from "Chang, Roberts 1979";
 } }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     up_since: Map<ProcessId, Time>,

@@ -1,4 +1,5 @@
-//! Chang and Roberts: a number goes round until it meets a higher one; the one that comes home has won.
+//! The Chang-Roberts algorithm. An id travels around the ring until it meets a higher one, and the id that returns to
+//! its origin wins.
 
 use super::node::{Message, Node, Timer};
 use super::{Election, Mutant};
@@ -25,7 +26,8 @@ impl Node {
         }
     }
 
-    /// Sends to the node after `last`, which is this one or has been silent. What is about a silent one ends there.
+    /// Sends a message to the successor of `last`, which is this node or one that timed out. A message about a node
+    /// that timed out is dropped.
     pub(super) fn pass_beyond(&mut self, cx: &mut Cx<'_, Election>, last: ProcessId, mut message: Message) {
         let (Message::Token { candidate: about, hop, .. } | Message::Elected { leader: about, hop }) = &mut message
         else {

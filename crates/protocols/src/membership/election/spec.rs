@@ -1,4 +1,4 @@
-//! What the registry knows of it: statements, conditions and figures.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::{Algorithm, Config, Election, Mutant, Order, properties};
 use crate::api::figures::Counted;
@@ -40,7 +40,7 @@ impl Spec for Election {
         Place::Ring(KeyRing { nodes: nodes(world).map(place).collect(), keys: Vec::new() })
     }
 
-    /// `agreed`, `leader n5`.
+    /// Supports `agreed` and `leader n5`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         match words {
             ["agreed"] => Some(Self::eventually(world, 0)),
@@ -55,7 +55,8 @@ impl Spec for Election {
     }
 }
 
-/// n² − 1 for the bully; on a ring n for the news, and 2n − 1, n(n + 1)/2 or on the average n·Hₙ before it.
+/// Returns the expected number of messages. Bully takes n² − 1. The ring takes n for the announcement, plus 2n − 1
+/// (ascending), n(n + 1)/2 (descending) or n·Hₙ on average (random order).
 fn expected(world: &World<Election>) -> u64 {
     let n = u64::from(world.node_count());
     match (world.config().algorithm, world.config().order) {

@@ -1,4 +1,4 @@
-//! The picture: each card has the tone of the leader that it follows.
+//! Renders each node in the colour of the leader that it follows.
 
 use super::Election;
 use super::node::{Message, Node, Timer};

@@ -1,5 +1,5 @@
-//! Every node sends heartbeats to every other, and declares dead whom it has not heard for too long: after a fixed time,
-//! or when the suspicion φ reaches a threshold (Hayashibara et al. 2004). `phi` has the statistics.
+//! All-to-all heartbeat failure detection. A node declares a peer dead after a fixed timeout, or when the accrual
+//! suspicion level φ reaches a threshold (Hayashibara et al. 2004). `phi` computes φ.
 
 mod node;
 mod phi;
@@ -13,26 +13,26 @@ use consistory_kernel::{Chosen, Cx, Event, MS, Never, Parameter, ParameterKind, 
 
 pub use Heartbeats as Registered;
 
-/// The protocol.
+/// The heartbeat failure detector.
 #[derive(Clone, Copy, Debug)]
 pub struct Heartbeats;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Detector.
+    /// The detection method.
     detector: Method,
-    /// Time between heartbeats.
+    /// The heartbeat interval.
     interval: Time,
-    /// Fixed timeout.
+    /// The timeout of the fixed-timeout detector.
     timeout: Time,
-    /// Threshold of φ.
+    /// The φ threshold.
     threshold: u32,
-    /// Gaps that φ remembers.
+    /// The sampling window size: the number of inter-arrival times that φ is estimated from.
     window: u32,
-    /// Least deviation that φ assumes.
+    /// The minimum standard deviation that φ assumes.
     deviation: Time,
-    /// For each threshold, how many deviations above the mean φ reaches it.
+    /// For each threshold from 1 to 16, the number of standard deviations above the mean at which φ reaches it.
     deviations: [f64; 16],
 }
 
@@ -62,7 +62,7 @@ choices! { Method {
 } }
 
 mutants! { "heartbeats.mutant." {
-    /// A node that was declared dead stays so, though its heartbeats arrive.
+    /// A node that was declared dead stays dead even when its heartbeats resume.
     NeverForgive = "never-forgive" breaks "forgives",
 } }
 

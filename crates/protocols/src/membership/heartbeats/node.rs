@@ -1,14 +1,14 @@
-//! A node beats, and watches the beats of all others.
+//! A node sends heartbeats and monitors those of all its peers.
 
 use super::phi::Gaps;
 use super::{Config, Heartbeats, Method, Mutant};
 use crate::blocks::applied_log::Aside;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Time};
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// Numbered from the sender's boot on.
+    /// A heartbeat, with a sequence number that restarts when the sender boots.
     Beat(u32),
 }
 
@@ -19,14 +19,14 @@ pub enum Timer {
     Silent(ProcessId),
 }
 
-/// What a step did, for whoever judges and counts.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
     Heard(ProcessId),
     Declared(ProcessId),
 }
 
-/// What a node knows of another.
+/// A node's failure detector state for one peer.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Watch {
     pub(super) heard_at: Time,
@@ -35,7 +35,7 @@ pub(super) struct Watch {
     pub(super) is_dead: bool,
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Node {
     beats: u32,
@@ -44,7 +44,7 @@ pub struct Node {
 }
 
 impl Watch {
-    /// The silence that means a failure.
+    /// Returns how long the peer may be silent before it is declared dead.
     pub(super) fn patience(&self, config: &Config) -> Time {
         match config.detector {
             Method::Timeout => config.timeout,
@@ -88,7 +88,7 @@ impl Node {
             }
             Event::Message { from, message: Message::Beat(number) } => {
                 let watch = self.watches.entry(from).or_default();
-                // The time for which a node was down says nothing of the network.
+                // Skip the interval across a restart: downtime says nothing about the network.
                 if (1..number).contains(&watch.number) {
                     watch.gaps.add(cx.now().saturating_sub(watch.heard_at), cx.config().window);
                 }

@@ -1,11 +1,12 @@
-//! φ = −log₁₀ of the probability that a heartbeat comes later still, if the gaps between them are normally distributed.
+//! The φ accrual failure detector. φ is −log₁₀ of the probability that the next heartbeat is still to come, assuming
+//! normally distributed inter-arrival times.
 
 use super::Config;
 use crate::blocks::numbers::{real, small, whole};
 use consistory_kernel::{MS, Time};
 use std::collections::VecDeque;
 
-/// The last gaps between heartbeats.
+/// A sliding window of heartbeat inter-arrival times.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Gaps {
     last: VecDeque<u32>,
@@ -15,7 +16,7 @@ pub(super) struct Gaps {
 
 impl Gaps {
     pub(super) fn add(&mut self, gap: Time, window: u32) {
-        // Two minutes: the squares of a full window still fit.
+        // Cap at two minutes so that the sum of squares of a full window cannot overflow.
         let gap = gap.min(120_000 * MS);
         self.last.push_back(small(gap));
         let oldest = if self.last.len() > window as usize { self.last.pop_front().map_or(0, u64::from) } else { 0 };
@@ -23,7 +24,7 @@ impl Gaps {
         self.squares = self.squares + gap * gap - oldest * oldest;
     }
 
-    /// Their mean and their deviation; before the first, what the parameters let expect.
+    /// Returns the mean and standard deviation, or the configured values if there are no samples yet.
     fn normal(&self, config: &Config) -> (f64, f64) {
         if self.last.is_empty() {
             return (real(config.interval), real(config.deviation));
@@ -33,13 +34,13 @@ impl Gaps {
         (mean, libm::sqrt(real(self.squares) / count - mean * mean).max(real(config.deviation)))
     }
 
-    /// φ after that silence, in thousandths; at most 99.
+    /// Returns φ after the given silence, in thousandths. φ is capped at 99.
     pub(super) fn phi(&self, config: &Config, silence: Time) -> u64 {
         let (mean, deviation) = self.normal(config);
         whole(1_000.0 * of_deviations((real(silence) - mean) / deviation)).min(99_000)
     }
 
-    /// The silence after which φ reaches the threshold.
+    /// Returns the silence after which φ reaches the threshold.
     pub(super) fn silence_for(&self, config: &Config) -> Time {
         let (mean, deviation) = self.normal(config);
         whole(mean + deviation * config.deviations[config.threshold as usize - 1])
@@ -50,7 +51,7 @@ fn of_deviations(deviations: f64) -> f64 {
     -libm::log10(libm::erfc(deviations / core::f64::consts::SQRT_2) / 2.0)
 }
 
-/// How many deviations above the mean φ has that value, by bisection.
+/// Finds by bisection the number of standard deviations above the mean at which φ equals `phi`.
 pub(super) fn deviations_for(phi: f64) -> f64 {
     (0..24).fold(0.0, |below, halving| {
         let next = below + 8.0 / real(1 << halving);

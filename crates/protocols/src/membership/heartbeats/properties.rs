@@ -1,4 +1,4 @@
-//! What a detector can promise where nobody knows how long a message takes.
+//! The properties of a failure detector in a network with unbounded delays.
 
 use super::Heartbeats;
 use super::node::Deed;
@@ -8,15 +8,15 @@ use consistory_kernel::{Observation, Observer, Ruling};
 use consistory_scene::Harm;
 
 properties! { "heartbeats.property." {
-    /// A node whose heartbeat has just arrived is taken for alive.
+    /// A node whose heartbeat has just arrived is considered alive.
     FORGIVES = always "forgives" from "Chandra, Toueg 1996";
-    /// A node that runs is declared dead.
+    /// False positive: a live node is declared dead.
     FALSE_ALARM = sometimes "false-alarm" from "Chandra, Toueg 1996", harmful(Harm::Setback);
-    /// Every node takes exactly those for dead that have crashed.
+    /// Every live node has declared exactly the crashed nodes dead.
     EXACT = eventually "exact" from "Chandra, Toueg 1996";
 } }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     pub(super) score: detection::Score,

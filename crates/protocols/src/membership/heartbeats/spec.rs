@@ -1,4 +1,4 @@
-//! What the registry knows of it: statements, conditions and figures.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::node::Node;
 use super::properties::Monitor;

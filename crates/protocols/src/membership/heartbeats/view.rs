@@ -1,4 +1,4 @@
-//! The picture: how near each node is to declaring another dead, and how φ grows.
+//! Renders how close each node is to declaring a peer dead, and the growth of φ.
 
 use super::node::{Message, Node, Timer, Watch};
 use super::{Heartbeats, Method};
@@ -69,7 +69,7 @@ impl Picture for Heartbeats {
     }
 }
 
-/// Who has not heard whom for the longest time.
+/// Returns the observer, peer, detector state and duration of the longest current silence.
 pub(super) fn longest_silence(world: &World<Heartbeats>) -> Option<(ProcessId, ProcessId, &Watch, Time)> {
     let all = alive(world).flat_map(|(id, node)| {
         node.watches

@@ -1,6 +1,6 @@
-//! A lock service gives one worker at a time a lease (Gray and Cheriton 1989). The holder reads a counter from a store
-//! and writes it back, one higher. With fencing the store refuses all but the highest token that it has seen (Burrows
-//! 2006; Kleppmann 2016).
+//! Leases and fencing tokens. A lock service grants a lease to one worker at a time (Gray and Cheriton 1989). The
+//! holder increments a counter in a store with a read followed by a write. With fencing, the store rejects tokens lower
+//! than the highest it has seen (Burrows 2006; Kleppmann 2016).
 
 mod node;
 pub mod properties;
@@ -13,16 +13,16 @@ use std::rc::Rc;
 
 pub use Leases as Registered;
 
-/// The protocol.
+/// The lease protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Leases;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// The store checks tokens.
+    /// Whether the store checks fencing tokens.
     fencing: bool,
-    /// Length of a lease.
+    /// The lease duration.
     lease: Time,
 }
 
@@ -33,11 +33,11 @@ impl Default for Config {
 }
 
 mutants! { "leases.mutant." {
-    /// The store learns of a new token only when its holder writes.
+    /// The store records a new token only on writes, not on reads.
     UnfencedReads = "unfenced-reads" breaks "no-lost-update",
-    /// After a restart the lock service counts from 1 again.
+    /// After a restart, the lock service issues tokens from 1 again.
     ForgetToken = "forget-token" breaks "tokens-rise",
-    /// After a restart the lock service does not wait for the last lease to end.
+    /// After a restart, the lock service does not wait for the previous lease to expire.
     NoGrace = "no-grace" breaks "one-lease",
 } }
 

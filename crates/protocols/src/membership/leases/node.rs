@@ -8,13 +8,13 @@ use std::rc::Rc;
 pub(super) const LOCK: ProcessId = ProcessId(0);
 pub(super) const STORE: ProcessId = ProcessId(1);
 
-/// A token, and the number of a holder's update under it.
+/// Identifies an increment by the fencing token and the worker's sequence number.
 pub(super) type Turn = (u32, u32);
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// With the token that it wants renewed, and the time by its own clock.
+    /// Requests or renews the lease. Carries the token to renew, or 0, and the worker's local time.
     Acquire {
         token: u32,
         asked: Time,
@@ -36,17 +36,17 @@ pub enum Timer {
     End,
 }
 
-/// What the lock service and the store keep on their disks.
+/// The durable state of the lock service and the store.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Kept {
-    /// The highest that it has given, or seen.
+    /// The highest token issued (lock service) or seen (store).
     pub(super) token: u32,
     pub(super) counter: u32,
-    /// The last request of each worker, and whether it was the write.
+    /// Each worker's last request, and whether it was a write.
     last: Map<ProcessId, (Turn, bool)>,
 }
 
-/// What a step did, for whoever judges and counts.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
     Granted { is_new: bool, at: Time },
@@ -54,16 +54,16 @@ pub(super) enum Deed {
     Refused,
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Node {
     pub(super) kept: Kept,
-    /// Of the lock service: who has the lease, itself after a restart, and until when.
+    /// On the lock service: the lease holder and the expiry time. After a restart, the service holds the lease itself.
     pub(super) lease: Option<(ProcessId, Time)>,
-    /// Of a worker that believes it holds the lease.
+    /// On a worker that believes it holds the lease: its current increment.
     pub(super) turn: Option<Turn>,
     updates: u32,
-    /// For how many more renewals it waits for the counter.
+    /// The number of further renewals for which the worker waits for a read response before it retries.
     reading: u8,
     pub(super) deed: Aside<Option<Deed>>,
 }
@@ -99,7 +99,7 @@ impl Node {
             }
             Event::Message { from, message } => match message {
                 Message::Acquire { token, asked } => self.on_acquire(cx, from, token, asked),
-                // It counts from when it asked, which is before the lock service began to.
+                // The worker measures the lease from its request, so it expires earlier here than at the lock service.
                 Message::Granted { token, asked } => {
                     if let Some(left) = (asked + cx.config().lease).checked_sub(cx.now())
                         && self.turn.is_none_or(|turn| turn.0 <= token)
@@ -108,7 +108,8 @@ impl Node {
                         self.update(cx, token);
                     }
                 }
-                // It looked at its clock before it read. Looking again would only move the moment at which a pause hurts.
+                // The worker checked its lease before the read. Checking again would only move the window in which a
+                // pause is harmful.
                 Message::Counter(turn, value) => {
                     if self.turn == Some(turn) {
                         self.reading = 0;

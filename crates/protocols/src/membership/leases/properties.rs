@@ -1,4 +1,4 @@
-//! What the lock service and the store promise.
+//! The properties of the lock service and the store.
 
 use super::Leases;
 use super::node::{Deed, LOCK};
@@ -8,25 +8,25 @@ use consistory_kernel::{NodeSet, Observation, Observer, Ruling, Time};
 use consistory_scene::Harm;
 
 properties! { "leases.property." {
-    /// Every write that the store takes makes the counter exactly one higher.
+    /// Every write that the store accepts increments the counter by exactly one.
     NO_LOST_UPDATE = always "no-lost-update" from "Kleppmann 2016", unless(Some("leases.beyond"));
-    /// Each new lease has a higher token than all before.
+    /// Each new lease has a higher token than all earlier ones.
     TOKENS_RISE = always "tokens-rise" from "Burrows 2006";
-    /// By the lock service's own clock, a lease begins only when the last has ended.
+    /// By the lock service's clock, a lease starts only after the previous one has expired.
     ONE_LEASE = always "one-lease" from "Gray, Cheriton 1989";
-    /// A worker still believes in its lease when another has the next.
+    /// Two workers believe that they hold the lease at the same time.
     TWO_HOLDERS = sometimes "two-holders" from "Kleppmann 2016", harmful(Harm::Setback);
-    /// The store turns a former holder away.
+    /// The store rejects a former holder's request.
     FENCED = sometimes "fenced" from "Burrows 2006";
     /// Exactly one worker holds the lease, and the store knows its token.
     SERVED = eventually "served" from "Gray, Cheriton 1989";
 } }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     token: u32,
-    /// When the last lease ends, by the clock of the lock service.
+    /// The expiry time of the last lease, by the lock service's clock.
     until: Time,
     pub(super) holders: NodeSet,
     pub(super) curve: Series,
@@ -67,7 +67,7 @@ impl Observer<Leases> for Monitor {
                 self.refused += 1;
                 ruling.reach(FENCED);
             }
-            // A whole lease after a restart is enough, also on a clock that was set back meanwhile.
+            // Waiting one full lease after a restart suffices, even if the clock was set back in the meantime.
             None => {
                 if let Some((LOCK, until)) = node.lease {
                     self.until = self.until.min(until);

@@ -1,4 +1,4 @@
-//! What the registry knows of it: statements, conditions and figures.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::node::STORE;
 use super::{Config, Leases, Mutant, properties};
@@ -40,7 +40,7 @@ impl Spec for Leases {
         control_nodes::rows(2, world.node_count())
     }
 
-    /// `holder n1`.
+    /// Supports `holder n1`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let ["holder", name] = words else { return None };
         Some(world.monitor().holders.contains(names_of(world).parse(0, name)?))

@@ -1,4 +1,4 @@
-//! The picture: a lease is an arc, a token a tone.
+//! Renders a lease as a timer arc and a fencing token as a colour.
 
 use super::Leases;
 use super::node::{LOCK, Message, Node, STORE, Timer};
@@ -80,7 +80,7 @@ fn holder(world: &World<Leases>) -> Option<ProcessId> {
     (holder != LOCK && crate::blocks::why::clock(world, LOCK) < until).then_some(holder)
 }
 
-/// Its token, and its value.
+/// Returns the token that a message carries, and its counter value, if any.
 fn carried(message: &Message) -> (u32, Option<u32>) {
     match *message {
         Message::Acquire { token, .. }

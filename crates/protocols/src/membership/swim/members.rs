@@ -1,4 +1,4 @@
-//! Dissemination on the backs of probes (§4.1), and suspicion with incarnation numbers (§4.2).
+//! Piggybacked dissemination (§4.1), and suspicion with incarnation numbers (§4.2).
 
 use super::node::{Deed, Node};
 use super::{Config, Mutant, Swim};
@@ -7,18 +7,19 @@ use crate::membership::detection::Opinion;
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Time};
 use std::rc::Rc;
 
-/// So many pieces of news ride on a message.
+/// The maximum number of updates piggybacked on one message.
 const RIDERS: usize = 6;
-/// Each is passed on so many times log₂ n.
+/// Each update is retransmitted this many times log₂ n.
 const REPEATS: u32 = 3;
-/// Lifeguard: a suspicion lasts so many times as long (β), until so many others share it (K).
+/// Lifeguard: a suspicion timeout starts at β times the minimum, and falls to the minimum after K independent
+/// confirmations.
 const LONGER: f64 = 6.0;
 const CONFIRMATIONS: u16 = 3;
 
-/// An incarnation, and what is thought of it. The greater outweighs the lesser.
+/// A member's incarnation number and status. The greater value overrides the lesser.
 pub(super) type Belief = (u32, Opinion);
 
-/// What somebody has found out.
+/// A membership update and the node that originated it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct News {
     pub(super) about: ProcessId,
@@ -26,12 +27,12 @@ pub(super) struct News {
     pub(super) source: ProcessId,
 }
 
-/// What a node knows of another.
+/// An entry in the membership list.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Member {
     pub(super) belief: Belief,
     since: Time,
-    /// Who came to suspect it on their own.
+    /// The nodes that independently suspect this member.
     accusers: Vec<ProcessId>,
 }
 
@@ -40,7 +41,7 @@ impl Node {
         self.members.get(&about).map(|member| member.belief).unwrap_or_default()
     }
 
-    /// It takes the incarnation after that one, and says so.
+    /// Advances this node's incarnation number past `above` and announces that the node is alive.
     pub(super) fn rise(&mut self, cx: &mut Cx<'_, Swim>, above: u32) {
         self.incarnation = above + 1;
         cx.persist(Rc::new(self.incarnation));
@@ -78,7 +79,8 @@ impl Node {
         self.rumours.push_front((0, news));
     }
 
-    /// The news that it has told least often. The receiver hears first of its own death, and under Lifeguard of a suspicion.
+    /// Selects the least often sent updates for a message. If the recipient is considered dead, or under Lifeguard
+    /// suspected, that update comes first.
     pub(super) fn piggyback(&mut self, cx: &Cx<'_, Swim>, to: ProcessId) -> Vec<News> {
         let least = if cx.config().lifeguard { Opinion::Suspect } else { Opinion::Dead };
         let mut riders = Vec::from_iter(
@@ -112,7 +114,7 @@ impl Node {
     }
 }
 
-/// How long a suspicion lasts that so many have come to.
+/// Returns the suspicion timeout for a member that `suspecters` nodes suspect independently.
 fn suspicion(config: &Config, nodes: u16, accusers: usize) -> Time {
     let least = real(config.period * u64::from(config.suspicion)) * libm::log10(nodes.into()).max(1.0);
     let wanted = CONFIRMATIONS.min(nodes.saturating_sub(2));

@@ -1,6 +1,6 @@
-//! SWIM (Das, Gupta and Motivala 2002), and Lifeguard (Dadgar, Phillips and Currey 2018) as a switch.
+//! SWIM (Das, Gupta and Motivala 2002), with the optional Lifeguard extensions (Dadgar, Phillips and Currey 2018).
 //!
-//! `node` probes; `members` keeps what is known of the others, and spreads it on the probes.
+//! `node` runs the probes. `members` maintains the membership list and piggybacks updates on probe messages.
 
 mod members;
 mod node;
@@ -14,26 +14,26 @@ use std::rc::Rc;
 
 pub use Swim as Registered;
 
-/// The protocol.
+/// The SWIM membership protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Swim;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Protocol period.
+    /// The protocol period.
     period: Time,
-    /// Wait before helpers are asked.
+    /// The timeout of a direct ping, after which indirect probes are sent.
     timeout: Time,
-    /// Helpers (k).
+    /// The number of indirect probes (k).
     helpers: u32,
-    /// Periods of suspicion, times log₁₀ n.
+    /// The suspicion multiplier: the timeout is this many periods times log₁₀ n.
     suspicion: u32,
-    /// Lifeguard: local health.
+    /// Whether Lifeguard's local health awareness is enabled.
     lifeguard: bool,
-    /// Whom to ping.
+    /// How probe targets are selected.
     targets: Targets,
-    /// Periods begin.
+    /// Whether protocol periods are synchronised across nodes.
     rounds: Rounds,
 }
 
@@ -76,7 +76,7 @@ choices! { Rounds {
 mutants! { "swim.mutant." {
     /// One failed probe declares a member dead.
     NoSuspicion = "no-suspicion" breaks "suspected-first",
-    /// The last rumour counts, whatever its incarnation number.
+    /// The last update received wins, regardless of its incarnation number.
     NoIncarnations = "no-incarnations" breaks "newest-wins",
 } }
 

@@ -1,4 +1,5 @@
-//! The failure detector (§3.1): a ping in each period, and after a timeout pings by way of k helpers.
+//! The failure detector (§3.1): one ping per protocol period and, after a timeout, indirect probes through k other
+//! members.
 
 use super::members::{Belief, Member, News};
 use super::{Mutant, Rounds, Swim, Targets};
@@ -9,10 +10,10 @@ use consistory_kernel::{Cx, Event, Fact, Map, ProcessId};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// Lifeguard's local health multiplier goes no higher (S).
+/// The upper limit of Lifeguard's local health multiplier (S).
 pub(super) const SICKEST: u32 = 8;
 
-/// Which probe a message belongs to, and what rides on it.
+/// The fields common to all messages: the probe's identity and the piggybacked updates.
 #[derive(Clone, Debug, Hash)]
 pub struct Packet {
     prober: ProcessId,
@@ -21,7 +22,7 @@ pub struct Packet {
     pub(super) news: Vec<News>,
 }
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Ping(Packet),
@@ -45,7 +46,7 @@ pub enum Timer {
     Nack(ProcessId, u32),
 }
 
-/// What a step did, for whoever judges and counts.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
     Pinged(ProcessId),
@@ -54,28 +55,28 @@ pub(super) enum Deed {
     Refuted,
 }
 
-/// The probe of this period.
+/// The probe of the current protocol period.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Probe {
     pub(super) target: ProcessId,
     pub(super) is_answered: bool,
-    /// The helpers that have not said that they got no answer either.
+    /// The members asked for an indirect probe that have not sent a nack. `None` if none were asked.
     pub(super) helpers: Option<Vec<ProcessId>>,
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Node {
     pub(super) incarnation: u32,
-    /// Those of whom there has been news; all others are alive in their first incarnation.
+    /// The members for which an update was received. All others are alive in their first incarnation.
     pub(super) members: Map<ProcessId, Member>,
-    /// What it spreads, and how often it has: the least often first.
+    /// The updates to disseminate, with their transmission counts, least often sent first.
     pub(super) rumours: VecDeque<(u32, News)>,
     pub(super) probe: Option<Probe>,
     number: u32,
-    /// The shuffled list of §4.3 in three numbers: where it is, its stride, and how many are left.
+    /// The shuffled probe order of §4.3, represented as `(position, stride, remaining)`.
     turn: (u32, u32, u32),
-    /// The local health multiplier.
+    /// Lifeguard's local health multiplier. Higher is less healthy.
     pub(super) sickness: u32,
     pub(super) deeds: Aside<Vec<Deed>>,
 }
@@ -162,7 +163,8 @@ impl Node {
                 break;
             }
         }
-        // No probe: it is only told what is thought of it, so that the sides of a healed partition meet again.
+        // This is not a probe. It tells the member that it is considered dead, so that the sides of a healed partition
+        // reconnect.
         if let Some(dead) = dead {
             self.send(cx, dead, (cx.me(), 0), Message::Ping);
         }
@@ -210,7 +212,7 @@ impl Node {
             self.sickness = self.sickness.saturating_sub(1);
             return;
         }
-        // If the helpers are silent too, the fault is likely its own.
+        // Missing nacks suggest that the fault is local.
         self.sicken(cx, helpers.map_or(1, |silent| small(silent.len())));
         cx.note("swim.suspects", &[("other", Fact::Process(target))]);
         let opinion = if cx.is_off(Mutant::NoSuspicion) { Opinion::Dead } else { Opinion::Suspect };
@@ -226,7 +228,7 @@ fn anybody(cx: &mut Cx<'_, Swim>) -> ProcessId {
     ProcessId(u16::try_from(cx.pick(cx.nodes().into())).unwrap_or(0))
 }
 
-/// The greatest common divisor.
+/// Returns the greatest common divisor.
 fn divisor(one: u32, other: u32) -> u32 {
     if other == 0 { one } else { divisor(other, one % other) }
 }

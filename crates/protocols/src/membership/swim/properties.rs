@@ -1,4 +1,4 @@
-//! What SWIM promises, and the figures of its paper.
+//! SWIM's properties, and the metrics from its paper.
 
 use super::Swim;
 use super::members::News;
@@ -10,31 +10,31 @@ use consistory_kernel::{Observation, Observer, ProcessId, Ruling, Set};
 use consistory_scene::Harm;
 
 properties! { "swim.property." {
-    /// No incarnation of a member is declared dead that was not suspected before.
+    /// An incarnation of a member is declared dead only after it was suspected.
     SUSPECTED_FIRST = always "suspected-first" from "§4.2";
-    /// What a node believes of a member never goes back to an earlier incarnation.
+    /// A node's view of a member never reverts to an earlier incarnation.
     NEWEST_WINS = always "newest-wins" from "§4.2";
-    /// A member hears that it is doubted, and raises its incarnation number.
+    /// A member refutes a suspicion by raising its incarnation number.
     REFUTED = sometimes "refuted" from "§4.2";
-    /// A node that runs is declared dead.
+    /// False positive: a live node is declared dead.
     FALSE_ALARM = sometimes "false-alarm" from "Chandra, Toueg 1996", harmful(Harm::Setback);
-    /// Every node takes exactly those for dead that have crashed.
+    /// Every live node has declared exactly the crashed nodes dead.
     EXACT = eventually "exact" from "Chandra, Toueg 1996";
 } }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     pub(super) score: Score,
     suspected: Set<(ProcessId, u32)>,
-    /// Crashed, and not pinged since.
+    /// The crashed nodes that have not been pinged since their crash.
     unnoticed: Members,
-    /// From a crash to the first ping, in thousandths of a period.
+    /// The times from a crash to the first ping, in thousandths of a protocol period.
     pub(super) first_pings: Tally,
-    /// Probes of members that run, and how many of them failed.
+    /// The number of probes of live members, and how many of them failed.
     pub(super) probes: u64,
     pub(super) failed: u64,
-    /// The node that crashed last, and how many have come to doubt it.
+    /// The node that crashed last, and the nodes that suspect it or have declared it dead.
     pub(super) victim: Option<ProcessId>,
     doubters: Members,
     count: u32,

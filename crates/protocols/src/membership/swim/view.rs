@@ -1,4 +1,4 @@
-//! The picture: whom each node probes and doubts, and how the news of a crash spreads.
+//! Renders each node's probe target and suspicions, and the dissemination of a crash.
 
 use super::Swim;
 use super::node::{Message, Node, SICKEST, Timer};

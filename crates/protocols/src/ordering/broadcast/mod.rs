@@ -1,5 +1,6 @@
-//! Reliable broadcast, and three orders on top of it: each sender's own, the causal one (Birman, Schiper and Stephenson 1991),
-//! and a total one by time stamps (Lamport 1978). What is broadcast are changes of a key-value store; reads are local.
+//! Reliable broadcast with FIFO order, causal order (Birman, Schiper and Stephenson 1991), or total order by Lamport
+//! timestamps (Lamport 1978). Each broadcast message, called a post, is an update to a key-value store. Reads are
+//! local.
 
 mod node;
 pub mod properties;
@@ -11,20 +12,20 @@ use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protoco
 
 pub use Broadcast as Registered;
 
-/// The protocol.
+/// The ordered broadcast protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Broadcast;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
     order: Order,
-    /// Whether a node passes on what others have broadcast.
+    /// Whether a node retransmits posts from other senders.
     relay: bool,
     retry: Time,
 }
 
-/// In which order posts are delivered; each includes those before it.
+/// The delivery order. Each variant implies the preceding ones.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Order {
     Any,
@@ -41,13 +42,13 @@ choices! { Order {
 } }
 
 mutants! { "broadcast.mutant." {
-    /// A post that comes again is delivered again.
+    /// Duplicate posts are delivered again.
     DeliverTwice = "deliver-twice" breaks "at-most-once",
-    /// In the sender's order, nobody waits for a missing number.
+    /// FIFO delivery does not wait for missing sequence numbers.
     IgnoreNumbers = "ignore-numbers" breaks "chosen-order",
-    /// In causal order, nobody waits for what the sender had delivered.
+    /// Causal delivery does not wait for a post's dependencies.
     IgnoreVectors = "ignore-vectors" breaks "chosen-order",
-    /// In total order, nobody waits to hear a later time from everybody.
+    /// Total-order delivery does not wait for a later timestamp from every peer.
     IgnoreSilence = "ignore-silence" breaks "chosen-order",
 } }
 

@@ -1,4 +1,4 @@
-//! A node receives posts as the network brings them, and delivers them as the order permits.
+//! A node receives posts in network order and holds them back until the delivery order allows them.
 
 use super::{Broadcast, Mutant, Order};
 use crate::blocks::causality::{ByOrigin, VectorClock};
@@ -7,52 +7,53 @@ use crate::blocks::kv::{Op, Reply, Store};
 use consistory_kernel::{Answer, Chunks, Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Storage};
 use std::rc::Rc;
 
-/// Posts of one sender that are sent again at once.
+/// The maximum number of posts per sender in one retransmission.
 const RESENT_MAX: usize = 32;
-/// Posts of one sender that may wait at a node: beyond them it refuses its clients, and lets others send theirs again.
+/// The maximum number of undelivered posts per sender. Beyond it, a node rejects client writes and drops received
+/// posts, which their senders retransmit.
 const WAITING_MAX: usize = 64;
 
-/// What is broadcast.
+/// A broadcast message.
 #[derive(Debug, Hash)]
 pub struct Post {
     pub(super) sender: ProcessId,
-    /// Which of the sender's posts it is, from 1.
+    /// The sender's sequence number, starting at 1.
     pub(super) number: u32,
-    /// What the sender had delivered.
+    /// The causal dependencies: the posts that the sender had delivered.
     pub(super) after: VectorClock,
-    /// Its Lamport time.
+    /// The Lamport timestamp.
     pub(super) time: u32,
     pub(super) op: Op,
     request: (ProcessId, u32),
 }
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Post(Rc<Post>),
-    /// The posts that the sender has, and its Lamport time: whatever it posts from now on is later.
+    /// The posts that the sender has received, and its Lamport time. All its future posts have later timestamps.
     Ack(VectorClock, u32),
 }
 
-/// What survives a crash.
+/// Durable state, which survives a crash.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
     pub(super) received: ByOrigin<Rc<Post>>,
-    /// Received as well, but behind a gap.
+    /// Posts received after a gap in their sender's sequence numbers.
     early: Map<(ProcessId, u32), Rc<Post>>,
-    /// Received and not delivered, by time and sender.
+    /// The hold-back queue: received but undelivered posts, by timestamp and sender.
     pub(super) waiting: Map<(u32, ProcessId), Rc<Post>>,
     pub(super) delivered: Chunks<Rc<Post>>,
-    /// The highest number that it has delivered of each sender.
+    /// The highest sequence number delivered from each sender.
     pub(super) done: VectorClock,
     pub(super) time: u32,
     pub(super) store: Store,
-    /// What came of the last delivery.
+    /// The result of the last delivered operation.
     result: Option<Reply>,
     served: Served,
 }
 
-/// A forced write.
+/// A synchronous write to stable storage.
 #[derive(Clone, Debug, Hash)]
 pub enum Write {
     Receive(Rc<Post>),
@@ -85,13 +86,14 @@ impl Storage for Durable {
     }
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) durable: Durable,
-    /// What each node has acknowledged.
+    /// The latest acknowledgement from each node.
     acks: Vec<(VectorClock, u32)>,
-    /// What it had received when its timer fired last: whoever lacks any of that now is sent it.
+    /// The posts received as of the last timer tick. A peer that has not acknowledged one by the next tick is sent it
+    /// again.
     overdue: VectorClock,
 }
 
@@ -173,7 +175,7 @@ impl Node {
 
     fn resend(&mut self, cx: &mut Cx<'_, Broadcast>) {
         Self::wait(cx);
-        // In total order this is also how a lost acknowledgement is asked for.
+        // With total order, retransmission also recovers lost acknowledgements.
         let relays = cx.config().relay || cx.config().order == Order::Total;
         for peer in cx.peers() {
             for post in self.durable.received.between(&self.acks[peer.index()].0, &self.overdue, RESENT_MAX) {
@@ -199,7 +201,7 @@ impl Node {
         !cx.peers().any(|peer| self.waits_for(order, post, peer))
     }
 
-    /// Whether something of a peer must come before a post can be delivered.
+    /// Returns whether delivery of `post` must wait for a message from `peer`.
     pub(super) fn waits_for(&self, order: Order, post: &Post, peer: ProcessId) -> bool {
         let Durable { done, received, .. } = &self.durable;
         match order {
@@ -207,7 +209,8 @@ impl Node {
             Order::Fifo => peer == post.sender && done.of(peer) + 1 < post.number,
             Order::Causal => done.of(peer) < post.after.of(peer),
             Order::Total => {
-                // Links reorder: an acknowledgement counts once all that was posted before it is here.
+                // Links can reorder messages, so an acknowledgement counts only once all of the peer's earlier posts
+                // have arrived.
                 let (count, (has, time)) = (received.counts().of(peer), &self.acks[peer.index()]);
                 let acknowledged = if has.of(peer) <= count { *time } else { 0 };
                 received.get(peer, count).map_or(0, |last| last.time).max(acknowledged) < post.time

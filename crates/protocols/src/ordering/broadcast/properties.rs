@@ -1,4 +1,4 @@
-//! The orders, judged from what each node has delivered.
+//! Checks the ordering guarantees against each node's delivery sequence.
 
 use super::{Broadcast, Order};
 use crate::api::metadata::properties;
@@ -11,19 +11,19 @@ const CACHIN: &str = "Cachin, Guerraoui, Rodrigues 2011";
 properties! { "broadcast.property." {
     /// No node delivers a post twice.
     AT_MOST_ONCE = always "at-most-once" from CACHIN;
-    /// None of the next three happens where the chosen order forbids it.
+    /// None of the following three anomalies occurs if the configured order forbids it.
     CHOSEN_ORDER = always "chosen-order" from CACHIN;
-    /// A post is delivered before an earlier one of its sender.
+    /// FIFO anomaly: a post is delivered before an earlier one from the same sender.
     OVERTAKEN = sometimes "overtaken" from CACHIN, harmful(Harm::Setback);
-    /// A post is delivered before one that its sender had delivered.
+    /// Causal anomaly: a post is delivered before one of its dependencies.
     ANSWER_FIRST = sometimes "answer-first" from "Birman et al. 1991", harmful(Harm::Setback);
-    /// Two nodes deliver different posts at the same place of their orders.
+    /// Total-order anomaly: two nodes deliver different posts at the same position.
     ORDERS_DIFFER = sometimes "orders-differ" from "Lamport 1978", harmful(Harm::Setback);
-    /// What a node that is up has received, all of them have delivered.
+    /// Every post that a live node has received is delivered by all live nodes.
     AGREEMENT = eventually "agreement" from CACHIN;
 } }
 
-/// What one node has delivered.
+/// The posts that one node has delivered.
 #[derive(Clone, Debug, Default, Hash)]
 struct Delivered {
     count: u32,
@@ -31,11 +31,11 @@ struct Delivered {
     ahead: Set<(ProcessId, u32)>,
 }
 
-/// What judges the properties along a run.
+/// Checks the properties during a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     nodes: Map<ProcessId, Delivered>,
-    /// At each place, the post that was delivered there first.
+    /// For each position, the first post that any node delivered there.
     order: Chunks<(ProcessId, u32)>,
 }
 
@@ -43,7 +43,7 @@ impl Observer<Broadcast> for Monitor {
     fn observe(&mut self, seen: &Observation<'_, Broadcast>, ruling: &mut Ruling) {
         let (me, Some(node)) = (seen.changed, seen.node()) else { return };
         let Delivered { count, gapless, ahead } = self.nodes.entry(me).or_default();
-        // Only a disk that forgets makes them fewer.
+        // The count only decreases after lost disk writes.
         *count = u32::try_from(node.durable.delivered.len()).unwrap_or(u32::MAX).min(*count);
         for post in node.durable.delivered.iter_from(*count as usize) {
             let name = (post.sender, post.number);

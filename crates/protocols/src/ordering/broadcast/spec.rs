@@ -1,4 +1,4 @@
-//! What the registry knows of broadcast.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::{Broadcast, Config, Mutant, Order, properties};
 use crate::api::metadata::folder;
@@ -16,7 +16,7 @@ impl Spec for Broadcast {
         sticky_setup(3, Config { order: Order::Causal, relay: true, retry: 150 * MS })
     }
 
-    /// `agreed`; `delivered n1 2`, `waiting n1 1`: so many posts.
+    /// Supports `agreed`, and `delivered n1 2` and `waiting n1 1` for a node's numbers of posts.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let disk = |name| world.disk(names_of(world).parse(0, name)?);
         Some(match words {

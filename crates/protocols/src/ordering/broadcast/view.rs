@@ -1,4 +1,4 @@
-//! The picture: what each node has delivered, what it holds back, and why.
+//! Renders each node's delivered and held-back posts, and explains what it is waiting for.
 
 use super::node::{Durable, Message, Node, Post};
 use super::{Broadcast, Order};

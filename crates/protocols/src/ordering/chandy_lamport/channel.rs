@@ -1,32 +1,32 @@
-//! Both directions between two nodes, made reliable and ordered by numbers, acknowledgements and repetition.
+//! A reliable, bidirectional FIFO channel built from sequence numbers, acknowledgements and retransmission.
 
 use super::node::Message;
 use consistory_kernel::Map;
 
-/// Messages that are repeated at once.
+/// The maximum number of messages in one retransmission.
 const REPEATED_MAX: usize = 16;
 
-/// One end.
+/// One endpoint of a channel.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Channel {
     sent: u32,
     pub(super) unacknowledged: Map<u32, Message>,
-    /// How many had been sent when it was last asked what is overdue.
+    /// The value of `sent` at the last call to [`Self::overdue`].
     old: u32,
-    /// How many have arrived without a gap.
+    /// The highest sequence number received without a gap.
     pub(super) received: u32,
-    /// Those behind a gap; none for what was handed on nevertheless.
+    /// Messages received after a gap. `None` marks one that was already delivered out of order.
     early: Map<u32, Option<Message>>,
 }
 
 impl Channel {
-    /// Gives a message its number, and keeps it.
+    /// Assigns the next sequence number to a message and buffers it for retransmission.
     pub(super) fn post(&mut self, numbered: impl FnOnce(u32) -> Message) -> Message {
         self.sent += 1;
         *self.unacknowledged.entry(self.sent).or_insert(numbered(self.sent))
     }
 
-    /// What is to be handed on now that a message has arrived.
+    /// Accepts a message and returns the messages that are now deliverable.
     pub(super) fn receive(&mut self, message: Message, in_order: bool) -> Vec<Message> {
         let (number, mut due) = (message.number(), Vec::new());
         if number > self.received && !self.early.contains_key(&number) {
@@ -40,7 +40,7 @@ impl Channel {
         due
     }
 
-    /// What has been without an acknowledgement since the last call.
+    /// Returns the messages that have been unacknowledged since the previous call.
     pub(super) fn overdue(&mut self) -> impl Iterator<Item = Message> {
         let old = core::mem::replace(&mut self.old, self.sent);
         self.unacknowledged.range(..=old).map(|(_, message)| *message).take(REPEATED_MAX)

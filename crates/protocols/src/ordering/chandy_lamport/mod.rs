@@ -1,7 +1,7 @@
-//! Distributed snapshots (Chandy and Lamport 1985): branches of a bank pass money around, and a read counts all of it without
-//! stopping anybody.
+//! Distributed snapshots (Chandy and Lamport 1985). Bank branches transfer money to each other, and a read sums all of
+//! it without pausing any branch.
 //!
-//! `channel` makes the reliable, ordered channels that the paper assumes; `node` has its two rules.
+//! `channel` provides the reliable FIFO channels that the paper assumes, and `node` implements the two marker rules.
 
 mod channel;
 mod node;
@@ -14,11 +14,11 @@ use consistory_kernel::{Cx, Event, MS, Parameter, ParameterKind, Protocol, Time,
 
 pub use ChandyLamport as Registered;
 
-/// The protocol.
+/// The Chandy-Lamport snapshot protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct ChandyLamport;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
     every: Time,
@@ -26,9 +26,9 @@ pub struct Config {
 }
 
 mutants! { "chandy-lamport.mutant." {
-    /// Channels hand on what arrives, so that money can overtake a marker.
+    /// Channels deliver in arrival order, so a payment can overtake a marker.
     NoFifo = "no-fifo" breaks "consistent-cut",
-    /// Only balances are recorded.
+    /// Channel state is not recorded, only balances.
     IgnoreChannels = "ignore-channels" breaks "money-kept",
 } }
 

@@ -1,4 +1,4 @@
-//! A branch: its payments, the marker-sending and the marker-receiving rule, and the sum of the records.
+//! A bank branch: payments, the marker-sending and marker-receiving rules, and the collection of local snapshots.
 
 use super::channel::Channel;
 use super::{ChandyLamport, Mutant};
@@ -8,18 +8,18 @@ use crate::blocks::deduplication::Served;
 use crate::blocks::register::Reply;
 use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Request};
 
-/// Messages to one peer that may be unacknowledged before payments to it pause.
+/// The number of unacknowledged messages to a peer at which payments to it pause.
 const WINDOW: usize = 4;
 
-/// A snapshot: who began it, and which of theirs it is.
+/// Identifies a snapshot by its initiator and the initiator's sequence number.
 pub(super) type Name = (ProcessId, u32);
 
-/// What branches send each other, each after its number in its channel.
+/// Messages between branches. The first field is the channel sequence number.
 #[derive(Clone, Copy, Debug, Hash)]
 pub enum Message {
     Money(u32, i64),
     Marker(u32, Name),
-    /// What the sender has recorded, to whoever began.
+    /// Reports the sender's recorded total to the initiator.
     Report(u32, Name, i64),
     Ack(u32),
 }
@@ -38,17 +38,17 @@ pub enum Timer {
     Repeat,
 }
 
-/// A branch's part of a snapshot.
+/// A branch's part of a global snapshot.
 #[derive(Clone, Copy, Debug, Hash)]
 pub(super) struct Record {
     pub(super) balance: i64,
-    /// What has arrived since, ahead of the markers.
+    /// The channel state: money received after recording the balance and before each channel's marker.
     pub(super) in_flight: i64,
-    /// The peers whose marker is still to come.
+    /// The peers whose marker has not arrived yet.
     pub(super) open: NodeSet,
 }
 
-/// A snapshot at the branch that began it.
+/// The initiator's state while it collects the reports of a snapshot.
 #[derive(Clone, Copy, Debug, Hash)]
 pub(super) struct Count {
     request: (ProcessId, u32),
@@ -56,7 +56,7 @@ pub(super) struct Count {
     pub(super) missing: NodeSet,
 }
 
-/// What survives a crash; it is written whole.
+/// Durable state. Each write replaces all of it.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct State {
     pub(super) balance: i64,
@@ -67,11 +67,11 @@ pub struct State {
     served: Served,
 }
 
-/// What a step did, in order, for the properties.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Deed {
     Deposited(i64),
-    /// To whom or from whom, and the number of the message.
+    /// The peer and the sequence number of the payment.
     Paid(ProcessId, u32),
     Received(ProcessId, u32),
     Recorded(Name),
@@ -79,7 +79,7 @@ pub(super) enum Deed {
     Counted(Name, i64),
 }
 
-/// A running branch.
+/// The in-memory state of a branch.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) state: State,
@@ -103,7 +103,7 @@ impl Node {
                     return;
                 }
             }
-            // If these two are forgotten, something is repeated once more.
+            // The next two events are not persisted. Losing their changes only causes an extra retransmission.
             Event::Timer(Timer::Repeat) => {
                 for peer in cx.peers() {
                     self.channel(peer).overdue().for_each(|message| cx.send(peer, message));
@@ -147,7 +147,7 @@ impl Node {
         }
     }
 
-    /// Sends half of the balance to the next peer, if it can.
+    /// Sends half of the balance to the next peer. Returns whether a payment was made.
     fn pay(&mut self, cx: &mut Cx<'_, ChandyLamport>) -> bool {
         Self::wait(cx, Timer::Pay);
         let (amount, Some(peer)) = ((self.state.balance + 1) / 2, cx.peer_after(self.last_peer)) else { return false };
@@ -184,8 +184,8 @@ impl Node {
         }
     }
 
-    /// At the first marker a branch records its balance and sends markers before anything else. Each marker ends the
-    /// recording of its channel.
+    /// Handles a marker. On the first one, the branch records its balance and sends markers before any other message.
+    /// Each marker ends the recording of its channel.
     fn on_marker(&mut self, cx: &mut Cx<'_, ChandyLamport>, from: ProcessId, name: Name) {
         let mut record = self.state.records.remove(&name).unwrap_or_else(|| {
             cx.mark(MarkKind::Milestone, "chandy-lamport.records", &[("amount", Fact::Number(self.state.balance))]);

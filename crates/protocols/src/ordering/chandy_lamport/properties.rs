@@ -1,4 +1,4 @@
-//! Whether the points at which the branches recorded make a consistent cut, and the sum is right.
+//! Checks that each snapshot is a consistent cut and has the correct total.
 
 use super::ChandyLamport;
 use super::node::{Deed, Name, Record};
@@ -9,26 +9,26 @@ use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling, Time};
 use std::collections::VecDeque;
 
 const PAPER: &str = "Chandy, Lamport 1985";
-/// Payments that are kept for the picture.
+/// The number of payments retained for the diagram.
 const DRAWN_MAX: usize = 48;
 
 properties! { "chandy-lamport.property." {
-    /// No payment is received before its receiver records, and sent after its sender does.
+    /// No payment is received before its receiver's snapshot but sent after its sender's snapshot.
     CONSISTENT_CUT = always "consistent-cut" from PAPER;
-    /// A snapshot's sum is what was deposited before its cut.
+    /// A snapshot's total equals the deposits made before its cut.
     MONEY_KEPT = always "money-kept" from PAPER;
-    /// A snapshot has money that was in no balance.
+    /// A snapshot records money in flight.
     IN_FLIGHT = sometimes "in-flight" from PAPER;
-    /// No snapshot is unfinished.
+    /// Every snapshot has completed.
     COMPLETE = eventually "complete" from PAPER;
 } }
 
-/// The past of a branch at some time.
+/// A summary of a branch's history up to some time.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Past {
     pub(super) time: Aside<Time>,
     deposited: i64,
-    /// The number of the last payment to each peer, and the highest from each.
+    /// The sequence number of the last payment sent to each peer, and the highest received from each.
     pub(super) sent: VectorClock,
     pub(super) received: VectorClock,
     pub(super) record: Option<Record>,
@@ -43,16 +43,16 @@ pub(super) struct Payment {
     pub(super) arrived_at: Option<Time>,
 }
 
-/// Where each branch has recorded.
+/// The point at which each branch recorded its state.
 pub(super) type Cut = Map<ProcessId, Past>;
 
-/// What judges the properties along a run.
+/// Checks the properties during a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     now: Cut,
     pub(super) open: Map<Name, Cut>,
     pub(super) payments: Aside<VecDeque<Payment>>,
-    /// The last complete snapshot, with the payments around it, its sum and the time of its end.
+    /// The last completed snapshot: its cut, the surrounding payments, its total and its completion time.
     pub(super) last: Aside<Option<Finished>>,
 }
 

@@ -1,4 +1,4 @@
-//! What the registry knows of snapshots.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::{ChandyLamport, Config, Mutant, properties};
 use crate::api::metadata::folder;
@@ -15,7 +15,7 @@ impl Spec for ChandyLamport {
         sticky_setup(3, Config { every: 100 * MS, retry: 150 * MS })
     }
 
-    /// `recording n1`; `counted 100`: the sum of the last snapshot.
+    /// Supports `recording n1`, and `counted 100` for the total of the last snapshot.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         Some(match words {
             ["recording", name] => !world.disk(names_of(world).parse(0, name)?)?.records.is_empty(),

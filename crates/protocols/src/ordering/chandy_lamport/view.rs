@@ -1,4 +1,4 @@
-//! The picture: balances, records, and the cut through the payments.
+//! Renders balances, local snapshots, and the cut through the payments.
 
 use super::ChandyLamport;
 use super::node::{Message, Node, Record, State, Timer};
@@ -118,7 +118,7 @@ fn cells(record: &Record) -> [Cell; 2] {
     ]
 }
 
-/// A lane for each branch, with time to the right.
+/// Plots a space-time diagram with one lane per branch and time running to the right.
 fn plot(branches: u16, cut: &Cut, payments: &VecDeque<Payment>, end: Time) -> Plot {
     let begin = cut.values().map(|past| past.time.0).min().unwrap_or(0);
     let arrived =

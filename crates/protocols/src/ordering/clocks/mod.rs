@@ -1,5 +1,5 @@
-//! Four clocks at every node: its physical one, Lamport's (1978), a vector (Mattern 1989) and a hybrid one (Kulkarni et al.
-//! 2014). The nodes share registers, and one of the four decides which write is the later.
+//! Compares four clocks on every node: physical, Lamport (1978), vector (Mattern 1989) and hybrid logical (Kulkarni et
+//! al. 2014). The nodes replicate registers, and one of the clocks orders the writes.
 
 mod node;
 pub mod properties;
@@ -11,11 +11,11 @@ use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protoco
 
 pub use Clocks as Registered;
 
-/// The protocol.
+/// The clock comparison protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Clocks;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
     decides: Decides,
@@ -39,11 +39,11 @@ choices! { Decides {
 } }
 
 mutants! { "clocks.mutant." {
-    /// The stamps of a message do not advance the receiver's clocks (against Lamport's IR2).
+    /// A receiver does not advance its clocks to a message's timestamps, which violates Lamport's rule IR2.
     IgnoreStamps = "ignore-stamps" breaks "clock-condition",
-    /// The clocks begin anew after a restart.
+    /// The clocks are reset on restart.
     ForgetClocks = "forget-clocks" breaks "clock-condition",
-    /// The hybrid clock counts in its time, as in the paper's naive algorithm.
+    /// The hybrid clock increments its time instead of a separate counter, as in the paper's naive algorithm.
     NoCounter = "no-counter" breaks "near-physical",
 } }
 

@@ -1,4 +1,4 @@
-//! A node stamps three kinds of events: a write, the sending of its registers, and their receipt.
+//! A node timestamps three kinds of events: a write, sending its registers, and receiving a peer's.
 
 use super::{Clocks, Decides, Mutant};
 use crate::blocks::applied_log::Aside;
@@ -8,23 +8,23 @@ use crate::blocks::register::{Op, Reply};
 use crate::blocks::versions::{Version, Versions};
 use consistory_kernel::{Answer, Cx, Event, Fact, MS, MarkKind, ProcessId, Request};
 
-/// What the four clocks say of an event.
+/// An event's timestamps from all four clocks.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Stamps {
-    /// In milliseconds.
+    /// The physical time in milliseconds.
     pub(super) physical: u64,
     pub(super) lamport: u64,
     pub(super) hybrid: Hybrid,
     pub(super) vector: VectorClock,
 }
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Tell(Stamps, Versions),
 }
 
-/// What survives a crash; it is written whole.
+/// Durable state. Each write replaces all of it.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct State {
     pub(super) last: Stamps,
@@ -32,7 +32,7 @@ pub struct State {
     served: Served,
 }
 
-/// The event of a step, for the properties.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
     Wrote { stays: bool },
@@ -40,7 +40,7 @@ pub(super) enum Deed {
     Received(Stamps),
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) state: State,
@@ -117,7 +117,7 @@ impl Node {
         let time = match decides {
             Decides::Physical => last.physical,
             Decides::Lamport | Decides::Vector => last.lamport,
-            // A run has fewer events than 24 bits count.
+            // The counter fits in 24 bits because a run has fewer events than that.
             Decides::Hybrid => last.hybrid.time << 24 | u64::from(last.hybrid.count),
         };
         let seen = if decides == Decides::Vector { last.vector.clone() } else { VectorClock::default() };
@@ -127,7 +127,7 @@ impl Node {
         Some(Deed::Wrote { stays })
     }
 
-    /// Every event advances every clock.
+    /// Advances all four clocks for a new event.
     fn tick(&mut self, cx: &Cx<'_, Clocks>) {
         let last = &mut self.state.last;
         last.physical = cx.now() / MS;

@@ -1,4 +1,4 @@
-//! What logical clocks promise, and where physical ones mislead.
+//! The guarantees of logical clocks, and the anomalies of physical clocks.
 
 use super::Clocks;
 use super::node::{Deed, Stamps};
@@ -9,21 +9,21 @@ use consistory_scene::Harm;
 const LAMPORT: &str = "Lamport 1978";
 
 properties! { "clocks.property." {
-    /// If one event happened before another, each logical clock gives it the smaller stamp.
+    /// If one event happened before another, each logical clock gives it the smaller timestamp.
     CLOCK_CONDITION = always "clock-condition" from LAMPORT;
-    /// A hybrid clock's time is at least its node's, and at most one that some physical clock has shown.
+    /// A hybrid clock is never behind its node's physical clock, nor ahead of the highest physical time so far.
     NEAR_PHYSICAL = always "near-physical" from "Kulkarni et al. 2014";
-    /// Two concurrent events have different Lamport numbers.
+    /// Two concurrent events have different Lamport timestamps.
     FALSE_CAUSALITY = sometimes "false-causality" from "Mattern 1989";
-    /// By physical clocks an event comes before its cause.
+    /// An event has an earlier physical timestamp than its cause.
     BACKWARDS = sometimes "backwards" from LAMPORT, harmful(Harm::Setback);
-    /// A write loses to a value that its node had already.
+    /// A write loses to a value that its node already had.
     LATER_LOSES = sometimes "later-loses" from LAMPORT, harmful(Harm::Damage);
-    /// All nodes that are up have the same values.
+    /// All live nodes have the same values.
     AGREEMENT = eventually "agreement" from LAMPORT;
 } }
 
-/// What judges the properties along a run.
+/// Checks the properties during a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     last: Map<ProcessId, Stamps>,
@@ -36,7 +36,7 @@ impl Observer<Clocks> for Monitor {
         let (me, Some(node)) = (seen.changed, seen.node()) else { return };
         let (now, Some(deed)) = (&node.state.last, &node.deed.0) else { return };
         let sent = if let Deed::Received(stamps) = deed { Some(stamps) } else { None };
-        // Happened-before is the closure of these two, and so is the order of stamps.
+        // Happened-before is the transitive closure of program order and message order, so checking these two suffices.
         for cause in self.last.insert(me, now.clone()).iter().chain(sent) {
             if now.lamport <= cause.lamport || now.hybrid <= cause.hybrid || !now.vector.is_after(&cause.vector) {
                 ruling.violate(CLOCK_CONDITION, &[me]);

@@ -1,4 +1,4 @@
-//! What the registry knows of the clocks.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::{Clocks, Config, Decides, Mutant, properties};
 use crate::api::metadata::folder;
@@ -16,7 +16,8 @@ impl Spec for Clocks {
         sticky_setup(3, Config { decides: Decides::Lamport, every: 150 * MS })
     }
 
-    /// `agreed`; of a node's last event `lamport n1 3`, `hybrid n1 200+2`, `vector n1 [3 0 1]`; `shows n1 x=1`.
+    /// Supports `agreed`, `shows n1 x=1`, and for a node's last event `lamport n1 3`, `hybrid n1 200+2` and `vector n1
+    /// [3 0 1]`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         if words == ["agreed"] {
             return Some(Self::eventually(world, usize::from(properties::AGREEMENT)));

@@ -1,4 +1,4 @@
-//! The picture: the stamps of each node's last event, and how these events stand to each other.
+//! Renders the timestamps of each node's last event, and the causal relations between those events.
 
 use super::node::{Message, Node, Stamps, State};
 use super::{Clocks, Decides};

@@ -1,4 +1,4 @@
-//! The ring as no node sees it.
+//! Checks that need a global view of the ring, which no node has.
 
 use super::Chord;
 use super::node::Node;
@@ -11,12 +11,13 @@ pub(super) fn member<'a>(seen: &Observation<'a, Chord>, id: ProcessId) -> Option
     seen.nodes[id.index()].as_deref().filter(|node| node.is_member())
 }
 
-/// The members, clockwise from a place on.
+/// Iterates over the ring members clockwise, starting at `position`.
 pub(super) fn members<'a>(seen: &'a Observation<'_, Chord>, place: u32) -> impl Iterator<Item = ProcessId> + 'a {
     seen.config.ids.circle.from(place).filter(|id| member(seen, *id).is_some())
 }
 
-/// A member at which the first live successors end, close a second ring, or one that goes round twice.
+/// Follows each member's first live successor. Returns a member where the chain ends, forms a second ring, or wraps
+/// around the identifier space more than once.
 pub(super) fn break_in(seen: &Observation<'_, Chord>) -> Option<ProcessId> {
     let best = |id| member(seen, id)?.successors.iter().copied().find(|next| member(seen, *next).is_some());
     let mut reached_from = vec![None; seen.nodes.len()];
@@ -46,7 +47,7 @@ pub(super) fn break_in(seen: &Observation<'_, Chord>) -> Option<ProcessId> {
     None
 }
 
-/// How many nodes that are up have not joined, or have a wrong list or predecessor.
+/// Counts the live nodes that have not joined, or have a wrong successor list or predecessor.
 pub(super) fn mistaken(seen: &Observation<'_, Chord>) -> usize {
     let ring: Vec<ProcessId> = members(seen, 0).collect();
     let is_right = |place: &usize| {
@@ -59,7 +60,7 @@ pub(super) fn mistaken(seen: &Observation<'_, Chord>) -> usize {
     seen.up().count() - (0..ring.len()).filter(is_right).count()
 }
 
-/// Whether a key is at all that should have it; none where nobody has it.
+/// Returns whether a key is on all nodes that should replicate it, or `None` if no node has it.
 pub(super) fn is_placed(seen: &Observation<'_, Chord>, key: Key, item: Item) -> Option<bool> {
     let has = |id: ProcessId| {
         seen.nodes[id.index()].as_ref().and_then(|node| node.keys.get(&key)).is_some_and(|held| held.item >= item)

@@ -1,4 +1,5 @@
-//! Keys: an owner renews the copies at its successors. A copy that nobody renews is put anew, and only then forgotten.
+//! Key storage. An owner periodically refreshes the replicas on its successors. A node whose replica is no longer
+//! refreshed stores it again through a lookup, and only then deletes it.
 
 use super::lookup::Goal;
 use super::node::{Deed, Message, Node};
@@ -9,10 +10,10 @@ use crate::partitioning::dht;
 use crate::partitioning::dht::Item;
 use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request};
 
-/// After so many stabilisations without renewal a copy belongs elsewhere.
+/// The number of stabilisation rounds without a refresh after which a replica counts as misplaced.
 const STRAY: u8 = 3;
 
-/// A copy.
+/// A stored replica of a key.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Held {
     pub(super) item: Item,
@@ -51,7 +52,7 @@ impl Node {
         }
     }
 
-    /// Keeps a copy, or renews it: then it is not given away after all.
+    /// Stores or refreshes a replica, and cancels any pending attempt to move it elsewhere.
     pub(super) fn keep(&mut self, key: Key, item: Item) {
         let had = self.keys.get(&key).map(|held| held.item);
         if had < Some(item) {
@@ -82,7 +83,7 @@ impl Node {
         self.predecessor.is_some_and(|before| config.is_within(before, dht::place_of(key), me))
     }
 
-    /// Sends the keys that are `wanted`, by whether it owns them.
+    /// Sends the keys that `filter` selects. Its argument is whether this node owns the key.
     pub(super) fn send_keys(&self, cx: &mut Cx<'_, Chord>, to: ProcessId, wanted: fn(bool) -> bool) {
         let keys = self.keys.iter().filter(|(key, _)| wanted(self.owns(cx.config(), cx.me(), **key)));
         let keys: Vec<_> = keys.map(|(key, held)| (*key, held.item)).collect();
@@ -91,7 +92,7 @@ impl Node {
         }
     }
 
-    /// A new predecessor is nearer to all keys that this node does not own.
+    /// Transfers all keys that this node does not own to a new predecessor, which is closer to them.
     pub(super) fn hand_over(&mut self, cx: &mut Cx<'_, Chord>, predecessor: ProcessId) {
         self.send_keys(cx, predecessor, |is_own| !is_own);
         if cx.is_off(Mutant::HandOverBeforeCopy) {

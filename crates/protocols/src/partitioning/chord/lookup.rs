@@ -1,4 +1,4 @@
-//! Lookups: each node passes a query on to its closest preceding finger, and to the next best if that is silent.
+//! Recursive lookups. Each node forwards a query to its closest preceding finger, and to the next best after a timeout.
 
 use super::Chord;
 use super::node::{Deed, Message, Node, Timer};
@@ -10,56 +10,56 @@ use consistory_kernel::{Cx, Fact, ProcessId, Time};
 use smallvec::{SmallVec, smallvec};
 use std::rc::Rc;
 
-/// How often a node begins a search before it gives up; it never gives up joining.
+/// The maximum number of attempts per lookup. A join is retried indefinitely.
 const TRIES: u8 = 4;
 
-/// A lookup on its way.
+/// A lookup query in flight.
 #[derive(Clone, Debug, Hash)]
 pub struct Query {
     number: u32,
     pub(super) place: u32,
-    /// Who asks, and all that have had it since.
+    /// The originator, followed by each node that has handled the query.
     pub(super) path: SmallVec<[ProcessId; 8]>,
-    /// A newcomer's query ends at the predecessor, whose list it needs.
+    /// A join query ends at the predecessor, because the joining node needs its successor list.
     is_join: bool,
 }
 
-/// A query that was passed on, and is not acknowledged.
+/// A forwarded query that has not been acknowledged.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Hop {
     query: Query,
     to: ProcessId,
-    /// Those that were tried before.
+    /// The next hops that have already timed out.
     silent: Vec<ProcessId>,
     due: Time,
 }
 
-/// A client, and the number of its operation.
+/// A client and the serial number of its request.
 pub(super) type Asker = (ProcessId, u32);
 
-/// What a lookup is for.
+/// The purpose of a lookup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Goal {
     Join,
-    /// With `all`, the lower ones follow at once.
+    /// Refreshes a finger. If `all` is set, the lower fingers are refreshed immediately afterwards.
     Finger {
         bit: u8,
         all: bool,
     },
     Place(u32),
     Get(Key, Asker),
-    /// Without a client it is a copy that belongs elsewhere.
+    /// Stores a key. Without a client request, it moves a misplaced replica.
     Put(Key, Item, Option<Asker>),
 }
 
 impl Goal {
-    /// Whether somebody asked for it, rather than the ring's upkeep.
+    /// Returns whether a client or a scenario requested the lookup, as opposed to ring maintenance.
     pub(super) fn is_asked(self) -> bool {
         matches!(self, Self::Place(_) | Self::Get(..) | Self::Put(_, _, Some(_)))
     }
 }
 
-/// A lookup at the node that began it.
+/// The originator's state for a pending lookup.
 #[derive(Clone, Copy, Debug, Hash)]
 pub(super) struct Search {
     pub(super) goal: Goal,
@@ -130,7 +130,7 @@ impl Node {
         }
     }
 
-    /// `find_predecessor`, one step of it.
+    /// Performs one step of the paper's `find_predecessor`.
     pub(super) fn route(&mut self, cx: &mut Cx<'_, Chord>, query: Query, silent: Vec<ProcessId>) {
         let (config, me) = (cx.config(), cx.me());
         let heard = self.successors.iter().copied().filter(|id| !silent.contains(id));
@@ -139,7 +139,7 @@ impl Node {
             if query.is_join || next == me {
                 return self.tell(cx, query.path[0], Message::Found { successors: heard.collect(), query });
             }
-            // The owner answers itself, so that a lookup finds the closest living successor (Theorem 7).
+            // The owner itself responds, so that a lookup finds the closest living successor (Theorem 7).
             return self.pass(cx, query, next, true, silent);
         }
         let precedes = |finger: &ProcessId| !config.is_within(me, query.place, *finger) && !silent.contains(finger);
@@ -227,7 +227,7 @@ impl Node {
         }
     }
 
-    /// Looks the next finger up, from the farthest down; those that the successor covers need no lookup.
+    /// Refreshes the next finger, from the farthest down. Fingers that the successor covers need no lookup.
     pub(super) fn fix_finger(&mut self, cx: &mut Cx<'_, Chord>, all: bool) {
         let (bit, Some(&next)) = (self.next_finger, self.successors.first()) else { return };
         if cx.config().is_within(cx.me(), cx.config().place(cx.me()).wrapping_add(1 << bit), next) {

@@ -1,7 +1,7 @@
 //! Chord (Stoica et al. 2001), with the corrections of Zave (2017).
 //!
-//! `ring` joins, stabilises and rectifies, `lookup` routes and fixes fingers, `keys` stores, copies and hands over.
-//! `audit` looks at the whole ring for the properties.
+//! `ring` implements join, stabilise and rectify. `lookup` routes queries and maintains the finger table. `keys`
+//! stores, replicates and transfers keys. `audit` inspects the whole ring for the property checks.
 
 mod audit;
 mod keys;
@@ -20,32 +20,32 @@ use std::rc::Rc;
 
 pub use Chord as Registered;
 
-/// The protocol.
+/// The Chord protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Chord;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// The ring is built at the start.
+    /// Whether the run starts with a fully stabilised ring.
     stable: bool,
-    /// Successors in a list, and copies of a key.
+    /// The length of the successor list, which is also the replication factor.
     successors: u32,
-    /// Lookups also pass along successor lists, as in the journal version.
+    /// Whether lookups also route through successor lists, as in the journal version of the paper.
     shortcuts: bool,
-    /// Keys at the start.
+    /// The number of keys stored at the start.
     keys: u32,
-    /// Nodes that may join later.
+    /// The number of nodes that may join later.
     spare: u32,
-    /// Time between stabilisations.
+    /// The stabilisation interval.
     stabilise: Time,
-    /// Time between repairs of a finger.
+    /// The interval between finger refreshes.
     fix_fingers: Time,
-    /// Silence that means a failure.
+    /// The failure detection timeout.
     timeout: Time,
-    /// The places of the nodes.
+    /// The ring identifiers of the nodes.
     ids: Rc<dht::Ids>,
-    /// By node, the keys that it starts with.
+    /// The keys that each node starts with, indexed by node id.
     given: Rc<Vec<Vec<(Key, dht::Item)>>>,
 }
 
@@ -75,36 +75,37 @@ impl Config {
         self.ids.of[node.index()]
     }
 
-    /// Whether a node is in the ring from the start.
+    /// Returns whether a node is in the ring from the start.
     fn is_founder(&self, node: ProcessId) -> bool {
         node.0 < if self.stable { self.ids.founders } else { 1 }
     }
 
-    /// Whether a place lies in (from, to], which is the whole ring where the two are one.
+    /// Returns whether `position` lies in (from, to]. If `from == to`, the interval is the whole ring.
     fn is_within(&self, from: ProcessId, place: u32, to: ProcessId) -> bool {
         let first = self.place(from).wrapping_add(1);
         place.wrapping_sub(first) <= self.place(to).wrapping_sub(first)
     }
 
-    /// Whether a node lies in (from, to).
+    /// Returns whether `node` lies in (from, to).
     fn is_between(&self, from: ProcessId, node: ProcessId, to: ProcessId) -> bool {
         node != to && self.is_within(from, self.place(node), to)
     }
 }
 
-/// A place as readers are told it.
+/// Converts a ring position to degrees for display.
 fn degrees(place: u32) -> u64 {
     (u64::from(place) * 360) >> 32
 }
 
 mutants! { "chord.mutant." {
-    /// A node remembers one successor only.
+    /// A node keeps only one successor.
     NoSuccessorList = "no-successor-list" breaks "one-ring",
-    /// Nobody asks its successor who stands between them.
+    /// Nodes never run stabilisation.
     NoStabilise = "no-stabilise" breaks "right-lookups",
-    /// A node forgets keys as it sends them to a new predecessor.
+    /// A node deletes keys as soon as it sends them to a new predecessor.
     HandOverBeforeCopy = "hand-over-before-copy" breaks "no-key-lost",
-    /// As first published: a newcomer learns one successor, and a successor is adopted without asking it.
+    /// The protocol as first published: a joining node learns only one successor, and a new successor is adopted
+    /// without being contacted.
     Original = "original" breaks "one-ring",
 } }
 

@@ -1,4 +1,4 @@
-//! A node's state, and what it does with each event. It has no disk: who restarts joins anew.
+//! A node's state and event dispatch. Nothing is durable, so a restarted node joins again.
 
 use super::keys::Held;
 use super::lookup::{Goal, Hop, Query, Search};
@@ -11,21 +11,21 @@ use crate::partitioning::dht::{Ended, Item};
 use consistory_kernel::{Cx, Event, Fact, Map, ProcessId};
 use std::rc::Rc;
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// Somebody orders a lookup.
+    /// A scenario command to start a lookup.
     Lookup,
     Find {
         hop: u32,
         query: Query,
-        /// The sender takes the receiver for the owner.
+        /// Whether the sender believes that the receiver is the owner.
         is_last: bool,
     },
     Taken {
         hop: u32,
     },
-    /// The first successor is the owner. A newcomer is told all that its predecessor has.
+    /// The result of a lookup. The first successor is the owner. A joining node receives its predecessor's whole list.
     Found {
         query: Query,
         successors: Vec<ProcessId>,
@@ -40,7 +40,7 @@ pub enum Message {
         predecessor: Option<ProcessId>,
         successors: Vec<ProcessId>,
     },
-    /// It is passed on until enough `holders` have it.
+    /// Forwarded along the ring until `holders` reaches the replication factor.
     Put {
         origin: ProcessId,
         number: u32,
@@ -66,19 +66,20 @@ pub enum Timer {
     FixFinger,
     Join,
     Leave,
-    /// The successor, or the one that may become it, is silent.
+    /// The successor, or a candidate successor, did not respond in time.
     Successor,
     Predecessor,
-    /// The oldest hop may be due. A timer for each would cost a busy node more than its lookups.
+    /// The oldest forwarded query may have timed out. One timer per query would cost a busy node more than the lookups
+    /// do.
     Hop,
-    /// The same of searches.
+    /// The oldest pending lookup may have timed out.
     Search,
 }
 
-/// What a step did, for whoever judges and counts.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
-    /// Its neighbours or its keys are others now.
+    /// The node's neighbours or keys changed.
     Changed,
     Ended {
         ended: Rc<Ended>,
@@ -88,25 +89,25 @@ pub(super) enum Deed {
     Received,
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// Empty until it has joined. In a small ring the list ends with the node itself.
+    /// The successor list, empty until the node has joined. In a small ring it ends with the node itself.
     pub(super) successors: Vec<ProcessId>,
     pub(super) predecessor: Option<ProcessId>,
-    /// Finger i follows the node's own place + 2ⁱ; the node itself where it knows none.
+    /// The finger table. Entry i is the successor of this node's position + 2ⁱ, or the node itself if unknown.
     pub(super) fingers: [ProcessId; 32],
     pub(super) next_finger: u8,
-    /// Whose state it waits for.
+    /// The node whose stabilisation response is outstanding.
     pub(super) asked: Option<ProcessId>,
-    /// Who becomes its predecessor if that is silent.
+    /// The node that becomes the predecessor if the current one does not respond.
     pub(super) claimant: Option<ProcessId>,
-    /// The nodes below this number it has asked in vain to let it in.
+    /// The lowest node id to try as the bootstrap node. Advances when a join request times out.
     pub(super) contacts: u16,
     pub(super) keys: Map<Key, Held>,
     pub(super) searches: Map<u32, Search>,
     pub(super) hops: Map<u32, Hop>,
-    /// Ordered lookups that wait their turn.
+    /// The number of lookups that a scenario requested and that have not started yet.
     pub(super) ordered: u32,
     number: u32,
     pub(super) last: Aside<Option<Rc<Ended>>>,
@@ -127,7 +128,7 @@ impl Node {
             searches: Map::new(),
             hops: Map::new(),
             ordered: 0,
-            // Answers to an earlier life must not fit.
+            // Start at a random number so that responses to a previous incarnation do not match.
             number: small(cx.pick(1 << 30)),
             last: Aside(None),
             deeds: Aside(vec![Deed::Changed]),
@@ -138,7 +139,7 @@ impl Node {
         } else if stable || cx.me().0 == 0 {
             node.take_place(cx);
         } else {
-            // Twice as many come with each wave.
+            // Nodes join in waves that double in size.
             let wave = u64::from((cx.me().0 / 8 + 1).ilog2()) * 3 * stabilise;
             cx.set_timer(Timer::Join, wave + 1..=wave + stabilise);
         }
@@ -227,7 +228,7 @@ impl Node {
         }
     }
 
-    /// Sends a message; to itself without the network.
+    /// Sends a message, or handles it directly if it is addressed to this node.
     pub(super) fn tell(&mut self, cx: &mut Cx<'_, Chord>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);

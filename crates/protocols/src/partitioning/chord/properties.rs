@@ -1,4 +1,4 @@
-//! What Chord promises, as long as fewer neighbours fail than a list is long.
+//! Chord's guarantees. They hold while the number of consecutive failed nodes is less than the successor list length.
 
 use super::node::Deed;
 use super::{Chord, Config, audit};
@@ -12,21 +12,21 @@ use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::{CROWD_FROM, Harm};
 
 properties! { "chord.property." {
-    /// Live successors lead from every member to one ordered ring, while fewer neighbours fail than a list is long.
+    /// Following live successors from any member leads to a single ordered ring, within the failure bound.
     ONE_RING = always "one-ring" from "Zave 2017", unless(dht::BEYOND);
     /// Once the ring has had time to stabilise, a lookup finds the first member at or after the key.
     RIGHT_LOOKUPS = always "right-lookups" from "Stoica et al. 2001", unless(dht::BEYOND);
-    /// An acknowledged key survives while fewer neighbours fail than it has copies.
+    /// An acknowledged key survives while fewer consecutive nodes fail than it has replicas.
     NO_KEY_LOST = always "no-key-lost" from "Stoica et al. 2001", unless(dht::BEYOND);
-    /// As many neighbours fail before repair as a list is long. Nothing is promised until the ring is whole again.
+    /// The failure bound is exceeded before repair. No guarantee holds until the ring has recovered.
     OVERWHELMED = sometimes "overwhelmed" from "Zave 2017", harmful(Harm::Setback);
     /// No node has an acknowledged key any more.
     KEY_LOST = sometimes "key-lost" from "Stoica et al. 2001", harmful(Harm::Damage);
-    /// All lists and predecessors are right, and every key is where it belongs.
+    /// All successor lists and predecessors are correct, and every key is on the right nodes.
     IDEAL = eventually "ideal" from "Zave 2017", unless(dht::BEYOND);
 } }
 
-/// What has become of a node since the ring was last at rest.
+/// A node's membership since the ring was last stable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Standing {
     Out,
@@ -34,19 +34,19 @@ enum Standing {
     Failed,
 }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     standings: Vec<Standing>,
     is_member: Vec<bool>,
-    /// How many have come or gone since then, and when the last one did.
+    /// The number of joins and departures since the ring was last stable, and the time of the last one.
     changes: u64,
     changed_at: Time,
     is_overwhelmed: bool,
-    /// Steps since something changed that has not been audited.
+    /// The number of steps since the first change that has not been audited.
     unaudited: Option<u32>,
     pub(super) ideal_since: Option<Time>,
-    /// What was acknowledged, and since when no node has it: it may be on its way.
+    /// The acknowledged keys, each with the time since when no node has had it. Such a key may still be in flight.
     pub(super) kept: Map<Key, (Item, Option<Time>)>,
     pub(super) lost: u64,
     pub(super) moved: u64,
@@ -61,7 +61,7 @@ impl Observer<Chord> for Monitor {
             self.is_member = (0..).map(ProcessId).take(seen.nodes.len()).map(|id| config.is_founder(id)).collect();
             self.rest();
         }
-        // By then no message and no timer from before is left.
+        // After four timeouts, no earlier message or timer remains.
         if self.changes > 0 && self.ideal_since.is_some_and(|since| seen.time > since + 4 * config.timeout) {
             self.rest();
         }
@@ -99,7 +99,7 @@ impl Observer<Chord> for Monitor {
         let Some(steps) = &mut self.unaudited else { return };
         *steps += 1;
         let is_booting = seen.time == 0 && self.changes == 0 && me.0 + 1 < config.ids.founders;
-        // Many nodes or keys are audited less often, so that a step costs the same at any size.
+        // Audit less often when there are many nodes or keys, so that the amortised cost per step is constant.
         let crowd = if seen.nodes.len() < CROWD_FROM.into() { 0 } else { seen.members() };
         if !is_booting && *steps as usize >= crowd + self.kept.len() / 16 {
             self.audit(seen, ruling);
@@ -113,7 +113,7 @@ impl Monitor {
         (self.changes, self.is_overwhelmed) = (0, false);
     }
 
-    /// Whether so many have failed between two that stayed, or nobody has stayed.
+    /// Returns whether a whole successor list's worth of nodes failed between two survivors, or no node survived.
     fn has_gap(&self, config: &Config) -> bool {
         let (mut failed, points) = (0, &config.ids.circle.points);
         !self.standings.contains(&Standing::Stayed)

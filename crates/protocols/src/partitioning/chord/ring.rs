@@ -1,4 +1,4 @@
-//! Ring maintenance: Zave's join, stabilise from the successor and from its predecessor, and rectify.
+//! Ring maintenance: Zave's join, stabilise (from the successor and from its predecessor), and rectify operations.
 
 use super::lookup::Goal;
 use super::node::{Deed, Message, Node, Timer};
@@ -6,7 +6,7 @@ use super::{Chord, Mutant};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
 
 impl Node {
-    /// It starts with all that it would know in a ring that has long been stable.
+    /// Initialises the successors, predecessor, fingers and keys as they would be in a stable ring.
     pub(super) fn take_place(&mut self, cx: &mut Cx<'_, Chord>) {
         let (config, me) = (cx.config(), cx.me());
         let (circle, own) = (&config.ids.circle, config.place(me));
@@ -23,7 +23,7 @@ impl Node {
         }
     }
 
-    /// Takes these as its successors, as far as they go round once.
+    /// Sets the successor list, truncating it where it would wrap past this node.
     fn adopt(&mut self, cx: &Cx<'_, Chord>, list: &[ProcessId]) {
         let (config, me) = (cx.config(), cx.me());
         let length = if cx.is_off(Mutant::NoSuccessorList) { 1 } else { config.copies() };
@@ -41,7 +41,8 @@ impl Node {
         }
     }
 
-    /// It has found its predecessor, and takes over that one's list. The list may still name its own earlier life.
+    /// Completes a join by copying the predecessor's successor list, which may still name this node's previous
+    /// incarnation.
     pub(super) fn join(&mut self, cx: &mut Cx<'_, Chord>, predecessor: ProcessId, list: &[ProcessId]) {
         let mut list: Vec<ProcessId> = list.iter().copied().filter(|id| *id != cx.me()).collect();
         if list.is_empty() {
@@ -59,7 +60,7 @@ impl Node {
         self.stabilise(cx);
     }
 
-    /// Nobody is in a ring: it begins one.
+    /// Creates a new ring that contains only this node.
     pub(super) fn create(&mut self, cx: &mut Cx<'_, Chord>) {
         self.adopt(cx, &[cx.me()]);
         cx.mark(MarkKind::Milestone, "chord.creates", &[]);
@@ -113,7 +114,8 @@ impl Node {
         self.successors.remove(0);
         self.drop_fingers(cx.me(), &[silent]);
         if !self.is_member() {
-            // Nothing is promised any more; from anybody, predecessors may yet lead back to the right one.
+            // The guarantees no longer hold. Fall back to any known node: its predecessors may still lead to the right
+            // successor.
             self.successors
                 .extend(self.fingers.into_iter().chain(self.predecessor).find(|id| ![cx.me(), silent].contains(id)));
         }
@@ -126,7 +128,8 @@ impl Node {
         self.search(cx, Goal::Join);
     }
 
-    /// Who notifies becomes the predecessor if it is closer than the present one, or that one is dead.
+    /// Handles a notification. The sender becomes the predecessor if it is closer than the current one, or if that one
+    /// has failed.
     pub(super) fn rectify(&mut self, cx: &mut Cx<'_, Chord>, from: ProcessId) {
         match self.predecessor {
             Some(present) if present == from => {}
@@ -146,7 +149,7 @@ impl Node {
         self.hand_over(cx, predecessor);
     }
 
-    /// Its keys go to its successor, and both neighbours learn of each other.
+    /// Leaves gracefully: transfers all keys to the successor and introduces the two neighbours to each other.
     pub(super) fn leave(&mut self, cx: &mut Cx<'_, Chord>) {
         let Some(next) = self.successors.first().copied() else { return };
         self.send_keys(cx, next, |_| true);

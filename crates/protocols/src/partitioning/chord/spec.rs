@@ -1,4 +1,4 @@
-//! What the registry knows of it: statements, conditions and figures.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::node::Message;
 use super::{Chord, Config, Mutant, properties};
@@ -52,7 +52,7 @@ impl Spec for Chord {
         alive(world).filter_map(|(id, node)| Some((id, *node.successors.first()?))).collect()
     }
 
-    /// `ideal`, `successor n1 n4`, `stores n1 x`.
+    /// Supports `ideal`, `successor n1 n4` and `stores n1 x`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let id = |name| names_of(world).parse(0, name);
         Some(match *words {

@@ -1,4 +1,4 @@
-//! The picture: nodes at their places, their fingers, and the chords of the last lookup.
+//! Renders the nodes on the ring, their fingers, and the path of the last lookup.
 
 use super::keys::Held;
 use super::node::{Message, Node, Timer};
@@ -161,7 +161,7 @@ fn listed(name: &'static str, ids: &[ProcessId]) -> Field {
     text_field(name, Text::key("plain").with("text", names))
 }
 
-/// The bare circle with the last lookup.
+/// Plots the identifier circle with the path of the last lookup.
 fn chords(world: &World<Chord>) -> Option<Exhibit> {
     let last = world.monitor().lookups.last.as_ref()?;
     let point = |place: u32| {

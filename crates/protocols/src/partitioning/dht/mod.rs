@@ -1,4 +1,4 @@
-//! What Chord and Kademlia share: identifiers, items, and the count of lookups.
+//! Code shared by the distributed hash tables, Chord and Kademlia: identifiers, stored items and lookup statistics.
 
 use crate::api::spec::{Spec, calm_setup};
 use crate::blocks::chart::Chart;
@@ -10,42 +10,42 @@ use consistory_kernel::{ClientPolicy, Cx, Latency, Limits, MS, ProcessId, Protoc
 use consistory_scene::{Cell, Exhibit, NodeLook, NodeSign, Pen, Text, Tone};
 use std::rc::Rc;
 
-/// The words that runs show.
+/// The translations needed to display a run.
 pub const WORDS: crate::api::words::Words = crate::api::words::words!("dht");
 
-/// A node works on so many ordered lookups at a time.
+/// The maximum number of concurrent lookups per node. Further lookups from a scenario are queued.
 pub const AT_ONCE: usize = 16;
-/// The name of the panel with the board.
+/// The translation key of the board panel's title.
 pub const HELD: Option<&str> = Some("dht.held");
-/// Why a property need not hold.
+/// The translation key that explains when a property is not guaranteed.
 pub const BEYOND: Option<&str> = Some("dht.beyond");
-/// Why a client waits.
+/// The translation key that explains why a client is waiting.
 pub const WAITS: &str = "dht.why.waits";
-/// The statement that both have.
+/// The scenario command that both protocols support, with the translation key of its description.
 pub const ORDERS: &[(&str, &str)] = &[("lookups 2000", "dht.order.lookups")];
-/// The names of figures: lookups, those that ended elsewhere or nowhere, their hops and their time.
+/// The translation keys of the metrics: lookups, failed or misrouted lookups, mean hops and mean latency.
 pub const FIGURES: [&str; 4] =
     ["dht.says.lookups", "dht.says.missed", "dht.says.mean_hops_milli", "dht.says.lookup_ms"];
-/// How nodes of a crowd look.
+/// The node markers in the large-cluster view.
 pub const LOOKS: &[NodeLook] = &[
     NodeLook { says: "dht.role.member", tone: Tone::Muted, sign: NodeSign::Point },
     NodeLook { says: "dht.role.joins", tone: Tone::Warning, sign: NodeSign::Hollow },
     NodeLook { says: "dht.role.seeks", tone: Tone::Epoch(1), sign: NodeSign::Full },
 ];
 
-/// The identifiers of all nodes that there can be: hashes of their names, which anybody can compute.
+/// The identifiers of all possible nodes. Each is a hash of the node's name, so any node can compute it.
 #[derive(Debug, Default)]
 pub struct Ids {
-    /// In their order.
+    /// The nodes sorted by identifier.
     pub circle: Circle,
-    /// By node.
+    /// The identifiers, indexed by node id.
     pub of: Vec<u32>,
-    /// So many take part from the start.
+    /// The number of initial members.
     pub founders: u16,
 }
 
 impl Ids {
-    /// Of so many nodes, of which the last ones are spare.
+    /// Computes the identifiers of `nodes` nodes, of which the last `spare` are not initial members.
     pub fn new(nodes: u16, spare: u32, seed: u64) -> Self {
         let circle = Circle::new(seed, &(0..nodes).map(ProcessId).collect::<Vec<_>>(), 1);
         let mut of = vec![0; nodes.into()];
@@ -56,28 +56,28 @@ impl Ids {
     }
 }
 
-/// How many take part from the start.
+/// Returns the number of initial members, which is at least 1.
 pub fn founders(nodes: u16, spare: u32) -> u16 {
     nodes.saturating_sub(u16::try_from(spare).unwrap_or(nodes)).max(1)
 }
 
-/// Where a key lies.
+/// Returns a key's position in the identifier space.
 pub fn place_of(key: Key) -> u32 {
     small(hash_of(0, u64::from_le_bytes(key.0), 0) >> 32)
 }
 
-/// A random place.
+/// Returns a uniformly random position in the identifier space.
 pub fn any_place<P: Protocol>(cx: &mut Cx<'_, P>) -> u32 {
     small(cx.draw(&Latency::Uniform(0, u32::MAX.into())))
 }
 
-/// Who is told `lookups 2000`.
+/// Parses a command such as `lookups 2000` and returns its recipients.
 pub fn ordered(words: &[&str]) -> Option<Whom> {
     let ["lookups", count] = words else { return None };
     count.parse().ok().filter(|count| (1..=200_000).contains(count)).map(Whom::Any)
 }
 
-/// The run that the page opens with, with room for the upkeep of a crowd.
+/// Returns the default setup, with limits high enough for the maintenance traffic of a large cluster.
 pub fn setup<P: Spec>(config: P::Config) -> Setup<P> {
     Setup {
         clients: 1,
@@ -87,45 +87,45 @@ pub fn setup<P: Spec>(config: P::Config) -> Setup<P> {
     }
 }
 
-/// A value; of two, the greater is the later.
+/// A timestamped value. The greater of two items is the newer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Item {
-    /// The clock of the node that the writer asked.
+    /// The local time at the node that received the write.
     pub written: Time,
-    /// What was written.
+    /// The written value.
     pub value: i64,
 }
 
-/// A lookup that has ended.
+/// The result of a finished lookup.
 #[derive(Clone, Debug, Hash)]
 pub struct Ended {
-    /// What was sought.
+    /// The target position in the identifier space.
     pub place: u32,
-    /// Who asked, and those that led on from there.
+    /// The originator, followed by the nodes on the route.
     pub path: Vec<ProcessId>,
-    /// Who was found; none where it was given up.
+    /// The node that was found, or `None` if the lookup was abandoned.
     pub found: Option<ProcessId>,
-    /// How long it took.
+    /// The latency in microseconds.
     pub took: Time,
 }
 
-/// The lookups that somebody asked for.
+/// Statistics of the lookups that clients and scenarios requested.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Lookups {
-    /// How many have ended.
+    /// The number of finished lookups.
     pub count: u64,
-    /// How many of them elsewhere than they should, or nowhere.
+    /// The number that found the wrong node or none.
     pub missed: u64,
-    /// Their hops.
+    /// The distribution of hop counts.
     pub hops: Tally,
-    /// Their times.
+    /// The distribution of latencies.
     pub times: Tally,
-    /// The last that found somebody.
+    /// The last lookup that found a node.
     pub last: Option<Rc<Ended>>,
 }
 
 impl Lookups {
-    /// One more, which should have found that node.
+    /// Records a finished lookup that should have found `expected`.
     pub fn add(&mut self, ended: &Rc<Ended>, right: Option<ProcessId>) {
         self.count += 1;
         self.missed += u64::from(ended.found != right);
@@ -136,7 +136,8 @@ impl Lookups {
         }
     }
 
-    /// How many took how many hops, once there are a few; dashed, a mean in thousandths that theory expects.
+    /// Returns a histogram of hop counts, or `None` for fewer than 10 lookups. `expected` is the theoretical mean in
+    /// thousandths of a hop, drawn as a dashed line.
     pub fn chart(&self, says: Text, expected: Option<u64>) -> Option<Exhibit> {
         let most = self.hops.sizes().map(|(_, count)| count).max().filter(|_| self.count >= 10)?;
         let right = (self.hops.percentile(100)? + 1).next_multiple_of(2) * 1_000;
@@ -152,17 +153,17 @@ impl Lookups {
     }
 }
 
-/// The way of a lookup, for a crowd.
+/// Returns the path of a lookup for the large-cluster view.
 pub fn thread(ended: Option<&Ended>, now: Time) -> Vec<(ProcessId, Time)> {
     ended.iter().flat_map(|ended| ended.path.iter().chain(&ended.found)).map(|id| (*id, now)).collect()
 }
 
-/// Buttons that order lookups.
+/// Returns the buttons that start lookups.
 pub fn offers() -> Exhibit {
     Exhibit::Offers(vec![("dht.says.one", "lookups 1".into()), ("dht.says.many", "lookups 100".into())])
 }
 
-/// A key on a card.
+/// Returns the cell that shows a key on a node's card.
 pub fn cell(key: Key, item: Item) -> Cell {
     Cell::new(
         key.to_string(),

@@ -1,4 +1,4 @@
-//! The k-buckets (§2.2). Bucket i has contacts that share exactly i leading bits with the node.
+//! The k-buckets (§2.2). Bucket i holds contacts that share exactly i leading bits with the node.
 
 use super::lookup::Goal;
 use super::node::{Deed, Message, Node, Timer};
@@ -7,7 +7,7 @@ use crate::partitioning::dht;
 use consistory_kernel::{Cx, Fact, ProcessId};
 
 impl Node {
-    /// It starts with k random nodes of each bucket's subtree, as after a long life.
+    /// Fills each bucket with up to k random nodes from its subtree, as in a long-running network.
     pub(super) fn fill_buckets(&mut self, cx: &mut Cx<'_, Kademlia>) {
         let config = cx.config().clone();
         for bucket in 0..32 {
@@ -26,7 +26,8 @@ impl Node {
         }
     }
 
-    /// A message has come from a node. A ping must not lead to another, or they would never end.
+    /// Updates the routing table for the sender of a message. `may_ping` is false for pings and pongs, which could
+    /// otherwise trigger each other forever.
     pub(super) fn see(&mut self, cx: &mut Cx<'_, Kademlia>, sender: ProcessId, may_ping: bool) {
         if sender == cx.me() {
             return;
@@ -54,7 +55,7 @@ impl Node {
         self.contacts.push(sender);
     }
 
-    /// A new contact gets the keys to which it is among the k closest, from the node that was the closest (§2.5).
+    /// Sends a new contact the keys for which it is among the k closest nodes and this node was the closest (§2.5).
     fn introduce(&self, cx: &mut Cx<'_, Kademlia>, new: ProcessId) {
         for (key, item) in self.keys.iter() {
             let distance = |id: ProcessId| cx.config().place(id) ^ dht::place_of(*key);
@@ -74,7 +75,7 @@ impl Node {
         cx.note("kademlia.evicts", &[("other", Fact::Process(contact))]);
     }
 
-    /// Its k closest contacts to a place.
+    /// Returns the k contacts closest to `position`.
     pub(super) fn closest(&mut self, cx: &Cx<'_, Kademlia>, place: u32) -> Vec<ProcessId> {
         self.deeds.0.push(Deed::Consulted(place));
         let mut all: Vec<_> = self.contacts.iter().map(|id| (cx.config().place(*id) ^ place, *id)).collect();
@@ -82,12 +83,12 @@ impl Node {
         all.into_iter().take(cx.config().k as usize).map(|(_, id)| id).collect()
     }
 
-    /// The bucket of its closest neighbour.
+    /// Returns the bucket index of the closest contact.
     pub(super) fn depth(&self, cx: &Cx<'_, Kademlia>) -> u32 {
         self.contacts.iter().map(|id| cx.config().bucket(cx.me(), *id)).max().unwrap_or(0)
     }
 
-    /// Looks up a random place of a bucket.
+    /// Refreshes a bucket by looking up a random identifier in its range.
     pub(super) fn refresh(&mut self, cx: &mut Cx<'_, Kademlia>, bucket: u32) {
         let away = (dht::any_place(cx) | 1 << 31) >> bucket;
         self.search(cx, cx.config().place(cx.me()) ^ away, Goal::Refresh);

@@ -1,4 +1,4 @@
-//! The node lookup (§2.3): α questions at a time, until the k closest nodes that were named have all answered.
+//! The node lookup (§2.3): α concurrent queries, until the k closest known nodes have all responded.
 
 use super::node::{Deed, Message, Node, Timer};
 use super::{Config, Kademlia, Mutant};
@@ -9,7 +9,7 @@ use crate::partitioning::dht::{Ended, Item};
 use consistory_kernel::{Answer, Cx, Fact, Map, ProcessId, Time};
 use std::rc::Rc;
 
-/// What a lookup is for. A client is named with the number of its operation.
+/// The purpose of a lookup. A client request is identified by the client and its serial number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Goal {
     Join,
@@ -20,7 +20,7 @@ pub(super) enum Goal {
 }
 
 impl Goal {
-    /// Whether somebody asked for it, rather than the table's upkeep.
+    /// Returns whether a client or a scenario requested the lookup, as opposed to routine maintenance.
     pub(super) fn is_asked(self) -> bool {
         matches!(self, Self::Ordered | Self::Get(..) | Self::Put(_, _, Some(_)))
     }
@@ -41,15 +41,15 @@ struct Candidate {
     named_by: Option<ProcessId>,
 }
 
-/// A lookup.
+/// The originator's state for a pending lookup.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Search {
     pub(super) goal: Goal,
     place: u32,
     begun: Time,
-    /// By their distance.
+    /// The shortlist, keyed by XOR distance to the target.
     candidates: Map<u32, Candidate>,
-    /// Answers since one named somebody closer than all before.
+    /// The number of responses and timeouts since a response last returned a closer node.
     in_vain: u32,
 }
 
@@ -63,7 +63,7 @@ impl Node {
     pub(super) fn search(&mut self, cx: &mut Cx<'_, Kademlia>, place: u32, goal: Goal) {
         self.number += 1;
         let (me, mut candidates) = (cx.me(), Map::new());
-        // A newcomer seeks its neighbours, not itself.
+        // A joining node looks for its neighbours, so it excludes itself.
         let stage = if goal == Goal::Join { Stage::Silent } else { Stage::Answered };
         candidates.insert(cx.config().place(me) ^ place, Candidate { id: me, stage, named_by: None });
         for id in &self.contacts {
@@ -80,7 +80,7 @@ impl Node {
         }
     }
 
-    /// A node names others, or has been silent.
+    /// Handles the contacts that a queried node returned, or its timeout if `contacts` is `None`.
     pub(super) fn on_answer(
         &mut self,
         cx: &mut Cx<'_, Kademlia>,
@@ -112,7 +112,7 @@ impl Node {
             let closest = search.best(k).next().map_or(cx.me(), |one| one.id);
             return self.end(cx, number, closest, None);
         }
-        // After a round that came no closer, all of the k are asked.
+        // After a round without progress, query all of the k closest.
         let width = if search.in_vain >= alpha { k } else { alpha } as usize;
         let room = width.saturating_sub(search.candidates.values().filter(|one| one.stage == Stage::Asked).count());
         let question = if let Goal::Get(key, _) = search.goal {

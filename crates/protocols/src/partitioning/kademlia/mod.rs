@@ -1,6 +1,6 @@
-//! Kademlia (Maymounkov and Mazières 2002), with identifiers of 32 bits.
+//! Kademlia (Maymounkov and Mazières 2002), with 32-bit identifiers.
 //!
-//! `buckets` is the routing table, `lookup` the iterative search and what follows it.
+//! `buckets` is the routing table, and `lookup` implements the iterative lookup and the operations built on it.
 
 mod buckets;
 mod lookup;
@@ -16,22 +16,22 @@ use std::rc::Rc;
 
 pub use Kademlia as Registered;
 
-/// The protocol.
+/// The Kademlia protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Kademlia;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Contacts in a bucket, and copies of a key (k).
+    /// The bucket size, which is also the replication factor (k).
     k: u32,
-    /// Questions at a time (α).
+    /// The lookup concurrency (α).
     alpha: u32,
-    /// Nodes that may join later.
+    /// The number of nodes that may join later.
     spare: u32,
-    /// Time between refreshing and republishing.
+    /// The interval at which a node refreshes a bucket and republishes its keys.
     refresh: Time,
-    /// Silence that means a failure.
+    /// The failure detection timeout.
     timeout: Time,
     /// The identifiers of the nodes.
     ids: Rc<dht::Ids>,
@@ -48,12 +48,12 @@ impl Config {
         self.ids.of[node.index()]
     }
 
-    /// How many leading bits two nodes share.
+    /// Returns the length of the common prefix of two nodes' identifiers, which is their bucket index.
     fn bucket(&self, one: ProcessId, other: ProcessId) -> u32 {
         (self.place(one) ^ self.place(other)).leading_zeros()
     }
 
-    /// All nodes that share so many leading bits with a place.
+    /// Returns all nodes whose identifiers share the first `bits` bits with `position`.
     fn subtree(&self, place: u32, bits: u32) -> &[(u32, ProcessId)] {
         let (points, rest) = (&self.ids.circle.points, u32::MAX.checked_shr(bits).unwrap_or(0));
         &points[points.partition_point(|(at, _)| *at < place & !rest)
@@ -62,9 +62,9 @@ impl Config {
 }
 
 mutants! { "kademlia.mutant." {
-    /// A newcomer pushes the oldest contact out of a full bucket, without a ping.
+    /// A new contact evicts the least recently seen one from a full bucket without pinging it.
     EvictOldest = "evict-oldest" breaks "keeps-the-living",
-    /// A lookup asks the node's own contacts, and not those that they name.
+    /// A lookup queries only the node's own contacts, not the nodes that they return.
     OneRound = "one-round" breaks "finds-closest",
 } }
 

@@ -1,4 +1,4 @@
-//! A node, and the paper's four calls. It has no disk: who restarts joins anew.
+//! A node and the paper's four RPCs. Nothing is durable, so a restarted node joins again.
 
 use super::Kademlia;
 use super::lookup::{Goal, Search};
@@ -12,10 +12,10 @@ use crate::partitioning::dht::{Ended, Item};
 use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, ProcessId, Request};
 use std::rc::Rc;
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// Somebody orders a lookup.
+    /// A scenario command to start a lookup.
     Lookup,
     Ping,
     Pong,
@@ -55,11 +55,11 @@ pub enum Timer {
     Question(u32, ProcessId),
 }
 
-/// What a step did, for whoever judges and counts.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
     Evicted(ProcessId),
-    /// It has named its closest contacts to a place.
+    /// The node consulted its routing table for this position.
     Consulted(u32),
     Ended {
         ended: Rc<Ended>,
@@ -67,17 +67,17 @@ pub(super) enum Deed {
     },
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Node {
-    /// Of all buckets, the least recently seen first.
+    /// The contacts of all buckets, least recently seen first.
     pub(super) contacts: Vec<ProcessId>,
-    /// Who is pinged, and who takes its place if it is silent.
+    /// Maps each pinged contact to the node that replaces it if the ping times out.
     pub(super) pinged: Map<ProcessId, ProcessId>,
     pub(super) keys: Map<Key, Item>,
     pub(super) searches: Map<u32, Search>,
     pub(super) number: u32,
-    /// Whom it has asked last to let it in; none once it has joined.
+    /// The bootstrap node that was last contacted, or `None` once it has responded.
     pub(super) door: Option<ProcessId>,
     ordered: u32,
     refreshed: u32,
@@ -143,7 +143,7 @@ impl Node {
         }
     }
 
-    /// Pings the next node, to have a first contact.
+    /// Pings the next candidate bootstrap node to obtain a first contact.
     fn knock(&mut self, cx: &mut Cx<'_, Kademlia>) {
         self.door = cx.peer_after(self.door.unwrap_or(cx.me()));
         if let Some(door) = self.door {
@@ -191,7 +191,7 @@ impl Node {
         }
     }
 
-    /// Sends a message; to itself without the network.
+    /// Sends a message, or handles it directly if it is addressed to this node.
     pub(super) fn tell(&mut self, cx: &mut Cx<'_, Kademlia>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);

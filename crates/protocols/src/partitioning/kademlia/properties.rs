@@ -1,4 +1,4 @@
-//! What Kademlia promises of its lookups and its buckets.
+//! Kademlia's guarantees for lookups and buckets.
 
 use super::Kademlia;
 use super::node::{Deed, Node};
@@ -8,19 +8,20 @@ use consistory_kernel::{Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 
 properties! { "kademlia.property." {
-    /// A lookup finds the node closest to its key, if nobody comes or goes and the tables of those it asks are complete.
+    /// A lookup finds the node closest to its key, provided there is no churn and the queried routing tables are
+    /// complete.
     FINDS_CLOSEST = always "finds-closest" from "§3", unless(dht::BEYOND);
-    /// A contact that is up is never pushed out of a bucket.
+    /// A live contact is never evicted from a bucket.
     KEEPS_THE_LIVING = always "keeps-the-living" from "§2.2", unless(dht::BEYOND);
-    /// A lookup ends at another node than the closest.
+    /// A lookup returns a node other than the closest.
     MISSED = sometimes "missed" from "§3", harmful(Harm::Setback);
 } }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     up_since: Vec<Option<Time>>,
-    /// When somebody last came, went, or answered from a table with a gap or a dead contact.
+    /// The last time a node joined, left, or consulted a routing table with a gap or a dead contact.
     disturbed: Option<Time>,
     pub(super) lookups: dht::Lookups,
 }
@@ -64,7 +65,7 @@ impl Observer<Kademlia> for Monitor {
     }
 }
 
-/// The node closest to a place, of those that are up.
+/// Returns the live node closest to `position`.
 fn closest(seen: &Observation<'_, Kademlia>, place: u32) -> Option<ProcessId> {
     let within = |bits| {
         seen.config
@@ -76,7 +77,7 @@ fn closest(seen: &Observation<'_, Kademlia>, place: u32) -> Option<ProcessId> {
     (0..=seen.nodes.len().ilog2()).rev().find_map(within).map(|(_, id)| *id)
 }
 
-/// Whether a node has no dead contact, and some contact in the bucket that leads to a place.
+/// Returns whether all of a node's contacts are live and it has one in the bucket that leads to `position`.
 fn leads_on(seen: &Observation<'_, Kademlia>, node: &Node, place: u32) -> bool {
     let bucket = |id| seen.config.bucket(seen.changed, id);
     node.contacts.iter().all(|id| seen.nodes[id.index()].is_some())

@@ -1,4 +1,4 @@
-//! What the registry knows of it: statements, conditions and figures.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::node::Message;
 use super::{Config, Kademlia, Mutant, properties};
@@ -40,7 +40,7 @@ impl Spec for Kademlia {
         Some((dht::ordered(words)?, Message::Lookup))
     }
 
-    /// `knows n1 n4`, `stores n1 x`.
+    /// Supports `knows n1 n4` and `stores n1 x`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let [what, name, other] = *words else { return None };
         let node = world.node(names_of(world).parse(0, name)?);

@@ -1,4 +1,4 @@
-//! The picture: identifiers as bits, buckets, and the tree with the last lookup.
+//! Renders identifiers in binary, the buckets, and the identifier tree with the last lookup.
 
 use super::Kademlia;
 use super::node::{Message, Node};
@@ -27,7 +27,7 @@ messages! { Message, bytes |message| if let Message::Nodes { nodes, .. } = messa
     Stored = "Stored" hollow 'S' Square "kademlia.says.stored",
 } }
 
-/// So many levels of the tree are drawn, and so many bits shown.
+/// The number of tree levels drawn, and of identifier bits shown.
 const LEVELS: u32 = 6;
 
 impl Picture for Kademlia {
@@ -93,7 +93,7 @@ impl Picture for Kademlia {
     }
 }
 
-/// The leading bits of a place.
+/// Formats the first `count` bits of an identifier.
 fn bits(place: u32, count: u32) -> String {
     (0..count).map(|bit| if place << bit >> 31 == 1 { '1' } else { '0' }).collect()
 }

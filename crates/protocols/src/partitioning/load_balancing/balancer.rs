@@ -1,4 +1,5 @@
-//! The balancer: it counts what each server has open, checks their health, and ejects those that keep failing.
+//! The load balancer. It tracks outstanding requests per server, runs health checks, and ejects servers that keep
+//! failing.
 
 use super::node::{Attempt, Change, Deed, FIRST, Message, Timer, USERS};
 use super::{Config, LoadBalancing};
@@ -8,23 +9,23 @@ use consistory_kernel::{Cx, Event, Fact, MarkKind, PPM, Ppm, ProcessId, Time};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-/// So many health checks in a row without a timely answer take a server out.
+/// The number of consecutive missed health checks that mark a server as unhealthy.
 const MISSES: u32 = 2;
 
-/// What the balancer knows of a server.
+/// The balancer's state for one server.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Known {
     pub(super) open: u32,
-    /// The same when the figures were last renewed.
+    /// The number of outstanding requests at the last refresh of the load data.
     pub(super) reported: u32,
     pub(super) sent: u32,
-    /// In percent.
+    /// The weight in percent.
     pub(super) weight: u32,
     pub(super) credit: i64,
-    /// The peak EWMA of its answers' times, and when that was taken.
+    /// The peak EWMA of the response time, and the time of its last update.
     pub(super) latency: (Time, Time),
     pub(super) is_listed_idle: bool,
-    /// The last health check that it answered in time.
+    /// The last health check that the server passed.
     checked: u32,
     failures: u32,
     ejections: u32,
@@ -41,18 +42,18 @@ impl Known {
 
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Balancer {
-    /// By the ids of all nodes.
+    /// The state of each server, indexed by node id.
     pub(super) known: Vec<Known>,
-    /// Those that get requests, in order.
+    /// The servers that receive requests, sorted by id.
     pub(super) usable: Vec<ProcessId>,
     pub(super) open: BTreeMap<Attempt, (ProcessId, Time)>,
     pub(super) idle: VecDeque<ProcessId>,
     pub(super) turn: u64,
     pub(super) circle: Aside<Option<Rc<Circle>>>,
     check: u32,
-    /// How many were open when the figures were last renewed.
+    /// The total number of outstanding requests at the last refresh of the load data.
     pub(super) reported: usize,
-    /// The dials `checks`, `stale` and `panic`, as it saw them last.
+    /// The last seen values of the `checks`, `stale` and `panic` parameters.
     dials: Option<(Time, Time, Ppm)>,
 }
 
@@ -143,7 +144,7 @@ impl Balancer {
                 known.is_listed_idle = true;
                 self.idle.push_back(from);
             }
-            // Its connections of before are broken.
+            // The server restarted, so its outstanding requests have failed.
             Message::Hello => {
                 (known.open, known.back_at) = (0, Some(cx.now()));
                 self.open.retain(|attempt, (server, _)| {
@@ -159,7 +160,7 @@ impl Balancer {
         }
     }
 
-    /// The passive health check: an attempt has ended.
+    /// Records the end of an attempt, which serves as a passive health check.
     fn close(&mut self, cx: &mut Cx<'_, LoadBalancing>, attempt: Attempt, is_good: bool) {
         let Some((server, since)) = self.open.remove(&attempt) else { return };
         let known = &mut self.known[server.index()];
@@ -197,7 +198,7 @@ impl Balancer {
         self.sort_out(cx);
     }
 
-    /// Whether so few are healthy that health is disregarded.
+    /// Returns whether so few servers are healthy that the balancer ignores health status.
     pub(super) fn panics(&self, config: &Config) -> bool {
         let all = &self.known[FIRST.into()..];
         (all.iter().filter(|known| !known.is_out()).count() as u64) * u64::from(PPM)

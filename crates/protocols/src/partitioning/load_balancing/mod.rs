@@ -1,7 +1,9 @@
-//! Users, a balancer and servers with queues: the supermarket model (Mitzenmacher 2001), and what production adds to it.
+//! Users, a load balancer and servers with queues: the supermarket model (Mitzenmacher 2001), extended with common
+//! production mechanisms.
 //!
-//! `users` asks, retries and hedges; `balancer` keeps count and checks health; `policy` chooses; `server` works; `theory`
-//! says what to expect. Users are a node, because a client of the kernel waits for each answer.
+//! `users` generates, retries and hedges requests. `balancer` tracks load and health, `policy` selects a server, and
+//! `server` processes requests. `theory` computes the expected response times. The users are modelled as a node because
+//! the simulator's clients are closed-loop: they wait for each response.
 
 mod balancer;
 mod node;
@@ -21,50 +23,50 @@ use std::rc::Rc;
 
 pub use LoadBalancing as Registered;
 
-/// The protocol.
+/// The load balancing protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct LoadBalancing;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Policy.
+    /// The server selection policy.
     policy: Policy,
-    /// Servers to look at.
+    /// The number of servers sampled (d in the power of d choices).
     choices: u32,
-    /// Load, of all servers at full speed.
+    /// The offered load, as a fraction of the total capacity at full speed.
     utilisation: Ppm,
-    /// Service time.
+    /// The service time distribution.
     service: Option<Latency>,
-    /// Requests for one hot key.
+    /// The fraction of requests for a single hot key.
     hot: Ppm,
-    /// Load figures are renewed every (0: always fresh).
+    /// The refresh interval of the load data, or 0 if it is always current.
     stale: Time,
-    /// Requests that a server works on at once.
+    /// The number of requests that a server processes concurrently.
     capacity: u32,
-    /// Shed load when so many wait (0: never).
+    /// The queue length at which a server sheds load, or 0 for no limit.
     queue: u32,
-    /// A restarted server is cold for.
+    /// The time that a restarted server takes to reach full speed.
     warm_up: Time,
-    /// A server that returns is spared for.
+    /// The time over which traffic to a recovered server ramps up.
     slow_start: Time,
-    /// Time between health checks (0: none).
+    /// The health check interval, or 0 to disable health checks.
     checks: Time,
-    /// Failures in a row that eject a server (0: never).
+    /// The number of consecutive failures that eject a server, or 0 to disable ejection.
     eject_after: u32,
-    /// Use all servers when fewer are healthy than.
+    /// The panic threshold: if a smaller fraction of servers is healthy, the balancer uses all of them.
     panic: Ppm,
-    /// Users wait at most (0: for ever).
+    /// The timeout of each attempt, or 0 for none.
     timeout: Time,
-    /// Retries.
+    /// The maximum number of retries per request.
     retries: u32,
-    /// Budget of retries and hedges (0: no limit).
+    /// The budget for retries and hedges, as a fraction of requests, or 0 for no limit.
     budget: Ppm,
-    /// Send a second copy after (0: never).
+    /// The delay before a hedged request is sent, or 0 to disable hedging.
     hedge: Time,
-    /// Failures in a row that open the breaker (0: never).
+    /// The number of consecutive failures that open the circuit breaker, or 0 to disable it.
     breaker: u32,
-    /// Length of an ejection, and of an open breaker.
+    /// The base ejection time, and the time for which the circuit breaker stays open.
     rest: Time,
 }
 
@@ -101,7 +103,7 @@ impl Config {
         self.service.clone().unwrap_or(SERVICE)
     }
 
-    /// The mean service time.
+    /// Returns the mean service time.
     fn mean(&self) -> Time {
         theory::mean(&self.service()).max(1)
     }
@@ -133,13 +135,13 @@ choices! { Policy {
 } }
 
 mutants! { "load-balancing.mutant." {
-    /// Users take the answers to both copies of a hedged request.
+    /// Users accept the responses to both attempts of a hedged request.
     EveryAnswer = "every-answer" breaks "answered-once",
     /// A retry is not charged to the budget.
     FreeRetries = "free-retries" breaks "within-budget",
-    /// The hash ring keeps servers that were taken out.
+    /// The hash ring still routes to servers that are out of service.
     BlindRing = "blind-ring" breaks "only-healthy",
-    /// A full server turns away first attempts only.
+    /// A server with a full queue rejects only first attempts.
     RetriesPass = "retries-pass" breaks "bounded-queues",
 } }
 

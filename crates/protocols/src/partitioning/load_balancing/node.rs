@@ -1,4 +1,4 @@
-//! The three roles, and what passes between them.
+//! The three roles and their messages.
 
 use super::LoadBalancing;
 use super::balancer::Balancer;
@@ -13,19 +13,19 @@ pub(super) const BALANCER: ProcessId = ProcessId(1);
 /// The id of the first server.
 pub(super) const FIRST: u16 = 2;
 
-/// A request, and which of its copies.
+/// A request id and an attempt number, starting at 1.
 pub(super) type Attempt = (u64, u8);
 
-/// A copy of a request.
+/// One attempt of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Job {
     pub(super) attempt: Attempt,
-    /// How long it takes at full speed.
+    /// The service time at full speed.
     pub(super) work: Time,
     pub(super) key: u32,
 }
 
-/// What a statement changes.
+/// A scenario command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Change {
     Burst(u32),
@@ -33,7 +33,7 @@ pub enum Change {
     Weight(ProcessId, u32),
 }
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Work(Job),
@@ -58,7 +58,7 @@ pub enum Timer {
     Finish(u32),
 }
 
-/// What a step did, for whoever judges and counts.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
     Booted,
@@ -77,7 +77,7 @@ pub(super) enum Role {
     Server(Server),
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) role: Role,

@@ -1,4 +1,4 @@
-//! The nine ways to choose a server.
+//! The nine server selection policies.
 
 use super::balancer::{Balancer, Known};
 use super::node::{FIRST, Job};
@@ -8,13 +8,13 @@ use crate::blocks::numbers::{index, permille, real, whole};
 use consistory_kernel::{Cx, ProcessId, Time};
 use std::rc::Rc;
 
-/// The points of a server on the hash ring.
+/// The number of virtual nodes per server on the hash ring.
 const POINTS: u32 = 40;
-/// An answer's time is forgotten over so many mean service times.
+/// The time constant of the latency EWMA, in mean service times.
 const MEMORY: u64 = 50;
 
 impl Known {
-    /// The peak EWMA after an answer that took so long: it rises at once, and falls slowly.
+    /// Returns the peak EWMA after a response with the given latency. It rises immediately and decays slowly.
     pub(super) fn latency_with(&self, cx: &Cx<'_, LoadBalancing>, took: Time) -> Time {
         let (before, at) = self.latency;
         took + whole(
@@ -25,7 +25,8 @@ impl Known {
 }
 
 impl Balancer {
-    /// The policy's choice. Chance replaces one that has a copy already, and often one that has only just returned.
+    /// Selects a server by the policy. Falls back to a random server if the selected one already has an attempt of this
+    /// request or, with decreasing probability, is in slow start.
     pub(super) fn choose(&mut self, cx: &mut Cx<'_, LoadBalancing>, job: Job) -> Option<ProcessId> {
         if self.usable.is_empty() {
             return None;
@@ -53,7 +54,8 @@ impl Balancer {
                 self.turn += 1;
                 Some(usable[index(self.turn - 1, usable.len())])
             }
-            // All gain their weight; the richest is chosen, and pays for all.
+            // Smooth weighted round robin: each server gains its weight, and the one with the most credit is selected
+            // and pays the total.
             Policy::Weighted => {
                 let mut total = 0;
                 for id in &*usable {
@@ -66,7 +68,8 @@ impl Balancer {
                 Some(richest)
             }
             Policy::LeastConnections => {
-                // Among many, some draw mostly finds an idle one, and nobody has less.
+                // Fast path for large clusters: a few random draws usually find an idle server, which has the minimum
+                // load.
                 if let Some(idle) = (0..usable.len() / 16).map(|_| any(cx)).find(|id| load(&known[id.index()]) == 0) {
                     return Some(idle);
                 }

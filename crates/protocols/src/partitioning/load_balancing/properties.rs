@@ -1,4 +1,4 @@
-//! What users, balancer and servers promise, and what is measured.
+//! The properties of users, balancer and servers, and the performance metrics.
 
 use super::LoadBalancing;
 use super::node::{Deed, Node, USERS};
@@ -11,35 +11,35 @@ use consistory_scene::Harm;
 use std::collections::BTreeSet;
 
 properties! { "load-balancing.property." {
-    /// However many copies are sent, a request ends once.
+    /// A request completes only once, however many attempts are sent.
     ANSWERED_ONCE = always "answered-once" from "Dean, Barroso 2013";
-    /// Retries and hedges are at most the budget's share of all requests, and ten more.
+    /// Retries and hedges do not exceed the budgeted fraction of requests plus a reserve of ten.
     WITHIN_BUDGET = always "within-budget" from "Beyer et al. 2016";
-    /// A server that was taken out gets no request, unless too few are left.
+    /// A server that is out of service receives no requests, except in panic mode.
     ONLY_HEALTHY = always "only-healthy" from "Beyer et al. 2016";
-    /// No request joins a queue that is full.
+    /// No request is added to a full queue.
     BOUNDED_QUEUES = always "bounded-queues" from "Beyer et al. 2016";
-    /// A server finishes a request that has already ended.
+    /// A server finishes work on a request that has already completed or failed.
     WASTED_WORK = sometimes "wasted-work" from "Bronson et al. 2021", harmful(Harm::Setback);
-    /// The balancer uses every server that is up, and the breaker is closed.
+    /// The balancer uses every live server, and the circuit breaker is closed.
     IN_SERVICE = eventually "in-service" from "Beyer et al. 2016";
 } }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     pub(super) open: BTreeSet<u64>,
-    /// How often each server was sent the hot key.
+    /// The number of requests for the hot key sent to each server.
     pub(super) hot: Map<ProcessId, u64>,
-    /// Retries that the budget has permitted and that were not made, in millionths.
+    /// The unused retry budget, in millionths of a retry.
     allowance: i64,
     pub(super) times: Tally,
-    /// The same in thousandths of the mean service time.
+    /// The response times in thousandths of the mean service time.
     pub(super) services: Tally,
     pub(super) failed: u64,
     pub(super) repeated: u64,
     pub(super) wasted: Time,
-    /// By node: how many wait, and for how long it has worked.
+    /// Each node's queue length and total busy time.
     pub(super) loads: Vec<(u32, Time)>,
     pub(super) waiting: u32,
     pub(super) longest: u32,

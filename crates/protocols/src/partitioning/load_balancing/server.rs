@@ -1,4 +1,4 @@
-//! A server: first come, first served. It does not learn that a user has given up.
+//! A server with a FIFO queue. It is not notified when a request times out.
 
 use super::node::{BALANCER, Change, Deed, Job, Message, Timer};
 use super::{LoadBalancing, Mutant, Policy};
@@ -8,12 +8,12 @@ use std::collections::VecDeque;
 
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Server {
-    /// Each with the health check that came after it, which waits its turn too.
+    /// The waiting jobs, each with the health check queued behind it, if any.
     pub(super) queue: VecDeque<(Job, Option<u32>)>,
-    /// By a number of their own, with how long they take.
+    /// The running jobs and their service times, by sequence number.
     pub(super) serving: Map<u32, (Job, Time)>,
     begun: u32,
-    /// In percent.
+    /// The speed in percent.
     pub(super) speed: u32,
     restarted_at: Option<Time>,
 }
@@ -58,7 +58,7 @@ impl Server {
             if let Some(check) = check {
                 cx.send(BALANCER, Message::Healthy(check));
             }
-            // A cold server begins at a quarter of its speed.
+            // A cold server starts at a quarter of its speed.
             let warmth = self
                 .restarted_at
                 .and_then(|since| permille(cx.now().saturating_sub(since), cx.config().warm_up))

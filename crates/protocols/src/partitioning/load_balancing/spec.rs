@@ -1,4 +1,4 @@
-//! What the registry knows of it: statements, conditions and figures.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::balancer::Known;
 use super::node::{BALANCER, Change, FIRST, Message, Role, USERS};
@@ -67,7 +67,7 @@ impl Spec for LoadBalancing {
         ("load-balancing.says.repeated", |world| Some(world.monitor().repeated)),
     ];
 
-    /// The network takes next to no time, as in queueing theory.
+    /// Network latency is negligible by default, as in queueing theory.
     fn defaults() -> Setup<Self> {
         let mut setup = calm_setup(FIRST + 4, Config::default());
         setup.network.latency = Latency::Constant(1);
@@ -98,7 +98,7 @@ impl Spec for LoadBalancing {
         Some((Whom::Node(whom), Message::Order(change)))
     }
 
-    /// `out n1`, `queue n1 14`, `sent n1 50`.
+    /// Supports `out n1`, `queue n1 14` and `sent n1 50`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let id = names_of(world).parse(0, words.get(1)?)?;
         let known = view::known(world, id);

@@ -1,10 +1,10 @@
-//! The supermarket model for many servers: a share λ^((dⁱ − 1)/(d − 1)) of them has at least i requests.
+//! The supermarket model in the limit of many servers: a fraction λ^((dⁱ − 1)/(d − 1)) of them has at least i requests.
 
 use super::{Config, LoadBalancing, Policy};
 use crate::blocks::numbers::{real, whole};
 use consistory_kernel::{Latency, MS, PPM, Time, World};
 
-/// The mean of a distribution. The kernel cuts a heavy tail at an hour.
+/// Returns the mean of a distribution. The kernel truncates heavy tails at one hour.
 pub(super) fn mean(of: &Latency) -> Time {
     match of {
         Latency::Constant(time) | Latency::Exponential(time) => *time,
@@ -25,7 +25,8 @@ pub(super) fn mean(of: &Latency) -> Time {
     }
 }
 
-/// For each i, how likely a request finds at least i before it; none where the model is not about these parameters.
+/// Returns, for each i, the probability that a request finds at least i others ahead of it. Returns `None` if the model
+/// does not apply to these parameters.
 fn before(config: &Config) -> Option<impl Iterator<Item = f64>> {
     let choices = match config.policy {
         Policy::Random => 1,
@@ -42,17 +43,17 @@ fn before(config: &Config) -> Option<impl Iterator<Item = f64>> {
     })
 }
 
-/// The four ways through the network.
+/// Returns the mean latency of a request's four network hops.
 fn travel(world: &World<LoadBalancing>) -> Time {
     4 * mean(&world.network().latency)
 }
 
-/// The mean time from a request to its answer.
+/// Returns the expected response time.
 pub(super) fn expected(world: &World<LoadBalancing>) -> Option<Time> {
     Some(travel(world) + whole(before(world.config())?.sum::<f64>() * real(world.config().mean())))
 }
 
-/// The share of the requests that are answered within a time, in thousandths.
+/// Returns the fraction of requests that complete within `time`, in thousandths.
 pub(super) fn within(world: &World<LoadBalancing>, time: Time) -> Option<u64> {
     let services = real(time.saturating_sub(travel(world))) / real(world.config().mean());
     let (mut poisson, mut late) = (libm::exp(-services), 0.0);

@@ -1,4 +1,4 @@
-//! Users: requests in a Poisson stream, with timeouts, retries within a budget, hedges and a circuit breaker.
+//! The users: Poisson arrivals with timeouts, a retry budget, hedged requests and a circuit breaker.
 
 use super::node::{Attempt, BALANCER, Change, Deed, FIRST, Job, Message, Timer};
 use super::{LoadBalancing, Mutant};
@@ -8,42 +8,42 @@ use consistory_kernel::{Cx, Event, Latency, MS, MarkKind, PPM, Time};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// The retries that a budget begins with and saves at most, in millionths.
+/// The initial and maximum size of the retry budget, in millionths of a retry.
 pub(super) const RESERVE: u32 = 10 * PPM;
 
-/// A request that has not ended.
+/// A request that has not completed.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Open {
     begun: Time,
-    /// Its last copy.
+    /// The latest attempt.
     job: Job,
-    /// The copies that it waits for, a bit each.
+    /// A bit mask of the outstanding attempts.
     awaited: u16,
     retries: u32,
 }
 
-/// The circuit breaker.
+/// The state of the circuit breaker.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum Breaker {
     #[default]
     Closed,
     Tripped,
-    /// It lets one request through.
+    /// Lets one trial request through.
     Half,
 }
 
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Users {
     last: u64,
-    /// Under overload they are many, hence trees.
+    /// The pending requests. This and `deadlines` are B-trees because they grow large under overload.
     pub(super) open: BTreeMap<u64, Open>,
-    /// When a copy times out, or with `true` is hedged.
+    /// The deadlines of attempts. The flag is `true` for sending a hedge and `false` for a timeout.
     deadlines: BTreeSet<(Time, Attempt, bool)>,
     armed: Option<Time>,
     tokens: u32,
     failures: u32,
     pub(super) breaker: Breaker,
-    /// What the last gap had beyond whole microseconds, in thousandths of one.
+    /// The sub-microsecond remainder of the last inter-arrival time, in nanoseconds.
     carry: u64,
 }
 
@@ -110,7 +110,7 @@ impl Users {
         cx.wake_in(Timer::Arrival, gap / 1_000);
     }
 
-    /// A new request. What it draws has a stream of its own, so that every policy gets the very same requests.
+    /// Starts a request. It draws from a separate random stream, so that every policy sees the same workload.
     fn ask(&mut self, cx: &mut Cx<'_, LoadBalancing>, deeds: &mut Vec<Deed>) {
         self.last += 1;
         let (request, work) = (self.last, cx.draw(&cx.config().service()));
@@ -147,7 +147,7 @@ impl Users {
         }
     }
 
-    /// Sends one more copy, if budget and breaker permit it.
+    /// Sends another attempt if the budget and the circuit breaker allow it. Returns whether it did.
     fn repeat(&mut self, cx: &mut Cx<'_, LoadBalancing>, request: u64, deeds: &mut Vec<Deed>) -> bool {
         let price = if cx.config().budget == 0 || cx.is_off(Mutant::FreeRetries) { 0 } else { PPM };
         if self.tokens < price || self.breaker != Breaker::Closed {
@@ -197,7 +197,7 @@ impl Users {
         }
     }
 
-    /// The breaker counts an outcome.
+    /// Updates the circuit breaker with the outcome of an attempt.
     fn count(&mut self, cx: &mut Cx<'_, LoadBalancing>, is_good: bool) {
         self.failures = if is_good { 0 } else { self.failures + 1 };
         if is_good && self.breaker != Breaker::Closed {
@@ -216,7 +216,7 @@ impl Users {
     }
 }
 
-/// The hash of a key; the hot one is 0.
+/// Returns the hash of a key number. The hot key is number 0.
 pub(super) fn key_of(number: u64) -> u32 {
     small(hash_of(0, number, 0) >> 32)
 }

@@ -1,4 +1,4 @@
-//! The picture: queues on the cards, and the times of answers beside theory.
+//! Renders the server queues, and the measured response time distribution beside the theoretical one.
 
 use super::balancer::Known;
 use super::node::{BALANCER, Job, Message, Node, Role};

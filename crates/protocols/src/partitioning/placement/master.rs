@@ -1,4 +1,4 @@
-//! The master: a new view whenever a server has come, gone or restarted, or a dial was turned.
+//! The master. It publishes a new view whenever a server joins, leaves or restarts, or a parameter changes.
 
 use super::node::{Message, Timer};
 use super::schemes::{Layout, Owners};
@@ -9,16 +9,16 @@ use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId};
 use core::cell::OnceCell;
 use std::rc::Rc;
 
-/// Who is there, and how keys are placed among them.
+/// A membership view and the resulting key placement.
 #[derive(Clone, Debug, Hash)]
 pub struct View {
     pub(super) epoch: u32,
     pub(super) layout: Layout,
-    /// The members before they last changed.
+    /// The members before the last membership change.
     pub(super) before: NodeSet,
-    /// What every server can compute from the layout; it is done once for all.
+    /// The owners of each key. Any server could derive them from the layout; they are computed once and shared.
     pub(super) owners: Aside<Vec<Owners>>,
-    /// For each scheme, what [`Layout::compare`] says, once a reader has asked.
+    /// The result of [`Layout::compare`] for each scheme, computed on first use.
     pub(super) compared: Aside<OnceCell<Vec<[u64; 2]>>>,
 }
 
@@ -33,11 +33,11 @@ pub(super) struct Master {
     pub(super) view: Option<Rc<View>>,
     epoch: u32,
     lives: Map<ProcessId, u32>,
-    /// Heartbeats of these lives may still be on their way.
+    /// The incarnations that have left. Their heartbeats may still be in flight.
     departed: Map<ProcessId, u32>,
     silence: Silence,
     is_changed: bool,
-    /// After a restart it listens for so many ticks.
+    /// The number of ticks for which a restarted master still collects heartbeats before it publishes a view.
     listens: u8,
 }
 

@@ -1,6 +1,7 @@
-//! Keys on servers that come and go. A master says who is there; a scheme says whose each key is; servers hand keys over.
+//! Key placement under changing membership. A master publishes the membership, a hashing scheme assigns keys to
+//! servers, and the servers migrate keys to their owners.
 //!
-//! `schemes` has the six of them, `master` the membership, `server` the hand-over.
+//! `schemes` implements the six schemes, `master` the membership, and `server` the migration.
 
 mod master;
 mod node;
@@ -18,30 +19,30 @@ use std::rc::Rc;
 
 pub use Placement as Registered;
 
-/// The protocol.
+/// The key placement protocol.
 #[derive(Clone, Copy, Debug)]
 pub struct Placement;
 
-/// Parameters.
+/// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Scheme.
+    /// The hashing scheme.
     scheme: Scheme,
-    /// Points of a server on the ring.
+    /// The number of virtual nodes per server.
     points: u32,
-    /// Copies of a key.
+    /// The replication factor.
     replicas: u32,
-    /// Keys.
+    /// The number of keys.
     keys: u32,
-    /// Keys are hashed; otherwise they are the numbers from 1 on.
+    /// Whether keys are hashed. Otherwise they are consecutive integers starting at 1.
     hashed: bool,
-    /// Servers that may join later.
+    /// The number of servers that may join later.
     spare: u32,
-    /// Time between heartbeats.
+    /// The heartbeat interval.
     heartbeat: Time,
-    /// What all hashes of the run depend on.
+    /// The salt for all hashes in the run.
     salt: u64,
-    /// The view that it starts with.
+    /// The initial view.
     first: Option<Rc<master::View>>,
 }
 
@@ -81,9 +82,9 @@ choices! { Scheme {
 } }
 
 mutants! { "placement.mutant." {
-    /// A server forgets a key as it sends it.
+    /// A server deletes a key as soon as it sends it.
     HandOverBeforeCopy = "hand-over-before-copy" breaks "moved-safely",
-    /// A server believes a receipt that was given under another view.
+    /// A server trusts a receipt that was issued in a different view.
     AnyView = "any-view" breaks "moved-safely",
 } }
 

@@ -1,4 +1,4 @@
-//! The two roles, and what passes between them. Keys are numbers, and lie in memory only.
+//! The two roles and their messages. Keys are integers and are stored only in memory.
 
 use super::Placement;
 use super::master::{Master, View};
@@ -8,10 +8,10 @@ use crate::blocks::control_nodes::MASTER;
 use consistory_kernel::{Cx, Event};
 use std::rc::Rc;
 
-/// What nodes send each other.
+/// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// `life` is drawn at each boot.
+    /// A heartbeat. `incarnation` is chosen at random on each restart.
     Beat {
         life: u32,
         epoch: u32,
@@ -22,7 +22,7 @@ pub enum Message {
     Members(Rc<View>),
     Offer(Vec<u32>),
     Keys(Vec<u32>),
-    /// From a server that leaves under that view.
+    /// The keys of a server that is leaving, with the epoch of its view.
     Bequest(u32, Vec<u32>),
     Receipt {
         epoch: u32,
@@ -38,7 +38,7 @@ pub enum Timer {
     Leave,
 }
 
-/// What a step did, for whoever judges and counts.
+/// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
     Took(u32),
@@ -51,7 +51,7 @@ pub(super) enum Role {
     Server(Server),
 }
 
-/// A running node.
+/// The in-memory state of a node.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) role: Role,

@@ -1,4 +1,4 @@
-//! What the hand-over promises.
+//! The properties of key migration.
 
 use super::Placement;
 use super::node::Deed;
@@ -7,18 +7,18 @@ use consistory_kernel::{NodeSet, Observation, Observer, Ruling};
 use consistory_scene::Harm;
 
 properties! { "placement.property." {
-    /// A server forgets a key only when another has stored it.
+    /// A server deletes a key only after another server has stored it.
     MOVED_SAFELY = always "moved-safely" from "Karger et al. 1997";
     /// The only server that had a key has crashed.
     KEY_LOST = sometimes "key-lost" from "Karger et al. 1997", harmful(Harm::Damage);
-    /// Every key that is left is at its owners, and nowhere else.
+    /// Every surviving key is on its owners and on no other server.
     PLACED = eventually "placed" from "Karger et al. 1997";
 } }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    /// By key: who has it, and whether a copy has gone with its server.
+    /// For each key, the servers that hold it, and whether a replica was lost with its server.
     pub(super) holders: Vec<(NodeSet, bool)>,
     pub(super) moved: u64,
 }

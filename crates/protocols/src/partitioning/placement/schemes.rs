@@ -1,4 +1,4 @@
-//! Whose a key is, by each of the six schemes.
+//! The six schemes that map keys to servers.
 
 use super::{Config, Scheme};
 use crate::blocks::control_nodes::MASTER;
@@ -6,10 +6,10 @@ use crate::blocks::hashing::{Circle, bound, hash_of};
 use crate::blocks::numbers::{index, small};
 use consistory_kernel::{NodeSet, ProcessId};
 
-/// The size of Maglev's table: a prime, above a hundred times the most servers.
+/// The size of the Maglev lookup table: a prime greater than 100 times the maximum number of servers.
 const TABLE: usize = 6_421;
 
-/// All that decides where keys lie. There is at least one member.
+/// The inputs that determine key placement. There is at least one member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Layout {
     pub(super) members: NodeSet,
@@ -18,7 +18,7 @@ pub(super) struct Layout {
     pub(super) replicas: u32,
 }
 
-/// Who keeps a key.
+/// The servers that store a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Owners {
     pub(super) first: ProcessId,
@@ -34,7 +34,8 @@ impl Layout {
         Self { members, scheme: config.scheme, points: config.points, replicas: config.replicas }
     }
 
-    /// Of all keys. Further copies go to the next on the ring, the next best by rendezvous, else the next by number.
+    /// Returns the owners of every key. Additional replicas go to the next servers on the ring, the next highest
+    /// rendezvous scores, or otherwise the next server ids.
     pub(super) fn owners(self, config: &Config) -> Vec<Owners> {
         let members = self.members.to_vec();
         let wanted = members.len().min(self.replicas as usize);
@@ -82,7 +83,8 @@ impl Layout {
         (0..config.keys).map(of).collect()
     }
 
-    /// How many copies are new since there were other members, and the most that one server has.
+    /// Returns the number of replicas that move when the membership changes from `before`, and the maximum number on
+    /// one server.
     pub(super) fn compare(self, config: &Config, before: NodeSet) -> [u64; 2] {
         let (old, new) = (Self { members: before, ..self }.owners(config), self.owners(config));
         let fullest = self.members.nodes().map(|id| new.iter().filter(|owners| owners.all.contains(id)).count()).max();
@@ -93,7 +95,7 @@ impl Layout {
     }
 }
 
-/// Jump consistent hash (Lamping and Veach 2014): the key seeds a generator, which tells the next bucket that takes it.
+/// Jump consistent hash (Lamping and Veach 2014). The key seeds a generator that yields the next bucket it jumps to.
 fn jump(mut key: u64, buckets: usize) -> usize {
     let mut bucket = 0;
     loop {
@@ -106,7 +108,8 @@ fn jump(mut key: u64, buckets: usize) -> usize {
     }
 }
 
-/// Maglev's table (Eisenbud et al. 2016): in turn, each server takes the next free place of its own offset and skip.
+/// Populates a Maglev table (Eisenbud et al. 2016). Servers take turns claiming the next free slot in the permutation
+/// given by their `(offset, skip)`.
 fn maglev(mut wishes: Vec<(usize, usize)>, size: usize) -> Vec<usize> {
     let mut table = vec![usize::MAX; size];
     for server in (0..wishes.len()).cycle().take(size) {

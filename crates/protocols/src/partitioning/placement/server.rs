@@ -1,4 +1,4 @@
-//! A server offers each key to its owners, and forgets one that is not its own once all of them have it.
+//! A server offers each key to its owners. It deletes a key that it does not own once all owners have confirmed it.
 
 use super::master::View;
 use super::node::{Deed, Message, Timer};
@@ -12,10 +12,10 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Server {
     life: u32,
-    /// Who has left under this view: its receipts are worth nothing.
+    /// The servers that have left during this view. Their receipts are ignored.
     departed: NodeSet,
     pub(super) view: Option<Rc<View>>,
-    /// By key, if it has it: who else is known to, under this view.
+    /// For each key that this server holds, the other servers known to hold it in this view.
     pub(super) held: Vec<Option<NodeSet>>,
 }
 
@@ -68,7 +68,7 @@ impl Server {
         }
     }
 
-    /// To each owner, the keys that it is not known to have.
+    /// Sends each owner the keys that it is not known to hold.
     fn send_to_owners(&self, cx: &mut Cx<'_, Placement>, view: &View, message: &dyn Fn(Vec<u32>) -> Message) {
         let mut parcels: Map<ProcessId, Vec<u32>> = Map::new();
         for ((key, held), owners) in (0..).zip(&self.held).zip(&view.owners.0) {
@@ -95,7 +95,7 @@ impl Server {
                 cx.send(from, Message::Receipt { epoch: own, has, lacks });
             }
             Message::Bequest(epoch, keys) => {
-                // A later view is without it, or with another in its place.
+                // A later view either excludes the sender or contains a new server with its id.
                 if epoch >= own {
                     self.departed.insert(from);
                 }
@@ -117,7 +117,7 @@ impl Server {
                 }
                 cx.send(from, Message::Receipt { epoch: own, has: keys, lacks: Vec::new() });
             }
-            // Under another view, the sender may itself be about to forget them.
+            // Receipts from another view are unsafe, because their sender may be about to delete the keys.
             Message::Receipt { epoch, mut has, mut lacks } if epoch == own || cx.is_off(Mutant::AnyView) => {
                 let Some(view) = &self.view else { return };
                 lacks.retain(|key| self.held[*key as usize].is_some());

@@ -1,4 +1,4 @@
-//! What the registry knows of it: statements, conditions and figures.
+//! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::schemes::Layout;
 use super::{Config, Mutant, Placement, Scheme, properties, view};
@@ -84,14 +84,15 @@ fn loads(world: &World<Placement>) -> Vec<u64> {
     alive(world).filter_map(|(_, node)| Some(node.server()?.keys().count() as u64)).collect()
 }
 
-/// The coefficient of variation.
+/// Returns the coefficient of variation of the server loads, in thousandths.
 fn spread(world: &World<Placement>) -> Option<u64> {
     let loads = loads(world);
     let (sum, squares): (u64, u64) = (loads.iter().sum(), loads.iter().map(|load| load * load).sum());
     permille((loads.len() as u64 * squares - sum * sum).isqrt(), sum)
 }
 
-/// √((N − 1)/(Nv + 1) + (N − 1)/K): the second part is the chance of so few keys.
+/// Returns the expected coefficient of variation, √((N − 1)/(Nv + 1) + (N − 1)/K), in thousandths. The second term is
+/// the sampling noise of K keys.
 fn theory(world: &World<Placement>) -> Option<u64> {
     let (count, config) = (loads(world).len() as u64, world.config());
     let others = 1_000_000 * count.saturating_sub(1);

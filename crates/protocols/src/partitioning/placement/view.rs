@@ -1,4 +1,4 @@
-//! The picture: how full each server is, which keys it has, and what the last change would cost under each scheme.
+//! Renders each server's load and keys, and the cost of the last membership change under each scheme.
 
 use super::master::View;
 use super::node::{Message, Node};
@@ -126,7 +126,7 @@ pub(super) fn newest(world: &World<Placement>) -> Option<&Rc<View>> {
     world.node(MASTER)?.master()?.view.as_ref()
 }
 
-/// A row for each server, and in it a tick for each key, in the tone of its first owner of all.
+/// Plots one row per server with a tick for each key, coloured by the key's initial owner.
 fn band(world: &World<Placement>) -> Exhibit {
     let mut plot = Plot::new(Text::key("placement.says.band"));
     let (config, lane) = (world.config(), crate::blocks::control_nodes::lanes(&mut plot, world.node_count()));

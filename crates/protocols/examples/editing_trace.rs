@@ -15,12 +15,12 @@ fn main() -> Result<(), Box<dyn Error>> {
         edits.append(&mut serde_json::from_value(transaction["patches"].clone())?);
     }
     let (mut text, started) = (Rga::default(), Instant::now());
-    for (position, erased, typed) in &edits {
-        for letter in text.erased(*position, *erased) {
-            text.integrate(letter);
+    for (position, deleted, inserted) in &edits {
+        for element in text.prepare_delete(*position, *deleted) {
+            text.integrate(element);
         }
-        for letter in text.typed(ProcessId(0), *position, typed) {
-            text.integrate(letter);
+        for element in text.prepare_insert(ProcessId(0), *position, inserted) {
+            text.integrate(element);
         }
     }
     println!("{} edits in {:.1?}", edits.len() - 1, started.elapsed());

@@ -176,6 +176,7 @@ pub mod chunk_store {
 
 pub mod crdt {
     pub use crate::convergence::crdt::*;
+    pub use ReplicationMode as Ship;
 }
 
 pub mod crdt_counter {
@@ -188,10 +189,22 @@ pub mod crdt_register {
 
 pub mod crdt_set {
     pub use crate::convergence::crdt_set::*;
+    pub use TaggedSet as Members;
 }
 
 pub mod crdt_text {
     pub use crate::convergence::crdt_text::*;
+    pub use {CHARS_MAX as LETTERS_MAX, Element as Letter};
+
+    #[doc(hidden)]
+    impl Rga {
+        pub fn typed(&self, writer: consistory_kernel::ProcessId, position: usize, text: &str) -> Vec<Element> {
+            self.prepare_insert(writer, position, text)
+        }
+        pub fn erased(&self, position: usize, count: usize) -> Vec<Element> {
+            self.prepare_delete(position, count)
+        }
+    }
 }
 
 pub mod data_sync {
@@ -200,6 +213,38 @@ pub mod data_sync {
 
 pub mod epidemics {
     pub use crate::convergence::epidemics::*;
+    pub use {Dissemination as Spread, StopRule as Stop};
+
+    pub mod item {
+        pub use crate::convergence::epidemics::item::*;
+        pub use {StoredItem as Known, Timestamp as Stamp};
+    }
+
+    pub mod neighbours {
+        pub use crate::convergence::epidemics::topology::Topology as Peers;
+        use consistory_kernel::ProcessId;
+
+        #[doc(hidden)]
+        impl Peers {
+            pub fn of(self, node: ProcessId, nodes: u16) -> impl Iterator<Item = ProcessId> {
+                self.peers_of(node, nodes)
+            }
+            pub fn place(self, nodes: u16) -> consistory_scene::Place {
+                self.layout(nodes)
+            }
+        }
+    }
+
+    pub mod node {
+        pub use crate::convergence::epidemics::node::{MonitorEvent as Deed, Node};
+
+        #[doc(hidden)]
+        impl Node {
+            pub fn known(&self, key: crate::blocks::kv::Key) -> Option<&super::item::StoredItem> {
+                self.get(key)
+            }
+        }
+    }
 }
 
 pub mod clocks {
@@ -216,6 +261,11 @@ pub mod chandy_lamport {
 
 pub mod dht {
     pub use crate::partitioning::dht::*;
+    pub use {
+        CAVEAT as BEYOND, CONCURRENT_LOOKUPS_MAX as AT_ONCE, LookupResult as Ended, LookupStats as Lookups,
+        NodeIds as Ids, WAIT_REASON as WAITS, buttons as offers, initial_members as founders, key_position as place_of,
+        lookup_path as thread, parse_command as ordered, random_position as any_place,
+    };
     pub const ANSWERS: consistory_words::Words = super::NO_WORDS;
 }
 
@@ -237,6 +287,19 @@ pub mod load_balancing {
 
 pub mod detection {
     pub use crate::membership::detection::*;
+    use consistory_kernel::{Observation, ProcessId, Protocol, Time};
+    pub use {DetectionStats as Score, Status as Opinion, status_text as text};
+
+    #[doc(hidden)]
+    impl DetectionStats {
+        pub fn see<P: Protocol>(&mut self, observation: &Observation<'_, P>) {
+            self.observe(observation);
+        }
+        pub fn declare(&mut self, node: ProcessId, now: Time) -> bool {
+            self.record_declaration(node, now)
+        }
+    }
+
     pub const ANSWERS: consistory_words::Words = super::NO_WORDS;
 }
 

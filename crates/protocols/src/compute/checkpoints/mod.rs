@@ -58,7 +58,7 @@ mutants! { "checkpoints.mutant." {
 impl Protocol for Checkpoints {
     type Config = Config;
     type Node = node::Node;
-    type Durable = Rc<node::Saved>;
+    type Durable = Rc<node::Durable>;
     type Message = node::Message;
     type Timer = node::Timer;
     type Op = Never;

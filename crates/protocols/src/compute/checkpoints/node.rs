@@ -10,7 +10,7 @@ use std::rc::Rc;
 pub(super) type State = (u32, u64);
 
 /// Identifies a task by the master's incarnation and a sequence number.
-type Turn = (u32, u32);
+type TaskId = (u32, u32);
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Task {
@@ -27,9 +27,9 @@ pub enum Task {
 /// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    Do(Turn, Task),
-    Done(Turn, u64),
-    Lost(Turn),
+    Assign(TaskId, Task),
+    Done(TaskId, u64),
+    Lost(TaskId),
 }
 
 /// The timers of a node.
@@ -42,13 +42,13 @@ pub enum Timer {
 
 /// Durable state, which survives a crash.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Saved {
-    life: u32,
+pub struct Durable {
+    incarnation: u32,
     /// The checkpoints by step. The master stores only the last complete one. Step 0 needs no checkpoint.
     pub(super) states: Map<u32, u64>,
 }
 
-impl Saved {
+impl Durable {
     pub(super) fn newest(&self) -> State {
         self.states.last_key_value().map_or((0, 0), |(step, state)| (*step, *state))
     }
@@ -62,10 +62,10 @@ pub(super) fn compute(worker: ProcessId, state: u64, sum: u64) -> u64 {
 /// The in-memory state of a node.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Node {
-    pub(super) saved: Saved,
+    pub(super) durable: Durable,
     /// The current state, or `None` on a worker that has lost it.
     pub(super) state: Option<State>,
-    turn: Turn,
+    task_id: TaskId,
     /// The task in progress.
     pub(super) task: Option<Task>,
     /// On the master: the results of the workers that have finished the task.
@@ -73,15 +73,15 @@ pub struct Node {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, Checkpoints>, saved: &Saved) -> Self {
-        let mut node = Self { saved: saved.clone(), state: cx.is_founding().then_some((0, 0)), ..Self::default() };
+    pub(super) fn start(cx: &mut Cx<'_, Checkpoints>, durable: &Durable) -> Self {
+        let mut node = Self { durable: durable.clone(), state: cx.is_founding().then_some((0, 0)), ..Self::default() };
         if cx.me() != MASTER {
-            Self::expect_failure(cx);
+            Self::schedule_failure(cx);
         } else if cx.is_founding() {
-            node.give(cx, Task::Compute((0, 0)));
+            node.assign(cx, Task::Compute((0, 0)));
         } else {
-            node.saved.life += 1;
-            cx.persist(Rc::new(node.saved.clone()));
+            node.durable.incarnation += 1;
+            cx.persist(Rc::new(node.durable.clone()));
             node.roll_back(cx);
         }
         node
@@ -89,17 +89,17 @@ impl Node {
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Checkpoints>, event: Event<Checkpoints>) {
         match event {
-            Event::Timer(Timer::Retry) => self.ask(cx, 0),
+            Event::Timer(Timer::Retry) => self.send_task(cx, 0),
             Event::Timer(Timer::Finish) => self.finish(cx),
             Event::Timer(Timer::Fail) => {
                 (self.state, self.task) = (None, None);
                 cx.mark(MarkKind::Fault, "checkpoints.fails", &[]);
                 self.report(cx);
-                Self::expect_failure(cx);
+                Self::schedule_failure(cx);
             }
             Event::Message { from, message } => match message {
-                Message::Do(turn, task) if turn > self.turn => {
-                    self.turn = turn;
+                Message::Assign(task_id, task) if task_id > self.task_id => {
+                    self.task_id = task_id;
                     self.task = Some(task).filter(|task| self.state.is_some() || matches!(task, Task::Restore(_)));
                     if self.task.is_some() {
                         cx.wake_in(Timer::Finish, cx.config().duration(task));
@@ -107,20 +107,20 @@ impl Node {
                         self.report(cx);
                     }
                 }
-                Message::Do(turn, _) if turn == self.turn && self.task.is_none() => self.report(cx),
-                Message::Done(turn, state) if turn == self.turn => {
+                Message::Assign(task_id, _) if task_id == self.task_id && self.task.is_none() => self.report(cx),
+                Message::Done(task_id, state) if task_id == self.task_id => {
                     self.done.insert(from, state);
                     if self.done.len() + 1 == usize::from(cx.nodes()) {
-                        self.go_on(cx);
+                        self.advance(cx);
                     }
                 }
-                Message::Lost(turn) if turn == self.turn => self.roll_back(cx),
+                Message::Lost(task_id) if task_id == self.task_id => self.roll_back(cx),
                 _ => {}
             },
         }
     }
 
-    fn expect_failure(cx: &mut Cx<'_, Checkpoints>) {
+    fn schedule_failure(cx: &mut Cx<'_, Checkpoints>) {
         if cx.config().mtbf > 0 {
             let after = cx.draw(&Latency::Exponential(cx.config().mtbf));
             cx.wake_in(Timer::Fail, after);
@@ -128,7 +128,10 @@ impl Node {
     }
 
     fn report(&self, cx: &mut Cx<'_, Checkpoints>) {
-        cx.send(MASTER, self.state.map_or(Message::Lost(self.turn), |(_, state)| Message::Done(self.turn, state)));
+        cx.send(
+            MASTER,
+            self.state.map_or(Message::Lost(self.task_id), |(_, state)| Message::Done(self.task_id, state)),
+        );
     }
 
     fn finish(&mut self, cx: &mut Cx<'_, Checkpoints>) {
@@ -140,53 +143,55 @@ impl Node {
                     .filter(|(step, _)| *step == after)
                     .map(|(step, state)| (step + 1, compute(cx.me(), state, sum)));
             }
-            Task::Restore(step) if cx.is_off(Mutant::RestoreNewest) => self.state = Some((step, self.saved.newest().1)),
+            Task::Restore(step) if cx.is_off(Mutant::RestoreNewest) => {
+                self.state = Some((step, self.durable.newest().1));
+            }
             Task::Restore(0) => self.state = Some((0, 0)),
-            Task::Restore(step) => self.state = self.saved.states.get(&step).map(|state| (step, *state)),
+            Task::Restore(step) => self.state = self.durable.states.get(&step).map(|state| (step, *state)),
             Task::Save { step, complete } => {
                 self.state.take_if(|(at, _)| *at != step);
                 if let Some((_, state)) = self.state {
-                    self.saved.states.retain(|old, _| *old >= complete && !cx.is_off(Mutant::Overwrite));
-                    self.saved.states.insert(step, state);
-                    cx.persist(Rc::new(self.saved.clone()));
+                    self.durable.states.retain(|old, _| *old >= complete && !cx.is_off(Mutant::Overwrite));
+                    self.durable.states.insert(step, state);
+                    cx.persist(Rc::new(self.durable.clone()));
                 }
             }
         }
         self.report(cx);
     }
 
-    fn give(&mut self, cx: &mut Cx<'_, Checkpoints>, task: Task) {
-        (self.turn, self.task) = ((self.saved.life, self.turn.1 + 1), Some(task));
+    fn assign(&mut self, cx: &mut Cx<'_, Checkpoints>, task: Task) {
+        (self.task_id, self.task) = ((self.durable.incarnation, self.task_id.1 + 1), Some(task));
         self.done.clear();
-        self.ask(cx, cx.config().duration(task));
+        self.send_task(cx, cx.config().duration(task));
     }
 
-    fn ask(&self, cx: &mut Cx<'_, Checkpoints>, takes: Time) {
+    fn send_task(&self, cx: &mut Cx<'_, Checkpoints>, takes: Time) {
         let Some(task) = self.task else { return };
         for worker in servers(cx.nodes()).filter(|id| !self.done.contains_key(id)) {
-            cx.send(worker, Message::Do(self.turn, task));
+            cx.send(worker, Message::Assign(self.task_id, task));
         }
         cx.wake_in(Timer::Retry, takes + cx.config().retry);
     }
 
-    fn go_on(&mut self, cx: &mut Cx<'_, Checkpoints>) {
+    fn advance(&mut self, cx: &mut Cx<'_, Checkpoints>) {
         let step = self.state.map_or(0, |(step, _)| step) + u32::from(matches!(self.task, Some(Task::Compute(_))));
         let state = *self.state.insert((step, self.done.values().fold(0, |sum, state| state.wrapping_add(sum))));
         if let Some(Task::Save { .. }) = self.task {
-            self.saved.states = [state].into_iter().collect();
-            cx.persist(Rc::new(self.saved.clone()));
+            self.durable.states = [state].into_iter().collect();
+            cx.persist(Rc::new(self.durable.clone()));
             cx.mark(MarkKind::Commit, "checkpoints.complete", &[("step", Fact::count(step))]);
         }
-        let complete = self.saved.newest().0;
-        self.give(
+        let complete = self.durable.newest().0;
+        self.assign(
             cx,
             if step >= complete + cx.config().every { Task::Save { step, complete } } else { Task::Compute(state) },
         );
     }
 
     fn roll_back(&mut self, cx: &mut Cx<'_, Checkpoints>) {
-        let (step, _) = *self.state.insert(self.saved.newest());
+        let (step, _) = *self.state.insert(self.durable.newest());
         cx.mark(MarkKind::Milestone, "checkpoints.back", &[("step", Fact::count(step))]);
-        self.give(cx, Task::Restore(step));
+        self.assign(cx, Task::Restore(step));
     }
 }

@@ -36,20 +36,20 @@ pub struct Monitor {
 }
 
 impl Observer<Checkpoints> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Checkpoints>, ruling: &mut Ruling) {
-        let (me, state) = (seen.changed, seen.node().and_then(|node| node.state));
+    fn observe(&mut self, observation: &Observation<'_, Checkpoints>, ruling: &mut Ruling) {
+        let (me, state) = (observation.changed, observation.node().and_then(|node| node.state));
         if state.is_none() {
-            self.failed_at.get_or_insert(seen.time);
+            self.failed_at.get_or_insert(observation.time);
         }
         if me != MASTER {
-            if self.complete > 0 && !seen.disk().states.contains_key(&self.complete) {
+            if self.complete > 0 && !observation.disk().states.contains_key(&self.complete) {
                 ruling.violate(RECOVERABLE, &[me]);
             }
             return;
         }
-        self.complete = seen.disk().newest().0;
+        self.complete = observation.disk().newest().0;
         let Some((step, sum)) = state else { return };
-        self.states.resize(seen.nodes.len() - 1, 0);
+        self.states.resize(observation.nodes.len() - 1, 0);
         while self.sums.len() <= step as usize {
             if let Some(last) = self.sums.last() {
                 for (worker, state) in (1..).map(ProcessId).zip(&mut self.states) {
@@ -66,9 +66,9 @@ impl Observer<Checkpoints> for Monitor {
             ruling.reach(ROLLED_BACK);
         }
         if let Some(since) = self.failed_at.take_if(|_| step > self.highest) {
-            self.recovery = Some(seen.time - since);
+            self.recovery = Some(observation.time - since);
         }
         (self.step, self.highest) = (step, self.highest.max(step));
-        self.curve.set(seen.time, step);
+        self.curve.set(observation.time, step);
     }
 }

@@ -20,8 +20,8 @@ impl Spec for Checkpoints {
         ("checkpoints.says.steps", |world| Some(world.monitor().step.into())),
         ("checkpoints.says.lost_steps", |world| Some(world.monitor().lost)),
         ("checkpoints.says.recovery_ms", |world| world.monitor().recovery),
-        ("checkpoints.says.useful_permille", view::useful),
-        ("checkpoints.says.young", view::young),
+        ("checkpoints.says.useful_permille", view::useful_fraction),
+        ("checkpoints.says.young", view::young_interval),
     ];
     const STAFF: u16 = 1;
 

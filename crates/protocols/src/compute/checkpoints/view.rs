@@ -1,7 +1,7 @@
 //! Renders each node's step and checkpoints, the job's progress, and efficiency by checkpoint interval.
 
 use super::Checkpoints;
-use super::node::{Message, Node, Saved, Task, Timer};
+use super::node::{Durable, Message, Node, Task, Timer};
 use crate::api::figures;
 use crate::api::message_style::Looks;
 use crate::api::metadata::messages;
@@ -16,7 +16,7 @@ use consistory_scene::{Board, Card, Cell, Curve, Dots, Emphasis, Exhibit, Pen, S
 use std::rc::Rc;
 
 messages! { Message, bytes |_| 40, {
-    Do = "Task" filled 'T' Square "checkpoints.says.task",
+    Assign = "Task" filled 'T' Square "checkpoints.says.task",
     Done = "Done" hollow 'T' Square "checkpoints.says.done",
     Lost = "Lost" hollow 'X' Triangle "checkpoints.says.lost",
 } }
@@ -34,7 +34,7 @@ impl Picture for Checkpoints {
         Card {
             tone,
             badge: node.state.map_or(Text::plain(""), |(step, _)| count_badge("checkpoints.step", step)),
-            strip: Some(strip(&node.saved, world.disk(MASTER).map_or(0, |saved| saved.newest().0))),
+            strip: Some(strip(&node.durable, world.disk(MASTER).map_or(0, |durable| durable.newest().0))),
             timer: timer_arc(world, id, Timer::Finish, "checkpoints.timer"),
             dots: is_master.then(|| Dots {
                 have: u16::try_from(node.done.len()).unwrap_or(total),
@@ -49,14 +49,14 @@ impl Picture for Checkpoints {
         }
     }
 
-    fn stored(disk: &Rc<Saved>) -> Option<Strip> {
+    fn stored(disk: &Rc<Durable>) -> Option<Strip> {
         Some(strip(disk, 0))
     }
 
     fn glyph(message: &Message) -> Glyph {
         message
             .look()
-            .glyph(Sign::None, if let Message::Do(_, task) = message { look(Some(*task)).1 } else { Tone::Neutral })
+            .glyph(Sign::None, if let Message::Assign(_, task) = message { look(Some(*task)).1 } else { Tone::Neutral })
     }
 
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
@@ -74,7 +74,7 @@ impl Picture for Checkpoints {
         let (Subject::Node(_), Some(master)) = (subject, world.node(MASTER)) else { return Vec::new() };
         let awaited: Vec<_> = servers(world.node_count()).filter(|id| !master.done.contains_key(id)).collect();
         vec![answer(
-            count_badge("checkpoints.why.line", master.saved.newest().0),
+            count_badge("checkpoints.why.line", master.durable.newest().0),
             Text::key("checkpoints.why.rule"),
             "Koo, Toueg 1987",
             obstacles(world, MASTER, &awaited),
@@ -91,35 +91,35 @@ fn look(task: Option<Task>) -> (&'static str, Tone) {
     }
 }
 
-fn strip(saved: &Saved, complete: u32) -> Strip {
+fn strip(durable: &Durable, complete: u32) -> Strip {
     Strip::last(
         "checkpoints.cells",
-        saved.states.keys().map(|step| Cell {
+        durable.states.keys().map(|step| Cell {
             committed: *step <= complete,
             ..Cell::new(step.to_string(), Tone::Good, count_badge("checkpoints.step", *step))
         }),
     )
 }
 
-pub(super) fn useful(world: &World<Checkpoints>) -> Option<u64> {
+pub(super) fn useful_fraction(world: &World<Checkpoints>) -> Option<u64> {
     permille(u64::from(world.monitor().step) * world.config().work, world.time())
 }
 
 /// Returns the mean time between failures of the whole job.
-fn lifetime(world: &World<Checkpoints>) -> Option<f64> {
+fn job_mtbf(world: &World<Checkpoints>) -> Option<f64> {
     (world.config().mtbf > 0).then(|| real(world.config().mtbf) / f64::from(world.node_count() - 1))
 }
 
 /// Returns Young's optimal checkpoint interval, √(2 · cost · MTBF), in steps.
-pub(super) fn young(world: &World<Checkpoints>) -> Option<u64> {
-    Some(whole(libm::sqrt(2.0 * real(world.config().cost) * lifetime(world)?) / real(world.config().work)).max(1))
+pub(super) fn young_interval(world: &World<Checkpoints>) -> Option<u64> {
+    Some(whole(libm::sqrt(2.0 * real(world.config().cost) * job_mtbf(world)?) / real(world.config().work)).max(1))
 }
 
 fn chart(world: &World<Checkpoints>) -> Option<Exhibit> {
-    let (config, lifetime) = (world.config(), lifetime(world)?);
+    let (config, job_mtbf) = (world.config(), job_mtbf(world)?);
     let mut chart = Chart::new(
         Text::key("checkpoints.says.chart"),
-        ((4 * young(world)?).max(config.every.into()), 1_000),
+        ((4 * young_interval(world)?).max(config.every.into()), 1_000),
         [Chart::count, Chart::share],
     );
     let expected = |steps: u64| {
@@ -127,12 +127,12 @@ fn chart(world: &World<Checkpoints>) -> Option<Exhibit> {
             steps,
             whole(
                 1_000.0 * real(steps * config.work)
-                    / lifetime
-                    / (libm::exp(real(steps * config.work + config.cost) / lifetime) - 1.0),
+                    / job_mtbf
+                    / (libm::exp(real(steps * config.work + config.cost) / job_mtbf) - 1.0),
             ),
         )
     };
     chart.line(Pen::Dashed, &(1..=40).map(|part| expected((chart.right() * part).div_ceil(40))).collect::<Vec<_>>());
-    chart.line(Pen::Dots, &[(config.every.into(), useful(world)?)]);
+    chart.line(Pen::Dots, &[(config.every.into(), useful_fraction(world)?)]);
     Some(chart.shown())
 }

@@ -6,7 +6,7 @@ use consistory_kernel::Map;
 use std::rc::Rc;
 
 /// The maximum length of an input text, in characters.
-pub(super) const LETTERS_MAX: usize = 20_000;
+pub(super) const CHARS_MAX: usize = 20_000;
 
 /// The number of occurrences of each word.
 pub(super) type Counts = Map<Rc<str>, u32>;
@@ -20,15 +20,15 @@ pub struct Job {
 impl Job {
     /// Tokenises a text. A word consists of letters, digits and inner apostrophes, and each Chinese character is a
     /// word.
-    pub(super) fn of(text: &str) -> Self {
+    pub(super) fn tokenise(text: &str) -> Self {
         let mut spaced = String::new();
-        for letter in text.chars().flat_map(char::to_lowercase) {
-            match letter {
-                '\u{3400}'..='\u{9fff}' | '\u{20000}'..='\u{323af}' => spaced.extend([' ', letter, ' ']),
+        for character in text.chars().flat_map(char::to_lowercase) {
+            match character {
+                '\u{3400}'..='\u{9fff}' | '\u{20000}'..='\u{323af}' => spaced.extend([' ', character, ' ']),
                 '\'' | '’' => spaced.push('\''),
                 // Combining diacritical marks.
-                '\u{300}'..='\u{36f}' => spaced.push(letter),
-                _ => spaced.push(if letter.is_alphanumeric() { letter } else { ' ' }),
+                '\u{300}'..='\u{36f}' => spaced.push(character),
+                _ => spaced.push(if character.is_alphanumeric() { character } else { ' ' }),
             }
         }
         Self {
@@ -42,8 +42,8 @@ impl Job {
     }
 
     /// Returns the input split of map task `task` out of `tasks`.
-    pub(super) fn split(&self, task: u32, of: u32) -> &[Rc<str>] {
-        let at = |task: u32| self.words.len() * task as usize / of as usize;
+    pub(super) fn split(&self, task: u32, tasks: u32) -> &[Rc<str>] {
+        let at = |task: u32| self.words.len() * task as usize / tasks as usize;
         &self.words[at(task)..at(task + 1)]
     }
 }
@@ -60,8 +60,8 @@ pub(super) fn map(words: &[Rc<str>], reduces: u32) -> Vec<Counts> {
 }
 
 /// The reduce function: adds `counts` to `sum`.
-pub(super) fn add(sum: &mut Counts, more: &Counts) {
-    for (word, count) in more.iter() {
+pub(super) fn reduce(sum: &mut Counts, counts: &Counts) {
+    for (word, count) in counts.iter() {
         *sum.entry(Rc::clone(word)).or_default() += count;
     }
 }
@@ -69,9 +69,9 @@ pub(super) fn add(sum: &mut Counts, more: &Counts) {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn words_are_found_as_people_write_them() {
+    fn tokeniser_handles_punctuation_accents_and_chinese() {
         assert_eq!(
-            super::Job::of("\u{feff}Don’t—DON'T, 'Été' e\u{301}t 学而，a1").words.join(" "),
+            super::Job::tokenise("\u{feff}Don’t—DON'T, 'Été' e\u{301}t 学而，a1").words.join(" "),
             "don't don't été e\u{301}t 学 而 a1"
         );
     }

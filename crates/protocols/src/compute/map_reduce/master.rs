@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 /// The state stored in the shared file system.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Kept {
+pub struct Durable {
     pub(super) start: u32,
     pub(super) job: Rc<Job>,
     /// The committed output of each reduce task.
@@ -19,53 +19,53 @@ pub struct Kept {
 
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Master {
-    pub(super) kept: Kept,
+    pub(super) durable: Durable,
     /// The workers that hold the output of each completed map task.
     mapped: Map<u32, Vec<ProcessId>>,
     /// The last attempt that each worker reported as finished.
-    heard: Map<ProcessId, Attempt>,
+    last_reported: Map<ProcessId, Attempt>,
     /// Each worker's assigned attempt, and its age in ticks.
     pub(super) running: Map<ProcessId, (Attempt, u32)>,
     number: u32,
     /// The number of times in this job that an assignment or a task's input did not arrive.
-    setbacks: u32,
+    failures: u32,
     silence: Silence,
 }
 
 impl Master {
-    pub(super) fn start(cx: &mut Cx<'_, MapReduce>, kept: &Kept) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_, MapReduce>, durable: &Durable) -> Self {
         cx.wake_in(Timer::Tick, cx.config().heartbeat);
         let mut master = Self {
-            kept: kept.clone(),
+            durable: durable.clone(),
             mapped: Map::new(),
-            heard: Map::new(),
+            last_reported: Map::new(),
             running: Map::new(),
             number: 0,
-            setbacks: 0,
+            failures: 0,
             silence: Silence::new(cx.nodes()),
         };
         if !cx.is_founding() {
-            master.begin(cx);
+            master.restart_job(cx);
         }
         master
     }
 
-    fn begin(&mut self, cx: &mut Cx<'_, MapReduce>) {
-        self.kept.start += 1;
-        self.setbacks = 0;
+    fn restart_job(&mut self, cx: &mut Cx<'_, MapReduce>) {
+        self.durable.start += 1;
+        self.failures = 0;
         self.mapped.clear();
         self.running.clear();
-        cx.persist(Rc::new(self.kept.clone()));
+        cx.persist(Rc::new(self.durable.clone()));
     }
 
     pub(super) fn is_finished(&self, config: &Config) -> bool {
-        self.kept.job.words.is_empty() || self.kept.output.len() == config.reduces as usize
+        self.durable.job.words.is_empty() || self.durable.output.len() == config.reduces as usize
     }
 
     pub(super) fn is_done(&self, config: &Config, task: u32) -> bool {
         self.is_finished(config)
             || match task.checked_sub(config.maps) {
-                Some(part) => self.kept.output.contains_key(&part),
+                Some(part) => self.durable.output.contains_key(&part),
                 None => self.mapped.contains_key(&task),
             }
     }
@@ -74,9 +74,9 @@ impl Master {
         match event {
             Event::Timer(_) => self.tick(cx),
             Event::Message { message: Message::Submit(job), .. } => {
-                self.kept.job = job;
-                self.kept.output.clear();
-                self.begin(cx);
+                self.durable.job = job;
+                self.durable.output.clear();
+                self.restart_job(cx);
             }
             Event::Message { from, message } => {
                 self.silence.end(from);
@@ -87,9 +87,9 @@ impl Master {
                         if !self.running.contains_key(&from) {
                             cx.send(from, Message::Release(attempt));
                         }
-                        self.check(cx, from, Some(attempt));
+                        self.check_assignment(cx, from, Some(attempt));
                     }
-                    Message::Beat(doing) => self.check(cx, from, doing),
+                    Message::Heartbeat(current_attempt) => self.check_assignment(cx, from, current_attempt),
                     _ => {}
                 }
             }
@@ -98,25 +98,27 @@ impl Master {
     }
 
     /// Releases an old assignment that the worker is not running, because the message was lost or the worker restarted.
-    fn check(&mut self, cx: &mut Cx<'_, MapReduce>, worker: ProcessId, doing: Option<Attempt>) {
+    fn check_assignment(&mut self, cx: &mut Cx<'_, MapReduce>, worker: ProcessId, current_attempt: Option<Attempt>) {
         // The master has lost its disk. Move to a later epoch so that workers do not ignore new tasks as stale.
-        if let Some(later) = doing.filter(|attempt| (attempt.start, attempt.number) > (self.kept.start, self.number)) {
-            self.kept.start = later.start;
-            self.begin(cx);
+        if let Some(newer) =
+            current_attempt.filter(|attempt| (attempt.start, attempt.number) > (self.durable.start, self.number))
+        {
+            self.durable.start = newer.start;
+            self.restart_job(cx);
         }
         if self
             .running
             .get(&worker)
-            .is_some_and(|(attempt, ticks)| Some(*attempt) != doing && *ticks >= self.patience())
+            .is_some_and(|(attempt, ticks)| Some(*attempt) != current_attempt && *ticks >= self.timeout_ticks())
         {
-            self.setbacks += 1;
+            self.failures += 1;
             self.running.remove(&worker);
         }
     }
 
     /// Returns the timeout in ticks. It grows with each failure, because the network may be slow rather than broken.
-    fn patience(&self) -> u32 {
-        u32::from(Silence::LIMIT) + self.setbacks.min(20)
+    fn timeout_ticks(&self) -> u32 {
+        u32::from(Silence::LIMIT) + self.failures.min(20)
     }
 
     fn tick(&mut self, cx: &mut Cx<'_, MapReduce>) {
@@ -127,7 +129,7 @@ impl Master {
         for dead in self.silence.tick() {
             let before = self.mapped.len();
             self.running.remove(&dead);
-            self.forget(|_, worker| worker == dead);
+            self.forget_outputs(|_, worker| worker == dead);
             cx.mark(
                 MarkKind::Milestone,
                 "map-reduce.misses",
@@ -136,7 +138,7 @@ impl Master {
         }
     }
 
-    fn forget(&mut self, is_gone: impl Fn(u32, ProcessId) -> bool) {
+    fn forget_outputs(&mut self, is_gone: impl Fn(u32, ProcessId) -> bool) {
         self.mapped.retain(|task, workers| {
             workers.retain(|worker| !is_gone(*task, *worker));
             !workers.is_empty()
@@ -150,25 +152,25 @@ impl Master {
         attempt @ Attempt { start, task, .. }: Attempt,
         outcome: Outcome,
     ) {
-        if start != self.kept.start || self.heard.insert(from, attempt) == Some(attempt) {
+        if start != self.durable.start || self.last_reported.insert(from, attempt) == Some(attempt) {
             return;
         }
-        self.running.retain(|_, (given, _)| *given != attempt);
+        self.running.retain(|_, (assigned, _)| *assigned != attempt);
         let (is_new, facts) = (
             !self.is_done(cx.config(), task),
             [("worker", Fact::Process(from)), ("task", cx.config().name(task).fact())],
         );
         match outcome {
             Outcome::Missing(sources) => {
-                self.setbacks += 1;
-                return self.forget(|task, worker| sources.contains(&(worker, task)));
+                self.failures += 1;
+                return self.forget_outputs(|task, worker| sources.contains(&(worker, task)));
             }
             Outcome::Mapped if is_new || cx.is_off(Mutant::CountEveryMap) => {
                 self.mapped.entry(task).or_default().push(from);
             }
             Outcome::Reduced(counts) if is_new || cx.is_off(Mutant::AppendOutput) => {
-                job::add(Rc::make_mut(self.kept.output.entry(task - cx.config().maps).or_default()), &counts);
-                cx.persist(Rc::new(self.kept.clone()));
+                job::reduce(Rc::make_mut(self.durable.output.entry(task - cx.config().maps).or_default()), &counts);
+                cx.persist(Rc::new(self.durable.clone()));
             }
             _ => return cx.mark(MarkKind::Milestone, "map-reduce.ignores", &facts),
         }
@@ -187,7 +189,7 @@ impl Master {
         let is_mapped = self.mapped.len() == config.maps as usize;
         let phase = if is_mapped { config.maps..config.maps + config.reduces } else { 0..config.maps };
         // After a failure, start at a random worker: another one may be able to reach the input.
-        let (workers, first) = (servers(cx.nodes()), if self.setbacks > 0 { cx.pick(cx.nodes().into()) } else { 0 });
+        let (workers, first) = (servers(cx.nodes()), if self.failures > 0 { cx.pick(cx.nodes().into()) } else { 0 });
         for worker in workers.clone().cycle().skip(first).take(workers.len()) {
             if self.silence.is_dead(worker) || self.running.contains_key(&worker) {
                 continue;
@@ -196,7 +198,7 @@ impl Master {
                 .clone()
                 .filter(|task| !self.is_done(&config, *task))
                 .map(|task| (self.running.values().filter(|(attempt, _)| attempt.task == task).count(), task));
-            let Some((_, task)) = open.min().filter(|(doing, _)| *doing <= config.backups.into()) else { return };
+            let Some((_, task)) = open.min().filter(|(attempts, _)| *attempts <= config.backups.into()) else { return };
             let input = if is_mapped {
                 Input::Sources {
                     from: self
@@ -204,14 +206,14 @@ impl Master {
                         .iter()
                         .flat_map(|(task, workers)| workers.iter().map(|worker| (*worker, *task)))
                         .collect(),
-                    words: small(self.kept.job.words.len()),
-                    patience: self.patience(),
+                    words: small(self.durable.job.words.len()),
+                    timeout_ticks: self.timeout_ticks(),
                 }
             } else {
-                Input::Words(self.kept.job.split(task, config.maps).to_vec())
+                Input::Words(self.durable.job.split(task, config.maps).to_vec())
             };
             self.number += 1;
-            let attempt = Attempt { start: self.kept.start, number: self.number, task };
+            let attempt = Attempt { start: self.durable.start, number: self.number, task };
             self.running.insert(worker, (attempt, 0));
             cx.send(worker, Message::Assign(attempt, input));
         }

@@ -62,7 +62,7 @@ mutants! { "map-reduce.mutant." {
 impl Protocol for MapReduce {
     type Config = Config;
     type Node = node::Node;
-    type Durable = Rc<master::Kept>;
+    type Durable = Rc<master::Durable>;
     type Message = node::Message;
     type Timer = node::Timer;
     type Op = Never;

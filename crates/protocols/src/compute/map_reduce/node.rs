@@ -2,7 +2,7 @@
 
 use super::MapReduce;
 use super::job::{Counts, Job};
-use super::master::{Kept, Master};
+use super::master::{Durable, Master};
 use super::worker::Worker;
 use crate::blocks::applied_log::Aside;
 use crate::blocks::control_nodes::MASTER;
@@ -28,7 +28,7 @@ pub enum Input {
     Sources {
         from: Vec<(ProcessId, u32)>,
         words: u32,
-        patience: u32,
+        timeout_ticks: u32,
     },
 }
 
@@ -50,7 +50,7 @@ pub enum Message {
     Release(Attempt),
     Fetch(Attempt, Vec<u32>),
     Part(Attempt, Vec<(u32, Counts)>),
-    Beat(Option<Attempt>),
+    Heartbeat(Option<Attempt>),
     Submit(Rc<Job>),
     Speed(u32),
 }
@@ -64,7 +64,7 @@ pub enum Timer {
 
 /// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
+pub(super) enum MonitorEvent {
     Finished(Attempt),
 }
 
@@ -78,21 +78,21 @@ pub(super) enum Role {
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) role: Role,
-    pub(super) deeds: Aside<Vec<Deed>>,
+    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, MapReduce>, disk: &Kept) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_, MapReduce>, disk: &Durable) -> Self {
         let role =
             if cx.me() == MASTER { Role::Master(Master::start(cx, disk)) } else { Role::Worker(Worker::start(cx)) };
-        Self { role, deeds: Aside::default() }
+        Self { role, monitor_events: Aside::default() }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, MapReduce>, event: Event<MapReduce>) {
-        self.deeds.0.clear();
+        self.monitor_events.0.clear();
         match &mut self.role {
             Role::Master(master) => master.step(cx, event),
-            Role::Worker(worker) => worker.step(cx, event, &mut self.deeds.0),
+            Role::Worker(worker) => worker.step(cx, event, &mut self.monitor_events.0),
         }
     }
 

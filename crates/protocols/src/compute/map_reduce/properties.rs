@@ -1,8 +1,8 @@
 //! Checks the output against a sequential word count, and records each worker's task attempts.
 
 use super::job::{Counts, Job};
-use super::master::Kept;
-use super::node::{Attempt, Deed, Node};
+use super::master::Durable;
+use super::node::{Attempt, MonitorEvent, Node};
 use super::worker::Worker;
 use super::{MapReduce, job};
 use crate::api::metadata::properties;
@@ -23,7 +23,7 @@ properties! { "map-reduce.property." {
 
 /// The time span of one attempt on a worker.
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Bar {
+pub(super) struct AttemptSpan {
     pub(super) worker: ProcessId,
     pub(super) attempt: Attempt,
     pub(super) from: Time,
@@ -37,25 +37,25 @@ pub(super) struct Bar {
 pub struct Monitor {
     job: Rc<Job>,
     /// The output partitions that have been checked.
-    judged: Map<u32, Rc<Counts>>,
+    checked: Map<u32, Rc<Counts>>,
     /// The first epoch of this job, and its start time.
-    pub(super) begun: (u32, Time),
+    pub(super) started: (u32, Time),
     pub(super) took: Option<Time>,
-    pub(super) bars: Vec<Bar>,
+    pub(super) spans: Vec<AttemptSpan>,
     finished: Set<u32>,
-    pub(super) twice: u64,
+    pub(super) duplicates: u64,
     pub(super) curve: Series,
 }
 
 impl Observer<MapReduce> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, MapReduce>, ruling: &mut Ruling) {
-        let (me, config) = (seen.changed, seen.config);
-        if let Some(master) = seen.node().and_then(Node::master) {
-            let Kept { start, job, output } = &master.kept;
+    fn observe(&mut self, observation: &Observation<'_, MapReduce>, ruling: &mut Ruling) {
+        let (me, config) = (observation.changed, observation.config);
+        if let Some(master) = observation.node().and_then(Node::master) {
+            let Durable { start, job, output } = &master.durable;
             if !Rc::ptr_eq(job, &self.job) {
                 *self = Self {
                     job: Rc::clone(job),
-                    begun: (*start, seen.time),
+                    started: (*start, observation.time),
                     curve: core::mem::take(&mut self.curve),
                     ..Self::default()
                 };
@@ -64,38 +64,45 @@ impl Observer<MapReduce> for Monitor {
                 return;
             }
             for (part, counts) in output.iter() {
-                let is_judged =
-                    self.judged.insert(*part, Rc::clone(counts)).is_some_and(|old| Rc::ptr_eq(&old, counts));
-                if !is_judged && **counts != job::map(&job.words, config.reduces)[*part as usize] {
+                let is_checked =
+                    self.checked.insert(*part, Rc::clone(counts)).is_some_and(|old| Rc::ptr_eq(&old, counts));
+                if !is_checked && **counts != job::map(&job.words, config.reduces)[*part as usize] {
                     ruling.violate(COUNTED_ONCE, &[me]);
                 }
             }
             if master.is_finished(config) {
-                self.took.get_or_insert(seen.time - self.begun.1);
+                self.took.get_or_insert(observation.time - self.started.1);
             }
             return self.curve.set(
-                seen.time,
+                observation.time,
                 small((0..config.maps + config.reduces).filter(|task| master.is_done(config, *task)).count()),
             );
         }
-        let doing =
-            seen.node().and_then(Node::worker).and_then(Worker::doing).filter(|attempt| attempt.start >= self.begun.0);
-        let open = self.bars.iter_mut().rfind(|bar| bar.worker == me).filter(|bar| bar.to.is_none());
-        if open.as_ref().map(|bar| bar.attempt) != doing {
-            if let Some(bar) = open {
-                bar.to = Some(seen.time);
+        let current_attempt = observation
+            .node()
+            .and_then(Node::worker)
+            .and_then(Worker::current_attempt)
+            .filter(|attempt| attempt.start >= self.started.0);
+        let open = self
+            .spans
+            .iter_mut()
+            .rfind(|attempt_span| attempt_span.worker == me)
+            .filter(|attempt_span| attempt_span.to.is_none());
+        if open.as_ref().map(|attempt_span| attempt_span.attempt) != current_attempt {
+            if let Some(attempt_span) = open {
+                attempt_span.to = Some(observation.time);
             }
-            self.bars.extend(doing.map(|attempt| Bar {
+            self.spans.extend(current_attempt.map(|attempt| AttemptSpan {
                 worker: me,
                 attempt,
-                from: seen.time,
+                from: observation.time,
                 to: None,
-                is_repeated: self.bars.iter().any(|bar| bar.attempt.task == attempt.task),
+                is_repeated: self.spans.iter().any(|attempt_span| attempt_span.attempt.task == attempt.task),
             }));
         }
-        for Deed::Finished(attempt) in seen.node().into_iter().flat_map(|node| &node.deeds.0) {
-            if attempt.start >= self.begun.0 && !self.finished.insert(attempt.task) {
-                self.twice += 1;
+        for MonitorEvent::Finished(attempt) in observation.node().into_iter().flat_map(|node| &node.monitor_events.0) {
+            if attempt.start >= self.started.0 && !self.finished.insert(attempt.task) {
+                self.duplicates += 1;
                 ruling.reach(RAN_TWICE);
             }
         }

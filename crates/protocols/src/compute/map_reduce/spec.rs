@@ -1,6 +1,6 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
-use super::job::{Job, LETTERS_MAX};
+use super::job::{CHARS_MAX, Job};
 use super::node::{Message, Node};
 use super::{Config, MapReduce, Mutant, properties};
 use crate::api::figures::Counted;
@@ -30,8 +30,8 @@ impl Spec for MapReduce {
     ];
     const FIGURES: &'static [Counted<Self>] = &[
         ("map-reduce.says.job_ms", |world| world.monitor().took),
-        ("map-reduce.says.executions", |world| Some(world.monitor().bars.len() as u64)),
-        ("map-reduce.says.twice", |world| Some(world.monitor().twice)),
+        ("map-reduce.says.executions", |world| Some(world.monitor().spans.len() as u64)),
+        ("map-reduce.says.twice", |world| Some(world.monitor().duplicates)),
     ];
     const STAFF: u16 = 1;
 
@@ -50,8 +50,9 @@ impl Spec for MapReduce {
     fn order(words: &[&str], all: Names) -> Option<(Whom, Message)> {
         match *words {
             ["job", text] => {
-                let job =
-                    Job::of(&crate::api::notation::unquoted(text).filter(|text| text.chars().count() <= LETTERS_MAX)?);
+                let job = Job::tokenise(
+                    &crate::api::notation::unquoted(text).filter(|text| text.chars().count() <= CHARS_MAX)?,
+                );
                 (!job.words.is_empty()).then(|| (Whom::Node(MASTER), Message::Submit(Rc::new(job))))
             }
             ["speed", name, percent] => control_nodes::percent_of(all, 1, name, percent)

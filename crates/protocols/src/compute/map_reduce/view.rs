@@ -1,6 +1,6 @@
 //! Renders the master's task list, a timeline of attempts, and the most frequent words.
 
-use super::job::LETTERS_MAX;
+use super::job::CHARS_MAX;
 use super::node::{Input, Message, Node, Outcome, Role, Timer};
 use super::properties::Monitor;
 use super::worker::Stage;
@@ -27,7 +27,7 @@ messages! { Message, bytes Message::size, {
     Release = "Release" filled 'R' Triangle "map-reduce.says.release",
     Fetch = "Fetch" filled 'F' Diamond "map-reduce.says.fetch",
     Part = "Part" hollow 'F' Diamond "map-reduce.says.part",
-    Beat = "Heartbeat" filled 'H' Circle "map-reduce.says.beat",
+    Heartbeat = "Heartbeat" filled 'H' Circle "map-reduce.says.beat",
     Submit = "Job" filled 'J' Hexagon "map-reduce.says.submit",
     Speed = "Speed" filled 'O' Hexagon "map-reduce.says.speed",
 } }
@@ -79,7 +79,7 @@ impl Picture for MapReduce {
                     Some(Stage::Ended(_)) => "map-reduce.role.reports",
                     None => "map-reduce.role.idle",
                 };
-                let task = worker.doing().map(|attempt| attempt.task);
+                let task = worker.current_attempt().map(|attempt| attempt.task);
                 Card {
                     tone: task.map_or(Tone::Neutral, |task| tone(config, task)),
                     badge: Text::plain(task.map(|task| config.name(task).to_string()).unwrap_or_default()),
@@ -101,7 +101,7 @@ impl Picture for MapReduce {
         message.look().glyph(
             Sign::None,
             match message {
-                Message::Beat(_) | Message::Release(_) => Tone::Muted,
+                Message::Heartbeat(_) | Message::Release(_) => Tone::Muted,
                 Message::Assign(_, Input::Words(_)) | Message::Done(_, Outcome::Mapped) => Tone::Epoch(1),
                 _ => Tone::Epoch(3),
             },
@@ -122,7 +122,7 @@ impl Picture for MapReduce {
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
-        let paste = Exhibit::Paste { says: "map-reduce.says.paste", keyword: "job", most: LETTERS_MAX };
+        let paste = Exhibit::Paste { says: "map-reduce.says.paste", keyword: "job", most: CHARS_MAX };
         let offers = Exhibit::Offers(vec![
             ("map-reduce.says.slow", "speed n1 25%".into()),
             ("map-reduce.says.fast", "speed n1 100%".into()),
@@ -157,19 +157,20 @@ fn tone(config: &Config, task: u32) -> Tone {
 }
 
 fn lanes(world: &World<MapReduce>) -> Exhibit {
-    let Monitor { bars, begun: (_, begun), took, .. } = world.monitor();
-    let span = took.unwrap_or(world.time() - begun).max(1).next_multiple_of(100 * MS);
+    let Monitor { spans, started: (_, started), took, .. } = world.monitor();
+    let span = took.unwrap_or(world.time() - started).max(1).next_multiple_of(100 * MS);
     let mut plot = Plot::new(Text::key("map-reduce.says.lanes"));
     let lane = control_nodes::lanes(&mut plot, world.node_count());
     plot.columns = (0..=2).map(|half| (half * Plot::SIDE / 2, Chart::time(span * half / 2))).collect();
-    for bar in bars {
+    for attempt_span in spans {
         let ([left, right], (top, bottom)) = (
-            [bar.from, bar.to.unwrap_or(world.time())].map(|time| (time - begun).min(span) * Plot::SIDE / span),
-            lane(bar.worker),
+            [attempt_span.from, attempt_span.to.unwrap_or(world.time())]
+                .map(|time| (time - started).min(span) * Plot::SIDE / span),
+            lane(attempt_span.worker),
         );
         plot.line(
-            if bar.is_repeated { Pen::Dashed } else { Pen::Thick },
-            tone(world.config(), bar.attempt.task),
+            if attempt_span.is_repeated { Pen::Dashed } else { Pen::Thick },
+            tone(world.config(), attempt_span.attempt.task),
             &[(left, top), (right, top), (right, bottom), (left, bottom), (left, top)],
         );
     }

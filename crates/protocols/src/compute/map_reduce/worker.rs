@@ -1,7 +1,7 @@
 //! A worker. Map output is stored locally and is lost when the worker fails.
 
 use super::job::Counts;
-use super::node::{Attempt, Deed, Input, Message, Outcome, Timer};
+use super::node::{Attempt, Input, Message, MonitorEvent, Outcome, Timer};
 use super::{MapReduce, job};
 use crate::blocks::control_nodes::MASTER;
 use crate::blocks::numbers::permille;
@@ -17,7 +17,7 @@ pub(super) enum Stage {
         sum: Counts,
         words: u32,
         ticks: u32,
-        patience: u32,
+        timeout_ticks: u32,
     },
     Reducing(Counts),
     /// The worker reports the outcome repeatedly until the master responds.
@@ -41,25 +41,30 @@ impl Worker {
     }
 
     /// Returns the attempt that is in progress.
-    pub(super) fn doing(&self) -> Option<Attempt> {
+    pub(super) fn current_attempt(&self) -> Option<Attempt> {
         self.last.filter(|_| !matches!(self.stage, None | Some(Stage::Ended(_))))
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, MapReduce>, event: Event<MapReduce>, deeds: &mut Vec<Deed>) {
+    pub(super) fn step(
+        &mut self,
+        cx: &mut Cx<'_, MapReduce>,
+        event: Event<MapReduce>,
+        monitor_events: &mut Vec<MonitorEvent>,
+    ) {
         match (event, self.last, &mut self.stage) {
             (Event::Message { from, message }, ..) => return self.on_message(cx, from, message),
             (Event::Timer(Timer::Finish), Some(attempt), Some(Stage::Mapping(words))) => {
                 self.outputs.insert(attempt.task, job::map(words, cx.config().reduces).into());
                 self.stage = Some(Stage::Ended(Outcome::Mapped));
-                deeds.push(Deed::Finished(attempt));
+                monitor_events.push(MonitorEvent::Finished(attempt));
             }
             (Event::Timer(Timer::Finish), Some(attempt), Some(Stage::Reducing(sum))) => {
                 self.stage = Some(Stage::Ended(Outcome::Reduced(core::mem::take(sum))));
-                deeds.push(Deed::Finished(attempt));
+                monitor_events.push(MonitorEvent::Finished(attempt));
             }
-            (Event::Timer(Timer::Tick), _, Some(Stage::Fetching { missing, ticks, patience, .. })) => {
+            (Event::Timer(Timer::Tick), _, Some(Stage::Fetching { missing, ticks, timeout_ticks, .. })) => {
                 *ticks += 1;
-                if *ticks > *patience {
+                if *ticks > *timeout_ticks {
                     self.stage = Some(Stage::Ended(Outcome::Missing(core::mem::take(missing))));
                 } else if *ticks > 1 {
                     self.fetch(cx);
@@ -72,7 +77,7 @@ impl Worker {
             MASTER,
             match (self.last, &self.stage) {
                 (Some(attempt), Some(Stage::Ended(outcome))) => Message::Done(attempt, outcome.clone()),
-                _ => Message::Beat(self.last),
+                _ => Message::Heartbeat(self.last),
             },
         );
     }
@@ -90,11 +95,12 @@ impl Worker {
                 cx.cancel_timer(Timer::Finish);
                 match input {
                     Input::Words(words) => self.work(cx, Stage::Mapping(words), 1_000),
-                    Input::Sources { from: mut missing, words, patience } => {
+                    Input::Sources { from: mut missing, words, timeout_ticks } => {
                         for (source, _) in missing.iter_mut().filter(|(_, task)| self.outputs.contains_key(task)) {
                             *source = cx.me();
                         }
-                        self.stage = Some(Stage::Fetching { missing, sum: Counts::new(), words, ticks: 0, patience });
+                        self.stage =
+                            Some(Stage::Fetching { missing, sum: Counts::new(), words, ticks: 0, timeout_ticks });
                         self.fetch(cx);
                     }
                 }
@@ -104,14 +110,14 @@ impl Worker {
                     Some((task, self.outputs.get(&task)?[(attempt.task - cx.config().maps) as usize].clone()))
                 };
                 let parts = tasks.into_iter().filter_map(part).collect();
-                self.tell(cx, from, Message::Part(attempt, parts));
+                self.send_or_handle(cx, from, Message::Part(attempt, parts));
             }
             Message::Part(attempt, parts) if self.last == Some(attempt) => {
                 let Some(Stage::Fetching { missing, sum, words, .. }) = &mut self.stage else { return };
                 for (task, counts) in parts {
-                    if let Some(place) = missing.iter().position(|source| *source == (from, task)) {
-                        missing.remove(place);
-                        job::add(sum, &counts);
+                    if let Some(index) = missing.iter().position(|source| *source == (from, task)) {
+                        missing.remove(index);
+                        job::reduce(sum, &counts);
                     }
                 }
                 if missing.is_empty() {
@@ -137,12 +143,12 @@ impl Worker {
             wanted.entry(*worker).or_default().push(*task);
         }
         while let Some((worker, tasks)) = wanted.pop_first() {
-            self.tell(cx, worker, Message::Fetch(attempt, tasks));
+            self.send_or_handle(cx, worker, Message::Fetch(attempt, tasks));
         }
     }
 
     /// Sends a message, or handles it directly if it is addressed to this node.
-    fn tell(&mut self, cx: &mut Cx<'_, MapReduce>, to: ProcessId, message: Message) {
+    fn send_or_handle(&mut self, cx: &mut Cx<'_, MapReduce>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
         } else {

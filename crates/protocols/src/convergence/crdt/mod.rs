@@ -25,7 +25,7 @@ use node::{Durable, Message, Node};
 pub(crate) const WORDS: Words = words!("crdt");
 
 /// The valid range of [`Config::every`].
-pub(crate) const EVERY: ParameterKind = ParameterKind::Duration(MS, 600_000 * MS);
+pub(crate) const SYNC_INTERVAL: ParameterKind = ParameterKind::Duration(MS, 600_000 * MS);
 
 /// A replicated data type. A value is the state of one replica.
 pub trait Datatype: Clone + Debug + Default + Hash + PartialEq + 'static {
@@ -118,14 +118,14 @@ pub struct Config<K> {
     /// The variant of the data type.
     pub kind: K,
     /// The replication style.
-    pub ship: Ship,
+    pub ship: ReplicationMode,
     /// The maximum interval between synchronisation rounds, in microseconds. Each round contacts the next peer.
     pub every: Time,
 }
 
 /// The replication style: what replicas send to each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Ship {
+pub enum ReplicationMode {
     /// State-based: the full state, sent periodically.
     States,
     /// Operation-based: each effect, sent by reliable causal broadcast.
@@ -135,7 +135,7 @@ pub enum Ship {
     Deltas,
 }
 
-choices! { Ship {
+choices! { ReplicationMode {
     States = "states", "crdt.parameter.ship.states";
     Operations = "operations", "crdt.parameter.ship.operations";
     Deltas = "deltas", "crdt.parameter.ship.deltas";

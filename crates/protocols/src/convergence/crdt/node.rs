@@ -1,6 +1,6 @@
 //! A replica. It serves clients locally and propagates updates asynchronously.
 
-use super::{Crdt, Datatype, Mutant, Ship, Source};
+use super::{Crdt, Datatype, Mutant, ReplicationMode, Source};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::causality::{ByOrigin, VectorClock};
 use crate::blocks::deduplication::Served;
@@ -12,9 +12,9 @@ use std::rc::Rc;
 const DELTAS_MAX: usize = 64;
 /// The maximum distance, in sequence numbers, at which an out-of-order operation is buffered. Operations further ahead
 /// are dropped and retransmitted later.
-const EARLY_MAX: u32 = 256;
+const BUFFERED_MAX: u32 = 256;
 /// The maximum number of operations per source in one retransmission.
-const RESENT_MAX: usize = 1_024;
+const RETRANSMIT_MAX: usize = 1_024;
 
 /// A full state or a delta, with its version vector.
 #[derive(Clone, Debug, Default, Hash)]
@@ -35,7 +35,7 @@ impl<D: Datatype> State<D> {
 pub struct Update<D: Datatype> {
     pub(super) source: ProcessId,
     /// The causal dependencies: the source's version vector before the update.
-    pub(super) after: VectorClock,
+    pub(super) dependencies: VectorClock,
     pub(super) op: D::Op,
     pub(super) effect: D::Effect,
     /// The effect to apply instead under [`Mutant::Naive`].
@@ -45,7 +45,7 @@ pub struct Update<D: Datatype> {
 
 impl<D: Datatype> Update<D> {
     pub(super) fn number(&self) -> u32 {
-        self.after.of(self.source) + 1
+        self.dependencies.of(self.source) + 1
     }
 }
 
@@ -102,9 +102,9 @@ impl<D: Datatype> Storage for Durable<D> {
 
 /// An event that a step reports to the monitor.
 #[derive(Clone)]
-pub(super) enum Deed<D: Datatype> {
-    Made(Rc<Update<D>>),
-    Merged { from: ProcessId, mine: Rc<State<D>>, theirs: Rc<State<D>> },
+pub(super) enum MonitorEvent<D: Datatype> {
+    Updated(Rc<Update<D>>),
+    Merged { from: ProcessId, local: Rc<State<D>>, remote: Rc<State<D>> },
 }
 
 /// The in-memory state of a replica.
@@ -114,32 +114,32 @@ pub struct Node<D: Datatype> {
     /// The deltas of the most recent changes.
     deltas: VecDeque<Rc<State<D>>>,
     /// Operations that wait for their causal dependencies.
-    pub(super) early: Map<(ProcessId, u32), Rc<Update<D>>>,
+    pub(super) buffered: Map<(ProcessId, u32), Rc<Update<D>>>,
     /// The version vector and delta sequence number that each peer has acknowledged.
     acks: Vec<(VectorClock, u32)>,
     last_peer: ProcessId,
-    pub(super) deed: Aside<Option<Deed<D>>>,
+    pub(super) monitor_event: Aside<Option<MonitorEvent<D>>>,
 }
 
 impl<D: Datatype> Node<D> {
     pub(super) fn start(cx: &mut Cx<'_, Crdt<D>>, durable: &Durable<D>) -> Self {
-        Self::wait(cx);
+        Self::schedule_sync(cx);
         let acks = vec![(VectorClock::default(), 0); usize::from(cx.nodes())];
         Self {
             durable: durable.clone(),
             deltas: VecDeque::new(),
-            early: Map::new(),
+            buffered: Map::new(),
             acks,
             last_peer: cx.me(),
-            deed: Aside(None),
+            monitor_event: Aside(None),
         }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Crdt<D>>, event: Event<Crdt<D>>) {
-        self.deed = Aside(None);
+        self.monitor_event = Aside(None);
         match event {
             Event::Client(request) => self.on_request(cx, request),
-            Event::Timer(()) => self.on_turn(cx),
+            Event::Timer(()) => self.on_sync_timer(cx),
             Event::Message { from, message } => match message {
                 Message::State(state) => self.merge(cx, from, state),
                 Message::Delta(delta, number) => {
@@ -153,9 +153,9 @@ impl<D: Datatype> Node<D> {
                     cx.send(from, Message::Ack(self.clock().clone(), 0));
                 }
                 Message::Ack(clock, number) => {
-                    let known = &mut self.acks[from.index()];
-                    known.0.join(&clock);
-                    known.1 = number.max(known.1);
+                    let acked = &mut self.acks[from.index()];
+                    acked.0.join(&clock);
+                    acked.1 = number.max(acked.1);
                 }
             },
         }
@@ -176,8 +176,8 @@ impl<D: Datatype> Node<D> {
         if serial <= self.durable.served.last(client) {
             return cx.reply(client, serial, Answer::Done(D::DONE));
         }
-        let (source, kind, after) = (cx.me(), cx.config().kind, self.clock().clone());
-        let mut clock = after.clone();
+        let (source, kind, dependencies) = (cx.me(), cx.config().kind, self.clock().clone());
+        let mut clock = dependencies.clone();
         clock.tick(source);
         let effect = match self.data().prepare(kind, &op, Source { node: source, clock: &clock, now: cx.now() }) {
             Ok(effect) => effect,
@@ -188,7 +188,7 @@ impl<D: Datatype> Node<D> {
         };
         let naive = cx.is_off(Mutant::Naive).then(|| self.data().naive(kind, &effect));
         let bytes = u32::try_from(self.data().delta(&effect).bytes() + clock.bytes()).unwrap_or(u32::MAX);
-        let update = Rc::new(Update { source, after, op, effect, naive, bytes });
+        let update = Rc::new(Update { source, dependencies, op, effect, naive, bytes });
         cx.store(&mut self.durable, Write::Apply(Rc::clone(&update), Some((client, serial))));
         cx.mark(
             MarkKind::Commit,
@@ -197,38 +197,40 @@ impl<D: Datatype> Node<D> {
         );
         cx.reply(client, serial, Answer::Done(D::DONE));
         match cx.config().ship {
-            Ship::States => {}
-            Ship::Deltas => self.remember(Rc::new(State { data: self.data().delta(&update.effect), clock })),
-            Ship::Operations => {
+            ReplicationMode::States => {}
+            ReplicationMode::Deltas => {
+                self.buffer_delta(Rc::new(State { data: self.data().delta(&update.effect), clock }));
+            }
+            ReplicationMode::Operations => {
                 for peer in cx.peers() {
                     cx.send(peer, Message::Operations(vec![Rc::clone(&update)]));
                 }
             }
         }
-        self.deed = Aside(Some(Deed::Made(update)));
+        self.monitor_event = Aside(Some(MonitorEvent::Updated(update)));
     }
 
     /// Sends the next peer the updates that it may be missing.
-    fn on_turn(&mut self, cx: &mut Cx<'_, Crdt<D>>) {
-        Self::wait(cx);
+    fn on_sync_timer(&mut self, cx: &mut Cx<'_, Crdt<D>>) {
+        Self::schedule_sync(cx);
         let Some(peer) = cx.peer_after(self.last_peer) else { return };
         self.last_peer = peer;
-        let (known, acknowledged) = &self.acks[peer.index()];
-        let whole = Rc::clone(&self.durable.state);
+        let (acked, acked_changes) = &self.acks[peer.index()];
+        let full_state = Rc::clone(&self.durable.state);
         match cx.config().ship {
-            Ship::States => cx.send(peer, Message::State(whole)),
-            Ship::Operations => {
-                let missing = self.durable.log.between(known, self.clock(), RESENT_MAX);
+            ReplicationMode::States => cx.send(peer, Message::State(full_state)),
+            ReplicationMode::Operations => {
+                let missing = self.durable.log.between(acked, self.clock(), RETRANSMIT_MAX);
                 if !missing.is_empty() {
                     cx.send(peer, Message::Operations(missing));
                 }
             }
-            Ship::Deltas if *acknowledged >= self.durable.changes => {}
-            Ship::Deltas => {
+            ReplicationMode::Deltas if *acked_changes >= self.durable.changes => {}
+            ReplicationMode::Deltas => {
                 // These mutants do not join states, so they need the full state instead of a delta.
                 let joins = !cx.is_off(Mutant::Naive) && !cx.is_off(Mutant::LongerWins);
-                let first = self.deltas.len().checked_sub((self.durable.changes - acknowledged) as usize);
-                let interval = first.filter(|_| joins).map_or(whole, |first| {
+                let first = self.deltas.len().checked_sub((self.durable.changes - acked_changes) as usize);
+                let interval = first.filter(|_| joins).map_or(full_state, |first| {
                     let mut interval = State::default();
                     self.deltas.iter().skip(first).for_each(|delta| interval.join(delta));
                     Rc::new(interval)
@@ -238,25 +240,25 @@ impl<D: Datatype> Node<D> {
         }
     }
 
-    fn merge(&mut self, cx: &mut Cx<'_, Crdt<D>>, from: ProcessId, theirs: Rc<State<D>>) {
-        let mine = Rc::clone(&self.durable.state);
+    fn merge(&mut self, cx: &mut Cx<'_, Crdt<D>>, from: ProcessId, remote: Rc<State<D>>) {
+        let local = Rc::clone(&self.durable.state);
         let rank = |state: &State<D>| (state.clock.total(), state.data.value());
-        let is_longer = cx.is_off(Mutant::LongerWins).then(|| rank(&theirs) > rank(&mine));
-        if mine.clock.covers(&theirs.clock) && is_longer != Some(true) {
+        let is_longer = cx.is_off(Mutant::LongerWins).then(|| rank(&remote) > rank(&local));
+        if local.clock.covers(&remote.clock) && is_longer != Some(true) {
             return;
         }
-        let mut merged = State::clone(&mine);
-        merged.join(&theirs);
-        if let Some(takes) = cx.is_off(Mutant::Naive).then_some(true).or(is_longer) {
-            merged.data.clone_from(if takes { &theirs.data } else { &mine.data });
+        let mut merged = State::clone(&local);
+        merged.join(&remote);
+        if let Some(takes_remote) = cx.is_off(Mutant::Naive).then_some(true).or(is_longer) {
+            merged.data.clone_from(if takes_remote { &remote.data } else { &local.data });
         }
-        let news = merged.clock.total() - mine.clock.total();
-        cx.note("crdt.merges", &[("from", Fact::Process(from)), ("count", Fact::count(news))]);
+        let new_updates = merged.clock.total() - local.clock.total();
+        cx.note("crdt.merges", &[("from", Fact::Process(from)), ("count", Fact::count(new_updates))]);
         cx.store(&mut self.durable, Write::Merged(Rc::new(merged)));
-        if cx.config().ship == Ship::Deltas {
-            self.remember(Rc::clone(&theirs));
+        if cx.config().ship == ReplicationMode::Deltas {
+            self.buffer_delta(Rc::clone(&remote));
         }
-        self.deed = Aside(Some(Deed::Merged { from, mine, theirs }));
+        self.monitor_event = Aside(Some(MonitorEvent::Merged { from, local, remote }));
     }
 
     /// Delivers operations exactly once and in causal order.
@@ -264,36 +266,36 @@ impl<D: Datatype> Node<D> {
         let facts =
             |update: &Update<D>| [("from", Fact::Process(update.source)), ("number", Fact::count(update.number()))];
         if !cx.is_off(Mutant::AnyDelivery) {
-            if !(1..=EARLY_MAX).contains(&update.number().saturating_sub(self.clock().of(update.source))) {
+            if !(1..=BUFFERED_MAX).contains(&update.number().saturating_sub(self.clock().of(update.source))) {
                 return;
             }
-            if !self.clock().covers(&update.after) {
-                if self.early.insert((update.source, update.number()), Rc::clone(&update)).is_none() {
+            if !self.clock().covers(&update.dependencies) {
+                if self.buffered.insert((update.source, update.number()), Rc::clone(&update)).is_none() {
                     cx.note("crdt.waits", &facts(&update));
                 }
                 return;
             }
         }
-        let mut due = Some(update);
-        while let Some(update) = due {
-            self.early.remove(&(update.source, update.number()));
+        let mut deliverable = Some(update);
+        while let Some(update) = deliverable {
+            self.buffered.remove(&(update.source, update.number()));
             cx.note("crdt.applies", &facts(&update));
             cx.store(&mut self.durable, Write::Apply(update, None));
             let mut next = (0..cx.nodes())
                 .map(ProcessId)
-                .filter_map(|source| self.early.get(&(source, self.clock().of(source) + 1)));
-            due = next.find(|update| self.clock().covers(&update.after)).cloned();
+                .filter_map(|source| self.buffered.get(&(source, self.clock().of(source) + 1)));
+            deliverable = next.find(|update| self.clock().covers(&update.dependencies)).cloned();
         }
     }
 
-    fn remember(&mut self, delta: Rc<State<D>>) {
+    fn buffer_delta(&mut self, delta: Rc<State<D>>) {
         if self.deltas.len() == DELTAS_MAX {
             self.deltas.pop_front();
         }
         self.deltas.push_back(delta);
     }
 
-    fn wait(cx: &mut Cx<'_, Crdt<D>>) {
+    fn schedule_sync(cx: &mut Cx<'_, Crdt<D>>) {
         let every = cx.config().every;
         cx.set_timer((), every / 2..=every);
     }

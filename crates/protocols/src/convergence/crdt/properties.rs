@@ -1,6 +1,6 @@
 //! Checks strong eventual consistency, and that the replicas converge to the correct value.
 
-use super::node::{Deed, State, Update};
+use super::node::{MonitorEvent, State, Update};
 use super::{Crdt, Datatype};
 use crate::api::metadata::properties;
 use crate::blocks::applied_log::Aside;
@@ -35,9 +35,9 @@ pub struct Monitor<D: Datatype> {
 }
 
 impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
-    fn observe(&mut self, seen: &Observation<'_, Crdt<D>>, ruling: &mut Ruling) {
-        let (me, Some(node)) = (seen.changed, seen.node()) else { return };
-        self.expected.resize_with(seen.nodes.len(), Default::default);
+    fn observe(&mut self, observation: &Observation<'_, Crdt<D>>, ruling: &mut Ruling) {
+        let (me, Some(node)) = (observation.changed, observation.node()) else { return };
+        self.expected.resize_with(observation.nodes.len(), Default::default);
         let (changes, expected) = &mut self.expected[me.index()];
         if core::mem::replace(changes, node.durable.changes) == node.durable.changes {
             return;
@@ -46,9 +46,9 @@ impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
         if !node.clock().covers(&expected.clock) {
             *expected = State::default();
         }
-        match &node.deed.0 {
-            Some(Deed::Made(update)) => {
-                if !update.after.covers(self.updates.counts()) {
+        match &node.monitor_event.0 {
+            Some(MonitorEvent::Updated(update)) => {
+                if !update.dependencies.covers(self.updates.counts()) {
                     ruling.reach(CONCURRENT);
                 }
                 if update.number() <= self.updates.counts().of(me) {
@@ -56,18 +56,19 @@ impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
                 }
                 self.updates.put(me, update.number(), Rc::clone(update));
             }
-            Some(Deed::Merged { from, mine, theirs }) => {
-                let is_plain = |(_, [mine, theirs, _]): &Merge<D>| theirs.clock.covers(&mine.clock);
-                let merge = ([me, *from], [mine, theirs, &node.durable.state].map(Rc::clone));
-                if !is_plain(&merge) || self.merge.0.as_ref().is_none_or(is_plain) {
+            Some(MonitorEvent::Merged { from, local, remote }) => {
+                let is_fast_forward = |(_, [local, remote, _]): &Merge<D>| remote.clock.covers(&local.clock);
+                let merge = ([me, *from], [local, remote, &node.durable.state].map(Rc::clone));
+                if !is_fast_forward(&merge) || self.merge.0.as_ref().is_none_or(is_fast_forward) {
                     self.merge = Aside(Some(merge));
                 }
             }
             None => {}
         }
-        let news = self.updates.between(&expected.clock, node.clock(), usize::MAX);
+        let new_updates = self.updates.between(&expected.clock, node.clock(), usize::MAX);
         // An update's version vector has a greater sum than that of any of its dependencies, so this order is causal.
-        let ordered: Map<_, _> = news.iter().map(|update| ((update.after.total(), update.source), update)).collect();
+        let ordered: Map<_, _> =
+            new_updates.iter().map(|update| ((update.dependencies.total(), update.source), update)).collect();
         for update in ordered.values() {
             expected.data.apply(&update.effect);
         }
@@ -76,7 +77,7 @@ impl<D: Datatype> Observer<Crdt<D>> for Monitor<D> {
         if value != expected.data.value() {
             ruling.violate(EVERY_UPDATE_COUNTS, &[me]);
         }
-        for (id, other) in seen.up() {
+        for (id, other) in observation.up() {
             if id != me && other.clock() == node.clock() && other.data().value() != value {
                 ruling.violate(STRONG_CONVERGENCE, &[id.min(me), id.max(me)]);
             }

@@ -1,6 +1,6 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
-use super::{Config, Crdt, Datatype, Ship, properties};
+use super::{Config, Crdt, Datatype, ReplicationMode, properties};
 use crate::api::spec::{MutantInfo, Property, Spec, names_of, sticky_setup};
 use crate::api::words::Words;
 use crate::blocks::why::alive;
@@ -18,17 +18,17 @@ impl<D: Datatype> Spec for Crdt<D> {
     const NODES_MAX: u16 = 9;
 
     fn defaults() -> Setup<Self> {
-        sticky_setup(3, Config { kind: D::Kind::default(), ship: Ship::States, every: 100 * MS })
+        sticky_setup(3, Config { kind: D::Kind::default(), ship: ReplicationMode::States, every: 100 * MS })
     }
 
     /// Supports `agreed`, and `shows n1 12` or `shows all "milk"` for the displayed value.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         match words {
             ["agreed"] => Some(Self::eventually(world, usize::from(properties::AGREEMENT))),
-            ["shows", who, value @ ..] if !value.is_empty() => {
-                let one = if *who == "all" { None } else { Some(names_of(world).parse(0, who)?) };
-                let mut meant = alive(world).filter(|(id, _)| one.is_none_or(|one| one == *id)).peekable();
-                Some(meant.peek().is_some() && meant.all(|(_, node)| node.data().value() == value.join(" ")))
+            ["shows", name, value @ ..] if !value.is_empty() => {
+                let target = if *name == "all" { None } else { Some(names_of(world).parse(0, name)?) };
+                let mut selected = alive(world).filter(|(id, _)| target.is_none_or(|target| target == *id)).peekable();
+                Some(selected.peek().is_some() && selected.all(|(_, node)| node.data().value() == value.join(" ")))
             }
             _ => None,
         }

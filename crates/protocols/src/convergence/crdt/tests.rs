@@ -5,19 +5,19 @@ use crate::ClientOp;
 use crate::blocks::causality::VectorClock;
 use crate::blocks::versions::Versions;
 use crate::convergence::crdt_counter::Counter;
-use crate::convergence::crdt_set::Members;
+use crate::convergence::crdt_set::TaggedSet;
 use crate::convergence::crdt_text::Rga;
 use crate::convergence::{crdt_counter, crdt_register, crdt_set, crdt_text};
 use consistory_kernel::{Chosen, OpKind, Operation, ProcessId};
 use proptest::prelude::*;
 
 /// `(replica, action, key)`. Actions 0 to 2 are updates of the key; the others merge with another replica.
-type Move = (u16, usize, u32);
+type Action = (u16, usize, u32);
 
 /// An update as scenario tokens, with its version vector.
-type Made = (Vec<String>, VectorClock);
+type LoggedUpdate = (Vec<String>, VectorClock);
 
-fn moves() -> impl Strategy<Value = Vec<Move>> {
+fn actions() -> impl Strategy<Value = Vec<Action>> {
     prop::collection::vec((0..3_u16, 0..6_usize, 0..2_u32), 1..40)
 }
 
@@ -28,74 +28,74 @@ fn joined<D: Datatype>(one: &D, other: &D) -> D {
 }
 
 /// Runs the actions and checks the join laws. Returns the converged value and all updates.
-fn play<D: Datatype>(kind: D::Kind, moves: &[Move]) -> (String, Vec<Made>) {
+fn run_and_check_laws<D: Datatype>(kind: D::Kind, actions: &[Action]) -> (String, Vec<LoggedUpdate>) {
     let mut replicas = vec![(D::default(), VectorClock::default()); 3];
-    let (mut states, mut made, mut by_effects) = (vec![D::default()], Vec::new(), D::default());
-    for (time, (node, what, key)) in (1_u32..).zip(moves) {
-        let other = replicas[what % 3].clone();
+    let (mut states, mut updates, mut by_effects) = (vec![D::default()], Vec::new(), D::default());
+    for (time, (node, action, key)) in (1_u32..).zip(actions) {
+        let other = replicas[action % 3].clone();
         let (node, (data, clock)) = (ProcessId(*node), &mut replicas[usize::from(*node)]);
-        let asked = [OpKind::Write, OpKind::CompareAndSet, OpKind::Append].get(*what);
-        if let Some(op) = asked.and_then(|asked| D::Op::of_kind(*asked, *key, time.into())) {
+        let op_kind = [OpKind::Write, OpKind::CompareAndSet, OpKind::Append].get(*action);
+        if let Some(op) = op_kind.and_then(|op_kind| D::Op::of_kind(*op_kind, *key, time.into())) {
             clock.tick(node);
             let Ok(effect) = data.prepare(kind, &op, Source { node, clock, now: time.into() }) else { continue };
             let before = data.clone();
             data.apply(&effect);
             by_effects.apply(&effect);
             let delta = data.delta(&effect);
-            assert_eq!(joined(&before, &delta), *data, "a delta is its update");
+            assert_eq!(joined(&before, &delta), *data, "joining a delta applies its update");
             states.push(delta);
-            made.push((op.text().split(' ').map(str::to_owned).collect(), clock.clone()));
+            updates.push((op.text().split(' ').map(str::to_owned).collect(), clock.clone()));
         } else {
             data.join(&other.0);
             clock.join(&other.1);
         }
         states.push(data.clone());
     }
-    for (place, one) in states.iter().enumerate() {
-        let [other, third] = [7, 13].map(|stride| &states[(place * stride + 1) % states.len()]);
+    for (index, one) in states.iter().enumerate() {
+        let [other, third] = [7, 13].map(|stride| &states[(index * stride + 1) % states.len()]);
         assert_eq!(joined(one, one), *one, "idempotent");
         assert_eq!(joined(one, other), joined(other, one), "commutative");
         assert_eq!(joined(&joined(one, other), third), joined(one, &joined(other, third)), "associative");
     }
     let all = states.iter().rev().fold(D::default(), |all, state| joined(&all, state));
-    assert_eq!(all, by_effects, "states and operations come to the same");
-    (all.value(), made)
+    assert_eq!(all, by_effects, "state-based and operation-based replication agree");
+    (all.value(), updates)
 }
 
-fn of<'a>(made: &'a [Made], verb: &str, key: &str) -> Vec<&'a Made> {
-    made.iter().filter(|(words, _)| words[0] == verb && words[1] == key).collect()
+fn matching<'a>(updates: &'a [LoggedUpdate], verb: &str, key: &str) -> Vec<&'a LoggedUpdate> {
+    updates.iter().filter(|(words, _)| words[0] == verb && words[1] == key).collect()
 }
 
 proptest! {
     #[test]
-    fn a_counter_is_the_sum(moves in moves()) {
+    fn counter_value_is_the_sum_of_all_updates(actions in actions()) {
         for kind in crdt_counter::Kind::VALUES {
-            let (value, made) = play::<Counter>(*kind, &moves);
-            let sum: i64 = made.iter().map(|(words, _)| words[1].parse::<i64>().unwrap()).sum();
+            let (value, updates) = run_and_check_laws::<Counter>(*kind, &actions);
+            let sum: i64 = updates.iter().map(|(words, _)| words[1].parse::<i64>().unwrap()).sum();
             prop_assert_eq!(value, sum.to_string());
         }
     }
 
     #[test]
-    fn a_register_has_the_last_write_or_all_that_nobody_overwrote(moves in moves()) {
+    fn register_holds_the_last_write_or_all_concurrent_writes(actions in actions()) {
         for kind in crdt_register::Kind::VALUES {
-            let (value, made) = play::<Versions>(*kind, &moves);
-            let writes = of(&made, "write", "x");
-            let stays = |write: &&&Made| match kind {
+            let (value, updates) = run_and_check_laws::<Versions>(*kind, &actions);
+            let writes = matching(&updates, "write", "x");
+            let survives = |write: &&&LoggedUpdate| match kind {
                 crdt_register::Kind::LastWriter => writes.last() == Some(write),
                 crdt_register::Kind::MultiValue => !writes.iter().any(|other| other.1.is_after(&write.1)),
             };
-            let expected: Vec<&str> = writes.iter().filter(stays).map(|(words, _)| &*words[2]).collect();
+            let expected: Vec<&str> = writes.iter().filter(survives).map(|(words, _)| &*words[2]).collect();
             let shown = value.split(' ').find_map(|part| part.strip_prefix("x="));
             prop_assert_eq!(shown.unwrap_or(""), expected.join("|"));
         }
     }
 
     #[test]
-    fn a_set_has_what_no_removal_has_observed(moves in moves()) {
+    fn set_contains_adds_that_no_remove_observed(actions in actions()) {
         for kind in crdt_set::Kind::VALUES {
-            let (value, made) = play::<Members>(*kind, &moves);
-            let (adds, removes) = (of(&made, "add", "x"), of(&made, "remove", "x"));
+            let (value, updates) = run_and_check_laws::<TaggedSet>(*kind, &actions);
+            let (adds, removes) = (matching(&updates, "add", "x"), matching(&updates, "remove", "x"));
             let left = adds.iter().filter(|add| !removes.iter().any(|remove| remove.1.is_after(&add.1))).count();
             let is_member = left > 0 && (*kind != crdt_set::Kind::TwoPhase || left == adds.len());
             prop_assert_eq!(value.contains('x'), is_member);
@@ -103,28 +103,28 @@ proptest! {
     }
 
     #[test]
-    fn texts_join_by_the_laws(moves in moves()) {
-        play::<Rga>((), &moves);
+    fn text_satisfies_the_join_laws(actions in actions()) {
+        run_and_check_laws::<Rga>((), &actions);
     }
 
     #[test]
-    fn a_text_of_many_blocks_is_edited_as_a_list_is(
+    fn multi_block_text_matches_a_vec_model(
         edits in prop::collection::vec((0..900_usize, 0..60_usize, "[a-z奶🥛]{0,150}"), 1..30),
     ) {
         let (mut text, mut copy, mut list) = (Rga::default(), Rga::default(), Vec::new());
-        for (position, count, letters) in edits {
-            for letter in [text.erased(position, count), text.typed(ProcessId(1), position, &letters)].concat() {
-                prop_assert!(text.integrate(letter) && copy.integrate(letter));
+        for (position, count, string) in edits {
+            for element in [text.prepare_delete(position, count), text.prepare_insert(ProcessId(1), position, &string)].concat() {
+                prop_assert!(text.integrate(element) && copy.integrate(element));
             }
-            list.splice(position.min(list.len())..(position + count).min(list.len()), letters.chars());
+            list.splice(position.min(list.len())..(position + count).min(list.len()), string.chars());
             prop_assert_eq!(text.text(), list.iter().collect::<String>());
         }
         prop_assert_eq!(copy, text);
     }
 
     #[test]
-    fn what_is_typed_is_read_back(letters in r#"[a "\\#{奶]{0,8}"#) {
-        let op = crdt_text::Op::Type(3, letters);
+    fn insert_operation_round_trips_through_text(string in r#"[a "\\#{奶]{0,8}"#) {
+        let op = crdt_text::Op::Type(3, string);
         prop_assert_eq!(crdt_text::Op::parse(&op.text()), Some(op));
     }
 }

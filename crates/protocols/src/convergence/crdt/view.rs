@@ -33,7 +33,7 @@ impl<D: Datatype> Picture for Crdt<D> {
     const HELD: Option<&'static str> = replica_table::HELD;
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node<D>) -> Card {
-        let (role, emphasis) = if lacking(world, node).is_empty() {
+        let (role, emphasis) = if missing_sources(world, node).is_empty() {
             ("crdt.role.current", Emphasis::Plain)
         } else {
             ("crdt.role.behind", Emphasis::Tentative)
@@ -44,7 +44,7 @@ impl<D: Datatype> Picture for Crdt<D> {
             badge: Text::plain(if value.chars().count() <= 6 { value.as_str() } else { "" }),
             timer: world.timers(id).first().map(|armed| arc("crdt.timer", armed)),
             strip: Self::stored(&node.durable),
-            fields: vec![field("crdt.field.value", shortened(&value))],
+            fields: vec![field("crdt.field.value", truncated(&value))],
             ..plain_card(world, id, role, emphasis)
         }
     }
@@ -64,7 +64,7 @@ impl<D: Datatype> Picture for Crdt<D> {
     fn message_fields(message: &Message<D>) -> Vec<Field> {
         match message {
             Message::State(state) | Message::Delta(state, _) => vec![
-                field("crdt.field.value", shortened(&state.data.kept())),
+                field("crdt.field.value", truncated(&state.data.kept())),
                 field("crdt.field.updates", state.clock.text(1)),
             ],
             Message::Operations(updates) => {
@@ -79,8 +79,8 @@ impl<D: Datatype> Picture for Crdt<D> {
             let clock = world.disk(id).map(|disk| disk.state.clock.clone()).unwrap_or_default();
             let strip = |source| {
                 let cell = Cell::new(clock.of(source).to_string(), tone_of(source), process_text(source));
-                let lacks = clock.of(source) < world.monitor().updates.counts().of(source);
-                Strip::set("crdt.says.board", [if lacks { cell.open() } else { cell }].into_iter())
+                let is_behind = clock.of(source) < world.monitor().updates.counts().of(source);
+                Strip::set("crdt.says.board", [if is_behind { cell.open() } else { cell }].into_iter())
             };
             nodes(world).map(strip).collect()
         };
@@ -92,12 +92,12 @@ impl<D: Datatype> Picture for Crdt<D> {
         );
         let editors: Vec<Editor> = nodes(world).filter_map(|id| editor(world, id)).collect();
         board.exhibits.extend((!editors.is_empty()).then_some(Exhibit::Editors(editors)));
-        if let Some(([at, from], [mine, theirs, merged])) = &world.monitor().merge.0 {
+        if let Some(([at, from], [local, remote, merged])) = &world.monitor().merge.0 {
             let parts =
-                [("crdt.says.had", at, mine), ("crdt.says.sent", from, theirs), ("crdt.says.merged", at, merged)];
+                [("crdt.says.had", at, local), ("crdt.says.sent", from, remote), ("crdt.says.merged", at, merged)];
             let parts = parts.map(|(key, id, state)| Field {
                 name: about(key, *id),
-                value: Text::plain(shortened(&state.data.kept())),
+                value: Text::plain(truncated(&state.data.kept())),
             });
             board.exhibits.push(Exhibit::Join(Box::new(parts)));
         }
@@ -110,13 +110,13 @@ impl<D: Datatype> Picture for Crdt<D> {
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => {
                 let Some(node) = world.node(id) else { return Vec::new() };
-                let sources = lacking(world, node);
+                let sources = missing_sources(world, node);
                 let mut facts = obstacles(world, id, &sources);
                 if !sources.is_empty() {
                     facts.insert(0, Text::key("crdt.why.lacks").with("nodes", names(world, &sources)));
                 }
-                if !node.early.is_empty() {
-                    facts.push(Text::key("crdt.why.early").with("count", number(node.early.len())));
+                if !node.buffered.is_empty() {
+                    facts.push(Text::key("crdt.why.early").with("count", number(node.buffered.len())));
                 }
                 let claim = about("crdt.why.has", id).with("count", number(node.clock().total()));
                 let claim = claim.with("total", number(world.monitor().updates.counts().total()));
@@ -127,7 +127,7 @@ impl<D: Datatype> Picture for Crdt<D> {
 }
 
 /// Returns the source replicas whose updates `node` has not fully applied.
-fn lacking<D: Datatype>(world: &World<Crdt<D>>, node: &Node<D>) -> Vec<ProcessId> {
+fn missing_sources<D: Datatype>(world: &World<Crdt<D>>, node: &Node<D>) -> Vec<ProcessId> {
     nodes(world).filter(|id| node.clock().of(*id) < world.monitor().updates.counts().of(*id)).collect()
 }
 
@@ -139,6 +139,6 @@ fn editor<D: Datatype>(world: &World<Crdt<D>>, node: ProcessId) -> Option<Editor
     Some(Editor { node, client, is_ready, is_offline, stretches: world.disk(node)?.state.data.stretches()? })
 }
 
-fn shortened(text: &str) -> String {
+fn truncated(text: &str) -> String {
     text.char_indices().nth(60).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
 }

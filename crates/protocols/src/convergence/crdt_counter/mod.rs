@@ -7,7 +7,7 @@ use crate::blocks::counter::Op;
 use crate::blocks::register::Reply;
 use crate::blocks::why::about;
 use crate::convergence::crdt;
-use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, Ship, Source};
+use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use consistory_kernel::{Chosen, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
 use consistory_scene::Cell;
 
@@ -60,8 +60,8 @@ impl Datatype for Counter {
     folder!("crdt-counter" and crdt);
     const PARAMETERS: &'static [Parameter<Config<Kind>>] = parameters! { "crdt.parameter." {
         fixed kind: ParameterKind::Choice(Kind::CHOICES),
-        fixed ship: ParameterKind::Choice(Ship::CHOICES),
-        live every: crdt::EVERY,
+        fixed ship: ParameterKind::Choice(ReplicationMode::CHOICES),
+        live every: crdt::SYNC_INTERVAL,
     } };
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const SAYS: &'static str = "crdt-counter.cells";
@@ -93,14 +93,14 @@ impl Datatype for Counter {
 
     /// Returns the source's entire count. The increment alone would not be idempotent.
     fn delta(&self, effect: &Effect) -> Self {
-        let place = (effect.source, effect.amount < 0);
-        Self([(place, self.0.get(&place).copied().unwrap_or(0))].into())
+        let key = (effect.source, effect.amount < 0);
+        Self([(key, self.0.get(&key).copied().unwrap_or(0))].into())
     }
 
     fn join(&mut self, other: &Self) {
-        for (place, theirs) in &other.0 {
-            let mine = self.0.entry(*place).or_default();
-            *mine = (*mine).max(*theirs);
+        for (key, remote) in &other.0 {
+            let local = self.0.entry(*key).or_default();
+            *local = (*local).max(*remote);
         }
     }
 

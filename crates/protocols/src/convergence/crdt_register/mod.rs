@@ -6,7 +6,7 @@ use crate::blocks::causality::VectorClock;
 use crate::blocks::register::{Op, Reply};
 use crate::blocks::versions::{Version, Versions};
 use crate::convergence::crdt;
-use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, Ship, Source};
+use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use consistory_kernel::{Chosen, Parameter, ParameterKind, choices, parameters};
 use consistory_scene::Cell;
 
@@ -44,8 +44,8 @@ impl Datatype for Versions {
     folder!("crdt-register" and crdt);
     const PARAMETERS: &'static [Parameter<Config<Kind>>] = parameters! { "crdt.parameter." {
         fixed kind: ParameterKind::Choice(Kind::CHOICES),
-        fixed ship: ParameterKind::Choice(Ship::CHOICES),
-        live every: crdt::EVERY,
+        fixed ship: ParameterKind::Choice(ReplicationMode::CHOICES),
+        live every: crdt::SYNC_INTERVAL,
     } };
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS.split_at(2).0;
     const SAYS: &'static str = "crdt-register.cells";

@@ -11,29 +11,29 @@ use crate::blocks::cards::first_entries;
 use crate::blocks::causality::VectorClock;
 use crate::blocks::kv::Key;
 use crate::convergence::crdt;
-use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, Ship, Source};
+use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use consistory_kernel::{Chosen, Map, Parameter, ParameterKind, ProcessId, choices, parameters};
 use consistory_scene::{Arg, Cell, Text, Tone};
-use op::{Op, Reply, listed};
+use op::{Op, Reply, format_elements};
 
 /// The replicated set protocol.
-pub type Registered = Crdt<Members>;
+pub type Registered = Crdt<TaggedSet>;
 
 /// The tags of every element that has ever been added.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Members(Map<Key, Tags>);
+pub struct TaggedSet(Map<Key, Tags>);
 
 /// The added and removed tags of one element. A tag is a replica id and a sequence number. Observing a tag implies
 /// having observed that replica's earlier ones, so a vector clock represents a set of tags.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 struct Tags {
     added: VectorClock,
-    buried: VectorClock,
+    removed: VectorClock,
 }
 
 impl Tags {
     fn is_present(&self) -> bool {
-        !self.buried.covers(&self.added)
+        !self.removed.covers(&self.added)
     }
 }
 
@@ -59,20 +59,20 @@ choices! { Kind {
 #[derive(Clone, Debug, Hash)]
 pub enum Effect {
     /// Adds or tombstones tags.
-    Tag(Members),
+    Tag(TaggedSet),
     /// Naive variant: overwrites the state of these elements, ignoring concurrent updates.
-    Plain(Members),
+    Plain(TaggedSet),
     /// Naive variant of the G-Set: replaces the whole set.
-    Whole(Members),
+    Whole(TaggedSet),
 }
 
-impl Members {
+impl TaggedSet {
     fn present(&self) -> Vec<Key> {
         self.0.iter().filter(|(_, tags)| tags.is_present()).map(|(member, _)| *member).collect()
     }
 }
 
-impl Datatype for Members {
+impl Datatype for TaggedSet {
     type Op = Op;
     type Kind = Kind;
     type Effect = Effect;
@@ -80,8 +80,8 @@ impl Datatype for Members {
     folder!("crdt-set" and crdt);
     const PARAMETERS: &'static [Parameter<Config<Kind>>] = parameters! { "crdt.parameter." {
         fixed kind: ParameterKind::Choice(Kind::CHOICES),
-        fixed ship: ParameterKind::Choice(Ship::CHOICES),
-        live every: crdt::EVERY,
+        fixed ship: ParameterKind::Choice(ReplicationMode::CHOICES),
+        live every: crdt::SYNC_INTERVAL,
     } };
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS.split_at(2).0;
     const SAYS: &'static str = "crdt-set.cells";
@@ -99,7 +99,7 @@ impl Datatype for Members {
             (true, Kind::Growing | Kind::TwoPhase) => tags.added.tick(ProcessId(0)),
             (false, Kind::Growing) => return Err("crdt.only_grows"),
             (false, Kind::TwoPhase | Kind::ObservedRemove) => {
-                tags.buried = self.0.get(&member).map(|tags| tags.added.clone()).unwrap_or_default();
+                tags.removed = self.0.get(&member).map(|tags| tags.added.clone()).unwrap_or_default();
             }
         }
         Ok(Effect::Tag(Self([(member, tags)].into())))
@@ -118,31 +118,31 @@ impl Datatype for Members {
         match effect {
             Effect::Tag(changed) => self.join(changed),
             Effect::Plain(changed) => self.0.extend(changed.0.clone()),
-            Effect::Whole(whole) => self.clone_from(whole),
+            Effect::Whole(set) => self.clone_from(set),
         }
     }
 
     fn join(&mut self, other: &Self) {
-        for (member, theirs) in &other.0 {
-            let mine = self.0.entry(*member).or_default();
-            mine.added.join(&theirs.added);
-            mine.buried.join(&theirs.buried);
+        for (member, remote) in &other.0 {
+            let local = self.0.entry(*member).or_default();
+            local.added.join(&remote.added);
+            local.removed.join(&remote.removed);
         }
     }
 
     fn bytes(&self) -> usize {
-        self.0.values().map(|tags| 8 + tags.added.bytes() + tags.buried.bytes()).sum()
+        self.0.values().map(|tags| 8 + tags.added.bytes() + tags.removed.bytes()).sum()
     }
 
     fn value(&self) -> String {
-        listed(&self.present())
+        format_elements(&self.present())
     }
 
     fn cells(&self) -> Vec<Cell> {
         let cell = |(member, tags): (&Key, &Tags)| {
             let title = Text::key("crdt-set.tags").with("added", Arg::Plain(tags.added.text(1)));
             let cell =
-                Cell::new(member.to_string(), Tone::Neutral, title.with("buried", Arg::Plain(tags.buried.text(1))));
+                Cell::new(member.to_string(), Tone::Neutral, title.with("buried", Arg::Plain(tags.removed.text(1))));
             if tags.is_present() { cell } else { cell.open() }
         };
         self.0.iter().map(cell).collect()

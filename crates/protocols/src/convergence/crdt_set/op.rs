@@ -60,7 +60,7 @@ impl ClientOp for Op {
     }
 
     fn answered(&self, reply: &Reply) -> Text {
-        reply.as_ref().map_or_else(|| self.label(), |members| Text::plain(format!("→ {}", listed(members))))
+        reply.as_ref().map_or_else(|| self.label(), |members| Text::plain(format!("→ {}", format_elements(members))))
     }
 
     fn call(&self) -> (Value, Call) {
@@ -68,25 +68,25 @@ impl ClientOp for Op {
             Value::Nil,
             match *self {
                 Self::Read => Call::Read,
-                Self::Add(member) => Call::Add(checked(member)),
-                Self::Remove(member) => Call::Remove(checked(member)),
+                Self::Add(member) => Call::Add(history_value(member)),
+                Self::Remove(member) => Call::Remove(history_value(member)),
             },
         )
     }
 
     fn returned(reply: &Reply) -> Option<Value> {
-        Some(reply.as_ref().map_or(Value::Nil, |members| Value::set(members.iter().copied().map(checked))))
+        Some(reply.as_ref().map_or(Value::Nil, |members| Value::set(members.iter().copied().map(history_value))))
     }
 
     fn reply_text(reply: &Reply) -> String {
-        reply.as_deref().map_or_else(|| "ok".to_owned(), listed)
+        reply.as_deref().map_or_else(|| "ok".to_owned(), format_elements)
     }
 }
 
-fn checked(member: Key) -> Value {
+fn history_value(member: Key) -> Value {
     Value::text(&member.to_string())
 }
 
-pub(super) fn listed(members: &[Key]) -> String {
+pub(super) fn format_elements(members: &[Key]) -> String {
     if members.is_empty() { "∅".to_owned() } else { members.iter().map(Key::to_string).collect::<Vec<_>>().join(" ") }
 }

@@ -9,24 +9,24 @@ use crate::api::spec::MutantInfo;
 use crate::blocks::cards::tone_of;
 use crate::blocks::why::about;
 use crate::convergence::crdt;
-use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, Ship, Source};
+use crate::convergence::crdt::{Config, Crdt, Datatype, Mutant, ReplicationMode, Source};
 use consistory_kernel::{Chosen, Parameter, ParameterKind, parameters};
 use consistory_scene::{Cell, Tone};
 pub use op::Op;
 use op::Reply;
-pub use rga::{Letter, Rga};
+pub use rga::{Element, Rga};
 
 /// The replicated text protocol.
 pub type Registered = Crdt<Rga>;
 
 /// The number of characters, tombstones included, beyond which a replica rejects inserts. The limit exists because a
 /// run compares and renders whole texts on every edit.
-pub const LETTERS_MAX: u32 = 2_000;
+pub const CHARS_MAX: u32 = 2_000;
 
 /// An edit: the inserted or deleted characters.
 #[derive(Clone, Debug, Hash)]
 pub struct Effect {
-    letters: Vec<Letter>,
+    elements: Vec<Element>,
     position: u32,
     /// Set in the naive variant, where every replica applies the edit at the same index regardless of concurrent edits.
     by_position: bool,
@@ -39,8 +39,8 @@ impl Datatype for Rga {
 
     folder!("crdt-text" and crdt);
     const PARAMETERS: &'static [Parameter<Config<()>>] = parameters! { "crdt.parameter." {
-        fixed ship: ParameterKind::Choice(Ship::CHOICES),
-        live every: crdt::EVERY,
+        fixed ship: ParameterKind::Choice(ReplicationMode::CHOICES),
+        live every: crdt::SYNC_INTERVAL,
     } };
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const SAYS: &'static str = "crdt-text.cells";
@@ -51,49 +51,49 @@ impl Datatype for Rga {
     }
 
     fn prepare(&self, (): (), op: &Op, source: Source<'_>) -> Result<Effect, &'static str> {
-        let (position, letters) = match op {
+        let (position, elements) = match op {
             Op::Read => unreachable!("a read is a query"),
-            Op::Type(_, text) if self.letters().count() + text.chars().count() > LETTERS_MAX as usize => {
+            Op::Type(_, text) if self.elements().count() + text.chars().count() > CHARS_MAX as usize => {
                 return Err("crdt-text.full");
             }
-            Op::Type(position, text) => (*position, self.typed(source.node, *position as usize, text)),
-            Op::Erase(position, count) => (*position, self.erased(*position as usize, *count as usize)),
+            Op::Type(position, text) => (*position, self.prepare_insert(source.node, *position as usize, text)),
+            Op::Erase(position, count) => (*position, self.prepare_delete(*position as usize, *count as usize)),
         };
-        Ok(Effect { letters, position, by_position: false })
+        Ok(Effect { elements, position, by_position: false })
     }
 
     fn naive(&self, (): (), effect: &Effect) -> Effect {
         Effect { by_position: true, ..effect.clone() }
     }
 
-    fn apply(&mut self, Effect { letters, position, by_position }: &Effect) {
-        let here = letters.first().filter(|_| *by_position).map(|first| {
+    fn apply(&mut self, Effect { elements, position, by_position }: &Effect) {
+        let relocated = elements.first().filter(|_| *by_position).map(|first| {
             if first.is_removed {
-                return self.erased(*position as usize, letters.len());
+                return self.prepare_delete(*position as usize, elements.len());
             }
-            self.typed(
+            self.prepare_insert(
                 first.writer(),
                 *position as usize,
-                &letters.iter().map(|letter| letter.sign).collect::<String>(),
+                &elements.iter().map(|element| element.character).collect::<String>(),
             )
         });
-        for letter in here.as_ref().unwrap_or(letters) {
-            self.integrate(*letter);
+        for element in relocated.as_ref().unwrap_or(elements) {
+            self.integrate(*element);
         }
     }
 
     fn delta(&self, effect: &Effect) -> Self {
         let mut delta = Self::default();
-        delta.merge(effect.letters.iter());
+        delta.merge(effect.elements.iter());
         delta
     }
 
     fn join(&mut self, other: &Self) {
-        self.merge(other.letters());
+        self.merge(other.elements());
     }
 
     fn bytes(&self) -> usize {
-        self.letters().map(|letter| 13 + letter.sign.len_utf8()).sum()
+        self.elements().map(|element| 13 + element.character.len_utf8()).sum()
     }
 
     fn value(&self) -> String {
@@ -101,20 +101,21 @@ impl Datatype for Rga {
     }
 
     fn cells(&self) -> Vec<Cell> {
-        let cell = |letter: &Letter| {
-            let cell = Cell::new(letter.sign.into(), tone_of(letter.writer()), about("crdt.from", letter.writer()));
-            if letter.is_removed { cell.open() } else { cell }
+        let cell = |element: &Element| {
+            let cell =
+                Cell::new(element.character.into(), tone_of(element.writer()), about("crdt.from", element.writer()));
+            if element.is_removed { cell.open() } else { cell }
         };
-        self.letters().map(cell).collect()
+        self.elements().map(cell).collect()
     }
 
     fn stretches(&self) -> Option<Vec<(String, Tone, bool)>> {
         let mut stretches: Vec<(String, Tone, bool)> = Vec::new();
-        for letter in self.letters() {
-            let look = (tone_of(letter.writer()), letter.is_removed);
+        for element in self.elements() {
+            let style = (tone_of(element.writer()), element.is_removed);
             match stretches.last_mut() {
-                Some((text, tone, is_removed)) if (*tone, *is_removed) == look => text.push(letter.sign),
-                Some(_) | None => stretches.push((letter.sign.into(), look.0, look.1)),
+                Some((text, tone, is_removed)) if (*tone, *is_removed) == style => text.push(element.character),
+                Some(_) | None => stretches.push((element.character.into(), style.0, style.1)),
             }
         }
         Some(stretches)

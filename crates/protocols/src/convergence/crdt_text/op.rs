@@ -26,12 +26,12 @@ impl Operation for Op {
     type Memory = ();
 
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
-        let letter = char::from(b'a' + u8::try_from(value.rem_euclid(26)).ok()?);
+        let character = char::from(b'a' + u8::try_from(value.rem_euclid(26)).ok()?);
         let position = key * u32::try_from(value.rem_euclid(7)).ok()?;
         Some(match kind {
             OpKind::Read | OpKind::ReadList => Self::Read,
-            OpKind::Write => Self::Type(position, letter.into()),
-            OpKind::Append => Self::Type(super::LETTERS_MAX, letter.into()),
+            OpKind::Write => Self::Type(position, character.into()),
+            OpKind::Append => Self::Type(super::CHARS_MAX, character.into()),
             OpKind::CompareAndSet => Self::Erase(position, 1),
         })
     }
@@ -55,7 +55,7 @@ impl ClientOp for Op {
     fn text(&self) -> String {
         match self {
             Self::Read => "read".to_owned(),
-            Self::Type(position, letters) => format!("type {position} {}", quoted(letters)),
+            Self::Type(position, string) => format!("type {position} {}", quoted(string)),
             Self::Erase(position, count) => format!("erase {position} {count}"),
         }
     }
@@ -63,7 +63,7 @@ impl ClientOp for Op {
     fn label(&self) -> Text {
         match self {
             Self::Read => Text::key("crdt-text.read"),
-            Self::Type(_, letters) => Text::plain(format!("+ {}", quoted(letters))),
+            Self::Type(_, string) => Text::plain(format!("+ {}", quoted(string))),
             Self::Erase(position, count) => {
                 Text::key("crdt-text.erase").with("count", number(*count)).with("position", number(*position))
             }

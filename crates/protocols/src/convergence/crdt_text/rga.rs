@@ -6,7 +6,7 @@ use consistory_kernel::{Map, ProcessId};
 use core::hash::{Hash, Hasher};
 
 /// A block is split in half when it exceeds this many characters.
-const BLOCK: usize = 256;
+const BLOCK_SIZE_MAX: usize = 256;
 
 /// A character's unique id: a Lamport timestamp and the writer. The default value denotes the start of the text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -17,14 +17,14 @@ struct Id {
 
 /// A character with the metadata that a replica needs to integrate it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Letter {
+pub struct Element {
     id: Id,
-    after: Id,
-    pub(super) sign: char,
+    predecessor: Id,
+    pub(super) character: char,
     pub(super) is_removed: bool,
 }
 
-impl Letter {
+impl Element {
     pub(super) fn writer(&self) -> ProcessId {
         ProcessId(self.id.writer)
     }
@@ -32,16 +32,16 @@ impl Letter {
 
 #[derive(Clone, Debug, Default)]
 struct Block {
-    letters: Vec<Letter>,
-    seen: usize,
+    elements: Vec<Element>,
+    visible: usize,
 }
 
 /// A block index and an offset within that block.
-type Place = (usize, usize);
+type Location = (usize, usize);
 
 /// The location of the last edit. It is cached because the next edit is usually nearby.
 #[derive(Clone, Copy, Debug, Default)]
-struct Finger {
+struct Cursor {
     block: usize,
     offset: usize,
     /// The number of visible characters in earlier blocks, and before the cursor in its own block.
@@ -54,177 +54,184 @@ struct Finger {
 pub struct Rga {
     blocks: Vec<Block>,
     /// In a delta, the characters whose predecessors are missing.
-    loose: Map<Id, Letter>,
+    orphans: Map<Id, Element>,
     time: u32,
-    seen: usize,
-    finger: core::cell::Cell<Finger>,
+    visible: usize,
+    cursor: core::cell::Cell<Cursor>,
 }
 
 impl Default for Rga {
     fn default() -> Self {
-        Self { blocks: vec![Block::default()], loose: Map::new(), time: 0, seen: 0, finger: Finger::default().into() }
+        Self {
+            blocks: vec![Block::default()],
+            orphans: Map::new(),
+            time: 0,
+            visible: 0,
+            cursor: Cursor::default().into(),
+        }
     }
 }
 
 impl PartialEq for Rga {
     fn eq(&self, other: &Self) -> bool {
-        self.letters().eq(other.letters())
+        self.elements().eq(other.elements())
     }
 }
 
 impl Hash for Rga {
     fn hash<H: Hasher>(&self, state: &mut H) {
-        self.letters().for_each(|letter| letter.hash(state));
+        self.elements().for_each(|element| element.hash(state));
     }
 }
 
 impl Rga {
     /// Integrates a character or its tombstone. Returns `false` if its predecessor is unknown.
-    pub fn integrate(&mut self, letter: Letter) -> bool {
-        let Some((block, offset)) = self.place_of(&letter) else { return false };
-        self.point((block, offset));
-        let into = &mut self.blocks[block];
-        if let Some(known) = into.letters.get_mut(offset).filter(|known| known.id == letter.id) {
-            let goes = usize::from(letter.is_removed && !known.is_removed);
-            known.is_removed |= letter.is_removed;
-            into.seen -= goes;
-            self.seen -= goes;
+    pub fn integrate(&mut self, element: Element) -> bool {
+        let Some((block, offset)) = self.locate(&element) else { return false };
+        self.move_cursor((block, offset));
+        let target = &mut self.blocks[block];
+        if let Some(existing) = target.elements.get_mut(offset).filter(|existing| existing.id == element.id) {
+            let deleted = usize::from(element.is_removed && !existing.is_removed);
+            existing.is_removed |= element.is_removed;
+            target.visible -= deleted;
+            self.visible -= deleted;
             return true;
         }
-        into.letters.insert(offset, letter);
-        into.seen += usize::from(!letter.is_removed);
-        self.seen += usize::from(!letter.is_removed);
-        self.time = self.time.max(letter.id.time);
-        if into.letters.len() > BLOCK {
-            let letters = into.letters.split_off(BLOCK / 2);
-            let seen = seen_among(&letters);
-            into.seen -= seen;
-            self.blocks.insert(block + 1, Block { letters, seen });
-            self.finger.set(Finger { offset: 0, within: 0, ..self.finger.get() });
+        target.elements.insert(offset, element);
+        target.visible += usize::from(!element.is_removed);
+        self.visible += usize::from(!element.is_removed);
+        self.time = self.time.max(element.id.time);
+        if target.elements.len() > BLOCK_SIZE_MAX {
+            let elements = target.elements.split_off(BLOCK_SIZE_MAX / 2);
+            let visible = count_visible(&elements);
+            target.visible -= visible;
+            self.blocks.insert(block + 1, Block { elements, visible });
+            self.cursor.set(Cursor { offset: 0, within: 0, ..self.cursor.get() });
         }
         true
     }
 
     /// Integrates characters, and buffers those whose predecessors are missing.
-    pub(super) fn merge<'a>(&mut self, letters: impl Iterator<Item = &'a Letter>) {
-        for letter in letters {
-            if !self.integrate(*letter) {
-                self.loose.entry(letter.id).or_insert(*letter).is_removed |= letter.is_removed;
+    pub(super) fn merge<'a>(&mut self, elements: impl Iterator<Item = &'a Element>) {
+        for element in elements {
+            if !self.integrate(*element) {
+                self.orphans.entry(element.id).or_insert(*element).is_removed |= element.is_removed;
             }
         }
         // A character's id is greater than its predecessor's, so one pass in id order suffices.
-        let mut loose = core::mem::take(&mut self.loose);
-        loose.retain(|_, letter| !self.integrate(*letter));
-        self.loose = loose;
+        let mut orphans = core::mem::take(&mut self.orphans);
+        orphans.retain(|_, element| !self.integrate(*element));
+        self.orphans = orphans;
     }
 
     /// Returns the elements that insert `text` at visible index `position`, or at the end if `position` is beyond it.
     /// Pass them to [`Self::integrate`].
-    pub fn typed(&self, writer: ProcessId, position: usize, text: &str) -> Vec<Letter> {
-        let before = position.min(self.seen).checked_sub(1).and_then(|last| self.seen_from(last).next());
-        let mut after = before.map(|letter| letter.id).unwrap_or_default();
-        let letter = |(time, sign)| {
+    pub fn prepare_insert(&self, writer: ProcessId, position: usize, text: &str) -> Vec<Element> {
+        let previous = position.min(self.visible).checked_sub(1).and_then(|last| self.visible_from(last).next());
+        let mut predecessor = previous.map(|element| element.id).unwrap_or_default();
+        let element = |(time, character)| {
             let id = Id { time, writer: writer.0 };
-            Letter { id, after: core::mem::replace(&mut after, id), sign, is_removed: false }
+            Element { id, predecessor: core::mem::replace(&mut predecessor, id), character, is_removed: false }
         };
-        (self.time + 1..).zip(text.chars()).map(letter).collect()
+        (self.time + 1..).zip(text.chars()).map(element).collect()
     }
 
     /// Returns tombstones for up to `count` visible characters starting at `position`. Pass them to
     /// [`Self::integrate`].
-    pub fn erased(&self, position: usize, count: usize) -> Vec<Letter> {
-        if position >= self.seen {
+    pub fn prepare_delete(&self, position: usize, count: usize) -> Vec<Element> {
+        if position >= self.visible {
             return Vec::new();
         }
-        self.seen_from(position).take(count).map(|letter| Letter { is_removed: true, ..*letter }).collect()
+        self.visible_from(position).take(count).map(|element| Element { is_removed: true, ..*element }).collect()
     }
 
     /// Returns the visible text.
     pub fn text(&self) -> String {
-        self.letters().filter(|letter| !letter.is_removed).map(|letter| letter.sign).collect()
+        self.elements().filter(|element| !element.is_removed).map(|element| element.character).collect()
     }
 
     /// Iterates over all elements in order, including tombstones.
-    pub(super) fn letters(&self) -> impl Iterator<Item = &Letter> {
-        self.blocks.iter().flat_map(|block| &block.letters).chain(self.loose.values())
+    pub(super) fn elements(&self) -> impl Iterator<Item = &Element> {
+        self.blocks.iter().flat_map(|block| &block.elements).chain(self.orphans.values())
     }
 
     /// Returns an element's location, or its insertion point: after its predecessor and any newer elements that follow
     /// it.
-    fn place_of(&self, letter: &Letter) -> Option<Place> {
-        let Finger { block, offset, .. } = self.finger.get();
-        let mut near = self.from((block, offset)).take(2);
-        if let Some((place, _)) = near.find(|(_, known)| known.id == letter.id) {
-            return Some(place);
+    fn locate(&self, element: &Element) -> Option<Location> {
+        let Cursor { block, offset, .. } = self.cursor.get();
+        let mut near = self.iter_from((block, offset)).take(2);
+        if let Some((location, _)) = near.find(|(_, existing)| existing.id == element.id) {
+            return Some(location);
         }
-        let start = if letter.after == Id::default() {
+        let start = if element.predecessor == Id::default() {
             (0, 0)
         } else {
-            self.find(letter.after).map(|(block, offset)| (block, offset + 1))?
+            self.find(element.predecessor).map(|(block, offset)| (block, offset + 1))?
         };
-        let older = self.from(start).find(|(_, known)| known.id <= letter.id);
+        let older = self.iter_from(start).find(|(_, existing)| existing.id <= element.id);
         let last = self.blocks.len() - 1;
-        Some(older.map_or((last, self.blocks[last].letters.len()), |(place, _)| place))
+        Some(older.map_or((last, self.blocks[last].elements.len()), |(location, _)| location))
     }
 
     /// Searches for an element, outwards from the cursor.
-    fn find(&self, id: Id) -> Option<Place> {
-        let Finger { block, offset, .. } = self.finger.get();
-        if self.blocks[block].letters.get(offset).is_some_and(|letter| letter.id == id) {
+    fn find(&self, id: Id) -> Option<Location> {
+        let Cursor { block, offset, .. } = self.cursor.get();
+        if self.blocks[block].elements.get(offset).is_some_and(|element| element.id == id) {
             return Some((block, offset));
         }
         let inside =
-            |block: usize| Some((block, self.blocks.get(block)?.letters.iter().position(|letter| letter.id == id)?));
-        (0..self.blocks.len()).find_map(|far| inside(block + far).or_else(|| inside(block.checked_sub(far + 1)?)))
+            |block: usize| Some((block, self.blocks.get(block)?.elements.iter().position(|element| element.id == id)?));
+        (0..self.blocks.len())
+            .find_map(|distance| inside(block + distance).or_else(|| inside(block.checked_sub(distance + 1)?)))
     }
 
-    fn from(&self, (mut block, mut offset): Place) -> impl Iterator<Item = (Place, &Letter)> {
+    fn iter_from(&self, (mut block, mut offset): Location) -> impl Iterator<Item = (Location, &Element)> {
         core::iter::from_fn(move || {
-            if offset == self.blocks.get(block)?.letters.len() {
+            if offset == self.blocks.get(block)?.elements.len() {
                 (block, offset) = (block + 1, 0);
             }
             offset += 1;
-            Some(((block, offset - 1), self.blocks.get(block)?.letters.get(offset - 1)?))
+            Some(((block, offset - 1), self.blocks.get(block)?.elements.get(offset - 1)?))
         })
     }
 
     /// Moves the cursor to visible index `position`, which must exist, and iterates over the visible characters from
     /// there.
-    fn seen_from(&self, position: usize) -> impl Iterator<Item = &Letter> {
+    fn visible_from(&self, position: usize) -> impl Iterator<Item = &Element> {
         loop {
-            let Finger { block, before, .. } = self.finger.get();
+            let Cursor { block, before, .. } = self.cursor.get();
             match position.checked_sub(before) {
-                None => self.point((block - 1, 0)),
-                Some(within) if within >= self.blocks[block].seen => self.point((block + 1, 0)),
+                None => self.move_cursor((block - 1, 0)),
+                Some(within) if within >= self.blocks[block].visible => self.move_cursor((block + 1, 0)),
                 Some(_) => break,
             }
         }
-        let mut finger = self.finger.get();
-        let letters = &self.blocks[finger.block].letters;
-        while finger.before + finger.within > position {
-            finger.offset -= 1;
-            finger.within -= usize::from(!letters[finger.offset].is_removed);
+        let mut cursor = self.cursor.get();
+        let elements = &self.blocks[cursor.block].elements;
+        while cursor.before + cursor.within > position {
+            cursor.offset -= 1;
+            cursor.within -= usize::from(!elements[cursor.offset].is_removed);
         }
-        while finger.before + finger.within < position || letters[finger.offset].is_removed {
-            finger.within += usize::from(!letters[finger.offset].is_removed);
-            finger.offset += 1;
+        while cursor.before + cursor.within < position || elements[cursor.offset].is_removed {
+            cursor.within += usize::from(!elements[cursor.offset].is_removed);
+            cursor.offset += 1;
         }
-        self.finger.set(finger);
-        self.from((finger.block, finger.offset)).map(|(_, letter)| letter).filter(|letter| !letter.is_removed)
+        self.cursor.set(cursor);
+        self.iter_from((cursor.block, cursor.offset)).map(|(_, element)| element).filter(|element| !element.is_removed)
     }
 
     /// Moves the cursor and updates its counts.
-    fn point(&self, (block, offset): Place) {
-        let old = self.finger.get();
+    fn move_cursor(&self, (block, offset): Location) {
+        let old = self.cursor.get();
         let passed: usize =
-            self.blocks[block.min(old.block)..block.max(old.block)].iter().map(|block| block.seen).sum();
+            self.blocks[block.min(old.block)..block.max(old.block)].iter().map(|block| block.visible).sum();
         let before = if block < old.block { old.before - passed } else { old.before + passed };
         let (from, within) = if block == old.block && offset >= old.offset { (old.offset, old.within) } else { (0, 0) };
-        let within = within + seen_among(&self.blocks[block].letters[from..offset]);
-        self.finger.set(Finger { block, offset, before, within });
+        let within = within + count_visible(&self.blocks[block].elements[from..offset]);
+        self.cursor.set(Cursor { block, offset, before, within });
     }
 }
 
-fn seen_among(letters: &[Letter]) -> usize {
-    letters.iter().filter(|letter| !letter.is_removed).count()
+fn count_visible(elements: &[Element]) -> usize {
+    elements.iter().filter(|element| !element.is_removed).count()
 }

@@ -1,34 +1,41 @@
 //! The anti-entropy exchange: finding, sending and merging the entries that differ between two peers.
 
-use super::node::{Cause, Deed, Message, Node, Wish};
+use super::node::{Message, MonitorEvent, Node, Purpose, Selection};
 use super::table::{Entry, Write};
-use super::wire::Parcel;
+use super::wire::Batch;
 use super::{DataSync, Direction, Method, Mutant};
 use consistory_kernel::{Cx, Fact, Map, ProcessId};
 use std::rc::Rc;
 
 impl Node {
-    pub(super) fn call(&mut self, cx: &mut Cx<'_, DataSync>, peer: ProcessId) {
-        let [mine, theirs] = match cx.config().method {
-            Method::Full => [Wish::All, Wish::All],
-            Method::Delta => [self.told[peer.index()], self.heard[peer.index()]].map(Wish::Since),
+    pub(super) fn start_exchange(&mut self, cx: &mut Cx<'_, DataSync>, peer: ProcessId) {
+        let [local, remote] = match cx.config().method {
+            Method::Full => [Selection::All, Selection::All],
+            Method::Delta => [self.acked_up_to[peer.index()], self.received_up_to[peer.index()]].map(Selection::Since),
             Method::Tree => {
                 let root = self.table.hash_of(1, cx.config().entries.next_power_of_two());
                 return cx.send(peer, Message::Hashes(vec![(1, root)], cx.me()));
             }
         };
-        self.trade(cx, peer, cx.me(), mine, theirs);
+        self.exchange(cx, peer, cx.me(), local, remote);
     }
 
     /// Requests and sends entries. The configured direction is relative to `initiator`.
-    fn trade(&mut self, cx: &mut Cx<'_, DataSync>, peer: ProcessId, caller: ProcessId, mine: Wish, theirs: Wish) {
+    fn exchange(
+        &mut self,
+        cx: &mut Cx<'_, DataSync>,
+        peer: ProcessId,
+        initiator: ProcessId,
+        local: Selection,
+        remote: Selection,
+    ) {
         let (inward, outward) =
-            if caller == peer { (Direction::Push, Direction::Pull) } else { (Direction::Pull, Direction::Push) };
+            if initiator == peer { (Direction::Push, Direction::Pull) } else { (Direction::Pull, Direction::Push) };
         if cx.config().direction != outward {
-            cx.send(peer, Message::Ask(theirs));
+            cx.send(peer, Message::Request(remote));
         }
         if cx.config().direction != inward {
-            self.give(cx, peer, mine);
+            self.send_entries(cx, peer, local);
         }
     }
 
@@ -38,22 +45,23 @@ impl Node {
         cx: &mut Cx<'_, DataSync>,
         from: ProcessId,
         hashes: &[(u32, u64)],
-        caller: ProcessId,
+        initiator: ProcessId,
     ) {
         let leaves = cx.config().entries.next_power_of_two();
-        let (mut compared, mut halves, mut places) = (Vec::new(), Vec::new(), Vec::new());
-        for &(branch, theirs) in hashes {
-            let differs = self.table.hash_of(branch, leaves) != theirs;
+        let (mut compared, mut children, mut indices) = (Vec::new(), Vec::new(), Vec::new());
+        for &(branch, remote) in hashes {
+            let differs = self.table.hash_of(branch, leaves) != remote;
             compared.push((branch, differs));
             match branch.checked_sub(leaves) {
                 _ if !differs => {}
-                Some(place) => places.push(place),
+                Some(index) => indices.push(index),
                 None => {
-                    halves.extend([2 * branch, 2 * branch + 1].map(|half| (half, self.table.hash_of(half, leaves))));
+                    children
+                        .extend([2 * branch, 2 * branch + 1].map(|child| (child, self.table.hash_of(child, leaves))));
                 }
             }
         }
-        let differing = places.len() + halves.len() / 2;
+        let differing = indices.len() + children.len() / 2;
         if differing > 0 {
             cx.note(
                 "data-sync.compares",
@@ -64,54 +72,56 @@ impl Node {
                 ],
             );
         }
-        self.deeds.0.push(Deed::Compared([caller, if caller == from { cx.me() } else { from }], compared));
-        if !halves.is_empty() {
-            cx.send(from, Message::Hashes(halves, caller));
+        self.monitor_events
+            .0
+            .push(MonitorEvent::Compared([initiator, if initiator == from { cx.me() } else { from }], compared));
+        if !children.is_empty() {
+            cx.send(from, Message::Hashes(children, initiator));
         }
-        if !places.is_empty() {
-            self.trade(cx, from, caller, Wish::These(places.clone()), Wish::These(places));
+        if !indices.is_empty() {
+            self.exchange(cx, from, initiator, Selection::Indices(indices.clone()), Selection::Indices(indices));
         }
     }
 
-    pub(super) fn give(&mut self, cx: &mut Cx<'_, DataSync>, to: ProcessId, wish: Wish) {
+    pub(super) fn send_entries(&mut self, cx: &mut Cx<'_, DataSync>, to: ProcessId, selection: Selection) {
         let table = &self.table;
-        let (places, mut cause): (Vec<u32>, _) = match wish {
-            Wish::All => ((0..cx.config().entries).collect(), Cause::Copy),
-            Wish::These(places) => {
-                (places.into_iter().filter(|place| table.entries.contains_key(place)).collect(), Cause::Copy)
+        let (indices, mut purpose): (Vec<u32>, _) = match selection {
+            Selection::All => ((0..cx.config().entries).collect(), Purpose::Copy),
+            Selection::Indices(indices) => {
+                (indices.into_iter().filter(|index| table.entries.contains_key(index)).collect(), Purpose::Copy)
             }
-            Wish::Repair(place, change) => (vec![place], Cause::Repair(place, change)),
-            Wish::Since(after) => {
-                let log: Map<u32, u32> = table.entries.iter().map(|(place, (change, _))| (*change, *place)).collect();
-                (log.range(after + 1..).map(|(_, place)| *place).collect(), Cause::Changes(after, after))
+            Selection::Repair(index, change) => (vec![index], Purpose::Repair(index, change)),
+            Selection::Since(after) => {
+                let log: Map<u32, u32> = table.entries.iter().map(|(index, (change, _))| (*change, *index)).collect();
+                (log.range(after + 1..).map(|(_, index)| *index).collect(), Purpose::Changes(after, after))
             }
         };
-        for batch in places.chunks(cx.config().batch as usize) {
-            if let (Cause::Changes(_, before), Some(last)) = (cause, batch.last()) {
-                cause = Cause::Changes(before, table.entries[last].0);
+        for batch in indices.chunks(cx.config().batch as usize) {
+            if let (Purpose::Changes(_, before), Some(last)) = (purpose, batch.last()) {
+                purpose = Purpose::Changes(before, table.entries[last].0);
             }
-            let mut entries: Vec<Entry> = batch.iter().map(|place| table.entry(*place)).collect();
+            let mut entries: Vec<Entry> = batch.iter().map(|index| table.entry(*index)).collect();
             for entry in entries.iter_mut().filter(|entry| !entry.versions.0.is_empty()) {
                 if cx.happens(cx.config().noise) {
-                    cx.note("data-sync.garbled", &[("entry", Fact::count(entry.place)), ("to", Fact::Process(to))]);
-                    entry.damage();
+                    cx.note("data-sync.garbled", &[("entry", Fact::count(entry.index)), ("to", Fact::Process(to))]);
+                    entry.corrupt();
                 }
             }
-            let parcel = Parcel::of(&entries);
-            cx.send(to, Message::Entries(if cx.config().compression { parcel.deflated() } else { parcel }, cause));
+            let encoded = Batch::encode(&entries);
+            cx.send(to, Message::Entries(if cx.config().compression { encoded.deflated() } else { encoded }, purpose));
         }
-        self.deeds.0.push(Deed::Sent(places.len()));
+        self.monitor_events.0.push(MonitorEvent::Sent(indices.len()));
     }
 
-    pub(super) fn on_entries(&mut self, cx: &mut Cx<'_, DataSync>, from: ProcessId, parcel: &Parcel, cause: Cause) {
-        let (before, mut is_whole) = (self.table.changes, true);
-        for entry in parcel.entries().into_iter().filter(|entry| !entry.versions.0.is_empty()) {
-            if entry.is_sound() || cx.is_off(Mutant::NoChecksum) {
-                self.take(cx, entry);
+    pub(super) fn on_entries(&mut self, cx: &mut Cx<'_, DataSync>, from: ProcessId, encoded: &Batch, purpose: Purpose) {
+        let (before, mut is_complete) = (self.table.changes, true);
+        for entry in encoded.entries().into_iter().filter(|entry| !entry.versions.0.is_empty()) {
+            if entry.is_intact() || cx.is_off(Mutant::NoChecksum) {
+                self.merge_entry(cx, entry);
             } else {
-                cx.note("data-sync.refuses", &[("entry", Fact::count(entry.place)), ("from", Fact::Process(from))]);
-                self.deeds.0.push(Deed::Refused);
-                is_whole = false;
+                cx.note("data-sync.refuses", &[("entry", Fact::count(entry.index)), ("from", Fact::Process(from))]);
+                self.monitor_events.0.push(MonitorEvent::Rejected);
+                is_complete = false;
             }
         }
         if self.table.changes > before {
@@ -120,38 +130,38 @@ impl Node {
                 &[("from", Fact::Process(from)), ("count", Fact::count(self.table.changes - before))],
             );
         }
-        match cause {
+        match purpose {
             // A batch with a corrupt entry is not acknowledged, so it is sent again.
-            _ if !is_whole => {}
-            Cause::Copy => {}
-            Cause::Changes(after, last) => {
-                let heard = &mut self.heard[from.index()];
-                if after <= *heard {
-                    *heard = last.max(*heard);
+            _ if !is_complete => {}
+            Purpose::Copy => {}
+            Purpose::Changes(after, last) => {
+                let received_up_to = &mut self.received_up_to[from.index()];
+                if after <= *received_up_to {
+                    *received_up_to = last.max(*received_up_to);
                 }
-                cx.send(from, Message::Got(*heard));
+                cx.send(from, Message::Ack(*received_up_to));
             }
-            Cause::Repair(place, change) => {
-                if self.table.wanted.get(&place).is_some_and(|(since, _)| *since == change) {
-                    cx.store(&mut self.table, Write::Restored(place, from));
+            Purpose::Repair(index, change) => {
+                if self.table.pending_repairs.get(&index).is_some_and(|(since, _)| *since == change) {
+                    cx.store(&mut self.table, Write::Restored(index, from));
                 }
             }
         }
     }
 
-    fn take(&mut self, cx: &mut Cx<'_, DataSync>, theirs: Entry) {
-        let mine = self.table.entry(theirs.place).versions;
-        let mut merged = mine.clone();
-        for version in &theirs.versions.0 {
+    fn merge_entry(&mut self, cx: &mut Cx<'_, DataSync>, remote: Entry) {
+        let local = self.table.entry(remote.index).versions;
+        let mut merged = local.clone();
+        for version in &remote.versions.0 {
             if cx.is_off(Mutant::NoVersions) {
                 merged.overwrite(version);
             } else {
                 merged.keep(version);
             }
         }
-        if merged != mine {
-            cx.store(&mut self.table, Write::Taken(Rc::new(Entry::new(theirs.place, merged))));
+        if merged != local {
+            cx.store(&mut self.table, Write::Merged(Rc::new(Entry::new(remote.index, merged))));
         }
-        self.deeds.0.push(Deed::Took(theirs));
+        self.monitor_events.0.push(MonitorEvent::Merged(remote));
     }
 }

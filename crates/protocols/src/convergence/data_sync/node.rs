@@ -1,7 +1,7 @@
 //! A peer. It serves clients from its local replica and repairs corrupt entries from the other peers.
 
-use super::table::{Entry, Table, Write, place_of};
-use super::wire::Parcel;
+use super::table::{Entry, Table, Write, index_of};
+use super::wire::Batch;
 use super::{Conflicts, DataSync, Mutant};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::causality::VectorClock;
@@ -14,28 +14,28 @@ use std::rc::Rc;
 /// Messages between peers.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    Ask(Wish),
-    Entries(Parcel, Cause),
+    Request(Selection),
+    Entries(Batch, Purpose),
     /// Merkle tree nodes with their hashes, and the initiator of the comparison.
     Hashes(Vec<(u32, u64)>, ProcessId),
     /// Acknowledges the receiver's changes up to this sequence number.
-    Got(u32),
+    Ack(u32),
 }
 
 /// Selects the entries to transfer.
 #[derive(Clone, Debug, Hash)]
-pub enum Wish {
+pub enum Selection {
     All,
     /// The entries that changed after this sequence number.
     Since(u32),
-    These(Vec<u32>),
+    Indices(Vec<u32>),
     /// The entry at this index, which was discarded in the change with this sequence number.
     Repair(u32, u32),
 }
 
 /// The purpose of a batch of entries.
 #[derive(Clone, Copy, Debug, Hash)]
-pub enum Cause {
+pub enum Purpose {
     Copy,
     /// The batch holds all changes after the first sequence number, up to and including the second.
     Changes(u32, u32),
@@ -44,13 +44,13 @@ pub enum Cause {
 
 /// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
+pub(super) enum MonitorEvent {
     Wrote(u32, Version),
     /// The node merged these received versions into its entry.
-    Took(Entry),
+    Merged(Entry),
     Served(Entry),
     Discarded(u32),
-    Refused,
+    Rejected,
     Sent(usize),
     /// The initiator and the responder, and each compared tree node with whether its hashes differ.
     Compared([ProcessId; 2], Vec<(u32, bool)>),
@@ -62,12 +62,12 @@ pub struct Node {
     pub(super) table: Table,
     /// For each peer, the last of its changes that this node has received, and the last of this node's changes that it
     /// has acknowledged.
-    pub(super) heard: Vec<u32>,
-    pub(super) told: Vec<u32>,
+    pub(super) received_up_to: Vec<u32>,
+    pub(super) acked_up_to: Vec<u32>,
     last_peer: ProcessId,
     /// Whether the disk has been scrubbed since the last round.
-    is_checked: bool,
-    pub(super) deeds: Aside<Vec<Deed>>,
+    is_scrubbed: bool,
+    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
 }
 
 impl Node {
@@ -75,45 +75,46 @@ impl Node {
         let zeros = vec![0; usize::from(cx.nodes())];
         let mut node = Self {
             table: table.clone(),
-            heard: zeros.clone(),
-            told: zeros,
+            received_up_to: zeros.clone(),
+            acked_up_to: zeros,
             last_peer: cx.me(),
-            is_checked: false,
-            deeds: Aside::default(),
+            is_scrubbed: false,
+            monitor_events: Aside::default(),
         };
         let entries = cx.config().entries;
         for number in table.writes..table.scattered.min(entries) {
             // The stride is a prime greater than the table size, so it visits each entry once.
-            let key = Key::parse(&format!("k{}", number * 1_657 % entries)).expect("five letters at most");
+            let key =
+                Key::parse(&format!("k{}", number * 1_657 % entries)).expect("the key has at most five characters");
             node.write(cx, key, i64::from(number) + 1, None);
         }
-        Self::wait(cx);
+        Self::schedule_round(cx);
         node
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, DataSync>, event: Event<DataSync>) {
-        self.deeds.0.clear();
-        self.check(cx);
+        self.monitor_events.0.clear();
+        self.scrub(cx);
         match event {
             Event::Client(request) => self.on_request(cx, &request),
             Event::Timer(()) => self.on_round(cx),
             Event::Message { from, message } => match message {
-                Message::Ask(wish) => self.give(cx, from, wish),
-                Message::Entries(parcel, cause) => self.on_entries(cx, from, &parcel, cause),
-                Message::Hashes(hashes, caller) => self.on_hashes(cx, from, &hashes, caller),
-                Message::Got(change) => self.told[from.index()] = change,
+                Message::Request(selection) => self.send_entries(cx, from, selection),
+                Message::Entries(encoded, purpose) => self.on_entries(cx, from, &encoded, purpose),
+                Message::Hashes(hashes, initiator) => self.on_hashes(cx, from, &hashes, initiator),
+                Message::Ack(change) => self.acked_up_to[from.index()] = change,
             },
         }
     }
 
     fn on_request(&mut self, cx: &mut Cx<'_, DataSync>, &Request { client, serial, op }: &Request<DataSync>) {
-        let place = place_of(op.key(), cx.config().entries);
+        let index = index_of(op.key(), cx.config().entries);
         let answer = match op {
             Op::Read(key) => {
-                let entry = self.table.entry(place);
+                let entry = self.table.entry(index);
                 let reply = entry.versions.read(key);
-                self.deeds.0.push(Deed::Served(entry));
-                let is_missing = reply == Reply::Read(None) && self.table.wanted.contains_key(&place);
+                self.monitor_events.0.push(MonitorEvent::Served(entry));
+                let is_missing = reply == Reply::Read(None) && self.table.pending_repairs.contains_key(&index);
                 if is_missing { Answer::Failed } else { Answer::Done(reply) }
             }
             Op::Write(key, value) => {
@@ -122,7 +123,7 @@ impl Node {
                     cx.mark(
                         MarkKind::Commit,
                         "data-sync.writes",
-                        &[("key", key.fact()), ("value", Fact::Number(value)), ("entry", Fact::count(place))],
+                        &[("key", key.fact()), ("value", Fact::Number(value)), ("entry", Fact::count(index))],
                     );
                 }
                 Answer::Done(Reply::Written)
@@ -132,7 +133,7 @@ impl Node {
     }
 
     fn write(&mut self, cx: &mut Cx<'_, DataSync>, key: Key, value: i64, request: Option<(ProcessId, u32)>) {
-        let Entry { place, mut versions, .. } = self.table.entry(place_of(key, cx.config().entries));
+        let Entry { index, mut versions, .. } = self.table.entry(index_of(key, cx.config().entries));
         let (writer, number, mut seen) = (cx.me(), self.table.writes + 1, VectorClock::default());
         if cx.config().conflicts == Conflicts::KeepBoth {
             versions.of(key).for_each(|version| seen.join(&version.seen));
@@ -140,52 +141,52 @@ impl Node {
         }
         let version = Version { key, time: versions.stamp(key, cx.now()), writer, number, value, seen };
         versions.keep(&version);
-        cx.store(&mut self.table, Write::Own(Rc::new(Entry::new(place, versions)), request));
-        self.deeds.0.push(Deed::Wrote(place, version));
+        cx.store(&mut self.table, Write::Local(Rc::new(Entry::new(index, versions)), request));
+        self.monitor_events.0.push(MonitorEvent::Wrote(index, version));
     }
 
     fn on_round(&mut self, cx: &mut Cx<'_, DataSync>) {
-        Self::wait(cx);
+        Self::schedule_round(cx);
         if let Some(peer) = cx.peer_after(self.last_peer) {
             self.last_peer = peer;
-            self.ask_for_repairs(cx, peer);
-            self.call(cx, peer);
+            self.request_repairs(cx, peer);
+            self.start_exchange(cx, peer);
         }
-        let filled: Vec<u32> = self.table.filled().map(|entry| entry.place).collect();
-        if !filled.is_empty() && cx.happens(cx.config().rot) {
-            let place = filled[cx.choose("data-sync.choice.rot", u32::try_from(filled.len()).unwrap_or(1)) as usize];
-            cx.mark(MarkKind::Fault, "data-sync.rots", &[("entry", Fact::count(place))]);
-            cx.store(&mut self.table, Write::Rot(place));
+        let indices: Vec<u32> = self.table.non_empty().map(|entry| entry.index).collect();
+        if !indices.is_empty() && cx.happens(cx.config().rot) {
+            let index = indices[cx.choose("data-sync.choice.rot", u32::try_from(indices.len()).unwrap_or(1)) as usize];
+            cx.mark(MarkKind::Fault, "data-sync.rots", &[("entry", Fact::count(index))]);
+            cx.store(&mut self.table, Write::Rot(index));
         }
-        self.is_checked = false;
+        self.is_scrubbed = false;
     }
 
     /// Discards entries that fail their checksum, before they can be used.
-    fn check(&mut self, cx: &mut Cx<'_, DataSync>) {
-        if cx.is_off(Mutant::NoChecksum) || core::mem::replace(&mut self.is_checked, true) {
+    fn scrub(&mut self, cx: &mut Cx<'_, DataSync>) {
+        if cx.is_off(Mutant::NoChecksum) || core::mem::replace(&mut self.is_scrubbed, true) {
             return;
         }
-        let damaged: Vec<u32> =
-            self.table.filled().filter(|entry| !entry.is_sound()).map(|entry| entry.place).collect();
-        for place in damaged {
-            cx.mark(MarkKind::Milestone, "data-sync.discards", &[("entry", Fact::count(place))]);
-            cx.store(&mut self.table, Write::Discard(place, cx.peers().collect()));
-            self.deeds.0.push(Deed::Discarded(place));
+        let corrupt_indices: Vec<u32> =
+            self.table.non_empty().filter(|entry| !entry.is_intact()).map(|entry| entry.index).collect();
+        for index in corrupt_indices {
+            cx.mark(MarkKind::Milestone, "data-sync.discards", &[("entry", Fact::count(index))]);
+            cx.store(&mut self.table, Write::Discard(index, cx.peers().collect()));
+            self.monitor_events.0.push(MonitorEvent::Discarded(index));
             for peer in cx.peers() {
-                self.ask_for_repairs(cx, peer);
+                self.request_repairs(cx, peer);
             }
         }
     }
 
     /// Requests the entries that still need `peer`'s copy. Every peer is asked, because any of them may hold a version
     /// that the others lack and believe that this node has it.
-    fn ask_for_repairs(&self, cx: &mut Cx<'_, DataSync>, peer: ProcessId) {
-        for (place, (change, _)) in self.table.wanted.iter().filter(|(_, (_, peers))| peers.contains(peer)) {
-            cx.send(peer, Message::Ask(Wish::Repair(*place, *change)));
+    fn request_repairs(&self, cx: &mut Cx<'_, DataSync>, peer: ProcessId) {
+        for (index, (change, _)) in self.table.pending_repairs.iter().filter(|(_, (_, peers))| peers.contains(peer)) {
+            cx.send(peer, Message::Request(Selection::Repair(*index, *change)));
         }
     }
 
-    fn wait(cx: &mut Cx<'_, DataSync>) {
+    fn schedule_round(cx: &mut Cx<'_, DataSync>) {
         let every = cx.config().every;
         cx.set_timer((), every / 2..=every);
     }

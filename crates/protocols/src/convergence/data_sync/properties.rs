@@ -1,7 +1,7 @@
 //! The properties of synchronisation, and its cost metrics.
 
 use super::DataSync;
-use super::node::Deed;
+use super::node::MonitorEvent;
 use crate::api::metadata::properties;
 use crate::blocks::applied_log::Aside;
 use crate::blocks::causality::ByOrigin;
@@ -27,7 +27,7 @@ properties! { "data-sync.property." {
 
 /// A Merkle tree comparison: the initiator and the responder, and whether each visited tree node differs.
 #[derive(Clone, Debug)]
-pub(super) struct Descent {
+pub(super) struct TreeComparison {
     pub(super) pair: [ProcessId; 2],
     pub(super) branches: Map<u32, bool>,
 }
@@ -37,36 +37,37 @@ pub(super) struct Descent {
 pub struct Monitor {
     written: ByOrigin<Version>,
     /// For each entry and node, the result of applying the conflict rule to all versions that the node has received.
-    due: Map<(u32, ProcessId), Versions>,
+    expected: Map<(u32, ProcessId), Versions>,
     pub(super) hashes: Aside<u64>,
     pub(super) entries: Aside<u64>,
     /// The last comparison in which the root hashes differed.
-    pub(super) descent: Aside<Option<Descent>>,
+    pub(super) comparison: Aside<Option<TreeComparison>>,
 }
 
 impl Observer<DataSync> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, DataSync>, ruling: &mut Ruling) {
-        let (me, Some(node)) = (seen.changed, seen.node()) else { return };
-        for deed in &node.deeds.0 {
-            let mut keeps = |place: u32, versions: &[Version]| {
-                let due = self.due.entry((place, me)).or_default();
+    fn observe(&mut self, observation: &Observation<'_, DataSync>, ruling: &mut Ruling) {
+        let (me, Some(node)) = (observation.changed, observation.node()) else { return };
+        for event in &node.monitor_events.0 {
+            let mut check_retained = |index: u32, versions: &[Version]| {
+                let expected = self.expected.entry((index, me)).or_default();
                 for version in versions {
-                    due.keep(version);
+                    expected.keep(version);
                 }
-                let kept = node.table.entry(place).versions;
-                let is_there =
-                    |due: &Version| kept.0.iter().any(|kept| (kept.writer, kept.number) == (due.writer, due.number));
-                if !due.0.iter().all(is_there) {
+                let stored = node.table.entry(index).versions;
+                let is_stored = |expected: &Version| {
+                    stored.0.iter().any(|stored| (stored.writer, stored.number) == (expected.writer, expected.number))
+                };
+                if !expected.0.iter().all(is_stored) {
                     ruling.violate(NO_LOST_UPDATE, &[me]);
                 }
             };
-            match deed {
-                Deed::Wrote(place, version) => {
-                    keeps(*place, core::slice::from_ref(version));
+            match event {
+                MonitorEvent::Wrote(index, version) => {
+                    check_retained(*index, core::slice::from_ref(version));
                     self.written.put(me, version.number, version.clone());
                 }
-                Deed::Took(entry) | Deed::Served(entry) => {
-                    keeps(entry.place, &entry.versions.0);
+                MonitorEvent::Merged(entry) | MonitorEvent::Served(entry) => {
+                    check_retained(entry.index, &entry.versions.0);
                     if entry
                         .versions
                         .0
@@ -76,23 +77,25 @@ impl Observer<DataSync> for Monitor {
                         ruling.violate(NO_CORRUPTION, &[me]);
                     }
                 }
-                Deed::Discarded(place) => {
+                MonitorEvent::Discarded(index) => {
                     ruling.reach(DAMAGE_FOUND);
-                    let gone = self.due.remove(&(*place, me)).unwrap_or_default();
-                    if !gone.0.iter().all(|version| self.due.values().any(|kept| kept.covers(version))) {
+                    let discarded = self.expected.remove(&(*index, me)).unwrap_or_default();
+                    if !discarded.0.iter().all(|version| self.expected.values().any(|stored| stored.covers(version))) {
                         ruling.reach(LAST_COPY);
                     }
                 }
-                Deed::Refused => ruling.reach(DAMAGE_FOUND),
-                Deed::Sent(count) => self.entries.0 += *count as u64,
-                Deed::Compared(pair, branches) => {
+                MonitorEvent::Rejected => ruling.reach(DAMAGE_FOUND),
+                MonitorEvent::Sent(count) => self.entries.0 += *count as u64,
+                MonitorEvent::Compared(pair, branches) => {
                     self.hashes.0 += branches.len() as u64;
                     if branches[..] == [(1, true)] {
-                        self.descent = Aside(Some(Descent { pair: *pair, branches: [(1, true)].into() }));
-                    } else if let Some(descent) = self.descent.0.as_mut().filter(|descent| descent.pair == *pair) {
+                        self.comparison = Aside(Some(TreeComparison { pair: *pair, branches: [(1, true)].into() }));
+                    } else if let Some(comparison) =
+                        self.comparison.0.as_mut().filter(|comparison| comparison.pair == *pair)
+                    {
                         for (branch, differs) in branches {
-                            if descent.branches.get(&(branch / 2)) == Some(&true) {
-                                descent.branches.insert(*branch, *differs);
+                            if comparison.branches.get(&(branch / 2)) == Some(&true) {
+                                comparison.branches.insert(*branch, *differs);
                             }
                         }
                     }

@@ -1,6 +1,6 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
-use super::table::place_of;
+use super::table::index_of;
 use super::{Config, Conflicts, DataSync, Direction, Method, Mutant, properties};
 use crate::api::metadata::folder;
 use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, names_of, sticky_setup};
@@ -45,7 +45,7 @@ impl Spec for DataSync {
             ["entries", count] => world.monitor().entries.0 == count.parse().ok()?,
             ["stores", name, key, values @ ..] => {
                 let key = Key::parse(key)?;
-                let entry = world.disk(names_of(world).parse(0, name)?)?.entry(place_of(key, world.config().entries));
+                let entry = world.disk(names_of(world).parse(0, name)?)?.entry(index_of(key, world.config().entries));
                 entry.versions.of(key).map(|version| version.value.to_string()).eq(values.iter().copied())
             }
             _ => return None,
@@ -62,7 +62,9 @@ impl Spec for DataSync {
     }
 
     fn eventually(world: &World<Self>, _: usize) -> bool {
-        alive(world).zip(alive(world).skip(1)).all(|((_, one), (_, other))| one.table.filled().eq(other.table.filled()))
+        alive(world)
+            .zip(alive(world).skip(1))
+            .all(|((_, one), (_, other))| one.table.non_empty().eq(other.table.non_empty()))
     }
 
     fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {

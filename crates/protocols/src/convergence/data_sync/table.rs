@@ -11,22 +11,22 @@ use std::rc::Rc;
 /// The versions at one table index, with their checksum.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
-    pub(super) place: u32,
+    pub(super) index: u32,
     pub(super) versions: Versions,
     pub(super) checksum: u32,
 }
 
 impl Entry {
-    pub(super) fn new(place: u32, versions: Versions) -> Self {
-        Self { place, checksum: wire::checksum(place, &versions), versions }
+    pub(super) fn new(index: u32, versions: Versions) -> Self {
+        Self { index, checksum: wire::checksum(index, &versions), versions }
     }
 
-    pub(super) fn is_sound(&self) -> bool {
-        self.checksum == wire::checksum(self.place, &self.versions)
+    pub(super) fn is_intact(&self) -> bool {
+        self.checksum == wire::checksum(self.index, &self.versions)
     }
 
     /// Flips one bit of a stored value.
-    pub(super) fn damage(&mut self) {
+    pub(super) fn corrupt(&mut self) {
         if let Some(version) = self.versions.0.last_mut() {
             version.value ^= 64;
         }
@@ -42,7 +42,7 @@ pub struct Table {
     /// The number of writes that originated at this node.
     pub(super) writes: u32,
     /// For each corrupt entry, the sequence number of its discard and the peers whose copy is still outstanding.
-    pub(super) wanted: Map<u32, (u32, NodeSet)>,
+    pub(super) pending_repairs: Map<u32, (u32, NodeSet)>,
     pub(super) served: Served,
     /// The number of entries that the node writes on its first start.
     pub(super) scattered: u32,
@@ -52,8 +52,8 @@ pub struct Table {
 #[derive(Clone, Debug, Hash)]
 pub enum Write {
     /// A local write, with the client and serial number of its request, if any.
-    Own(Rc<Entry>, Option<(ProcessId, u32)>),
-    Taken(Rc<Entry>),
+    Local(Rc<Entry>, Option<(ProcessId, u32)>),
+    Merged(Rc<Entry>),
     /// Simulated bit rot in the entry at this index.
     Rot(u32),
     Discard(u32, NodeSet),
@@ -66,30 +66,30 @@ impl Storage for Table {
 
     fn write(&mut self, write: &Write) {
         match write {
-            Write::Own(entry, request) => {
+            Write::Local(entry, request) => {
                 self.writes += 1;
                 if let Some((client, serial)) = *request {
                     self.served.remember(client, serial);
                 }
                 self.put(entry);
             }
-            Write::Taken(entry) => self.put(entry),
-            Write::Rot(place) => {
-                if let Some((_, entry)) = self.entries.get_mut(place) {
-                    Rc::make_mut(entry).damage();
+            Write::Merged(entry) => self.put(entry),
+            Write::Rot(index) => {
+                if let Some((_, entry)) = self.entries.get_mut(index) {
+                    Rc::make_mut(entry).corrupt();
                 }
             }
-            Write::Discard(place, peers) => {
-                self.put(&Rc::new(Entry::new(*place, Versions::default())));
-                self.wanted.insert(*place, (self.changes, *peers));
+            Write::Discard(index, peers) => {
+                self.put(&Rc::new(Entry::new(*index, Versions::default())));
+                self.pending_repairs.insert(*index, (self.changes, *peers));
             }
-            Write::Restored(place, peer) => {
-                if let Some((_, peers)) = self.wanted.get_mut(place) {
+            Write::Restored(index, peer) => {
+                if let Some((_, peers)) = self.pending_repairs.get_mut(index) {
                     peers.remove(*peer);
                 }
             }
         }
-        self.wanted.retain(|_, (_, peers)| !peers.is_empty());
+        self.pending_repairs.retain(|_, (_, peers)| !peers.is_empty());
     }
 
     fn prepare(&mut self, scattered: &u32) {
@@ -100,17 +100,17 @@ impl Storage for Table {
 impl Table {
     fn put(&mut self, entry: &Rc<Entry>) {
         self.changes += 1;
-        self.entries.insert(entry.place, (self.changes, Rc::clone(entry)));
+        self.entries.insert(entry.index, (self.changes, Rc::clone(entry)));
     }
 
-    pub(super) fn entry(&self, place: u32) -> Entry {
+    pub(super) fn entry(&self, index: u32) -> Entry {
         self.entries
-            .get(&place)
-            .map_or_else(|| Entry::new(place, Versions::default()), |(_, entry)| Entry::clone(entry))
+            .get(&index)
+            .map_or_else(|| Entry::new(index, Versions::default()), |(_, entry)| Entry::clone(entry))
     }
 
     /// Iterates over the non-empty entries.
-    pub(super) fn filled(&self) -> impl Iterator<Item = &Entry> {
+    pub(super) fn non_empty(&self) -> impl Iterator<Item = &Entry> {
         self.entries.values().map(|(_, entry)| &**entry).filter(|entry| !entry.versions.0.is_empty())
     }
 
@@ -134,7 +134,7 @@ impl Table {
 }
 
 /// Returns a key's table index: 389 for `k389`, and the sum of its bytes for other names, modulo the table size.
-pub(super) fn place_of(key: Key, entries: u32) -> u32 {
+pub(super) fn index_of(key: Key, entries: u32) -> u32 {
     let numbered = key.to_string().strip_prefix('k').and_then(|digits| digits.parse().ok());
     numbered.unwrap_or_else(|| key.0.iter().copied().map(u32::from).sum::<u32>()) % entries
 }

@@ -1,8 +1,8 @@
 //! Renders the replicas, the visited part of the Merkle tree, and the transfer costs.
 
 use super::DataSync;
-use super::node::{Message, Node, Wish};
-use super::properties::Descent;
+use super::node::{Message, Node, Selection};
+use super::properties::TreeComparison;
 use super::table::{Entry, Table};
 use crate::api::metadata::messages;
 use crate::api::spec::Picture;
@@ -14,19 +14,19 @@ use consistory_kernel::{Map, ProcessId, World};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Exhibit, Field, Pen, Plot, Strip, Subject, Text, Tone, Why};
 
 messages! { Message, bytes Message::size, {
-    Ask = "Ask" filled 'Q' Circle "data-sync.says.ask",
+    Request = "Ask" filled 'Q' Circle "data-sync.says.ask",
     Entries = "Entries" filled 'E' Square "data-sync.says.entries",
     Hashes = "Hashes" filled 'H' Diamond "data-sync.says.hashes",
-    Got = "Got" hollow 'A' Circle "data-sync.says.got",
+    Ack = "Got" hollow 'A' Circle "data-sync.says.got",
 } }
 
 impl Message {
     /// Returns the wire size in bytes: a 28-byte header plus the payload.
     fn size(&self) -> u32 {
         let body = match self {
-            Self::Ask(Wish::These(places)) => 4 * places.len(),
-            Self::Ask(_) | Self::Got(_) => 0,
-            Self::Entries(parcel, _) => parcel.bytes.len(),
+            Self::Request(Selection::Indices(indices)) => 4 * indices.len(),
+            Self::Request(_) | Self::Ack(_) => 0,
+            Self::Entries(encoded, _) => encoded.bytes.len(),
             Self::Hashes(hashes, _) => 12 * hashes.len(),
         };
         u32::try_from(28 + body).unwrap_or(u32::MAX)
@@ -38,7 +38,7 @@ impl Picture for DataSync {
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let root = node.table.hash_of(1, world.config().entries.next_power_of_two());
-        let (role, emphasis) = if node.table.wanted.is_empty() {
+        let (role, emphasis) = if node.table.pending_repairs.is_empty() {
             ("data-sync.role.peer", Emphasis::Plain)
         } else {
             ("data-sync.role.mending", Emphasis::Tentative)
@@ -50,7 +50,7 @@ impl Picture for DataSync {
             strip: Self::stored(&node.table),
             fields: vec![field(
                 "data-sync.field.filled",
-                format!("{}/{}", node.table.filled().count(), world.config().entries),
+                format!("{}/{}", node.table.non_empty().count(), world.config().entries),
             )],
             ..plain_card(world, id, role, emphasis)
         }
@@ -63,12 +63,14 @@ impl Picture for DataSync {
     fn message_fields(message: &Message) -> Vec<Field> {
         let entries = |text: String| field("data-sync.field.entries", text);
         vec![match message {
-            Message::Ask(Wish::All) => word_field("data-sync.field.entries", "data-sync.says.all"),
-            Message::Ask(Wish::Since(change)) | Message::Got(change) => field("data-sync.field.change", change),
-            Message::Ask(Wish::These(places)) => entries(first_entries(places.iter().map(u32::to_string))),
-            Message::Ask(Wish::Repair(place, _)) => entries(place.to_string()),
-            Message::Entries(parcel, _) => {
-                entries(first_entries(parcel.entries().iter().map(|entry| entry.versions.text())))
+            Message::Request(Selection::All) => word_field("data-sync.field.entries", "data-sync.says.all"),
+            Message::Request(Selection::Since(change)) | Message::Ack(change) => {
+                field("data-sync.field.change", change)
+            }
+            Message::Request(Selection::Indices(indices)) => entries(first_entries(indices.iter().map(u32::to_string))),
+            Message::Request(Selection::Repair(index, _)) => entries(index.to_string()),
+            Message::Entries(encoded, _) => {
+                entries(first_entries(encoded.entries().iter().map(|entry| entry.versions.text())))
             }
             Message::Hashes(hashes, _) => {
                 field("data-sync.field.hashes", first_entries(hashes.iter().map(|(_, hash)| short(*hash))))
@@ -81,9 +83,9 @@ impl Picture for DataSync {
             world.disk(id).map(cells).unwrap_or_default()
         });
         let monitor = world.monitor();
-        board
-            .exhibits
-            .extend(monitor.descent.0.as_ref().map(|descent| Exhibit::Plot(tree(descent, world.config().entries))));
+        board.exhibits.extend(
+            monitor.comparison.0.as_ref().map(|comparison| Exhibit::Plot(tree(comparison, world.config().entries))),
+        );
         board.exhibits.push(Exhibit::Figures(vec![
             field("data-sync.says.compared", monitor.hashes.0),
             field("data-sync.says.sent", monitor.entries.0),
@@ -97,9 +99,10 @@ impl Picture for DataSync {
             Subject::Operation(client) => unanswered(world, client, "why.answers_alone"),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => {
-                let Some(mine) = world.disk(id) else { return Vec::new() };
-                let differs =
-                    |other: &ProcessId| world.disk(*other).is_some_and(|theirs| !theirs.filled().eq(mine.filled()));
+                let Some(local) = world.disk(id) else { return Vec::new() };
+                let differs = |other: &ProcessId| {
+                    world.disk(*other).is_some_and(|remote| !remote.non_empty().eq(local.non_empty()))
+                };
                 let others: Vec<ProcessId> = nodes(world).filter(differs).collect();
                 let claim = if others.is_empty() {
                     about("data-sync.why.same", id)
@@ -107,10 +110,10 @@ impl Picture for DataSync {
                     about("data-sync.why.differs", id).with("nodes", names(world, &others))
                 };
                 let mut facts = obstacles(world, id, &others);
-                for (place, (_, peers)) in &mine.wanted {
+                for (index, (_, peers)) in &local.pending_repairs {
                     facts.push(
                         Text::key("data-sync.why.wanted")
-                            .with("entry", number(*place))
+                            .with("entry", number(*index))
                             .with("nodes", names(world, &peers.to_vec())),
                     );
                 }
@@ -126,8 +129,8 @@ fn short(hash: u64) -> String {
 
 fn cells(table: &Table) -> Vec<(Key, Cell)> {
     let mut cells = Vec::new();
-    for entry @ Entry { versions, .. } in table.filled() {
-        let marked = |cell: Cell| if entry.is_sound() { cell } else { Cell { tone: Tone::Bad, ..cell.open() } };
+    for entry @ Entry { versions, .. } in table.non_empty() {
+        let marked = |cell: Cell| if entry.is_intact() { cell } else { Cell { tone: Tone::Bad, ..cell.open() } };
         cells.extend(versions.0.iter().map(|version| (version.key, marked(version.cell()))));
     }
     cells
@@ -135,7 +138,7 @@ fn cells(table: &Table) -> Vec<(Key, Cell)> {
 
 /// Plots the visited tree nodes. In a sparse tree each level shifts one step left or right, which keeps a deep path
 /// readable. In a dense tree each node is placed above its entries.
-fn tree(Descent { pair, branches }: &Descent, entries: u32) -> Plot {
+fn tree(TreeComparison { pair, branches }: &TreeComparison, entries: u32) -> Plot {
     let depth = entries.next_power_of_two().ilog2();
     let found = branches.iter().filter(|(branch, differs)| **differs && branch.ilog2() == depth).count();
     let says = about("data-sync.says.tree", pair[0])
@@ -144,18 +147,19 @@ fn tree(Descent { pair, branches }: &Descent, entries: u32) -> Plot {
     let mut plot = Plot::new(says.with("found", number(found)).with("total", number(entries)));
     let (mut across, mut last) = (Map::<u32, u64>::new(), (u32::MAX, 0));
     for &branch in branches.keys() {
-        let wished = across.get(&(branch / 2)).map_or(u64::from(depth), |above| above + 2 * u64::from(branch % 2) - 1);
-        last = (branch.ilog2(), if last.0 == branch.ilog2() { wished.max(last.1 + 2) } else { wished });
+        let preferred =
+            across.get(&(branch / 2)).map_or(u64::from(depth), |above| above + 2 * u64::from(branch % 2) - 1);
+        last = (branch.ilog2(), if last.0 == branch.ilog2() { preferred.max(last.1 + 2) } else { preferred });
         across.insert(branch, last.1);
     }
     let is_sparse = branches.len() < 100;
     let width = across.values().copied().fold(2 * u64::from(depth), u64::max);
     let height = |level: u32| Plot::SIDE * u64::from(level) / u64::from(depth);
     let at = |branch: u32| {
-        let halves = 2_u64 << branch.ilog2();
-        let (place, of) =
-            if is_sparse { (across[&branch], width) } else { (2 * u64::from(branch) + 1 - halves, halves) };
-        (Plot::SIDE * place / of, height(branch.ilog2()))
+        let slots = 2_u64 << branch.ilog2();
+        let (index, total) =
+            if is_sparse { (across[&branch], width) } else { (2 * u64::from(branch) + 1 - slots, slots) };
+        (Plot::SIDE * index / total, height(branch.ilog2()))
     };
     for (&branch, &differs) in branches.iter().rev() {
         let tone = if differs { Tone::Warning } else { Tone::Muted };

@@ -10,17 +10,17 @@ use miniz_oxide::{MZ_ADLER32_INIT, deflate, inflate, mz_adler32_oxide};
 
 /// An encoded batch of entries.
 #[derive(Clone, Debug, Hash)]
-pub struct Parcel {
+pub struct Batch {
     pub(super) bytes: Vec<u8>,
     is_deflated: bool,
 }
 
-impl Parcel {
-    pub(super) fn of(entries: &[Entry]) -> Self {
+impl Batch {
+    pub(super) fn encode(entries: &[Entry]) -> Self {
         let mut bytes = Vec::new();
         for entry in entries {
             bytes.extend(u64::from(entry.checksum).to_le_bytes());
-            bytes.extend(record(entry.place, &entry.versions));
+            bytes.extend(record(entry.index, &entry.versions));
         }
         Self { bytes, is_deflated: false }
     }
@@ -37,12 +37,12 @@ impl Parcel {
     }
 }
 
-pub(super) fn checksum(place: u32, versions: &Versions) -> u32 {
-    mz_adler32_oxide(MZ_ADLER32_INIT, &record(place, versions))
+pub(super) fn checksum(index: u32, versions: &Versions) -> u32 {
+    mz_adler32_oxide(MZ_ADLER32_INIT, &record(index, versions))
 }
 
-fn record(place: u32, versions: &Versions) -> Vec<u8> {
-    let mut numbers = vec![place.into(), versions.0.len() as u64];
+fn record(index: u32, versions: &Versions) -> Vec<u8> {
+    let mut numbers = vec![index.into(), versions.0.len() as u64];
     for Version { key, time, writer, number, value, seen } in &versions.0 {
         numbers.extend([
             u64::from_le_bytes(key.0),
@@ -61,7 +61,7 @@ fn read(numbers: &mut dyn Iterator<Item = u64>) -> Option<Entry> {
     fn next<T: TryFrom<u64>>(numbers: &mut dyn Iterator<Item = u64>) -> Option<T> {
         numbers.next()?.try_into().ok()
     }
-    let mut entry = Entry { checksum: next(numbers)?, place: next(numbers)?, versions: Versions::default() };
+    let mut entry = Entry { checksum: next(numbers)?, index: next(numbers)?, versions: Versions::default() };
     for _ in 0..numbers.next()? {
         let mut version = Version {
             key: Key(numbers.next()?.to_le_bytes()),

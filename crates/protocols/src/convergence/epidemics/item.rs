@@ -6,7 +6,7 @@ use consistory_kernel::{Never, ProcessId, Storage, Time};
 
 /// The timestamp that orders the writes of an item: the clock of the node that accepted the write, then its id (§1.1).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Stamp {
+pub struct Timestamp {
     /// The node's local time, raised if necessary to exceed the item's current timestamp and all that the node has
     /// issued.
     pub time: Time,
@@ -20,14 +20,14 @@ pub struct Item {
     /// The item's key.
     pub key: Key,
     /// The timestamp of the write.
-    pub stamp: Stamp,
+    pub stamp: Timestamp,
     /// The value, or `None` for a death certificate (§2).
     pub value: Option<i64>,
 }
 
 /// An item in a node's memory, with when and from where it was received.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Known {
+pub struct StoredItem {
     /// The item.
     pub item: Item,
     /// The local time of receipt, or 0 if the item was loaded from disk.
@@ -84,9 +84,9 @@ impl Storage for Database {
 
 impl Database {
     fn store(&mut self, item: Item) {
-        match self.items.binary_search_by_key(&item.key, |held| held.key) {
-            Ok(place) => self.items[place] = item,
-            Err(place) => self.items.insert(place, item),
+        match self.items.binary_search_by_key(&item.key, |stored| stored.key) {
+            Ok(index) => self.items[index] = item,
+            Err(index) => self.items.insert(index, item),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The gossip messages.
 
 use super::Direction;
-use super::item::{Item, Stamp};
+use super::item::{Item, Timestamp};
 use crate::blocks::kv::Key;
 use consistory_kernel::Time;
 use std::rc::Rc;
@@ -34,7 +34,7 @@ pub enum Message {
     /// Tells the sender of rumours which of them were new.
     Feedback {
         /// Each rumour's key and timestamp, and whether it was new.
-        heard: Rc<[(Key, Stamp, bool)]>,
+        heard: Rc<[(Key, Timestamp, bool)]>,
     },
     /// Rejects a contact because the connection limit is reached.
     Busy {
@@ -44,7 +44,7 @@ pub enum Message {
     /// Starts anti-entropy by sending the initiator's timestamps.
     Compare {
         /// The timestamps of all the initiator's items.
-        stamps: Rc<[(Key, Stamp)]>,
+        stamps: Rc<[(Key, Timestamp)]>,
         /// The start of the round.
         before: Time,
         /// The direction in which updates flow.

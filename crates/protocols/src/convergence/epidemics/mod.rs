@@ -6,14 +6,13 @@
 //! Flooding is the usual alternative when each node knows only its neighbours.
 //!
 //! [`item`] defines the database, [`message`] the messages, [`node`] and `gossip` the state machine, [`rumours`] the
-//! stopping rules, [`neighbours`] the topologies, and [`theory`] the analytical model. [`properties`] checks and
+//! stopping rules, [`topology`] the topologies, and [`theory`] the analytical model. [`properties`] checks and
 //! measures a run, [`mutants`] lists the deliberate bugs, and `view` renders it.
 
-mod calls;
+mod gossip;
 pub mod item;
 pub mod message;
 pub mod mutants;
-pub mod neighbours;
 pub mod node;
 pub mod op;
 pub mod properties;
@@ -22,6 +21,7 @@ mod spec;
 #[cfg(test)]
 mod tests;
 pub mod theory;
+pub mod topology;
 mod view;
 mod why;
 
@@ -29,10 +29,10 @@ use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protoco
 use item::Database;
 use message::Message;
 use mutants::Mutant;
-use neighbours::Peers;
 use node::Node;
 use op::Op;
 use properties::Monitor;
+use topology::Topology;
 
 pub use Epidemics as Registered;
 
@@ -44,13 +44,13 @@ pub struct Epidemics;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
     /// The dissemination method.
-    pub spread: Spread,
+    pub spread: Dissemination,
     /// The direction in which updates flow during an exchange.
     pub direction: Direction,
     /// Whether the recipient of a rumour reports if it was new (the paper's feedback, as opposed to blind, variant).
     pub feedback: bool,
     /// The rule by which a node loses interest in a rumour.
-    pub stop: Stop,
+    pub stop: StopRule,
     /// The number of rounds with only unnecessary contacts after which a node loses interest: exact for a counter, the
     /// mean for a coin.
     pub k: u32,
@@ -59,7 +59,7 @@ pub struct Config {
     /// The gossip interval, in microseconds.
     pub every: Time,
     /// The topology, which determines the peers that a node can contact.
-    pub peers: Peers,
+    pub peers: Topology,
     /// The connection limit: how many incoming contacts a node accepts per round. 0 means unlimited.
     pub connections: u32,
     /// The paper's hunt limit: how many other peers a node tries after a busy peer rejects it.
@@ -70,7 +70,7 @@ pub struct Config {
 
 /// The dissemination method.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Spread {
+pub enum Dissemination {
     /// Rumour mongering: an infective node spreads an update until it loses interest (§1.4).
     Rumour,
     /// Anti-entropy: each node periodically compares its whole database with a random peer's (§1.3).
@@ -106,7 +106,7 @@ impl Direction {
 
 /// The rule by which a node loses interest in a rumour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Stop {
+pub enum StopRule {
     /// After `k` rounds with only unnecessary contacts. A round that infects a peer resets the count.
     Counter,
     /// With probability 1/k after each round with only unnecessary contacts.
@@ -122,7 +122,7 @@ pub enum Rounds {
     Continuous,
 }
 
-choices! { Spread {
+choices! { Dissemination {
     Rumour = "rumour", "epidemics.spread.rumour";
     AntiEntropy = "anti-entropy", "epidemics.spread.anti_entropy";
     DirectMail = "direct-mail", "epidemics.spread.direct_mail";
@@ -135,7 +135,7 @@ choices! { Direction {
     PushPull = "push-pull", "epidemics.direction.push_pull";
 } }
 
-choices! { Stop {
+choices! { StopRule {
     Counter = "counter", "epidemics.stop.counter";
     Coin = "coin", "epidemics.stop.coin";
 } }
@@ -165,14 +165,14 @@ impl Protocol for Epidemics {
     const IS_OPEN: bool = true;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "epidemics.parameter." {
-        live spread: ParameterKind::Choice(Spread::CHOICES),
+        live spread: ParameterKind::Choice(Dissemination::CHOICES),
         live direction: ParameterKind::Choice(Direction::CHOICES),
         live feedback: ParameterKind::SWITCH,
-        live stop: ParameterKind::Choice(Stop::CHOICES),
+        live stop: ParameterKind::Choice(StopRule::CHOICES),
         live k: ParameterKind::Number(1, 100),
         fixed rounds: ParameterKind::Choice(Rounds::CHOICES),
         live every: ParameterKind::Duration(MS, 60_000 * MS),
-        fixed peers: ParameterKind::Choice(Peers::CHOICES),
+        fixed peers: ParameterKind::Choice(Topology::CHOICES),
         live connections: ParameterKind::Number(0, 100),
         live hunt: ParameterKind::Number(0, 100),
         live certificates: ParameterKind::Duration(0, 3_600_000 * MS),

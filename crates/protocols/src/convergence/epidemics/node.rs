@@ -1,11 +1,11 @@
 //! A node's state, client requests, and the handling of received updates.
 
-use super::item::{Database, Item, Known, Stamp, Write};
+use super::item::{Database, Item, StoredItem, Timestamp, Write};
 use super::message::Message;
 use super::mutants::Mutant;
 use super::op::{Op, Reply};
 use super::rumours::Rumour;
-use super::{Epidemics, Spread};
+use super::{Dissemination, Epidemics};
 use crate::blocks::deduplication::Served;
 use crate::blocks::kv::Key;
 use consistory_kernel::{Answer, Cx, Event, Fact, ProcessId, Request, Time};
@@ -14,47 +14,47 @@ use consistory_kernel::{Answer, Cx, Event, Fact, ProcessId, Request, Time};
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     /// The node's items, sorted by key.
-    pub known: Vec<Known>,
+    pub known: Vec<StoredItem>,
     /// The hot rumours. They are lost in a crash.
     pub rumours: Vec<Rumour>,
     /// The number of incoming contacts since this node's last round.
-    pub(super) taken: u32,
+    pub(super) connections_accepted: u32,
     /// The number of further peers that the node may try in this round.
-    pub(super) hunts: u32,
+    pub(super) hunts_left: u32,
     /// In-memory copies of [`Database::last`] and [`Database::served`].
     last: Time,
     served: Served,
     /// The monitor events of the last step.
-    pub deeds: Vec<Deed>,
+    pub deeds: Vec<MonitorEvent>,
 }
 
 /// An event that a step reports to the monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Deed {
+pub enum MonitorEvent {
     /// A client wrote this item.
     Asked(Item),
     /// The node stored an item. The timestamp is that of the version it replaced.
-    Heard(Item, Option<Stamp>),
+    Heard(Item, Option<Timestamp>),
     /// The node sent an update to a peer.
-    Sent(Key, Stamp),
+    Sent(Key, Timestamp),
     /// A busy peer rejected an update that was sent earlier.
-    Refused(Key, Stamp),
+    Refused(Key, Timestamp),
 }
 
 impl Node {
     /// Boots a node. Items loaded from disk are not hot rumours.
     pub(super) fn start(cx: &mut Cx<'_, Epidemics>, database: &Database) -> Self {
-        let known = database.items.iter().map(|item| Known { item: *item, since: 0, from: None });
+        let known = database.items.iter().map(|item| StoredItem { item: *item, since: 0, from: None });
         let node = Self {
             known: known.collect(),
             rumours: Vec::new(),
-            taken: 0,
-            hunts: 0,
+            connections_accepted: 0,
+            hunts_left: 0,
             last: database.last,
             served: database.served.clone(),
             deeds: Vec::new(),
         };
-        Self::wait(cx, true);
+        Self::schedule_round(cx, true);
         node
     }
 
@@ -69,8 +69,8 @@ impl Node {
     }
 
     /// Returns the node's version of an item.
-    pub fn known(&self, key: Key) -> Option<&Known> {
-        self.known.binary_search_by_key(&key, |known| known.item.key).ok().and_then(|place| self.known.get(place))
+    pub fn get(&self, key: Key) -> Option<&StoredItem> {
+        self.known.binary_search_by_key(&key, |known| known.item.key).ok().and_then(|index| self.known.get(index))
     }
 
     /// Serves a read or write from the local replica.
@@ -78,7 +78,7 @@ impl Node {
         let Request { client, serial, op } = *request;
         match op {
             Op::Read(key) => {
-                let value = self.known(key).and_then(|known| known.item.value);
+                let value = self.get(key).and_then(|known| known.item.value);
                 cx.reply(client, serial, Answer::Done(Reply::Read(value)));
             }
             Op::Write(key, value) => {
@@ -89,8 +89,8 @@ impl Node {
                     cx.persist(Write::Serve { item, client, serial });
                     self.served.remember(client, serial);
                     cx.note("epidemics.writes", &[("client", Fact::Process(client)), ("key", key.fact())]);
-                    self.deeds.push(Deed::Asked(item));
-                    self.take(cx, item, None);
+                    self.deeds.push(MonitorEvent::Asked(item));
+                    self.store_and_spread(cx, item, None);
                 }
                 if serial >= last {
                     cx.reply(client, serial, Answer::Done(Reply::Written));
@@ -101,66 +101,66 @@ impl Node {
 
     /// Returns a timestamp later than the item's current one, so that the write takes effect, and later than all that
     /// this node has issued, so that it is unique.
-    fn next_stamp(&mut self, cx: &Cx<'_, Epidemics>, key: Key) -> Stamp {
-        let held = self.known(key).map_or(0, |known| known.item.stamp.time);
-        self.last = cx.now().max(self.last.max(held) + 1);
-        Stamp { time: self.last, node: cx.me() }
+    fn next_stamp(&mut self, cx: &Cx<'_, Epidemics>, key: Key) -> Timestamp {
+        let current = self.get(key).map_or(0, |known| known.item.stamp.time);
+        self.last = cx.now().max(self.last.max(current) + 1);
+        Timestamp { time: self.last, node: cx.me() }
     }
 
     /// Stores a received item unless the node already has that version or a newer one. Returns whether the item was new
     /// as of `before`, the start of the round in which it was sent.
-    pub(super) fn hear(&mut self, cx: &mut Cx<'_, Epidemics>, from: ProcessId, item: Item, before: Time) -> bool {
-        let held = self.known(item.key).map(|known| (known.item.stamp, known.since));
-        let is_newer = held.is_none_or(|(stamp, _)| item.stamp > stamp);
-        let is_same = held.is_some_and(|(stamp, _)| item.stamp == stamp);
-        let is_expired = item.value.is_none() && is_old(cx, item.stamp);
+    pub(super) fn receive(&mut self, cx: &mut Cx<'_, Epidemics>, from: ProcessId, item: Item, before: Time) -> bool {
+        let current = self.get(item.key).map(|known| (known.item.stamp, known.since));
+        let is_newer = current.is_none_or(|(stamp, _)| item.stamp > stamp);
+        let is_same = current.is_some_and(|(stamp, _)| item.stamp == stamp);
+        let is_expired = item.value.is_none() && is_certificate_expired(cx, item.stamp);
         if !is_expired && (is_newer || !is_same && cx.is_off(Mutant::TakeAny)) {
             cx.persist(Write::Hear(item));
             cx.note("epidemics.hears", &[("from", Fact::Process(from)), ("key", item.key.fact())]);
-            self.take(cx, item, Some(from));
+            self.store_and_spread(cx, item, Some(from));
             return true;
         }
         // If two peers send the same update in one round, it counts as new for both.
-        is_same && held.is_some_and(|(_, since)| since >= before)
+        is_same && current.is_some_and(|(_, since)| since >= before)
     }
 
     /// Stores an item in memory and disseminates it by the configured method.
-    fn take(&mut self, cx: &mut Cx<'_, Epidemics>, told: Item, from: Option<ProcessId>) {
-        let key = told.key;
-        let place = self.known.binary_search_by_key(&key, |known| known.item.key);
-        let held = place.ok().and_then(|place| self.known.get(place)).map(|known| known.item);
-        let mut item = told;
-        if let Some(held) = held.filter(|_| from.is_some() && cx.is_off(Mutant::HalfMerge)) {
-            item.value = held.value;
+    fn store_and_spread(&mut self, cx: &mut Cx<'_, Epidemics>, received: Item, from: Option<ProcessId>) {
+        let key = received.key;
+        let index = self.known.binary_search_by_key(&key, |known| known.item.key);
+        let current = index.ok().and_then(|index| self.known.get(index)).map(|known| known.item);
+        let mut item = received;
+        if let Some(current) = current.filter(|_| from.is_some() && cx.is_off(Mutant::HalfMerge)) {
+            item.value = current.value;
         }
-        let known = Known { item, since: cx.now(), from };
-        match place {
-            Ok(place) => self.known[place] = known,
-            Err(place) => self.known.insert(place, known),
+        let known = StoredItem { item, since: cx.now(), from };
+        match index {
+            Ok(index) => self.known[index] = known,
+            Err(index) => self.known.insert(index, known),
         }
-        self.deeds.push(Deed::Heard(item, held.map(|held| held.stamp)));
+        self.deeds.push(MonitorEvent::Heard(item, current.map(|current| current.stamp)));
         self.rumours.retain(|rumour| rumour.key != key);
         match cx.config().spread {
-            Spread::Rumour => self.rumours.push(Rumour::new(key, item.stamp)),
-            Spread::AntiEntropy => {}
-            Spread::DirectMail if from.is_some() => {}
-            Spread::DirectMail | Spread::Flood => self.mail(cx, item, from),
+            Dissemination::Rumour => self.rumours.push(Rumour::new(key, item.stamp)),
+            Dissemination::AntiEntropy => {}
+            Dissemination::DirectMail if from.is_some() => {}
+            Dissemination::DirectMail | Dissemination::Flood => self.mail(cx, item, from),
         }
     }
 
     /// Sends an update to every peer except its sender.
     fn mail(&mut self, cx: &mut Cx<'_, Epidemics>, item: Item, from: Option<ProcessId>) {
-        for peer in cx.config().peers.of(cx.me(), cx.nodes()).filter(|peer| Some(*peer) != from) {
+        for peer in cx.config().peers.peers_of(cx.me(), cx.nodes()).filter(|peer| Some(*peer) != from) {
             if !cx.is_member(peer) {
                 continue;
             }
             cx.send(peer, Message::Mail(item));
-            self.deeds.push(Deed::Sent(item.key, item.stamp));
+            self.deeds.push(MonitorEvent::Sent(item.key, item.stamp));
         }
     }
 }
 
 /// Returns whether a death certificate with this timestamp has expired (§2.1).
-pub(super) fn is_old(cx: &Cx<'_, Epidemics>, stamp: Stamp) -> bool {
+pub(super) fn is_certificate_expired(cx: &Cx<'_, Epidemics>, stamp: Timestamp) -> bool {
     cx.now() > stamp.time.saturating_add(cx.config().certificates)
 }

@@ -1,8 +1,8 @@
 //! Checks the properties after every step, and tracks which nodes have received each update.
 
 use super::Epidemics;
-use super::item::{Item, Stamp};
-use super::node::Deed;
+use super::item::{Item, Timestamp};
+use super::node::MonitorEvent;
 use crate::api::metadata::properties;
 use crate::blocks::kv::Key;
 use crate::blocks::measurement::{Members, Series};
@@ -48,13 +48,13 @@ pub struct Update {
     /// `count` over time.
     pub curve: Series,
     /// The nodes that have received the update. Cleared once all have.
-    heard: Members,
+    receivers: Members,
 }
 
 impl Update {
     /// Returns whether `node` has ever received the update.
-    fn was_heard_by(&self, node: ProcessId) -> bool {
-        self.count > 0 && (self.heard == Members::default() || self.heard.contains(node))
+    fn was_received_by(&self, node: ProcessId) -> bool {
+        self.count > 0 && (self.receivers == Members::default() || self.receivers.contains(node))
     }
 }
 
@@ -62,42 +62,44 @@ impl Update {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     /// The updates, by key and timestamp.
-    pub updates: Map<(Key, Stamp), Update>,
+    pub updates: Map<(Key, Timestamp), Update>,
     /// The most recently written update.
-    pub last: Option<(Key, Stamp)>,
+    pub last: Option<(Key, Timestamp)>,
     /// The infective nodes and their number.
-    spreads: Members,
+    infective: Members,
     spreading: u32,
     /// The nodes that are not cluster members.
     absent: Members,
 }
 
 impl Observer<Epidemics> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Epidemics>, ruling: &mut Ruling) {
-        if !seen.is_member(seen.changed) {
-            self.leave(seen, ruling);
-        } else if self.absent.remove(seen.changed) {
-            self.join(seen);
+    fn observe(&mut self, observation: &Observation<'_, Epidemics>, ruling: &mut Ruling) {
+        if !observation.is_member(observation.changed) {
+            self.leave(observation, ruling);
+        } else if self.absent.remove(observation.changed) {
+            self.join(observation);
         }
-        let Some(node) = seen.node() else {
-            self.set_spreading(seen, false, ruling);
+        let Some(node) = observation.node() else {
+            self.set_spreading(observation, false, ruling);
             return;
         };
-        for deed in &node.deeds {
-            match deed {
-                Deed::Asked(item) => self.write(seen, item),
-                Deed::Heard(item, before) => self.hear(seen, item, *before, ruling),
-                Deed::Sent(key, stamp) => self.count_copy(*key, *stamp, |sent| sent + 1),
-                Deed::Refused(key, stamp) => self.count_copy(*key, *stamp, |sent| sent.saturating_sub(1)),
+        for event in &node.deeds {
+            match event {
+                MonitorEvent::Asked(item) => self.write(observation, item),
+                MonitorEvent::Heard(item, before) => self.record_receipt(observation, item, *before, ruling),
+                MonitorEvent::Sent(key, stamp) => self.update_sent_count(*key, *stamp, |sent| sent + 1),
+                MonitorEvent::Refused(key, stamp) => {
+                    self.update_sent_count(*key, *stamp, |sent| sent.saturating_sub(1));
+                }
             }
         }
-        self.set_spreading(seen, !node.rumours.is_empty(), ruling);
+        self.set_spreading(observation, !node.rumours.is_empty(), ruling);
     }
 }
 
 impl Monitor {
     /// Returns the most recently written update, with its key and timestamp.
-    pub fn newest(&self) -> Option<((Key, Stamp), &Update)> {
+    pub fn newest(&self) -> Option<((Key, Timestamp), &Update)> {
         let last = self.last?;
         Some((last, self.updates.get(&last)?))
     }
@@ -115,106 +117,113 @@ impl Monitor {
     }
 
     /// Records that a node left the cluster. A node that later joins with its id has received nothing.
-    fn leave(&mut self, seen: &Observation<'_, Epidemics>, ruling: &mut Ruling) {
-        if !self.absent.insert(seen.changed) {
+    fn leave(&mut self, observation: &Observation<'_, Epidemics>, ruling: &mut Ruling) {
+        if !self.absent.insert(observation.changed) {
             return;
         }
-        let members = members(seen);
+        let members = members(observation);
         for update in self.updates.values_mut() {
-            let had_all = update.count > 0 && update.heard == Members::default();
-            if had_all || update.heard.remove(seen.changed) {
+            let had_reached_all = update.count > 0 && update.receivers == Members::default();
+            if had_reached_all || update.receivers.remove(observation.changed) {
                 update.count -= 1;
-                update.curve.push(seen.time, update.count);
+                update.curve.push(observation.time, update.count);
             }
-            if !had_all && update.count == members && members > 0 {
-                update.heard = Members::default();
+            if !had_reached_all && update.count == members && members > 0 {
+                update.receivers = Members::default();
                 ruling.reach(EVERYBODY);
             }
         }
     }
 
     /// Records that a node joined. Updates that had reached every member now lack this one.
-    fn join(&mut self, seen: &Observation<'_, Epidemics>) {
-        let others = (0..).map(ProcessId).take(seen.nodes.len());
-        let others = others.filter(|node| *node != seen.changed && seen.is_member(*node));
+    fn join(&mut self, observation: &Observation<'_, Epidemics>) {
+        let others = (0..).map(ProcessId).take(observation.nodes.len());
+        let others = others.filter(|node| *node != observation.changed && observation.is_member(*node));
         let mut all = Members::default();
         for node in others {
             all.insert(node);
         }
-        for update in self.updates.values_mut().filter(|update| update.count > 0 && update.heard == Members::default())
+        for update in
+            self.updates.values_mut().filter(|update| update.count > 0 && update.receivers == Members::default())
         {
-            update.heard = all.clone();
+            update.receivers = all.clone();
         }
     }
 
-    fn write(&mut self, seen: &Observation<'_, Epidemics>, item: &Item) {
+    fn write(&mut self, observation: &Observation<'_, Epidemics>, item: &Item) {
         let update = Update {
             number: u32::try_from(self.updates.len() + 1).unwrap_or(u32::MAX),
             value: item.value,
-            written_at: seen.made_at,
-            last: seen.made_at,
+            written_at: observation.made_at,
+            last: observation.made_at,
             count: 0,
             sent: 0,
             curve: Series::default(),
-            heard: Members::default(),
+            receivers: Members::default(),
         };
         self.last = Some((item.key, item.stamp));
         self.updates.insert((item.key, item.stamp), update);
     }
 
-    fn count_copy(&mut self, key: Key, stamp: Stamp, count: impl FnOnce(u64) -> u64) {
+    fn update_sent_count(&mut self, key: Key, stamp: Timestamp, count: impl FnOnce(u64) -> u64) {
         if let Some(update) = self.updates.get_mut(&(key, stamp)) {
             update.sent = count(update.sent);
         }
     }
 
     /// Records that the node that took the step stored an item.
-    fn hear(&mut self, seen: &Observation<'_, Epidemics>, item: &Item, before: Option<Stamp>, ruling: &mut Ruling) {
+    fn record_receipt(
+        &mut self,
+        observation: &Observation<'_, Epidemics>,
+        item: &Item,
+        before: Option<Timestamp>,
+        ruling: &mut Ruling,
+    ) {
         if before.is_some_and(|before| before > item.stamp) {
-            ruling.violate(NEVER_OLDER, &[seen.changed]);
+            ruling.violate(NEVER_OLDER, &[observation.changed]);
         }
-        if item.value.is_some() && before.is_none() && self.knew_of_death(seen.changed, item) {
+        if item.value.is_some() && before.is_none() && self.has_newer_certificate(observation.changed, item) {
             ruling.reach(CAME_BACK);
         }
-        let of = (item.key, item.stamp);
-        let Some(update) = self.updates.get_mut(&of).filter(|update| update.value == item.value) else {
-            ruling.violate(ONLY_WRITTEN, &[seen.changed]);
+        let id = (item.key, item.stamp);
+        let Some(update) = self.updates.get_mut(&id).filter(|update| update.value == item.value) else {
+            ruling.violate(ONLY_WRITTEN, &[observation.changed]);
             return;
         };
-        let total = members(seen);
-        if update.count < total && update.heard.insert(seen.changed) {
+        let total = members(observation);
+        if update.count < total && update.receivers.insert(observation.changed) {
             update.count += 1;
-            update.last = seen.time;
-            update.curve.push(seen.time, update.count);
+            update.last = observation.time;
+            update.curve.push(observation.time, update.count);
             if update.count == total {
-                update.heard = Members::default();
+                update.receivers = Members::default();
                 ruling.reach(EVERYBODY);
             }
         }
     }
 
     /// Returns whether `node` has received a death certificate that is newer than `item`.
-    fn knew_of_death(&self, node: ProcessId, item: &Item) -> bool {
-        let latest = Stamp { time: Time::MAX, node: ProcessId(u16::MAX) };
-        let later = (Bound::Excluded((item.key, item.stamp)), Bound::Included((item.key, latest)));
-        let mut later = self.updates.range(later).map(|(_, update)| update);
-        later.any(|update| update.value.is_none() && update.was_heard_by(node))
+    fn has_newer_certificate(&self, node: ProcessId, item: &Item) -> bool {
+        let latest = Timestamp { time: Time::MAX, node: ProcessId(u16::MAX) };
+        let newer = (Bound::Excluded((item.key, item.stamp)), Bound::Included((item.key, latest)));
+        let mut newer = self.updates.range(newer).map(|(_, update)| update);
+        newer.any(|update| update.value.is_none() && update.was_received_by(node))
     }
 
     /// Records whether the node that took the step is infective.
-    fn set_spreading(&mut self, seen: &Observation<'_, Epidemics>, spreads: bool, ruling: &mut Ruling) {
-        if spreads {
-            self.spreading += u32::from(self.spreads.insert(seen.changed));
-        } else if self.spreads.remove(seen.changed) {
+    fn set_spreading(&mut self, observation: &Observation<'_, Epidemics>, infective: bool, ruling: &mut Ruling) {
+        if infective {
+            self.spreading += u32::from(self.infective.insert(observation.changed));
+        } else if self.infective.remove(observation.changed) {
             self.spreading -= 1;
-            if self.spreading == 0 && self.is_left_out(members(seen)) {
+            if self.spreading == 0 && self.has_residue(members(observation)) {
                 ruling.reach(LEFT_OUT);
             }
         }
     }
 
     /// Returns whether some node has not received the latest update of some item.
-    fn is_left_out(&self, nodes: u32) -> bool {
+    fn has_residue(&self, nodes: u32) -> bool {
         let mut updates = self.updates.iter().peekable();
         while let Some(((key, _), update)) = updates.next() {
             let is_last = updates.peek().is_none_or(|((next, _), _)| next != key);
@@ -227,6 +236,6 @@ impl Monitor {
 }
 
 /// Returns the number of cluster members.
-fn members(seen: &Observation<'_, Epidemics>) -> u32 {
-    u32::try_from(seen.members()).unwrap_or(u32::MAX)
+fn members(observation: &Observation<'_, Epidemics>) -> u32 {
+    u32::try_from(observation.members()).unwrap_or(u32::MAX)
 }

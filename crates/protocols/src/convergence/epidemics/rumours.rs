@@ -1,7 +1,7 @@
 //! Hot rumours, and the rules for losing interest in them (§1.4).
 
-use super::item::Stamp;
-use super::{Epidemics, Stop};
+use super::item::Timestamp;
+use super::{Epidemics, StopRule};
 use crate::blocks::kv::Key;
 use consistory_kernel::Cx;
 
@@ -11,58 +11,58 @@ pub struct Rumour {
     /// The item's key.
     pub key: Key,
     /// The timestamp of the write.
-    pub stamp: Stamp,
+    pub stamp: Timestamp,
     /// The number of rounds with only unnecessary contacts since the rumour last infected a peer.
     pub vain: u32,
     /// The number of times the rumour was sent in this round.
-    told: u32,
+    sent: u32,
     /// The numbers of recipients that reported the rumour as new and as already known.
-    news: u32,
-    known: u32,
+    new_count: u32,
+    known_count: u32,
 }
 
 impl Rumour {
-    pub(super) fn new(key: Key, stamp: Stamp) -> Self {
-        Self { key, stamp, vain: 0, told: 0, news: 0, known: 0 }
+    pub(super) fn new(key: Key, stamp: Timestamp) -> Self {
+        Self { key, stamp, vain: 0, sent: 0, new_count: 0, known_count: 0 }
     }
 
-    pub(super) fn tell(&mut self) {
-        self.told += 1;
+    pub(super) fn record_sent(&mut self) {
+        self.sent += 1;
     }
 
     /// Undoes the count for a send that a busy peer rejected.
-    pub(super) fn take_back(&mut self) {
-        self.told = self.told.saturating_sub(1);
+    pub(super) fn undo_sent(&mut self) {
+        self.sent = self.sent.saturating_sub(1);
     }
 
     /// Records a recipient's feedback.
-    pub(super) fn hear_back(&mut self, was_news: bool) {
-        if was_news {
-            self.news += 1;
+    pub(super) fn record_feedback(&mut self, was_new: bool) {
+        if was_new {
+            self.new_count += 1;
         } else {
-            self.known += 1;
+            self.known_count += 1;
         }
     }
 
     /// Evaluates the finished round. Returns whether the node loses interest.
-    pub(super) fn cools(&mut self, cx: &mut Cx<'_, Epidemics>) -> bool {
+    pub(super) fn loses_interest(&mut self, cx: &mut Cx<'_, Epidemics>) -> bool {
         let feedback = cx.config().feedback;
-        let (told, news, known) = (self.told, self.news, self.known);
-        (self.told, self.news, self.known) = (0, 0, 0);
-        if feedback && news > 0 {
+        let (sent, new_count, known_count) = (self.sent, self.new_count, self.known_count);
+        (self.sent, self.new_count, self.known_count) = (0, 0, 0);
+        if feedback && new_count > 0 {
             self.vain = 0;
             return false;
         }
         // In the blind variant every contact counts as unnecessary.
-        let was_in_vain = if feedback { known > 0 } else { told > 0 };
-        if !was_in_vain {
+        let was_unnecessary = if feedback { known_count > 0 } else { sent > 0 };
+        if !was_unnecessary {
             return false;
         }
         self.vain += 1;
         let k = cx.config().k;
         match cx.config().stop {
-            Stop::Counter => self.vain >= k,
-            Stop::Coin => cx.choose("coin", k) == 0,
+            StopRule::Counter => self.vain >= k,
+            StopRule::Coin => cx.choose("coin", k) == 0,
         }
     }
 }

@@ -1,8 +1,8 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
 use super::mutants::Mutant;
-use super::neighbours::Peers;
-use super::{Config, Direction, Epidemics, Rounds, Spread, Stop, properties};
+use super::topology::Topology;
+use super::{Config, Direction, Dissemination, Epidemics, Rounds, StopRule, properties};
 use crate::api::metadata::folder;
 use crate::api::spec::{Metric, MutantInfo, Property, Spec, calm_setup, parse_process};
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
@@ -18,14 +18,14 @@ impl Spec for Epidemics {
 
     fn defaults() -> Setup<Self> {
         let config = Config {
-            spread: Spread::Rumour,
+            spread: Dissemination::Rumour,
             direction: Direction::Push,
             feedback: true,
-            stop: Stop::Counter,
+            stop: StopRule::Counter,
             k: 2,
             rounds: Rounds::Synchronous,
             every: 100 * MS,
-            peers: Peers::All,
+            peers: Topology::All,
             connections: 0,
             hunt: 0,
             certificates: 60_000 * MS,
@@ -39,7 +39,7 @@ impl Spec for Epidemics {
     }
 
     fn place(world: &World<Self>) -> Place {
-        world.config().peers.place(world.node_count())
+        world.config().peers.layout(world.node_count())
     }
 
     fn links(world: &World<Self>) -> Vec<(ProcessId, ProcessId)> {
@@ -51,7 +51,7 @@ impl Spec for Epidemics {
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let newest = world.monitor().newest();
         let heard = newest.map_or(0, |(_, update)| update.count);
-        let so = match words {
+        let holds = match words {
             ["quiet"] => world.monitor().spreading() == 0,
             ["agreed"] => is_agreed(world),
             ["heard", "all"] => heard == u32::from(world.members()),
@@ -61,12 +61,12 @@ impl Spec for Epidemics {
             ["heard", name] => {
                 let id = parse_process(world.node_count(), 0, name)?;
                 let ((key, stamp), _) = newest?;
-                let known = world.node(id).and_then(|node| node.known(key));
+                let known = world.node(id).and_then(|node| node.get(key));
                 known.is_some_and(|known| known.item.stamp >= stamp)
             }
             _ => return None,
         };
-        Some(so)
+        Some(holds)
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {
@@ -78,19 +78,19 @@ impl Spec for Epidemics {
     fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
         let every = world.config().every;
         let nodes = u32::from(world.members());
-        let of = |update: &properties::Update| match metric {
+        let value_of = |update: &properties::Update| match metric {
             0 => u64::from(nodes - update.count),
             1 => update.sent,
             _ => update.last / every - update.written_at / every,
         };
-        world.monitor().updates.values().map(of).collect()
+        world.monitor().updates.values().map(value_of).collect()
     }
 }
 
 /// Returns whether all live nodes have the same items.
 fn is_agreed(world: &World<Epidemics>) -> bool {
-    let seen = world.observation(ProcessId(0));
-    let mut nodes = seen.up().map(|(_, node)| node);
+    let observation = world.observation(ProcessId(0));
+    let mut nodes = observation.up().map(|(_, node)| node);
     let Some(first) = nodes.next() else { return true };
     nodes.all(|node| {
         let items = node.known.iter().map(|known| known.item);

@@ -4,8 +4,8 @@
 //! is one round, as in the recurrences of §1.3. Otherwise it is a fraction of a round, which approximates the
 //! differential equations of §1.4.
 
-use super::neighbours::Peers;
-use super::{Config, Direction, Rounds, Spread, Stop};
+use super::topology::Topology;
+use super::{Config, Direction, Dissemination, Rounds, StopRule};
 use consistory_kernel::Time;
 
 /// Integration steps per round when rounds are continuous.
@@ -17,18 +17,18 @@ const ROUNDS_MAX: u32 = 400;
 /// stable. The result is empty where the paper has no model: sparse topologies, direct mail, flooding and connection
 /// limits.
 pub fn expected(config: &Config, nodes: u16) -> Vec<(Time, u32)> {
-    let has_model = config.peers == Peers::All && config.connections == 0 && nodes > 1;
-    let is_spread = matches!(config.spread, Spread::Rumour | Spread::AntiEntropy);
+    let has_model = config.peers == Topology::All && config.connections == 0 && nodes > 1;
+    let is_spread = matches!(config.spread, Dissemination::Rumour | Dissemination::AntiEntropy);
     if !has_model || !is_spread {
         return Vec::new();
     }
     let steps = if config.rounds == Rounds::Synchronous { 1 } else { STEPS };
-    let mut crowd = Crowd::new(config, nodes, steps);
+    let mut population = Population::new(config, nodes, steps);
     let mut points = vec![(0, 1)];
     for step in 1..=ROUNDS_MAX * steps {
-        crowd.step();
-        points.push((config.every * u64::from(step) / u64::from(steps), crowd.know()));
-        if crowd.is_over() {
+        population.step();
+        points.push((config.every * u64::from(step) / u64::from(steps), population.informed()));
+        if population.is_over() {
             break;
         }
     }
@@ -36,11 +36,11 @@ pub fn expected(config: &Config, nodes: u16) -> Vec<(Time, u32)> {
 }
 
 /// The susceptible and infective fractions of the population.
-struct Crowd<'a> {
+struct Population<'a> {
     config: &'a Config,
     nodes: f64,
     /// The length of a step, as a fraction of a round.
-    part: f64,
+    step_length: f64,
     /// The fraction that has not received the update.
     susceptible: f64,
     /// The infective fractions, indexed by counter value. There is only one for the coin rule and for anti-entropy.
@@ -52,17 +52,17 @@ struct Crowd<'a> {
     clippy::cast_sign_loss,
     reason = "the result is a number of nodes, which is at least 0 and at most 65,535"
 )]
-impl<'a> Crowd<'a> {
+impl<'a> Population<'a> {
     fn new(config: &'a Config, nodes: u16, steps: u32) -> Self {
         let nodes = f64::from(nodes);
-        let counts = config.spread == Spread::Rumour && config.stop == Stop::Counter;
+        let counts = config.spread == Dissemination::Rumour && config.stop == StopRule::Counter;
         let mut infective = vec![0.0; if counts { config.k as usize } else { 1 }];
         infective[0] = 1.0 / nodes;
-        Self { config, nodes, part: 1.0 / f64::from(steps), susceptible: 1.0 - 1.0 / nodes, infective }
+        Self { config, nodes, step_length: 1.0 / f64::from(steps), susceptible: 1.0 - 1.0 / nodes, infective }
     }
 
     /// Returns the number of nodes that have the update.
-    fn know(&self) -> u32 {
+    fn informed(&self) -> u32 {
         (self.nodes * (1.0 - self.susceptible)).round() as u32
     }
 
@@ -73,29 +73,29 @@ impl<'a> Crowd<'a> {
     }
 
     fn step(&mut self) {
-        let (part, known) = (self.part, self.susceptible);
+        let (step_length, was_susceptible) = (self.step_length, self.susceptible);
         let all: f64 = self.infective.iter().sum();
         let (pushes, pulls) = (self.config.direction.pushes(), self.config.direction.pulls());
-        let untold = if pushes { (-all * part).exp() } else { 1.0 };
-        let unanswered = if pulls { 1.0 - all * part } else { 1.0 };
-        self.susceptible = known * untold * unanswered;
-        let heard = known - self.susceptible;
-        if self.config.spread == Spread::AntiEntropy {
-            self.infective[0] += heard;
+        let not_pushed = if pushes { (-all * step_length).exp() } else { 1.0 };
+        let not_pulled = if pulls { 1.0 - all * step_length } else { 1.0 };
+        self.susceptible = was_susceptible * not_pushed * not_pulled;
+        let infected = was_susceptible - self.susceptible;
+        if self.config.spread == Dissemination::AntiEntropy {
+            self.infective[0] += infected;
             return;
         }
-        let (news, vain) = self.outcomes(known);
-        let leaves = if self.config.stop == Stop::Coin { 1.0 / f64::from(self.config.k) } else { 1.0 };
+        let (infects, unnecessary) = self.outcomes(was_susceptible);
+        let leaves = if self.config.stop == StopRule::Coin { 1.0 / f64::from(self.config.k) } else { 1.0 };
         let mut next = vec![0.0; self.infective.len()];
-        next[0] += heard;
-        for (place, share) in self.infective.iter().enumerate() {
+        next[0] += infected;
+        for (counter, share) in self.infective.iter().enumerate() {
             // Infecting a peer resets the counter.
-            next[0] += share * news;
-            next[place] += share * (1.0 - news - vain);
+            next[0] += share * infects;
+            next[counter] += share * (1.0 - infects - unnecessary);
             match self.config.stop {
-                Stop::Counter if place + 1 < next.len() => next[place + 1] += share * vain,
-                Stop::Counter => {}
-                Stop::Coin => next[place] += share * vain * (1.0 - leaves),
+                StopRule::Counter if counter + 1 < next.len() => next[counter + 1] += share * unnecessary,
+                StopRule::Counter => {}
+                StopRule::Coin => next[counter] += share * unnecessary * (1.0 - leaves),
             }
         }
         self.infective = next;
@@ -104,16 +104,16 @@ impl<'a> Crowd<'a> {
     /// Returns the probabilities that, in one step, an infective node infects a peer, and that it makes only
     /// unnecessary contacts.
     fn outcomes(&self, susceptible: f64) -> (f64, f64) {
-        let part = self.part;
+        let step_length = self.step_length;
         // The node's own push, and the Poisson-distributed number of pulls from other nodes.
-        let (calls, asked) = match self.config.direction {
-            Direction::Push => (part, 0.0),
-            Direction::Pull => (0.0, part),
-            Direction::PushPull => (part, part),
+        let (pushes, pulls) = match self.config.direction {
+            Direction::Push => (step_length, 0.0),
+            Direction::Pull => (0.0, step_length),
+            Direction::PushPull => (step_length, step_length),
         };
-        let no_news = (1.0 - calls * susceptible) * (-asked * susceptible).exp();
-        let silent = (1.0 - calls) * (-asked).exp();
-        if self.config.feedback { (1.0 - no_news, no_news - silent) } else { (0.0, 1.0 - silent) }
+        let no_infection = (1.0 - pushes * susceptible) * (-pulls * susceptible).exp();
+        let silent = (1.0 - pushes) * (-pulls).exp();
+        if self.config.feedback { (1.0 - no_infection, no_infection - silent) } else { (0.0, 1.0 - silent) }
     }
 }
 
@@ -121,22 +121,22 @@ impl<'a> Crowd<'a> {
 mod tests {
     use super::expected;
     use crate::api::spec::Spec;
-    use crate::convergence::epidemics::{Config, Direction, Epidemics, Rounds, Spread, Stop};
+    use crate::convergence::epidemics::{Config, Direction, Dissemination, Epidemics, Rounds, StopRule};
 
-    fn last(change: impl FnOnce(&mut Config)) -> f64 {
+    fn residue_of(change: impl FnOnce(&mut Config)) -> f64 {
         let mut config = Epidemics::defaults().config;
         config.k = 1;
         change(&mut config);
-        let (_, know) = *expected(&config, 10_000).last().expect("a model");
-        1.0 - f64::from(know) / 10_000.0
+        let (_, informed) = *expected(&config, 10_000).last().expect("the model applies");
+        1.0 - f64::from(informed) / 10_000.0
     }
 
     /// `s = e^(−(k+1)(1−s))`: the result of §1.4 for feedback and a coin, in continuous time.
     #[test]
-    fn the_residue_is_that_of_the_closed_form() {
+    fn residue_matches_the_closed_form() {
         for (k, published) in [(1, 0.2032), (2, 0.0595), (3, 0.0198)] {
-            let residue = last(|config| {
-                (config.k, config.stop, config.rounds) = (k, Stop::Coin, Rounds::Continuous);
+            let residue = residue_of(|config| {
+                (config.k, config.stop, config.rounds) = (k, StopRule::Coin, Rounds::Continuous);
             });
             assert!((residue - published).abs() < 0.012, "k = {k}: {residue}, not {published}");
         }
@@ -144,26 +144,26 @@ mod tests {
 
     /// Compares with Tables 1 and 3 of the paper.
     #[test]
-    fn the_residue_is_near_that_of_the_tables() {
+    fn residue_is_close_to_the_published_tables() {
         for (k, direction, published) in [
             (1, Direction::Push, 0.18),
             (2, Direction::Push, 0.037),
             (3, Direction::Push, 0.011),
             (1, Direction::Pull, 0.031),
         ] {
-            let residue = last(|config| (config.k, config.direction) = (k, direction));
+            let residue = residue_of(|config| (config.k, config.direction) = (k, direction));
             assert!((residue / published - 1.0).abs() < 0.12, "{direction:?}, k = {k}: {residue}, not {published}");
         }
     }
 
     /// With pull, the susceptible fraction follows `p → p²` (§1.3).
     #[test]
-    fn the_last_ones_are_quick_to_ask() {
+    fn pull_converges_quadratically() {
         let mut config = Epidemics::defaults().config;
-        (config.spread, config.direction) = (Spread::AntiEntropy, Direction::Pull);
+        (config.spread, config.direction) = (Dissemination::AntiEntropy, Direction::Pull);
         let points = expected(&config, 10_000);
-        let missing: Vec<f64> = points.iter().map(|(_, know)| 1.0 - f64::from(*know) / 10_000.0).collect();
-        let late = missing.windows(2).find(|pair| pair[0] < 0.5).expect("half of them know in the end");
+        let missing: Vec<f64> = points.iter().map(|(_, informed)| 1.0 - f64::from(*informed) / 10_000.0).collect();
+        let late = missing.windows(2).find(|pair| pair[0] < 0.5).expect("the update reaches half of the nodes");
         assert!((late[1] - late[0] * late[0]).abs() < 0.001, "{late:?}");
     }
 }

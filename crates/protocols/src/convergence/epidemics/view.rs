@@ -1,10 +1,10 @@
 //! Renders node cards, large-cluster markers, message glyphs, inspector fields and the infection curve.
 
-use super::item::{Item, Known};
+use super::item::{Item, StoredItem};
 use super::message::Message;
-use super::neighbours::Peers;
 use super::node::Node;
-use super::{Epidemics, Rounds, Spread, theory, why};
+use super::topology::Topology;
+use super::{Dissemination, Epidemics, Rounds, theory, why};
 use crate::api::message_style::Looks;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Picture, process_name};
@@ -20,16 +20,16 @@ use consistory_scene::{
 };
 
 /// Indices into `LOOKS`.
-const NOT_HEARD: u8 = 0;
-const HEARS: u8 = 1;
-const SPREADS: u8 = 2;
-const KNOWS: u8 = 3;
+const SUSCEPTIBLE: u8 = 0;
+const NEWLY_INFECTED: u8 = 1;
+const INFECTIVE: u8 = 2;
+const REMOVED: u8 = 3;
 
 /// The boundaries of the buckets that group nodes by the round of their infection.
-const ROUNDS: [Time; 6] = [5, 10, 15, 20, 30, 40];
+const ROUND_BUCKETS: [Time; 6] = [5, 10, 15, 20, 30, 40];
 
 /// Returns the marker for nodes that were infected within one bucket of rounds.
-const fn within(says: &'static str, tone: u8) -> NodeLook {
+const fn bucket_look(says: &'static str, tone: u8) -> NodeLook {
     NodeLook { says, tone: Tone::Epoch(tone), sign: NodeSign::Full }
 }
 
@@ -56,14 +56,14 @@ impl Picture for Epidemics {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let look = look(world, node);
         let emphasis = match look {
-            HEARS => Emphasis::Tentative,
-            SPREADS => Emphasis::Strong,
+            NEWLY_INFECTED => Emphasis::Tentative,
+            INFECTIVE => Emphasis::Strong,
             _ => Emphasis::Plain,
         };
         let newest = node.known.iter().max_by_key(|known| known.item.stamp);
         let heard = newest.filter(|known| known.since > 0).map(|known| round(world, known.since));
         let config = world.config();
-        let counts = config.spread == Spread::Rumour && config.stop == super::Stop::Counter && config.k > 1;
+        let counts = config.spread == Dissemination::Rumour && config.stop == super::StopRule::Counter && config.k > 1;
         let rumour = node.rumours.iter().max_by_key(|rumour| rumour.stamp).filter(|_| counts);
         Card {
             tone: newest.map_or(Tone::Neutral, |known| tone(world, &known.item)),
@@ -87,23 +87,23 @@ impl Picture for Epidemics {
         says: "epidemics.aspect.when",
         looks: &[
             NodeLook { says: "epidemics.role.not_heard", tone: Tone::Muted, sign: NodeSign::Point },
-            within("epidemics.aspect.rounds_5", 1),
-            within("epidemics.aspect.rounds_10", 2),
-            within("epidemics.aspect.rounds_15", 3),
-            within("epidemics.aspect.rounds_20", 4),
-            within("epidemics.aspect.rounds_30", 5),
-            within("epidemics.aspect.rounds_40", 1),
-            within("epidemics.aspect.later", 2),
+            bucket_look("epidemics.aspect.rounds_5", 1),
+            bucket_look("epidemics.aspect.rounds_10", 2),
+            bucket_look("epidemics.aspect.rounds_15", 3),
+            bucket_look("epidemics.aspect.rounds_20", 4),
+            bucket_look("epidemics.aspect.rounds_30", 5),
+            bucket_look("epidemics.aspect.rounds_40", 1),
+            bucket_look("epidemics.aspect.later", 2),
         ],
     }];
 
     /// Returns the bucket of the round in which the node received the latest update.
     fn aspect_of(world: &World<Self>, _: usize, node: &Node) -> u8 {
-        let Some(((key, stamp), update)) = world.monitor().newest() else { return NOT_HEARD };
-        let Some(known) = node.known(key).filter(|known| known.item.stamp >= stamp) else { return NOT_HEARD };
+        let Some(((key, stamp), update)) = world.monitor().newest() else { return SUSCEPTIBLE };
+        let Some(known) = node.get(key).filter(|known| known.item.stamp >= stamp) else { return SUSCEPTIBLE };
         let every = world.config().every;
         let rounds = (known.since / every).saturating_sub(update.written_at / every);
-        ROUNDS.into_iter().fold(1, |place, begins| place + u8::from(rounds >= begins))
+        ROUND_BUCKETS.into_iter().fold(1, |bucket, begins| bucket + u8::from(rounds >= begins))
     }
 
     fn curve(world: &World<Self>, now: Time) -> Option<Curve> {
@@ -127,10 +127,10 @@ impl Picture for Epidemics {
         let Some(((key, stamp), _)) = world.monitor().newest() else { return Vec::new() };
         let mut thread = Vec::new();
         // Guards against a cycle, which a clock that was set back could cause.
-        let mut met = Members::default();
+        let mut visited = Members::default();
         let mut at = Some(id);
-        while let Some(id) = at.filter(|id| met.insert(*id)) {
-            let known = world.node(id).and_then(|node| node.known(key)).filter(|known| known.item.stamp == stamp);
+        while let Some(id) = at.filter(|id| visited.insert(*id)) {
+            let known = world.node(id).and_then(|node| node.get(key)).filter(|known| known.item.stamp == stamp);
             let Some(known) = known else { break };
             thread.push((id, known.since));
             at = known.from;
@@ -141,7 +141,7 @@ impl Picture for Epidemics {
 
     fn glyph(message: &Message) -> Glyph {
         let outcome = match message {
-            Message::Feedback { heard } => sign(heard.iter().any(|(.., was_news)| *was_news)),
+            Message::Feedback { heard } => sign(heard.iter().any(|(.., was_new)| *was_new)),
             Message::Tell { .. }
             | Message::Ask { .. }
             | Message::Answer { .. }
@@ -158,8 +158,8 @@ impl Picture for Epidemics {
     fn message_fields(message: &Message) -> Vec<Field> {
         match message {
             Message::Feedback { heard } => {
-                let news = |was_news: &bool| if *was_news { "epidemics.news" } else { "epidemics.no_news" };
-                heard.iter().map(|(key, _, was_news)| named(*key, Text::key(news(was_news)))).collect()
+                let news = |was_new: &bool| if *was_new { "epidemics.news" } else { "epidemics.no_news" };
+                heard.iter().map(|(key, _, was_new)| named(*key, Text::key(news(was_new)))).collect()
             }
             Message::Compare { stamps, direction, .. } => {
                 let direction = Text::key(direction.choice().label);
@@ -180,8 +180,8 @@ impl Picture for Epidemics {
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
         let mut fields: Vec<Field> = node.known.iter().flat_map(|known| known_fields(world, known)).collect();
         let (nodes, peers) = (world.node_count(), world.config().peers);
-        if peers != Peers::All {
-            let names: Vec<String> = peers.of(id, nodes).map(|peer| process_name(nodes, peer)).collect();
+        if peers != Topology::All {
+            let names: Vec<String> = peers.peers_of(id, nodes).map(|peer| process_name(nodes, peer)).collect();
             fields.push(field("epidemics.field.neighbours", names.join(" ")));
         }
         if let Some(timer) = timer(world, id) {
@@ -207,17 +207,17 @@ impl Picture for Epidemics {
 
 /// Returns a node's state with respect to the latest update, as an index into `LOOKS`.
 fn look(world: &World<Epidemics>, node: &Node) -> u8 {
-    let Some(((key, stamp), _)) = world.monitor().newest() else { return NOT_HEARD };
-    let Some(known) = node.known(key).filter(|known| known.item.stamp >= stamp) else { return NOT_HEARD };
+    let Some(((key, stamp), _)) = world.monitor().newest() else { return SUSCEPTIBLE };
+    let Some(known) = node.get(key).filter(|known| known.item.stamp >= stamp) else { return SUSCEPTIBLE };
     let every = world.config().every;
     if world.time() / every == known.since / every {
-        HEARS
-    } else if world.config().spread == Spread::AntiEntropy
+        NEWLY_INFECTED
+    } else if world.config().spread == Dissemination::AntiEntropy
         || node.rumours.iter().any(|rumour| rumour.stamp == known.item.stamp)
     {
-        SPREADS
+        INFECTIVE
     } else {
-        KNOWS
+        REMOVED
     }
 }
 
@@ -233,7 +233,7 @@ fn round(world: &World<Epidemics>, time: Time) -> Text {
 }
 
 fn timer(world: &World<Epidemics>, id: ProcessId) -> Option<TimerArc> {
-    let calls = matches!(world.config().spread, Spread::Rumour | Spread::AntiEntropy);
+    let calls = matches!(world.config().spread, Dissemination::Rumour | Dissemination::AntiEntropy);
     Some(arc("epidemics.timer.call", world.timers(id).first().filter(|_| calls)?))
 }
 
@@ -254,7 +254,7 @@ fn items(items: &[Item]) -> Vec<Field> {
 }
 
 /// Returns the inspector fields of an item: its value, timestamp and sender.
-fn known_fields(world: &World<Epidemics>, known: &Known) -> Vec<Field> {
+fn known_fields(world: &World<Epidemics>, known: &StoredItem) -> Vec<Field> {
     let item = &known.item;
     let mut fields = vec![
         data_field(item.key, value_text(item)),

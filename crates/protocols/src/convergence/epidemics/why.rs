@@ -1,6 +1,6 @@
 //! Explains whether and from where a node received an update, and why a client has no response.
 
-use super::{Direction, Epidemics, Spread};
+use super::{Direction, Dissemination, Epidemics};
 use crate::api::spec::ClientOp;
 use crate::blocks::why::{about, answer, number, obstacles, waiting};
 use consistory_kernel::{ProcessId, World};
@@ -11,22 +11,22 @@ const UPDATES: &str = "Demers et al. 1987, §1.1";
 /// Explains the current state of `subject`. The result is empty if the subject does not exist.
 pub(super) fn why(world: &World<Epidemics>, subject: Subject) -> Vec<Why> {
     match subject {
-        Subject::Node(id) => of_node(world, id).into_iter().collect(),
+        Subject::Node(id) => explain_node(world, id).into_iter().collect(),
         // There is no log.
         Subject::Entry(..) => Vec::new(),
-        Subject::Operation(client) => of_operation(world, client).into_iter().collect(),
+        Subject::Operation(client) => explain_operation(world, client).into_iter().collect(),
     }
 }
 
 /// Explains a node's state with respect to the latest update.
-fn of_node(world: &World<Epidemics>, id: ProcessId) -> Option<Why> {
+fn explain_node(world: &World<Epidemics>, id: ProcessId) -> Option<Why> {
     let ((key, stamp), update) = world.monitor().newest()?;
-    let known = world.node(id)?.known(key).filter(|known| known.item.stamp >= stamp);
+    let known = world.node(id)?.get(key).filter(|known| known.item.stamp >= stamp);
     let about_it = |text: &'static str| about(text, id).with("key", Arg::Plain(key.to_string()));
     let count = Text::key("epidemics.why.count").with("count", number(update.count));
     let count = count.with("total", number(world.members()));
     let mut facts = vec![count];
-    if world.config().spread == Spread::Rumour {
+    if world.config().spread == Dissemination::Rumour {
         facts.push(Text::key("epidemics.why.spreading").with("count", number(world.monitor().spreading())));
     }
     let claim = match known {
@@ -43,17 +43,17 @@ fn of_node(world: &World<Epidemics>, id: ProcessId) -> Option<Why> {
 /// Returns the translation key and citation of the configured dissemination rule.
 fn rule(world: &World<Epidemics>) -> (&'static str, &'static str) {
     match (world.config().spread, world.config().direction) {
-        (Spread::Rumour, Direction::Push) => ("epidemics.why.rule.push", "Demers et al. 1987, §1.4"),
-        (Spread::Rumour, Direction::Pull) => ("epidemics.why.rule.pull", "Demers et al. 1987, §1.4"),
-        (Spread::Rumour, Direction::PushPull) => ("epidemics.why.rule.push_pull", "Demers et al. 1987, §1.4"),
-        (Spread::AntiEntropy, _) => ("epidemics.why.rule.anti_entropy", "Demers et al. 1987, §1.3"),
-        (Spread::DirectMail, _) => ("epidemics.why.rule.direct_mail", "Demers et al. 1987, §1.2"),
-        (Spread::Flood, _) => ("epidemics.why.rule.flood", ""),
+        (Dissemination::Rumour, Direction::Push) => ("epidemics.why.rule.push", "Demers et al. 1987, §1.4"),
+        (Dissemination::Rumour, Direction::Pull) => ("epidemics.why.rule.pull", "Demers et al. 1987, §1.4"),
+        (Dissemination::Rumour, Direction::PushPull) => ("epidemics.why.rule.push_pull", "Demers et al. 1987, §1.4"),
+        (Dissemination::AntiEntropy, _) => ("epidemics.why.rule.anti_entropy", "Demers et al. 1987, §1.3"),
+        (Dissemination::DirectMail, _) => ("epidemics.why.rule.direct_mail", "Demers et al. 1987, §1.2"),
+        (Dissemination::Flood, _) => ("epidemics.why.rule.flood", ""),
     }
 }
 
 /// Explains a pending operation. Nodes respond immediately, so only the network or a node fault can delay it.
-fn of_operation(world: &World<Epidemics>, client: ProcessId) -> Option<Why> {
+fn explain_operation(world: &World<Epidemics>, client: ProcessId) -> Option<Why> {
     let waiting = waiting(world, client)?;
     let mut facts = waiting.facts.clone();
     facts.extend(obstacles(world, client, &[waiting.state.target]));

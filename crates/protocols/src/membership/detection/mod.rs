@@ -20,7 +20,7 @@ pub const HELD: Option<&str> = Some("detection.held");
 
 /// A node's status as seen by another node. A later variant overrides an earlier one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Opinion {
+pub enum Status {
     /// The node is believed to be running.
     #[default]
     Alive,
@@ -33,9 +33,9 @@ pub enum Opinion {
 /// A failure detection protocol.
 pub trait Detector: Spec {
     /// Returns the peers that `node` suspects or has declared dead.
-    fn doubts(node: &Self::Node) -> impl Iterator<Item = (ProcessId, Opinion)>;
+    fn doubts(node: &Self::Node) -> impl Iterator<Item = (ProcessId, Status)>;
     /// Returns the detection statistics of the run.
-    fn score(monitor: &Self::Monitor) -> &Score;
+    fn score(monitor: &Self::Monitor) -> &DetectionStats;
 
     /// The fraction of (live, crashed) node pairs in which the first has declared the second dead.
     const COMPLETENESS: Counted<Self> = ("detection.says.completeness_permille", |world| {
@@ -56,25 +56,25 @@ pub trait Detector: Spec {
 
 /// Compares a detector's verdicts with the actual state of the nodes.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Score {
+pub struct DetectionStats {
     /// The crash time of each node that is down.
     pub down: Map<ProcessId, Time>,
     times: Tally,
     false_alarms: u64,
 }
 
-impl Score {
+impl DetectionStats {
     /// Records that a node took a step or crashed.
-    pub fn see<P: Protocol>(&mut self, seen: &Observation<'_, P>) {
-        if seen.node().is_some() {
-            self.down.remove(&seen.changed);
+    pub fn observe<P: Protocol>(&mut self, observation: &Observation<'_, P>) {
+        if observation.node().is_some() {
+            self.down.remove(&observation.changed);
         } else {
-            self.down.insert(seen.changed, seen.time);
+            self.down.insert(observation.changed, observation.time);
         }
     }
 
     /// Records a declaration that `node` is dead. Returns whether it is correct.
-    pub fn declare(&mut self, node: ProcessId, now: Time) -> bool {
+    pub fn record_declaration(&mut self, node: ProcessId, now: Time) -> bool {
         let since = self.down.get(&node);
         match since {
             Some(since) => self.times.add(now - since),
@@ -89,8 +89,8 @@ impl Score {
 fn pairs<P: Detector>(world: &World<P>) -> [(u64, u64); 2] {
     let up = alive(world).count() as u64;
     let mut pairs = [(0, up * (u64::from(world.node_count()) - up)), (0, up * up.saturating_sub(1))];
-    for (id, opinion) in alive(world).flat_map(|(_, node)| P::doubts(node)) {
-        pairs[usize::from(world.node(id).is_some())].0 += u64::from(opinion == Opinion::Dead);
+    for (id, status) in alive(world).flat_map(|(_, node)| P::doubts(node)) {
+        pairs[usize::from(world.node(id).is_some())].0 += u64::from(status == Status::Dead);
     }
     pairs
 }
@@ -101,8 +101,8 @@ pub fn is_exact<P: Detector>(world: &World<P>) -> bool {
     known == all && wrong == 0
 }
 
-fn opinion<P: Detector>(world: &World<P>, of: ProcessId, about: ProcessId) -> Option<Opinion> {
-    P::doubts(world.node(of)?).find(|(id, _)| *id == about).map(|(_, opinion)| opinion)
+fn status<P: Detector>(world: &World<P>, observer: ProcessId, about: ProcessId) -> Option<Status> {
+    P::doubts(world.node(observer)?).find(|(id, _)| *id == about).map(|(_, status)| status)
 }
 
 /// Evaluates `exact`, `suspects n1 n2` and `dead n1 n2`. The first node is the observer and the second the target.
@@ -110,8 +110,8 @@ pub fn condition<P: Detector>(world: &World<P>, words: &[&str]) -> Option<bool> 
     let id = |name| names_of(world).parse(0, name);
     match *words {
         ["exact"] => Some(is_exact(world)),
-        ["suspects", one, other] => Some(opinion(world, id(one)?, id(other)?).is_some()),
-        ["dead", one, other] => Some(opinion(world, id(one)?, id(other)?) == Some(Opinion::Dead)),
+        ["suspects", one, other] => Some(status(world, id(one)?, id(other)?).is_some()),
+        ["dead", one, other] => Some(status(world, id(one)?, id(other)?) == Some(Status::Dead)),
         _ => None,
     }
 }
@@ -119,28 +119,28 @@ pub fn condition<P: Detector>(world: &World<P>, words: &[&str]) -> Option<bool> 
 const CELLS: &str = "detection.cells";
 
 /// Returns the label for a node's status.
-pub fn text(id: ProcessId, opinion: Opinion) -> Text {
+pub fn status_text(id: ProcessId, status: Status) -> Text {
     about(
-        match opinion {
-            Opinion::Alive => "detection.alive",
-            Opinion::Suspect => "detection.suspect",
-            Opinion::Dead => "detection.dead",
+        match status {
+            Status::Alive => "detection.alive",
+            Status::Suspect => "detection.suspect",
+            Status::Dead => "detection.dead",
         },
         id,
     )
 }
 
-fn cell(label: String, id: ProcessId, opinion: Opinion) -> Cell {
-    if opinion == Opinion::Dead {
-        Cell::new(label, Tone::Bad, text(id, opinion))
+fn cell(label: String, id: ProcessId, status: Status) -> Cell {
+    if status == Status::Dead {
+        Cell::new(label, Tone::Bad, status_text(id, status))
     } else {
-        Cell::new(label, Tone::Warning, text(id, opinion)).open()
+        Cell::new(label, Tone::Warning, status_text(id, status)).open()
     }
 }
 
 /// Builds a card that lists the peers that a node suspects or has declared dead.
 pub fn card<P: Detector>(world: &World<P>, id: ProcessId, node: &P::Node) -> Card {
-    let cells: Vec<_> = P::doubts(node).map(|(id, opinion)| cell(names_of(world).name(id), id, opinion)).collect();
+    let cells: Vec<_> = P::doubts(node).map(|(id, status)| cell(names_of(world).name(id), id, status)).collect();
     let role = if cells.is_empty() { "detection.role.trusts" } else { "detection.role.doubts" };
     Card { strip: Some(Strip::set(CELLS, cells.into_iter())), ..plain_card(world, id, role, Emphasis::Plain) }
 }
@@ -148,11 +148,11 @@ pub fn card<P: Detector>(world: &World<P>, id: ProcessId, node: &P::Node) -> Car
 /// Builds the board with the suspicion matrix, the metrics and an optional extra widget.
 pub fn board<P: Detector>(world: &World<P>, other: Option<Exhibit>) -> Board {
     let shown = || nodes(world).take(8);
-    let mark = |of, about| {
-        opinion(world, of, about)
-            .map(|opinion| cell(if opinion == Opinion::Dead { "×" } else { "?" }.into(), about, opinion))
+    let mark = |observer, about| {
+        status(world, observer, about)
+            .map(|status| cell(if status == Status::Dead { "×" } else { "?" }.into(), about, status))
     };
-    let row = |of| shown().map(|about| Strip::set(CELLS, mark(of, about).into_iter())).collect();
+    let row = |observer| shown().map(|about| Strip::set(CELLS, mark(observer, about).into_iter())).collect();
     let mut board = replica_table::table(
         "detection.says.board",
         world.node_count(),
@@ -168,11 +168,11 @@ pub fn board<P: Detector>(world: &World<P>, other: Option<Exhibit>) -> Board {
 pub fn why<P: Detector>(world: &World<P>, subject: Subject, rule: &'static str, source: &'static str) -> Vec<Why> {
     let Subject::Node(id) = subject else { return Vec::new() };
     let Some(node) = world.node(id) else { return Vec::new() };
-    let doubted: Vec<_> = P::doubts(node).map(|(id, _)| id).take(12).collect();
-    let claim = if doubted.is_empty() {
+    let suspected: Vec<_> = P::doubts(node).map(|(id, _)| id).take(12).collect();
+    let claim = if suspected.is_empty() {
         about("detection.why.trusts", id)
     } else {
-        about("detection.why.doubts", id).with("nodes", names(world, &doubted))
+        about("detection.why.doubts", id).with("nodes", names(world, &suspected))
     };
-    vec![answer(claim, Text::key(rule), source, obstacles(world, id, &doubted))]
+    vec![answer(claim, Text::key(rule), source, obstacles(world, id, &suspected))]
 }

@@ -48,12 +48,12 @@ impl Default for Config {
 }
 
 impl Config {
-    fn place(&self, node: ProcessId) -> usize {
+    fn ring_index(&self, node: ProcessId) -> usize {
         self.ring.iter().position(|id| *id == node).unwrap_or(0)
     }
 
-    fn after(&self, node: ProcessId) -> ProcessId {
-        self.ring[(self.place(node) + 1) % self.ring.len()]
+    fn successor(&self, node: ProcessId) -> ProcessId {
+        self.ring[(self.ring_index(node) + 1) % self.ring.len()]
     }
 }
 
@@ -71,14 +71,14 @@ choices! { Algorithm {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 enum Order {
     Random,
-    Rising,
-    Falling,
+    Ascending,
+    Descending,
 }
 
 choices! { Order {
     Random = "random", "election.parameter.order.random";
-    Rising = "rising", "election.parameter.order.rising";
-    Falling = "falling", "election.parameter.order.falling";
+    Ascending = "rising", "election.parameter.order.rising";
+    Descending = "falling", "election.parameter.order.falling";
 } }
 
 mutants! { "election.mutant." {
@@ -108,14 +108,14 @@ impl Protocol for Election {
     fn derive(config: &mut Config, count: u16, seed: u64) {
         let all: Vec<_> = (0..count).map(ProcessId).collect();
         config.ring = match config.order {
-            Order::Rising => all.into(),
-            Order::Falling => all.into_iter().rev().collect(),
+            Order::Ascending => all.into(),
+            Order::Descending => all.into_iter().rev().collect(),
             Order::Random => hashing::Circle::new(seed, &all, 1).from(0).collect(),
         };
     }
 
     fn times_out(timer: node::Timer) -> bool {
-        timer == node::Timer::Stand
+        timer == node::Timer::Campaign
     }
 
     fn start(cx: &mut Cx<'_, Self>, (): &()) -> Self::Node {

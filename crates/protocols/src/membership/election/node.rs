@@ -15,25 +15,25 @@ pub enum Message {
     /// A candidate's id travelling around the ring, with the start time of its election.
     Token {
         candidate: ProcessId,
-        begun: Time,
+        started_at: Time,
         hop: u32,
     },
     Elected {
         leader: ProcessId,
         hop: u32,
     },
-    Taken(u32),
-    Beat,
+    Ack(u32),
+    Heartbeat,
 }
 
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// No leader was heard from in time, so the node starts an election.
-    Stand,
+    Campaign,
     /// No higher node responded in time, so the node wins.
     Win,
-    Beat,
+    Heartbeat,
     Hop(u32),
 }
 
@@ -42,37 +42,37 @@ pub enum Timer {
 pub struct Node {
     pub(super) leader: Option<ProcessId>,
     /// The time at which the node joined the current election.
-    pub(super) begun: Option<Time>,
+    pub(super) started_at: Option<Time>,
     /// Forwarded ring messages and their recipients, until they are acknowledged.
     pub(super) hops: Map<u32, (ProcessId, Message)>,
     pub(super) hop: u32,
     settled_until: Time,
     /// For the monitor: the start time of the election that the last step won, if any, and the number of election
     /// messages it sent.
-    pub(super) deeds: Aside<(Option<Time>, u64)>,
+    pub(super) step_report: Aside<(Option<Time>, u64)>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Election>) -> Self {
         let mut node = Self { hop: small(cx.pick(1 << 30)), ..Self::default() };
-        node.stand(cx);
+        node.campaign(cx);
         node
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Election>, event: Event<Election>) {
-        self.deeds = Aside::default();
+        self.step_report = Aside::default();
         match event {
-            Event::Timer(Timer::Stand) => self.stand(cx),
-            Event::Timer(Timer::Win) => self.win(cx, self.begun.unwrap_or(0)),
-            Event::Timer(Timer::Beat) => {
+            Event::Timer(Timer::Campaign) => self.campaign(cx),
+            Event::Timer(Timer::Win) => self.win(cx, self.started_at.unwrap_or(0)),
+            Event::Timer(Timer::Heartbeat) => {
                 for peer in cx.peers() {
-                    cx.send(peer, Message::Beat);
+                    cx.send(peer, Message::Heartbeat);
                 }
-                cx.wake_in(Timer::Beat, cx.config().heartbeat);
+                cx.wake_in(Timer::Heartbeat, cx.config().heartbeat);
             }
             Event::Timer(Timer::Hop(hop)) => {
-                if let Some((silent, message)) = self.hops.remove(&hop) {
-                    self.pass_beyond(cx, silent, message);
+                if let Some((unresponsive, message)) = self.hops.remove(&hop) {
+                    self.forward_after(cx, unresponsive, message);
                 }
             }
             Event::Message { from, message } => match message {
@@ -89,14 +89,14 @@ impl Node {
                     self.settled_until = cx.now() + cx.config().timeout;
                     self.follow(cx, from);
                 }
-                Message::Beat => self.follow(cx, from),
-                Message::Taken(hop) => {
+                Message::Heartbeat => self.follow(cx, from),
+                Message::Ack(hop) => {
                     self.hops.remove(&hop);
                     cx.cancel_timer(Timer::Hop(hop));
                 }
                 Message::Token { hop, .. } | Message::Elected { hop, .. } => {
-                    cx.send(from, Message::Taken(hop));
-                    self.on_round(cx, message);
+                    cx.send(from, Message::Ack(hop));
+                    self.on_ring_message(cx, message);
                 }
             },
         }
@@ -107,34 +107,36 @@ impl Node {
     }
 
     pub(super) fn send(&mut self, cx: &mut Cx<'_, Election>, to: ProcessId, message: Message) {
-        self.deeds.0.1 += 1;
+        self.step_report.0.1 += 1;
         cx.send(to, message);
     }
 
     /// Starts an election in response to a lower node, unless this node is already a participant or the leader.
     pub(super) fn challenge(&mut self, cx: &mut Cx<'_, Election>) {
-        if self.begun.is_none() && !self.leads(cx.me()) {
-            self.stand(cx);
+        if self.started_at.is_none() && !self.leads(cx.me()) {
+            self.campaign(cx);
         }
     }
 
     /// Becomes a participant, and schedules a new election in case this one exceeds its maximum duration.
-    pub(super) fn take_part(&mut self, cx: &mut Cx<'_, Election>) {
-        (self.leader, self.begun) = (None, Some(cx.now()));
-        cx.cancel_timer(Timer::Beat);
-        let waits = match cx.config().algorithm {
+    pub(super) fn participate(&mut self, cx: &mut Cx<'_, Election>) {
+        (self.leader, self.started_at) = (None, Some(cx.now()));
+        cx.cancel_timer(Timer::Heartbeat);
+        let timeouts = match cx.config().algorithm {
             Algorithm::Bully => 4,
             Algorithm::Ring => 2 * u64::from(cx.nodes()),
         };
-        cx.wake_in(Timer::Stand, waits * cx.config().timeout);
+        cx.wake_in(Timer::Campaign, timeouts * cx.config().timeout);
     }
 
-    fn stand(&mut self, cx: &mut Cx<'_, Election>) {
+    fn campaign(&mut self, cx: &mut Cx<'_, Election>) {
         let me = cx.me();
-        self.take_part(cx);
+        self.participate(cx);
         cx.note("election.stands", &[]);
         match cx.config().algorithm {
-            Algorithm::Ring => self.pass_beyond(cx, me, Message::Token { candidate: me, begun: cx.now(), hop: 0 }),
+            Algorithm::Ring => {
+                self.forward_after(cx, me, Message::Token { candidate: me, started_at: cx.now(), hop: 0 });
+            }
             Algorithm::Bully if me.0 + 1 == cx.nodes() => self.win(cx, cx.now()),
             Algorithm::Bully => {
                 for higher in cx.peers().filter(|peer| *peer > me) {
@@ -145,14 +147,14 @@ impl Node {
         }
     }
 
-    pub(super) fn win(&mut self, cx: &mut Cx<'_, Election>, begun: Time) {
+    pub(super) fn win(&mut self, cx: &mut Cx<'_, Election>, started_at: Time) {
         let me = cx.me();
-        (self.leader, self.begun, self.deeds.0.0) = (Some(me), None, Some(begun));
+        (self.leader, self.started_at, self.step_report.0.0) = (Some(me), None, Some(started_at));
         cx.mark(MarkKind::Leader, "election.wins", &[]);
-        cx.cancel_timer(Timer::Stand);
-        cx.wake_in(Timer::Beat, cx.config().heartbeat);
+        cx.cancel_timer(Timer::Campaign);
+        cx.wake_in(Timer::Heartbeat, cx.config().heartbeat);
         match cx.config().algorithm {
-            Algorithm::Ring => self.pass_beyond(cx, me, Message::Elected { leader: me, hop: 0 }),
+            Algorithm::Ring => self.forward_after(cx, me, Message::Elected { leader: me, hop: 0 }),
             Algorithm::Bully => {
                 for lower in (0..me.0).map(ProcessId) {
                     self.send(cx, lower, Message::Coordinator);
@@ -168,9 +170,9 @@ impl Node {
         if self.leader.replace(leader) != Some(leader) {
             cx.note("election.follows", &[("leader", Fact::Process(leader))]);
         }
-        self.begun = None;
+        self.started_at = None;
         cx.cancel_timer(Timer::Win);
-        cx.cancel_timer(Timer::Beat);
-        cx.wake_in(Timer::Stand, 2 * cx.config().heartbeat + cx.config().timeout);
+        cx.cancel_timer(Timer::Heartbeat);
+        cx.wake_in(Timer::Campaign, 2 * cx.config().heartbeat + cx.config().timeout);
     }
 }

@@ -29,26 +29,26 @@ pub struct Monitor {
 }
 
 impl Observer<Election> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Election>, ruling: &mut Ruling) {
-        let me = seen.changed;
-        if seen.node().is_some_and(|node| node.leads(me)) {
+    fn observe(&mut self, observation: &Observation<'_, Election>, ruling: &mut Ruling) {
+        let me = observation.changed;
+        if observation.node().is_some_and(|node| node.leads(me)) {
             self.leaders.insert(me);
         } else {
             self.leaders.remove(&me);
         }
-        self.curve.set(seen.time, small(self.leaders.len()));
+        self.curve.set(observation.time, small(self.leaders.len()));
         if self.leaders.len() > 1 {
             ruling.reach(TWO_LEADERS);
         }
-        let Some(&Node { deeds: Aside((won, sent)), .. }) = seen.node() else {
+        let Some(&Node { step_report: Aside((won, sent)), .. }) = observation.node() else {
             self.up_since.remove(&me);
             return;
         };
-        self.up_since.entry(me).or_insert(seen.time);
+        self.up_since.entry(me).or_insert(observation.time);
         self.messages += sent;
-        let Some(begun) = won else { return };
+        let Some(started_at) = won else { return };
         self.wins += 1;
-        if let Some((higher, _)) = self.up_since.iter().find(|(id, since)| **id > me && **since <= begun) {
+        if let Some((higher, _)) = self.up_since.iter().find(|(id, since)| **id > me && **since <= started_at) {
             ruling.violate(HIGHEST_WINS, &[me, *higher]);
         }
     }

@@ -6,20 +6,20 @@ use super::{Election, Mutant};
 use consistory_kernel::{Cx, ProcessId};
 
 impl Node {
-    pub(super) fn on_round(&mut self, cx: &mut Cx<'_, Election>, message: Message) {
+    pub(super) fn on_ring_message(&mut self, cx: &mut Cx<'_, Election>, message: Message) {
         let me = cx.me();
         match message {
-            Message::Token { candidate, .. } if candidate == me && self.begun.is_none() => {}
-            Message::Token { candidate, begun, .. } if candidate == me => self.win(cx, begun),
+            Message::Token { candidate, .. } if candidate == me && self.started_at.is_none() => {}
+            Message::Token { candidate, started_at, .. } if candidate == me => self.win(cx, started_at),
             Message::Token { candidate, .. } if candidate < me && !cx.is_off(Mutant::PassAll) => self.challenge(cx),
             Message::Token { .. } => {
-                self.take_part(cx);
-                self.pass_beyond(cx, me, message);
+                self.participate(cx);
+                self.forward_after(cx, me, message);
             }
             Message::Elected { leader, .. } if leader != me => {
                 self.follow(cx, leader);
                 if leader > me {
-                    self.pass_beyond(cx, me, message);
+                    self.forward_after(cx, me, message);
                 }
             }
             _ => {}
@@ -28,7 +28,7 @@ impl Node {
 
     /// Sends a message to the successor of `last`, which is this node or one that timed out. A message about a node
     /// that timed out is dropped.
-    pub(super) fn pass_beyond(&mut self, cx: &mut Cx<'_, Election>, last: ProcessId, mut message: Message) {
+    pub(super) fn forward_after(&mut self, cx: &mut Cx<'_, Election>, last: ProcessId, mut message: Message) {
         let (Message::Token { candidate: about, hop, .. } | Message::Elected { leader: about, hop }) = &mut message
         else {
             return;
@@ -36,9 +36,9 @@ impl Node {
         if *about == last && last != cx.me() {
             return;
         }
-        let next = cx.config().after(last);
+        let next = cx.config().successor(last);
         if next == cx.me() {
-            return self.on_round(cx, message);
+            return self.on_ring_message(cx, message);
         }
         self.hop += 1;
         *hop = self.hop;

@@ -36,7 +36,7 @@ impl Spec for Election {
         if world.config().algorithm == Algorithm::Bully {
             return Place::Rows(vec![world.node_count()]);
         }
-        let place = |id| small(world.config().place(id)) * (u32::MAX / u32::from(world.node_count()));
+        let place = |id| small(world.config().ring_index(id)) * (u32::MAX / u32::from(world.node_count()));
         Place::Ring(KeyRing { nodes: nodes(world).map(place).collect(), keys: Vec::new() })
     }
 
@@ -61,8 +61,8 @@ fn expected(world: &World<Election>) -> u64 {
     let n = u64::from(world.node_count());
     match (world.config().algorithm, world.config().order) {
         (Algorithm::Bully, _) => n * n - 1,
-        (_, Order::Rising) => 3 * n - 1,
-        (_, Order::Falling) => n * (n + 3) / 2,
+        (_, Order::Ascending) => 3 * n - 1,
+        (_, Order::Descending) => n * (n + 3) / 2,
         (_, Order::Random) => n + whole((1..=n).map(|rank| real(n) / real(rank)).sum()),
     }
 }

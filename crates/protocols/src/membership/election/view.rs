@@ -17,8 +17,8 @@ messages! { Message, bytes |_| 24, {
     Coordinator = "Coordinator" filled 'L' Diamond "election.says.coordinator",
     Token = "Candidate" filled 'N' Square "election.says.token",
     Elected = "Elected" filled 'W' Diamond "election.says.elected",
-    Taken = "Taken" hollow 'T' Circle "election.says.taken",
-    Beat = "Heartbeat" filled 'H' Circle "election.says.beat",
+    Ack = "Taken" hollow 'T' Circle "election.says.taken",
+    Heartbeat = "Heartbeat" filled 'H' Circle "election.says.beat",
 } }
 
 impl Picture for Election {
@@ -42,7 +42,7 @@ impl Picture for Election {
                 .filter(|leader| *leader != id)
                 .map_or(Text::plain(""), |leader| about("election.badge", leader)),
             timer: timer_arc(world, id, Timer::Win, "election.timer.win")
-                .or_else(|| timer_arc(world, id, Timer::Stand, "election.timer.stand")),
+                .or_else(|| timer_arc(world, id, Timer::Campaign, "election.timer.stand")),
             ..plain_card(
                 world,
                 id,
@@ -53,11 +53,11 @@ impl Picture for Election {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message.look().glyph(Sign::None, named(message).map_or(Tone::Neutral, tone_of))
+        message.look().glyph(Sign::None, candidate_of(message).map_or(Tone::Neutral, tone_of))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
-        Vec::from_iter(named(message).map(|id| text_field("election.says.candidate", process_text(id))))
+        Vec::from_iter(candidate_of(message).map(|id| text_field("election.says.candidate", process_text(id))))
     }
 
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
@@ -79,7 +79,7 @@ impl Picture for Election {
     }
 }
 
-fn named(message: &Message) -> Option<ProcessId> {
+fn candidate_of(message: &Message) -> Option<ProcessId> {
     if let Message::Token { candidate: id, .. } | Message::Elected { leader: id, .. } = message {
         Some(*id)
     } else {

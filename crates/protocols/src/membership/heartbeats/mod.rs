@@ -86,11 +86,11 @@ impl Protocol for Heartbeats {
     } };
 
     fn derive(config: &mut Config, _: u16, _: u64) {
-        config.deviations = core::array::from_fn(|place| phi::deviations_for(real(place as u64 + 1)));
+        config.deviations = core::array::from_fn(|index| phi::deviations_for(real(index as u64 + 1)));
     }
 
     fn times_out(timer: node::Timer) -> bool {
-        timer != node::Timer::Beat
+        timer != node::Timer::Heartbeat
     }
 
     fn start(cx: &mut Cx<'_, Self>, (): &()) -> Self::Node {

@@ -8,20 +8,20 @@ use std::collections::VecDeque;
 
 /// A sliding window of heartbeat inter-arrival times.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Gaps {
+pub(super) struct ArrivalWindow {
     last: VecDeque<u32>,
     sum: u64,
     squares: u64,
 }
 
-impl Gaps {
-    pub(super) fn add(&mut self, gap: Time, window: u32) {
+impl ArrivalWindow {
+    pub(super) fn add(&mut self, interval: Time, window: u32) {
         // Cap at two minutes so that the sum of squares of a full window cannot overflow.
-        let gap = gap.min(120_000 * MS);
-        self.last.push_back(small(gap));
+        let interval = interval.min(120_000 * MS);
+        self.last.push_back(small(interval));
         let oldest = if self.last.len() > window as usize { self.last.pop_front().map_or(0, u64::from) } else { 0 };
-        self.sum = self.sum + gap - oldest;
-        self.squares = self.squares + gap * gap - oldest * oldest;
+        self.sum = self.sum + interval - oldest;
+        self.squares = self.squares + interval * interval - oldest * oldest;
     }
 
     /// Returns the mean and standard deviation, or the configured values if there are no samples yet.
@@ -37,17 +37,17 @@ impl Gaps {
     /// Returns φ after the given silence, in thousandths. φ is capped at 99.
     pub(super) fn phi(&self, config: &Config, silence: Time) -> u64 {
         let (mean, deviation) = self.normal(config);
-        whole(1_000.0 * of_deviations((real(silence) - mean) / deviation)).min(99_000)
+        whole(1_000.0 * phi_at((real(silence) - mean) / deviation)).min(99_000)
     }
 
     /// Returns the silence after which φ reaches the threshold.
-    pub(super) fn silence_for(&self, config: &Config) -> Time {
+    pub(super) fn timeout(&self, config: &Config) -> Time {
         let (mean, deviation) = self.normal(config);
         whole(mean + deviation * config.deviations[config.threshold as usize - 1])
     }
 }
 
-fn of_deviations(deviations: f64) -> f64 {
+fn phi_at(deviations: f64) -> f64 {
     -libm::log10(libm::erfc(deviations / core::f64::consts::SQRT_2) / 2.0)
 }
 
@@ -55,6 +55,6 @@ fn of_deviations(deviations: f64) -> f64 {
 pub(super) fn deviations_for(phi: f64) -> f64 {
     (0..24).fold(0.0, |below, halving| {
         let next = below + 8.0 / real(1 << halving);
-        if of_deviations(next) <= phi { next } else { below }
+        if phi_at(next) <= phi { next } else { below }
     })
 }

@@ -1,7 +1,7 @@
 //! The properties of a failure detector in a network with unbounded delays.
 
 use super::Heartbeats;
-use super::node::Deed;
+use super::node::MonitorEvent;
 use crate::api::metadata::properties;
 use crate::membership::detection;
 use consistory_kernel::{Observation, Observer, Ruling};
@@ -19,18 +19,20 @@ properties! { "heartbeats.property." {
 /// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    pub(super) score: detection::Score,
+    pub(super) score: detection::DetectionStats,
 }
 
 impl Observer<Heartbeats> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Heartbeats>, ruling: &mut Ruling) {
-        self.score.see(seen);
-        let Some(node) = seen.node() else { return };
-        match node.deed.0 {
-            Some(Deed::Heard(peer)) if node.watches.get(&peer).is_some_and(|watch| watch.is_dead) => {
-                ruling.violate(FORGIVES, &[seen.changed, peer]);
+    fn observe(&mut self, observation: &Observation<'_, Heartbeats>, ruling: &mut Ruling) {
+        self.score.observe(observation);
+        let Some(node) = observation.node() else { return };
+        match node.monitor_event.0 {
+            Some(MonitorEvent::Heard(peer)) if node.peers.get(&peer).is_some_and(|state| state.is_dead) => {
+                ruling.violate(FORGIVES, &[observation.changed, peer]);
             }
-            Some(Deed::Declared(peer)) if !self.score.declare(peer, seen.time) => ruling.reach(FALSE_ALARM),
+            Some(MonitorEvent::Declared(peer)) if !self.score.record_declaration(peer, observation.time) => {
+                ruling.reach(FALSE_ALARM);
+            }
             _ => {}
         }
     }

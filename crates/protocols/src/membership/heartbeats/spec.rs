@@ -7,7 +7,7 @@ use crate::api::figures::Counted;
 use crate::api::metadata::folder;
 use crate::api::spec::{MutantInfo, Property, Spec, calm_setup};
 use crate::membership::detection;
-use crate::membership::detection::{Detector, Opinion, Score};
+use crate::membership::detection::{DetectionStats, Detector, Status};
 use consistory_kernel::{ProcessId, Setup, World};
 
 impl Spec for Heartbeats {
@@ -22,7 +22,7 @@ impl Spec for Heartbeats {
         Self::TIME,
         Self::ALARMS,
         ("heartbeats.says.phi_milli", |world| {
-            view::longest_silence(world).map(|(_, _, watch, silence)| watch.gaps.phi(world.config(), silence))
+            view::longest_silence(world).map(|(_, _, state, silence)| state.arrivals.phi(world.config(), silence))
         }),
     ];
 
@@ -40,11 +40,11 @@ impl Spec for Heartbeats {
 }
 
 impl Detector for Heartbeats {
-    fn doubts(node: &Node) -> impl Iterator<Item = (ProcessId, Opinion)> {
-        node.watches.iter().filter(|(_, watch)| watch.is_dead).map(|(id, _)| (*id, Opinion::Dead))
+    fn doubts(node: &Node) -> impl Iterator<Item = (ProcessId, Status)> {
+        node.peers.iter().filter(|(_, state)| state.is_dead).map(|(id, _)| (*id, Status::Dead))
     }
 
-    fn score(monitor: &Monitor) -> &Score {
+    fn score(monitor: &Monitor) -> &DetectionStats {
         &monitor.score
     }
 }

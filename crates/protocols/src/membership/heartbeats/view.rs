@@ -1,6 +1,6 @@
 //! Renders how close each node is to declaring a peer dead, and the growth of φ.
 
-use super::node::{Message, Node, Timer, Watch};
+use super::node::{Message, Node, PeerState, Timer};
 use super::{Heartbeats, Method};
 use crate::api::metadata::messages;
 use crate::api::spec::Picture;
@@ -13,15 +13,15 @@ use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_scene::{Arg, Board, Card, Exhibit, Field, Gauge, Pen, Subject, Why};
 
 messages! { Message, bytes |_| 24, {
-    Beat = "Heartbeat" filled 'H' Circle "heartbeats.says.beat",
+    Heartbeat = "Heartbeat" filled 'H' Circle "heartbeats.says.beat",
 } }
 
 impl Picture for Heartbeats {
     const HELD: Option<&'static str> = detection::HELD;
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
-        let gauge = |(peer, watch): (&ProcessId, &Watch)| {
-            let (config, silence) = (world.config(), clock(world, id).saturating_sub(watch.heard_at));
+        let gauge = |(peer, state): (&ProcessId, &PeerState)| {
+            let (config, silence) = (world.config(), clock(world, id).saturating_sub(state.last_heartbeat_at));
             let (have, mark, says) = match config.detector {
                 Method::Timeout => (
                     silence,
@@ -29,7 +29,7 @@ impl Picture for Heartbeats {
                     about("heartbeats.silent", *peer).with("time", Arg::Time(silence / MS * MS)),
                 ),
                 Method::Phi => {
-                    let phi = watch.gaps.phi(config, silence);
+                    let phi = state.arrivals.phi(config, silence);
                     (
                         phi,
                         1_000 * u64::from(config.threshold),
@@ -41,24 +41,24 @@ impl Picture for Heartbeats {
             Gauge { says, have: small(have), mark: small(mark), of: small(mark * 5 / 4) }
         };
         Card {
-            gauge: node.watches.iter().min_by_key(|(_, watch)| watch.heard_at).map(gauge),
-            timer: timer_arc(world, id, Timer::Beat, "heartbeats.timer"),
+            gauge: node.peers.iter().min_by_key(|(_, state)| state.last_heartbeat_at).map(gauge),
+            timer: timer_arc(world, id, Timer::Heartbeat, "heartbeats.timer"),
             ..detection::card(world, id, node)
         }
     }
 
     fn node_fields(world: &World<Self>, _: ProcessId, node: &Node) -> Vec<Field> {
-        node.watches
+        node.peers
             .iter()
-            .map(|(peer, watch)| Field {
+            .map(|(peer, state)| Field {
                 name: about("heartbeats.says.patience", *peer),
-                value: Chart::time(watch.patience(world.config())),
+                value: Chart::time(state.timeout(world.config())),
             })
             .collect()
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
-        Some(detection::board(world, (world.config().detector == Method::Phi).then(|| growth(world)).flatten()))
+        Some(detection::board(world, (world.config().detector == Method::Phi).then(|| phi_chart(world)).flatten()))
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
@@ -70,18 +70,18 @@ impl Picture for Heartbeats {
 }
 
 /// Returns the observer, peer, detector state and duration of the longest current silence.
-pub(super) fn longest_silence(world: &World<Heartbeats>) -> Option<(ProcessId, ProcessId, &Watch, Time)> {
+pub(super) fn longest_silence(world: &World<Heartbeats>) -> Option<(ProcessId, ProcessId, &PeerState, Time)> {
     let all = alive(world).flat_map(|(id, node)| {
-        node.watches
+        node.peers
             .iter()
-            .map(move |(peer, watch)| (id, *peer, watch, clock(world, id).saturating_sub(watch.heard_at)))
+            .map(move |(peer, state)| (id, *peer, state, clock(world, id).saturating_sub(state.last_heartbeat_at)))
     });
     all.max_by_key(|(.., silence)| *silence)
 }
 
-fn growth(world: &World<Heartbeats>) -> Option<Exhibit> {
-    let ((id, peer, watch, silence), config) = (longest_silence(world)?, world.config());
-    let (end, threshold) = (watch.patience(config), 1_000 * u64::from(config.threshold));
+fn phi_chart(world: &World<Heartbeats>) -> Option<Exhibit> {
+    let ((id, peer, state, silence), config) = (longest_silence(world)?, world.config());
+    let (end, threshold) = (state.timeout(config), 1_000 * u64::from(config.threshold));
     let says = about("heartbeats.says.growth", id).with("other", Arg::Process(peer));
     let mut chart = Chart::new(
         says,
@@ -94,7 +94,7 @@ fn growth(world: &World<Heartbeats>) -> Option<Exhibit> {
             pen,
             &(0..=40)
                 .map(|step| until * step / 40)
-                .map(|time| (time, watch.gaps.phi(config, time)))
+                .map(|time| (time, state.arrivals.phi(config, time)))
                 .collect::<Vec<_>>(),
         );
     }

@@ -44,7 +44,7 @@ mutants! { "leases.mutant." {
 impl Protocol for Leases {
     type Config = Config;
     type Node = node::Node;
-    type Durable = Rc<node::Kept>;
+    type Durable = Rc<node::Durable>;
     type Message = node::Message;
     type Timer = node::Timer;
     type Op = Never;

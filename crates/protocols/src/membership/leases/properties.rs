@@ -1,7 +1,7 @@
 //! The properties of the lock service and the store.
 
 use super::Leases;
-use super::node::{Deed, LOCK};
+use super::node::{LOCK, MonitorEvent};
 use crate::api::metadata::properties;
 use crate::blocks::measurement::Series;
 use consistory_kernel::{NodeSet, Observation, Observer, Ruling, Time};
@@ -31,40 +31,40 @@ pub struct Monitor {
     pub(super) holders: NodeSet,
     pub(super) curve: Series,
     pub(super) writes: u64,
-    pub(super) refused: u64,
+    pub(super) rejected: u64,
 }
 
 impl Observer<Leases> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Leases>, ruling: &mut Ruling) {
-        let me = seen.changed;
-        if seen.node().is_some_and(|node| node.turn.is_some()) {
+    fn observe(&mut self, observation: &Observation<'_, Leases>, ruling: &mut Ruling) {
+        let me = observation.changed;
+        if observation.node().is_some_and(|node| node.current_update.is_some()) {
             self.holders.insert(me);
         } else {
             self.holders.remove(me);
         }
-        self.curve.set(seen.time, self.holders.count().into());
+        self.curve.set(observation.time, self.holders.count().into());
         if self.holders.count() > 1 {
             ruling.reach(TWO_HOLDERS);
         }
-        let Some(node) = seen.node() else { return };
-        match node.deed.0 {
-            Some(Deed::Granted { is_new, at }) => {
-                if is_new && node.kept.token <= self.token {
+        let Some(node) = observation.node() else { return };
+        match node.monitor_event.0 {
+            Some(MonitorEvent::Granted { is_new, at }) => {
+                if is_new && node.durable.token <= self.token {
                     ruling.violate(TOKENS_RISE, &[me]);
                 }
                 if is_new && at < self.until {
                     ruling.violate(ONE_LEASE, &[me]);
                 }
-                (self.token, self.until) = (node.kept.token, at + seen.config.lease);
+                (self.token, self.until) = (node.durable.token, at + observation.config.lease);
             }
-            Some(Deed::Wrote { before }) => {
+            Some(MonitorEvent::Wrote { before }) => {
                 self.writes += 1;
-                if node.kept.counter != before + 1 {
+                if node.durable.counter != before + 1 {
                     ruling.violate(NO_LOST_UPDATE, &[me]);
                 }
             }
-            Some(Deed::Refused) => {
-                self.refused += 1;
+            Some(MonitorEvent::Rejected) => {
+                self.rejected += 1;
                 ruling.reach(FENCED);
             }
             // Waiting one full lease after a restart suffices, even if the clock was set back in the meantime.

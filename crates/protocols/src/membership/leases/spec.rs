@@ -21,7 +21,7 @@ impl Spec for Leases {
         ("leases.says.holders", |world| Some(world.monitor().holders.count().into())),
         ("leases.says.counter", |world| Some(world.disk(STORE)?.counter.into())),
         ("leases.says.lost_updates", Self::lost_writes),
-        ("leases.says.refused", |world| Some(world.monitor().refused)),
+        ("leases.says.refused", |world| Some(world.monitor().rejected)),
     ];
 
     fn defaults() -> Setup<Self> {
@@ -47,7 +47,9 @@ impl Spec for Leases {
     }
 
     fn eventually(world: &World<Self>, _: usize) -> bool {
-        alive(world).filter_map(|(_, node)| Some(node.turn?.0)).eq(world.disk(STORE).map(|kept| kept.token))
+        alive(world)
+            .filter_map(|(_, node)| Some(node.current_update?.0))
+            .eq(world.disk(STORE).map(|durable| durable.token))
     }
 
     fn lost_writes(world: &World<Self>) -> Option<u64> {

@@ -17,7 +17,7 @@ messages! { Message, bytes |_| 32, {
     Read = "Read" filled 'R' Circle "leases.says.read",
     Counter = "Value" hollow 'R' Circle "leases.says.value",
     Write = "Write" filled 'W' Square "leases.says.write",
-    Refused = "Refused" hollow 'X' Triangle "leases.says.refusal",
+    Rejected = "Refused" hollow 'X' Triangle "leases.says.refusal",
 } }
 
 const TOKEN: EpochName = EpochName { word: "leases.token", number: "token" };
@@ -27,7 +27,7 @@ impl Picture for Leases {
     const EPOCHS: Option<EpochName> = Some(TOKEN);
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
-        let token = u64::from(node.turn.map_or(node.kept.token, |turn| turn.0));
+        let token = u64::from(node.current_update.map_or(node.durable.token, |update| update.0));
         let (role, emphasis, fact) = match id {
             LOCK => (
                 "leases.role.lock",
@@ -35,25 +35,25 @@ impl Picture for Leases {
                 holder(world).map(|holder| text_field("leases.holder", process_text(holder))),
             ),
             STORE => ("leases.role.store", Emphasis::Plain, None),
-            _ if node.turn.is_some() => ("leases.role.holder", Emphasis::Strong, None),
+            _ if node.current_update.is_some() => ("leases.role.holder", Emphasis::Strong, None),
             _ => ("leases.role.waits", Emphasis::Plain, None),
         };
         Card {
             tone: Tone::epoch(token),
             badge: if token == 0 { Text::plain("") } else { TOKEN.of(token) },
-            timer: timer_arc(world, id, Timer::End, "leases.timer"),
+            timer: timer_arc(world, id, Timer::Expiry, "leases.timer"),
             fields: Vec::from_iter(fact),
-            role: if id == STORE { count_badge(role, node.kept.counter) } else { Text::key(role) },
+            role: if id == STORE { count_badge(role, node.durable.counter) } else { Text::key(role) },
             ..plain_card(world, id, role, emphasis)
         }
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message.look().glyph(Sign::None, Tone::epoch(carried(message).0.into()))
+        message.look().glyph(Sign::None, Tone::epoch(token_and_value(message).0.into()))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
-        let (token, value) = carried(message);
+        let (token, value) = token_and_value(message);
         [field("leases.says.token", token)]
             .into_iter()
             .chain(value.map(|value| field("leases.counter", value)))
@@ -81,11 +81,11 @@ fn holder(world: &World<Leases>) -> Option<ProcessId> {
 }
 
 /// Returns the token that a message carries, and its counter value, if any.
-fn carried(message: &Message) -> (u32, Option<u32>) {
+fn token_and_value(message: &Message) -> (u32, Option<u32>) {
     match *message {
         Message::Acquire { token, .. }
         | Message::Granted { token, .. }
-        | Message::Refused(token)
+        | Message::Rejected(token)
         | Message::Read((token, _)) => (token, None),
         Message::Counter((token, _), value) | Message::Write((token, _), value) => (token, Some(value)),
     }

@@ -1,121 +1,124 @@
 //! Piggybacked dissemination (§4.1), and suspicion with incarnation numbers (§4.2).
 
-use super::node::{Deed, Node};
+use super::node::{MonitorEvent, Node};
 use super::{Config, Mutant, Swim};
 use crate::blocks::numbers::{real, whole};
-use crate::membership::detection::Opinion;
+use crate::membership::detection::Status;
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId, Time};
 use std::rc::Rc;
 
 /// The maximum number of updates piggybacked on one message.
-const RIDERS: usize = 6;
+const PIGGYBACK_MAX: usize = 6;
 /// Each update is retransmitted this many times log₂ n.
-const REPEATS: u32 = 3;
+const RETRANSMIT_MULTIPLIER: u32 = 3;
 /// Lifeguard: a suspicion timeout starts at β times the minimum, and falls to the minimum after K independent
 /// confirmations.
-const LONGER: f64 = 6.0;
+const SUSPICION_MAX_MULTIPLIER: f64 = 6.0;
 const CONFIRMATIONS: u16 = 3;
 
 /// A member's incarnation number and status. The greater value overrides the lesser.
-pub(super) type Belief = (u32, Opinion);
+pub(super) type MemberState = (u32, Status);
 
 /// A membership update and the node that originated it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(super) struct News {
-    pub(super) about: ProcessId,
-    pub(super) belief: Belief,
+pub(super) struct Update {
+    pub(super) subject: ProcessId,
+    pub(super) state: MemberState,
     pub(super) source: ProcessId,
 }
 
 /// An entry in the membership list.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Member {
-    pub(super) belief: Belief,
+    pub(super) state: MemberState,
     since: Time,
     /// The nodes that independently suspect this member.
-    accusers: Vec<ProcessId>,
+    suspecters: Vec<ProcessId>,
 }
 
 impl Node {
-    pub(super) fn belief(&self, about: ProcessId) -> Belief {
-        self.members.get(&about).map(|member| member.belief).unwrap_or_default()
+    pub(super) fn state(&self, subject: ProcessId) -> MemberState {
+        self.members.get(&subject).map(|member| member.state).unwrap_or_default()
     }
 
     /// Advances this node's incarnation number past `above` and announces that the node is alive.
-    pub(super) fn rise(&mut self, cx: &mut Cx<'_, Swim>, above: u32) {
+    pub(super) fn bump_incarnation(&mut self, cx: &mut Cx<'_, Swim>, above: u32) {
         self.incarnation = above + 1;
         cx.persist(Rc::new(self.incarnation));
-        self.spread(News { about: cx.me(), belief: (self.incarnation, Opinion::Alive), source: cx.me() });
+        self.enqueue_update(Update { subject: cx.me(), state: (self.incarnation, Status::Alive), source: cx.me() });
     }
 
-    pub(super) fn learn(&mut self, cx: &mut Cx<'_, Swim>, news: News) {
-        let News { about, belief, source } = news;
-        if about == cx.me() {
-            if belief > (self.incarnation, Opinion::Alive) {
-                self.rise(cx, belief.0);
-                self.sicken(cx, 1);
-                self.deeds.0.push(Deed::Refuted);
+    pub(super) fn apply_update(&mut self, cx: &mut Cx<'_, Swim>, update: Update) {
+        let Update { subject, state, source } = update;
+        if subject == cx.me() {
+            if state > (self.incarnation, Status::Alive) {
+                self.bump_incarnation(cx, state.0);
+                self.degrade_health(cx, 1);
+                self.monitor_events.0.push(MonitorEvent::Refuted);
                 cx.mark(MarkKind::Milestone, "swim.refutes", &[("count", Fact::count(self.incarnation))]);
             }
             return;
         }
-        let before = self.belief(about);
-        if belief > before || belief != before && cx.is_off(Mutant::NoIncarnations) {
-            let accusers = if belief.1 == Opinion::Suspect { vec![source] } else { Vec::new() };
-            self.members.insert(about, Member { belief, since: cx.now(), accusers });
-            self.deeds.0.push(Deed::Learnt { before, news });
-            self.spread(news);
-        } else if belief == before && belief.1 == Opinion::Suspect && cx.config().lifeguard {
-            let accusers = &mut self.members.entry(about).or_default().accusers;
-            if !accusers.contains(&source) && accusers.len() <= CONFIRMATIONS.into() {
-                accusers.push(source);
-                self.spread(news);
+        let before = self.state(subject);
+        if state > before || state != before && cx.is_off(Mutant::NoIncarnations) {
+            let suspecters = if state.1 == Status::Suspect { vec![source] } else { Vec::new() };
+            self.members.insert(subject, Member { state, since: cx.now(), suspecters });
+            self.monitor_events.0.push(MonitorEvent::Applied { before, update });
+            self.enqueue_update(update);
+        } else if state == before && state.1 == Status::Suspect && cx.config().lifeguard {
+            let suspecters = &mut self.members.entry(subject).or_default().suspecters;
+            if !suspecters.contains(&source) && suspecters.len() <= CONFIRMATIONS.into() {
+                suspecters.push(source);
+                self.enqueue_update(update);
             }
         }
     }
 
-    fn spread(&mut self, news: News) {
-        self.rumours.retain(|(_, old)| old.about != news.about);
-        self.rumours.push_front((0, news));
+    fn enqueue_update(&mut self, update: Update) {
+        self.pending_updates.retain(|(_, old)| old.subject != update.subject);
+        self.pending_updates.push_front((0, update));
     }
 
     /// Selects the least often sent updates for a message. If the recipient is considered dead, or under Lifeguard
     /// suspected, that update comes first.
-    pub(super) fn piggyback(&mut self, cx: &Cx<'_, Swim>, to: ProcessId) -> Vec<News> {
-        let least = if cx.config().lifeguard { Opinion::Suspect } else { Opinion::Dead };
-        let mut riders = Vec::from_iter(
-            Some(News { about: to, belief: self.belief(to), source: cx.me() }).filter(|news| news.belief.1 >= least),
+    pub(super) fn piggyback(&mut self, cx: &Cx<'_, Swim>, to: ProcessId) -> Vec<Update> {
+        let least = if cx.config().lifeguard { Status::Suspect } else { Status::Dead };
+        let mut piggybacked = Vec::from_iter(
+            Some(Update { subject: to, state: self.state(to), source: cx.me() })
+                .filter(|update| update.state.1 >= least),
         );
-        let taken: Vec<_> = self.rumours.drain(..self.rumours.len().min(RIDERS - riders.len())).collect();
-        for (told, news) in taken {
-            riders.push(news);
-            if told + 1 < REPEATS * (cx.nodes().ilog2() + 1) {
-                self.rumours.insert(self.rumours.partition_point(|(other, _)| *other <= told + 1), (told + 1, news));
+        let taken: Vec<_> =
+            self.pending_updates.drain(..self.pending_updates.len().min(PIGGYBACK_MAX - piggybacked.len())).collect();
+        for (sent, update) in taken {
+            piggybacked.push(update);
+            if sent + 1 < RETRANSMIT_MULTIPLIER * (cx.nodes().ilog2() + 1) {
+                self.pending_updates
+                    .insert(self.pending_updates.partition_point(|(other, _)| *other <= sent + 1), (sent + 1, update));
             }
         }
-        riders
+        piggybacked
     }
 
-    pub(super) fn end_suspicions(&mut self, cx: &mut Cx<'_, Swim>) {
+    pub(super) fn expire_suspicions(&mut self, cx: &mut Cx<'_, Swim>) {
         let is_over = |member: &Member| {
-            member.belief.1 == Opinion::Suspect
-                && cx.now() >= member.since + suspicion(cx.config(), cx.nodes(), member.accusers.len())
+            member.state.1 == Status::Suspect
+                && cx.now() >= member.since + suspicion_timeout(cx.config(), cx.nodes(), member.suspecters.len())
         };
         let over: Vec<_> = self
             .members
             .iter()
             .filter(|(_, member)| is_over(member))
-            .map(|(id, member)| (*id, member.belief.0))
+            .map(|(id, member)| (*id, member.state.0))
             .collect();
-        for (about, incarnation) in over {
-            cx.note("swim.declares", &[("other", Fact::Process(about))]);
-            self.learn(cx, News { about, belief: (incarnation, Opinion::Dead), source: cx.me() });
+        for (subject, incarnation) in over {
+            cx.note("swim.declares", &[("other", Fact::Process(subject))]);
+            self.apply_update(cx, Update { subject, state: (incarnation, Status::Dead), source: cx.me() });
         }
     }
 }
 
 /// Returns the suspicion timeout for a member that `suspecters` nodes suspect independently.
-fn suspicion(config: &Config, nodes: u16, accusers: usize) -> Time {
+fn suspicion_timeout(config: &Config, nodes: u16, suspecters: usize) -> Time {
     let least = real(config.period * u64::from(config.suspicion)) * libm::log10(nodes.into()).max(1.0);
     let wanted = CONFIRMATIONS.min(nodes.saturating_sub(2));
     if !config.lifeguard || wanted == 0 {
@@ -123,6 +126,9 @@ fn suspicion(config: &Config, nodes: u16, accusers: usize) -> Time {
     }
     whole(
         least
-            * (LONGER - (LONGER - 1.0) * libm::log(real(accusers as u64)) / libm::log(f64::from(wanted + 1))).max(1.0),
+            * (SUSPICION_MAX_MULTIPLIER
+                - (SUSPICION_MAX_MULTIPLIER - 1.0) * libm::log(real(suspecters as u64))
+                    / libm::log(f64::from(wanted + 1)))
+            .max(1.0),
     )
 }

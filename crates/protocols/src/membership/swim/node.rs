@@ -1,17 +1,17 @@
 //! The failure detector (§3.1): one ping per protocol period and, after a timeout, indirect probes through k other
 //! members.
 
-use super::members::{Belief, Member, News};
+use super::members::{Member, MemberState, Update};
 use super::{Mutant, Rounds, Swim, Targets};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::numbers::small;
-use crate::membership::detection::Opinion;
+use crate::membership::detection::Status;
 use consistory_kernel::{Cx, Event, Fact, Map, ProcessId};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
 /// The upper limit of Lifeguard's local health multiplier (S).
-pub(super) const SICKEST: u32 = 8;
+pub(super) const HEALTH_MULTIPLIER_MAX: u32 = 8;
 
 /// The fields common to all messages: the probe's identity and the piggybacked updates.
 #[derive(Clone, Debug, Hash)]
@@ -19,7 +19,7 @@ pub struct Packet {
     prober: ProcessId,
     number: u32,
     pub(super) incarnation: u32,
-    pub(super) news: Vec<News>,
+    pub(super) updates: Vec<Update>,
 }
 
 /// Messages between nodes.
@@ -48,10 +48,10 @@ pub enum Timer {
 
 /// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
+pub(super) enum MonitorEvent {
     Pinged(ProcessId),
-    Probed { target: ProcessId, is_answered: bool },
-    Learnt { before: Belief, news: News },
+    Probed { target: ProcessId, is_acked: bool },
+    Applied { before: MemberState, update: Update },
     Refuted,
 }
 
@@ -59,7 +59,7 @@ pub(super) enum Deed {
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Probe {
     pub(super) target: ProcessId,
-    pub(super) is_answered: bool,
+    pub(super) is_acked: bool,
     /// The members asked for an indirect probe that have not sent a nack. `None` if none were asked.
     pub(super) helpers: Option<Vec<ProcessId>>,
 }
@@ -71,21 +71,21 @@ pub struct Node {
     /// The members for which an update was received. All others are alive in their first incarnation.
     pub(super) members: Map<ProcessId, Member>,
     /// The updates to disseminate, with their transmission counts, least often sent first.
-    pub(super) rumours: VecDeque<(u32, News)>,
+    pub(super) pending_updates: VecDeque<(u32, Update)>,
     pub(super) probe: Option<Probe>,
     number: u32,
     /// The shuffled probe order of §4.3, represented as `(position, stride, remaining)`.
-    turn: (u32, u32, u32),
+    probe_order: (u32, u32, u32),
     /// Lifeguard's local health multiplier. Higher is less healthy.
-    pub(super) sickness: u32,
-    pub(super) deeds: Aside<Vec<Deed>>,
+    pub(super) health_multiplier: u32,
+    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Swim>, incarnation: &Rc<u32>) -> Self {
         let mut node = Self::default();
         if !cx.is_founding() {
-            node.rise(cx, **incarnation);
+            node.bump_incarnation(cx, **incarnation);
         }
         let period = cx.config().period;
         match cx.config().rounds {
@@ -96,24 +96,24 @@ impl Node {
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Swim>, event: Event<Swim>) {
-        self.deeds.0.clear();
+        self.monitor_events.0.clear();
         match event {
             Event::Timer(Timer::Period) => {
-                self.end_suspicions(cx);
+                self.expire_suspicions(cx);
                 self.end_probe(cx);
                 self.begin_probe(cx);
             }
-            Event::Timer(Timer::Timeout) => self.ask_helpers(cx),
+            Event::Timer(Timer::Timeout) => self.send_indirect_probes(cx),
             Event::Timer(Timer::Nack(prober, number)) => self.send(cx, prober, (prober, number), Message::Nack),
             Event::Message { from, message } => self.on_message(cx, from, &message),
         }
     }
 
     fn on_message(&mut self, cx: &mut Cx<'_, Swim>, from: ProcessId, message: &Message) {
-        let Packet { prober, number, incarnation, ref news } = *message.packet();
-        self.learn(cx, News { about: from, belief: (incarnation, Opinion::Alive), source: from });
-        for news in news {
-            self.learn(cx, *news);
+        let Packet { prober, number, incarnation, ref updates } = *message.packet();
+        self.apply_update(cx, Update { subject: from, state: (incarnation, Status::Alive), source: from });
+        for update in updates {
+            self.apply_update(cx, *update);
         }
         match (message, self.probe.as_mut().filter(|_| number == self.number)) {
             (Message::Ping(_), _) => self.send(cx, from, (prober, number), Message::Ack),
@@ -128,7 +128,7 @@ impl Node {
                 self.send(cx, prober, (prober, number), Message::Ack);
             }
             (Message::Ack(_), Some(probe)) => {
-                probe.is_answered = true;
+                probe.is_acked = true;
                 cx.cancel_timer(Timer::Timeout);
             }
             (Message::Nack(_), Some(Probe { helpers: Some(helpers), .. })) => helpers.retain(|helper| *helper != from),
@@ -143,23 +143,23 @@ impl Node {
         (prober, number): (ProcessId, u32),
         kind: impl Fn(Packet) -> Message,
     ) {
-        cx.send(to, kind(Packet { prober, number, incarnation: self.incarnation, news: self.piggyback(cx, to) }));
+        cx.send(to, kind(Packet { prober, number, incarnation: self.incarnation, updates: self.piggyback(cx, to) }));
     }
 
     fn begin_probe(&mut self, cx: &mut Cx<'_, Swim>) {
-        let slower = u64::from(self.sickness + 1);
-        cx.wake_in(Timer::Period, cx.config().period * slower);
+        let multiplier = u64::from(self.health_multiplier + 1);
+        cx.wake_in(Timer::Period, cx.config().period * multiplier);
         self.number += 1;
         let mut dead = None;
         for _ in 0..2 * cx.nodes() {
             let target = self.next_target(cx);
-            if self.belief(target).1 == Opinion::Dead {
+            if self.state(target).1 == Status::Dead {
                 dead = Some(target);
             } else if target != cx.me() {
-                self.probe = Some(Probe { target, is_answered: false, helpers: None });
-                self.deeds.0.push(Deed::Pinged(target));
+                self.probe = Some(Probe { target, is_acked: false, helpers: None });
+                self.monitor_events.0.push(MonitorEvent::Pinged(target));
                 self.send(cx, target, (cx.me(), self.number), Message::Ping);
-                cx.wake_in(Timer::Timeout, cx.config().timeout * slower);
+                cx.wake_in(Timer::Timeout, cx.config().timeout * multiplier);
                 break;
             }
         }
@@ -173,12 +173,12 @@ impl Node {
     fn next_target(&mut self, cx: &mut Cx<'_, Swim>) -> ProcessId {
         let count = u32::from(cx.nodes());
         if cx.config().targets == Targets::Random {
-            return anybody(cx);
+            return random_node(cx);
         }
-        let (at, stride, left) = &mut self.turn;
+        let (at, stride, left) = &mut self.probe_order;
         if *left == 0 {
-            (*at, *stride, *left) = (anybody(cx).0.into(), anybody(cx).0.into(), count);
-            while divisor(*stride, count) != 1 {
+            (*at, *stride, *left) = (random_node(cx).0.into(), random_node(cx).0.into(), count);
+            while gcd(*stride, count) != 1 {
                 *stride += 1;
             }
         }
@@ -186,15 +186,15 @@ impl Node {
         ProcessId(u16::try_from(*at).unwrap_or(0))
     }
 
-    fn ask_helpers(&mut self, cx: &mut Cx<'_, Swim>) {
-        let Some(Probe { target, is_answered: false, .. }) = self.probe else { return };
+    fn send_indirect_probes(&mut self, cx: &mut Cx<'_, Swim>) {
+        let Some(Probe { target, is_acked: false, .. }) = self.probe else { return };
         let mut helpers = Vec::new();
         for _ in 0..cx.config().helpers {
-            let first = anybody(cx).0;
-            let can = |id: &ProcessId| {
-                ![cx.me(), target].contains(id) && !helpers.contains(id) && self.belief(*id).1 != Opinion::Dead
+            let first = random_node(cx).0;
+            let is_eligible = |id: &ProcessId| {
+                ![cx.me(), target].contains(id) && !helpers.contains(id) && self.state(*id).1 != Status::Dead
             };
-            let Some(helper) = (first..cx.nodes()).chain(0..first).map(ProcessId).find(can) else { break };
+            let Some(helper) = (first..cx.nodes()).chain(0..first).map(ProcessId).find(is_eligible) else { break };
             helpers.push(helper);
             self.send(cx, helper, (cx.me(), self.number), |packet| Message::PingReq(packet, target));
         }
@@ -202,33 +202,34 @@ impl Node {
             return;
         }
         cx.note("swim.asks", &[("other", Fact::Process(target))]);
-        self.probe = Some(Probe { target, is_answered: false, helpers: Some(helpers) });
+        self.probe = Some(Probe { target, is_acked: false, helpers: Some(helpers) });
     }
 
     fn end_probe(&mut self, cx: &mut Cx<'_, Swim>) {
-        let Some(Probe { target, is_answered, helpers }) = self.probe.take() else { return };
-        self.deeds.0.push(Deed::Probed { target, is_answered });
-        if is_answered {
-            self.sickness = self.sickness.saturating_sub(1);
+        let Some(Probe { target, is_acked, helpers }) = self.probe.take() else { return };
+        self.monitor_events.0.push(MonitorEvent::Probed { target, is_acked });
+        if is_acked {
+            self.health_multiplier = self.health_multiplier.saturating_sub(1);
             return;
         }
         // Missing nacks suggest that the fault is local.
-        self.sicken(cx, helpers.map_or(1, |silent| small(silent.len())));
+        self.degrade_health(cx, helpers.map_or(1, |silent| small(silent.len())));
         cx.note("swim.suspects", &[("other", Fact::Process(target))]);
-        let opinion = if cx.is_off(Mutant::NoSuspicion) { Opinion::Dead } else { Opinion::Suspect };
-        self.learn(cx, News { about: target, belief: (self.belief(target).0, opinion), source: cx.me() });
+        let status = if cx.is_off(Mutant::NoSuspicion) { Status::Dead } else { Status::Suspect };
+        self.apply_update(cx, Update { subject: target, state: (self.state(target).0, status), source: cx.me() });
     }
 
-    pub(super) fn sicken(&mut self, cx: &Cx<'_, Swim>, by: u32) {
-        self.sickness = if cx.config().lifeguard { (self.sickness + by).min(SICKEST) } else { 0 };
+    pub(super) fn degrade_health(&mut self, cx: &Cx<'_, Swim>, by: u32) {
+        self.health_multiplier =
+            if cx.config().lifeguard { (self.health_multiplier + by).min(HEALTH_MULTIPLIER_MAX) } else { 0 };
     }
 }
 
-fn anybody(cx: &mut Cx<'_, Swim>) -> ProcessId {
+fn random_node(cx: &mut Cx<'_, Swim>) -> ProcessId {
     ProcessId(u16::try_from(cx.pick(cx.nodes().into())).unwrap_or(0))
 }
 
 /// Returns the greatest common divisor.
-fn divisor(one: u32, other: u32) -> u32 {
-    if other == 0 { one } else { divisor(other, one % other) }
+fn gcd(one: u32, other: u32) -> u32 {
+    if other == 0 { one } else { gcd(other, one % other) }
 }

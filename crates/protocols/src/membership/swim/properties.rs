@@ -1,11 +1,11 @@
 //! SWIM's properties, and the metrics from its paper.
 
 use super::Swim;
-use super::members::News;
-use super::node::Deed;
+use super::members::Update;
+use super::node::MonitorEvent;
 use crate::api::metadata::properties;
 use crate::blocks::measurement::{Members, Series, Tally};
-use crate::membership::detection::{Opinion, Score};
+use crate::membership::detection::{DetectionStats, Status};
 use consistory_kernel::{Observation, Observer, ProcessId, Ruling, Set};
 use consistory_scene::Harm;
 
@@ -25,7 +25,7 @@ properties! { "swim.property." {
 /// Checks the properties during a run and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    pub(super) score: Score,
+    pub(super) score: DetectionStats,
     suspected: Set<(ProcessId, u32)>,
     /// The crashed nodes that have not been pinged since their crash.
     unnoticed: Members,
@@ -35,56 +35,59 @@ pub struct Monitor {
     pub(super) probes: u64,
     pub(super) failed: u64,
     /// The node that crashed last, and the nodes that suspect it or have declared it dead.
-    pub(super) victim: Option<ProcessId>,
-    doubters: Members,
+    pub(super) last_crashed: Option<ProcessId>,
+    suspecters: Members,
     count: u32,
     pub(super) curve: Series,
 }
 
 impl Observer<Swim> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Swim>, ruling: &mut Ruling) {
-        self.score.see(seen);
-        let Some(node) = seen.node() else {
-            self.unnoticed.insert(seen.changed);
-            (self.victim, self.doubters, self.count) = (Some(seen.changed), Members::default(), 0);
-            return self.curve.set(seen.time, 0);
+    fn observe(&mut self, observation: &Observation<'_, Swim>, ruling: &mut Ruling) {
+        self.score.observe(observation);
+        let Some(node) = observation.node() else {
+            self.unnoticed.insert(observation.changed);
+            (self.last_crashed, self.suspecters, self.count) = (Some(observation.changed), Members::default(), 0);
+            return self.curve.set(observation.time, 0);
         };
-        for deed in &node.deeds.0 {
-            match *deed {
-                Deed::Pinged(target) => {
+        for event in &node.monitor_events.0 {
+            match *event {
+                MonitorEvent::Pinged(target) => {
                     if let Some(since) = self.score.down.get(&target)
                         && self.unnoticed.remove(target)
                     {
-                        self.first_pings.add((seen.time - since) * 1_000 / seen.config.period);
+                        self.first_pings.add((observation.time - since) * 1_000 / observation.config.period);
                     }
                 }
-                Deed::Probed { target, is_answered } => {
-                    if seen.nodes[target.index()].is_some() {
+                MonitorEvent::Probed { target, is_acked } => {
+                    if observation.nodes[target.index()].is_some() {
                         self.probes += 1;
-                        self.failed += u64::from(!is_answered);
+                        self.failed += u64::from(!is_acked);
                     }
                 }
-                Deed::Refuted => ruling.reach(REFUTED),
-                Deed::Learnt { before, news: News { about, belief: (incarnation, opinion), .. } } => {
+                MonitorEvent::Refuted => ruling.reach(REFUTED),
+                MonitorEvent::Applied { before, update: Update { subject, state: (incarnation, status), .. } } => {
                     if incarnation < before.0 {
-                        ruling.violate(NEWEST_WINS, &[seen.changed]);
+                        ruling.violate(NEWEST_WINS, &[observation.changed]);
                     }
-                    if opinion == Opinion::Suspect {
-                        self.suspected.insert((about, incarnation));
+                    if status == Status::Suspect {
+                        self.suspected.insert((subject, incarnation));
                     }
-                    if opinion == Opinion::Dead && !self.suspected.contains(&(about, incarnation)) {
-                        ruling.violate(SUSPECTED_FIRST, &[seen.changed, about]);
+                    if status == Status::Dead && !self.suspected.contains(&(subject, incarnation)) {
+                        ruling.violate(SUSPECTED_FIRST, &[observation.changed, subject]);
                     }
-                    if opinion == Opinion::Dead && before.1 != opinion && !self.score.declare(about, seen.time) {
+                    if status == Status::Dead
+                        && before.1 != status
+                        && !self.score.record_declaration(subject, observation.time)
+                    {
                         ruling.reach(FALSE_ALARM);
                     }
-                    if self.victim == Some(about) {
-                        if opinion == Opinion::Alive {
-                            self.count -= u32::from(self.doubters.remove(seen.changed));
+                    if self.last_crashed == Some(subject) {
+                        if status == Status::Alive {
+                            self.count -= u32::from(self.suspecters.remove(observation.changed));
                         } else {
-                            self.count += u32::from(self.doubters.insert(seen.changed));
+                            self.count += u32::from(self.suspecters.insert(observation.changed));
                         }
-                        self.curve.set(seen.time, self.count);
+                        self.curve.set(observation.time, self.count);
                     }
                 }
             }

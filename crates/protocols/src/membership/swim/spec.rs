@@ -8,7 +8,7 @@ use crate::api::metadata::folder;
 use crate::api::spec::{MutantInfo, Property, Spec, calm_setup};
 use crate::blocks::numbers::permille;
 use crate::membership::detection;
-use crate::membership::detection::{Detector, Opinion, Score};
+use crate::membership::detection::{DetectionStats, Detector, Status};
 use consistory_kernel::{ProcessId, Setup, World};
 
 impl Spec for Swim {
@@ -40,11 +40,11 @@ impl Spec for Swim {
 }
 
 impl Detector for Swim {
-    fn doubts(node: &Node) -> impl Iterator<Item = (ProcessId, Opinion)> {
-        node.members.iter().map(|(id, member)| (*id, member.belief.1)).filter(|(_, opinion)| *opinion != Opinion::Alive)
+    fn doubts(node: &Node) -> impl Iterator<Item = (ProcessId, Status)> {
+        node.members.iter().map(|(id, member)| (*id, member.state.1)).filter(|(_, status)| *status != Status::Alive)
     }
 
-    fn score(monitor: &Monitor) -> &Score {
+    fn score(monitor: &Monitor) -> &DetectionStats {
         &monitor.score
     }
 }

@@ -1,7 +1,7 @@
 //! Renders each node's probe target and suspicions, and the dissemination of a crash.
 
 use super::Swim;
-use super::node::{Message, Node, SICKEST, Timer};
+use super::node::{HEALTH_MULTIPLIER_MAX, Message, Node, Timer};
 use crate::api::message_style::Looks;
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Picture};
@@ -11,7 +11,7 @@ use crate::membership::detection;
 use consistory_kernel::{ProcessId, Time, World};
 use consistory_scene::{Board, Card, Curve, Field, Gauge, NodeLook, NodeSign, Sign, Subject, Text, Tone, Why};
 
-messages! { Message, bytes |message| 30 + 9 * small(message.packet().news.len()), {
+messages! { Message, bytes |message| 30 + 9 * small(message.packet().updates.len()), {
     Ping = "Ping" filled 'P' Circle "swim.says.ping",
     Ack = "Ack" hollow 'P' Circle "swim.says.ack",
     PingReq = "PingReq" filled 'R' Diamond "swim.says.ping_req",
@@ -27,20 +27,20 @@ impl Picture for Swim {
     ];
 
     fn look_of(world: &World<Self>, _: ProcessId, node: &Node) -> u8 {
-        world.monitor().victim.map_or(0, |victim| node.belief(victim).1 as u8)
+        world.monitor().last_crashed.map_or(0, |last_crashed| node.state(last_crashed).1 as u8)
     }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
-        let probe = node.probe.as_ref().filter(|probe| !probe.is_answered);
+        let probe = node.probe.as_ref().filter(|probe| !probe.is_acked);
         Card {
             tone: Tone::epoch(node.incarnation.into()),
             badge: count_badge("swim.incarnation", node.incarnation),
             timer: timer_arc(world, id, Timer::Period, "swim.timer"),
             gauge: world.config().lifeguard.then(|| Gauge {
-                says: count_badge("swim.sickness", node.sickness + 1),
-                have: node.sickness,
+                says: count_badge("swim.sickness", node.health_multiplier + 1),
+                have: node.health_multiplier,
                 mark: 0,
-                of: SICKEST,
+                of: HEALTH_MULTIPLIER_MAX,
             }),
             fields: Vec::from_iter(probe.map(|probe| text_field("swim.pings", process_text(probe.target)))),
             ..detection::card(world, id, node)
@@ -48,17 +48,19 @@ impl Picture for Swim {
     }
 
     fn glyph(message: &Message) -> Glyph {
-        message.look().glyph(Sign::None, if message.packet().news.is_empty() { Tone::Neutral } else { Tone::Warning })
+        message
+            .look()
+            .glyph(Sign::None, if message.packet().updates.is_empty() { Tone::Neutral } else { Tone::Warning })
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
         message
             .packet()
-            .news
+            .updates
             .iter()
-            .map(|news| Field {
-                name: detection::text(news.about, news.belief.1),
-                value: count_badge("swim.incarnation", news.belief.0),
+            .map(|update| Field {
+                name: detection::status_text(update.subject, update.state.1),
+                value: count_badge("swim.incarnation", update.state.0),
             })
             .collect()
     }
@@ -66,7 +68,7 @@ impl Picture for Swim {
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
         world
             .monitor()
-            .victim
+            .last_crashed
             .map(|_| world.monitor().curve.curve(Text::key("swim.says.curve"), Some(u32::from(world.node_count()) - 1)))
     }
 

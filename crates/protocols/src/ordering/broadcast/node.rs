@@ -8,7 +8,7 @@ use consistory_kernel::{Answer, Chunks, Cx, Event, Fact, Map, MarkKind, Never, P
 use std::rc::Rc;
 
 /// The maximum number of posts per sender in one retransmission.
-const RESENT_MAX: usize = 32;
+const RETRANSMIT_MAX: usize = 32;
 /// The maximum number of undelivered posts per sender. Beyond it, a node rejects client writes and drops received
 /// posts, which their senders retransmit.
 const WAITING_MAX: usize = 64;
@@ -20,7 +20,7 @@ pub struct Post {
     /// The sender's sequence number, starting at 1.
     pub(super) number: u32,
     /// The causal dependencies: the posts that the sender had delivered.
-    pub(super) after: VectorClock,
+    pub(super) dependencies: VectorClock,
     /// The Lamport timestamp.
     pub(super) time: u32,
     pub(super) op: Op,
@@ -40,12 +40,12 @@ pub enum Message {
 pub struct Durable {
     pub(super) received: ByOrigin<Rc<Post>>,
     /// Posts received after a gap in their sender's sequence numbers.
-    early: Map<(ProcessId, u32), Rc<Post>>,
+    out_of_order: Map<(ProcessId, u32), Rc<Post>>,
     /// The hold-back queue: received but undelivered posts, by timestamp and sender.
     pub(super) waiting: Map<(u32, ProcessId), Rc<Post>>,
     pub(super) delivered: Chunks<Rc<Post>>,
     /// The highest sequence number delivered from each sender.
-    pub(super) done: VectorClock,
+    pub(super) delivered_up_to: VectorClock,
     pub(super) time: u32,
     pub(super) store: Store,
     /// The result of the last delivered operation.
@@ -71,15 +71,17 @@ impl Storage for Durable {
                 self.served.remember(client, serial.max(self.served.last(client)));
                 self.time = self.time.max(post.time);
                 self.waiting.insert((post.time, post.sender), Rc::clone(post));
-                self.early.insert((post.sender, post.number), Rc::clone(post));
-                while let Some(next) = self.early.remove(&(post.sender, self.received.counts().of(post.sender) + 1)) {
+                self.out_of_order.insert((post.sender, post.number), Rc::clone(post));
+                while let Some(next) =
+                    self.out_of_order.remove(&(post.sender, self.received.counts().of(post.sender) + 1))
+                {
                     self.received.put(next.sender, next.number, next);
                 }
             }
             Write::Deliver(post) => {
                 self.waiting.remove(&(post.time, post.sender));
                 self.delivered.push(Rc::clone(post));
-                self.done.raise(post.sender, post.number);
+                self.delivered_up_to.raise(post.sender, post.number);
                 self.result = Some(self.store.execute(post.op));
             }
         }
@@ -99,7 +101,7 @@ pub struct Node {
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Broadcast>, durable: &Durable) -> Self {
-        Self::wait(cx);
+        Self::schedule_retransmit(cx);
         let acks = vec![(VectorClock::default(), 0); usize::from(cx.nodes())];
         Self { durable: durable.clone(), acks, overdue: durable.received.counts().clone() }
     }
@@ -107,15 +109,15 @@ impl Node {
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Broadcast>, event: Event<Broadcast>) {
         match event {
             Event::Client(request) => self.on_request(cx, &request),
-            Event::Timer(()) => self.resend(cx),
+            Event::Timer(()) => self.retransmit(cx),
             Event::Message { from, message: Message::Post(post) } => self.on_post(cx, from, &post),
-            Event::Message { from, message: Message::Ack(has, time) } => {
-                let known = &mut self.acks[from.index()];
-                known.0.join(&has);
-                known.1 = time.max(known.1);
+            Event::Message { from, message: Message::Ack(received, time) } => {
+                let acked = &mut self.acks[from.index()];
+                acked.0.join(&received);
+                acked.1 = time.max(acked.1);
             }
         }
-        while let Some(post) = self.next_due(cx) {
+        while let Some(post) = self.next_deliverable(cx) {
             cx.store(&mut self.durable, Write::Deliver(Rc::clone(&post)));
             match self.durable.result.clone().filter(|_| post.sender == cx.me()) {
                 Some(reply) => {
@@ -136,13 +138,13 @@ impl Node {
             return;
         }
         let number = durable.received.counts().of(sender) + 1;
-        if number.saturating_sub(durable.done.of(sender)) as usize > WAITING_MAX {
+        if number.saturating_sub(durable.delivered_up_to.of(sender)) as usize > WAITING_MAX {
             return cx.reply(client, serial, Answer::Failed);
         }
         let post = Rc::new(Post {
             sender,
             number,
-            after: durable.done.clone(),
+            dependencies: durable.delivered_up_to.clone(),
             time: durable.time + 1,
             op,
             request: (client, serial),
@@ -155,13 +157,13 @@ impl Node {
     }
 
     fn on_post(&mut self, cx: &mut Cx<'_, Broadcast>, from: ProcessId, post: &Rc<Post>) {
-        if post.number.saturating_sub(self.durable.done.of(post.sender)) as usize > WAITING_MAX
+        if post.number.saturating_sub(self.durable.delivered_up_to.of(post.sender)) as usize > WAITING_MAX
             && cx.config().order != Order::Total
         {
             return;
         }
         let is_new = post.number > self.durable.received.counts().of(post.sender)
-            && !self.durable.early.contains_key(&(post.sender, post.number));
+            && !self.durable.out_of_order.contains_key(&(post.sender, post.number));
         if is_new || cx.is_off(Mutant::DeliverTwice) {
             cx.store(&mut self.durable, Write::Receive(Rc::clone(post)));
             if !self.may_deliver(cx, post) {
@@ -173,12 +175,12 @@ impl Node {
         }
     }
 
-    fn resend(&mut self, cx: &mut Cx<'_, Broadcast>) {
-        Self::wait(cx);
+    fn retransmit(&mut self, cx: &mut Cx<'_, Broadcast>) {
+        Self::schedule_retransmit(cx);
         // With total order, retransmission also recovers lost acknowledgements.
         let relays = cx.config().relay || cx.config().order == Order::Total;
         for peer in cx.peers() {
-            for post in self.durable.received.between(&self.acks[peer.index()].0, &self.overdue, RESENT_MAX) {
+            for post in self.durable.received.between(&self.acks[peer.index()].0, &self.overdue, RETRANSMIT_MAX) {
                 if post.sender != peer && (relays || post.sender == cx.me()) {
                     cx.send(peer, Message::Post(post));
                 }
@@ -187,7 +189,7 @@ impl Node {
         self.overdue = self.durable.received.counts().clone();
     }
 
-    fn next_due(&self, cx: &Cx<'_, Broadcast>) -> Option<Rc<Post>> {
+    fn next_deliverable(&self, cx: &Cx<'_, Broadcast>) -> Option<Rc<Post>> {
         self.durable.waiting.values().find(|post| self.may_deliver(cx, post)).cloned()
     }
 
@@ -203,22 +205,22 @@ impl Node {
 
     /// Returns whether delivery of `post` must wait for a message from `peer`.
     pub(super) fn waits_for(&self, order: Order, post: &Post, peer: ProcessId) -> bool {
-        let Durable { done, received, .. } = &self.durable;
+        let Durable { delivered_up_to, received, .. } = &self.durable;
         match order {
             Order::Any => false,
-            Order::Fifo => peer == post.sender && done.of(peer) + 1 < post.number,
-            Order::Causal => done.of(peer) < post.after.of(peer),
+            Order::Fifo => peer == post.sender && delivered_up_to.of(peer) + 1 < post.number,
+            Order::Causal => delivered_up_to.of(peer) < post.dependencies.of(peer),
             Order::Total => {
                 // Links can reorder messages, so an acknowledgement counts only once all of the peer's earlier posts
                 // have arrived.
-                let (count, (has, time)) = (received.counts().of(peer), &self.acks[peer.index()]);
-                let acknowledged = if has.of(peer) <= count { *time } else { 0 };
+                let (count, (acked, time)) = (received.counts().of(peer), &self.acks[peer.index()]);
+                let acknowledged = if acked.of(peer) <= count { *time } else { 0 };
                 received.get(peer, count).map_or(0, |last| last.time).max(acknowledged) < post.time
             }
         }
     }
 
-    fn wait(cx: &mut Cx<'_, Broadcast>) {
+    fn schedule_retransmit(cx: &mut Cx<'_, Broadcast>) {
         let retry = cx.config().retry;
         cx.set_timer((), retry..=retry);
     }

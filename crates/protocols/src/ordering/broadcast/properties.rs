@@ -40,27 +40,27 @@ pub struct Monitor {
 }
 
 impl Observer<Broadcast> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Broadcast>, ruling: &mut Ruling) {
-        let (me, Some(node)) = (seen.changed, seen.node()) else { return };
+    fn observe(&mut self, observation: &Observation<'_, Broadcast>, ruling: &mut Ruling) {
+        let (me, Some(node)) = (observation.changed, observation.node()) else { return };
         let Delivered { count, gapless, ahead } = self.nodes.entry(me).or_default();
         // The count only decreases after lost disk writes.
         *count = u32::try_from(node.durable.delivered.len()).unwrap_or(u32::MAX).min(*count);
         for post in node.durable.delivered.iter_from(*count as usize) {
-            let name = (post.sender, post.number);
-            if post.number <= gapless.of(post.sender) || !ahead.insert(name) {
+            let id = (post.sender, post.number);
+            if post.number <= gapless.of(post.sender) || !ahead.insert(id) {
                 ruling.violate(AT_MOST_ONCE, &[me]);
             }
             if self.order.len() == *count as usize {
-                self.order.push(name);
+                self.order.push(id);
             }
-            let faults = [
+            let anomalies = [
                 (post.number > gapless.of(post.sender) + 1, OVERTAKEN, Order::Fifo),
-                (!gapless.covers(&post.after), ANSWER_FIRST, Order::Causal),
-                (self.order.get(*count as usize) != Some(&name), ORDERS_DIFFER, Order::Total),
+                (!gapless.covers(&post.dependencies), ANSWER_FIRST, Order::Causal),
+                (self.order.get(*count as usize) != Some(&id), ORDERS_DIFFER, Order::Total),
             ];
-            for (_, property, forbidden) in faults.into_iter().filter(|(is_so, ..)| *is_so) {
+            for (_, property, forbidden) in anomalies.into_iter().filter(|(occurred, ..)| *occurred) {
                 ruling.reach(property);
-                if seen.config.order >= forbidden {
+                if observation.config.order >= forbidden {
                     ruling.violate(CHOSEN_ORDER, &[me]);
                 }
             }

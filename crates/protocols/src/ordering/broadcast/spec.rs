@@ -29,6 +29,7 @@ impl Spec for Broadcast {
 
     fn eventually(world: &World<Self>, _: usize) -> bool {
         let disks = || alive(world).map(|(_, node)| &node.durable);
-        disks().all(|one| one.waiting.is_empty() && disks().all(|other| *one.received.counts() == other.done))
+        disks()
+            .all(|one| one.waiting.is_empty() && disks().all(|other| *one.received.counts() == other.delivered_up_to))
     }
 }

@@ -21,8 +21,8 @@ messages! { Message, bytes Message::size, {
 impl Message {
     fn size(&self) -> u32 {
         u32::try_from(match self {
-            Self::Post(post) => 54 + post.after.bytes(),
-            Self::Ack(has, _) => 24 + has.bytes(),
+            Self::Post(post) => 54 + post.dependencies.bytes(),
+            Self::Ack(received, _) => 24 + received.bytes(),
         })
         .unwrap_or(u32::MAX)
     }
@@ -68,11 +68,11 @@ impl Picture for Broadcast {
         match message {
             Message::Post(post) => vec![
                 text_field("broadcast.field.post", post.op.label()),
-                field("broadcast.field.after", post.after.text(1)),
+                field("broadcast.field.after", post.dependencies.text(1)),
                 field("broadcast.field.time", post.time),
             ],
-            Message::Ack(has, time) => {
-                vec![field("broadcast.field.has", has.text(1)), field("broadcast.field.time", time)]
+            Message::Ack(received, time) => {
+                vec![field("broadcast.field.has", received.text(1)), field("broadcast.field.time", time)]
             }
         }
     }

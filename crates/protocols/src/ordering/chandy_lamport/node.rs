@@ -12,15 +12,15 @@ use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, NodeSet, Process
 const WINDOW: usize = 4;
 
 /// Identifies a snapshot by its initiator and the initiator's sequence number.
-pub(super) type Name = (ProcessId, u32);
+pub(super) type SnapshotId = (ProcessId, u32);
 
 /// Messages between branches. The first field is the channel sequence number.
 #[derive(Clone, Copy, Debug, Hash)]
 pub enum Message {
     Money(u32, i64),
-    Marker(u32, Name),
+    Marker(u32, SnapshotId),
     /// Reports the sender's recorded total to the initiator.
-    Report(u32, Name, i64),
+    Report(u32, SnapshotId, i64),
     Ack(u32),
 }
 
@@ -35,12 +35,12 @@ impl Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     Pay,
-    Repeat,
+    Retransmit,
 }
 
 /// A branch's part of a global snapshot.
 #[derive(Clone, Copy, Debug, Hash)]
-pub(super) struct Record {
+pub(super) struct LocalSnapshot {
     pub(super) balance: i64,
     /// The channel state: money received after recording the balance and before each channel's marker.
     pub(super) in_flight: i64,
@@ -50,7 +50,7 @@ pub(super) struct Record {
 
 /// The initiator's state while it collects the reports of a snapshot.
 #[derive(Clone, Copy, Debug, Hash)]
-pub(super) struct Count {
+pub(super) struct Collection {
     request: (ProcessId, u32),
     sum: i64,
     pub(super) missing: NodeSet,
@@ -61,22 +61,22 @@ pub(super) struct Count {
 pub struct State {
     pub(super) balance: i64,
     channels: Map<ProcessId, Channel>,
-    pub(super) records: Map<Name, Record>,
-    pub(super) count: Option<Count>,
-    begun: u32,
+    pub(super) records: Map<SnapshotId, LocalSnapshot>,
+    pub(super) count: Option<Collection>,
+    snapshots_started: u32,
     served: Served,
 }
 
 /// An event that a step reports to the monitor.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Deed {
+pub(super) enum MonitorEvent {
     Deposited(i64),
     /// The peer and the sequence number of the payment.
     Paid(ProcessId, u32),
     Received(ProcessId, u32),
-    Recorded(Name),
-    Closed(Name, Record),
-    Counted(Name, i64),
+    Recorded(SnapshotId),
+    Closed(SnapshotId, LocalSnapshot),
+    Counted(SnapshotId, i64),
 }
 
 /// The in-memory state of a branch.
@@ -84,18 +84,18 @@ pub(super) enum Deed {
 pub struct Node {
     pub(super) state: State,
     last_peer: ProcessId,
-    pub(super) deeds: Aside<Vec<Deed>>,
+    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, ChandyLamport>, state: &State) -> Self {
-        Self::wait(cx, Timer::Pay);
-        Self::wait(cx, Timer::Repeat);
-        Self { state: state.clone(), last_peer: cx.me(), deeds: Aside::default() }
+        Self::schedule(cx, Timer::Pay);
+        Self::schedule(cx, Timer::Retransmit);
+        Self { state: state.clone(), last_peer: cx.me(), monitor_events: Aside::default() }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, ChandyLamport>, event: Event<ChandyLamport>) {
-        self.deeds.0.clear();
+        self.monitor_events.0.clear();
         match event {
             Event::Client(request) => self.on_request(cx, &request),
             Event::Timer(Timer::Pay) => {
@@ -104,11 +104,11 @@ impl Node {
                 }
             }
             // The next two events are not persisted. Losing their changes only causes an extra retransmission.
-            Event::Timer(Timer::Repeat) => {
+            Event::Timer(Timer::Retransmit) => {
                 for peer in cx.peers() {
                     self.channel(peer).overdue().for_each(|message| cx.send(peer, message));
                 }
-                return Self::wait(cx, Timer::Repeat);
+                return Self::schedule(cx, Timer::Retransmit);
             }
             Event::Message { from, message: Message::Ack(last) } => {
                 return self.channel(from).unacknowledged.retain(|number, _| *number > last);
@@ -131,7 +131,7 @@ impl Node {
         match op {
             Op::Add(amount) => {
                 self.state.balance += i64::from(amount);
-                self.deeds.0.push(Deed::Deposited(amount.into()));
+                self.monitor_events.0.push(MonitorEvent::Deposited(amount.into()));
                 cx.reply(client, serial, Answer::Done(Reply::Written));
             }
             Op::Read if self.state.count.is_some() => {
@@ -139,27 +139,30 @@ impl Node {
                 cx.reply(client, serial, Answer::Failed);
             }
             Op::Read => {
-                self.state.begun += 1;
-                self.state.count =
-                    Some(Count { request: (client, serial), sum: 0, missing: cx.peers().chain([cx.me()]).collect() });
-                self.on_marker(cx, cx.me(), (cx.me(), self.state.begun));
+                self.state.snapshots_started += 1;
+                self.state.count = Some(Collection {
+                    request: (client, serial),
+                    sum: 0,
+                    missing: cx.peers().chain([cx.me()]).collect(),
+                });
+                self.on_marker(cx, cx.me(), (cx.me(), self.state.snapshots_started));
             }
         }
     }
 
     /// Sends half of the balance to the next peer. Returns whether a payment was made.
     fn pay(&mut self, cx: &mut Cx<'_, ChandyLamport>) -> bool {
-        Self::wait(cx, Timer::Pay);
+        Self::schedule(cx, Timer::Pay);
         let (amount, Some(peer)) = ((self.state.balance + 1) / 2, cx.peer_after(self.last_peer)) else { return false };
         self.last_peer = peer;
         if amount <= 0 || self.channel(peer).unacknowledged.len() >= WINDOW {
             return false;
         }
         self.state.balance -= amount;
-        let money = self.channel(peer).post(|number| Message::Money(number, amount));
+        let money = self.channel(peer).enqueue(|number| Message::Money(number, amount));
         cx.send(peer, money);
         cx.note("chandy-lamport.pays", &[("amount", Fact::Number(amount)), ("to", Fact::Process(peer))]);
-        self.deeds.0.push(Deed::Paid(peer, money.number()));
+        self.monitor_events.0.push(MonitorEvent::Paid(peer, money.number()));
         true
     }
 
@@ -167,7 +170,7 @@ impl Node {
         match message {
             Message::Money(number, amount) => {
                 self.state.balance += amount;
-                self.deeds.0.push(Deed::Received(from, number));
+                self.monitor_events.0.push(MonitorEvent::Received(from, number));
                 for record in self.state.records.values_mut() {
                     if record.open.contains(from) && !cx.is_off(Mutant::IgnoreChannels) {
                         record.in_flight += amount;
@@ -178,47 +181,47 @@ impl Node {
                     }
                 }
             }
-            Message::Marker(_, name) => self.on_marker(cx, from, name),
-            Message::Report(_, name, amount) => self.on_report(cx, from, name, amount),
+            Message::Marker(_, snapshot) => self.on_marker(cx, from, snapshot),
+            Message::Report(_, snapshot, amount) => self.on_report(cx, from, snapshot, amount),
             Message::Ack(_) => {}
         }
     }
 
     /// Handles a marker. On the first one, the branch records its balance and sends markers before any other message.
     /// Each marker ends the recording of its channel.
-    fn on_marker(&mut self, cx: &mut Cx<'_, ChandyLamport>, from: ProcessId, name: Name) {
-        let mut record = self.state.records.remove(&name).unwrap_or_else(|| {
+    fn on_marker(&mut self, cx: &mut Cx<'_, ChandyLamport>, from: ProcessId, snapshot: SnapshotId) {
+        let mut record = self.state.records.remove(&snapshot).unwrap_or_else(|| {
             cx.mark(MarkKind::Milestone, "chandy-lamport.records", &[("amount", Fact::Number(self.state.balance))]);
-            self.deeds.0.push(Deed::Recorded(name));
+            self.monitor_events.0.push(MonitorEvent::Recorded(snapshot));
             for peer in cx.peers() {
-                cx.send(peer, self.channel(peer).post(|number| Message::Marker(number, name)));
+                cx.send(peer, self.channel(peer).enqueue(|number| Message::Marker(number, snapshot)));
             }
-            Record { balance: self.state.balance, in_flight: 0, open: cx.peers().collect() }
+            LocalSnapshot { balance: self.state.balance, in_flight: 0, open: cx.peers().collect() }
         });
         record.open.remove(from);
         if !record.open.is_empty() {
-            self.state.records.insert(name, record);
+            self.state.records.insert(snapshot, record);
             return;
         }
-        self.deeds.0.push(Deed::Closed(name, record));
+        self.monitor_events.0.push(MonitorEvent::Closed(snapshot, record));
         let amount = record.balance + record.in_flight;
-        if name.0 == cx.me() {
-            self.on_report(cx, name.0, name, amount);
+        if snapshot.0 == cx.me() {
+            self.on_report(cx, snapshot.0, snapshot, amount);
         } else {
-            cx.send(name.0, self.channel(name.0).post(|number| Message::Report(number, name, amount)));
+            cx.send(snapshot.0, self.channel(snapshot.0).enqueue(|number| Message::Report(number, snapshot, amount)));
         }
     }
 
-    fn on_report(&mut self, cx: &mut Cx<'_, ChandyLamport>, from: ProcessId, name: Name, amount: i64) {
+    fn on_report(&mut self, cx: &mut Cx<'_, ChandyLamport>, from: ProcessId, snapshot: SnapshotId, amount: i64) {
         let Some(count) = &mut self.state.count else { return };
         count.sum += amount;
         count.missing.remove(from);
-        if let Some(Count { request: (client, serial), sum, .. }) =
+        if let Some(Collection { request: (client, serial), sum, .. }) =
             self.state.count.take_if(|count| count.missing.is_empty())
         {
             cx.mark(MarkKind::Commit, "chandy-lamport.counts", &[("amount", Fact::Number(sum))]);
             cx.reply(client, serial, Answer::Done(Reply::Read(Some(sum))));
-            self.deeds.0.push(Deed::Counted(name, sum));
+            self.monitor_events.0.push(MonitorEvent::Counted(snapshot, sum));
         }
     }
 
@@ -226,13 +229,13 @@ impl Node {
         self.state.channels.entry(peer).or_default()
     }
 
-    fn wait(cx: &mut Cx<'_, ChandyLamport>, timer: Timer) {
+    fn schedule(cx: &mut Cx<'_, ChandyLamport>, timer: Timer) {
         let config = cx.config();
         cx.set_timer(
             timer,
             match timer {
                 Timer::Pay => config.every / 2..=config.every,
-                Timer::Repeat => config.retry..=config.retry,
+                Timer::Retransmit => config.retry..=config.retry,
             },
         );
     }

@@ -1,7 +1,7 @@
 //! Checks that each snapshot is a consistent cut and has the correct total.
 
 use super::ChandyLamport;
-use super::node::{Deed, Name, Record};
+use super::node::{LocalSnapshot, MonitorEvent, SnapshotId};
 use crate::api::metadata::properties;
 use crate::blocks::applied_log::Aside;
 use crate::blocks::causality::VectorClock;
@@ -10,7 +10,7 @@ use std::collections::VecDeque;
 
 const PAPER: &str = "Chandy, Lamport 1985";
 /// The number of payments retained for the diagram.
-const DRAWN_MAX: usize = 48;
+const PAYMENTS_SHOWN_MAX: usize = 48;
 
 properties! { "chandy-lamport.property." {
     /// No payment is received before its receiver's snapshot but sent after its sender's snapshot.
@@ -25,13 +25,13 @@ properties! { "chandy-lamport.property." {
 
 /// A summary of a branch's history up to some time.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Past {
+pub(super) struct History {
     pub(super) time: Aside<Time>,
     deposited: i64,
     /// The sequence number of the last payment sent to each peer, and the highest received from each.
     pub(super) sent: VectorClock,
     pub(super) received: VectorClock,
-    pub(super) record: Option<Record>,
+    pub(super) record: Option<LocalSnapshot>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -44,64 +44,64 @@ pub(super) struct Payment {
 }
 
 /// The point at which each branch recorded its state.
-pub(super) type Cut = Map<ProcessId, Past>;
+pub(super) type Cut = Map<ProcessId, History>;
 
 /// Checks the properties during a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     now: Cut,
-    pub(super) open: Map<Name, Cut>,
+    pub(super) open: Map<SnapshotId, Cut>,
     pub(super) payments: Aside<VecDeque<Payment>>,
     /// The last completed snapshot: its cut, the surrounding payments, its total and its completion time.
-    pub(super) last: Aside<Option<Finished>>,
+    pub(super) last: Aside<Option<CompletedSnapshot>>,
 }
 
-pub(super) type Finished = (Cut, VecDeque<Payment>, i64, Time);
+pub(super) type CompletedSnapshot = (Cut, VecDeque<Payment>, i64, Time);
 
 impl Observer<ChandyLamport> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, ChandyLamport>, ruling: &mut Ruling) {
-        let (me, Some(node)) = (seen.changed, seen.node()) else { return };
-        let (past, payments) = (self.now.entry(me).or_default(), &mut self.payments.0);
-        past.time = Aside(seen.time);
-        for deed in &node.deeds.0 {
-            match *deed {
-                Deed::Deposited(amount) => past.deposited += amount,
-                Deed::Paid(to, number) => {
-                    past.sent.raise(to, number);
-                    if payments.len() == DRAWN_MAX {
+    fn observe(&mut self, observation: &Observation<'_, ChandyLamport>, ruling: &mut Ruling) {
+        let (me, Some(node)) = (observation.changed, observation.node()) else { return };
+        let (history, payments) = (self.now.entry(me).or_default(), &mut self.payments.0);
+        history.time = Aside(observation.time);
+        for event in &node.monitor_events.0 {
+            match *event {
+                MonitorEvent::Deposited(amount) => history.deposited += amount,
+                MonitorEvent::Paid(to, number) => {
+                    history.sent.raise(to, number);
+                    if payments.len() == PAYMENTS_SHOWN_MAX {
                         payments.pop_front();
                     }
-                    payments.push_back(Payment { from: me, to, number, sent_at: seen.time, arrived_at: None });
+                    payments.push_back(Payment { from: me, to, number, sent_at: observation.time, arrived_at: None });
                 }
-                Deed::Received(from, number) => {
-                    past.received.raise(from, number);
+                MonitorEvent::Received(from, number) => {
+                    history.received.raise(from, number);
                     if let Some(payment) =
                         payments.iter_mut().rfind(|one| (one.from, one.to, one.number) == (from, me, number))
                     {
-                        payment.arrived_at = Some(seen.time);
+                        payment.arrived_at = Some(observation.time);
                     }
                 }
-                Deed::Recorded(name) => {
-                    let cut = self.open.entry(name).or_default();
-                    for (id, _) in cut.iter().filter(|(id, theirs)| past.received.of(**id) > theirs.sent.of(me)) {
+                MonitorEvent::Recorded(snapshot) => {
+                    let cut = self.open.entry(snapshot).or_default();
+                    for (id, _) in cut.iter().filter(|(id, other)| history.received.of(**id) > other.sent.of(me)) {
                         ruling.violate(CONSISTENT_CUT, &[me.min(*id), me.max(*id)]);
                     }
-                    cut.insert(me, past.clone());
+                    cut.insert(me, history.clone());
                 }
-                Deed::Closed(name, record) => {
+                MonitorEvent::Closed(snapshot, record) => {
                     if record.in_flight != 0 {
                         ruling.reach(IN_FLIGHT);
                     }
-                    if let Some(then) = self.open.get_mut(&name).and_then(|cut| cut.get_mut(&me)) {
+                    if let Some(then) = self.open.get_mut(&snapshot).and_then(|cut| cut.get_mut(&me)) {
                         then.record = Some(record);
                     }
                 }
-                Deed::Counted(name, sum) => {
-                    let cut = self.open.remove(&name).unwrap_or_default();
-                    if cut.values().map(|past| past.deposited).sum::<i64>() != sum {
+                MonitorEvent::Counted(snapshot, sum) => {
+                    let cut = self.open.remove(&snapshot).unwrap_or_default();
+                    if cut.values().map(|history| history.deposited).sum::<i64>() != sum {
                         ruling.violate(MONEY_KEPT, &[me]);
                     }
-                    self.last = Aside(Some((cut, payments.clone(), sum, seen.time)));
+                    self.last = Aside(Some((cut, payments.clone(), sum, observation.time)));
                 }
             }
         }

@@ -1,7 +1,7 @@
 //! Renders balances, local snapshots, and the cut through the payments.
 
 use super::ChandyLamport;
-use super::node::{Message, Node, Record, State, Timer};
+use super::node::{LocalSnapshot, Message, Node, State, Timer};
 use super::properties::{Cut, Payment};
 use crate::api::message_style::Looks;
 use crate::api::metadata::messages;
@@ -110,7 +110,7 @@ impl Picture for ChandyLamport {
     }
 }
 
-fn cells(record: &Record) -> [Cell; 2] {
+fn cells(record: &LocalSnapshot) -> [Cell; 2] {
     let in_flight = Cell::new(record.in_flight.to_string(), Tone::Good, Text::key(PARTS[1]));
     [
         Cell::new(record.balance.to_string(), Tone::epoch(1), Text::key(PARTS[0])),
@@ -120,7 +120,7 @@ fn cells(record: &Record) -> [Cell; 2] {
 
 /// Plots a space-time diagram with one lane per branch and time running to the right.
 fn plot(branches: u16, cut: &Cut, payments: &VecDeque<Payment>, end: Time) -> Plot {
-    let begin = cut.values().map(|past| past.time.0).min().unwrap_or(0);
+    let begin = cut.values().map(|history| history.time.0).min().unwrap_or(0);
     let arrived =
         || payments.iter().filter_map(|payment| Some((payment, payment.arrived_at.filter(|time| *time >= begin)?)));
     let start = arrived().map(|(payment, _)| payment.sent_at).fold(begin, Time::min).saturating_sub(5 * MS);
@@ -132,9 +132,9 @@ fn plot(branches: u16, cut: &Cut, payments: &VecDeque<Payment>, end: Time) -> Pl
         plot.rows.push((lane(id), process_text(id)));
     }
     for (&Payment { from, to, number, sent_at, .. }, arrived_at) in arrived() {
-        let was_sent = cut.get(&from).is_none_or(|past| number <= past.sent.of(to));
+        let was_sent = cut.get(&from).is_none_or(|history| number <= history.sent.of(to));
         let was_received =
-            cut.get(&to).is_none_or(|past| arrived_at <= past.time.0 && number <= past.received.of(from));
+            cut.get(&to).is_none_or(|history| arrived_at <= history.time.0 && number <= history.received.of(from));
         let (pen, tone) = match (was_sent, was_received) {
             (true, false) => (Pen::Thick, Tone::Good),
             (false, true) => (Pen::Thick, Tone::Bad),
@@ -144,7 +144,7 @@ fn plot(branches: u16, cut: &Cut, payments: &VecDeque<Payment>, end: Time) -> Pl
         backward += i64::from(tone == Tone::Bad);
         plot.line(pen, tone, &[at(from, sent_at), at(to, arrived_at)]);
     }
-    let points: Vec<_> = cut.iter().map(|(id, past)| at(*id, past.time.0)).collect();
+    let points: Vec<_> = cut.iter().map(|(id, history)| at(*id, history.time.0)).collect();
     for pen in [Pen::Dashed, Pen::Dots] {
         plot.line(pen, Tone::epoch(1), &points);
     }

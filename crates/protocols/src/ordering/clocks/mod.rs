@@ -18,20 +18,20 @@ pub struct Clocks;
 /// Protocol parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    decides: Decides,
+    decides: ClockKind,
     every: Time,
 }
 
 /// The clock that orders writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Decides {
+enum ClockKind {
     Physical,
     Lamport,
     Hybrid,
     Vector,
 }
 
-choices! { Decides {
+choices! { ClockKind {
     Physical = "physical", "clocks.physical";
     Lamport = "lamport", "clocks.lamport";
     Hybrid = "hybrid", "clocks.hybrid";
@@ -58,7 +58,7 @@ impl Protocol for Clocks {
     type Monitor = properties::Monitor;
 
     const PARAMETERS: &'static [Parameter<Config>] = parameters! { "clocks.parameter." {
-        fixed decides: ParameterKind::Choice(Decides::CHOICES),
+        fixed decides: ParameterKind::Choice(ClockKind::CHOICES),
         live every: ParameterKind::Duration(MS, 600_000 * MS),
     } };
 

@@ -1,6 +1,6 @@
 //! A node timestamps three kinds of events: a write, sending its registers, and receiving a peer's.
 
-use super::{Clocks, Decides, Mutant};
+use super::{ClockKind, Clocks, Mutant};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::causality::{Hybrid, VectorClock};
 use crate::blocks::deduplication::Served;
@@ -10,7 +10,7 @@ use consistory_kernel::{Answer, Cx, Event, Fact, MS, MarkKind, ProcessId, Reques
 
 /// An event's timestamps from all four clocks.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Stamps {
+pub struct Timestamps {
     /// The physical time in milliseconds.
     pub(super) physical: u64,
     pub(super) lamport: u64,
@@ -21,23 +21,23 @@ pub struct Stamps {
 /// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    Tell(Stamps, Versions),
+    Sync(Timestamps, Versions),
 }
 
 /// Durable state. Each write replaces all of it.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct State {
-    pub(super) last: Stamps,
+    pub(super) last: Timestamps,
     pub(super) values: Versions,
     served: Served,
 }
 
 /// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
-    Wrote { stays: bool },
+pub(super) enum MonitorEvent {
+    Wrote { wins: bool },
     Sent,
-    Received(Stamps),
+    Received(Timestamps),
 }
 
 /// The in-memory state of a node.
@@ -45,32 +45,32 @@ pub(super) enum Deed {
 pub struct Node {
     pub(super) state: State,
     last_peer: ProcessId,
-    pub(super) deed: Aside<Option<Deed>>,
+    pub(super) monitor_event: Aside<Option<MonitorEvent>>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Clocks>, state: &State) -> Self {
         let mut state = state.clone();
         if cx.is_off(Mutant::ForgetClocks) {
-            state.last = Stamps::default();
+            state.last = Timestamps::default();
         }
-        Self::wait(cx);
-        Self { state, last_peer: cx.me(), deed: Aside(None) }
+        Self::schedule_sync(cx);
+        Self { state, last_peer: cx.me(), monitor_event: Aside(None) }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Clocks>, event: Event<Clocks>) {
-        self.deed = Aside(match event {
+        self.monitor_event = Aside(match event {
             Event::Client(request) => self.on_request(cx, &request),
             Event::Timer(()) => {
-                Self::wait(cx);
+                Self::schedule_sync(cx);
                 cx.peer_after(self.last_peer).map(|peer| {
                     self.last_peer = peer;
                     self.tick(cx);
-                    cx.send(peer, Message::Tell(self.state.last.clone(), self.state.values.clone()));
-                    Deed::Sent
+                    cx.send(peer, Message::Sync(self.state.last.clone(), self.state.values.clone()));
+                    MonitorEvent::Sent
                 })
             }
-            Event::Message { from, message: Message::Tell(stamps, values) } => {
+            Event::Message { from, message: Message::Sync(stamps, values) } => {
                 let last = &mut self.state.last;
                 if !cx.is_off(Mutant::IgnoreStamps) {
                     last.lamport = last.lamport.max(stamps.lamport);
@@ -89,10 +89,10 @@ impl Node {
                         ("mine", Fact::count(self.state.last.lamport)),
                     ],
                 );
-                Some(Deed::Received(stamps))
+                Some(MonitorEvent::Received(stamps))
             }
         });
-        if self.deed.0.is_some() {
+        if self.monitor_event.0.is_some() {
             cx.persist(self.state.clone().into());
         }
     }
@@ -101,7 +101,7 @@ impl Node {
         &mut self,
         cx: &mut Cx<'_, Clocks>,
         &Request { client, serial, op }: &Request<Clocks>,
-    ) -> Option<Deed> {
+    ) -> Option<MonitorEvent> {
         cx.reply(
             client,
             serial,
@@ -115,16 +115,16 @@ impl Node {
         self.tick(cx);
         let (last, writer, decides) = (&self.state.last, cx.me(), cx.config().decides);
         let time = match decides {
-            Decides::Physical => last.physical,
-            Decides::Lamport | Decides::Vector => last.lamport,
+            ClockKind::Physical => last.physical,
+            ClockKind::Lamport | ClockKind::Vector => last.lamport,
             // The counter fits in 24 bits because a run has fewer events than that.
-            Decides::Hybrid => last.hybrid.time << 24 | u64::from(last.hybrid.count),
+            ClockKind::Hybrid => last.hybrid.time << 24 | u64::from(last.hybrid.count),
         };
-        let seen = if decides == Decides::Vector { last.vector.clone() } else { VectorClock::default() };
-        let stays = self.state.values.keep(&Version { key, time, writer, number: last.vector.of(writer), value, seen });
-        let (mark, word) = if stays { (MarkKind::Commit, "clocks.writes") } else { (MarkKind::Loss, "clocks.loses") };
+        let seen = if decides == ClockKind::Vector { last.vector.clone() } else { VectorClock::default() };
+        let wins = self.state.values.keep(&Version { key, time, writer, number: last.vector.of(writer), value, seen });
+        let (mark, word) = if wins { (MarkKind::Commit, "clocks.writes") } else { (MarkKind::Loss, "clocks.loses") };
         cx.mark(mark, word, &[("key", key.fact()), ("value", Fact::Number(value))]);
-        Some(Deed::Wrote { stays })
+        Some(MonitorEvent::Wrote { wins })
     }
 
     /// Advances all four clocks for a new event.
@@ -137,7 +137,7 @@ impl Node {
         last.hybrid = last.hybrid.next(last.physical.max(floor));
     }
 
-    fn wait(cx: &mut Cx<'_, Clocks>) {
+    fn schedule_sync(cx: &mut Cx<'_, Clocks>) {
         let every = cx.config().every;
         cx.set_timer((), every / 2..=every);
     }

@@ -1,7 +1,7 @@
 //! The guarantees of logical clocks, and the anomalies of physical clocks.
 
 use super::Clocks;
-use super::node::{Deed, Stamps};
+use super::node::{MonitorEvent, Timestamps};
 use crate::api::metadata::properties;
 use consistory_kernel::{Map, Observation, Observer, ProcessId, Ruling};
 use consistory_scene::Harm;
@@ -26,16 +26,16 @@ properties! { "clocks.property." {
 /// Checks the properties during a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    last: Map<ProcessId, Stamps>,
+    last: Map<ProcessId, Timestamps>,
     highest: u64,
     pub(super) lost_writes: u64,
 }
 
 impl Observer<Clocks> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Clocks>, ruling: &mut Ruling) {
-        let (me, Some(node)) = (seen.changed, seen.node()) else { return };
-        let (now, Some(deed)) = (&node.state.last, &node.deed.0) else { return };
-        let sent = if let Deed::Received(stamps) = deed { Some(stamps) } else { None };
+    fn observe(&mut self, observation: &Observation<'_, Clocks>, ruling: &mut Ruling) {
+        let (me, Some(node)) = (observation.changed, observation.node()) else { return };
+        let (now, Some(event)) = (&node.state.last, &node.monitor_event.0) else { return };
+        let sent = if let MonitorEvent::Received(stamps) = event { Some(stamps) } else { None };
         // Happened-before is the transitive closure of program order and message order, so checking these two suffices.
         for cause in self.last.insert(me, now.clone()).iter().chain(sent) {
             if now.lamport <= cause.lamport || now.hybrid <= cause.hybrid || !now.vector.is_after(&cause.vector) {
@@ -52,7 +52,7 @@ impl Observer<Clocks> for Monitor {
         if self.last.values().any(|other| other.lamport != now.lamport && !now.vector.covers(&other.vector)) {
             ruling.reach(FALSE_CAUSALITY);
         }
-        if matches!(deed, Deed::Wrote { stays: false }) {
+        if matches!(event, MonitorEvent::Wrote { wins: false }) {
             self.lost_writes += 1;
             ruling.reach(LATER_LOSES);
         }

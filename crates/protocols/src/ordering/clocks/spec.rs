@@ -1,6 +1,6 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
-use super::{Clocks, Config, Decides, Mutant, properties};
+use super::{ClockKind, Clocks, Config, Mutant, properties};
 use crate::api::metadata::folder;
 use crate::api::spec::{MutantInfo, Property, Spec, names_of, sticky_setup};
 use crate::blocks::why::alive;
@@ -13,7 +13,7 @@ impl Spec for Clocks {
     const NODES_MAX: u16 = 9;
 
     fn defaults() -> Setup<Self> {
-        sticky_setup(3, Config { decides: Decides::Lamport, every: 150 * MS })
+        sticky_setup(3, Config { decides: ClockKind::Lamport, every: 150 * MS })
     }
 
     /// Supports `agreed`, `shows n1 x=1`, and for a node's last event `lamport n1 3`, `hybrid n1 200+2` and `vector n1

@@ -1,7 +1,7 @@
 //! Renders the timestamps of each node's last event, and the causal relations between those events.
 
-use super::node::{Message, Node, Stamps, State};
-use super::{Clocks, Decides};
+use super::node::{Message, Node, State, Timestamps};
+use super::{ClockKind, Clocks};
 use crate::api::metadata::messages;
 use crate::api::spec::Picture;
 use crate::blocks::cards::{arc, data_field, field, plain_card, process_text, tone_of};
@@ -11,12 +11,12 @@ use consistory_kernel::{MS, ProcessId, World};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Exhibit, Field, Strip, Subject, Text, Why};
 
 messages! { Message, bytes Message::size, {
-    Tell = "Tell" filled 'T' Circle "clocks.says.tell",
+    Sync = "Tell" filled 'T' Circle "clocks.says.tell",
 } }
 
 impl Message {
     fn size(&self) -> u32 {
-        let Self::Tell(stamps, values) = self;
+        let Self::Sync(stamps, values) = self;
         u32::try_from(48 + stamps.vector.bytes() + 30 * values.0.len()).unwrap_or(u32::MAX)
     }
 }
@@ -26,13 +26,13 @@ impl Picture for Clocks {
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let State { last, values, .. } = &node.state;
-        let count = |of| Cell::new(last.vector.of(of).to_string(), tone_of(of), process_text(of));
+        let count = |node_id| Cell::new(last.vector.of(node_id).to_string(), tone_of(node_id), process_text(node_id));
         Card {
             tone: tone_of(id),
             badge: match world.config().decides {
-                Decides::Physical => Text::key("plain").with("text", Arg::Time(last.physical * MS)),
-                Decides::Hybrid => Text::plain(last.hybrid.to_string()),
-                Decides::Lamport | Decides::Vector => Text::plain(format!("L {}", last.lamport)),
+                ClockKind::Physical => Text::key("plain").with("text", Arg::Time(last.physical * MS)),
+                ClockKind::Hybrid => Text::plain(last.hybrid.to_string()),
+                ClockKind::Lamport | ClockKind::Vector => Text::plain(format!("L {}", last.lamport)),
             },
             timer: world.timers(id).first().map(|armed| arc("clocks.timer", armed)),
             strip: Some(Strip::last("clocks.cells", (0..world.node_count()).map(ProcessId).map(count))),
@@ -45,7 +45,7 @@ impl Picture for Clocks {
         readings(&node.state.last, world.node_count()).map(|(name, value)| field(name, value)).into()
     }
 
-    fn message_fields(Message::Tell(stamps, _): &Message) -> Vec<Field> {
+    fn message_fields(Message::Sync(stamps, _): &Message) -> Vec<Field> {
         readings(stamps, 1).map(|(name, value)| field(name, value)).into()
     }
 
@@ -56,7 +56,7 @@ impl Picture for Clocks {
             };
             world.disk(id).map(|state| readings(&state.last, world.node_count()).map(strip).into()).unwrap_or_default()
         };
-        let columns = readings(&Stamps::default(), 0).map(|(name, _)| Text::key(name)).into();
+        let columns = readings(&Timestamps::default(), 0).map(|(name, _)| Text::key(name)).into();
         let offers = [("clocks.says.forward", "jump n1 +200ms"), ("clocks.says.back", "jump n1 -200ms")];
         let exhibits = vec![Exhibit::Offers(offers.map(|(name, statement)| (name, statement.to_owned())).into())];
         Some(Board { exhibits, ..replica_table::table("clocks.says.board", world.node_count(), columns, &row) })
@@ -67,20 +67,20 @@ impl Picture for Clocks {
             Subject::Operation(client) => unanswered(world, client, "why.answers_alone"),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => {
-                let Some(State { last: mine, .. }) = world.disk(id).map(AsRef::as_ref) else { return Vec::new() };
+                let Some(State { last: local, .. }) = world.disk(id).map(AsRef::as_ref) else { return Vec::new() };
                 let relation = |other| {
-                    let theirs = &world
+                    let remote = &world
                         .disk(other)
-                        .filter(|state| other != id && state.last.lamport.min(mine.lamport) > 0)?
+                        .filter(|state| other != id && state.last.lamport.min(local.lamport) > 0)?
                         .last;
-                    let key = match (mine.vector.covers(&theirs.vector), theirs.vector.covers(&mine.vector)) {
+                    let key = match (local.vector.covers(&remote.vector), remote.vector.covers(&local.vector)) {
                         (true, _) => "clocks.why.after",
                         (_, true) => "clocks.why.before",
                         _ => "clocks.why.concurrent",
                     };
-                    Some(about(key, other).with("number", number(theirs.lamport)))
+                    Some(about(key, other).with("number", number(remote.lamport)))
                 };
-                let claim = about("clocks.why.last", id).with("number", number(mine.lamport));
+                let claim = about("clocks.why.last", id).with("number", number(local.lamport));
                 vec![answer(
                     claim,
                     Text::key("clocks.why.rule"),
@@ -92,7 +92,7 @@ impl Picture for Clocks {
     }
 }
 
-fn readings(stamps: &Stamps, nodes: u16) -> [(&'static str, String); 4] {
+fn readings(stamps: &Timestamps, nodes: u16) -> [(&'static str, String); 4] {
     [
         ("clocks.physical", stamps.physical.to_string()),
         ("clocks.lamport", stamps.lamport.to_string()),

@@ -1,8 +1,8 @@
 //! Key storage. An owner periodically refreshes the replicas on its successors. A node whose replica is no longer
 //! refreshed stores it again through a lookup, and only then deletes it.
 
-use super::lookup::Goal;
-use super::node::{Deed, Message, Node};
+use super::lookup::Purpose;
+use super::node::{Message, MonitorEvent, Node};
 use super::{Chord, Config, Mutant};
 use crate::blocks::kv::Key;
 use crate::blocks::register::{Op, Reply};
@@ -11,11 +11,11 @@ use crate::partitioning::dht::Item;
 use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request};
 
 /// The number of stabilisation rounds without a refresh after which a replica counts as misplaced.
-const STRAY: u8 = 3;
+const MISPLACED_AFTER_ROUNDS: u8 = 3;
 
 /// A stored replica of a key.
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Held {
+pub(super) struct Replica {
     pub(super) item: Item,
     age: u8,
 }
@@ -27,48 +27,49 @@ impl Node {
         }
         cx.note(
             "chord.hashes",
-            &[("key", op.key().fact()), ("place", Fact::count(super::degrees(dht::place_of(op.key()))))],
+            &[("key", op.key().fact()), ("place", Fact::count(super::degrees(dht::key_position(op.key()))))],
         );
-        let goal = match op {
-            Op::Read(key) => Goal::Get(key, (client, serial)),
-            Op::Write(key, value) => Goal::Put(key, Item { written: cx.now(), value }, Some((client, serial))),
+        let purpose = match op {
+            Op::Read(key) => Purpose::Get(key, (client, serial)),
+            Op::Write(key, value) => Purpose::Put(key, Item { written: cx.now(), value }, Some((client, serial))),
         };
-        self.search(cx, goal);
+        self.start_lookup(cx, purpose);
     }
 
     pub(super) fn on_done(&mut self, cx: &mut Cx<'_, Chord>, number: u32, value: Option<i64>) {
-        match self.finish(cx, number).map(|search| search.goal) {
-            Some(Goal::Get(_, (client, serial))) => cx.reply(client, serial, Answer::Done(Reply::Read(value))),
-            Some(Goal::Put(key, item, Some((client, serial)))) => {
+        match self.finish_lookup(cx, number).map(|lookup| lookup.purpose) {
+            Some(Purpose::Get(_, (client, serial))) => cx.reply(client, serial, Answer::Done(Reply::Read(value))),
+            Some(Purpose::Put(key, item, Some((client, serial)))) => {
                 cx.mark(MarkKind::Commit, "chord.stored", &[("key", key.fact())]);
-                self.deeds.0.push(Deed::Acknowledged(key, item));
+                self.monitor_events.0.push(MonitorEvent::Acknowledged(key, item));
                 cx.reply(client, serial, Answer::Done(Reply::Written));
             }
-            Some(Goal::Put(key, _, None)) => {
+            Some(Purpose::Put(key, _, None)) => {
                 self.keys.remove(&key);
-                self.deeds.0.push(Deed::Changed);
+                self.monitor_events.0.push(MonitorEvent::Changed);
             }
             _ => {}
         }
     }
 
     /// Stores or refreshes a replica, and cancels any pending attempt to move it elsewhere.
-    pub(super) fn keep(&mut self, key: Key, item: Item) {
-        let had = self.keys.get(&key).map(|held| held.item);
-        if had < Some(item) {
-            self.deeds.0.push(Deed::Changed);
+    pub(super) fn store_replica(&mut self, key: Key, item: Item) {
+        let existing = self.keys.get(&key).map(|replica| replica.item);
+        if existing < Some(item) {
+            self.monitor_events.0.push(MonitorEvent::Changed);
         }
-        self.keys.insert(key, Held { item: had.unwrap_or(item).max(item), age: 0 });
-        self.searches.retain(|_, search| !matches!(search.goal, Goal::Put(given, _, None) if given == key));
+        self.keys.insert(key, Replica { item: existing.unwrap_or(item).max(item), age: 0 });
+        self.pending_lookups
+            .retain(|_, lookup| !matches!(lookup.purpose, Purpose::Put(moved, _, None) if moved == key));
     }
 
     pub(super) fn on_keys(&mut self, cx: &mut Cx<'_, Chord>, from: ProcessId, keys: &[(Key, Item)]) {
         let before = self.keys.len();
         for (key, item) in keys {
-            self.keep(*key, *item);
+            self.store_replica(*key, *item);
         }
         let new = self.keys.len() - before;
-        self.deeds.0.extend((0..new).map(|_| Deed::Received));
+        self.monitor_events.0.extend((0..new).map(|_| MonitorEvent::Received));
         if new > 0 {
             cx.note("chord.receives", &[("from", Fact::Process(from)), ("count", Fact::count(new))]);
         }
@@ -80,13 +81,13 @@ impl Node {
     }
 
     pub(super) fn owns(&self, config: &Config, me: ProcessId, key: Key) -> bool {
-        self.predecessor.is_some_and(|before| config.is_within(before, dht::place_of(key), me))
+        self.predecessor.is_some_and(|before| config.is_within(before, dht::key_position(key), me))
     }
 
     /// Sends the keys that `filter` selects. Its argument is whether this node owns the key.
-    pub(super) fn send_keys(&self, cx: &mut Cx<'_, Chord>, to: ProcessId, wanted: fn(bool) -> bool) {
-        let keys = self.keys.iter().filter(|(key, _)| wanted(self.owns(cx.config(), cx.me(), **key)));
-        let keys: Vec<_> = keys.map(|(key, held)| (*key, held.item)).collect();
+    pub(super) fn send_keys(&self, cx: &mut Cx<'_, Chord>, to: ProcessId, filter: fn(bool) -> bool) {
+        let keys = self.keys.iter().filter(|(key, _)| filter(self.owns(cx.config(), cx.me(), **key)));
+        let keys: Vec<_> = keys.map(|(key, replica)| (*key, replica.item)).collect();
         if !keys.is_empty() && to != cx.me() {
             cx.send(to, Message::Keys(keys));
         }
@@ -96,24 +97,24 @@ impl Node {
     pub(super) fn hand_over(&mut self, cx: &mut Cx<'_, Chord>, predecessor: ProcessId) {
         self.send_keys(cx, predecessor, |is_own| !is_own);
         if cx.is_off(Mutant::HandOverBeforeCopy) {
-            self.keys.retain(|key, _| cx.config().is_within(predecessor, dht::place_of(*key), cx.me()));
+            self.keys.retain(|key, _| cx.config().is_within(predecessor, dht::key_position(*key), cx.me()));
         }
     }
 
-    pub(super) fn tend_keys(&mut self, cx: &mut Cx<'_, Chord>) {
-        for next in self.successors.iter().take(cx.config().copies() - 1) {
+    pub(super) fn maintain_keys(&mut self, cx: &mut Cx<'_, Chord>) {
+        for next in self.successors.iter().take(cx.config().replication_factor() - 1) {
             self.send_keys(cx, *next, |is_own| is_own);
         }
         for key in self.keys.keys().copied().collect::<Vec<_>>() {
             let is_own = self.owns(cx.config(), cx.me(), key);
-            let Some(held) = self.keys.get_mut(&key) else { continue };
-            held.age = if is_own { 0 } else { held.age.saturating_add(1) };
-            let goal = Goal::Put(key, held.item, None);
-            if held.age >= STRAY
-                && self.searches.len() < 4 * dht::AT_ONCE
-                && self.searches.values().all(|search| search.goal != goal)
+            let Some(replica) = self.keys.get_mut(&key) else { continue };
+            replica.age = if is_own { 0 } else { replica.age.saturating_add(1) };
+            let purpose = Purpose::Put(key, replica.item, None);
+            if replica.age >= MISPLACED_AFTER_ROUNDS
+                && self.pending_lookups.len() < 4 * dht::CONCURRENT_LOOKUPS_MAX
+                && self.pending_lookups.values().all(|lookup| lookup.purpose != purpose)
             {
-                self.search(cx, goal);
+                self.start_lookup(cx, purpose);
             }
         }
     }

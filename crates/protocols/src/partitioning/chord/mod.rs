@@ -44,9 +44,9 @@ pub struct Config {
     /// The failure detection timeout.
     timeout: Time,
     /// The ring identifiers of the nodes.
-    ids: Rc<dht::Ids>,
+    ids: Rc<dht::NodeIds>,
     /// The keys that each node starts with, indexed by node id.
-    given: Rc<Vec<Vec<(Key, dht::Item)>>>,
+    initial_keys: Rc<Vec<Vec<(Key, dht::Item)>>>,
 }
 
 impl Default for Config {
@@ -61,40 +61,40 @@ impl Default for Config {
             fix_fingers: 5_000 * MS,
             timeout: 60 * MS,
             ids: Rc::default(),
-            given: Rc::default(),
+            initial_keys: Rc::default(),
         }
     }
 }
 
 impl Config {
-    fn copies(&self) -> usize {
+    fn replication_factor(&self) -> usize {
         self.successors as usize
     }
 
-    fn place(&self, node: ProcessId) -> u32 {
+    fn position(&self, node: ProcessId) -> u32 {
         self.ids.of[node.index()]
     }
 
     /// Returns whether a node is in the ring from the start.
-    fn is_founder(&self, node: ProcessId) -> bool {
+    fn is_initial_member(&self, node: ProcessId) -> bool {
         node.0 < if self.stable { self.ids.founders } else { 1 }
     }
 
     /// Returns whether `position` lies in (from, to]. If `from == to`, the interval is the whole ring.
-    fn is_within(&self, from: ProcessId, place: u32, to: ProcessId) -> bool {
-        let first = self.place(from).wrapping_add(1);
-        place.wrapping_sub(first) <= self.place(to).wrapping_sub(first)
+    fn is_within(&self, from: ProcessId, position: u32, to: ProcessId) -> bool {
+        let first = self.position(from).wrapping_add(1);
+        position.wrapping_sub(first) <= self.position(to).wrapping_sub(first)
     }
 
     /// Returns whether `node` lies in (from, to).
     fn is_between(&self, from: ProcessId, node: ProcessId, to: ProcessId) -> bool {
-        node != to && self.is_within(from, self.place(node), to)
+        node != to && self.is_within(from, self.position(node), to)
     }
 }
 
 /// Converts a ring position to degrees for display.
-fn degrees(place: u32) -> u64 {
-    (u64::from(place) * 360) >> 32
+fn degrees(position: u32) -> u64 {
+    (u64::from(position) * 360) >> 32
 }
 
 mutants! { "chord.mutant." {
@@ -133,20 +133,24 @@ impl Protocol for Chord {
     const FAREWELL: Option<node::Timer> = Some(node::Timer::Leave);
 
     fn founders(config: &Config, nodes: u16) -> u16 {
-        dht::founders(nodes, config.spare)
+        dht::initial_members(nodes, config.spare)
     }
 
     fn derive(config: &mut Config, nodes: u16, seed: u64) {
-        config.ids = Rc::new(dht::Ids::new(nodes, config.spare, seed));
-        let mut given = vec![Vec::new(); nodes.into()];
+        config.ids = Rc::new(dht::NodeIds::new(nodes, config.spare, seed));
+        let mut initial_keys = vec![Vec::new(); nodes.into()];
         for (value, key) in (1..).zip((1..=config.keys).filter_map(|number| Key::parse(&format!("k{number}")))) {
-            for holder in
-                config.ids.circle.from(dht::place_of(key)).filter(|id| config.is_founder(*id)).take(config.copies())
+            for holder in config
+                .ids
+                .circle
+                .from(dht::key_position(key))
+                .filter(|id| config.is_initial_member(*id))
+                .take(config.replication_factor())
             {
-                given[holder.index()].push((key, dht::Item { written: 0, value }));
+                initial_keys[holder.index()].push((key, dht::Item { written: 0, value }));
             }
         }
-        config.given = Rc::new(given);
+        config.initial_keys = Rc::new(initial_keys);
     }
 
     fn start(cx: &mut Cx<'_, Self>, (): &()) -> Self::Node {

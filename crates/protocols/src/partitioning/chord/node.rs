@@ -1,13 +1,13 @@
 //! A node's state and event dispatch. Nothing is durable, so a restarted node joins again.
 
-use super::keys::Held;
-use super::lookup::{Goal, Hop, Query, Search};
+use super::keys::Replica;
+use super::lookup::{Hop, PendingLookup, Purpose, Query};
 use super::{Chord, Config};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::kv::Key;
 use crate::blocks::numbers::small;
 use crate::partitioning::dht;
-use crate::partitioning::dht::{Ended, Item};
+use crate::partitioning::dht::{Item, LookupResult};
 use consistory_kernel::{Cx, Event, Fact, Map, ProcessId};
 use std::rc::Rc;
 
@@ -16,13 +16,13 @@ use std::rc::Rc;
 pub enum Message {
     /// A scenario command to start a lookup.
     Lookup,
-    Find {
+    FindSuccessor {
         hop: u32,
         query: Query,
         /// Whether the sender believes that the receiver is the owner.
         is_last: bool,
     },
-    Taken {
+    Ack {
         hop: u32,
     },
     /// The result of a lookup. The first successor is the owner. A joining node receives its predecessor's whole list.
@@ -30,8 +30,8 @@ pub enum Message {
         query: Query,
         successors: Vec<ProcessId>,
     },
-    Ask,
-    State {
+    GetNeighbours,
+    Neighbours {
         predecessor: Option<ProcessId>,
         successors: Vec<ProcessId>,
     },
@@ -73,16 +73,16 @@ pub enum Timer {
     /// do.
     Hop,
     /// The oldest pending lookup may have timed out.
-    Search,
+    PendingLookup,
 }
 
 /// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
+pub(super) enum MonitorEvent {
     /// The node's neighbours or keys changed.
     Changed,
-    Ended {
-        ended: Rc<Ended>,
+    LookupResult {
+        result: Rc<LookupResult>,
         is_counted: bool,
     },
     Acknowledged(Key, Item),
@@ -99,19 +99,19 @@ pub struct Node {
     pub(super) fingers: [ProcessId; 32],
     pub(super) next_finger: u8,
     /// The node whose stabilisation response is outstanding.
-    pub(super) asked: Option<ProcessId>,
+    pub(super) awaited_successor: Option<ProcessId>,
     /// The node that becomes the predecessor if the current one does not respond.
-    pub(super) claimant: Option<ProcessId>,
+    pub(super) candidate_predecessor: Option<ProcessId>,
     /// The lowest node id to try as the bootstrap node. Advances when a join request times out.
-    pub(super) contacts: u16,
-    pub(super) keys: Map<Key, Held>,
-    pub(super) searches: Map<u32, Search>,
+    pub(super) next_bootstrap_id: u16,
+    pub(super) keys: Map<Key, Replica>,
+    pub(super) pending_lookups: Map<u32, PendingLookup>,
     pub(super) hops: Map<u32, Hop>,
     /// The number of lookups that a scenario requested and that have not started yet.
-    pub(super) ordered: u32,
+    pub(super) queued_lookups: u32,
     number: u32,
-    pub(super) last: Aside<Option<Rc<Ended>>>,
-    pub(super) deeds: Aside<Vec<Deed>>,
+    pub(super) last: Aside<Option<Rc<LookupResult>>>,
+    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
 }
 
 impl Node {
@@ -121,23 +121,23 @@ impl Node {
             predecessor: None,
             fingers: [cx.me(); 32],
             next_finger: 31,
-            asked: None,
-            claimant: None,
-            contacts: 0,
+            awaited_successor: None,
+            candidate_predecessor: None,
+            next_bootstrap_id: 0,
             keys: Map::new(),
-            searches: Map::new(),
+            pending_lookups: Map::new(),
             hops: Map::new(),
-            ordered: 0,
+            queued_lookups: 0,
             // Start at a random number so that responses to a previous incarnation do not match.
             number: small(cx.pick(1 << 30)),
             last: Aside(None),
-            deeds: Aside(vec![Deed::Changed]),
+            monitor_events: Aside(vec![MonitorEvent::Changed]),
         };
         let Config { stable, stabilise, fix_fingers, .. } = *cx.config();
         if !cx.is_founding() {
-            node.search(cx, Goal::Join);
+            node.start_lookup(cx, Purpose::Join);
         } else if stable || cx.me().0 == 0 {
-            node.take_place(cx);
+            node.init_stable(cx);
         } else {
             // Nodes join in waves that double in size.
             let wave = u64::from((cx.me().0 / 8 + 1).ilog2()) * 3 * stabilise;
@@ -149,14 +149,14 @@ impl Node {
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Chord>, event: Event<Chord>) {
-        self.deeds.0.clear();
+        self.monitor_events.0.clear();
         match event {
             Event::Client(request) => self.on_request(cx, &request),
             Event::Message { from, message } => self.on_message(cx, from, message),
             Event::Timer(Timer::Stabilise) => {
                 cx.wake_in(Timer::Stabilise, cx.config().stabilise);
                 if self.is_member() {
-                    self.tend_keys(cx);
+                    self.maintain_keys(cx);
                     self.stabilise(cx);
                 }
             }
@@ -164,28 +164,28 @@ impl Node {
                 cx.wake_in(Timer::FixFinger, cx.config().fix_fingers);
                 self.fix_finger(cx, false);
             }
-            Event::Timer(Timer::Join) => self.search(cx, Goal::Join),
-            Event::Timer(Timer::Successor) => self.on_silent_successor(cx),
+            Event::Timer(Timer::Join) => self.start_lookup(cx, Purpose::Join),
+            Event::Timer(Timer::Successor) => self.on_successor_timeout(cx),
             Event::Timer(Timer::Predecessor) => {
-                if let Some(claimant) = self.claimant {
-                    self.follow(cx, claimant);
+                if let Some(candidate_predecessor) = self.candidate_predecessor {
+                    self.set_predecessor(cx, candidate_predecessor);
                 }
             }
-            Event::Timer(Timer::Hop) => self.renew_hops(cx),
-            Event::Timer(Timer::Search) => self.renew_searches(cx),
+            Event::Timer(Timer::Hop) => self.on_hop_timeout(cx),
+            Event::Timer(Timer::PendingLookup) => self.on_lookup_timeout(cx),
             Event::Timer(Timer::Leave) => self.leave(cx),
         }
-        while self.ordered > 0 && self.is_member() && self.searches.len() < dht::AT_ONCE {
-            self.ordered -= 1;
-            let place = dht::any_place(cx);
-            self.search(cx, Goal::Place(place));
+        while self.queued_lookups > 0 && self.is_member() && self.pending_lookups.len() < dht::CONCURRENT_LOOKUPS_MAX {
+            self.queued_lookups -= 1;
+            let position = dht::random_position(cx);
+            self.start_lookup(cx, Purpose::Place(position));
         }
     }
 
     fn on_message(&mut self, cx: &mut Cx<'_, Chord>, from: ProcessId, message: Message) {
         match message {
-            Message::Lookup => self.ordered += 1,
-            Message::Taken { hop } => {
+            Message::Lookup => self.queued_lookups += 1,
+            Message::Ack { hop } => {
                 self.hops.remove(&hop);
                 if self.hops.is_empty() {
                     cx.cancel_timer(Timer::Hop);
@@ -194,42 +194,46 @@ impl Node {
             Message::Found { query, successors } => self.on_found(cx, from, query, &successors),
             Message::Done { number, value } => self.on_done(cx, number, value),
             _ if !self.is_member() => {}
-            Message::Find { hop, mut query, is_last } => {
-                cx.send(from, Message::Taken { hop });
+            Message::FindSuccessor { hop, mut query, is_last } => {
+                cx.send(from, Message::Ack { hop });
                 if is_last {
-                    return self.tell(cx, query.path[0], Message::Found { successors: vec![cx.me()], query });
+                    return self.send_or_handle(cx, query.path[0], Message::Found { successors: vec![cx.me()], query });
                 }
                 query.path.push(cx.me());
                 self.route(cx, query, Vec::new());
             }
-            Message::Ask => self.tell(
+            Message::GetNeighbours => self.send_or_handle(
                 cx,
                 from,
-                Message::State { predecessor: self.predecessor, successors: self.successors.clone() },
+                Message::Neighbours { predecessor: self.predecessor, successors: self.successors.clone() },
             ),
-            Message::State { predecessor, successors } => self.on_state(cx, from, predecessor, &successors),
+            Message::Neighbours { predecessor, successors } => self.on_neighbours(cx, from, predecessor, &successors),
             Message::Notify => self.rectify(cx, from),
             Message::Goodbye { predecessor, successors } => self.on_goodbye(cx, from, predecessor, &successors),
             Message::Put { origin, number, key, item, mut holders } => {
-                self.keep(key, item);
+                self.store_replica(key, item);
                 holders.push(cx.me());
                 cx.note("chord.stores", &[("key", key.fact()), ("count", Fact::count(holders.len()))]);
                 let next = self.successors[0];
-                if holders.len() >= cx.config().copies() || holders.contains(&next) {
-                    self.tell(cx, origin, Message::Done { number, value: None });
+                if holders.len() >= cx.config().replication_factor() || holders.contains(&next) {
+                    self.send_or_handle(cx, origin, Message::Done { number, value: None });
                 } else {
                     cx.send(next, Message::Put { origin, number, key, item, holders });
                 }
             }
             Message::Get { number, key } => {
-                self.tell(cx, from, Message::Done { number, value: self.keys.get(&key).map(|held| held.item.value) });
+                self.send_or_handle(
+                    cx,
+                    from,
+                    Message::Done { number, value: self.keys.get(&key).map(|replica| replica.item.value) },
+                );
             }
             Message::Keys(keys) => self.on_keys(cx, from, &keys),
         }
     }
 
     /// Sends a message, or handles it directly if it is addressed to this node.
-    pub(super) fn tell(&mut self, cx: &mut Cx<'_, Chord>, to: ProcessId, message: Message) {
+    pub(super) fn send_or_handle(&mut self, cx: &mut Cx<'_, Chord>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
         } else {

@@ -1,43 +1,43 @@
 //! Ring maintenance: Zave's join, stabilise (from the successor and from its predecessor), and rectify operations.
 
-use super::lookup::Goal;
-use super::node::{Deed, Message, Node, Timer};
+use super::lookup::Purpose;
+use super::node::{Message, MonitorEvent, Node, Timer};
 use super::{Chord, Mutant};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
 
 impl Node {
     /// Initialises the successors, predecessor, fingers and keys as they would be in a stable ring.
-    pub(super) fn take_place(&mut self, cx: &mut Cx<'_, Chord>) {
+    pub(super) fn init_stable(&mut self, cx: &mut Cx<'_, Chord>) {
         let (config, me) = (cx.config(), cx.me());
-        let (circle, own) = (&config.ids.circle, config.place(me));
-        let from = |place| circle.from(place).filter(|id| config.is_founder(*id));
-        self.adopt(cx, &from(own.wrapping_add(1)).take(config.copies()).collect::<Vec<_>>());
-        let (before, after) = circle.points.split_at(circle.points.partition_point(|(place, _)| *place < own));
-        self.predecessor = after.iter().chain(before).map(|(_, id)| *id).rfind(|id| config.is_founder(*id));
+        let (circle, own) = (&config.ids.circle, config.position(me));
+        let from = |position| circle.from(position).filter(|id| config.is_initial_member(*id));
+        self.set_successors(cx, &from(own.wrapping_add(1)).take(config.replication_factor()).collect::<Vec<_>>());
+        let (before, after) = circle.points.split_at(circle.points.partition_point(|(position, _)| *position < own));
+        self.predecessor = after.iter().chain(before).map(|(_, id)| *id).rfind(|id| config.is_initial_member(*id));
         for (bit, finger) in self.fingers.iter_mut().enumerate() {
             *finger = from(own.wrapping_add(1 << bit)).next().unwrap_or(me);
         }
-        for (key, item) in &config.given[me.index()] {
-            self.keep(*key, *item);
-            self.deeds.0.push(Deed::Acknowledged(*key, *item));
+        for (key, item) in &config.initial_keys[me.index()] {
+            self.store_replica(*key, *item);
+            self.monitor_events.0.push(MonitorEvent::Acknowledged(*key, *item));
         }
     }
 
     /// Sets the successor list, truncating it where it would wrap past this node.
-    fn adopt(&mut self, cx: &Cx<'_, Chord>, list: &[ProcessId]) {
+    fn set_successors(&mut self, cx: &Cx<'_, Chord>, list: &[ProcessId]) {
         let (config, me) = (cx.config(), cx.me());
-        let length = if cx.is_off(Mutant::NoSuccessorList) { 1 } else { config.copies() };
+        let length = if cx.is_off(Mutant::NoSuccessorList) { 1 } else { config.replication_factor() };
         let mut successors: Vec<ProcessId> = Vec::with_capacity(length);
         for next in list.iter().take(length) {
-            let goes_on = config.is_between(successors.last().copied().unwrap_or(me), *next, me);
-            successors.push(if goes_on { *next } else { me });
-            if !goes_on {
+            let continues = config.is_between(successors.last().copied().unwrap_or(me), *next, me);
+            successors.push(if continues { *next } else { me });
+            if !continues {
                 break;
             }
         }
         if successors != self.successors {
             self.successors = successors;
-            self.deeds.0.push(Deed::Changed);
+            self.monitor_events.0.push(MonitorEvent::Changed);
         }
     }
 
@@ -53,79 +53,80 @@ impl Node {
         } else {
             self.predecessor = Some(predecessor);
         }
-        self.adopt(cx, &list);
+        self.set_successors(cx, &list);
         cx.note("chord.joins", &[("next", Fact::Process(list[0]))]);
-        (self.contacts, self.next_finger) = (0, 31);
+        (self.next_bootstrap_id, self.next_finger) = (0, 31);
         self.fix_finger(cx, true);
         self.stabilise(cx);
     }
 
     /// Creates a new ring that contains only this node.
     pub(super) fn create(&mut self, cx: &mut Cx<'_, Chord>) {
-        self.adopt(cx, &[cx.me()]);
+        self.set_successors(cx, &[cx.me()]);
         cx.mark(MarkKind::Milestone, "chord.creates", &[]);
     }
 
     pub(super) fn stabilise(&mut self, cx: &mut Cx<'_, Chord>) {
-        if self.asked.is_none() && !cx.is_off(Mutant::NoStabilise) {
-            self.ask(cx, self.successors[0]);
+        if self.awaited_successor.is_none() && !cx.is_off(Mutant::NoStabilise) {
+            self.request_neighbours(cx, self.successors[0]);
         }
     }
 
-    fn ask(&mut self, cx: &mut Cx<'_, Chord>, whom: ProcessId) {
-        self.asked = Some(whom);
+    fn request_neighbours(&mut self, cx: &mut Cx<'_, Chord>, peer: ProcessId) {
+        self.awaited_successor = Some(peer);
         cx.wake_in(Timer::Successor, cx.config().timeout);
-        self.tell(cx, whom, Message::Ask);
+        self.send_or_handle(cx, peer, Message::GetNeighbours);
     }
 
-    pub(super) fn on_state(
+    pub(super) fn on_neighbours(
         &mut self,
         cx: &mut Cx<'_, Chord>,
         from: ProcessId,
         predecessor: Option<ProcessId>,
         successors: &[ProcessId],
     ) {
-        if self.predecessor == Some(from) && self.claimant.take().is_some() {
+        if self.predecessor == Some(from) && self.candidate_predecessor.take().is_some() {
             cx.cancel_timer(Timer::Predecessor);
         }
-        if self.asked.take_if(|asked| *asked == from).is_none() {
+        if self.awaited_successor.take_if(|awaited_successor| *awaited_successor == from).is_none() {
             return;
         }
         cx.cancel_timer(Timer::Successor);
         if from != self.successors[0] {
             cx.note("chord.adopts", &[("next", Fact::Process(from))]);
         }
-        self.adopt(cx, &[&[from], successors].concat());
+        self.set_successors(cx, &[&[from], successors].concat());
         if let Some(closer) = predecessor.filter(|closer| cx.config().is_between(cx.me(), *closer, from)) {
             if !cx.is_off(Mutant::Original) {
-                return self.ask(cx, closer);
+                return self.request_neighbours(cx, closer);
             }
-            self.adopt(cx, &[&[closer], &self.successors[1..]].concat());
+            self.set_successors(cx, &[&[closer], &self.successors[1..]].concat());
         }
-        self.tell(cx, self.successors[0], Message::Notify);
+        self.send_or_handle(cx, self.successors[0], Message::Notify);
     }
 
-    pub(super) fn on_silent_successor(&mut self, cx: &mut Cx<'_, Chord>) {
-        let Some(silent) = self.asked.take() else { return };
-        if silent != self.successors[0] {
-            return self.tell(cx, self.successors[0], Message::Notify);
+    pub(super) fn on_successor_timeout(&mut self, cx: &mut Cx<'_, Chord>) {
+        let Some(unresponsive) = self.awaited_successor.take() else { return };
+        if unresponsive != self.successors[0] {
+            return self.send_or_handle(cx, self.successors[0], Message::Notify);
         }
-        cx.note("chord.drops", &[("next", Fact::Process(silent))]);
+        cx.note("chord.drops", &[("next", Fact::Process(unresponsive))]);
         self.successors.remove(0);
-        self.drop_fingers(cx.me(), &[silent]);
+        self.drop_fingers(cx.me(), &[unresponsive]);
         if !self.is_member() {
             // The guarantees no longer hold. Fall back to any known node: its predecessors may still lead to the right
             // successor.
-            self.successors
-                .extend(self.fingers.into_iter().chain(self.predecessor).find(|id| ![cx.me(), silent].contains(id)));
+            self.successors.extend(
+                self.fingers.into_iter().chain(self.predecessor).find(|id| ![cx.me(), unresponsive].contains(id)),
+            );
         }
-        self.deeds.0.push(Deed::Changed);
+        self.monitor_events.0.push(MonitorEvent::Changed);
         if self.is_member() {
             return self.stabilise(cx);
         }
         cx.mark(MarkKind::Milestone, "chord.stranded", &[]);
-        (self.predecessor, self.claimant) = (None, None);
-        self.search(cx, Goal::Join);
+        (self.predecessor, self.candidate_predecessor) = (None, None);
+        self.start_lookup(cx, Purpose::Join);
     }
 
     /// Handles a notification. The sender becomes the predecessor if it is closer than the current one, or if that one
@@ -134,18 +135,18 @@ impl Node {
         match self.predecessor {
             Some(present) if present == from => {}
             Some(present) if !cx.config().is_between(present, from, cx.me()) => {
-                if self.claimant.replace(from).is_none() {
+                if self.candidate_predecessor.replace(from).is_none() {
                     cx.wake_in(Timer::Predecessor, cx.config().timeout);
-                    cx.send(present, Message::Ask);
+                    cx.send(present, Message::GetNeighbours);
                 }
             }
-            _ => self.follow(cx, from),
+            _ => self.set_predecessor(cx, from),
         }
     }
 
-    pub(super) fn follow(&mut self, cx: &mut Cx<'_, Chord>, predecessor: ProcessId) {
-        (self.predecessor, self.claimant) = (Some(predecessor), None);
-        self.deeds.0.push(Deed::Changed);
+    pub(super) fn set_predecessor(&mut self, cx: &mut Cx<'_, Chord>, predecessor: ProcessId) {
+        (self.predecessor, self.candidate_predecessor) = (Some(predecessor), None);
+        self.monitor_events.0.push(MonitorEvent::Changed);
         self.hand_over(cx, predecessor);
     }
 
@@ -167,10 +168,10 @@ impl Node {
     ) {
         if self.predecessor == Some(from) {
             self.predecessor = predecessor;
-            self.deeds.0.push(Deed::Changed);
+            self.monitor_events.0.push(MonitorEvent::Changed);
         }
-        if self.successors[0] == from && cx.config().is_within(from, cx.config().place(successors[0]), cx.me()) {
-            self.adopt(cx, successors);
+        if self.successors[0] == from && cx.config().is_within(from, cx.config().position(successors[0]), cx.me()) {
+            self.set_successors(cx, successors);
         }
     }
 }

@@ -40,11 +40,17 @@ impl Spec for Chord {
     }
 
     fn order(words: &[&str], _: Names) -> Option<(Whom, Message)> {
-        Some((dht::ordered(words)?, Message::Lookup))
+        Some((dht::parse_command(words)?, Message::Lookup))
     }
 
     fn place(world: &World<Self>) -> Place {
-        let keys = world.monitor().kept.keys().take(64).map(|key| (dht::place_of(*key), key.to_string())).collect();
+        let keys = world
+            .monitor()
+            .acknowledged
+            .keys()
+            .take(64)
+            .map(|key| (dht::key_position(*key), key.to_string()))
+            .collect();
         Place::Ring(KeyRing { nodes: world.config().ids.of.clone(), keys })
     }
 
@@ -57,7 +63,9 @@ impl Spec for Chord {
         let id = |name| names_of(world).parse(0, name);
         Some(match *words {
             ["ideal"] => world.monitor().ideal_since.is_some(),
-            ["successor", of, next] => world.node(id(of)?).and_then(|node| node.successors.first()) == Some(&id(next)?),
+            ["successor", name, next] => {
+                world.node(id(name)?).and_then(|node| node.successors.first()) == Some(&id(next)?)
+            }
             ["stores", name, key] => {
                 let key = Key::parse(key)?;
                 world.node(id(name)?).is_some_and(|node| node.keys.contains_key(&key))

@@ -1,6 +1,6 @@
 //! Renders the nodes on the ring, their fingers, and the path of the last lookup.
 
-use super::keys::Held;
+use super::keys::Replica;
 use super::node::{Message, Node, Timer};
 use super::{Chord, degrees};
 use crate::api::figures;
@@ -20,11 +20,11 @@ use consistory_scene::{
 
 messages! { Message, bytes Message::size, {
     Lookup = "Lookup" filled 'L' Hexagon "chord.says.lookup",
-    Find = "FindSuccessor" filled 'F' Diamond "chord.says.find",
-    Taken = "Taken" hollow 'T' Circle "chord.says.taken",
+    FindSuccessor = "FindSuccessor" filled 'F' Diamond "chord.says.find",
+    Ack = "Taken" hollow 'T' Circle "chord.says.taken",
     Found = "Found" hollow 'F' Diamond "chord.says.found",
-    Ask = "Stabilise" filled 'S' Circle "chord.says.ask",
-    State = "Neighbours" hollow 'S' Circle "chord.says.state",
+    GetNeighbours = "Stabilise" filled 'S' Circle "chord.says.ask",
+    Neighbours = "Neighbours" hollow 'S' Circle "chord.says.state",
     Notify = "Notify" filled 'N' Triangle "chord.says.notify",
     Goodbye = "Goodbye" filled 'B' Triangle "chord.says.goodbye",
     Put = "Put" filled 'P' Square "chord.says.put",
@@ -38,7 +38,7 @@ impl Message {
         32 + small(match self {
             Self::Keys(keys) => 24 * keys.len(),
             Self::Put { .. } => 24,
-            Self::Found { successors, .. } | Self::State { successors, .. } | Self::Goodbye { successors, .. } => {
+            Self::Found { successors, .. } | Self::Neighbours { successors, .. } | Self::Goodbye { successors, .. } => {
                 6 * successors.len()
             }
             _ => 0,
@@ -51,17 +51,21 @@ impl Picture for Chord {
     const LOOKS: &'static [NodeLook] = dht::LOOKS;
 
     fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
-        if node.is_member() { 2 * u8::from(node.searches.values().any(|search| search.goal.is_asked())) } else { 1 }
+        if node.is_member() {
+            2 * u8::from(node.pending_lookups.values().any(|lookup| lookup.purpose.is_requested()))
+        } else {
+            1
+        }
     }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
-        let cell = |(key, held): (&Key, &Held)| Cell {
+        let cell = |(key, replica): (&Key, &Replica)| Cell {
             committed: node.owns(world.config(), id, *key),
-            ..dht::cell(*key, held.item)
+            ..dht::cell(*key, replica.item)
         };
         let role = dht::LOOKS[usize::from(Self::look_of(world, id, node))].says;
         Card {
-            badge: Text::plain(format!("{}°", degrees(world.config().place(id)))),
+            badge: Text::plain(format!("{}°", degrees(world.config().position(id)))),
             timer: timer_arc(world, id, Timer::Stabilise, "chord.timer"),
             strip: Some(Strip::set("chord.cells", node.keys.iter().map(cell))),
             ties: fingers(id, node),
@@ -82,7 +86,7 @@ impl Picture for Chord {
         message.look().glyph(
             Sign::None,
             match message {
-                Message::Find { .. } | Message::Found { .. } => Tone::Epoch(1),
+                Message::FindSuccessor { .. } | Message::Found { .. } => Tone::Epoch(1),
                 Message::Put { .. } | Message::Get { .. } | Message::Done { .. } => Tone::Epoch(2),
                 _ => Tone::Muted,
             },
@@ -91,11 +95,11 @@ impl Picture for Chord {
 
     fn message_fields(message: &Message) -> Vec<Field> {
         match message {
-            Message::Find { query, .. } | Message::Found { query, .. } => vec![
-                field("chord.says.place", format!("{}°", degrees(query.place))),
+            Message::FindSuccessor { query, .. } | Message::Found { query, .. } => vec![
+                field("chord.says.place", format!("{}°", degrees(query.position))),
                 listed("chord.says.path", &query.path),
             ],
-            Message::State { predecessor, successors } | Message::Goodbye { predecessor, successors } => {
+            Message::Neighbours { predecessor, successors } | Message::Goodbye { predecessor, successors } => {
                 vec![listed("chord.says.before", predecessor.as_slice()), listed("chord.next", successors)]
             }
             Message::Put { key, item, .. } => vec![data_field(key, item.value)],
@@ -105,13 +109,13 @@ impl Picture for Chord {
     }
 
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
-        let mistaken = &world.monitor().mistaken;
-        (mistaken.points().len() > 1)
-            .then(|| mistaken.curve(Text::key("chord.says.curve"), Some(world.node_count().into())))
+        let incorrect_nodes = &world.monitor().incorrect_nodes;
+        (incorrect_nodes.points().len() > 1)
+            .then(|| incorrect_nodes.curve(Text::key("chord.says.curve"), Some(world.node_count().into())))
     }
 
     fn thread(world: &World<Self>, id: ProcessId) -> Vec<(ProcessId, Time)> {
-        dht::thread(world.node(id).and_then(|node| node.last.0.as_deref()), world.time())
+        dht::lookup_path(world.node(id).and_then(|node| node.last.0.as_deref()), world.time())
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
@@ -119,8 +123,8 @@ impl Picture for Chord {
         let says = Text::key("chord.says.chart")
             .with("mean", Arg::Text(Box::new(Figure { name: dht::FIGURES[2], value: Some(expected) }.shown())));
         let exhibits = [
-            Some(dht::offers()),
-            chords(world),
+            Some(dht::buttons()),
+            lookup_plot(world),
             world.monitor().lookups.chart(says, Some(expected)),
             Some(figures::exhibit(world)),
         ];
@@ -129,11 +133,11 @@ impl Picture for Chord {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
         match subject {
-            Subject::Operation(client) => unanswered(world, client, dht::WAITS),
+            Subject::Operation(client) => unanswered(world, client, dht::WAIT_REASON),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => {
                 let Some(node) = world.node(id) else { return Vec::new() };
-                let at = |id| number(degrees(world.config().place(id)));
+                let at = |id| number(degrees(world.config().position(id)));
                 let claim = match node.predecessor {
                     Some(before) => about("chord.why.owns", id).with("from", at(before)).with("to", at(id)),
                     None => about("chord.why.owns_none", id),
@@ -162,10 +166,10 @@ fn listed(name: &'static str, ids: &[ProcessId]) -> Field {
 }
 
 /// Plots the identifier circle with the path of the last lookup.
-fn chords(world: &World<Chord>) -> Option<Exhibit> {
+fn lookup_plot(world: &World<Chord>) -> Option<Exhibit> {
     let last = world.monitor().lookups.last.as_ref()?;
-    let point = |place: u32| {
-        let at = consistory_scene::layout::around(f64::from(place) / f64::from(u32::MAX));
+    let point = |position: u32| {
+        let at = consistory_scene::layout::around(f64::from(position) / f64::from(u32::MAX));
         (whole(500.0 + 480.0 * at.x), whole(500.0 + 480.0 * at.y))
     };
     let says = about("chord.says.chords", last.found?)
@@ -173,7 +177,7 @@ fn chords(world: &World<Chord>) -> Option<Exhibit> {
         .with("nodes", names(world, &last.path));
     let mut plot = Plot { is_square: true, ..Plot::new(says) };
     plot.lines.push((Pen::Thin, Tone::Muted, (0..=64_u32).map(|step| point(step << 26)).collect()));
-    let stops: Vec<_> = last.path.iter().map(|id| point(world.config().place(*id))).collect();
+    let stops: Vec<_> = last.path.iter().map(|id| point(world.config().position(*id))).collect();
     plot.line(Pen::Thick, Tone::Epoch(1), &stops);
     plot.line(Pen::Dots, Tone::Epoch(1), &stops);
     plot.line(Pen::Dots, Tone::Good, &[point(last.place)]);

@@ -14,13 +14,13 @@ use std::rc::Rc;
 pub const WORDS: crate::api::words::Words = crate::api::words::words!("dht");
 
 /// The maximum number of concurrent lookups per node. Further lookups from a scenario are queued.
-pub const AT_ONCE: usize = 16;
+pub const CONCURRENT_LOOKUPS_MAX: usize = 16;
 /// The translation key of the board panel's title.
 pub const HELD: Option<&str> = Some("dht.held");
 /// The translation key that explains when a property is not guaranteed.
-pub const BEYOND: Option<&str> = Some("dht.beyond");
+pub const CAVEAT: Option<&str> = Some("dht.beyond");
 /// The translation key that explains why a client is waiting.
-pub const WAITS: &str = "dht.why.waits";
+pub const WAIT_REASON: &str = "dht.why.waits";
 /// The scenario command that both protocols support, with the translation key of its description.
 pub const ORDERS: &[(&str, &str)] = &[("lookups 2000", "dht.order.lookups")];
 /// The translation keys of the metrics: lookups, failed or misrouted lookups, mean hops and mean latency.
@@ -35,7 +35,7 @@ pub const LOOKS: &[NodeLook] = &[
 
 /// The identifiers of all possible nodes. Each is a hash of the node's name, so any node can compute it.
 #[derive(Debug, Default)]
-pub struct Ids {
+pub struct NodeIds {
     /// The nodes sorted by identifier.
     pub circle: Circle,
     /// The identifiers, indexed by node id.
@@ -44,35 +44,35 @@ pub struct Ids {
     pub founders: u16,
 }
 
-impl Ids {
+impl NodeIds {
     /// Computes the identifiers of `nodes` nodes, of which the last `spare` are not initial members.
     pub fn new(nodes: u16, spare: u32, seed: u64) -> Self {
         let circle = Circle::new(seed, &(0..nodes).map(ProcessId).collect::<Vec<_>>(), 1);
         let mut of = vec![0; nodes.into()];
-        for (place, node) in &circle.points {
-            of[node.index()] = *place;
+        for (position, node) in &circle.points {
+            of[node.index()] = *position;
         }
-        Self { circle, of, founders: founders(nodes, spare) }
+        Self { circle, of, founders: initial_members(nodes, spare) }
     }
 }
 
 /// Returns the number of initial members, which is at least 1.
-pub fn founders(nodes: u16, spare: u32) -> u16 {
+pub fn initial_members(nodes: u16, spare: u32) -> u16 {
     nodes.saturating_sub(u16::try_from(spare).unwrap_or(nodes)).max(1)
 }
 
 /// Returns a key's position in the identifier space.
-pub fn place_of(key: Key) -> u32 {
+pub fn key_position(key: Key) -> u32 {
     small(hash_of(0, u64::from_le_bytes(key.0), 0) >> 32)
 }
 
 /// Returns a uniformly random position in the identifier space.
-pub fn any_place<P: Protocol>(cx: &mut Cx<'_, P>) -> u32 {
+pub fn random_position<P: Protocol>(cx: &mut Cx<'_, P>) -> u32 {
     small(cx.draw(&Latency::Uniform(0, u32::MAX.into())))
 }
 
 /// Parses a command such as `lookups 2000` and returns its recipients.
-pub fn ordered(words: &[&str]) -> Option<Whom> {
+pub fn parse_command(words: &[&str]) -> Option<Whom> {
     let ["lookups", count] = words else { return None };
     count.parse().ok().filter(|count| (1..=200_000).contains(count)).map(Whom::Any)
 }
@@ -98,7 +98,7 @@ pub struct Item {
 
 /// The result of a finished lookup.
 #[derive(Clone, Debug, Hash)]
-pub struct Ended {
+pub struct LookupResult {
     /// The target position in the identifier space.
     pub place: u32,
     /// The originator, followed by the nodes on the route.
@@ -111,7 +111,7 @@ pub struct Ended {
 
 /// Statistics of the lookups that clients and scenarios requested.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Lookups {
+pub struct LookupStats {
     /// The number of finished lookups.
     pub count: u64,
     /// The number that found the wrong node or none.
@@ -121,27 +121,27 @@ pub struct Lookups {
     /// The distribution of latencies.
     pub times: Tally,
     /// The last lookup that found a node.
-    pub last: Option<Rc<Ended>>,
+    pub last: Option<Rc<LookupResult>>,
 }
 
-impl Lookups {
+impl LookupStats {
     /// Records a finished lookup that should have found `expected`.
-    pub fn add(&mut self, ended: &Rc<Ended>, right: Option<ProcessId>) {
+    pub fn add(&mut self, result: &Rc<LookupResult>, expected: Option<ProcessId>) {
         self.count += 1;
-        self.missed += u64::from(ended.found != right);
-        if ended.found.is_some() {
-            self.hops.add(ended.path.len() as u64 - 1);
-            self.times.add(ended.took);
-            self.last = Some(Rc::clone(ended));
+        self.missed += u64::from(result.found != expected);
+        if result.found.is_some() {
+            self.hops.add(result.path.len() as u64 - 1);
+            self.times.add(result.took);
+            self.last = Some(Rc::clone(result));
         }
     }
 
     /// Returns a histogram of hop counts, or `None` for fewer than 10 lookups. `expected` is the theoretical mean in
     /// thousandths of a hop, drawn as a dashed line.
     pub fn chart(&self, says: Text, expected: Option<u64>) -> Option<Exhibit> {
-        let most = self.hops.sizes().map(|(_, count)| count).max().filter(|_| self.count >= 10)?;
+        let highest = self.hops.sizes().map(|(_, count)| count).max().filter(|_| self.count >= 10)?;
         let right = (self.hops.percentile(100)? + 1).next_multiple_of(2) * 1_000;
-        let mut chart = Chart::new(says, (right, most), [|hops| Chart::count(hops / 1_000), Chart::count]);
+        let mut chart = Chart::new(says, (right, highest), [|hops| Chart::count(hops / 1_000), Chart::count]);
         for (hops, count) in self.hops.sizes() {
             let (left, right) = ((hops * 1_000).saturating_sub(350), hops * 1_000 + 350);
             chart.line(Pen::Thick, &[(left, 0), (left, count), (right, count), (right, 0)]);
@@ -154,12 +154,12 @@ impl Lookups {
 }
 
 /// Returns the path of a lookup for the large-cluster view.
-pub fn thread(ended: Option<&Ended>, now: Time) -> Vec<(ProcessId, Time)> {
-    ended.iter().flat_map(|ended| ended.path.iter().chain(&ended.found)).map(|id| (*id, now)).collect()
+pub fn lookup_path(result: Option<&LookupResult>, now: Time) -> Vec<(ProcessId, Time)> {
+    result.iter().flat_map(|result| result.path.iter().chain(&result.found)).map(|id| (*id, now)).collect()
 }
 
 /// Returns the buttons that start lookups.
-pub fn offers() -> Exhibit {
+pub fn buttons() -> Exhibit {
     Exhibit::Offers(vec![("dht.says.one", "lookups 1".into()), ("dht.says.many", "lookups 100".into())])
 }
 
@@ -167,7 +167,7 @@ pub fn offers() -> Exhibit {
 pub fn cell(key: Key, item: Item) -> Cell {
     Cell::new(
         key.to_string(),
-        Tone::epoch(u64::from(place_of(key)) + 1),
+        Tone::epoch(u64::from(key_position(key)) + 1),
         Text::plain(format!("{key} = {}", item.value)),
     )
 }

@@ -1,7 +1,7 @@
 //! The k-buckets (§2.2). Bucket i holds contacts that share exactly i leading bits with the node.
 
-use super::lookup::Goal;
-use super::node::{Deed, Message, Node, Timer};
+use super::lookup::Purpose;
+use super::node::{Message, MonitorEvent, Node, Timer};
 use super::{Kademlia, Mutant};
 use crate::partitioning::dht;
 use consistory_kernel::{Cx, Fact, ProcessId};
@@ -11,7 +11,7 @@ impl Node {
     pub(super) fn fill_buckets(&mut self, cx: &mut Cx<'_, Kademlia>) {
         let config = cx.config().clone();
         for bucket in 0..32 {
-            let subtree = config.subtree(config.place(cx.me()) ^ 1 << (31 - bucket), bucket + 1);
+            let subtree = config.subtree(config.position(cx.me()) ^ 1 << (31 - bucket), bucket + 1);
             let full = self.contacts.len() + config.k as usize;
             for _ in 0..subtree.len().min(config.k as usize) {
                 let (before, after) = subtree.split_at(cx.pick(subtree.len()));
@@ -28,7 +28,7 @@ impl Node {
 
     /// Updates the routing table for the sender of a message. `may_ping` is false for pings and pongs, which could
     /// otherwise trigger each other forever.
-    pub(super) fn see(&mut self, cx: &mut Cx<'_, Kademlia>, sender: ProcessId, may_ping: bool) {
+    pub(super) fn observe_contact(&mut self, cx: &mut Cx<'_, Kademlia>, sender: ProcessId, may_ping: bool) {
         if sender == cx.me() {
             return;
         }
@@ -50,35 +50,35 @@ impl Node {
             self.evict(cx, oldest);
         }
         if is_new {
-            self.introduce(cx, sender);
+            self.replicate_to(cx, sender);
         }
         self.contacts.push(sender);
     }
 
     /// Sends a new contact the keys for which it is among the k closest nodes and this node was the closest (§2.5).
-    fn introduce(&self, cx: &mut Cx<'_, Kademlia>, new: ProcessId) {
+    fn replicate_to(&self, cx: &mut Cx<'_, Kademlia>, new: ProcessId) {
         for (key, item) in self.keys.iter() {
-            let distance = |id: ProcessId| cx.config().place(id) ^ dht::place_of(*key);
+            let distance = |id: ProcessId| cx.config().position(id) ^ dht::key_position(*key);
             let closer = |than| {
                 self.contacts.iter().copied().chain([cx.me()]).filter(|id| distance(*id) < distance(than)).count()
             };
             if closer(cx.me()) == 0 && closer(new) < cx.config().k as usize {
-                cx.send(new, Message::Store { key: *key, item: *item, asker: None });
+                cx.send(new, Message::Store { key: *key, item: *item, request: None });
             }
         }
     }
 
     pub(super) fn evict(&mut self, cx: &mut Cx<'_, Kademlia>, contact: ProcessId) {
-        let Some(place) = self.contacts.iter().position(|known| *known == contact) else { return };
-        self.contacts.remove(place);
-        self.deeds.0.push(Deed::Evicted(contact));
+        let Some(index) = self.contacts.iter().position(|known| *known == contact) else { return };
+        self.contacts.remove(index);
+        self.monitor_events.0.push(MonitorEvent::Evicted(contact));
         cx.note("kademlia.evicts", &[("other", Fact::Process(contact))]);
     }
 
     /// Returns the k contacts closest to `position`.
-    pub(super) fn closest(&mut self, cx: &Cx<'_, Kademlia>, place: u32) -> Vec<ProcessId> {
-        self.deeds.0.push(Deed::Consulted(place));
-        let mut all: Vec<_> = self.contacts.iter().map(|id| (cx.config().place(*id) ^ place, *id)).collect();
+    pub(super) fn closest(&mut self, cx: &Cx<'_, Kademlia>, position: u32) -> Vec<ProcessId> {
+        self.monitor_events.0.push(MonitorEvent::Consulted(position));
+        let mut all: Vec<_> = self.contacts.iter().map(|id| (cx.config().position(*id) ^ position, *id)).collect();
         all.sort_unstable();
         all.into_iter().take(cx.config().k as usize).map(|(_, id)| id).collect()
     }
@@ -90,7 +90,7 @@ impl Node {
 
     /// Refreshes a bucket by looking up a random identifier in its range.
     pub(super) fn refresh(&mut self, cx: &mut Cx<'_, Kademlia>, bucket: u32) {
-        let away = (dht::any_place(cx) | 1 << 31) >> bucket;
-        self.search(cx, cx.config().place(cx.me()) ^ away, Goal::Refresh);
+        let away = (dht::random_position(cx) | 1 << 31) >> bucket;
+        self.start_lookup(cx, cx.config().position(cx.me()) ^ away, Purpose::Refresh);
     }
 }

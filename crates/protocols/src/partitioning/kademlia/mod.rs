@@ -34,7 +34,7 @@ pub struct Config {
     /// The failure detection timeout.
     timeout: Time,
     /// The identifiers of the nodes.
-    ids: Rc<dht::Ids>,
+    ids: Rc<dht::NodeIds>,
 }
 
 impl Default for Config {
@@ -44,20 +44,20 @@ impl Default for Config {
 }
 
 impl Config {
-    fn place(&self, node: ProcessId) -> u32 {
+    fn position(&self, node: ProcessId) -> u32 {
         self.ids.of[node.index()]
     }
 
     /// Returns the length of the common prefix of two nodes' identifiers, which is their bucket index.
     fn bucket(&self, one: ProcessId, other: ProcessId) -> u32 {
-        (self.place(one) ^ self.place(other)).leading_zeros()
+        (self.position(one) ^ self.position(other)).leading_zeros()
     }
 
     /// Returns all nodes whose identifiers share the first `bits` bits with `position`.
-    fn subtree(&self, place: u32, bits: u32) -> &[(u32, ProcessId)] {
+    fn subtree(&self, position: u32, bits: u32) -> &[(u32, ProcessId)] {
         let (points, rest) = (&self.ids.circle.points, u32::MAX.checked_shr(bits).unwrap_or(0));
-        &points[points.partition_point(|(at, _)| *at < place & !rest)
-            ..points.partition_point(|(at, _)| *at <= place | rest)]
+        &points[points.partition_point(|(at, _)| *at < position & !rest)
+            ..points.partition_point(|(at, _)| *at <= position | rest)]
     }
 }
 
@@ -88,11 +88,11 @@ impl Protocol for Kademlia {
     const IS_OPEN: bool = true;
 
     fn founders(config: &Config, nodes: u16) -> u16 {
-        dht::founders(nodes, config.spare)
+        dht::initial_members(nodes, config.spare)
     }
 
     fn derive(config: &mut Config, nodes: u16, seed: u64) {
-        config.ids = Rc::new(dht::Ids::new(nodes, config.spare, seed));
+        config.ids = Rc::new(dht::NodeIds::new(nodes, config.spare, seed));
     }
 
     fn start(cx: &mut Cx<'_, Self>, (): &()) -> Self::Node {

@@ -1,14 +1,14 @@
 //! A node and the paper's four RPCs. Nothing is durable, so a restarted node joins again.
 
 use super::Kademlia;
-use super::lookup::{Goal, Search};
+use super::lookup::{PendingLookup, Purpose};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::deduplication::Served;
 use crate::blocks::kv::Key;
 use crate::blocks::numbers::small;
 use crate::blocks::register::{Op, Reply};
 use crate::partitioning::dht;
-use crate::partitioning::dht::{Ended, Item};
+use crate::partitioning::dht::{Item, LookupResult};
 use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, ProcessId, Request};
 use std::rc::Rc;
 
@@ -21,7 +21,7 @@ pub enum Message {
     Pong,
     FindNode {
         number: u32,
-        place: u32,
+        position: u32,
     },
     FindValue {
         number: u32,
@@ -38,11 +38,11 @@ pub enum Message {
     Store {
         key: Key,
         item: Item,
-        asker: Option<(ProcessId, u32)>,
+        request: Option<(ProcessId, u32)>,
     },
     Stored {
         key: Key,
-        asker: (ProcessId, u32),
+        request: (ProcessId, u32),
     },
 }
 
@@ -52,17 +52,17 @@ pub enum Timer {
     Refresh,
     Join,
     Ping(ProcessId),
-    Question(u32, ProcessId),
+    Query(u32, ProcessId),
 }
 
 /// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
+pub(super) enum MonitorEvent {
     Evicted(ProcessId),
     /// The node consulted its routing table for this position.
     Consulted(u32),
-    Ended {
-        ended: Rc<Ended>,
+    LookupResult {
+        result: Rc<LookupResult>,
         has_value: bool,
     },
 }
@@ -75,15 +75,15 @@ pub struct Node {
     /// Maps each pinged contact to the node that replaces it if the ping times out.
     pub(super) pinged: Map<ProcessId, ProcessId>,
     pub(super) keys: Map<Key, Item>,
-    pub(super) searches: Map<u32, Search>,
+    pub(super) pending_lookups: Map<u32, PendingLookup>,
     pub(super) number: u32,
     /// The bootstrap node that was last contacted, or `None` once it has responded.
-    pub(super) door: Option<ProcessId>,
-    ordered: u32,
-    refreshed: u32,
+    pub(super) bootstrap: Option<ProcessId>,
+    queued_lookups: u32,
+    refreshed_bucket: u32,
     served: Served,
-    pub(super) last: Aside<Option<Rc<Ended>>>,
-    pub(super) deeds: Aside<Vec<Deed>>,
+    pub(super) last: Aside<Option<Rc<LookupResult>>>,
+    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
 }
 
 impl Node {
@@ -92,96 +92,98 @@ impl Node {
         if cx.is_founding() {
             node.fill_buckets(cx);
         } else {
-            node.knock(cx);
+            node.contact_bootstrap(cx);
         }
         cx.set_timer(Timer::Refresh, 1..=cx.config().refresh);
         node
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Kademlia>, event: Event<Kademlia>) {
-        self.deeds.0.clear();
+        self.monitor_events.0.clear();
         match event {
             Event::Client(Request { client, serial, op }) => {
-                let goal = match op {
-                    Op::Read(key) => Goal::Get(key, (client, serial)),
-                    Op::Write(key, value) => Goal::Put(key, Item { written: cx.now(), value }, Some((client, serial))),
+                let purpose = match op {
+                    Op::Read(key) => Purpose::Get(key, (client, serial)),
+                    Op::Write(key, value) => {
+                        Purpose::Put(key, Item { written: cx.now(), value }, Some((client, serial)))
+                    }
                 };
-                self.search(cx, dht::place_of(op.key()), goal);
+                self.start_lookup(cx, dht::key_position(op.key()), purpose);
             }
             Event::Message { from, message } => {
-                self.see(cx, from, !matches!(message, Message::Ping | Message::Pong));
+                self.observe_contact(cx, from, !matches!(message, Message::Ping | Message::Pong));
                 self.on_message(cx, from, message);
             }
-            Event::Timer(Timer::Join) => self.knock(cx),
-            Event::Timer(Timer::Ping(silent)) => {
-                self.evict(cx, silent);
-                if let Some(new) = self.pinged.remove(&silent) {
-                    self.see(cx, new, false);
+            Event::Timer(Timer::Join) => self.contact_bootstrap(cx),
+            Event::Timer(Timer::Ping(unresponsive)) => {
+                self.evict(cx, unresponsive);
+                if let Some(new) = self.pinged.remove(&unresponsive) {
+                    self.observe_contact(cx, new, false);
                 }
             }
-            Event::Timer(Timer::Question(number, silent)) => {
-                self.evict(cx, silent);
-                self.on_answer(cx, number, silent, None);
+            Event::Timer(Timer::Query(number, unresponsive)) => {
+                self.evict(cx, unresponsive);
+                self.on_response(cx, number, unresponsive, None);
             }
             Event::Timer(Timer::Refresh) => {
                 cx.wake_in(Timer::Refresh, cx.config().refresh);
-                self.refreshed = (self.refreshed + 1) % (self.depth(cx) + 1);
+                self.refreshed_bucket = (self.refreshed_bucket + 1) % (self.depth(cx) + 1);
                 if self.contacts.is_empty() {
-                    self.knock(cx);
+                    self.contact_bootstrap(cx);
                 } else {
-                    self.refresh(cx, self.refreshed);
+                    self.refresh(cx, self.refreshed_bucket);
                 }
                 for (key, item) in self.keys.clone().iter() {
-                    self.search(cx, dht::place_of(*key), Goal::Put(*key, *item, None));
+                    self.start_lookup(cx, dht::key_position(*key), Purpose::Put(*key, *item, None));
                 }
             }
         }
-        while self.ordered > 0 && self.searches.len() < dht::AT_ONCE {
-            self.ordered -= 1;
-            let place = dht::any_place(cx);
-            self.search(cx, place, Goal::Ordered);
+        while self.queued_lookups > 0 && self.pending_lookups.len() < dht::CONCURRENT_LOOKUPS_MAX {
+            self.queued_lookups -= 1;
+            let position = dht::random_position(cx);
+            self.start_lookup(cx, position, Purpose::Scenario);
         }
     }
 
     /// Pings the next candidate bootstrap node to obtain a first contact.
-    fn knock(&mut self, cx: &mut Cx<'_, Kademlia>) {
-        self.door = cx.peer_after(self.door.unwrap_or(cx.me()));
-        if let Some(door) = self.door {
-            cx.send(door, Message::Ping);
+    fn contact_bootstrap(&mut self, cx: &mut Cx<'_, Kademlia>) {
+        self.bootstrap = cx.peer_after(self.bootstrap.unwrap_or(cx.me()));
+        if let Some(bootstrap) = self.bootstrap {
+            cx.send(bootstrap, Message::Ping);
             cx.wake_in(Timer::Join, cx.config().timeout);
         }
     }
 
     pub(super) fn on_message(&mut self, cx: &mut Cx<'_, Kademlia>, from: ProcessId, message: Message) {
         match message {
-            Message::Lookup => self.ordered += 1,
+            Message::Lookup => self.queued_lookups += 1,
             Message::Ping => cx.send(from, Message::Pong),
             Message::Pong => {
-                if self.door.take().is_some() {
+                if self.bootstrap.take().is_some() {
                     cx.cancel_timer(Timer::Join);
-                    self.search(cx, cx.config().place(cx.me()), Goal::Join);
+                    self.start_lookup(cx, cx.config().position(cx.me()), Purpose::Join);
                 }
             }
-            Message::FindNode { number, place } => {
-                cx.send(from, Message::Nodes { number, nodes: self.closest(cx, place) });
+            Message::FindNode { number, position } => {
+                cx.send(from, Message::Nodes { number, nodes: self.closest(cx, position) });
             }
             Message::FindValue { number, key } => match self.keys.get(&key) {
                 Some(item) => cx.send(from, Message::Found { number, value: item.value }),
-                None => self.on_message(cx, from, Message::FindNode { number, place: dht::place_of(key) }),
+                None => self.on_message(cx, from, Message::FindNode { number, position: dht::key_position(key) }),
             },
-            Message::Nodes { number, nodes } => self.on_answer(cx, number, from, Some(&nodes)),
+            Message::Nodes { number, nodes } => self.on_response(cx, number, from, Some(&nodes)),
             Message::Found { number, value } => {
-                cx.cancel_timer(Timer::Question(number, from));
-                self.end(cx, number, from, Some(value));
+                cx.cancel_timer(Timer::Query(number, from));
+                self.finish_lookup(cx, number, from, Some(value));
             }
-            Message::Store { key, item, asker } => {
-                let kept = self.keys.entry(key).or_insert(item);
-                *kept = item.max(*kept);
-                if let Some(asker) = asker {
-                    self.tell(cx, from, Message::Stored { key, asker });
+            Message::Store { key, item, request } => {
+                let stored = self.keys.entry(key).or_insert(item);
+                *stored = item.max(*stored);
+                if let Some(request) = request {
+                    self.send_or_handle(cx, from, Message::Stored { key, request });
                 }
             }
-            Message::Stored { key, asker: (client, serial) } => {
+            Message::Stored { key, request: (client, serial) } => {
                 if self.served.last(client) < serial {
                     self.served.remember(client, serial);
                     cx.mark(MarkKind::Commit, "kademlia.stored", &[("key", key.fact()), ("from", Fact::Process(from))]);
@@ -192,7 +194,7 @@ impl Node {
     }
 
     /// Sends a message, or handles it directly if it is addressed to this node.
-    pub(super) fn tell(&mut self, cx: &mut Cx<'_, Kademlia>, to: ProcessId, message: Message) {
+    pub(super) fn send_or_handle(&mut self, cx: &mut Cx<'_, Kademlia>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
         } else {

@@ -37,7 +37,7 @@ impl Spec for Kademlia {
     }
 
     fn order(words: &[&str], _: Names) -> Option<(Whom, Message)> {
-        Some((dht::ordered(words)?, Message::Lookup))
+        Some((dht::parse_command(words)?, Message::Lookup))
     }
 
     /// Supports `knows n1 n4` and `stores n1 x`.

@@ -35,12 +35,16 @@ impl Picture for Kademlia {
     const LOOKS: &'static [NodeLook] = dht::LOOKS;
 
     fn look_of(_: &World<Self>, _: ProcessId, node: &Node) -> u8 {
-        if node.door.is_some() { 1 } else { 2 * u8::from(node.searches.values().any(|search| search.goal.is_asked())) }
+        if node.bootstrap.is_some() {
+            1
+        } else {
+            2 * u8::from(node.pending_lookups.values().any(|lookup| lookup.purpose.is_requested()))
+        }
     }
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         Card {
-            badge: Text::plain(bits(world.config().place(id), LEVELS)),
+            badge: Text::plain(bits(world.config().position(id), LEVELS)),
             ties: node.contacts.clone(),
             strip: Some(Strip::set("kademlia.cells", node.keys.iter().map(|(key, item)| dht::cell(*key, *item)))),
             fields: vec![field("kademlia.contacts", node.contacts.len())],
@@ -49,20 +53,20 @@ impl Picture for Kademlia {
     }
 
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
-        let of = |bucket| {
+        let bucket_field = |bucket| {
             let contacts: Vec<_> =
                 node.contacts.iter().copied().filter(|other| world.config().bucket(id, *other) == bucket).collect();
             let name = Text::key("kademlia.says.bucket")
-                .with("bits", Arg::Plain(bits(world.config().place(*contacts.first()?), bucket + 1)));
+                .with("bits", Arg::Plain(bits(world.config().position(*contacts.first()?), bucket + 1)));
             Some(Field { name, value: Text::key("plain").with("text", names(world, &contacts)) })
         };
-        (0..32).filter_map(of).collect()
+        (0..32).filter_map(bucket_field).collect()
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
         match message {
-            Message::FindNode { place, .. } => vec![field("kademlia.says.place", bits(*place, 16))],
-            Message::FindValue { key, .. } => vec![data_field(key, bits(dht::place_of(*key), 16))],
+            Message::FindNode { position, .. } => vec![field("kademlia.says.place", bits(*position, 16))],
+            Message::FindValue { key, .. } => vec![data_field(key, bits(dht::key_position(*key), 16))],
             Message::Nodes { nodes, .. } => {
                 vec![field("kademlia.contacts", first_entries(nodes.iter().map(|id| Names::plain(u16::MAX).name(*id))))]
             }
@@ -72,18 +76,19 @@ impl Picture for Kademlia {
     }
 
     fn thread(world: &World<Self>, id: ProcessId) -> Vec<(ProcessId, Time)> {
-        dht::thread(world.node(id).and_then(|node| node.last.0.as_deref()), world.time())
+        dht::lookup_path(world.node(id).and_then(|node| node.last.0.as_deref()), world.time())
     }
 
     fn board(world: &World<Self>) -> Option<Board> {
         let chart = world.monitor().lookups.chart(Text::key("kademlia.says.chart"), None);
-        let exhibits = [Some(dht::offers()), Some(tree(world)), way(world), chart, Some(figures::exhibit(world))];
+        let exhibits =
+            [Some(dht::buttons()), Some(tree(world)), path_table(world), chart, Some(figures::exhibit(world))];
         Some(figures::board("kademlia.says.board", exhibits.into_iter().flatten().collect()))
     }
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
         match subject {
-            Subject::Operation(client) => unanswered(world, client, dht::WAITS),
+            Subject::Operation(client) => unanswered(world, client, dht::WAIT_REASON),
             Subject::Entry(..) => Vec::new(),
             Subject::Node(id) => Vec::from_iter(world.node(id).map(|node| {
                 let claim = about("kademlia.why.knows", id).with("count", number(node.contacts.len()));
@@ -94,16 +99,16 @@ impl Picture for Kademlia {
 }
 
 /// Formats the first `count` bits of an identifier.
-fn bits(place: u32, count: u32) -> String {
-    (0..count).map(|bit| if place << bit >> 31 == 1 { '1' } else { '0' }).collect()
+fn bits(position: u32, count: u32) -> String {
+    (0..count).map(|bit| if position << bit >> 31 == 1 { '1' } else { '0' }).collect()
 }
 
 fn tree(world: &World<Kademlia>) -> Exhibit {
-    let branch = |place: u32| {
+    let branch = |position: u32| {
         (0..=LEVELS)
             .map(|level| {
                 (
-                    ((2 * (u64::from(place) >> (32 - level)) + 1) * Plot::SIDE) >> (level + 1),
+                    ((2 * (u64::from(position) >> (32 - level)) + 1) * Plot::SIDE) >> (level + 1),
                     u64::from(level) * Plot::SIDE / u64::from(LEVELS),
                 )
             })
@@ -112,23 +117,24 @@ fn tree(world: &World<Kademlia>) -> Exhibit {
     let mut plot = Plot::new(Text::key("kademlia.says.tree"));
     let leaves = (0..1 << LEVELS)
         .map(|leaf| leaf << (32 - LEVELS))
-        .filter(|place| world.config().subtree(*place, LEVELS).iter().any(|(_, id)| world.node(*id).is_some()));
-    plot.lines.extend(leaves.map(|place| (Pen::Thin, Tone::Muted, branch(place))));
+        .filter(|position| world.config().subtree(*position, LEVELS).iter().any(|(_, id)| world.node(*id).is_some()));
+    plot.lines.extend(leaves.map(|position| (Pen::Thin, Tone::Muted, branch(position))));
     if let Some(last) = &world.monitor().lookups.last {
-        plot.lines.extend(last.path.iter().map(|id| (Pen::Thick, Tone::Epoch(1), branch(world.config().place(*id)))));
+        plot.lines
+            .extend(last.path.iter().map(|id| (Pen::Thick, Tone::Epoch(1), branch(world.config().position(*id)))));
         plot.lines.push((Pen::Dashed, Tone::Warning, branch(last.place)));
     }
     Exhibit::Plot(plot)
 }
 
-fn way(world: &World<Kademlia>) -> Option<Exhibit> {
+fn path_table(world: &World<Kademlia>) -> Option<Exhibit> {
     let (last, shown) = (world.monitor().lookups.last.as_ref()?, (world.node_count().ilog2() + 2).max(LEVELS));
     let row = |id: &ProcessId| {
-        let place = world.config().place(*id);
+        let position = world.config().position(*id);
         vec![
             process_text(*id),
-            Text::plain(bits(place, shown)),
-            Chart::count((place ^ last.place).leading_zeros().into()),
+            Text::plain(bits(position, shown)),
+            Chart::count((position ^ last.place).leading_zeros().into()),
         ]
     };
     Some(Exhibit::Table(Table {

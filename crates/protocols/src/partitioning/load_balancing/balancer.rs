@@ -1,7 +1,7 @@
 //! The load balancer. It tracks outstanding requests per server, runs health checks, and ejects servers that keep
 //! failing.
 
-use super::node::{Attempt, Change, Deed, FIRST, Message, Timer, USERS};
+use super::node::{Attempt, Command, FIRST_SERVER, Message, MonitorEvent, Timer, USERS};
 use super::{Config, LoadBalancing};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::hashing::Circle;
@@ -10,11 +10,11 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 /// The number of consecutive missed health checks that mark a server as unhealthy.
-const MISSES: u32 = 2;
+const UNHEALTHY_THRESHOLD: u32 = 2;
 
 /// The balancer's state for one server.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Known {
+pub(super) struct Backend {
     pub(super) open: u32,
     /// The number of outstanding requests at the last refresh of the load data.
     pub(super) reported: u32,
@@ -29,21 +29,21 @@ pub(super) struct Known {
     checked: u32,
     failures: u32,
     ejections: u32,
-    pub(super) is_sick: bool,
+    pub(super) is_unhealthy: bool,
     pub(super) is_ejected: bool,
-    pub(super) back_at: Option<Time>,
+    pub(super) recovered_at: Option<Time>,
 }
 
-impl Known {
-    pub(super) fn is_out(&self) -> bool {
-        self.is_sick || self.is_ejected
+impl Backend {
+    pub(super) fn is_out_of_service(&self) -> bool {
+        self.is_unhealthy || self.is_ejected
     }
 }
 
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Balancer {
     /// The state of each server, indexed by node id.
-    pub(super) known: Vec<Known>,
+    pub(super) backends: Vec<Backend>,
     /// The servers that receive requests, sorted by id.
     pub(super) usable: Vec<ProcessId>,
     pub(super) open: BTreeMap<Attempt, (ProcessId, Time)>,
@@ -54,24 +54,24 @@ pub(super) struct Balancer {
     /// The total number of outstanding requests at the last refresh of the load data.
     pub(super) reported: usize,
     /// The last seen values of the `checks`, `stale` and `panic` parameters.
-    dials: Option<(Time, Time, Ppm)>,
+    parameters: Option<(Time, Time, Ppm)>,
 }
 
-fn all(cx: &Cx<'_, LoadBalancing>) -> impl Iterator<Item = ProcessId> + use<> {
-    (FIRST..cx.nodes()).map(ProcessId)
+fn servers(cx: &Cx<'_, LoadBalancing>) -> impl Iterator<Item = ProcessId> + use<> {
+    (FIRST_SERVER..cx.nodes()).map(ProcessId)
 }
 
 impl Balancer {
     pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>) -> Self {
-        let known = vec![Known { weight: 100, is_listed_idle: true, ..Known::default() }; cx.nodes().into()];
-        let mut balancer = Self { known, idle: all(cx).collect(), ..Self::default() };
-        balancer.read_dials(cx);
+        let backends = vec![Backend { weight: 100, is_listed_idle: true, ..Backend::default() }; cx.nodes().into()];
+        let mut balancer = Self { backends, idle: servers(cx).collect(), ..Self::default() };
+        balancer.reload_parameters(cx);
         balancer
     }
 
-    fn read_dials(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
+    fn reload_parameters(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
         let Config { checks, stale, panic, .. } = *cx.config();
-        if self.dials.replace((checks, stale, panic)) == self.dials {
+        if self.parameters.replace((checks, stale, panic)) == self.parameters {
             return;
         }
         for (timer, every) in [(Timer::Checks, checks), (Timer::Loads, stale)] {
@@ -81,27 +81,32 @@ impl Balancer {
                 cx.wake_in(timer, every);
             }
         }
-        for known in &mut self.known {
-            known.is_sick &= checks > 0;
+        for backend in &mut self.backends {
+            backend.is_unhealthy &= checks > 0;
         }
-        self.sort_out(cx);
+        self.update_usable(cx);
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, LoadBalancing>, event: &Event<LoadBalancing>, deeds: &mut Vec<Deed>) {
-        self.read_dials(cx);
+    pub(super) fn step(
+        &mut self,
+        cx: &mut Cx<'_, LoadBalancing>,
+        event: &Event<LoadBalancing>,
+        monitor_events: &mut Vec<MonitorEvent>,
+    ) {
+        self.reload_parameters(cx);
         match *event {
-            Event::Message { from, ref message } => self.on_message(cx, from, message, deeds),
+            Event::Message { from, ref message } => self.on_message(cx, from, message, monitor_events),
             Event::Timer(Timer::Loads) if cx.config().stale > 0 => {
-                for known in &mut self.known {
-                    known.reported = known.open;
+                for backend in &mut self.backends {
+                    backend.reported = backend.open;
                 }
                 self.reported = self.open.len();
                 cx.wake_in(Timer::Loads, cx.config().stale);
             }
             Event::Timer(Timer::Checks) if cx.config().checks > 0 => self.check_all(cx),
             Event::Timer(Timer::Return(server)) => {
-                self.known[server.index()].is_ejected = false;
-                self.take_back(cx, server);
+                self.backends[server.index()].is_ejected = false;
+                self.restore(cx, server);
             }
             Event::Timer(_) => {}
             Event::Client(ref request) => match request.op {},
@@ -113,100 +118,102 @@ impl Balancer {
         cx: &mut Cx<'_, LoadBalancing>,
         from: ProcessId,
         message: &Message,
-        deeds: &mut Vec<Deed>,
+        monitor_events: &mut Vec<MonitorEvent>,
     ) {
-        let known = &mut self.known[from.index()];
+        let backend = &mut self.backends[from.index()];
         match *message {
-            Message::Work(job) if !self.open.contains_key(&job.attempt) => {
+            Message::Request(job) if !self.open.contains_key(&job.attempt) => {
                 let Some(server) = self.choose(cx, job) else {
-                    return cx.send(USERS, Message::Done { attempt: job.attempt, is_good: false });
+                    return cx.send(USERS, Message::Response { attempt: job.attempt, is_success: false });
                 };
-                let known = &mut self.known[server.index()];
-                (known.open, known.sent) = (known.open + 1, known.sent + 1);
+                let backend = &mut self.backends[server.index()];
+                (backend.open, backend.sent) = (backend.open + 1, backend.sent + 1);
                 self.open.insert(job.attempt, (server, cx.now()));
-                deeds.push(Deed::Sent(server, job.key));
-                cx.send(server, Message::Work(job));
+                monitor_events.push(MonitorEvent::Sent(server, job.key));
+                cx.send(server, Message::Request(job));
             }
-            Message::Done { attempt, is_good } if self.open.contains_key(&attempt) => {
-                self.close(cx, attempt, is_good);
+            Message::Response { attempt, is_success } if self.open.contains_key(&attempt) => {
+                self.finish_attempt(cx, attempt, is_success);
                 cx.send(USERS, message.clone());
             }
             Message::Cancel(attempt) => {
-                self.close(cx, attempt, false);
+                self.finish_attempt(cx, attempt, false);
             }
             Message::Healthy(check) if check == self.check => {
-                known.checked = check;
-                if core::mem::take(&mut known.is_sick) {
-                    self.take_back(cx, from);
+                backend.checked = check;
+                if core::mem::take(&mut backend.is_unhealthy) {
+                    self.restore(cx, from);
                 }
             }
-            Message::Idle if !known.is_listed_idle => {
-                known.is_listed_idle = true;
+            Message::Idle if !backend.is_listed_idle => {
+                backend.is_listed_idle = true;
                 self.idle.push_back(from);
             }
             // The server restarted, so its outstanding requests have failed.
             Message::Hello => {
-                (known.open, known.back_at) = (0, Some(cx.now()));
+                (backend.open, backend.recovered_at) = (0, Some(cx.now()));
                 self.open.retain(|attempt, (server, _)| {
                     if *server == from {
-                        cx.send(USERS, Message::Done { attempt: *attempt, is_good: false });
+                        cx.send(USERS, Message::Response { attempt: *attempt, is_success: false });
                     }
                     *server != from
                 });
-                self.on_message(cx, from, &Message::Idle, deeds);
+                self.on_message(cx, from, &Message::Idle, monitor_events);
             }
-            Message::Order(Change::Weight(server, weight)) => self.known[server.index()].weight = weight,
+            Message::Order(Command::Weight(server, weight)) => self.backends[server.index()].weight = weight,
             _ => {}
         }
     }
 
     /// Records the end of an attempt, which serves as a passive health check.
-    fn close(&mut self, cx: &mut Cx<'_, LoadBalancing>, attempt: Attempt, is_good: bool) {
+    fn finish_attempt(&mut self, cx: &mut Cx<'_, LoadBalancing>, attempt: Attempt, is_success: bool) {
         let Some((server, since)) = self.open.remove(&attempt) else { return };
-        let known = &mut self.known[server.index()];
-        known.open -= 1;
-        known.latency = (known.latency_with(cx, cx.now().saturating_sub(since)), cx.now());
-        (known.failures, known.ejections) =
-            if is_good { (0, 0) } else { (known.failures + u32::from(!known.is_ejected), known.ejections) };
-        if (1..=known.failures).contains(&cx.config().eject_after) {
-            (known.failures, known.is_ejected, known.ejections) = (0, true, (known.ejections + 1).min(10));
-            cx.wake_in(Timer::Return(server), cx.config().rest * u64::from(known.ejections));
+        let backend = &mut self.backends[server.index()];
+        backend.open -= 1;
+        backend.latency = (backend.peak_ewma(cx, cx.now().saturating_sub(since)), cx.now());
+        (backend.failures, backend.ejections) =
+            if is_success { (0, 0) } else { (backend.failures + u32::from(!backend.is_ejected), backend.ejections) };
+        if (1..=backend.failures).contains(&cx.config().eject_after) {
+            (backend.failures, backend.is_ejected, backend.ejections) = (0, true, (backend.ejections + 1).min(10));
+            cx.wake_in(Timer::Return(server), cx.config().rest * u64::from(backend.ejections));
             cx.mark(MarkKind::Milestone, "load-balancing.ejects", &[("server", Fact::Process(server))]);
-            self.sort_out(cx);
+            self.update_usable(cx);
         }
     }
 
     fn check_all(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
-        for server in all(cx) {
-            let known = &mut self.known[server.index()];
-            if self.check - known.checked >= MISSES && !core::mem::replace(&mut known.is_sick, true) {
+        for server in servers(cx) {
+            let backend = &mut self.backends[server.index()];
+            if self.check - backend.checked >= UNHEALTHY_THRESHOLD
+                && !core::mem::replace(&mut backend.is_unhealthy, true)
+            {
                 cx.mark(MarkKind::Milestone, "load-balancing.removes", &[("server", Fact::Process(server))]);
             }
             cx.send(server, Message::Check(self.check + 1));
         }
         self.check += 1;
-        self.sort_out(cx);
+        self.update_usable(cx);
         cx.wake_in(Timer::Checks, cx.config().checks);
     }
 
-    fn take_back(&mut self, cx: &mut Cx<'_, LoadBalancing>, server: ProcessId) {
-        if self.known[server.index()].is_out() {
+    fn restore(&mut self, cx: &mut Cx<'_, LoadBalancing>, server: ProcessId) {
+        if self.backends[server.index()].is_out_of_service() {
             return;
         }
-        self.known[server.index()].back_at = Some(cx.now());
+        self.backends[server.index()].recovered_at = Some(cx.now());
         cx.note("load-balancing.returns", &[("server", Fact::Process(server))]);
-        self.sort_out(cx);
+        self.update_usable(cx);
     }
 
     /// Returns whether so few servers are healthy that the balancer ignores health status.
-    pub(super) fn panics(&self, config: &Config) -> bool {
-        let all = &self.known[FIRST.into()..];
-        (all.iter().filter(|known| !known.is_out()).count() as u64) * u64::from(PPM)
+    pub(super) fn is_in_panic(&self, config: &Config) -> bool {
+        let all = &self.backends[FIRST_SERVER.into()..];
+        (all.iter().filter(|backend| !backend.is_out_of_service()).count() as u64) * u64::from(PPM)
             < all.len() as u64 * u64::from(config.panic)
     }
 
-    fn sort_out(&mut self, cx: &Cx<'_, LoadBalancing>) {
-        let panics = self.panics(cx.config());
-        self.usable = all(cx).filter(|id| panics || !self.known[id.index()].is_out()).collect();
+    fn update_usable(&mut self, cx: &Cx<'_, LoadBalancing>) {
+        let is_in_panic = self.is_in_panic(cx.config());
+        self.usable = servers(cx).filter(|id| is_in_panic || !self.backends[id.index()].is_out_of_service()).collect();
     }
 }

@@ -11,7 +11,7 @@ use std::rc::Rc;
 pub(super) const USERS: ProcessId = ProcessId(0);
 pub(super) const BALANCER: ProcessId = ProcessId(1);
 /// The id of the first server.
-pub(super) const FIRST: u16 = 2;
+pub(super) const FIRST_SERVER: u16 = 2;
 
 /// A request id and an attempt number, starting at 1.
 pub(super) type Attempt = (u64, u8);
@@ -27,7 +27,7 @@ pub struct Job {
 
 /// A scenario command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Change {
+pub enum Command {
     Burst(u32),
     Speed(u32),
     Weight(ProcessId, u32),
@@ -36,14 +36,14 @@ pub enum Change {
 /// Messages between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    Work(Job),
-    Done { attempt: Attempt, is_good: bool },
+    Request(Job),
+    Response { attempt: Attempt, is_success: bool },
     Cancel(Attempt),
     Check(u32),
     Healthy(u32),
     Idle,
     Hello,
-    Order(Change),
+    Order(Command),
 }
 
 /// The timers of a node.
@@ -60,11 +60,11 @@ pub enum Timer {
 
 /// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
+pub(super) enum MonitorEvent {
     Booted,
-    Asked(u64),
-    Repeated,
-    Ended { request: u64, took: Option<Time> },
+    Started(u64),
+    Retried,
+    Completed { request: u64, took: Option<Time> },
     Sent(ProcessId, u32),
     Queued,
     Worked { request: u64, took: Time },
@@ -81,26 +81,26 @@ pub(super) enum Role {
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) role: Role,
-    pub(super) deeds: Aside<Vec<Deed>>,
+    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>, lives: &Rc<u32>) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>, incarnations: &Rc<u32>) -> Self {
         let role = match cx.me() {
-            USERS => Role::Users(Users::start(cx, **lives).into()),
+            USERS => Role::Users(Users::start(cx, **incarnations).into()),
             BALANCER => Role::Balancer(Balancer::start(cx).into()),
             _ => Role::Server(Server::start(cx)),
         };
-        Self { role, deeds: Aside(vec![Deed::Booted]) }
+        Self { role, monitor_events: Aside(vec![MonitorEvent::Booted]) }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, LoadBalancing>, event: &Event<LoadBalancing>) {
-        let deeds = &mut self.deeds.0;
-        deeds.clear();
+        let monitor_events = &mut self.monitor_events.0;
+        monitor_events.clear();
         match &mut self.role {
-            Role::Users(users) => users.step(cx, event, deeds),
-            Role::Balancer(balancer) => balancer.step(cx, event, deeds),
-            Role::Server(server) => server.step(cx, event, deeds),
+            Role::Users(users) => users.step(cx, event, monitor_events),
+            Role::Balancer(balancer) => balancer.step(cx, event, monitor_events),
+            Role::Server(server) => server.step(cx, event, monitor_events),
         }
     }
 

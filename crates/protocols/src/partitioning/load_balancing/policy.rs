@@ -1,7 +1,7 @@
 //! The nine server selection policies.
 
-use super::balancer::{Balancer, Known};
-use super::node::{FIRST, Job};
+use super::balancer::{Backend, Balancer};
+use super::node::{FIRST_SERVER, Job};
 use super::{Config, LoadBalancing, Mutant, Policy};
 use crate::blocks::hashing::{Circle, bound};
 use crate::blocks::numbers::{index, permille, real, whole};
@@ -9,17 +9,17 @@ use consistory_kernel::{Cx, ProcessId, Time};
 use std::rc::Rc;
 
 /// The number of virtual nodes per server on the hash ring.
-const POINTS: u32 = 40;
+const VIRTUAL_NODES: u32 = 40;
 /// The time constant of the latency EWMA, in mean service times.
-const MEMORY: u64 = 50;
+const EWMA_DECAY: u64 = 50;
 
-impl Known {
+impl Backend {
     /// Returns the peak EWMA after a response with the given latency. It rises immediately and decays slowly.
-    pub(super) fn latency_with(&self, cx: &Cx<'_, LoadBalancing>, took: Time) -> Time {
+    pub(super) fn peak_ewma(&self, cx: &Cx<'_, LoadBalancing>, took: Time) -> Time {
         let (before, at) = self.latency;
         took + whole(
             real(before.saturating_sub(took))
-                * libm::exp(-real(cx.now().saturating_sub(at)) / real(MEMORY * cx.config().mean())),
+                * libm::exp(-real(cx.now().saturating_sub(at)) / real(EWMA_DECAY * cx.config().mean())),
         )
     }
 }
@@ -32,21 +32,21 @@ impl Balancer {
             return None;
         }
         let chosen = self.by_policy(cx, job.key)?;
-        let has_copy = self.open.range((job.attempt.0, 0)..job.attempt).any(|(_, (server, _))| *server == chosen);
-        let ramp = self.known[chosen.index()]
-            .back_at
+        let has_attempt = self.open.range((job.attempt.0, 0)..job.attempt).any(|(_, (server, _))| *server == chosen);
+        let ramp = self.backends[chosen.index()]
+            .recovered_at
             .and_then(|since| permille(cx.now().saturating_sub(since), cx.config().slow_start));
-        if !has_copy && ramp.is_none_or(|ramp| (cx.pick(1_000) as u64) < ramp) {
+        if !has_attempt && ramp.is_none_or(|ramp| (cx.pick(1_000) as u64) < ramp) {
             return Some(chosen);
         }
-        let place = self.usable.partition_point(|id| *id <= chosen) + cx.pick(self.usable.len() - 1);
-        Some(self.usable[place % self.usable.len()])
+        let position = self.usable.partition_point(|id| *id <= chosen) + cx.pick(self.usable.len() - 1);
+        Some(self.usable[position % self.usable.len()])
     }
 
     fn by_policy(&mut self, cx: &mut Cx<'_, LoadBalancing>, key: u32) -> Option<ProcessId> {
         let Config { policy, choices, stale, .. } = *cx.config();
-        let Self { known, usable, .. } = self;
-        let load = |known: &Known| u64::from(if stale > 0 { known.reported } else { known.open });
+        let Self { backends, usable, .. } = self;
+        let load = |backend: &Backend| u64::from(if stale > 0 { backend.reported } else { backend.open });
         let any = |cx: &mut Cx<'_, LoadBalancing>| usable[cx.pick(usable.len())];
         match policy {
             Policy::Random => Some(any(cx)),
@@ -59,53 +59,58 @@ impl Balancer {
             Policy::Weighted => {
                 let mut total = 0;
                 for id in &*usable {
-                    let known = &mut known[id.index()];
-                    known.credit += i64::from(known.weight);
-                    total += i64::from(known.weight);
+                    let backend = &mut backends[id.index()];
+                    backend.credit += i64::from(backend.weight);
+                    total += i64::from(backend.weight);
                 }
-                let richest = *usable.iter().min_by_key(|id| -known[id.index()].credit)?;
-                known[richest.index()].credit -= total;
-                Some(richest)
+                let selected = *usable.iter().min_by_key(|id| -backends[id.index()].credit)?;
+                backends[selected.index()].credit -= total;
+                Some(selected)
             }
             Policy::LeastConnections => {
                 // Fast path for large clusters: a few random draws usually find an idle server, which has the minimum
                 // load.
-                if let Some(idle) = (0..usable.len() / 16).map(|_| any(cx)).find(|id| load(&known[id.index()]) == 0) {
+                if let Some(idle) = (0..usable.len() / 16).map(|_| any(cx)).find(|id| load(&backends[id.index()]) == 0)
+                {
                     return Some(idle);
                 }
-                let least = usable.iter().map(|id| load(&known[id.index()])).min()?;
-                let mut equals = usable.iter().copied().filter(|id| load(&known[id.index()]) == least);
+                let least = usable.iter().map(|id| load(&backends[id.index()])).min()?;
+                let mut equals = usable.iter().copied().filter(|id| load(&backends[id.index()]) == least);
                 equals.nth(cx.pick(equals.clone().count()))
             }
             Policy::Choices | Policy::LeastLatency => {
-                let look = |_| {
+                let sample = |_| {
                     let id = any(cx);
-                    let known = &known[id.index()];
+                    let backend = &backends[id.index()];
                     (
-                        (load(known) + 1)
-                            * if policy == Policy::Choices { 1 } else { known.latency_with(cx, cx.config().mean()) },
+                        (load(backend) + 1)
+                            * if policy == Policy::Choices { 1 } else { backend.peak_ewma(cx, cx.config().mean()) },
                         id,
                     )
                 };
-                (0..choices).map(look).min_by_key(|(cost, _)| *cost).map(|(_, id)| id)
+                (0..choices).map(sample).min_by_key(|(cost, _)| *cost).map(|(_, id)| id)
             }
             Policy::IdleQueue => {
                 let listed = self
                     .idle
                     .iter()
                     .position(|id| usable.binary_search(id).is_ok())
-                    .and_then(|place| self.idle.remove(place));
-                Some(listed.inspect(|id| known[id.index()].is_listed_idle = false).unwrap_or_else(|| any(cx)))
+                    .and_then(|position| self.idle.remove(position));
+                Some(listed.inspect(|id| backends[id.index()].is_listed_idle = false).unwrap_or_else(|| any(cx)))
             }
             Policy::ConsistentHash | Policy::BoundedLoads => {
                 let circle = self.circle.0.get_or_insert_with(|| {
-                    Rc::new(Circle::new(1, &(FIRST..cx.nodes()).map(ProcessId).collect::<Vec<_>>(), POINTS))
+                    Rc::new(Circle::new(
+                        1,
+                        &(FIRST_SERVER..cx.nodes()).map(ProcessId).collect::<Vec<_>>(),
+                        VIRTUAL_NODES,
+                    ))
                 });
                 let all = if stale > 0 { self.reported } else { self.open.len() };
-                let most = if policy == Policy::BoundedLoads { bound(all + 1, usable.len()) as u64 } else { u64::MAX };
+                let limit = if policy == Policy::BoundedLoads { bound(all + 1, usable.len()) as u64 } else { u64::MAX };
                 Circle::from(circle, key).find(|id| {
                     (usable.binary_search(id).is_ok() || cx.is_off(Mutant::BlindRing))
-                        && load(&known[id.index()]) < most
+                        && load(&backends[id.index()]) < limit
                 })
             }
         }

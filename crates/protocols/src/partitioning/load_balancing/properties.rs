@@ -1,8 +1,8 @@
 //! The properties of users, balancer and servers, and the performance metrics.
 
 use super::LoadBalancing;
-use super::node::{Deed, Node, USERS};
-use super::users::{RESERVE, key_of};
+use super::node::{MonitorEvent, Node, USERS};
+use super::users::{BUDGET_RESERVE, key_hash};
 use crate::api::metadata::properties;
 use crate::blocks::measurement::{Series, Tally};
 use crate::blocks::numbers::{permille, small};
@@ -47,27 +47,27 @@ pub struct Monitor {
 }
 
 impl Observer<LoadBalancing> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, LoadBalancing>, ruling: &mut Ruling) {
-        let (me, config) = (seen.changed, seen.config);
-        self.loads.resize(seen.nodes.len(), (0, 0));
-        let waiting = seen.node().and_then(Node::server).map_or(0, |server| small(server.queue.len()));
+    fn observe(&mut self, observation: &Observation<'_, LoadBalancing>, ruling: &mut Ruling) {
+        let (me, config) = (observation.changed, observation.config);
+        self.loads.resize(observation.nodes.len(), (0, 0));
+        let waiting = observation.node().and_then(Node::server).map_or(0, |server| small(server.queue.len()));
         self.waiting = self.waiting + waiting - core::mem::replace(&mut self.loads[me.index()].0, waiting);
         self.longest = self.longest.max(waiting);
-        self.curve.set(seen.time, self.waiting);
-        let Some(node) = seen.node() else { return };
-        for deed in &node.deeds.0 {
-            match *deed {
-                Deed::Booted => {
+        self.curve.set(observation.time, self.waiting);
+        let Some(node) = observation.node() else { return };
+        for event in &node.monitor_events.0 {
+            match *event {
+                MonitorEvent::Booted => {
                     if me == USERS {
-                        self.allowance = RESERVE.into();
+                        self.allowance = BUDGET_RESERVE.into();
                         self.open.clear();
                     }
                 }
-                Deed::Asked(request) => {
+                MonitorEvent::Started(request) => {
                     self.open.insert(request);
                     self.allowance += i64::from(config.budget);
                 }
-                Deed::Repeated => {
+                MonitorEvent::Retried => {
                     self.repeated += 1;
                     if config.budget > 0 {
                         self.allowance -= i64::from(PPM);
@@ -76,7 +76,7 @@ impl Observer<LoadBalancing> for Monitor {
                         ruling.violate(WITHIN_BUDGET, &[me]);
                     }
                 }
-                Deed::Ended { request, took } => {
+                MonitorEvent::Completed { request, took } => {
                     if !self.open.remove(&request) {
                         ruling.violate(ANSWERED_ONCE, &[me]);
                     }
@@ -87,23 +87,22 @@ impl Observer<LoadBalancing> for Monitor {
                         self.failed += 1;
                     }
                 }
-                Deed::Sent(server, key) => {
-                    if key == key_of(0) {
+                MonitorEvent::Sent(server, key) => {
+                    if key == key_hash(0) {
                         *self.hot.entry(server).or_default() += 1;
                     }
-                    if node
-                        .balancer()
-                        .is_some_and(|balancer| balancer.known[server.index()].is_out() && !balancer.panics(config))
-                    {
+                    if node.balancer().is_some_and(|balancer| {
+                        balancer.backends[server.index()].is_out_of_service() && !balancer.is_in_panic(config)
+                    }) {
                         ruling.violate(ONLY_HEALTHY, &[me, server]);
                     }
                 }
-                Deed::Queued => {
+                MonitorEvent::Queued => {
                     if (1..waiting).contains(&config.queue) {
                         ruling.violate(BOUNDED_QUEUES, &[me]);
                     }
                 }
-                Deed::Worked { request, took } => {
+                MonitorEvent::Worked { request, took } => {
                     self.loads[me.index()].1 += took;
                     if !self.open.contains(&request) {
                         self.wasted += took;

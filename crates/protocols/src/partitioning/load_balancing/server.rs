@@ -1,6 +1,6 @@
 //! A server with a FIFO queue. It is not notified when a request times out.
 
-use super::node::{BALANCER, Change, Deed, Job, Message, Timer};
+use super::node::{BALANCER, Command, Job, Message, MonitorEvent, Timer};
 use super::{LoadBalancing, Mutant, Policy};
 use crate::blocks::numbers::{permille, small};
 use consistory_kernel::{Cx, Event, Map, Time};
@@ -12,7 +12,7 @@ pub(super) struct Server {
     pub(super) queue: VecDeque<(Job, Option<u32>)>,
     /// The running jobs and their service times, by sequence number.
     pub(super) serving: Map<u32, (Job, Time)>,
-    begun: u32,
+    started: u32,
     /// The speed in percent.
     pub(super) speed: u32,
     restarted_at: Option<Time>,
@@ -26,25 +26,30 @@ impl Server {
         Self { speed: 100, restarted_at: (!cx.is_founding()).then(|| cx.now()), ..Self::default() }
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, LoadBalancing>, event: &Event<LoadBalancing>, deeds: &mut Vec<Deed>) {
+    pub(super) fn step(
+        &mut self,
+        cx: &mut Cx<'_, LoadBalancing>,
+        event: &Event<LoadBalancing>,
+        monitor_events: &mut Vec<MonitorEvent>,
+    ) {
         match *event {
-            Event::Message { message: Message::Work(job), .. } => {
+            Event::Message { message: Message::Request(job), .. } => {
                 let is_full = (1..=small(self.queue.len())).contains(&cx.config().queue);
                 if is_full && !(job.attempt.1 > 1 && cx.is_off(Mutant::RetriesPass)) {
-                    return cx.send(BALANCER, Message::Done { attempt: job.attempt, is_good: false });
+                    return cx.send(BALANCER, Message::Response { attempt: job.attempt, is_success: false });
                 }
                 self.queue.push_back((job, None));
-                deeds.push(Deed::Queued);
+                monitor_events.push(MonitorEvent::Queued);
             }
             Event::Message { message: Message::Check(check), .. } => match self.queue.back_mut() {
                 Some((_, behind)) => *behind = Some(check),
                 None => cx.send(BALANCER, Message::Healthy(check)),
             },
-            Event::Message { message: Message::Order(Change::Speed(speed)), .. } => self.speed = speed,
+            Event::Message { message: Message::Order(Command::Speed(speed)), .. } => self.speed = speed,
             Event::Timer(Timer::Finish(number)) => {
                 let Some((Job { attempt, .. }, took)) = self.serving.remove(&number) else { return };
-                deeds.push(Deed::Worked { request: attempt.0, took });
-                cx.send(BALANCER, Message::Done { attempt, is_good: true });
+                monitor_events.push(MonitorEvent::Worked { request: attempt.0, took });
+                cx.send(BALANCER, Message::Response { attempt, is_success: true });
                 if self.queue.is_empty() && cx.config().policy == Policy::IdleQueue {
                     cx.send(BALANCER, Message::Idle);
                 }
@@ -64,9 +69,9 @@ impl Server {
                 .and_then(|since| permille(cx.now().saturating_sub(since), cx.config().warm_up))
                 .map_or(1_000, |share| 250 + share.min(1_000) * 3 / 4);
             let takes = job.work * 100_000 / (u64::from(self.speed) * warmth);
-            self.begun += 1;
-            self.serving.insert(self.begun, (job, takes));
-            cx.wake_in(Timer::Finish(self.begun), takes);
+            self.started += 1;
+            self.serving.insert(self.started, (job, takes));
+            cx.wake_in(Timer::Finish(self.started), takes);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The [`Spec`] implementation: metadata, default setup and scenario conditions.
 
-use super::balancer::Known;
-use super::node::{BALANCER, Change, FIRST, Message, Role, USERS};
+use super::balancer::Backend;
+use super::node::{BALANCER, Command, FIRST_SERVER, Message, Role, USERS};
 use super::users::Breaker;
 use super::{Config, LoadBalancing, Mutant, properties, theory, view};
 use crate::api::figures::Counted;
@@ -18,8 +18,8 @@ impl Spec for LoadBalancing {
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const HASTE: u8 = 2;
-    const NODES_MAX: u16 = 10_000 + FIRST;
-    const STAFF: u16 = FIRST;
+    const NODES_MAX: u16 = 10_000 + FIRST_SERVER;
+    const STAFF: u16 = FIRST_SERVER;
     const ORDERS: &'static [(&'static str, &'static str)] = &[
         ("burst 50", "load-balancing.order.burst"),
         ("speed n1 50%", "load-balancing.order.speed"),
@@ -50,12 +50,13 @@ impl Spec for LoadBalancing {
         ("load-balancing.says.busy_permille", |world| {
             permille(
                 world.monitor().work(),
-                world.time() * u64::from(world.node_count() - FIRST) * u64::from(world.config().capacity),
+                world.time() * u64::from(world.node_count() - FIRST_SERVER) * u64::from(world.config().capacity),
             )
         }),
         ("load-balancing.says.imbalance_milli", |world| {
             permille(
-                world.monitor().loads.iter().map(|(_, work)| work).max()? * u64::from(world.node_count() - FIRST),
+                world.monitor().loads.iter().map(|(_, work)| work).max()?
+                    * u64::from(world.node_count() - FIRST_SERVER),
                 world.monitor().work(),
             )
         }),
@@ -69,42 +70,41 @@ impl Spec for LoadBalancing {
 
     /// Network latency is negligible by default, as in queueing theory.
     fn defaults() -> Setup<Self> {
-        let mut setup = calm_setup(FIRST + 4, Config::default());
+        let mut setup = calm_setup(FIRST_SERVER + 4, Config::default());
         setup.network.latency = Latency::Constant(1);
         setup.limits.steps = 8_000_000;
         setup
     }
 
     fn names(count: u16, _: &Config) -> Names {
-        Names::of(&[Group::single("users"), Group::single("lb"), Group::numbered("n", count - FIRST)])
+        Names::of(&[Group::single("users"), Group::single("lb"), Group::numbered("n", count - FIRST_SERVER)])
     }
 
     fn place(world: &World<Self>) -> Place {
-        control_nodes::rows(FIRST, world.node_count())
+        control_nodes::rows(FIRST_SERVER, world.node_count())
     }
 
     fn order(words: &[&str], all: Names) -> Option<(Whom, Message)> {
-        let (whom, change) = match *words {
+        let (recipient, change) = match *words {
             ["burst", count] => {
-                (USERS, Change::Burst(count.parse().ok().filter(|count| (1..=10_000).contains(count))?))
+                (USERS, Command::Burst(count.parse().ok().filter(|count| (1..=10_000).contains(count))?))
             }
-            ["speed", name, percent] => {
-                control_nodes::percent_of(all, FIRST, name, percent).map(|(id, speed)| (id, Change::Speed(speed)))?
-            }
-            ["weight", name, percent] => control_nodes::percent_of(all, FIRST, name, percent)
-                .map(|(id, weight)| (BALANCER, Change::Weight(id, weight)))?,
+            ["speed", name, percent] => control_nodes::percent_of(all, FIRST_SERVER, name, percent)
+                .map(|(id, speed)| (id, Command::Speed(speed)))?,
+            ["weight", name, percent] => control_nodes::percent_of(all, FIRST_SERVER, name, percent)
+                .map(|(id, weight)| (BALANCER, Command::Weight(id, weight)))?,
             _ => return None,
         };
-        Some((Whom::Node(whom), Message::Order(change)))
+        Some((Whom::Node(recipient), Message::Order(change)))
     }
 
     /// Supports `out n1`, `queue n1 14` and `sent n1 50`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let id = names_of(world).parse(0, words.get(1)?)?;
-        let known = view::known(world, id);
+        let backend = view::backend(world, id);
         Some(match *words {
-            ["out", _] => known.is_some_and(Known::is_out),
-            ["sent", _, count] => known.map(|known| known.sent) == Some(count.parse().ok()?),
+            ["out", _] => backend.is_some_and(Backend::is_out_of_service),
+            ["sent", _, count] => backend.map(|backend| backend.sent) == Some(count.parse().ok()?),
             ["queue", _, count] => world.monitor().loads[id.index()].0 == count.parse::<u32>().ok()?,
             _ => return None,
         })
@@ -113,7 +113,9 @@ impl Spec for LoadBalancing {
     fn eventually(world: &World<Self>, _: usize) -> bool {
         alive(world).all(|(id, node)| match &node.role {
             Role::Users(users) => users.breaker == Breaker::Closed,
-            Role::Balancer(_) | Role::Server(_) => view::known(world, id).is_some_and(|known| !known.is_out()),
+            Role::Balancer(_) | Role::Server(_) => {
+                view::backend(world, id).is_some_and(|backend| !backend.is_out_of_service())
+            }
         })
     }
 

@@ -5,8 +5,8 @@ use crate::blocks::numbers::{real, whole};
 use consistory_kernel::{Latency, MS, PPM, Time, World};
 
 /// Returns the mean of a distribution. The kernel truncates heavy tails at one hour.
-pub(super) fn mean(of: &Latency) -> Time {
-    match of {
+pub(super) fn mean(distribution: &Latency) -> Time {
+    match distribution {
         Latency::Constant(time) | Latency::Exponential(time) => *time,
         Latency::Uniform(low, high) => low.midpoint(*high),
         Latency::Pareto { scale, shape_milli } => {
@@ -27,7 +27,7 @@ pub(super) fn mean(of: &Latency) -> Time {
 
 /// Returns, for each i, the probability that a request finds at least i others ahead of it. Returns `None` if the model
 /// does not apply to these parameters.
-fn before(config: &Config) -> Option<impl Iterator<Item = f64>> {
+fn queue_tail(config: &Config) -> Option<impl Iterator<Item = f64>> {
     let choices = match config.policy {
         Policy::Random => 1,
         Policy::Choices if config.stale == 0 => config.choices,
@@ -44,20 +44,20 @@ fn before(config: &Config) -> Option<impl Iterator<Item = f64>> {
 }
 
 /// Returns the mean latency of a request's four network hops.
-fn travel(world: &World<LoadBalancing>) -> Time {
+fn network_time(world: &World<LoadBalancing>) -> Time {
     4 * mean(&world.network().latency)
 }
 
 /// Returns the expected response time.
 pub(super) fn expected(world: &World<LoadBalancing>) -> Option<Time> {
-    Some(travel(world) + whole(before(world.config())?.sum::<f64>() * real(world.config().mean())))
+    Some(network_time(world) + whole(queue_tail(world.config())?.sum::<f64>() * real(world.config().mean())))
 }
 
 /// Returns the fraction of requests that complete within `time`, in thousandths.
-pub(super) fn within(world: &World<LoadBalancing>, time: Time) -> Option<u64> {
-    let services = real(time.saturating_sub(travel(world))) / real(world.config().mean());
+pub(super) fn response_time_cdf(world: &World<LoadBalancing>, time: Time) -> Option<u64> {
+    let services = real(time.saturating_sub(network_time(world))) / real(world.config().mean());
     let (mut poisson, mut late) = (libm::exp(-services), 0.0);
-    for (count, share) in (1..).zip(before(world.config())?) {
+    for (count, share) in (1..).zip(queue_tail(world.config())?) {
         late += poisson * share;
         poisson *= services / f64::from(count);
     }

@@ -1,6 +1,6 @@
 //! The users: Poisson arrivals with timeouts, a retry budget, hedged requests and a circuit breaker.
 
-use super::node::{Attempt, BALANCER, Change, Deed, FIRST, Job, Message, Timer};
+use super::node::{Attempt, BALANCER, Command, FIRST_SERVER, Job, Message, MonitorEvent, Timer};
 use super::{LoadBalancing, Mutant};
 use crate::blocks::hashing::hash_of;
 use crate::blocks::numbers::{real, small, whole};
@@ -9,12 +9,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 /// The initial and maximum size of the retry budget, in millionths of a retry.
-pub(super) const RESERVE: u32 = 10 * PPM;
+pub(super) const BUDGET_RESERVE: u32 = 10 * PPM;
 
 /// A request that has not completed.
 #[derive(Clone, Debug, Hash)]
-pub(super) struct Open {
-    begun: Time,
+pub(super) struct PendingRequest {
+    started_at: Time,
     /// The latest attempt.
     job: Job,
     /// A bit mask of the outstanding attempts.
@@ -27,16 +27,16 @@ pub(super) struct Open {
 pub(super) enum Breaker {
     #[default]
     Closed,
-    Tripped,
+    Open,
     /// Lets one trial request through.
-    Half,
+    HalfOpen,
 }
 
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Users {
     last: u64,
     /// The pending requests. This and `deadlines` are B-trees because they grow large under overload.
-    pub(super) open: BTreeMap<u64, Open>,
+    pub(super) open: BTreeMap<u64, PendingRequest>,
     /// The deadlines of attempts. The flag is `true` for sending a hedge and `false` for a timeout.
     deadlines: BTreeSet<(Time, Attempt, bool)>,
     armed: Option<Time>,
@@ -48,39 +48,44 @@ pub(super) struct Users {
 }
 
 impl Users {
-    pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>, lives: u32) -> Self {
-        let life = lives + u32::from(!cx.is_founding());
-        if life > 0 {
-            cx.persist(Rc::new(life));
+    pub(super) fn start(cx: &mut Cx<'_, LoadBalancing>, incarnations: u32) -> Self {
+        let incarnation = incarnations + u32::from(!cx.is_founding());
+        if incarnation > 0 {
+            cx.persist(Rc::new(incarnation));
         }
-        let mut users = Self { last: u64::from(life) << 32, tokens: RESERVE, ..Self::default() };
-        users.wait(cx);
+        let mut users = Self { last: u64::from(incarnation) << 32, tokens: BUDGET_RESERVE, ..Self::default() };
+        users.schedule_arrival(cx);
         users
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, LoadBalancing>, event: &Event<LoadBalancing>, deeds: &mut Vec<Deed>) {
+    pub(super) fn step(
+        &mut self,
+        cx: &mut Cx<'_, LoadBalancing>,
+        event: &Event<LoadBalancing>,
+        monitor_events: &mut Vec<MonitorEvent>,
+    ) {
         if cx.config().breaker == 0 {
             self.breaker = Breaker::Closed;
         }
         match *event {
             Event::Timer(Timer::Arrival) => {
                 if cx.config().utilisation > 0 {
-                    self.ask(cx, deeds);
+                    self.start_request(cx, monitor_events);
                 }
-                self.wait(cx);
+                self.schedule_arrival(cx);
             }
-            Event::Timer(Timer::Breaker) => self.breaker = Breaker::Half,
+            Event::Timer(Timer::Breaker) => self.breaker = Breaker::HalfOpen,
             Event::Timer(_) => {
                 self.armed = None;
-                self.on_deadline(cx, deeds);
+                self.on_deadline(cx, monitor_events);
             }
-            Event::Message { message: Message::Order(Change::Burst(count)), .. } => {
+            Event::Message { message: Message::Order(Command::Burst(count)), .. } => {
                 for _ in 0..count {
-                    self.ask(cx, deeds);
+                    self.start_request(cx, monitor_events);
                 }
             }
-            Event::Message { message: Message::Done { attempt, is_good }, .. } => {
-                self.on_outcome(cx, attempt, is_good, deeds);
+            Event::Message { message: Message::Response { attempt, is_success }, .. } => {
+                self.on_outcome(cx, attempt, is_success, monitor_events);
             }
             Event::Message { .. } => {}
             Event::Client(ref request) => match request.op {},
@@ -97,8 +102,8 @@ impl Users {
         }
     }
 
-    fn wait(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
-        let (config, servers) = (cx.config(), u64::from(cx.nodes() - FIRST));
+    fn schedule_arrival(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
+        let (config, servers) = (cx.config(), u64::from(cx.nodes() - FIRST_SERVER));
         let (mean, offered) = (config.mean(), u64::from(config.utilisation) * servers * u64::from(config.capacity));
         if offered == 0 {
             return cx.wake_in(Timer::Arrival, mean.max(10 * MS));
@@ -111,22 +116,22 @@ impl Users {
     }
 
     /// Starts a request. It draws from a separate random stream, so that every policy sees the same workload.
-    fn ask(&mut self, cx: &mut Cx<'_, LoadBalancing>, deeds: &mut Vec<Deed>) {
+    fn start_request(&mut self, cx: &mut Cx<'_, LoadBalancing>, monitor_events: &mut Vec<MonitorEvent>) {
         self.last += 1;
         let (request, work) = (self.last, cx.draw(&cx.config().service()));
         let key = cx.draw(&Latency::Uniform(1, PPM.into())).saturating_sub(cx.config().hot.into());
-        self.tokens = (self.tokens + cx.config().budget).min(RESERVE);
-        deeds.push(Deed::Asked(request));
+        self.tokens = (self.tokens + cx.config().budget).min(BUDGET_RESERVE);
+        monitor_events.push(MonitorEvent::Started(request));
         match self.breaker {
-            Breaker::Tripped => return deeds.push(Deed::Ended { request, took: None }),
-            Breaker::Half => self.trip(cx),
+            Breaker::Open => return monitor_events.push(MonitorEvent::Completed { request, took: None }),
+            Breaker::HalfOpen => self.trip(cx),
             Breaker::Closed => {}
         }
         self.open.insert(
             request,
-            Open {
-                begun: cx.now(),
-                job: Job { attempt: (request, 0), work, key: key_of(key) },
+            PendingRequest {
+                started_at: cx.now(),
+                job: Job { attempt: (request, 0), work, key: key_hash(key) },
                 awaited: 0,
                 retries: 0,
             },
@@ -138,69 +143,76 @@ impl Users {
     }
 
     fn send(&mut self, cx: &mut Cx<'_, LoadBalancing>, request: u64) {
-        let Some(Open { job, awaited, .. }) = self.open.get_mut(&request) else { return };
+        let Some(PendingRequest { job, awaited, .. }) = self.open.get_mut(&request) else { return };
         job.attempt.1 += 1;
         *awaited |= 1 << job.attempt.1;
-        cx.send(BALANCER, Message::Work(*job));
+        cx.send(BALANCER, Message::Request(*job));
         if cx.config().timeout > 0 {
             self.deadlines.insert((cx.now() + cx.config().timeout, job.attempt, false));
         }
     }
 
     /// Sends another attempt if the budget and the circuit breaker allow it. Returns whether it did.
-    fn repeat(&mut self, cx: &mut Cx<'_, LoadBalancing>, request: u64, deeds: &mut Vec<Deed>) -> bool {
-        let price = if cx.config().budget == 0 || cx.is_off(Mutant::FreeRetries) { 0 } else { PPM };
-        if self.tokens < price || self.breaker != Breaker::Closed {
+    fn try_resend(
+        &mut self,
+        cx: &mut Cx<'_, LoadBalancing>,
+        request: u64,
+        monitor_events: &mut Vec<MonitorEvent>,
+    ) -> bool {
+        let cost = if cx.config().budget == 0 || cx.is_off(Mutant::FreeRetries) { 0 } else { PPM };
+        if self.tokens < cost || self.breaker != Breaker::Closed {
             return false;
         }
-        self.tokens -= price;
-        deeds.push(Deed::Repeated);
+        self.tokens -= cost;
+        monitor_events.push(MonitorEvent::Retried);
         self.send(cx, request);
         true
     }
 
-    fn awaits(&self, (request, copy): Attempt) -> bool {
-        self.open.get(&request).is_some_and(|open| open.awaited >> copy & 1 == 1)
+    fn awaits(&self, (request, number): Attempt) -> bool {
+        self.open.get(&request).is_some_and(|open| open.awaited >> number & 1 == 1)
     }
 
-    fn on_deadline(&mut self, cx: &mut Cx<'_, LoadBalancing>, deeds: &mut Vec<Deed>) {
+    fn on_deadline(&mut self, cx: &mut Cx<'_, LoadBalancing>, monitor_events: &mut Vec<MonitorEvent>) {
         let Some((_, attempt, is_hedge)) = self.deadlines.pop_first() else { return };
         if is_hedge {
-            self.repeat(cx, attempt.0, deeds);
+            self.try_resend(cx, attempt.0, monitor_events);
         } else {
             cx.send(BALANCER, Message::Cancel(attempt));
-            self.on_outcome(cx, attempt, false, deeds);
+            self.on_outcome(cx, attempt, false, monitor_events);
         }
     }
 
     fn on_outcome(
         &mut self,
         cx: &mut Cx<'_, LoadBalancing>,
-        attempt @ (request, copy): Attempt,
-        is_good: bool,
-        deeds: &mut Vec<Deed>,
+        attempt @ (request, number): Attempt,
+        is_success: bool,
+        monitor_events: &mut Vec<MonitorEvent>,
     ) {
         if !self.awaits(attempt) {
             return;
         }
-        self.count(cx, is_good);
+        self.update_breaker(cx, is_success);
         let Some(open) = self.open.get_mut(&request) else { return };
-        open.awaited &= !(1 << copy);
-        let (is_last, took) = (open.awaited == 0, is_good.then(|| cx.now().saturating_sub(open.begun)));
+        open.awaited &= !(1 << number);
+        let (is_last, took) = (open.awaited == 0, is_success.then(|| cx.now().saturating_sub(open.started_at)));
         open.retries += u32::from(is_last);
-        if !is_good && (!is_last || open.retries <= cx.config().retries && self.repeat(cx, request, deeds)) {
+        if !is_success
+            && (!is_last || open.retries <= cx.config().retries && self.try_resend(cx, request, monitor_events))
+        {
             return;
         }
-        deeds.push(Deed::Ended { request, took });
+        monitor_events.push(MonitorEvent::Completed { request, took });
         if is_last || !cx.is_off(Mutant::EveryAnswer) {
             self.open.remove(&request);
         }
     }
 
     /// Updates the circuit breaker with the outcome of an attempt.
-    fn count(&mut self, cx: &mut Cx<'_, LoadBalancing>, is_good: bool) {
-        self.failures = if is_good { 0 } else { self.failures + 1 };
-        if is_good && self.breaker != Breaker::Closed {
+    fn update_breaker(&mut self, cx: &mut Cx<'_, LoadBalancing>, is_success: bool) {
+        self.failures = if is_success { 0 } else { self.failures + 1 };
+        if is_success && self.breaker != Breaker::Closed {
             self.breaker = Breaker::Closed;
             cx.cancel_timer(Timer::Breaker);
             cx.mark(MarkKind::Milestone, "load-balancing.closes", &[]);
@@ -211,12 +223,12 @@ impl Users {
     }
 
     fn trip(&mut self, cx: &mut Cx<'_, LoadBalancing>) {
-        self.breaker = Breaker::Tripped;
+        self.breaker = Breaker::Open;
         cx.wake_in(Timer::Breaker, cx.config().rest);
     }
 }
 
 /// Returns the hash of a key number. The hot key is number 0.
-pub(super) fn key_of(number: u64) -> u32 {
+pub(super) fn key_hash(number: u64) -> u32 {
     small(hash_of(0, number, 0) >> 32)
 }

@@ -1,6 +1,6 @@
 //! Renders the server queues, and the measured response time distribution beside the theoretical one.
 
-use super::balancer::Known;
+use super::balancer::Backend;
 use super::node::{BALANCER, Job, Message, Node, Role};
 use super::server::Server;
 use super::users::Breaker;
@@ -20,8 +20,8 @@ use consistory_scene::{
 };
 
 messages! { Message, bytes |_| 64, {
-    Work = "Request" filled 'R' Circle "load-balancing.says.work",
-    Done = "Response" hollow 'R' Circle "load-balancing.says.done",
+    Request = "Request" filled 'R' Circle "load-balancing.says.work",
+    Response = "Response" hollow 'R' Circle "load-balancing.says.done",
     Cancel = "Cancel" filled 'X' Triangle "load-balancing.says.cancel",
     Check = "Check" filled 'H' Diamond "load-balancing.says.check",
     Healthy = "Healthy" hollow 'H' Diamond "load-balancing.says.healthy",
@@ -67,15 +67,15 @@ impl Picture for LoadBalancing {
 
     fn glyph(message: &Message) -> Glyph {
         let (sign, tone) = match message {
-            Message::Work(job) => (Sign::None, tone(job)),
-            Message::Done { is_good: false, .. } => (Sign::Minus, Tone::Bad),
+            Message::Request(job) => (Sign::None, tone(job)),
+            Message::Response { is_success: false, .. } => (Sign::Minus, Tone::Bad),
             _ => (Sign::None, Tone::Muted),
         };
         message.look().glyph(sign, tone)
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
-        if let Message::Work(job) = message {
+        if let Message::Request(job) = message {
             vec![
                 text_field("load-balancing.parameter.service", Chart::time(job.work)),
                 field("load-balancing.says.attempt", job.attempt.1),
@@ -106,20 +106,20 @@ impl Picture for LoadBalancing {
 
     fn why(world: &World<Self>, subject: Subject) -> Vec<Why> {
         let Subject::Node(id) = subject else { return Vec::new() };
-        let (Some(server), Some(known)) = (world.node(id).and_then(Node::server), known(world, id)) else {
+        let (Some(server), Some(backend)) = (world.node(id).and_then(Node::server), backend(world, id)) else {
             return Vec::new();
         };
         let wait = server.queue.iter().map(|(job, _)| job.work).sum::<Time>() * 100
             / u64::from(server.speed * world.config().capacity);
         let claim = about("load-balancing.why.waits", id).with("time", Arg::Time(wait));
-        let rule = if known.is_sick {
+        let rule = if backend.is_unhealthy {
             "load-balancing.why.sick"
-        } else if known.is_ejected {
+        } else if backend.is_ejected {
             "load-balancing.why.ejected"
         } else {
             "load-balancing.why.rule"
         };
-        let count = if world.config().stale > 0 { known.reported } else { known.open };
+        let count = if world.config().stale > 0 { backend.reported } else { backend.open };
         vec![answer(
             claim,
             Text::key(rule),
@@ -132,8 +132,8 @@ impl Picture for LoadBalancing {
     }
 }
 
-pub(super) fn known(world: &World<LoadBalancing>, id: ProcessId) -> Option<&Known> {
-    world.node(BALANCER)?.balancer()?.known.get(id.index())
+pub(super) fn backend(world: &World<LoadBalancing>, id: ProcessId) -> Option<&Backend> {
+    world.node(BALANCER)?.balancer()?.backends.get(id.index())
 }
 
 fn tone(job: &Job) -> Tone {
@@ -147,7 +147,7 @@ fn server_card(world: &World<LoadBalancing>, id: ProcessId, server: &Server) -> 
     let mut strip =
         Strip::queue("load-balancing.cells", cells.take(Strip::MOST as usize).collect::<Vec<_>>().into_iter());
     strip.hidden = small(server.serving.len() + server.queue.len() - strip.cells.len());
-    let (role, emphasis) = if known(world, id).is_some_and(Known::is_out) {
+    let (role, emphasis) = if backend(world, id).is_some_and(Backend::is_out_of_service) {
         ("load-balancing.role.out", Emphasis::Tentative)
     } else {
         (
@@ -168,8 +168,8 @@ fn server_card(world: &World<LoadBalancing>, id: ProcessId, server: &Server) -> 
             .map(|(job, _)| small(job.work * 1_000 / (mean * u64::from(server.speed))).clamp(1, 1_000))
             .collect(),
         timer: world.timers(id).first().map(|armed| arc("load-balancing.timer", armed)),
-        fields: known(world, id)
-            .map(|known| field("load-balancing.sent", known.sent))
+        fields: backend(world, id)
+            .map(|backend| field("load-balancing.sent", backend.sent))
             .into_iter()
             .chain(speed)
             .collect(),
@@ -189,7 +189,7 @@ fn times(world: &World<LoadBalancing>) -> Option<Exhibit> {
         Pen::Dashed,
         &(0..=40)
             .map(|step| chart.right() * step / 40)
-            .filter_map(|time| Some((time, theory::within(world, time)?)))
+            .filter_map(|time| Some((time, theory::response_time_cdf(world, time)?)))
             .collect::<Vec<_>>(),
     );
     let all = times.count() + world.monitor().failed + world.monitor().open.len() as u64;

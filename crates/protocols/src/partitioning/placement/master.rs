@@ -32,25 +32,25 @@ impl View {
 pub(super) struct Master {
     pub(super) view: Option<Rc<View>>,
     epoch: u32,
-    lives: Map<ProcessId, u32>,
+    incarnations: Map<ProcessId, u32>,
     /// The incarnations that have left. Their heartbeats may still be in flight.
     departed: Map<ProcessId, u32>,
     silence: Silence,
     is_changed: bool,
     /// The number of ticks for which a restarted master still collects heartbeats before it publishes a view.
-    listens: u8,
+    recovery_ticks: u8,
 }
 
 impl Master {
     pub(super) fn start(cx: &mut Cx<'_, Placement>, epoch: &Rc<u32>) -> Self {
         cx.wake_in(Timer::Tick, cx.config().heartbeat);
         let view = cx.config().first.clone().filter(|_| cx.is_founding());
-        let lives = view.iter().flat_map(|view| view.layout.members.nodes()).map(|id| (id, 0)).collect();
+        let incarnations = view.iter().flat_map(|view| view.layout.members.nodes()).map(|id| (id, 0)).collect();
         Self {
-            listens: if view.is_some() { 0 } else { Silence::LIMIT },
+            recovery_ticks: if view.is_some() { 0 } else { Silence::LIMIT },
             view,
             epoch: (**epoch).max(1),
-            lives,
+            incarnations,
             silence: Silence::new(cx.nodes()),
             is_changed: false,
             departed: Map::new(),
@@ -59,28 +59,29 @@ impl Master {
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Placement>, event: &Event<Placement>) {
         match *event {
-            Event::Message { from, message: Message::Beat { life, epoch } }
-                if self.departed.get(&from) != Some(&life) =>
+            Event::Message { from, message: Message::Heartbeat { incarnation, epoch } }
+                if self.departed.get(&from) != Some(&incarnation) =>
             {
                 self.silence.end(from);
-                self.is_changed |= self.lives.insert(from, life) != Some(life) || epoch > self.epoch;
+                self.is_changed |=
+                    self.incarnations.insert(from, incarnation) != Some(incarnation) || epoch > self.epoch;
                 self.epoch = self.epoch.max(epoch);
                 if let Some(view) = self.view.clone().filter(|view| view.epoch > epoch && !self.is_changed) {
                     cx.send(from, Message::Members(view));
                 }
             }
-            Event::Message { from, message: Message::Goodbye { life } } => {
-                self.departed.insert(from, life);
-                self.lives.remove(&from);
+            Event::Message { from, message: Message::Goodbye { incarnation } } => {
+                self.departed.insert(from, incarnation);
+                self.incarnations.remove(&from);
                 self.announce(cx);
             }
             Event::Message { .. } => {}
             Event::Timer(_) => {
                 cx.wake_in(Timer::Tick, cx.config().heartbeat);
                 for dead in self.silence.tick() {
-                    self.lives.remove(&dead);
+                    self.incarnations.remove(&dead);
                 }
-                self.listens = self.listens.saturating_sub(1);
+                self.recovery_ticks = self.recovery_ticks.saturating_sub(1);
                 self.announce(cx);
             }
             Event::Client(ref request) => match request.op {},
@@ -88,10 +89,10 @@ impl Master {
     }
 
     fn announce(&mut self, cx: &mut Cx<'_, Placement>) {
-        if self.listens > 0 || self.lives.is_empty() {
+        if self.recovery_ticks > 0 || self.incarnations.is_empty() {
             return;
         }
-        let layout = Layout::new(cx.config(), self.lives.keys().copied().collect());
+        let layout = Layout::new(cx.config(), self.incarnations.keys().copied().collect());
         if !core::mem::take(&mut self.is_changed) && self.view.as_ref().is_some_and(|view| view.layout == layout) {
             return;
         }

@@ -111,7 +111,7 @@ impl Protocol for Placement {
     const FAREWELL: Option<node::Timer> = Some(node::Timer::Leave);
 
     fn founders(config: &Config, count: u16) -> u16 {
-        1 + dht::founders(count - 1, config.spare)
+        1 + dht::initial_members(count - 1, config.spare)
     }
 
     fn derive(config: &mut Config, count: u16, seed: u64) {

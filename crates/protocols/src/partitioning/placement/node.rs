@@ -12,18 +12,18 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     /// A heartbeat. `incarnation` is chosen at random on each restart.
-    Beat {
-        life: u32,
+    Heartbeat {
+        incarnation: u32,
         epoch: u32,
     },
     Goodbye {
-        life: u32,
+        incarnation: u32,
     },
     Members(Rc<View>),
     Offer(Vec<u32>),
     Keys(Vec<u32>),
     /// The keys of a server that is leaving, with the epoch of its view.
-    Bequest(u32, Vec<u32>),
+    Handoff(u32, Vec<u32>),
     Receipt {
         epoch: u32,
         has: Vec<u32>,
@@ -40,9 +40,9 @@ pub enum Timer {
 
 /// An event that a step reports to the monitor.
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
-    Took(u32),
-    Forgot(u32),
+pub(super) enum MonitorEvent {
+    Stored(u32),
+    Deleted(u32),
 }
 
 #[derive(Clone, Debug, Hash)]
@@ -55,21 +55,21 @@ pub(super) enum Role {
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) role: Role,
-    pub(super) deeds: Aside<Vec<Deed>>,
+    pub(super) monitor_events: Aside<Vec<MonitorEvent>>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Placement>, disk: &Rc<u32>) -> Self {
         let role =
             if cx.me() == MASTER { Role::Master(Master::start(cx, disk)) } else { Role::Server(Server::start(cx)) };
-        Self { role, deeds: Aside::default() }
+        Self { role, monitor_events: Aside::default() }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Placement>, event: Event<Placement>) {
-        self.deeds.0.clear();
+        self.monitor_events.0.clear();
         match &mut self.role {
             Role::Master(master) => master.step(cx, &event),
-            Role::Server(server) => server.step(cx, event, &mut self.deeds.0),
+            Role::Server(server) => server.step(cx, event, &mut self.monitor_events.0),
         }
     }
 

@@ -1,7 +1,7 @@
 //! The properties of key migration.
 
 use super::Placement;
-use super::node::Deed;
+use super::node::MonitorEvent;
 use crate::api::metadata::properties;
 use consistory_kernel::{NodeSet, Observation, Observer, Ruling};
 use consistory_scene::Harm;
@@ -24,31 +24,36 @@ pub struct Monitor {
 }
 
 impl Observer<Placement> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Placement>, ruling: &mut Ruling) {
-        let me = seen.changed;
+    fn observe(&mut self, observation: &Observation<'_, Placement>, ruling: &mut Ruling) {
+        let me = observation.changed;
         if self.holders.is_empty() {
-            self.holders =
-                seen.config.first.iter().flat_map(|view| &view.owners.0).map(|owners| (owners.all, false)).collect();
+            self.holders = observation
+                .config
+                .first
+                .iter()
+                .flat_map(|view| &view.owners.0)
+                .map(|owners| (owners.all, false))
+                .collect();
         }
-        let Some(node) = seen.node() else {
-            for (holders, is_hit) in self.holders.iter_mut().filter(|(holders, _)| holders.contains(me)) {
-                (*holders, *is_hit) = (holders.without(me), true);
-                if holders.is_empty() && seen.is_member(me) {
+        let Some(node) = observation.node() else {
+            for (holders, lost_replica) in self.holders.iter_mut().filter(|(holders, _)| holders.contains(me)) {
+                (*holders, *lost_replica) = (holders.without(me), true);
+                if holders.is_empty() && observation.is_member(me) {
                     ruling.reach(KEY_LOST);
                 }
             }
             return;
         };
-        for deed in &node.deeds.0 {
-            match *deed {
-                Deed::Took(key) => {
+        for event in &node.monitor_events.0 {
+            match *event {
+                MonitorEvent::Stored(key) => {
                     self.holders[key as usize].0.insert(me);
                     self.moved += 1;
                 }
-                Deed::Forgot(key) => {
-                    let (holders, is_hit) = &mut self.holders[key as usize];
+                MonitorEvent::Deleted(key) => {
+                    let (holders, lost_replica) = &mut self.holders[key as usize];
                     holders.remove(me);
-                    match (holders.is_empty(), is_hit) {
+                    match (holders.is_empty(), lost_replica) {
                         (true, true) => ruling.reach(KEY_LOST),
                         (true, false) => ruling.violate(MOVED_SAFELY, &[me]),
                         (false, _) => {}

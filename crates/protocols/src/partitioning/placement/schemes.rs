@@ -7,7 +7,7 @@ use crate::blocks::numbers::{index, small};
 use consistory_kernel::{NodeSet, ProcessId};
 
 /// The size of the Maglev lookup table: a prime greater than 100 times the maximum number of servers.
-const TABLE: usize = 6_421;
+const MAGLEV_TABLE_SIZE: usize = 6_421;
 
 /// The inputs that determine key placement. There is at least one member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -38,37 +38,37 @@ impl Layout {
     /// rendezvous scores, or otherwise the next server ids.
     pub(super) fn owners(self, config: &Config) -> Vec<Owners> {
         let members = self.members.to_vec();
-        let wanted = members.len().min(self.replicas as usize);
+        let replicas = members.len().min(self.replicas as usize);
         let is_ring = matches!(self.scheme, Scheme::Ring | Scheme::BoundedLoads);
         let circle = Circle::new(config.salt, &members, if is_ring { self.points } else { 0 });
         let table = if self.scheme == Scheme::Maglev {
-            let wishes = |id: &ProcessId| {
+            let permutations = |id: &ProcessId| {
                 (
-                    index(hash_of(config.salt, id.0.into(), 0), TABLE),
-                    1 + index(hash_of(config.salt, id.0.into(), 1), TABLE - 1),
+                    index(hash_of(config.salt, id.0.into(), 0), MAGLEV_TABLE_SIZE),
+                    1 + index(hash_of(config.salt, id.0.into(), 1), MAGLEV_TABLE_SIZE - 1),
                 )
             };
-            maglev(members.iter().map(wishes).collect(), TABLE)
+            maglev(members.iter().map(permutations).collect(), MAGLEV_TABLE_SIZE)
         } else {
             Vec::new()
         };
-        let most = if self.scheme == Scheme::Ring { usize::MAX } else { bound(config.keys as usize, members.len()) };
+        let limit = if self.scheme == Scheme::Ring { usize::MAX } else { bound(config.keys as usize, members.len()) };
         let mut loads = [0; NodeSet::MOST as usize];
-        let of = |key| {
+        let owners_of = |key| {
             let hash = hash(config, key);
             let mut owners = Owners { first: MASTER, all: NodeSet::EMPTY };
-            for copy in 0..wanted {
+            for copy in 0..replicas {
                 let is_new = |id: &ProcessId| !owners.all.contains(*id);
                 let by_number = |first: usize| Some(members[(first + copy) % members.len()]);
                 let next = match self.scheme {
                     Scheme::Modulo => by_number(index(hash, members.len())),
                     Scheme::Jump => by_number(jump(hash, members.len())),
-                    Scheme::Maglev => by_number(table[index(hash, TABLE)]),
+                    Scheme::Maglev => by_number(table[index(hash, MAGLEV_TABLE_SIZE)]),
                     Scheme::Rendezvous => {
                         members.iter().copied().filter(is_new).max_by_key(|id| hash_of(hash, id.0.into(), 0))
                     }
                     Scheme::Ring | Scheme::BoundedLoads => {
-                        circle.from(small(hash >> 32)).filter(is_new).find(|id| copy > 0 || loads[id.index()] < most)
+                        circle.from(small(hash >> 32)).filter(is_new).find(|id| copy > 0 || loads[id.index()] < limit)
                     }
                 }
                 .unwrap_or(members[0]);
@@ -80,7 +80,7 @@ impl Layout {
             }
             owners
         };
-        (0..config.keys).map(of).collect()
+        (0..config.keys).map(owners_of).collect()
     }
 
     /// Returns the number of replicas that move when the membership changes from `before`, and the maximum number on
@@ -110,17 +110,17 @@ fn jump(mut key: u64, buckets: usize) -> usize {
 
 /// Populates a Maglev table (Eisenbud et al. 2016). Servers take turns claiming the next free slot in the permutation
 /// given by their `(offset, skip)`.
-fn maglev(mut wishes: Vec<(usize, usize)>, size: usize) -> Vec<usize> {
+fn maglev(mut permutations: Vec<(usize, usize)>, size: usize) -> Vec<usize> {
     let mut table = vec![usize::MAX; size];
-    for server in (0..wishes.len()).cycle().take(size) {
-        let (place, skip) = &mut wishes[server];
-        while table[*place] != usize::MAX {
-            *place += *skip;
-            if *place >= size {
-                *place -= size;
+    for server in (0..permutations.len()).cycle().take(size) {
+        let (slot, skip) = &mut permutations[server];
+        while table[*slot] != usize::MAX {
+            *slot += *skip;
+            if *slot >= size {
+                *slot -= size;
             }
         }
-        table[*place] = server;
+        table[*slot] = server;
     }
     table
 }
@@ -128,7 +128,7 @@ fn maglev(mut wishes: Vec<(usize, usize)>, size: usize) -> Vec<usize> {
 #[cfg(test)]
 mod tests {
     #[test]
-    fn jump_hash_has_the_published_buckets() {
+    fn jump_hash_matches_the_published_buckets() {
         assert_eq!(
             (1..=19).map(|count| super::jump(1, count)).collect::<Vec<_>>(),
             [&[0; 6][..], &[6; 11], &[17; 2]].concat()

@@ -1,7 +1,7 @@
 //! A server offers each key to its owners. It deletes a key that it does not own once all owners have confirmed it.
 
 use super::master::View;
-use super::node::{Deed, Message, Timer};
+use super::node::{Message, MonitorEvent, Timer};
 use super::schemes::Layout;
 use super::{Mutant, Placement};
 use crate::blocks::control_nodes::MASTER;
@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Server {
-    life: u32,
+    incarnation: u32,
     /// The servers that have left during this view. Their receipts are ignored.
     departed: NodeSet,
     pub(super) view: Option<Rc<View>>,
@@ -27,7 +27,7 @@ impl Server {
             .map(|key| Some(view.as_ref()?.owners.0[key].all).filter(|all| all.contains(cx.me())))
             .collect();
         Self {
-            life: if view.is_some() { 0 } else { 1 + small(cx.pick(1 << 30)) },
+            incarnation: if view.is_some() { 0 } else { 1 + small(cx.pick(1 << 30)) },
             view,
             held,
             departed: NodeSet::EMPTY,
@@ -42,46 +42,57 @@ impl Server {
         (0..).zip(&self.held).filter(|(_, held)| held.is_some()).map(|(key, _)| key)
     }
 
-    pub(super) fn step(&mut self, cx: &mut Cx<'_, Placement>, event: Event<Placement>, deeds: &mut Vec<Deed>) {
+    pub(super) fn step(
+        &mut self,
+        cx: &mut Cx<'_, Placement>,
+        event: Event<Placement>,
+        monitor_events: &mut Vec<MonitorEvent>,
+    ) {
         let epoch = self.epoch();
         match event {
             Event::Timer(Timer::Tick) => {
                 cx.wake_in(Timer::Tick, cx.config().heartbeat);
-                cx.send(MASTER, Message::Beat { life: self.life, epoch });
+                cx.send(MASTER, Message::Heartbeat { incarnation: self.incarnation, epoch });
                 if let Some(view) = &self.view {
                     self.send_to_owners(cx, view, &|keys| Message::Offer(keys));
                 }
             }
             Event::Timer(Timer::Leave) => {
-                cx.send(MASTER, Message::Goodbye { life: self.life });
+                cx.send(MASTER, Message::Goodbye { incarnation: self.incarnation });
                 let rest = self
                     .view
                     .as_ref()
                     .map(|view| Layout { members: view.layout.members.without(cx.me()), ..view.layout });
                 if let Some(rest) = rest.filter(|rest| !rest.members.is_empty()) {
                     self.send_to_owners(cx, &View::new(cx.config(), epoch, rest, rest.members), &|keys| {
-                        Message::Bequest(epoch, keys)
+                        Message::Handoff(epoch, keys)
                     });
                 }
             }
-            Event::Message { from, message } => self.on_message(cx, from, message, deeds),
+            Event::Message { from, message } => self.on_message(cx, from, message, monitor_events),
         }
     }
 
     /// Sends each owner the keys that it is not known to hold.
     fn send_to_owners(&self, cx: &mut Cx<'_, Placement>, view: &View, message: &dyn Fn(Vec<u32>) -> Message) {
-        let mut parcels: Map<ProcessId, Vec<u32>> = Map::new();
+        let mut batches: Map<ProcessId, Vec<u32>> = Map::new();
         for ((key, held), owners) in (0..).zip(&self.held).zip(&view.owners.0) {
             for owner in (owners.all.without(cx.me()) - held.unwrap_or(NodeSet::ALL)).nodes() {
-                parcels.entry(owner).or_default().push(key);
+                batches.entry(owner).or_default().push(key);
             }
         }
-        while let Some((owner, keys)) = parcels.pop_first() {
+        while let Some((owner, keys)) = batches.pop_first() {
             cx.send(owner, message(keys));
         }
     }
 
-    fn on_message(&mut self, cx: &mut Cx<'_, Placement>, from: ProcessId, message: Message, deeds: &mut Vec<Deed>) {
+    fn on_message(
+        &mut self,
+        cx: &mut Cx<'_, Placement>,
+        from: ProcessId,
+        message: Message,
+        monitor_events: &mut Vec<MonitorEvent>,
+    ) {
         let own = self.epoch();
         match message {
             Message::Members(view) if view.epoch > own => {
@@ -94,7 +105,7 @@ impl Server {
                 let (has, lacks) = keys.iter().partition(|key| self.held[**key as usize].is_some());
                 cx.send(from, Message::Receipt { epoch: own, has, lacks });
             }
-            Message::Bequest(epoch, keys) => {
+            Message::Handoff(epoch, keys) => {
                 // A later view either excludes the sender or contains a new server with its id.
                 if epoch >= own {
                     self.departed.insert(from);
@@ -102,18 +113,21 @@ impl Server {
                 for known in self.held.iter_mut().flatten() {
                     known.remove(from);
                 }
-                self.on_message(cx, from, Message::Keys(keys), deeds);
+                self.on_message(cx, from, Message::Keys(keys), monitor_events);
             }
             Message::Receipt { .. } if self.departed.contains(from) => {}
             Message::Keys(keys) => {
                 for key in &keys {
                     self.held[*key as usize].get_or_insert_with(|| {
-                        deeds.push(Deed::Took(*key));
+                        monitor_events.push(MonitorEvent::Stored(*key));
                         NodeSet::EMPTY
                     });
                 }
-                if !deeds.is_empty() {
-                    cx.note("placement.takes", &[("from", Fact::Process(from)), ("count", Fact::count(deeds.len()))]);
+                if !monitor_events.is_empty() {
+                    cx.note(
+                        "placement.takes",
+                        &[("from", Fact::Process(from)), ("count", Fact::count(monitor_events.len()))],
+                    );
                 }
                 cx.send(from, Message::Receipt { epoch: own, has: keys, lacks: Vec::new() });
             }
@@ -134,7 +148,7 @@ impl Server {
                         !owners.contains(cx.me()) && (owners - *known).is_empty()
                     };
                     if held.take_if(is_spare).is_some() {
-                        deeds.push(Deed::Forgot(key));
+                        monitor_events.push(MonitorEvent::Deleted(key));
                     }
                 }
             }

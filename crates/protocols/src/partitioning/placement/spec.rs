@@ -36,8 +36,8 @@ impl Spec for Placement {
             Some(world.monitor().holders.iter().filter(|(holders, _)| holders.is_empty()).count() as u64)
         }),
         ("placement.says.fullest", |world| loads(world).into_iter().max()),
-        ("placement.says.spread_permille", spread),
-        ("placement.says.theory_permille", theory),
+        ("placement.says.spread_permille", load_variation),
+        ("placement.says.theory_permille", expected_load_variation),
     ];
     const STAFF: u16 = 1;
 
@@ -60,7 +60,7 @@ impl Spec for Placement {
     fn eventually(world: &World<Self>, _: usize) -> bool {
         let up: NodeSet = alive(world).map(|(id, _)| id).filter(|id| *id != MASTER).collect();
         up.is_empty()
-            || view::newest(world).is_some_and(|view| {
+            || view::current_view(world).is_some_and(|view| {
                 view.layout == Layout::new(world.config(), up)
                     && world
                         .monitor()
@@ -85,7 +85,7 @@ fn loads(world: &World<Placement>) -> Vec<u64> {
 }
 
 /// Returns the coefficient of variation of the server loads, in thousandths.
-fn spread(world: &World<Placement>) -> Option<u64> {
+fn load_variation(world: &World<Placement>) -> Option<u64> {
     let loads = loads(world);
     let (sum, squares): (u64, u64) = (loads.iter().sum(), loads.iter().map(|load| load * load).sum());
     permille((loads.len() as u64 * squares - sum * sum).isqrt(), sum)
@@ -93,7 +93,7 @@ fn spread(world: &World<Placement>) -> Option<u64> {
 
 /// Returns the expected coefficient of variation, √((N − 1)/(Nv + 1) + (N − 1)/K), in thousandths. The second term is
 /// the sampling noise of K keys.
-fn theory(world: &World<Placement>) -> Option<u64> {
+fn expected_load_variation(world: &World<Placement>) -> Option<u64> {
     let (count, config) = (loads(world).len() as u64, world.config());
     let others = 1_000_000 * count.saturating_sub(1);
     (config.scheme == Scheme::Ring && config.replicas == 1 && config.hashed)

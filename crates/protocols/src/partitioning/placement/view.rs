@@ -20,19 +20,19 @@ use consistory_scene::{
 use std::rc::Rc;
 
 messages! { Message, bytes Message::size, {
-    Beat = "Heartbeat" filled 'H' Circle "placement.says.beat",
+    Heartbeat = "Heartbeat" filled 'H' Circle "placement.says.beat",
     Goodbye = "Goodbye" filled 'B' Triangle "placement.says.goodbye",
     Members = "View" filled 'V' Diamond "placement.says.view",
     Offer = "Offer" filled 'O' Square "placement.says.offer",
     Keys = "Keys" filled 'K' Square "placement.says.keys",
-    Bequest = "Bequest" filled 'L' Square "placement.says.bequest",
+    Handoff = "Bequest" filled 'L' Square "placement.says.bequest",
     Receipt = "Receipt" hollow 'K' Square "placement.says.receipt",
 } }
 
 impl Message {
     fn size(&self) -> u32 {
         32 + small(match self {
-            Self::Keys(keys) | Self::Bequest(_, keys) => 100 * keys.len(),
+            Self::Keys(keys) | Self::Handoff(_, keys) => 100 * keys.len(),
             Self::Offer(keys) => 4 * keys.len(),
             Self::Receipt { has, lacks, .. } => 4 * (has.len() + lacks.len()),
             _ => 0,
@@ -46,7 +46,7 @@ impl Picture for Placement {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let Some(server) = node.server() else {
             return Card {
-                badge: newest(world).map_or(Text::plain(""), |view| count_badge("placement.view", view.epoch)),
+                badge: current_view(world).map_or(Text::plain(""), |view| count_badge("placement.view", view.epoch)),
                 ..plain_card(world, id, "placement.role.master", Emphasis::Strong)
             };
         };
@@ -67,8 +67,8 @@ impl Picture for Placement {
         message.look().glyph(
             Sign::None,
             match message {
-                Message::Keys(_) | Message::Bequest(..) => Tone::Epoch(1),
-                Message::Beat { .. } => Tone::Muted,
+                Message::Keys(_) | Message::Handoff(..) => Tone::Epoch(1),
+                Message::Heartbeat { .. } => Tone::Muted,
                 _ => Tone::Neutral,
             },
         )
@@ -96,7 +96,7 @@ impl Picture for Placement {
             .filter_map(|(name, verb, id)| Some((name, format!("{verb} {}", names_of(world).name(id?)))))
             .collect();
         let exhibits =
-            [Some(Exhibit::Offers(offers)), Some(band(world)), compared(world), Some(figures::exhibit(world))];
+            [Some(Exhibit::Offers(offers)), Some(key_plot(world)), compared(world), Some(figures::exhibit(world))];
         Some(figures::board("placement.says.board", exhibits.into_iter().flatten().collect()))
     }
 
@@ -122,27 +122,27 @@ impl Picture for Placement {
     }
 }
 
-pub(super) fn newest(world: &World<Placement>) -> Option<&Rc<View>> {
+pub(super) fn current_view(world: &World<Placement>) -> Option<&Rc<View>> {
     world.node(MASTER)?.master()?.view.as_ref()
 }
 
 /// Plots one row per server with a tick for each key, coloured by the key's initial owner.
-fn band(world: &World<Placement>) -> Exhibit {
+fn key_plot(world: &World<Placement>) -> Exhibit {
     let mut plot = Plot::new(Text::key("placement.says.band"));
     let (config, lane) = (world.config(), crate::blocks::control_nodes::lanes(&mut plot, world.node_count()));
-    for ((key, (holders, _)), once) in
+    for ((key, (holders, _)), initial) in
         (0..300).zip(&world.monitor().holders).zip(config.first.iter().flat_map(|view| &view.owners.0))
     {
         let x = ((schemes::hash(config, key) >> 32) * Plot::SIDE) >> 32;
         for id in holders.nodes() {
-            plot.line(Pen::Thick, tone_of(once.first), &[(x, lane(id).0), (x, lane(id).1)]);
+            plot.line(Pen::Thick, tone_of(initial.first), &[(x, lane(id).0), (x, lane(id).1)]);
         }
     }
     Exhibit::Plot(plot)
 }
 
 fn compared(world: &World<Placement>) -> Option<Exhibit> {
-    let view = newest(world)?;
+    let view = current_view(world)?;
     let all = view.compared.0.get_or_init(|| {
         Scheme::VALUES
             .iter()

@@ -19,6 +19,7 @@ use consistory_kernel::{MS, ProcessId, Time, World};
 use consistory_scene::{
     Board, Card, Cell, Curve, Emphasis, Exhibit, Field, Pen, Plot, Sign, Strip, Subject, Table, Text, Tone, Why,
 };
+use core::cmp::Reverse;
 use std::rc::Rc;
 
 messages! { Message, bytes Message::size, {
@@ -178,13 +179,13 @@ fn lanes(world: &World<MapReduce>) -> Exhibit {
 }
 
 fn output(world: &World<MapReduce>) -> Option<Exhibit> {
-    let mut best: Vec<(&Rc<str>, &u32)> = Vec::new();
-    for word in world.disk(MASTER)?.output.values().flat_map(|counts| counts.iter()) {
-        best.insert(best.partition_point(|other| other.1 >= word.1), word);
-        best.truncate(10);
-    }
-    let rows: Vec<_> =
-        best.iter().map(|(word, count)| vec![Text::plain(word.to_string()), Chart::count((**count).into())]).collect();
+    let mut most_frequent: Vec<_> = world.disk(MASTER)?.output.values().flat_map(|counts| counts.iter()).collect();
+    most_frequent.sort_by_key(|(_, count)| Reverse(**count));
+    most_frequent.truncate(10);
+    let rows: Vec<_> = most_frequent
+        .iter()
+        .map(|(word, count)| vec![Text::plain(word.to_string()), Chart::count((**count).into())])
+        .collect();
     (!rows.is_empty()).then(|| {
         Exhibit::Table(Table {
             says: Text::key("map-reduce.says.output"),

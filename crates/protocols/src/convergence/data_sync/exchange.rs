@@ -4,7 +4,7 @@ use super::node::{Message, MonitorEvent, Node, Purpose, Selection};
 use super::table::{Entry, Write};
 use super::wire::Batch;
 use super::{DataSync, Direction, Method, Mutant};
-use consistory_kernel::{Cx, Fact, Map, ProcessId};
+use consistory_kernel::{Cx, Fact, ProcessId};
 use std::rc::Rc;
 
 impl Node {
@@ -92,8 +92,10 @@ impl Node {
             }
             Selection::Repair(index, change) => (vec![index], Purpose::Repair(index, change)),
             Selection::Since(after) => {
-                let log: Map<u32, u32> = table.entries.iter().map(|(index, (change, _))| (*change, *index)).collect();
-                (log.range(after + 1..).map(|(_, index)| *index).collect(), Purpose::Changes(after, after))
+                let mut log: Vec<_> = table.entries.iter().map(|(index, (change, _))| (*change, *index)).collect();
+                log.retain(|(change, _)| *change > after);
+                log.sort_unstable();
+                (log.iter().map(|(_, index)| *index).collect(), Purpose::Changes(after, after))
             }
         };
         for batch in indices.chunks(cx.config().batch as usize) {

@@ -1,4 +1,4 @@
-//! The two phases of an operation, at the replica that its client asked: query a majority, then update a majority.
+//! The coordinator role: the replica that receives a client request queries a majority, then updates a majority.
 
 use super::message::{Cause, Message, Round, Tag, Version};
 use super::mutants::Mutant;
@@ -9,7 +9,7 @@ use crate::blocks::register::{Op, Reply};
 use consistory_kernel::{Answer, Cx, Fact, MarkKind, NodeSet, ProcessId, Request, Storage};
 
 impl Operation {
-    /// What its present phase asks of the replicas.
+    /// Returns the request of the current phase.
     fn request(&self) -> Message {
         let (round, key) = (self.round, self.asked.op.key());
         match self.phase {
@@ -23,7 +23,7 @@ impl Operation {
 }
 
 impl Node {
-    /// A client asks: this replica coordinates the operation, or has done so already.
+    /// Starts coordinating a client request, or repeats the reply to a duplicate.
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, Abd>, request: &Request<Abd>) {
         let Request { client, serial, op } = *request;
         let is_sole = cx.config().writers == Writers::One;
@@ -44,7 +44,7 @@ impl Node {
             if serial <= earlier.asked.serial {
                 return;
             }
-            // A client does one thing at a time: it has given the earlier one up.
+            // A client has one outstanding operation, so it has abandoned the earlier one.
             cx.note("abd.abandoned", &[("client", Fact::Process(client))]);
         }
         let asked = Asked { client, serial, op };
@@ -60,8 +60,8 @@ impl Node {
         }
     }
 
-    /// A write that was given its tag before a restart keeps it: whether it was done then or not, it takes effect once. One
-    /// from before that is not done any more, since its client has gone on. Returns whether it was either.
+    /// Handles a write that was tagged before a restart. The client's latest write resumes with the same tag, so it
+    /// takes effect at most once; an older write is dropped. Returns whether either case applied.
     fn resume(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked) -> bool {
         let Some((last, number)) = self.durable.numbered.get(&asked.client).copied() else { return false };
         let (Op::Write(key, value), true) = (asked.op, asked.serial <= last.serial) else { return false };
@@ -73,7 +73,7 @@ impl Node {
         true
     }
 
-    /// The first phase of reads, and of writes that others may have outdone. The coordinator's own copy is an answer.
+    /// Starts the query phase of a read or a multi-writer write. The coordinator's own copy counts as a response.
     fn begin_query(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked) {
         let (client, key) = (("client", Fact::Process(asked.client)), ("key", asked.op.key().fact()));
         match asked.op {
@@ -84,7 +84,8 @@ impl Node {
         self.begin_phase(cx, asked, Phase::Query { greatest, agreed: true });
     }
 
-    /// The second phase. The coordinator's own copy comes first, and is on disk before any other replica hears of it.
+    /// Starts the update phase. The coordinator stores the version on its own disk before it sends it to other
+    /// replicas.
     fn begin_update(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked, version: Version) {
         let is_new = self.store(cx, asked.op.key(), version);
         self.repaired |= is_new && !asked.op.is_write();
@@ -101,7 +102,7 @@ impl Node {
         }
     }
 
-    /// Sends the request of the present phase to whoever has not answered it.
+    /// Sends the current phase's request to every replica that has not responded, and arms the retry timer.
     fn ask(&self, cx: &mut Cx<'_, Abd>, client: ProcessId) {
         let Some(operation) = self.running.get(&client) else { return };
         let request = operation.request();
@@ -114,7 +115,7 @@ impl Node {
         cx.set_timer(Timer::Retry(client), retry..=retry);
     }
 
-    /// Some have not answered: a request or an answer may be lost, so it asks again for as long as it takes.
+    /// Retransmits the current phase's request, because a request or response may be lost. Retries are unlimited.
     pub(super) fn on_retry(&self, cx: &mut Cx<'_, Abd>, client: ProcessId) {
         let Some(operation) = self.running.get(&client) else { return };
         let missing = u32::from(cx.nodes().saturating_sub(operation.answered.count()));
@@ -122,7 +123,7 @@ impl Node {
         self.ask(cx, client);
     }
 
-    /// Counts an answer to the query of the present phase, and keeps the version with the greatest tag.
+    /// Counts a response to the current query, and keeps the version with the greatest tag.
     pub(super) fn on_query_reply(&mut self, cx: &mut Cx<'_, Abd>, from: ProcessId, round: Round, version: Version) {
         let Some(operation) = self.running.values_mut().find(|operation| operation.round == round) else { return };
         let Phase::Query { greatest, agreed } = &mut operation.phase else { return };
@@ -137,7 +138,7 @@ impl Node {
         }
     }
 
-    /// Counts a replica that has stored the version of the present phase.
+    /// Counts an acknowledgement of the current update.
     pub(super) fn on_update_reply(&mut self, cx: &mut Cx<'_, Abd>, from: ProcessId, round: Round) {
         let Some(operation) = self.running.values_mut().find(|operation| operation.round == round) else { return };
         let Phase::Update { .. } = operation.phase else { return };
@@ -148,7 +149,7 @@ impl Node {
         }
     }
 
-    /// A majority has answered.
+    /// Finishes the current phase after a majority has responded.
     fn end_phase(&mut self, cx: &mut Cx<'_, Abd>, client: ProcessId) {
         let Some(Operation { asked, phase, .. }) = self.running.get(&client).copied() else { return };
         match (phase, asked.op) {
@@ -169,8 +170,8 @@ impl Node {
         }
     }
 
-    /// The version with the greatest tag is what the read returns. It is written back first: a write that has reached
-    /// only a minority may have been seen here, and no later read may miss it.
+    /// Writes back the version with the greatest tag before the read returns it. The read may have seen a write that
+    /// reached only a minority, and no later read may miss that write.
     fn write_back(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked, key: Key, greatest: Version, agreed: bool) {
         let facts = version_facts(("client", Fact::Process(asked.client)), key, greatest);
         if cx.is_off(Mutant::SkipWriteBack) {
@@ -188,8 +189,8 @@ impl Node {
         self.begin_update(cx, asked, greatest);
     }
 
-    /// A tag for a new value: greater than those that a majority told of, if it was asked, and with a number that this
-    /// writer has never used, so that no tag stands for two values. The number is on disk before anybody hears of it.
+    /// Returns a tag for a new value. Its number exceeds `queried`, the greatest that a majority reported, and every
+    /// number that this writer has used, so no tag stands for two values. The number is persisted before it is sent.
     fn new_tag(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked, value: i64, told: Option<u32>) -> Tag {
         let used = self.durable.number;
         let highest = match told {
@@ -210,7 +211,7 @@ impl Node {
         Tag { number, writer: cx.me() }
     }
 
-    /// Answers the client, and remembers the answer in case that the request arrives again.
+    /// Replies to the client, and caches the reply for duplicate requests.
     fn complete(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked, version: Version) {
         let Asked { client, serial, op } = asked;
         let reply = if op.is_write() { Reply::Written } else { Reply::Read(version.value) };

@@ -1,14 +1,14 @@
-//! Tags and versions, and what replicas send each other.
+//! Tags, versions and messages.
 
 use crate::blocks::kv::Key;
 use consistory_kernel::ProcessId;
 
-/// What orders the writes of a register: by number, then by writer (Lynch and Shvartsman 1997).
+/// The logical timestamp of a write, ordered by number and then by writer (Lynch and Shvartsman 1997).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Tag {
     /// The number, from 1; the paper's label.
     pub number: u32,
-    /// The replica that coordinated the write: two writers may come to the same number.
+    /// The replica that coordinated the write. Breaks ties between writers that choose the same number.
     pub writer: ProcessId,
 }
 
@@ -17,69 +17,69 @@ impl Tag {
     pub const INITIAL: Self = Self { number: 0, writer: ProcessId(0) };
 }
 
-/// A value with the tag of the write that it stems from.
+/// A value and the tag of its write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Version {
     /// The tag.
     pub tag: Tag,
-    /// The value; none before the first write.
+    /// The value, or `None` before the first write.
     pub value: Option<i64>,
 }
 
 impl Version {
-    /// What a register holds before the first write.
+    /// The version of a register before the first write.
     pub const INITIAL: Self = Self { tag: Tag::INITIAL, value: None };
 }
 
-/// One phase of one operation, so that an answer to an earlier phase, or to a life that a crash ended, is told apart.
+/// Identifies one phase of one operation, so that responses to an earlier phase or incarnation are ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Round {
-    /// How often the coordinator has booted.
+    /// The coordinator's incarnation (boot count).
     pub life: u32,
-    /// Which of the phases in that life, from 1.
+    /// The sequence number of the phase within the incarnation, from 1.
     pub number: u32,
 }
 
-/// What an update is for. It changes nothing of what is stored: notes and pictures tell a write from a read by it.
+/// The kind of operation that sent an update. Used only for notes and rendering.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Cause {
     /// A client's write.
     Write,
-    /// A read writes back what it is about to return.
+    /// A read's write-back of the version that it is about to return.
     Read,
 }
 
-/// What replicas send each other. The sender is the coordinator, or the replica that answers it.
+/// A request from a coordinator to a replica, or the replica's response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// The coordinator asks for the tag and the value.
+    /// Requests a replica's tag and value.
     Query {
-        /// The phase that it belongs to.
+        /// The phase that sent the request.
         round: Round,
-        /// Which register.
+        /// The register.
         key: Key,
     },
-    /// What the replica holds.
+    /// The response to `Query`.
     QueryReply {
         /// The round of the query.
         round: Round,
-        /// Which register.
+        /// The register.
         key: Key,
-        /// Its copy.
+        /// The replica's version.
         version: Version,
     },
-    /// The coordinator asks to store a version, unless the replica holds a newer one.
+    /// Asks a replica to store a version, unless it has a newer one.
     Update {
-        /// The phase that it belongs to.
+        /// The phase that sent the request.
         round: Round,
-        /// Which register.
+        /// The register.
         key: Key,
-        /// What to store.
+        /// The version to store.
         version: Version,
-        /// What it is for.
+        /// Whether this is a write or a write-back.
         cause: Cause,
     },
-    /// The replica holds that version or a newer one, on its disk.
+    /// Acknowledges that the replica has this version or a newer one on disk.
     UpdateReply {
         /// The round of the update.
         round: Round,
@@ -87,7 +87,7 @@ pub enum Message {
 }
 
 impl Message {
-    /// The phase of the coordinator that it belongs to.
+    /// Returns the coordinator's phase that the message belongs to.
     pub fn round(&self) -> Round {
         match self {
             Self::Query { round, .. }
@@ -97,7 +97,7 @@ impl Message {
         }
     }
 
-    /// Bytes on the wire: a 20-byte frame, 8 bytes each for a round, a key and a value, 6 bytes a tag, 1 byte a cause.
+    /// Returns the size on the wire in bytes: 20 for the frame, 8 per round, key or value, 6 per tag and 1 per cause.
     pub fn size(&self) -> u32 {
         match self {
             Self::Query { .. } => 36,

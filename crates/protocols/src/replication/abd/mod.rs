@@ -1,12 +1,17 @@
 //! ABD, the majority register of Attiya, Bar-Noy and Dolev, "Sharing Memory Robustly in Message-Passing Systems", 1995.
 //!
-//! Replicas emulate shared registers, one a key, by asking majorities: no leader, no log, no clock. Writes by several
+//! Replicas emulate one shared register per key with majority quorums, without a leader, a log or a clock. Multiple
 //! writers follow Lynch and Shvartsman, "Robust Emulation of Shared Memory Using Dynamic Quorum-Acknowledged
-//! Broadcasts", 1997: a write first asks a majority for the greatest tag. [`node`] holds a replica's state and what it
-//! does for coordinators, [`coordinator`] the two phases of an operation, [`message`] tags and messages, [`crate::blocks::register`] what
-//! clients ask. [`properties`] judges what clients see by the order of tags, [`places`] where a write stands in it that was done twice, [`mutants`] switches rules off, [`view`] draws. Added: stable
-//! storage, so that a replica may restart, and requests that are sent again, since links may lose them. Not included:
-//! bounded tags (the paper's second half) and changes of the set of replicas.
+//! Broadcasts", 1997: a write first queries a majority for the greatest tag.
+//!
+//! - [`message`] defines tags and messages, and [`crate::blocks::register`] the client operations.
+//! - [`node`] holds a replica's state and handlers, and [`coordinator`] the two phases of an operation.
+//! - [`properties`] checks the clients' results against the order of tags; [`write_order`] positions a write that was
+//!   executed twice.
+//! - [`mutants`] disables rules, and [`view`] renders.
+//!
+//! This implementation adds stable storage, so that replicas may restart, and retransmission, because links may lose
+//! messages. It omits bounded tags (the second half of the paper) and reconfiguration.
 
 mod coordinator;
 pub mod message;
@@ -34,23 +39,23 @@ use properties::Monitor;
 
 pub use Abd as Registered;
 
-/// The replica that writes where there is a single writer.
+/// The writer in single-writer mode.
 pub const WRITER: ProcessId = ProcessId(0);
 
 /// The protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Abd;
 
-/// Parameters, the same on every replica.
+/// The parameters, identical on every replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// Who may write. It is chosen before anything is written: a single writer does not ask what others have written.
+    /// Which replicas may write. Fixed before the run, because a single writer does not query for other writers' tags.
     pub writers: Writers,
-    /// How long a coordinator waits before it sends its unanswered requests again, in microseconds.
+    /// How long a coordinator waits before it retransmits unanswered requests, in microseconds.
     pub retry: Time,
 }
 
-/// Who may write.
+/// Which replicas may coordinate writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Writers {
     /// Every replica; a write has two phases.
@@ -67,16 +72,16 @@ choices! { Writers {
 /// The timers of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The coordinator's next attempt for the operation of that client.
+    /// The coordinator retransmits the requests of this client's operation.
     Retry(ProcessId),
 }
 
-/// How a run prepares a replica before its first boot: with a copy of a register.
+/// Gives a replica an initial copy of a register before its first boot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Directive {
-    /// Which register.
+    /// The register.
     pub key: Key,
-    /// What it holds. The writer that the tag names is prepared with a copy too, or it may use the tag again.
+    /// The initial version. The writer named in the tag must be given it too, or that writer may reuse the tag.
     pub version: Version,
 }
 

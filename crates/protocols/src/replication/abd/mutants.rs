@@ -1,15 +1,15 @@
-//! Rules that can be switched off, each with the property that must then fail.
+//! Mutants: each disables one rule and names the property that must then fail.
 
 use crate::api::metadata::mutants;
 
 mutants! { "abd.mutant." {
-    /// A read returns without having written back what it returns.
+    /// A read skips the write-back phase.
     SkipWriteBack = "skip-write-back" breaks "atomicity",
     /// A quorum is one replica too small.
     SmallQuorum = "small-quorum" breaks "atomicity",
-    /// A writer does not remember the numbers that it has used: a single writer not after a restart, one of several not
-    /// while another of its writes is under way.
+    /// A writer forgets the numbers that it has used: a single writer after a restart, and one of several writers while
+    /// another of its writes is in progress.
     ForgetNumber = "forget-number" breaks "unique-tags",
-    /// A replica stores whatever arrives, even if its own copy has a greater tag.
+    /// A replica stores every update, even if its own copy has a greater tag.
     AcceptOlder = "accept-older" breaks "monotone-replicas",
 } }

@@ -1,4 +1,4 @@
-//! A replica's state, and what it does with what coordinators send.
+//! A replica's state, and its handlers for coordinators' requests.
 
 use super::message::{Cause, Message, Round, Version};
 use super::mutants::Mutant;
@@ -8,47 +8,46 @@ use crate::blocks::register::{Op, Reply};
 use consistory_kernel::{Cx, Event, Fact, Map, NodeSet, ProcessId, Storage};
 use core::hash::{Hash, Hasher};
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
-    /// The copies of the registers that were ever written.
+    /// The replica's copy of each register that it has stored.
     pub registers: Map<Key, Version>,
-    /// The highest number that this replica has used as a writer, for whichever register.
+    /// The highest tag number that this replica has used as a writer, across all registers.
     pub number: u32,
-    /// How often it has booted.
+    /// The node's incarnation (boot count).
     pub life: u32,
-    /// For each client, the last write that this replica has given a number, with the number: a copy of the request that
-    /// arrives after a restart is recognised by it.
+    /// Each client's last write that this replica tagged, with its number. Detects a duplicate request after a restart.
     pub numbered: Map<ProcessId, (Asked, u32)>,
 }
 
 /// A forced write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Write {
-    /// Another life begins.
+    /// Starts a new incarnation.
     Boot,
-    /// The writer uses a number.
+    /// Records that the writer has used a tag number.
     Number(Numbered),
-    /// The replica's copy of a register.
+    /// Replaces the replica's copy of a register.
     Store {
-        /// Which register.
+        /// The register.
         key: Key,
-        /// What it holds from now on.
+        /// The new version.
         version: Version,
     },
 }
 
-/// A write that is given a number.
+/// A client's write and the tag number assigned to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Numbered {
-    /// The number.
+    /// The tag number.
     pub number: u32,
-    /// The write.
+    /// The write request.
     pub asked: Asked,
 }
 
 impl Hash for Numbered {
-    /// Which write it is follows from the messages, which a run's digest has.
+    /// Skips the request, which the run's digest already covers through the messages.
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.number.hash(state);
     }
@@ -79,81 +78,81 @@ impl Storage for Durable {
 }
 
 impl Durable {
-    /// The copy of a register.
+    /// Returns the replica's copy of a register.
     pub fn version(&self, key: Key) -> Version {
         self.registers.get(&key).copied().unwrap_or(Version::INITIAL)
     }
 }
 
-/// A running replica: its copy of what is on disk, and what a crash ends.
+/// A running replica: an in-memory copy of its durable state, and its volatile state.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// What is on disk, as this replica works with it.
+    /// The in-memory copy of the durable state.
     pub durable: Durable,
-    /// The operations that it coordinates, by client.
+    /// The operations that this replica coordinates, by client.
     pub running: Map<ProcessId, Operation>,
-    /// For each client, the serial number and the reply of the last operation that it answered.
+    /// The sequence number and reply of each client's last completed operation.
     pub answered: Map<ProcessId, (u32, Reply)>,
-    /// The operation that its last step completed.
+    /// The operation that the last step completed.
     pub completed: Option<Completed>,
-    /// Whether its last step stored something new that a read had written back.
+    /// Whether the last step stored a new version from a read's write-back.
     pub repaired: bool,
-    /// Phases begun in this life.
+    /// The number of phases started in this incarnation.
     pub(super) phases: u32,
 }
 
-/// What a client asked.
+/// A client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Asked {
-    /// Who.
+    /// The client.
     pub client: ProcessId,
-    /// The number of the operation at its client.
+    /// The client's sequence number for the operation.
     pub serial: u32,
     /// The operation.
     pub op: Op,
 }
 
-/// An operation under way at its coordinator.
+/// An operation in progress at its coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Operation {
-    /// What it is.
+    /// The client's request.
     pub asked: Asked,
-    /// Its present phase, as answers name it.
+    /// The id of the current phase, which responses repeat.
     pub round: Round,
-    /// What it waits for.
+    /// The current phase.
     pub phase: Phase,
-    /// Who has answered in this phase; the coordinator itself included.
+    /// The replicas that have responded in this phase, including the coordinator.
     pub answered: NodeSet,
 }
 
 /// The phases of an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// Waits until a majority has told what it holds.
+    /// Waits for the versions of a majority.
     Query {
         /// The version with the greatest tag so far.
         greatest: Version,
-        /// Whether all answers so far have the same tag.
+        /// Whether all responses so far have the same tag.
         agreed: bool,
     },
     /// Waits until a majority has stored this version or a newer one.
     Update {
-        /// What the write writes, or what the read writes back.
+        /// The version written, or written back by a read.
         version: Version,
     },
 }
 
-/// An operation that its coordinator has just answered.
+/// An operation that its coordinator has just completed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Completed {
-    /// What it was.
+    /// The client's request.
     pub asked: Asked,
-    /// What the read returned, or the write wrote.
+    /// The version read or written.
     pub version: Version,
 }
 
 impl Node {
-    /// Boots from stable storage. The operations that it coordinated before are forgotten; their clients hear no more.
+    /// Boots from stable storage. Operations in progress before the crash are lost, and their clients get no reply.
     pub(super) fn start(cx: &mut Cx<'_, Abd>, durable: &Durable) -> Self {
         let mut durable = durable.clone();
         if cx.is_off(Mutant::ForgetNumber) {
@@ -184,14 +183,14 @@ impl Node {
             Message::QueryReply { round, version, .. } => self.on_query_reply(cx, from, round, version),
             Message::Update { round, key, version, cause } => {
                 self.on_update(cx, from, key, version, cause);
-                // Stored or outdone: either way nobody will hear of an older version here again.
+                // Whether the version was stored or superseded, this replica never reports an older one again.
                 cx.send(from, Message::UpdateReply { round });
             }
             Message::UpdateReply { round } => self.on_update_reply(cx, from, round),
         }
     }
 
-    /// Stores what a coordinator sends, unless the copy here has a greater tag. The same tag is the same version.
+    /// Stores a coordinator's version unless the local copy has a greater tag. Equal tags mean equal versions.
     fn on_update(&mut self, cx: &mut Cx<'_, Abd>, from: ProcessId, key: Key, version: Version, cause: Cause) {
         let held = self.durable.version(key);
         if self.store(cx, key, version) {
@@ -210,7 +209,7 @@ impl Node {
         }
     }
 
-    /// Makes a version this replica's copy, on disk too, if its tag is greater than the present one; says whether.
+    /// Persists a version if its tag is greater than that of the local copy. Returns whether it did.
     pub(super) fn store(&mut self, cx: &mut Cx<'_, Abd>, key: Key, version: Version) -> bool {
         let held = self.durable.version(key).tag;
         let is_taken = version.tag > held || version.tag < held && cx.is_off(Mutant::AcceptOlder);
@@ -222,18 +221,18 @@ impl Node {
         is_taken
     }
 
-    /// Replicas that make a quorum: a majority.
+    /// Returns the quorum size: a majority of the replicas.
     pub(super) fn quorum(cx: &Cx<'_, Abd>) -> u32 {
         let majority = u32::from(cx.nodes() / 2 + 1);
         if cx.is_off(Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
     }
 
-    /// Whether it coordinates an operation that asks what others hold.
+    /// Returns whether this replica coordinates an operation in its query phase.
     pub fn is_querying(&self) -> bool {
         self.running.values().any(|operation| matches!(operation.phase, Phase::Query { .. }))
     }
 
-    /// Whether it coordinates an operation that stores a version.
+    /// Returns whether this replica coordinates an operation in its update phase.
     pub fn is_updating(&self) -> bool {
         self.running.values().any(|operation| matches!(operation.phase, Phase::Update { .. }))
     }
@@ -243,7 +242,7 @@ pub(super) fn fact(number: u32) -> Fact {
     Fact::Number(i64::from(number))
 }
 
-/// A version of a register as facts of a note, after one fact about it.
+/// Returns the facts of a note: `about`, followed by the key and the version.
 pub(super) fn version_facts(about: (&'static str, Fact), key: Key, version: Version) -> [(&'static str, Fact); 5] {
     [
         about,

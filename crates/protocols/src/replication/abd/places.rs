@@ -1,8 +1,8 @@
-//! Where writes stand in the order that clients see.
+//! The order of writes as clients observe it.
 //!
-//! That is the order of their tags, except for a write that was done twice: a client that has asked two replicas has it
-//! done by both, with two tags. It stands where it was first read, or known to be done. If it comes up again after what was written in
-//! between, the register has gone back.
+//! This is the order of tags, except for a write executed twice: if a client retries at a second replica, both execute
+//! it, with different tags. Its position is the tag under which it was first read or acknowledged. If it reappears
+//! after an intervening write, the register has reverted to an old value.
 
 use super::message::Tag;
 use crate::blocks::kv::Key;
@@ -11,16 +11,16 @@ use consistory_kernel::{Chunks, Map, ProcessId};
 /// The writes of a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Places {
-    /// Of each client the writes with the first tag of each, in the order of their serial numbers.
+    /// Each client's writes, sorted by sequence number, with the first tag of each.
     writes: Map<ProcessId, Chunks<(u32, Tag)>>,
-    /// By register and tag, which of the writes in `first_seen` it is.
+    /// Maps each tag of a duplicated write to its index in `first_seen`.
     twice: Map<(Key, Tag), usize>,
-    /// Of each write that was done twice the tag that somebody saw first; none as long as nobody has.
+    /// The first tag that a client observed for each duplicated write, if any.
     first_seen: Vec<Option<Tag>>,
 }
 
 impl Places {
-    /// A write is given a tag. `is_seen` says of a tag whether somebody has seen what was written with it.
+    /// Records the tag of a write. `is_seen` returns whether a client has observed a tag.
     pub(super) fn tagged(
         &mut self,
         (client, serial): (ProcessId, u32),
@@ -44,13 +44,13 @@ impl Places {
         self.twice.insert((key, tag), place);
     }
 
-    /// Where what was written with a tag stands.
+    /// Returns the position of the write with this tag.
     pub(super) fn of(&self, key: Key, tag: Tag) -> Tag {
         let place = self.twice.get(&(key, tag)).and_then(|place| self.first_seen[*place]);
         place.unwrap_or(tag)
     }
 
-    /// Somebody sees what was written with a tag: where that stands from now on.
+    /// Records that a client observed a tag, which fixes the position of its write. Returns that position.
     pub(super) fn see(&mut self, key: Key, tag: Tag) -> Tag {
         match self.twice.get(&(key, tag)) {
             Some(place) => *self.first_seen[*place].get_or_insert(tag),
@@ -59,7 +59,7 @@ impl Places {
     }
 }
 
-/// The tag of the write with that serial number, in a list whose serial numbers rise.
+/// Finds the tag of a write by binary search on the sequence number.
 fn find(writes: &Chunks<(u32, Tag)>, serial: u32) -> Option<Tag> {
     let (mut from, mut until) = (0, writes.len());
     while from < until {

@@ -1,10 +1,9 @@
-//! What the protocol promises, judged after every step by the order of tags.
+//! The properties, checked after every step against the order of tags.
 //!
-//! An atomic register needs more than a look at the replicas: what an operation returns is compared with what had been
-//! returned before it began. The monitor keeps the greatest tag of a completed operation of each register, and for each
-//! client's last operation what that tag was at its beginning, so that every step costs a few comparisons. An operation
-//! begins when a replica first hears of it and ends with its first answer, whichever replicas work on it, and however
-//! often: that is what its client sees.
+//! Atomicity cannot be checked on replica state alone: an operation's result must be compared with the results returned
+//! before it began. The monitor keeps the greatest completed tag of each register, and its value at the start of each
+//! client's last operation, so a step costs only a few comparisons. As a client sees it, an operation begins when a
+//! replica first receives it and ends with its first reply, however many replicas execute it.
 
 use super::Abd;
 use super::message::{Tag, Version};
@@ -20,57 +19,57 @@ const ABD: &str = "Attiya, Bar-Noy, Dolev 1995";
 const MULTI_WRITER: &str = "Lynch, Shvartsman 1997";
 
 properties! { "abd.property." {
-    /// An operation that begins after another has completed has no smaller tag; a write has a greater one. Then reads and
-    /// writes take effect in the order of their tags, each between its beginning and its end (Lynch, "Distributed
-    /// Algorithms", 1996, Lemma 13.16). Of a write with two tags the one counts that somebody saw first.
+    /// An operation that begins after another has completed has a tag at least as great, and a strictly greater one if
+    /// it is a write. Operations then take effect in tag order, each between its invocation and its response (Lynch,
+    /// "Distributed Algorithms", 1996, Lemma 13.16). For a write with two tags, the one observed first counts.
     ATOMICITY = always "atomicity" from "Lynch 1996, Lemma 13.16", unless(Some("abd.beyond"));
     /// No two values of a register are written with the same tag.
     UNIQUE_TAGS = always "unique-tags" from MULTI_WRITER;
-    /// As long as a replica runs, the tag of its copy of a register never gets smaller.
+    /// While a replica runs, the tag of its copy of a register never decreases.
     MONOTONE_REPLICAS = always "monotone-replicas" from ABD;
-    /// Two clients' writes of one register run at the same time.
+    /// Two clients write the same register concurrently.
     CONCURRENT_WRITES = sometimes "concurrent-writes" from MULTI_WRITER;
-    /// A read writes back what some replica did not have.
+    /// A read writes back a version that a replica did not have.
     READ_REPAIRS = sometimes "read-repairs" from ABD;
-    /// A majority has answered, and an operation is complete.
+    /// An operation completes with responses from a majority.
     MAJORITY_ANSWERED = sometimes "majority-answered" from ABD;
     /// No operation waits for a majority at a replica that is up.
     PROGRESS = eventually "progress" from ABD;
 } }
 
-/// What judges the properties along a run.
+/// Checks the properties over a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    /// By replica: what it was after its last step; nothing while it is down.
+    /// A snapshot of each replica after its last step; empty while it is down.
     seen: Vec<Seen>,
-    /// For each register, the greatest tag of an operation that is complete.
+    /// The greatest tag of a completed operation, by register.
     completed: Map<Key, Tag>,
     /// Each client's last operation.
     last: Map<ProcessId, Begun>,
-    /// The operations that run, by coordinator and client.
+    /// The operations in progress, by coordinator and client.
     running: Map<(ProcessId, ProcessId), Asked>,
-    /// The numbers that each writer has used for each register, as long as they rise.
+    /// The values written by each writer to each register, in increasing order of tag number.
     written: Map<(Key, ProcessId), Chunks<Written>>,
-    /// What was written with a number that does not rise.
+    /// The values whose tag number was out of order.
     others: Map<(Key, Tag), Written>,
     places: Places,
 }
 
-/// What was written with a tag.
+/// The value written with a tag.
 #[derive(Clone, Copy, Debug, Hash)]
 struct Written {
     number: u32,
     value: i64,
-    /// Whether somebody has read it, or knows that it is written.
+    /// Whether a client has read the value or received the write's acknowledgement.
     is_seen: bool,
 }
 
-/// A replica after its last step.
+/// A snapshot of a replica after its last step.
 #[derive(Clone, Debug, Default, Hash)]
 struct Seen {
     /// The tags of its copies.
     tags: Map<Key, Tag>,
-    /// What that step completed.
+    /// The operation that the step completed.
     completed: Option<Completed>,
 }
 
@@ -78,16 +77,16 @@ struct Seen {
 #[derive(Clone, Copy, Debug, Hash)]
 struct Begun {
     asked: Asked,
-    /// The greatest tag of a completed operation when it began.
+    /// The greatest tag of a completed operation when this one began.
     floor: Tag,
-    /// What the first answer to it rests on.
+    /// The tag behind its first reply.
     answer: Option<Tag>,
-    /// Whether the client has heard that.
+    /// Whether the client has received the reply.
     is_heard: bool,
 }
 
 impl Observer<Abd> for Monitor {
-    /// Judges the replica that has just made a step.
+    /// Checks the replica that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, Abd>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
@@ -113,17 +112,17 @@ impl Observer<Abd> for Monitor {
 }
 
 impl Monitor {
-    /// Atomicity, of the operation that the step has completed.
+    /// Checks atomicity for the operation that the step completed.
     fn on_completed(&mut self, me: ProcessId, done: Completed, ruling: &mut Ruling) {
         let Completed { asked, version } = done;
         let key = asked.op.key();
         self.on_version(key, version, ruling);
         self.on_tagged(asked, version.tag);
-        // One that began and ended in the same step was never seen to run.
+        // An operation that began and ended in one step has not been recorded yet.
         self.on_asked(asked);
         let Some(begun) = self.last.get_mut(&asked.client).filter(|begun| begun.asked == asked) else { return };
         if begun.answer.is_some() {
-            // Done a second time: its client has gone on, or will hear one of the two answers.
+            // This is a second execution. The client has moved on, or will receive only one of the two replies.
             return;
         }
         begun.answer = Some(version.tag);
@@ -143,7 +142,7 @@ impl Monitor {
         *greatest = place.max(*greatest);
     }
 
-    /// Notices which clients have heard that their writes are done.
+    /// Records the writes whose acknowledgements have reached their clients.
     fn on_heard(&mut self, world: &Observation<'_, Abd>) {
         let is_new = |(client, begun): &(&ProcessId, &mut Begun)| {
             !begun.is_heard && begun.asked.op.is_write() && world.answered(**client) == begun.asked.serial
@@ -158,7 +157,7 @@ impl Monitor {
         }
     }
 
-    /// Somebody sees what was written with a tag: where that stands.
+    /// Records that a client observed a tag, and returns the position of its write.
     fn see(&mut self, key: Key, tag: Tag) -> Tag {
         if let Some(written) = self.written_with(key, tag) {
             written.is_seen = true;
@@ -166,7 +165,7 @@ impl Monitor {
         self.places.see(key, tag)
     }
 
-    /// Notices the operations that begin and end at the replica, and the tags of writes.
+    /// Tracks the operations that begin and end at a replica, and the tags of writes.
     fn on_running(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
         let runs = |client: &ProcessId, asked: &Asked| {
             node.running.get(client).is_some_and(|operation| operation.asked == *asked)
@@ -192,7 +191,7 @@ impl Monitor {
         self.running.insert(place, asked);
     }
 
-    /// A replica hears of an operation, perhaps not as the first.
+    /// Records the start of an operation, unless another replica received it first.
     fn on_asked(&mut self, asked: Asked) {
         if self.last.get(&asked.client).is_none_or(|begun| begun.asked.serial < asked.serial) {
             let floor = self.completed.get(&asked.op.key()).copied().unwrap_or(Tag::INITIAL);
@@ -200,7 +199,7 @@ impl Monitor {
         }
     }
 
-    /// A write has a tag.
+    /// Records the tag of a write.
     fn on_tagged(&mut self, asked: Asked, tag: Tag) {
         if asked.op.is_write() {
             let key = asked.op.key();
@@ -213,7 +212,7 @@ impl Monitor {
         }
     }
 
-    /// Monotone Replicas; and what a replica has, somebody has written.
+    /// Checks that a replica's tags never decrease, and records the versions that it stores.
     fn on_copies(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
         for (key, version) in &node.durable.registers {
             let before = self.seen[me.index()].tags.insert(*key, version.tag);
@@ -227,7 +226,7 @@ impl Monitor {
         }
     }
 
-    /// Unique Tags, of a version that has left its writer.
+    /// Checks that the tag of a version that has left its writer is unique.
     fn on_version(&mut self, key: Key, version: Version, ruling: &mut Ruling) {
         let Version { tag, value: Some(value) } = version else { return };
         let new = Written { number: tag.number, value, is_seen: false };
@@ -244,7 +243,7 @@ impl Monitor {
         }
     }
 
-    /// What was written with a tag, as far as it has left its writer.
+    /// Returns the value written with a tag, if it has left its writer.
     fn written_with(&mut self, key: Key, tag: Tag) -> Option<&mut Written> {
         let written = self.written.get_mut(&(key, tag.writer))?;
         match find(written, tag.number) {
@@ -254,7 +253,7 @@ impl Monitor {
     }
 }
 
-/// The place of that number, in a list whose numbers rise.
+/// Finds the index of a tag number by binary search.
 fn find(written: &Chunks<Written>, number: u32) -> Option<usize> {
     let (mut from, mut until) = (0, written.len());
     while from < until {

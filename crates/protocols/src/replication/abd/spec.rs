@@ -1,4 +1,4 @@
-//! What the registry knows of ABD: parsers.
+//! Describes ABD to the registry: defaults, conditions and directives.
 
 use super::message::{Tag, Version};
 use super::mutants::Mutant;
@@ -9,7 +9,7 @@ use crate::api::spec::{MutantInfo, Names, Property, Spec, calm_setup, parse_proc
 use crate::blocks::kv::Key;
 use consistory_kernel::{ClientPolicy, MS, ProcessId, Setup, World};
 
-/// The highest number of a prepared copy, so that writers can go on from there.
+/// The maximum tag number of an initial copy, which leaves writers room to continue.
 const NUMBER_MAX: u32 = 1_000_000;
 
 impl Spec for Abd {
@@ -21,19 +21,20 @@ impl Spec for Abd {
 
     fn defaults() -> Setup<Self> {
         Setup {
-            // A client gives up before it would ask another replica: that one would write a second time, with a tag of
-            // its own.
+            // A client gives up before it would retry at another replica, which would execute the write again with its
+            // own tag.
             policy: ClientPolicy { retry_after: 10_000 * MS, give_up_after: 2_000 * MS },
             ..calm_setup(5, Config { writers: Writers::Many, retry: 100 * MS })
         }
     }
 
-    /// A client must give up before it asks a second replica, unless there is only one that writes.
+    /// Atomicity requires a single writer, or clients that give up before they retry at a second replica.
     fn promises(setup: &Setup<Self>) -> bool {
         setup.config.writers == Writers::One || setup.policy.give_up_after <= setup.policy.retry_after
     }
 
-    /// `quiet`, `querying n1`, `updating n1`, `stores n1 x 1`, `stores all x 1`, `tag x 3`: of the replicas that are up.
+    /// Evaluates a condition on the replicas that are up: `quiet`, `querying n1`, `updating n1`, `stores n1 x 1`,
+    /// `stores all x 1`, `tag x 3`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let seen = world.observation(ProcessId(0));
         let replica = |name: &str| parse_process(world.node_count(), 0, name);
@@ -58,7 +59,7 @@ impl Spec for Abd {
         Some(so)
     }
 
-    /// `register n1 x 5 3 n2`: n1 holds x = 5, which n2 wrote with the number 3.
+    /// Parses `register n1 x 5 3 n2`: n1 starts with x = 5 and the tag (3, n2).
     fn parse_directive(keyword: &str, arguments: &[&str], names: Names) -> Option<Directive> {
         match (keyword, arguments) {
             ("register", [key, value, number, writer]) => {
@@ -81,7 +82,7 @@ impl Spec for Abd {
     }
 }
 
-/// No replica that is up coordinates anything.
+/// Returns whether no running replica coordinates an operation.
 fn is_quiet(world: &World<Abd>) -> bool {
     world.observation(ProcessId(0)).up().all(|(_, node)| node.running.is_empty())
 }

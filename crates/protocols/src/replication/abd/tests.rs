@@ -1,4 +1,4 @@
-//! ABD on the kernel; random faults and mutants are tested in `crates/lab`.
+//! Tests of ABD on the kernel. Random faults and mutants are tested in `crates/lab`.
 
 use super::message::{Tag, Version};
 use super::mutants::Mutant;
@@ -46,21 +46,21 @@ impl Run {
         self.world.run_to(until, &mut self.journal);
     }
 
-    /// The first client invokes an operation at a replica, which gets time to complete it.
+    /// Invokes an operation from the first client at a replica, and waits for it to complete.
     fn invoke(&mut self, at: ProcessId, op: &str) {
         let op = Op::parse(op).expect("an operation");
         self.apply(&Edit::invoke(CLIENT, op, Some(at)));
         self.wait(300 * MS);
     }
 
-    /// Another client does.
+    /// Invokes an operation from `client` at a replica, and waits for it to complete.
     fn invoke_as(&mut self, client: ProcessId, at: ProcessId, op: &str) {
         let op = Op::parse(op).expect("an operation");
         self.apply(&Edit::invoke(client, op, Some(at)));
         self.wait(300 * MS);
     }
 
-    /// The first client invokes an operation at a replica, and a copy of its request is held back.
+    /// Invokes an operation from the first client, and holds a duplicate of the request.
     fn hold_copy(&mut self, at: ProcessId, op: &str) -> MessageId {
         let op = Op::parse(op).expect("an operation");
         self.apply(&Edit::invoke(CLIENT, op, Some(at)));
@@ -75,7 +75,7 @@ impl Run {
         self.world.node(id).expect("it is up")
     }
 
-    /// The copies of the replicas, all of which are up.
+    /// Returns every replica's copy. All replicas must be up.
     fn copies(&self) -> Vec<Version> {
         (0..self.world.node_count()).map(|id| self.node(ProcessId(id)).durable.version(key())).collect()
     }
@@ -93,7 +93,7 @@ fn a_write_is_stored_everywhere_and_read_anywhere() {
     assert!(run.world.findings().is_empty());
 }
 
-/// The copy stands for a write whose coordinator has reached nobody else.
+/// The initial copy stands for a write whose coordinator reached no other replica.
 #[test]
 fn a_read_writes_back_what_only_one_replica_has() {
     let holder = ProcessId(2);
@@ -118,7 +118,7 @@ fn a_request_that_arrives_twice_is_done_once() {
     assert!(run.node(ProcessId(0)).running.is_empty());
 }
 
-/// The network delivers a second copy of a write after its coordinator has restarted, and after another write.
+/// The network delivers a duplicate write after its coordinator has restarted, and after another write.
 #[test]
 fn a_write_takes_effect_once_although_a_copy_comes_after_a_restart() {
     let (one, other) = (ProcessId(0), ProcessId(1));
@@ -135,8 +135,8 @@ fn a_write_takes_effect_once_although_a_copy_comes_after_a_restart() {
     assert!(run.node(one).running.is_empty() && run.world.findings().is_empty());
 }
 
-/// A client that has no answer asks a second replica, which does the write. Then the first one does it, too, after somebody
-/// else's: the tags rise, but whoever reads sees the register go back.
+/// A client times out and retries at a second replica, which executes the write. After another client's write, the
+/// first replica executes it too. The tags increase, but a reader sees the register revert.
 #[test]
 fn a_write_that_is_done_twice_breaks_atomicity_once_it_is_read() {
     let (one, other, writer) = (ProcessId(0), ProcessId(1), ProcessId(6));
@@ -174,7 +174,7 @@ fn a_coordinator_asks_again_until_a_majority_answers() {
     assert_eq!(run.copies(), [version(1, 1, coordinator); 5]);
 }
 
-/// A single writer, asked by way of another replica, crashes between two writes.
+/// Sends two writes to the single writer by way of a redirect, and restarts the writer between them.
 fn two_writes_of_a_single_writer(mutants: u32) -> Run {
     let mut setup = Abd::defaults();
     setup.config.writers = Writers::One;

@@ -1,4 +1,4 @@
-//! The picture: a replica's card, the messages' glyphs, the inspector's fields.
+//! Renders replica cards, message glyphs and inspector fields.
 
 use super::message::{Cause, Message, Tag, Version};
 use super::node::{Node, Phase};
@@ -13,7 +13,7 @@ use crate::blocks::why::number;
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Board, Card, Cell, Emphasis, Field, Shape, Sign, Subject, Text, TimerArc, Tone, Why};
 
-/// An `Update` of a read.
+/// The style of an `Update` that is a read's write-back.
 const WRITE_BACK: MessageLook = MessageLook::filled("Update", 'B', Shape::Circle, "abd.says.write_back");
 
 messages! { Message, bytes Message::size, {
@@ -36,7 +36,7 @@ impl Picture for Abd {
             tone: newest.map_or(Tone::Neutral, tone),
             badge: newest.map_or_else(|| Text::plain(""), tag),
             timer: timer(world, id),
-            // Who has answered in the present phase.
+            // The replicas that have responded in the current phase.
             dots: operation.map(|operation| majority_dots(world, operation.answered.count())),
             fields: replica_table(node).map(|(name, value)| data_field(name, value)).collect(),
             ..plain_card(world, id, role, emphasis)
@@ -103,18 +103,18 @@ impl Picture for Abd {
     }
 }
 
-/// The next attempt of an operation that it coordinates.
+/// Returns the retry timer that fires first.
 fn timer(world: &World<Abd>, id: ProcessId) -> Option<TimerArc> {
     let armed = world.timers(id).iter().min_by_key(|armed| armed.fires_at)?;
     Some(arc("abd.timer.retry", armed))
 }
 
-/// The registers, each with its value and its tag.
+/// Returns each register's name with its formatted value and tag.
 fn replica_table(node: &Node) -> impl Iterator<Item = (String, String)> {
     node.durable.registers.iter().map(|(key, version)| (key.to_string(), version_text(*version)))
 }
 
-/// Equal tags have equal tints, so that versions can be followed from replica to replica.
+/// Returns a tag's colour. Equal tags have equal colours, so a version can be followed across replicas.
 fn tone(tag: Tag) -> Tone {
     Tone::epoch(u64::from(tag.number))
 }
@@ -131,7 +131,7 @@ fn value_text(version: Version) -> String {
     version.value.map_or("∅".to_owned(), |value| value.to_string())
 }
 
-/// `(3, n2)`; a writer is a node, whose name does not depend on how many there are.
+/// Formats a tag as `(3, n2)`. A writer is a node, so its name does not depend on the cluster size.
 fn tag_text(tag: Tag) -> String {
     if tag == Tag::INITIAL {
         return "–".to_owned();
@@ -147,7 +147,7 @@ fn version_fields(key: Key, version: Version) -> Vec<Field> {
     ]
 }
 
-/// The operations in such a phase: whose, what, and how many replicas have answered.
+/// Formats the operations whose phase matches `filter`: the client, the operation and the number of responses.
 fn operations(world: &World<Abd>, node: &Node, is_meant: impl Fn(Phase) -> bool) -> Vec<String> {
     let total = world.node_count();
     let meant = node.running.values().filter(|operation| is_meant(operation.phase));

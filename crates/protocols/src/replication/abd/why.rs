@@ -1,7 +1,7 @@
-//! Why a replica or an operation stands as it does: the rule, the numbers, and what is missing.
+//! Explains the state of a replica or an operation: the rule, the numbers, and what is missing.
 //!
-//! The answers look at the whole world, as no replica can. That one reaches another means that both directions of the
-//! link work and that the other runs; chance and latency are left out.
+//! Explanations use global state that no replica has. A replica counts as reachable if it is running and the link works
+//! in both directions; random loss and latency are ignored.
 
 use super::message::{Tag, Version};
 use super::mutants::Mutant;
@@ -15,11 +15,11 @@ use consistory_kernel::{ClientState, ProcessId, Set, StepId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 use core::iter::once;
 
-/// Where the rules stand: the two phases, and the first phase of writes.
+/// The citations for the two phases, and for the query phase of writes.
 const ABD: &str = "Attiya, Bar-Noy, Dolev 1995";
 const MULTI_WRITER: &str = "Lynch, Shvartsman 1997";
 
-/// The answers to a question about the world as it stands; none where there is no such thing.
+/// Explains the current state of a subject. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<Abd>, subject: Subject) -> Vec<Why> {
     match subject {
         Subject::Node(id) => of_replica(world, id),
@@ -29,7 +29,7 @@ pub(super) fn why(world: &World<Abd>, subject: Subject) -> Vec<Why> {
     }
 }
 
-/// What a replica coordinates; if nothing, what it stores.
+/// Explains the operations that a replica coordinates or, if there are none, its copies.
 fn of_replica(world: &World<Abd>, id: ProcessId) -> Vec<Why> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let mut answers = Vec::new();
@@ -52,7 +52,7 @@ fn of_replica(world: &World<Abd>, id: ProcessId) -> Vec<Why> {
     answers
 }
 
-/// Why an operation has not ended at its coordinator: who has answered in the present phase, and who has not.
+/// Explains why an operation is still in progress: which replicas have responded in the current phase.
 fn waits(world: &World<Abd>, id: ProcessId, operation: &Operation) -> Why {
     let (asked, key) = (operation.asked, operation.asked.op.key());
     let (answered, missing): (Vec<ProcessId>, Vec<ProcessId>) =
@@ -82,7 +82,7 @@ fn waits(world: &World<Abd>, id: ProcessId, operation: &Operation) -> Why {
     answer(claim, sized(world, rule), source, facts)
 }
 
-/// What a replica stores, what is newer elsewhere, and what a read returns all the same.
+/// Explains a replica's copies, which of them are stale, and what a read returns regardless.
 fn copies(world: &World<Abd>, id: ProcessId, disk: &Durable) -> Why {
     let disks = nodes(world).filter_map(|peer| world.disk(peer));
     let keys: Set<Key> = disks.flat_map(|other| other.registers.keys().copied()).collect();
@@ -112,13 +112,13 @@ fn copies(world: &World<Abd>, id: ProcessId, disk: &Durable) -> Why {
     answer(claim, sized(world, "abd.why.rule.copies"), ABD, older)
 }
 
-/// The version of a register with the greatest tag on any disk.
+/// Returns the version of a register with the greatest tag on any disk.
 fn newest(world: &World<Abd>, key: Key) -> Version {
     let versions = nodes(world).filter_map(|id| Some(world.disk(id)?.version(key)));
     versions.max_by_key(|held| held.tag).unwrap_or(Version::INITIAL)
 }
 
-/// Who stores the newest version of a register, and whether they are so many that every quorum has one of them.
+/// Describes which replicas store the newest version of a register, and whether they intersect every quorum.
 fn spread(world: &World<Abd>, key: Key, newest: Version) -> Text {
     let stores = |id: &ProcessId| world.disk(*id).is_some_and(|disk| disk.version(key).tag == newest.tag);
     let holders: Vec<ProcessId> = nodes(world).filter(stores).collect();
@@ -127,7 +127,7 @@ fn spread(world: &World<Abd>, key: Key, newest: Version) -> Text {
     version(tally(world, text, holders.len()), key, newest).with("nodes", names(world, &holders))
 }
 
-/// Why a client has no answer; nothing if it waits for none.
+/// Explains why a client has no reply. Returns nothing if it has no pending request.
 fn of_operation(world: &World<Abd>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
@@ -138,7 +138,7 @@ fn of_operation(world: &World<Abd>, client: ProcessId) -> Vec<Why> {
     once(first).chain(coordinators.map(|(id, operation)| waits(world, id, operation))).collect()
 }
 
-/// What keeps a replica from serving a client; `sent` is the step that sent what is under way.
+/// Describes what prevents a replica from serving a client. `sent` is the step that sent the message in flight.
 fn unserved(world: &World<Abd>, client: ProcessId, state: &ClientState, op: Op, sent: Option<StepId>) -> Vec<Text> {
     let (target, serial) = (state.target, state.serial);
     let mut facts = obstacles(world, client, &[target]);
@@ -159,18 +159,18 @@ fn unserved(world: &World<Abd>, client: ProcessId, state: &ClientState, op: Op, 
     facts
 }
 
-/// A client's operation that a replica coordinates.
+/// Returns a client's operation, if the replica `id` coordinates it.
 fn coordinated(world: &World<Abd>, id: ProcessId, client: ProcessId, serial: u32) -> Option<&Operation> {
     world.node(id)?.running.get(&client).filter(|operation| operation.asked.serial == serial)
 }
 
-/// As `Node::quorum`, seen from outside.
+/// Returns the quorum size. Mirrors `Node::quorum`.
 fn quorum(world: &World<Abd>) -> usize {
     let majority = usize::from(world.node_count() / 2 + 1);
     if world.is_off(Mutant::SmallQuorum.into()) { (majority - 1).max(1) } else { majority }
 }
 
-/// A text about a version of a register.
+/// Adds a register's key, value and tag to a text.
 fn version(text: Text, key: Key, version: Version) -> Text {
     let text = text.with("key", name(key)).with("value", version.value.map_or(Arg::Word("abd.nothing"), Arg::Number));
     text.with("number", number(version.tag.number)).with("writer", Arg::Process(version.tag.writer))
@@ -184,7 +184,7 @@ fn sized(world: &World<Abd>, key: &'static str) -> Text {
     Text::key(key).with("total", number(world.node_count())).with("quorum", number(quorum(world)))
 }
 
-/// A number of replicas, beside how many there are and how many make a quorum.
+/// Returns a text with a number of replicas, the cluster size and the quorum size.
 fn tally(world: &World<Abd>, key: &'static str, count: usize) -> Text {
     sized(world, key).with("count", number(count))
 }

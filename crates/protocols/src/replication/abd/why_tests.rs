@@ -1,4 +1,4 @@
-//! Situations of coordinators, copies and clients, and why they are as they are.
+//! Tests of the explanations for coordinators, replicas and clients.
 
 use super::message::{Tag, Version};
 use super::why::why;
@@ -24,7 +24,7 @@ struct Run {
 }
 
 impl Run {
-    /// Five replicas, 10 ms apart, some of which hold something.
+    /// Creates five replicas with a latency of 10 ms and the given initial copies.
     fn new(writers: Writers, directives: Vec<(ProcessId, Directive)>) -> Self {
         let mut setup = Abd::defaults();
         setup.network.latency = Latency::Constant(10 * MS);
@@ -48,7 +48,7 @@ impl Run {
         self.edit(&Edit::invoke(C1, op, Some(target)));
     }
 
-    /// The answers to a question that has so many.
+    /// Returns the explanations for a subject. There must be exactly `COUNT`.
     fn ask<const COUNT: usize>(&self, subject: Subject) -> [Why; COUNT] {
         why(&self.world, subject).try_into().expect("so many answers")
     }
@@ -58,7 +58,7 @@ impl Run {
     }
 }
 
-/// c1 writes at n1, which has the request at 10 ms, a majority's answers at 30 ms, and the last ones at 50 ms.
+/// c1 writes at n1, which has the request at 10 ms, a majority's responses at 30 ms, and the last ones at 50 ms.
 fn writing(time: Time) -> Run {
     let mut run = Run::new(Writers::Many, Vec::new());
     run.invoke("write x 1", N1);
@@ -66,7 +66,7 @@ fn writing(time: Time) -> Run {
     run
 }
 
-/// As [`writing`], but n1 reaches only n2.
+/// Like [`writing`], but n1 can reach only n2.
 fn divided() -> Run {
     let mut run = Run::new(Writers::Many, Vec::new());
     run.edit(&Edit::Partition(vec![vec![N1, N2, C1]]));
@@ -75,7 +75,7 @@ fn divided() -> Run {
     run
 }
 
-/// n2 has written x: its number 3 is still at n1, its number 5 at n2, n3 and n4. Of y only n3 has something.
+/// n2 has written x: n1 still has tag number 3, and n2, n3 and n4 have number 5. Only n3 has a value for y.
 fn prepared() -> Run {
     let copy = |id: ProcessId, key: &str, value: i64, number: u32, writer: ProcessId| {
         let version = Version { tag: Tag { number, writer }, value: Some(value) };
@@ -86,7 +86,7 @@ fn prepared() -> Run {
     Run::new(Writers::Many, newest.into_iter().chain(others).collect())
 }
 
-/// A key of these answers, or of all protocols' answers, without its beginning.
+/// Strips the protocol's prefix, or the shared one, from an explanation's key.
 fn short(key: &'static str) -> &'static str {
     let of_all = || key.strip_prefix("why.");
     key.strip_prefix("abd.why.").or_else(of_all).expect("a key of answers")
@@ -100,7 +100,7 @@ fn claim(why: &Why) -> &'static str {
     short(why.claim.key)
 }
 
-/// What the first fact with that key has for a hole.
+/// Returns a placeholder's argument in the first fact with the given key.
 fn said(why: &Why, key: &str, hole: &str) -> Arg {
     let place = keys(why).iter().position(|known| *known == key).expect("a fact with that key");
     let arg = why.facts[place].args.iter().find(|(name, _)| *name == hole).expect("an argument of that name");
@@ -222,7 +222,7 @@ fn every_answer_has_its_words() {
     }
 }
 
-/// Both languages have the sentence, and every hole of it is filled.
+/// Asserts that the text exists in both languages and that every placeholder has an argument.
 fn check_words(text: &Text) {
     for language in ["en", "zh"] {
         let template = words::template(language, text.key).unwrap_or_else(|| panic!("{}: {language}", text.key));

@@ -1,7 +1,7 @@
 //! Chain replication (van Renesse and Schneider 2004).
 //!
-//! `server` passes updates down and acknowledgements up; `master` removes who is silent, and adds who returns behind the
-//! tail.
+//! `server` forwards updates towards the tail and acknowledgements towards the head. `master` removes servers that miss
+//! their heartbeats, and appends recovered servers after the tail.
 
 mod master;
 mod node;
@@ -23,7 +23,7 @@ pub struct ChainReplication;
 /// Parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Time between heartbeats.
+    /// The heartbeat interval, in microseconds.
     heartbeat: Time,
 }
 
@@ -34,13 +34,13 @@ impl Default for Config {
 }
 
 mutants! { "chain-replication.mutant." {
-    /// The head answers a write at once.
+    /// The head replies to a write at once.
     HeadReplies = "head-replies" breaks "strong-consistency",
-    /// Every server of the chain answers reads.
+    /// Every server in the chain serves reads.
     ReadAnywhere = "read-anywhere" breaks "strong-consistency",
-    /// A server takes an update although it lacks earlier ones.
+    /// A server applies an update although earlier ones are missing.
     SkipGaps = "skip-gaps" breaks "update-propagation",
-    /// A server becomes the tail without the history of the one before.
+    /// A server becomes the tail without a state transfer from its predecessor.
     NoHistory = "no-history" breaks "strong-consistency",
 } }
 

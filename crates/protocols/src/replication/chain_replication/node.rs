@@ -1,4 +1,4 @@
-//! The two roles, their disks, and what passes between them.
+//! The master and server roles, their stable storage and the messages.
 
 use super::ChainReplication;
 use super::master::Master;
@@ -9,12 +9,12 @@ use crate::blocks::kv;
 use consistory_kernel::{Chunks, Cx, Digest, Event, Never, ProcessId, Storage};
 use core::hash::Hash;
 
-/// The servers, from the head.
+/// A configuration of the chain: the servers from head to tail.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Chain {
     pub(super) epoch: u32,
     pub(super) links: Vec<ProcessId>,
-    /// Whether the last one is still to get the history; nobody is the tail meanwhile.
+    /// Whether the last server still awaits its state transfer. The chain has no tail until then.
     pub(super) is_growing: bool,
 }
 
@@ -27,7 +27,7 @@ impl Chain {
         self.links.last().copied().filter(|_| !self.is_growing)
     }
 
-    /// The server so many places behind another.
+    /// Returns the server `offset` positions after `server`. A negative offset counts towards the head.
     pub(super) fn beside(&self, server: ProcessId, places: isize) -> Option<ProcessId> {
         self.links.get(self.links.iter().position(|id| *id == server)?.checked_add_signed(places)?).copied()
     }
@@ -35,10 +35,10 @@ impl Chain {
 
 pub(super) type Update = Heard<kv::Op>;
 
-/// `Hist`: each update with a digest of all up to it.
+/// The paper's `Hist`: each update, with a digest of the history up to it.
 pub(super) type History = Chunks<(Update, u64)>;
 
-/// The digest of its first so many updates.
+/// Returns the digest of the first `length` updates.
 pub(super) fn digest(history: &History, length: usize) -> Option<u64> {
     length.checked_sub(1).map_or(Some(0), |last| Some(history.get(last)?.1))
 }
@@ -46,10 +46,10 @@ pub(super) fn digest(history: &History, length: usize) -> Option<u64> {
 /// What survives a crash.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Disk {
-    /// Of the master.
+    /// The current chain. Stored only by the master.
     pub(super) chain: Option<Chain>,
     pub(super) history: History,
-    /// The epoch in which the server was given its history; 0 on an empty disk.
+    /// The epoch in which the server received its history, or 0 on an empty disk.
     pub(super) since: u32,
 }
 
@@ -78,10 +78,10 @@ impl Storage for Disk {
     }
 }
 
-/// What nodes send each other.
+/// A message between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// They follow the first `after` updates.
+    /// The updates that follow the first `after` updates.
     Updates {
         epoch: u32,
         after: u32,
@@ -95,7 +95,8 @@ pub enum Message {
         epoch: u32,
         history: History,
     },
-    /// `life` is drawn at each boot. A server believes only a master that has heard it in this life.
+    /// A heartbeat. `life` is a random incarnation id, drawn at each boot. A server accepts only configurations that
+    /// repeat it.
     Beat {
         life: u32,
         epoch: u32,
@@ -113,10 +114,10 @@ pub enum Timer {
     Tick,
 }
 
-/// What a step did, for whoever judges and counts.
+/// An event that a server reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
-    /// It has answered from so many updates.
+    /// The server replied from a history of `length` updates.
     Answered { length: u32, is_read: bool },
 }
 

@@ -1,4 +1,4 @@
-//! What a chain promises of servers that fail by stopping.
+//! The guarantees of chain replication with fail-stop servers.
 
 use super::node::Deed;
 use super::{ChainReplication, node};
@@ -8,20 +8,20 @@ use consistory_kernel::{Observation, Observer, ProcessId, Ruling, Time};
 const BEYOND: Option<&str> = Some("chain-replication.beyond");
 
 properties! { "chain-replication.property." {
-    /// Every answer reflects all that any earlier answer reflected.
+    /// Every reply reflects all updates that any earlier reply reflected.
     STRONG_CONSISTENCY = always "strong-consistency" from "§2", unless(BEYOND);
-    /// The history of a server is a prefix of that of the server before it.
+    /// A server's history is a prefix of its predecessor's.
     UPDATE_PROPAGATION = always "update-propagation" from "§3.1", unless(BEYOND);
     /// All servers that are up are in the chain, and have the same history.
     WHOLE = eventually "whole" from "§3.1";
 } }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties over a run, and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    /// The length and the digest of the longest history that an answer has reflected.
+    /// The length and digest of the longest history that a reply has reflected.
     pub(super) told: (u32, u64),
-    /// When a server of the chain crashed, and how long it took the last time until the chain had closed.
+    /// When a server in the chain crashed, if the chain is not repaired yet.
     broken_at: Option<Time>,
     pub(super) recovery: Option<Time>,
 }

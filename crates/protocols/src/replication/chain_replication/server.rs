@@ -1,4 +1,4 @@
-//! A server (§3.1). The paper's links are reliable and keep the order; here updates are numbered, and sent again.
+//! A chain server (§3.1). The paper assumes reliable FIFO links; here updates are numbered and retransmitted.
 
 use super::node::{Chain, Deed, Disk, History, Message, Timer, Update, Write};
 use super::{ChainReplication, Mutant};
@@ -7,7 +7,7 @@ use crate::blocks::kv;
 use crate::blocks::numbers::small;
 use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, ProcessId, Request};
 
-/// Who serves an operation.
+/// Returns the server that handles an operation: the tail for a read, otherwise the head.
 pub(super) fn in_charge(chain: &Chain, op: kv::Op) -> Option<ProcessId> {
     if let kv::Op::Read(_) = op { chain.links.last() } else { chain.links.first() }.copied()
 }
@@ -18,11 +18,11 @@ pub(super) struct Server {
     pub(super) chain: Chain,
     pub(super) store: kv::Store,
     life: u32,
-    /// So many updates the tail is known to have; the rest is the paper's `Sent`.
+    /// The number of updates that the tail is known to have. The rest of the history is the paper's `Sent`.
     pub(super) acked: u32,
-    /// For how many ticks that has not grown while there is a rest.
+    /// The number of ticks for which `acked` has not advanced although updates or a state transfer are outstanding.
     stalled: u32,
-    /// Updates that have overtaken others.
+    /// Updates that arrived out of order, by index.
     early: Map<u32, Update>,
 }
 
@@ -52,7 +52,7 @@ impl Server {
         small(self.disk.history.len())
     }
 
-    /// Whether it is in the chain, with the history.
+    /// Returns whether this server is in the chain and has its history.
     pub(super) fn is_linked(&self, me: ProcessId) -> bool {
         self.chain.links.contains(&me)
             && (!self.chain.is_growing || self.chain.links.last() != Some(&me) || self.disk.since == self.chain.epoch)
@@ -108,7 +108,7 @@ impl Server {
         } else if is_read || server != Some(cx.me()) {
             cx.reply(client, serial, Answer::Redirect(server.filter(|id| *id != cx.me())));
         } else {
-            // A retry goes down the chain as well: it changes nothing, and the tail answers it.
+            // A retry also travels down the chain. It changes nothing, and the tail replies to it.
             self.append(cx, Update { client, serial, op });
             self.pass_on(cx, self.length() - 1);
             if cx.is_off(Mutant::HeadReplies) {
@@ -166,7 +166,7 @@ impl Server {
         );
     }
 
-    /// The successor may be another one, or something was lost.
+    /// Retransmits to the successor, which may be new or may have missed a message.
     fn send_again(&mut self, cx: &mut Cx<'_, ChainReplication>) {
         self.stalled = 0;
         match self.chain.links[..] {

@@ -1,4 +1,4 @@
-//! What the registry knows of it: statements, conditions and figures.
+//! Describes chain replication to the registry: defaults, conditions and metrics.
 
 use super::master::Master;
 use super::node::{Chain, Node};
@@ -46,7 +46,7 @@ impl Spec for ChainReplication {
         chain(world).links.windows(2).map(|pair| (pair[0], pair[1])).collect()
     }
 
-    /// `whole`, `chain n1 n3`, `updates n2 3`.
+    /// Evaluates a condition: `whole`, `chain n1 n3`, `updates n2 3`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let id = |name: &&str| names_of(world).parse(0, name);
         match words {
@@ -74,7 +74,7 @@ impl Spec for ChainReplication {
     }
 }
 
-/// The chain as the master has it.
+/// Returns the chain on the master's disk, or the initial one.
 fn chain(world: &World<ChainReplication>) -> Chain {
     world.disk(MASTER).and_then(|disk| disk.chain.clone()).unwrap_or_else(|| Chain::first(world.node_count()))
 }

@@ -1,4 +1,4 @@
-//! The picture: a history fills from head to tail, and turns solid on the way back.
+//! Renders the histories. An update appears from head to tail, and turns solid as its acknowledgement travels back.
 
 use super::ChainReplication;
 use super::node::{Chain, Disk, Message, Node, Role};

@@ -1,4 +1,5 @@
-//! The master keeps nothing on its disk: servers tell it what they have (§2.6.2). The rarest chunks are repaired first (§4.3).
+//! The master. It has no persistent state: chunkservers report their chunks (§2.6.2). The chunks with the fewest
+//! replicas are re-replicated first (§4.3).
 
 use super::node::{Held, Message, Timer};
 use super::{ChunkStore, Config, Mutant, node, racks};
@@ -7,7 +8,7 @@ use crate::blocks::numbers::small;
 use consistory_kernel::{Cx, Event, Fact, Map, MarkKind, ProcessId, Set};
 use std::rc::Rc;
 
-/// A copy that it has ordered.
+/// A re-replication in progress.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Repair {
     from: ProcessId,
@@ -17,15 +18,15 @@ pub(super) struct Repair {
 
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Master {
-    /// By server, its last report; nothing of the dead.
+    /// Each server's last report. Empty for a dead server.
     reports: Vec<Held>,
-    /// The same by chunk.
+    /// The servers that store each chunk: the inverse of `reports`.
     holders: Vec<Vec<ProcessId>>,
-    /// The chunks that have some copies, but not the right number, by that number.
+    /// The under- and over-replicated chunks that have at least one replica, as (replica count, chunk).
     odd: Set<(u32, u32)>,
     pub(super) repairs: Map<u32, Repair>,
     pub(super) silence: Silence,
-    /// After a restart it listens for so many ticks.
+    /// The remaining ticks for which a restarted master only collects reports.
     listens: u8,
 }
 
@@ -97,7 +98,7 @@ impl Master {
         self.reports[server.index()] = held;
     }
 
-    /// A server sends one chunk at a time, and receives one.
+    /// Schedules re-replications. A server sends at most one chunk at a time, and receives at most one.
     fn repair(&mut self, cx: &mut Cx<'_, ChunkStore>) {
         let config = cx.config().clone();
         let mut busy = vec![(false, false); cx.nodes().into()];

@@ -1,7 +1,7 @@
-//! Replicated chunks with repair, after the Google File System (Ghemawat, Gobioff and Leung 2003).
+//! Replicated chunks with re-replication, after the Google File System (Ghemawat, Gobioff and Leung 2003).
 //!
-//! `master` learns from heartbeats who has what, and orders copies; `server` sends them at a limited rate; `racks`
-//! chooses where they go.
+//! `master` learns chunk locations from heartbeats and schedules re-replication, `server` copies chunks at a limited
+//! rate, and `racks` places the replicas.
 
 mod master;
 mod node;
@@ -25,21 +25,21 @@ pub struct ChunkStore;
 /// Parameters.
 #[derive(Clone, Debug)]
 pub struct Config {
-    /// Chunks of 1 MB.
+    /// The number of chunks, of 1 MB each.
     chunks: u32,
-    /// Copies of a chunk.
+    /// The replication factor.
     copies: u32,
-    /// Racks.
+    /// The number of racks.
     racks: u32,
-    /// Copies go.
+    /// The replica placement policy.
     placement: Spread,
-    /// Repair bandwidth of a server, MB/s.
+    /// Each server's re-replication bandwidth, in MB/s.
     bandwidth: u32,
-    /// Repairs at a time (0: as many as can be).
+    /// The maximum number of concurrent repairs, or 0 for no limit.
     repairs: u32,
-    /// Time between heartbeats.
+    /// The heartbeat interval, in microseconds.
     heartbeat: Time,
-    /// By node, the chunks that it starts with.
+    /// The initial chunks of each node.
     given: Rc<[node::Held]>,
 }
 
@@ -59,12 +59,12 @@ impl Default for Config {
 }
 
 impl Config {
-    /// How long a server takes to send a chunk.
+    /// Returns how long a server takes to send a chunk, in microseconds.
     fn copying(&self) -> Time {
         1_000 * MS / u64::from(self.bandwidth)
     }
 
-    /// The copies that a chunk should have, and can.
+    /// Returns the target number of replicas: the replication factor, capped at the number of servers.
     fn wanted(&self) -> u32 {
         self.copies.min(small(self.given.len() - 1))
     }
@@ -84,7 +84,7 @@ choices! { Spread {
 } }
 
 mutants! { "chunk-store.mutant." {
-    /// Of too many copies the master deletes any one, though an earlier deletion may be on its way.
+    /// The master deletes an arbitrary excess replica, although an earlier deletion may be in flight.
     TrimAny = "trim-any" breaks "enough-copies",
 } }
 

@@ -1,4 +1,4 @@
-//! The two roles, and what passes between them.
+//! The master and chunkserver roles, and the messages.
 
 use super::ChunkStore;
 use super::master::Master;
@@ -10,7 +10,7 @@ use std::rc::Rc;
 /// The chunks on a disk.
 pub(super) type Held = Rc<Set<u32>>;
 
-/// What nodes send each other.
+/// A message between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     Report(Held),
@@ -26,7 +26,7 @@ pub enum Timer {
     Sent,
 }
 
-/// The chunks that only one of the two has, each with whether that is the new one.
+/// Returns the chunks that are in only one of the two sets, each with `true` if it was added.
 pub(super) fn changes(old: &Held, new: &Held) -> Vec<(u32, bool)> {
     if Rc::ptr_eq(old, new) {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! How many copies there really are.
+//! Checks the actual number of replicas of each chunk.
 
 use super::node::Held;
 use super::{ChunkStore, node};
@@ -9,28 +9,28 @@ use consistory_scene::Harm;
 use std::rc::Rc;
 
 properties! { "chunk-store.property." {
-    /// No deletion leaves a chunk on fewer disks than it should be on.
+    /// No deletion leaves a chunk with fewer replicas than its target.
     ENOUGH_COPIES = always "enough-copies" from "§4.3";
-    /// All copies of a chunk are on servers that are down.
+    /// All replicas of a chunk are on servers that are down.
     UNREACHABLE = sometimes "unreachable" from "§4.2", harmful(Harm::Setback);
-    /// The last disk with a copy of a chunk is gone.
+    /// The last disk with a replica of a chunk is lost.
     DATA_LOST = sometimes "data-lost" from "§4.2", harmful(Harm::Damage);
-    /// Every chunk that is left has exactly its number of copies on servers that are up.
+    /// Every surviving chunk has exactly its target number of replicas on servers that are up.
     REPAIRED = eventually "repaired" from "§4.3";
 } }
 
-/// What judges the properties along a run, and counts.
+/// Checks the properties over a run, and collects metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    /// By node: what its disk has, and what it serves.
+    /// For each node, the chunks on its disk and the chunks that it serves.
     servers: Vec<[Held; 2]>,
-    /// By chunk: on how many disks it is, and how many servers serve it.
+    /// For each chunk, the number of disks that store it and the number of servers that serve it.
     pub(super) counts: Vec<[u32; 2]>,
-    /// Chunks that are not lost, and have too few copies served.
+    /// The number of surviving chunks with too few available replicas.
     pub(super) short: u32,
     pub(super) lost: u64,
     pub(super) curve: Series,
-    /// When that began to be so of some, and how long it lasted the last time.
+    /// When the current period of under-replication began.
     since: Option<Time>,
     pub(super) recovery: Option<Time>,
 }

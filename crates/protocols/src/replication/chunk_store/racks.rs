@@ -1,4 +1,4 @@
-//! Where copies go (§4.2). Servers stand in the racks in turn: n1 in the first, n2 in the second.
+//! Replica placement (§4.2). Servers are assigned to racks round robin: n1 to the first, n2 to the second.
 
 use super::node::Held;
 use super::{Config, Spread};
@@ -11,7 +11,7 @@ pub(super) fn rack(config: &Config, server: ProcessId) -> u32 {
     u32::from(server.0 - 1) % config.racks + 1
 }
 
-/// How ill a server suits one more copy beside these.
+/// Returns the penalty for adding a replica on `server`, given the current `holders`. Lower is better.
 pub(super) fn misfit(config: &Config, holders: &[ProcessId], server: ProcessId) -> usize {
     let near = holders.iter().filter(|id| rack(config, **id) == rack(config, server)).count();
     match config.placement {
@@ -21,8 +21,8 @@ pub(super) fn misfit(config: &Config, holders: &[ProcessId], server: ProcessId) 
     }
 }
 
-/// The last copy in an order that never changes, the first of each rack before the second of any. The first copies of that
-/// order are never deleted, however old the master's knowledge is.
+/// Returns the replica to delete: the last in a fixed order that ranks one replica per rack before any rack's second.
+/// The first replicas in that order are never deleted, however stale the master's information is.
 pub(super) fn least_needed(config: &Config, chunk: u32, holders: &[ProcessId]) -> Option<ProcessId> {
     let rank = |id: ProcessId| hash_of(0, chunk.into(), id.0.into());
     holders.iter().copied().max_by_key(|id| {
@@ -36,7 +36,7 @@ pub(super) fn least_needed(config: &Config, chunk: u32, holders: &[ProcessId]) -
     })
 }
 
-/// By node, the chunks that it starts with.
+/// Returns the initial chunks of each node.
 pub(super) fn deal(config: &Config, count: u16, seed: u64) -> Rc<[Held]> {
     let mut given = vec![Set::new(); count.into()];
     for chunk in 0..config.chunks {

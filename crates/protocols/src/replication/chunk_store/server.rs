@@ -1,4 +1,4 @@
-//! A server reports its chunks, and sends one at a time.
+//! A chunkserver: reports its chunks to the master, and copies one chunk at a time.
 
 use super::ChunkStore;
 use super::node::{Held, Message, Timer};

@@ -1,4 +1,4 @@
-//! What the registry knows of it: statements, conditions and figures.
+//! Describes the chunk store to the registry: defaults, conditions and metrics.
 
 use super::{ChunkStore, Config, Mutant, properties};
 use crate::api::figures::Counted;

@@ -1,4 +1,4 @@
-//! The picture: chunks on the cards, the rarest last, and all of them by their number of copies.
+//! Renders each server's chunks, under-replicated ones last, and a count of chunks by number of replicas.
 
 use super::node::{Held, Message, Node, Role, Timer};
 use super::{ChunkStore, racks};
@@ -93,7 +93,7 @@ impl Picture for ChunkStore {
         vec![field("chunk-store.held", first_entries(chunks.iter().map(|chunk| (chunk + 1).to_string())))]
     }
 
-    /// Theory: what is missing, divided by the rate of all that can help.
+    /// The predicted recovery time is the number of missing replicas divided by the combined rate of the servers.
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
         let (config, mut curve) =
             (world.config(), world.monitor().curve.curve(Text::key("chunk-store.says.short"), None));

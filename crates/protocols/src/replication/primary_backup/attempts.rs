@@ -1,33 +1,35 @@
-//! Which of a primary's messages to a backup an answer is about, so that a copy of an answer is known as one.
+//! Numbers a primary's messages to a backup, so that duplicate responses can be detected.
 //!
-//! A primary that hears of a mismatch ships again at once. If it did so for every copy that the network makes, and each of
-//! these messages were copied too, they would multiply without end.
+//! A primary retransmits at once after a mismatch. If it did so for every duplicate response, and the network
+//! duplicated those messages too, they would multiply without bound.
 
 use core::hash::{Hash, Hasher};
 
-/// The number of a message from a primary to a backup.
+/// The sequence number of a message from a primary to a backup.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Attempt(u32);
 
-/// What a primary remembers of its messages to a backup. It begins anew with every boot: an answer to a message of before is
-/// at worst taken for a copy, and the next heartbeat asks again.
+/// A primary's sliding window over its messages to one backup.
+///
+/// A restart resets it. At worst a response to an earlier message is then taken for a duplicate, and the next heartbeat
+/// repeats the request.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Attempts {
     sent: u32,
-    /// The highest number of which a mismatch is known.
+    /// The highest sequence number with a mismatch response.
     highest: u32,
-    /// Of which of the 64 numbers up to that one it is, the highest first.
+    /// A bitmap of the 64 sequence numbers up to `highest` that had a mismatch response. Bit 0 is `highest`.
     known: u64,
 }
 
 impl Attempts {
-    /// Another message.
+    /// Returns the sequence number of the next message.
     pub(super) fn begin(&mut self) -> Attempt {
         self.sent = self.sent.wrapping_add(1);
         Attempt(self.sent)
     }
 
-    /// Whether this is the first answer of a mismatch to that message. One that is overtaken by 64 others counts as a copy.
+    /// Returns whether this is the first mismatch response to a message. One outside the window counts as a duplicate.
     pub(super) fn is_first(&mut self, Attempt(number): Attempt) -> bool {
         if number > self.highest {
             self.known = self.known.checked_shl(number - self.highest).unwrap_or(0);
@@ -41,12 +43,12 @@ impl Attempts {
 }
 
 impl Hash for Attempt {
-    /// No part of a digest or of a state: how often something was sent decides nothing else.
+    /// Excluded from digests and state hashes, because the number of messages sent affects nothing else.
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 
 impl Hash for Attempts {
-    /// As for [`Attempt`].
+    /// Excluded from digests and state hashes, like [`Attempt`].
     fn hash<H: Hasher>(&self, _: &mut H) {}
 }
 

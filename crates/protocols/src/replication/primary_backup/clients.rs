@@ -1,4 +1,4 @@
-//! Clients' requests: the primary performs them, the others say who the primary is.
+//! Client requests: the primary serves them, and other nodes redirect to it.
 
 use super::PrimaryBackup;
 use super::log::Command;
@@ -8,7 +8,7 @@ use crate::blocks::kv::{Key, Op, Reply};
 use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request};
 
 impl Node {
-    /// A client asks.
+    /// Handles a client request.
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, PrimaryBackup>, request: &Request<PrimaryBackup>) {
         let Request { client, serial, op } = *request;
         match op {
@@ -17,8 +17,8 @@ impl Node {
         }
     }
 
-    /// A read is answered from the store; it takes no place in the log. The primary must know that the store has
-    /// everything acknowledged, by its own office and those before, and that there is no later office.
+    /// Serves a read from the store, without a log entry. The primary must know that its store has every write
+    /// acknowledged in this or an earlier epoch, and that no later primary exists.
     fn on_read(&mut self, cx: &mut Cx<'_, PrimaryBackup>, client: ProcessId, serial: u32, key: Key) {
         if cx.config().reads_anywhere {
             self.answer_read(cx, client, serial, key);
@@ -50,18 +50,19 @@ impl Node {
         cx.reply(client, serial, Answer::Done(Reply::Read(value)));
     }
 
-    /// The primary appends the write; its client is answered when enough backups have stored it.
+    /// Appends a write to the primary's log. The client gets its reply once enough backups have stored it.
     fn on_write(&mut self, cx: &mut Cx<'_, PrimaryBackup>, client: ProcessId, serial: u32, op: Op) {
         if !self.is_primary() {
             self.redirect(cx, client, serial);
             return;
         }
-        // A retry of what is under way is answered with it; a new primary may have applied what is not acknowledged yet.
+        // Ignore a retry of a pending write. Search the log, because a new primary may have applied unacknowledged
+        // entries.
         let log = &self.durable.log;
         if (self.acknowledged + 1..=log.last_index()).any(|index| log.holds_request(index, client, serial)) {
             return;
         }
-        // A retry of what is done is answered as it was then.
+        // A retry of a completed write gets the cached reply.
         if let Some((last, reply)) = self.store.session(client)
             && serial <= *last
         {
@@ -70,7 +71,7 @@ impl Node {
             }
             return;
         }
-        // An asynchronous primary is the only one who knows of what it acknowledges, and so must be sure of its office.
+        // An asynchronous primary acknowledges without contacting any backup, so it needs a lease.
         if cx.config().acks_needed(cx.nodes()) == 0 && !self.has_lease(cx) {
             cx.note("primary-backup.write.no_lease", &[("client", Fact::Process(client))]);
             cx.reply(client, serial, Answer::Redirect(None));
@@ -79,7 +80,7 @@ impl Node {
         self.append(cx, Command::Client { client, serial, op });
     }
 
-    /// Only the primary serves: the client is told who that is, if this node knows.
+    /// Redirects the client to the primary, if this node knows it.
     fn redirect(&self, cx: &mut Cx<'_, PrimaryBackup>, client: ProcessId, serial: u32) {
         cx.note("primary-backup.redirected", &[("client", Fact::Process(client)), primary_fact(self.primary)]);
         cx.reply(client, serial, Answer::Redirect(self.primary));

@@ -1,4 +1,4 @@
-//! Failover: a backup suspects the primary, fences enough nodes against it, takes over the most advanced log, and serves.
+//! Failover: a backup suspects the primary, fences a quorum, adopts the most advanced log, and becomes primary.
 
 use super::attempts::Attempts;
 use super::log::{Command, Entry, Epoch, Position};
@@ -10,7 +10,7 @@ use super::{PrimaryBackup, Timer};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
 
 impl Node {
-    /// It has heard from no primary for too long, or somebody orders a failover: stand for the office.
+    /// Becomes a candidate in a new epoch, after the failure detection timeout or on an operator's command.
     pub(super) fn on_suspect(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         if !self.is_backup() {
             return;
@@ -24,7 +24,7 @@ impl Node {
         self.stand(cx);
     }
 
-    /// A candidacy that a crash interrupted goes on: where only people order failovers, one order is enough.
+    /// Resumes a candidacy that a crash interrupted, so that a manual failover needs only one command.
     pub(super) fn resume_candidacy(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         let epoch = number(self.durable.epoch.round);
         cx.mark(MarkKind::Milestone, "primary-backup.candidate.resumed", &[("epoch", epoch)]);
@@ -38,8 +38,8 @@ impl Node {
         self.fence(cx);
     }
 
-    /// A candidate asks everybody to refuse lower epochs, again and again. Those who have answered are asked too: a node
-    /// that hears a candidate does not stand itself.
+    /// Sends a candidate's fence request to all peers, and arms the retry timer. Peers that have already responded get
+    /// it too, because it stops them from becoming candidates.
     pub(super) fn fence(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         if !matches!(self.role, Role::Candidate { .. }) {
             return;
@@ -68,8 +68,8 @@ impl Node {
         cx.set_timer(Timer::FenceRetry, retry..=retry);
     }
 
-    /// A candidate asks: refuse lower epochs from now on, and hand over what it lacks; unless that has been promised to a
-    /// higher epoch, or a lease forbids it.
+    /// Handles a fence request: promises to reject lower epochs and returns the entries that the candidate lacks,
+    /// unless this node is in a higher epoch or has granted a lease that is still valid.
     pub(super) fn on_fence(
         &mut self,
         cx: &mut Cx<'_, PrimaryBackup>,
@@ -89,7 +89,7 @@ impl Node {
         if !cx.config().fencing {
             return;
         }
-        // A primary has promised nothing; it is the one whom the promises protect, and it knows now.
+        // Leases protect the primary and do not bind it, so it can step down at once.
         if !self.is_primary() && self.is_bound() {
             cx.note("primary-backup.fence.deferred", &[name, asked, ("until", Fact::Time(self.promised_until))]);
             return;
@@ -108,19 +108,20 @@ impl Node {
         cx.send(from, Message::Fenced { epoch, answer });
     }
 
-    /// The promise, with part of this log from index `next` on if it is more advanced than one that ends at `last`.
+    /// Builds the promise. If this log is more advanced than one that ends at `last`, includes entries from index
+    /// `next`.
     fn hand_over(&self, last: Position, next: u32) -> FenceAnswer {
         let log = &self.durable.log;
         let own = log.last();
         if own <= last {
             return FenceAnswer::Promised { last: own, previous: Position::default(), entries: Vec::new() };
         }
-        // Its index may be smaller all the same.
+        // A more advanced log can still be shorter.
         let next = next.clamp(1, own.index.max(1));
         FenceAnswer::Promised { last: own, previous: log.position(next - 1), entries: log.entries_from(next, BATCH) }
     }
 
-    /// A node answers the candidate: count it, or take what it has and the candidate lacks.
+    /// Handles a response to a fence request: counts the promise, and adopts any entries that the candidate lacks.
     pub(super) fn on_fenced(
         &mut self,
         cx: &mut Cx<'_, PrimaryBackup>,
@@ -151,8 +152,8 @@ impl Node {
         self.maybe_take_office(cx);
     }
 
-    /// Takes entries of a more advanced log, and returns from which index on it would have more. What is acknowledged is
-    /// in both logs and stays.
+    /// Adopts entries from a more advanced log, and returns the next index to request. Acknowledged entries are in both
+    /// logs and are kept.
     fn take_over(
         &mut self,
         cx: &mut Cx<'_, PrimaryBackup>,
@@ -162,7 +163,7 @@ impl Node {
     ) -> u32 {
         let log = &self.durable.log;
         if log.epoch(previous.index) != Some(previous.epoch) {
-            // The logs part earlier: a whole epoch of this log, or what it lacks, is skipped at once.
+            // The logs diverge earlier. Skip back over a whole epoch of this log, or to its end.
             let end = log.last_index() + 1;
             return if previous.index < end { log.first_of_epoch_at(previous.index) } else { end };
         }
@@ -173,8 +174,8 @@ impl Node {
         last + 1
     }
 
-    /// Takes office once enough nodes are fenced whose logs are not more advanced than its own. So many share a node with
-    /// whoever has stored an acknowledged write, and so its log has every acknowledged write.
+    /// Becomes primary once a quorum is fenced whose logs are no more advanced than this one. The quorum intersects the
+    /// nodes that stored any acknowledged write, so this log has every acknowledged write.
     fn maybe_take_office(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         let needed = if cx.is_off(Mutant::SkipFenceQuorum) { 1 } else { cx.config().fence_quorum(cx.nodes()) };
         let fenced = self.fence_count(cx.me());
@@ -186,8 +187,8 @@ impl Node {
         self.take_office(cx);
     }
 
-    /// How many nodes a candidate has fenced whose logs are not more advanced than its own, itself included; 0 for who is
-    /// no candidate.
+    /// Returns the number of fenced nodes whose logs are no more advanced than this one, including this node. Returns 0
+    /// if it is not a candidate.
     pub(super) fn fence_count(&self, me: ProcessId) -> u16 {
         let Role::Candidate { answers } = &self.role else { return 0 };
         let own = self.durable.log.last();
@@ -196,7 +197,7 @@ impl Node {
         u16::try_from(others.count() + 1).unwrap_or(u16::MAX)
     }
 
-    /// Its epoch is over: somebody has promised a higher one.
+    /// Steps down after a peer reports a higher epoch.
     pub(super) fn on_refused(&mut self, cx: &mut Cx<'_, PrimaryBackup>, from: ProcessId, epoch: Epoch) {
         if self.is_backup() || epoch <= self.durable.epoch || !cx.config().fencing {
             return;
@@ -206,20 +207,20 @@ impl Node {
         self.become_backup(cx, from);
     }
 
-    /// A node that was in office when it crashed goes on; so begins the first node of a fresh run.
+    /// Resumes as primary after a restart. The first node of a new run starts the same way.
     pub(super) fn resume_office(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         let key = if self.is_fresh() { "primary-backup.office.boot" } else { "primary-backup.office.resumed" };
         cx.mark(MarkKind::Leader, key, &[("epoch", number(self.durable.epoch.round))]);
         self.take_office(cx);
     }
 
-    /// Whether nothing has happened since the boot configuration.
+    /// Returns whether the node is still in the boot epoch with an empty log.
     fn is_fresh(&self) -> bool {
         self.durable.epoch == Epoch::BOOT && self.durable.log.last_index() == 0
     }
 
-    /// Becomes primary. What the log holds already may have been acknowledged, and counts as acknowledged again with the
-    /// mark that begins this office.
+    /// Becomes primary. Existing entries may have been acknowledged earlier; they count as acknowledged again once the
+    /// no-op entry that starts this term is.
     fn take_office(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         cx.cancel_timer(Timer::Suspect);
         cx.cancel_timer(Timer::FenceRetry);

@@ -1,9 +1,9 @@
-//! Leases (Gray and Cheriton 1989): for how long a primary may be sure that nobody has taken its place.
+//! Leases (Gray and Cheriton 1989): how long a primary can be sure that it has not been replaced.
 //!
-//! A backup that hears the primary promises to take part in no fence for a while, on its own clock, from when it hears.
-//! The primary counts from when it sent, which was earlier. It holds a lease while so many backups are bound that every
-//! fence would need one of them. This relies on clocks that run at the same rate: a primary whose clock is slow, or a
-//! backup whose clock is fast, by more than a message travels may break it.
+//! A backup that receives a message from the primary promises not to be fenced for the lease length, measured on its
+//! own clock from receipt. The primary measures from the earlier send time. It holds a lease while every fence quorum
+//! would include a backup with such a promise. Clocks must run at the same rate: the lease can fail if the primary's
+//! clock is slow, or a backup's is fast, by more than the message latency.
 
 use super::message::Replicate;
 use super::node::{Node, Role, Write};
@@ -12,13 +12,13 @@ use super::{Config, PrimaryBackup};
 use consistory_kernel::{Cx, Storage, Time};
 
 impl Node {
-    /// A backup promises the primary what it asks for; returns the end of the promise as the primary's clock will show it.
+    /// Grants the lease that the primary requests. Returns its expiry on the primary's clock, or 0 if none is granted.
     pub(super) fn promise(&mut self, cx: &mut Cx<'_, PrimaryBackup>, shipped: &Replicate) -> Time {
         if shipped.lease == 0 || !cx.config().fencing {
             return 0;
         }
         let until = self.clock.saturating_add(shipped.lease);
-        // A longer lease is on disk before it is granted; a shorter one once no longer one is in force.
+        // Persist a longer lease length before granting it, and a shorter one only when no longer lease is valid.
         let longest = self.durable.lease.unwrap_or(0);
         if shipped.lease > longest || shipped.lease < longest && self.promised_until <= until {
             self.remember_lease(cx, shipped.lease);
@@ -27,20 +27,20 @@ impl Node {
         shipped.stamp.saturating_add(shipped.lease)
     }
 
-    /// Writes down how long a restart has to wait, on disk before this step answers anybody.
+    /// Persists the lease length that this node must wait out after a restart, before this step sends anything.
     pub(super) fn remember_lease(&mut self, cx: &mut Cx<'_, PrimaryBackup>, lease: Time) {
         let write = Write::Lease(lease);
         self.durable.write(&write);
         cx.persist(write);
     }
 
-    /// Whether it may still not take part in a fence.
+    /// Returns whether a lease that this node granted still prevents it from being fenced.
     pub(super) fn is_bound(&self) -> bool {
         self.clock < self.promised_until
     }
 
-    /// Until when the lease of a primary runs, on its own clock; without end where no other node is needed for it, and
-    /// `None` for a node that is no primary.
+    /// Returns when the primary's lease expires on its own clock: `Time::MAX` if it needs no grant from another node,
+    /// and `None` if this node is not a primary.
     pub fn lease_until(&self, config: &Config) -> Option<Time> {
         let Role::Primary { peers, .. } = &self.role else { return None };
         let nodes = u16::try_from(peers.len()).unwrap_or(u16::MAX);
@@ -49,7 +49,7 @@ impl Node {
         Some(grantors.checked_sub(1).map_or(Time::MAX, granted))
     }
 
-    /// Whether a primary may answer from its own state, because no other can have been made in the meantime.
+    /// Returns whether a primary may reply from local state: it holds a valid lease, or leases are disabled.
     pub(super) fn has_lease(&self, cx: &Cx<'_, PrimaryBackup>) -> bool {
         cx.config().lease_length() == 0 || self.lease_until(cx.config()).is_some_and(|until| self.clock < until)
     }

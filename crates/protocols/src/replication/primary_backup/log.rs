@@ -1,22 +1,22 @@
-//! The log that is shipped: entries numbered from 1, each with the digest of everything up to it.
+//! The replicated log. Entries are indexed from 1, and each has a digest of the log up to it.
 
 use crate::blocks::kv::Op;
 use consistory_kernel::{Chunks, Digest, ProcessId};
 use core::hash::Hash;
 
-/// A time of office. Epochs are ordered by round, then by node, so that no two candidates ever claim the same one.
+/// A primary's term. Epochs are ordered by round and then by node, so no two candidates claim the same one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Epoch {
-    /// Counts up with every failover that somebody begins.
+    /// Increases with every failover attempt.
     pub round: u32,
-    /// Whose office it is.
+    /// The epoch's candidate or primary.
     pub node: ProcessId,
 }
 
 impl Epoch {
-    /// Before every epoch: where the log begins.
+    /// The epoch before the first entry, lower than all others.
     pub const NONE: Self = Self { round: 0, node: ProcessId(0) };
-    /// The boot configuration that every fresh disk agrees on: the first node is the primary.
+    /// The initial epoch on every empty disk, in which the first node is the primary.
     pub const BOOT: Self = Self { round: 1, node: ProcessId(0) };
 }
 
@@ -26,11 +26,11 @@ impl Default for Epoch {
     }
 }
 
-/// Where a log ends, or an entry stands. Of two logs, the one that ends at the greater position is more advanced: the
-/// epoch of the last entry counts first, then the length.
+/// The position of an entry, or of the end of a log. The log that ends at the greater position is more advanced: the
+/// last entry's epoch is compared first, then the length.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Position {
-    /// The epoch of the entry there.
+    /// The epoch of the entry.
     pub epoch: Epoch,
     /// The index, from 1; 0 before the first entry.
     pub index: u32,
@@ -41,20 +41,20 @@ pub struct Position {
 pub struct Entry {
     /// The epoch whose primary appended it.
     pub epoch: Epoch,
-    /// What it does to the state machine.
+    /// The command for the state machine.
     pub command: Command,
 }
 
 /// A command for the state machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Nothing: the mark with which a primary begins. What is acknowledged up to it covers all that came before.
+    /// The entry with which a new primary starts. Acknowledging it acknowledges all earlier entries.
     NoOp,
-    /// A client's operation, with what makes it apply once.
+    /// A client operation, with the id that makes it apply exactly once.
     Client {
-        /// Who asked.
+        /// The client.
         client: ProcessId,
-        /// The number of the operation at its client.
+        /// The client's sequence number for the operation.
         serial: u32,
         /// The operation.
         op: Op,
@@ -87,22 +87,22 @@ impl Log {
         self.slots.truncate(index.saturating_sub(1) as usize);
     }
 
-    /// The index of the last entry; 0 when the log is empty.
+    /// Returns the index of the last entry, or 0 if the log is empty.
     pub fn last_index(&self) -> u32 {
         u32::try_from(self.slots.len()).unwrap_or(u32::MAX)
     }
 
-    /// Where the log ends.
+    /// Returns the position of the last entry.
     pub fn last(&self) -> Position {
         self.position(self.last_index())
     }
 
-    /// The position of the entry at `index`, which must not be past the end.
+    /// Returns the position of the entry at `index`, which must not be past the end.
     pub fn position(&self, index: u32) -> Position {
         Position { epoch: self.epoch(index).unwrap_or(Epoch::NONE), index }
     }
 
-    /// The epoch of the entry at `index`; [`Epoch::NONE`] at index 0; `None` past the end.
+    /// Returns the epoch of the entry at `index`: [`Epoch::NONE`] at index 0, and `None` past the end.
     pub fn epoch(&self, index: u32) -> Option<Epoch> {
         match index.checked_sub(1) {
             None => Some(Epoch::NONE),
@@ -110,17 +110,18 @@ impl Log {
         }
     }
 
-    /// The entry at `index`.
+    /// Returns the entry at `index`.
     pub fn entry(&self, index: u32) -> Option<Entry> {
         self.slots.get(index.checked_sub(1)? as usize).map(|slot| slot.entry)
     }
 
-    /// A digest of all entries up to `index`: equal digests mean equal logs up to there. 0 at index 0 and past the end.
+    /// Returns a digest of the entries up to `index`, or 0 at index 0 and past the end. Equal digests mean equal
+    /// prefixes.
     pub fn chain(&self, index: u32) -> u64 {
         index.checked_sub(1).and_then(|slot| self.slots.get(slot as usize)).map_or(0, |slot| slot.chain)
     }
 
-    /// Up to `most` entries from `index` on.
+    /// Returns at most `limit` entries, starting at `index`.
     pub fn entries_from(&self, index: u32, most: u32) -> Vec<Entry> {
         if index > self.last_index() {
             return Vec::new();
@@ -129,20 +130,20 @@ impl Log {
         self.slots.iter_from(start).take(most as usize).map(|slot| slot.entry).collect()
     }
 
-    /// The first index of the run of entries that has the same epoch as the entry at `index`.
+    /// Returns the first index of the run of entries that have the same epoch as the entry at `index`.
     pub fn first_of_epoch_at(&self, index: u32) -> u32 {
         let epoch = self.epoch(index);
         let before = (1..=index).rev().take_while(|earlier| self.epoch(*earlier) == epoch);
         before.last().unwrap_or(index)
     }
 
-    /// The last index whose entry has that epoch, at or before `limit`.
+    /// Returns the last index at or before `limit` whose entry has the given epoch.
     pub fn last_of_epoch(&self, epoch: Epoch, limit: u32) -> Option<u32> {
         let candidates = (1..=limit.min(self.last_index())).rev();
         candidates.take_while(|index| self.epoch(*index) >= Some(epoch)).find(|index| self.epoch(*index) == Some(epoch))
     }
 
-    /// Whether that index is within the log and holds a client's operation with that serial number.
+    /// Returns whether the entry at `index` is the client's operation with this sequence number.
     pub fn holds_request(&self, index: u32, client: ProcessId, serial: u32) -> bool {
         let held = self.entry(index).map(|entry| entry.command);
         matches!(held, Some(Command::Client { client: whose, serial: which, .. }) if whose == client && which == serial)

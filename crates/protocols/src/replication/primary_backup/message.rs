@@ -1,44 +1,44 @@
-//! What nodes send each other: the log is shipped and stored; a failover fences and is answered.
+//! The messages: log shipping and fencing, each with its response.
 
 use super::attempts::Attempt;
 use super::log::{Entry, Epoch, Position};
 use consistory_kernel::Time;
 
-/// What nodes send each other.
+/// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// A primary ships its log; without entries it is a heartbeat.
+    /// Ships part of the primary's log. Without entries it is a heartbeat.
     Replicate(Replicate),
-    /// A backup's answer to it.
+    /// A backup's response to `Replicate`.
     Stored {
-        /// The epoch that it answers; of a refusal, the refuser's own, which is higher.
+        /// The epoch of the request or, in a rejection, the sender's higher epoch.
         epoch: Epoch,
-        /// What became of the entries.
+        /// The result of appending the entries.
         outcome: Outcome,
-        /// Until when the backup takes part in no fence, as the primary's clock will show it; 0 where it promises nothing.
+        /// The expiry of the granted lease on the primary's clock, or 0 if none is granted.
         granted: Time,
-        /// Which message it answers.
+        /// The sequence number of the request.
         attempt: Attempt,
     },
-    /// A candidate asks: refuse every lower epoch from now on, and tell me what you have that I lack.
+    /// A candidate asks the receiver to reject all lower epochs, and to send the entries that the candidate lacks.
     Fence {
         /// The candidate's epoch.
         epoch: Epoch,
-        /// Where the candidate's log ends.
+        /// The end of the candidate's log.
         last: Position,
-        /// The index from which it would have entries.
+        /// The first index that the candidate requests.
         next: u32,
     },
-    /// The answer to it.
+    /// The response to `Fence`.
     Fenced {
-        /// The epoch that it answers; of a refusal, the refuser's own, which is higher.
+        /// The epoch of the request or, in a rejection, the sender's higher epoch.
         epoch: Epoch,
-        /// Whether it promises.
+        /// The promise or rejection.
         answer: FenceAnswer,
     },
 }
 
-/// A piece of a primary's log, and its request for a lease.
+/// A batch of the primary's log entries, and a lease request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Replicate {
     /// The primary's epoch.
@@ -49,58 +49,58 @@ pub struct Replicate {
     pub entries: Vec<Entry>,
     /// The highest index that the primary knows to be acknowledged.
     pub acknowledged: u32,
-    /// What the primary's own clock showed.
+    /// The send time on the primary's clock.
     pub stamp: Time,
-    /// How long a lease it asks for, in microseconds; 0 for none.
+    /// The requested lease length in microseconds, or 0 for none.
     pub lease: Time,
-    /// Which of the primary's messages to that backup it is.
+    /// The sequence number among the primary's messages to this backup.
     pub attempt: Attempt,
 }
 
-/// What became of shipped entries. The answer says what it is about, as others may have been sent since.
+/// The result of appending shipped entries. It includes their indexes, because later requests may be in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
-    /// On disk: the log matches the primary's up to that index.
+    /// The entries are on disk, and the log matches the primary's up to `last`.
     Stored {
-        /// The index before the shipped entries, plus their number.
+        /// The index of the last shipped entry, or of the preceding entry if there were none.
         last: u32,
     },
-    /// The log has no such entry before them.
+    /// The log does not have the entry that precedes them.
     Mismatch {
-        /// The index at which they were to join.
+        /// The index of the preceding entry.
         previous: u32,
-        /// The epoch of the entry that stands there instead; `None` where the log is too short.
+        /// The epoch of the conflicting entry at that index, or `None` if the log is too short.
         conflict: Option<Epoch>,
-        /// The first index of that epoch, or the first index past the log: how far the primary may back up.
+        /// The first index of that epoch, or the first index past the log. The primary may back up to it.
         first: u32,
     },
-    /// The sender's epoch is over.
+    /// The primary's epoch is stale.
     Refused,
 }
 
-/// Whether a node lets itself be fenced.
+/// A node's response to a fence request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum FenceAnswer {
-    /// It refuses every lower epoch from now on.
+    /// The node rejects all lower epochs from now on.
     Promised {
-        /// Where its log ends.
+        /// The end of the node's log.
         last: Position,
-        /// The entry just before the ones that it hands over.
+        /// The entry just before `entries`.
         previous: Position,
-        /// What it hands over: part of its log, if that is more advanced than the candidate's.
+        /// Part of the node's log, if it is more advanced than the candidate's.
         entries: Vec<Entry>,
     },
-    /// It has promised a higher epoch.
+    /// The node has promised a higher epoch.
     Refused,
 }
 
-/// Bytes of so many entries.
+/// Returns the size of the entries on the wire, in bytes.
 fn bytes(entries: &[Entry]) -> u32 {
     28 * u32::try_from(entries.len()).unwrap_or(u32::MAX / 28)
 }
 
 impl Message {
-    /// The epoch that the message names.
+    /// Returns the message's epoch.
     pub fn epoch(&self) -> Epoch {
         match self {
             Self::Replicate(shipped) => shipped.epoch,
@@ -108,7 +108,7 @@ impl Message {
         }
     }
 
-    /// Bytes on the wire: a 20-byte frame, 4 bytes a number, 8 a time or an epoch, 28 an entry.
+    /// Returns the size on the wire in bytes: 20 for the frame, 4 per number, 8 per time or epoch, and 28 per entry.
     pub fn size(&self) -> u32 {
         match self {
             Self::Replicate(shipped) => 60 + bytes(&shipped.entries),

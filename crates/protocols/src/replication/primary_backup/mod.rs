@@ -1,15 +1,18 @@
 //! Primary-backup replication with log shipping, also called master-slave replication.
 //!
-//! One node is the primary: it orders the clients' writes in a log and ships the log to the backups (Alsberg and Day, "A
-//! Principle for Resilient Sharing of Distributed Resources", 1976; Budhiraja, Marzullo, Schneider and Toueg, "The
-//! Primary-Backup Approach", 1993). How many backups must have stored a write before it is acknowledged is a parameter,
-//! from none (asynchronous) over some (semi-synchronous) to all (synchronous). A failover fences the old primary; reads
-//! are guarded by a lease (Gray and Cheriton, "Leases", 1989).
+//! The primary orders the clients' writes in a log and ships the log to the backups (Alsberg and Day, "A Principle for
+//! Resilient Sharing of Distributed Resources", 1976; Budhiraja, Marzullo, Schneider and Toueg, "The Primary-Backup
+//! Approach", 1993). A parameter sets how many backups must store a write before it is acknowledged: none
+//! (asynchronous), some (semi-synchronous) or all (synchronous). A failover fences the old primary, and a lease
+//! protects reads (Gray and Cheriton, "Leases", 1989).
 //!
-//! [`node`] holds the state and the dispatch of events, [`shipping`] replication and acknowledgement, [`failover`]
-//! suspicion, fences and office, [`lease`] leases, [`clients`] requests, [`log`] the log, [`message`] the messages.
-//! [`properties`] judges, [`mutants`] switches rules off, [`view`] draws, [`spec`] describes it to the registry. Not
-//! included: changes of the set of nodes, and snapshots.
+//! - [`log`] and [`message`] define the log and the messages.
+//! - [`node`] holds the state and dispatches events to [`clients`] (requests), [`shipping`] (replication), [`failover`]
+//!   (failure detection, fencing and promotion) and [`lease`].
+//! - [`properties`] checks a run, and [`mutants`] disables rules.
+//! - [`view`] renders, and [`spec`] describes the protocol to the registry.
+//!
+//! Reconfiguration and snapshots are not implemented.
 
 pub mod attempts;
 mod clients;
@@ -42,31 +45,30 @@ pub use PrimaryBackup as Registered;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct PrimaryBackup;
 
-/// Parameters, the same on every node.
+/// The parameters, identical on every node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// How many backups must have stored a write before it is acknowledged: 0 is asynchronous replication, all of them
-    /// synchronous, anything between semi-synchronous. What exceeds the number of backups means all.
+    /// How many backups must store a write before it is acknowledged: 0 is asynchronous replication, all is
+    /// synchronous, and anything between is semi-synchronous. Capped at the number of backups.
     pub acks: u32,
-    /// Whether any node answers reads, from what it has applied, rather than the primary alone.
+    /// Whether every node serves reads from its applied state, rather than only the primary.
     pub reads_anywhere: bool,
-    /// Whether a new primary first makes enough nodes refuse every lower epoch.
+    /// Whether a candidate must first make a quorum of nodes reject all lower epochs.
     pub fencing: bool,
-    /// Whether a backup that suspects the primary stands for its office by itself, rather than by somebody's order.
+    /// Whether a backup that suspects the primary starts a failover itself, rather than on an operator's command.
     pub automatic: bool,
-    /// How often the primary ships at least an empty piece of log, and how often a candidate repeats itself, in
-    /// microseconds.
+    /// The interval between a primary's heartbeats, and between a candidate's fence requests, in microseconds.
     pub heartbeat: Time,
-    /// After so long a silence a backup suspects the primary; drawn from this range, both ends included, each time. In
-    /// microseconds.
+    /// The failure detection timeout, in microseconds. Drawn from this inclusive range each time the timer is armed.
     pub suspect_after: (Time, Time),
-    /// How long a backup that hears the primary promises to take part in no fence, in microseconds; 0 for no lease. It
-    /// should be shorter than the time after which the primary is suspected.
+    /// How long after a message from the primary a backup refuses to be fenced, in microseconds; 0 disables leases.
+    /// Should be shorter than the failure detection timeout.
     pub lease: Time,
 }
 
 impl Config {
-    /// Semi-synchronous, fenced, automatic, with a lease: nothing acknowledged is lost with one node, and reads are fresh.
+    /// Returns semi-synchronous replication with fencing, automatic failover and a lease. Acknowledged writes survive
+    /// the loss of one node, and reads are fresh.
     pub fn semi_synchronous() -> Self {
         Self {
             acks: 1,
@@ -79,14 +81,15 @@ impl Config {
         }
     }
 
-    /// How many backups must have stored a write before it is acknowledged, of that many nodes.
+    /// Returns how many backups must store a write before it is acknowledged, in a cluster of `nodes` nodes.
     pub fn acks_needed(&self, nodes: u16) -> u16 {
         u16::try_from(self.acks).unwrap_or(u16::MAX).min(nodes.saturating_sub(1))
     }
 
-    /// How many nodes a candidate needs to have fenced, itself included: so many that they share a node with whoever has
-    /// stored an acknowledged write, which are the primary and as many backups as it waits for. A majority where the
-    /// primary waits for nobody, because no number would be enough then.
+    /// Returns how many nodes a candidate must fence, including itself.
+    ///
+    /// The quorum intersects every set of nodes that stored an acknowledged write: the primary and the backups that it
+    /// waited for. With asynchronous replication no size is enough, so a majority is used.
     pub fn fence_quorum(&self, nodes: u16) -> u16 {
         match self.acks_needed(nodes) {
             0 => nodes / 2 + 1,
@@ -94,7 +97,8 @@ impl Config {
         }
     }
 
-    /// The lease in force: where nobody is fenced, nobody can promise to take part in no fence.
+    /// Returns the effective lease length, in microseconds. Without fencing it is 0, because a lease is a promise not
+    /// to be fenced.
     pub fn lease_length(&self) -> Time {
         if self.fencing { self.lease } else { 0 }
     }
@@ -103,26 +107,27 @@ impl Config {
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A backup has heard from no primary for so long that it suspects it.
+    /// A backup's failure detection timeout.
     Suspect,
     /// The primary's heartbeat.
     Heartbeat,
-    /// A candidate's retry of its fence, or the end of its own promise.
+    /// A candidate resends its fence request, or the lease that it granted expires.
     FenceRetry,
 }
 
-/// How a run prepares a node before its first boot.
+/// Configures a node before its first boot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Directive {
-    /// A log with entries of these rounds, all of the first node's office; the node's epoch is at least the last one's.
+    /// An initial log with one entry for each of these rounds, all in epochs of the first node. The node's epoch is at
+    /// least that of the last entry.
     Log(Vec<u32>),
 }
 
-/// Who answers reads.
+/// The choices of which nodes serve reads.
 const READS: &[Choice] =
     &[Choice::new("primary", "primary-backup.reads.primary"), Choice::new("anywhere", "primary-backup.reads.anywhere")];
 
-/// Who makes a backup the primary.
+/// The choices of how a failover starts.
 const FAILOVER: &[Choice] = &[
     Choice::new("manual", "primary-backup.failover.manual"),
     Choice::new("automatic", "primary-backup.failover.automatic"),

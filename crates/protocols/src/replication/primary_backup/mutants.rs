@@ -1,20 +1,20 @@
-//! Rules that can be switched off, each with the property that must then fail.
+//! Mutants: each disables one rule and names the property that must then fail.
 
 use crate::api::metadata::mutants;
 
 mutants! { "primary-backup.mutant." {
     /// The primary acknowledges a write before any backup has stored it.
     AcknowledgeEarly = "acknowledge-early" breaks "acknowledged-writes-survive",
-    /// A candidate takes office with nobody's promise but its own.
+    /// A candidate becomes primary without fencing any other node.
     SkipFenceQuorum = "skip-fence-quorum" breaks "acknowledged-writes-survive",
     /// A candidate keeps its own log although a fenced node has a more advanced one.
     IgnoreLongerLog = "ignore-longer-log" breaks "acknowledged-writes-survive",
-    /// A backup takes entries from a primary whose epoch is over.
+    /// A backup accepts entries from a primary with a stale epoch.
     AcceptOldEpoch = "accept-old-epoch" breaks "acknowledged-writes-survive",
-    /// A candidate's epoch does not carry its own name.
+    /// A candidate's epoch does not include its node id.
     ReuseEpoch = "reuse-epoch" breaks "one-primary-per-epoch",
-    /// A backup appends entries without looking at the entry before them.
+    /// A backup appends entries without checking the preceding entry.
     NoConsistencyCheck = "no-consistency-check" breaks "prefix",
-    /// The primary answers reads after its lease has ended.
+    /// The primary serves reads after its lease has expired.
     IgnoreLease = "ignore-lease" breaks "fresh-reads",
 } }

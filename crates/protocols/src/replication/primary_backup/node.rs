@@ -1,4 +1,4 @@
-//! A node's state, and the dispatch of events.
+//! A node's state and event dispatch.
 
 use super::attempts::Attempts;
 use super::log::{Command, Entry, Epoch, Log, Position};
@@ -8,26 +8,26 @@ use crate::blocks::kv::Store;
 use consistory_kernel::{Cx, Event, Fact, MS, MarkKind, ProcessId, Storage, Time};
 use core::hash::{Hash, Hasher};
 
-/// Where only people order a failover, the time-out is armed all the same, so that it can be fired by hand; it is this
-/// far off, a day in microseconds.
+/// The failure detection timeout under manual failover: one day, in microseconds. The timer is armed anyway so that an
+/// operator can fire it.
 const BY_HAND: Time = 86_400_000 * MS;
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Hash)]
 pub struct Durable {
-    /// The epoch of this node; lower ones are refused.
+    /// The node's current epoch. Lower epochs are rejected.
     pub epoch: Epoch,
-    /// Whether the node that the epoch names has taken office, as far as this disk knows.
+    /// Whether the epoch's node is known to have become primary.
     pub in_office: bool,
     /// The log.
     pub log: Log,
-    /// The longest lease that this node may have granted and that may still be in force; none before its first boot. In
-    /// microseconds.
+    /// The longest lease that this node may have granted and that may still be valid, in microseconds. `None` before
+    /// the first boot.
     pub lease: Option<Time>,
 }
 
 impl Default for Durable {
-    /// A fresh disk has the boot configuration.
+    /// An empty disk starts in the boot epoch.
     fn default() -> Self {
         Self { epoch: Epoch::BOOT, in_office: true, log: Log::default(), lease: None }
     }
@@ -36,14 +36,14 @@ impl Default for Durable {
 /// A forced write to stable storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Write {
-    /// Epoch and log.
+    /// A change to the epoch or the log.
     Log(LogWrite),
-    /// The longest lease that may be in force from now on, in microseconds.
+    /// The longest lease that may be valid from now on, in microseconds.
     Lease(Time),
 }
 
 impl Hash for Write {
-    /// How long a lease is follows from the messages and the parameters, which a run's digest has.
+    /// Skips the lease length, which follows from the messages and parameters that the run's digest already covers.
     fn hash<H: Hasher>(&self, state: &mut H) {
         if let Self::Log(write) = self {
             write.hash(state);
@@ -51,21 +51,21 @@ impl Hash for Write {
     }
 }
 
-/// A forced write of what the nodes agree about.
+/// A forced write of the replicated state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LogWrite {
-    /// A new epoch, or that it has a primary now.
+    /// Records a new epoch, or that the current one now has a primary.
     Epoch {
         /// The epoch.
         epoch: Epoch,
-        /// Whether the node that it names has taken office.
+        /// Whether the epoch's node has become primary.
         in_office: bool,
     },
-    /// One more log entry.
+    /// Appends an entry.
     Append(Entry),
-    /// The entry at that index and all that follow it are gone.
+    /// Removes an entry and all that follow it.
     Truncate {
-        /// The first index that is gone.
+        /// The first index to remove.
         from: u32,
     },
 }
@@ -104,64 +104,66 @@ impl Durable {
     }
 }
 
-/// A running node: its copy of what is on disk, and what a restart resets.
+/// A running node: an in-memory copy of its durable state, and its volatile state.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// What is on disk, as this node works with it.
+    /// The in-memory copy of the durable state.
     pub durable: Durable,
     /// Backup, candidate or primary.
     pub role: Role,
-    /// The primary, as far as this node knows; where clients are redirected.
+    /// The primary as far as this node knows, to which it redirects clients.
     pub primary: Option<ProcessId>,
-    /// Up to this index, as far as this node knows, enough backups have stored the log for it to be acknowledged.
+    /// The commit index: the highest index known to be stored by enough backups to be acknowledged.
     pub acknowledged: u32,
-    /// Up to this index the log is applied to the store. A primary applies what is acknowledged, a backup what it has.
+    /// The highest index applied to the store. A primary applies acknowledged entries; a backup applies all that it
+    /// has.
     pub applied: u32,
     /// The state machine.
     pub store: Store,
-    /// Until this time of its own clock it takes part in no fence.
+    /// The expiry, on the local clock, of the leases that this node has granted. It cannot be fenced before then.
     pub promised_until: Time,
-    /// Reads that it has answered since it booted, which the properties watch.
+    /// The number of reads served since boot, for the monitor.
     pub reads: u32,
-    /// What its own clock showed at its last step; the properties judge leases only while clocks agree.
+    /// The local clock at the last step. The monitor checks leases only while all clocks agree.
     pub clock: Time,
 }
 
-/// What a node is in its epoch.
+/// A node's role in its epoch.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// Stores what the primary ships.
+    /// Stores the entries that the primary ships.
     Backup,
     /// Fences the others in order to become primary.
     Candidate {
-        /// For each node that lets itself be fenced, where its log ends; that of the candidate itself is not used.
+        /// The end of the log of each fenced node, by node index. The candidate's own slot is unused.
         answers: Vec<Option<Position>>,
     },
     /// Serves the clients.
     Primary {
-        /// The index of the mark with which its office begins; 0 for none. Reads wait until it is acknowledged.
+        /// The index of the no-op entry that starts its term, or 0 if there is none. Reads wait until it is
+        /// acknowledged.
         since: u32,
-        /// What it knows of each node; that of itself is not used.
+        /// The replication progress of each node, by node index. The primary's own slot is unused.
         peers: Vec<Progress>,
     },
 }
 
-/// What a primary knows of a backup.
+/// A backup's replication progress, as known to the primary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Progress {
-    /// The next entry to ship. What is under way counts as shipped; a backup that misses something says so.
+    /// The next index to ship. Entries in flight count as shipped; a backup that misses some reports a mismatch.
     pub next: u32,
-    /// The highest index known to be on its disk.
+    /// The highest index known to be on the backup's disk.
     pub stored: u32,
-    /// Until this time of the primary's clock the backup takes part in no fence.
+    /// The expiry of the lease that the backup has granted, on the primary's clock.
     pub granted: Time,
-    /// The messages to it.
+    /// The sequence numbers of the messages sent to the backup.
     pub attempts: Attempts,
 }
 
 impl Node {
-    /// Boots from stable storage. Whoever held office, or stood for it, goes on: nobody else can in its epoch, and a
-    /// higher epoch ends it as it would have ended it before.
+    /// Boots from stable storage. A primary or candidate resumes its role: no other node can have that role in its
+    /// epoch, and a higher epoch deposes it as it would have before the crash.
     pub(super) fn start(cx: &mut Cx<'_, PrimaryBackup>, durable: &Durable) -> Self {
         let Durable { epoch, in_office, .. } = *durable;
         let mut node = Self {
@@ -182,11 +184,11 @@ impl Node {
             node.remember_lease(cx, lease);
         }
         if epoch.node == cx.me() && in_office {
-            // In office it has promised nothing to anybody.
+            // A primary has granted no lease.
             node.resume_office(cx);
             return node;
         }
-        // It may have promised something before it crashed, when leases were longer.
+        // Before the crash it may have granted a lease longer than the configured one.
         let longest = node.durable.lease.unwrap_or(0).max(lease);
         node.promised_until = node.clock.saturating_add(longest);
         if epoch.node == cx.me() {
@@ -222,14 +224,14 @@ impl Node {
         }
     }
 
-    /// Arms the time-out after which it suspects the primary, afresh.
+    /// Restarts the failure detection timer.
     pub(super) fn wait_for_primary(cx: &mut Cx<'_, PrimaryBackup>) {
         let config = cx.config();
         let (low, high) = if config.automatic { config.suspect_after } else { (BY_HAND, BY_HAND) };
         cx.set_timer(Timer::Suspect, low..=high);
     }
 
-    /// Lays down its office or candidacy, if it has one, and waits for a primary.
+    /// Steps down if this node is a primary or candidate, and waits for a primary.
     pub(super) fn become_backup(&mut self, cx: &mut Cx<'_, PrimaryBackup>, because: ProcessId) {
         let facts = [("epoch", number(self.durable.epoch.round)), ("because", Fact::Process(because))];
         match core::mem::replace(&mut self.role, Role::Backup) {
@@ -247,7 +249,7 @@ impl Node {
         Self::wait_for_primary(cx);
     }
 
-    /// Moves to an epoch, on disk before this step answers anybody.
+    /// Moves to an epoch, and persists it before this step sends anything.
     pub(super) fn set_epoch(&mut self, cx: &mut Cx<'_, PrimaryBackup>, epoch: Epoch, in_office: bool) {
         self.durable.epoch = epoch;
         self.durable.in_office = in_office;
@@ -255,13 +257,13 @@ impl Node {
         cx.epoch(u64::from(epoch.round));
     }
 
-    /// Performs a write of the log, on disk before this step answers anybody.
+    /// Applies a log write, and persists it before this step sends anything.
     pub(super) fn write_log(&mut self, cx: &mut Cx<'_, PrimaryBackup>, write: LogWrite) {
         self.durable.write_log(write);
         cx.persist(Write::Log(write));
     }
 
-    /// Takes entries that follow those up to `after`. Where others stand in their place, these are rolled back.
+    /// Appends entries after index `after`. Conflicting entries are rolled back.
     pub(super) fn take_entries(
         &mut self,
         cx: &mut Cx<'_, PrimaryBackup>,
@@ -279,7 +281,7 @@ impl Node {
         }
     }
 
-    /// Removes the entry at `index` and all that follow it, and rebuilds the store from what is left.
+    /// Removes the entry at `index` and all that follow it, and rebuilds the store from the remaining entries.
     fn roll_back(&mut self, cx: &mut Cx<'_, PrimaryBackup>, index: u32, source: ProcessId) {
         let gone = (self.durable.log.last_index() + 1).saturating_sub(index);
         let facts = [("entries", number(gone)), ("index", number(index)), ("source", Fact::Process(source))];
@@ -294,7 +296,7 @@ impl Node {
         }
     }
 
-    /// Applies the whole log, acknowledged or not: what a backup does on receipt, and every node when it boots.
+    /// Applies the whole log, acknowledged or not. A backup does this on receipt, and every node at boot.
     pub(super) fn apply_received(&mut self) {
         while self.applied < self.durable.log.last_index() {
             self.applied += 1;
@@ -305,28 +307,28 @@ impl Node {
         }
     }
 
-    /// This node's epoch.
+    /// Returns this node's epoch.
     pub fn epoch(&self) -> Epoch {
         self.durable.epoch
     }
 
-    /// Whether it holds itself for the primary.
+    /// Returns whether this node believes that it is the primary.
     pub fn is_primary(&self) -> bool {
         matches!(self.role, Role::Primary { .. })
     }
 
-    /// Whether it is a backup.
+    /// Returns whether this node is a backup.
     pub fn is_backup(&self) -> bool {
         matches!(self.role, Role::Backup)
     }
 }
 
-/// The primary that a node knows, for a note.
+/// Returns the `primary` fact of a note.
 pub(super) fn primary_fact(primary: Option<ProcessId>) -> (&'static str, Fact) {
     ("primary", primary.map_or(Fact::Word("primary-backup.nobody"), Fact::Process))
 }
 
-/// A number for a note.
+/// Returns a number as a fact of a note.
 pub(super) fn number(value: u32) -> Fact {
     Fact::Number(i64::from(value))
 }

@@ -1,8 +1,8 @@
-//! The properties, judged after every step, and what the metrics count.
+//! The properties, checked after every step, and the counters behind the metrics.
 //!
-//! Each log entry carries a digest of its prefix, so that each property costs a few comparisons a step. Whether an
-//! acknowledged write must survive depends on what was in force: on how many backups had it, and on how many nodes each
-//! later primary had to fence. If these could have missed each other, the protocol promises nothing.
+//! Each log entry carries a digest of its prefix, so each property costs a few comparisons per step. Whether an
+//! acknowledged write must survive depends on the configuration at the time: how many backups stored it, and how many
+//! nodes each later primary had to fence. If the two sets need not intersect, the protocol gives no guarantee.
 
 use super::PrimaryBackup;
 use super::log::{Command, Epoch, Log};
@@ -20,13 +20,13 @@ const LEASES: &str = "Gray, Cheriton 1989";
 properties! { "primary-backup.property." {
     /// At most one node is ever the primary of an epoch.
     ONE_PRIMARY_PER_EPOCH = always "one-primary-per-epoch" from APPROACH;
-    /// A write that was acknowledged with at least one backup having it, under fencing, is in the log of every later primary,
-    /// and no node that has stored it for the primary that acknowledged it gives it up, once it is in the epoch of that
-    /// acknowledgement or a later one.
+    /// With fencing, a write that was acknowledged after at least one backup stored it is in the log of every later
+    /// primary. A node that stored it for the acknowledging primary never removes it once the node is in that primary's
+    /// epoch or a later one.
     ACKNOWLEDGED_WRITES_SURVIVE = always "acknowledged-writes-survive" from ALSBERG_DAY;
     /// No node disagrees about an entry that it knows to be acknowledged.
     PREFIX = always "prefix" from ALSBERG_DAY;
-    /// A read that a primary answers under a lease reflects every write acknowledged before.
+    /// A read that a primary serves under a lease reflects every write acknowledged before it.
     FRESH_READS = always "fresh-reads" from LEASES;
     /// A backup becomes primary.
     FAILOVER = sometimes "failover" from APPROACH;
@@ -34,40 +34,41 @@ properties! { "primary-backup.property." {
     WRITE_ACKNOWLEDGED = sometimes "write-acknowledged" from ALSBERG_DAY;
     /// A node removes entries that conflict with its primary's.
     ROLLED_BACK = sometimes "rolled-back" from APPROACH;
-    /// A node answers a read that misses an acknowledged write.
+    /// A node serves a read that misses an acknowledged write.
     STALE_READ = sometimes "stale-read" from LEASES, harmful(Harm::Damage);
-    /// A later primary lacks an acknowledged write: nothing that was promised, but a client was told.
+    /// A later primary lacks an acknowledged write. This can happen without breaking a guarantee, but the client saw a
+    /// success.
     WRITE_LOST = sometimes "write-lost" from APPROACH, harmful(Harm::Damage);
-    /// Two nodes hold themselves for the primary at once.
+    /// Split brain: two nodes believe that they are the primary at the same time.
     TWO_PRIMARIES = sometimes "two-primaries" from APPROACH, harmful(Harm::Setback);
-    /// One primary, whose epoch and log all nodes have, all of it acknowledged.
+    /// There is one primary, all nodes have its epoch and log, and the whole log is acknowledged.
     PROGRESS = eventually "progress" from APPROACH;
 } }
 
-/// What judges the properties along a run.
+/// Checks the properties over a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     seen: Vec<Seen>,
     offices: Map<Epoch, Office>,
-    /// By index: what the latest primary to acknowledge something there has acknowledged.
+    /// For each index, the entry most recently acknowledged there by a primary.
     acknowledged: Chunks<Acknowledged>,
-    /// The writes among it, and how many of them are lost.
+    /// The acknowledged client writes, and how many of them are lost.
     pub writes: Writes,
-    /// Up to this index, what was acknowledged must survive.
+    /// Acknowledged entries up to this index are guaranteed to survive.
     covered: u32,
-    /// The last epoch in which fencing was off: what its primary has heard from backups may be no longer so.
+    /// The last epoch in which fencing was off. Its primary's information about the backups may be out of date.
     unfenced: Epoch,
-    /// Whether a clock was ever seen to show another time than the others: leases promise nothing then.
+    /// Whether any clock has been seen to differ from the others. If so, leases give no guarantee.
     clocks_differ: bool,
-    /// Offices that began after the first.
+    /// The number of primary terms after the first.
     pub failovers: u64,
-    /// How often a node removed entries because they conflicted with its primary's.
+    /// The number of times that a node removed entries that conflicted with its primary's.
     pub rollbacks: u64,
     /// Reads that missed an acknowledged write.
     pub stale_reads: u64,
 }
 
-/// A node as it was after its last step.
+/// A snapshot of a node after its last step.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 struct Seen {
     up: bool,
@@ -76,8 +77,8 @@ struct Seen {
     length: u32,
     chain: u64,
     acknowledged: u32,
-    /// How far its log agrees with what must survive and was acknowledged in its epoch or an earlier one. A node of an
-    /// earlier epoch may still follow a primary whose log never had that.
+    /// The length of the log prefix that matches the guaranteed entries acknowledged in the node's epoch or earlier. A
+    /// node in an earlier epoch may still follow a primary that never had them.
     holds: u32,
     reads: u32,
 }
@@ -85,7 +86,7 @@ struct Seen {
 #[derive(Clone, Copy, Debug, Hash)]
 struct Office {
     holder: ProcessId,
-    /// How many nodes had to be fenced for it: all of them for the boot configuration, none without fencing.
+    /// The fence quorum that the term required: all nodes for the boot epoch, and 0 without fencing.
     fenced: u16,
 }
 
@@ -94,14 +95,14 @@ struct Acknowledged {
     chain: u64,
     /// The primary's epoch.
     epoch: Epoch,
-    /// How many backups had to have it.
+    /// The number of backups that had to store the entry.
     backups: u16,
-    /// Whether a client waits for it, rather than being a primary's mark.
+    /// Whether the entry is a client write rather than a no-op.
     is_write: bool,
 }
 
 impl Observer<PrimaryBackup> for Monitor {
-    /// Judges the node that has just made a step.
+    /// Checks the node that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, PrimaryBackup>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
@@ -148,7 +149,7 @@ impl Observer<PrimaryBackup> for Monitor {
 }
 
 impl Monitor {
-    /// One primary an epoch; and a new primary has what must survive.
+    /// Checks a new primary: it must be the only one of its epoch, and must have every guaranteed entry.
     fn on_office(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
         let (me, epoch) = (world.changed, node.epoch());
         if world.up().any(|(id, other)| id != me && other.is_primary()) {
@@ -169,7 +170,7 @@ impl Monitor {
         self.offices.insert(epoch, Office { holder: me, fenced });
         self.failovers += 1;
         ruling.reach(FAILOVER);
-        // What these fences could have missed need not survive.
+        // Entries that this fence quorum could have missed are no longer guaranteed.
         while let Some(last) = self.slot(self.covered) {
             if last.epoch >= epoch || fenced + last.backups + 1 > nodes {
                 break;
@@ -186,7 +187,7 @@ impl Monitor {
         }
     }
 
-    /// A node may remove entries, but none that must survive.
+    /// Checks that a rollback removes no guaranteed entry.
     fn on_log(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, before: Seen, ruling: &mut Ruling) {
         let (me, log) = (world.changed, &node.durable.log);
         if log.last_index() >= before.length && log.chain(before.length) == before.chain {
@@ -194,14 +195,14 @@ impl Monitor {
         }
         self.rollbacks += 1;
         ruling.reach(ROLLED_BACK);
-        // The expectation may have been lowered in this very step.
+        // The guarantee may have been weakened in this same step.
         let expected = self.seen[me.index()].holds.min(self.covered);
         if self.agreed(log, self.covered) < expected {
             ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[me]);
         }
     }
 
-    /// Remembers what a primary acknowledges, and looks for it in the logs of later primaries.
+    /// Records the entries that a primary acknowledges, and checks that later primaries have them.
     fn on_acknowledge(
         &mut self,
         world: &Observation<'_, PrimaryBackup>,
@@ -239,7 +240,7 @@ impl Monitor {
             return;
         }
         if agreed < known {
-            // What an earlier primary acknowledged is gone from this log, and so from those that follow it.
+            // Entries acknowledged by an earlier primary are missing from this log, and so from its followers' logs.
             if agreed < self.covered {
                 ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[world.changed]);
             }
@@ -259,7 +260,8 @@ impl Monitor {
         }
     }
 
-    /// What a backup learns to be acknowledged is what a primary of its epoch or an earlier one has acknowledged.
+    /// Checks that the entries that a backup learns to be acknowledged match those acknowledged in its epoch or
+    /// earlier.
     fn on_learn(&self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
         let index = node.acknowledged.min(self.covered);
         let Some(known) = self.slot(index).filter(|known| known.epoch <= node.epoch()) else { return };
@@ -272,7 +274,7 @@ impl Monitor {
         }
     }
 
-    /// A read misses something, or must not.
+    /// Counts a stale read, and reports a violation if a lease should have prevented it.
     fn on_read(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
         let log = &node.durable.log;
         let misses = |(index, known): (u32, Acknowledged)| node.applied < index || log.chain(index) != known.chain;
@@ -287,8 +289,8 @@ impl Monitor {
         }
     }
 
-    /// Whether what a primary of that epoch acknowledges now must survive: with fencing, and if every later primary had to
-    /// fence a node of each set of a primary and as many backups as it waits for.
+    /// Returns whether entries that a primary of `epoch` acknowledges now are guaranteed to survive. This requires
+    /// fencing, and that every later fence quorum intersects every set of a primary and the backups that it waits for.
     fn is_covered(&self, world: &Observation<'_, PrimaryBackup>, epoch: Epoch) -> bool {
         let nodes = node_count(world);
         let backups = world.config.acks_needed(nodes);
@@ -299,7 +301,7 @@ impl Monitor {
             && later.all(|(_, office)| office.fenced + backups + 1 > nodes)
     }
 
-    /// After index `covered` nothing needs to survive any more.
+    /// Withdraws the guarantee from the entries after index `covered`.
     fn uncover(&mut self, covered: u32) {
         if covered < self.covered {
             self.covered = covered;
@@ -309,8 +311,9 @@ impl Monitor {
         }
     }
 
-    /// Of the first `agreed` entries, those that a node may have been counted for: up to one that the primary itself had
-    /// appended. Who has only earlier ones is counted for nothing, and may still take a more advanced log in their place.
+    /// Returns how many of the first `agreed` entries the node may have been counted for: those up to the last one that
+    /// the acknowledging primary appended itself. A node with only older entries was not counted, and may still replace
+    /// them with a more advanced log.
     fn counted(&self, log: &Log, agreed: u32) -> u32 {
         let is_own = |index: &u32| self.slot(*index).is_some_and(|known| log.epoch(*index) == Some(known.epoch));
         (1..=agreed).rev().find(is_own).unwrap_or(0)
@@ -320,31 +323,31 @@ impl Monitor {
         u32::try_from(self.acknowledged.len()).unwrap_or(u32::MAX)
     }
 
-    /// What was acknowledged at that index, from 1.
+    /// Returns the acknowledged entry at the one-based `index`.
     fn slot(&self, index: u32) -> Option<Acknowledged> {
         self.acknowledged.get(index.checked_sub(1)? as usize).copied()
     }
 
-    /// The last of the first `limit` acknowledged entries that is like that, with its index.
+    /// Returns the last of the first `limit` acknowledged entries that matches `filter`, with its index.
     fn latest(&self, limit: u32, is_meant: impl Fn(&Acknowledged) -> bool) -> Option<(u32, Acknowledged)> {
         let mut known = (1..=limit).rev().filter_map(|index| Some((index, self.slot(index)?)));
         known.find(|(_, known)| is_meant(known))
     }
 
-    /// Up to which index what was acknowledged in that epoch or an earlier one must survive.
+    /// Returns the last guaranteed index that was acknowledged in `epoch` or earlier.
     fn covered_by(&self, epoch: Epoch) -> u32 {
         last_so(self.covered, |index| self.slot(index).is_some_and(|known| known.epoch <= epoch))
     }
 
-    /// How far a log agrees with the first `limit` acknowledged entries.
+    /// Returns the length of the common prefix of a log and the first `limit` acknowledged entries.
     fn agreed(&self, log: &Log, limit: u32) -> u32 {
         let limit = limit.min(log.last_index()).min(self.length());
         last_so(limit, |index| self.slot(index).is_some_and(|known| known.chain == log.chain(index)))
     }
 }
 
-/// The last index up to `limit` of something that is so up to some index and not so from there on, as digests of prefixes
-/// agree; 0 if it is never so. Halving finds it.
+/// Finds the last index in `1..=limit` that satisfies `predicate` by binary search, or 0 if none does. The predicate
+/// must hold for a prefix of the range, as agreement of prefix digests does.
 fn last_so(limit: u32, is_so: impl Fn(u32) -> bool) -> u32 {
     if limit == 0 || is_so(limit) {
         return limit;

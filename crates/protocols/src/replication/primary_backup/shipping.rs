@@ -1,4 +1,5 @@
-//! Log shipping: the primary sends its log as it grows, backups store it, and what enough of them have is acknowledged.
+//! Log shipping: the primary sends new entries, backups store them, and an entry is acknowledged once enough backups
+//! have.
 
 use super::attempts::Attempt;
 use super::log::{Command, Entry, Epoch, Position};
@@ -10,11 +11,11 @@ use crate::blocks::kv::Op;
 use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Time};
 use core::cmp::Reverse;
 
-/// Most entries in one message.
+/// The maximum number of entries in one message.
 pub(super) const BATCH: u32 = 64;
 
 impl Node {
-    /// The primary appends a command and ships it right away.
+    /// Appends a command at the primary and ships it at once.
     pub(super) fn append(&mut self, cx: &mut Cx<'_, PrimaryBackup>, command: Command) {
         let entry = Entry { epoch: self.durable.epoch, command };
         self.write_log(cx, LogWrite::Append(entry));
@@ -23,14 +24,14 @@ impl Node {
         self.ship(cx);
     }
 
-    /// Every backup hears from the primary, which gets what it lacks or nothing, and renews the lease.
+    /// Sends every backup its missing entries, or an empty heartbeat, and so renews the lease.
     pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         self.ship(cx);
         let heartbeat = cx.config().heartbeat;
         cx.set_timer(Timer::Heartbeat, heartbeat..=heartbeat);
     }
 
-    /// Ships to every backup what it has not been sent.
+    /// Sends every backup the entries that it has not been sent.
     pub(super) fn ship(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         for peer in cx.peers() {
             self.ship_to(cx, peer);
@@ -56,7 +57,7 @@ impl Node {
         cx.send(peer, Message::Replicate(shipped));
     }
 
-    /// A primary ships: follow it, promise it the lease it asks for, store what joins the log, apply it, and answer.
+    /// Handles `Replicate`: follows the primary, grants the lease, stores and applies the entries, and responds.
     pub(super) fn on_replicate(&mut self, cx: &mut Cx<'_, PrimaryBackup>, from: ProcessId, shipped: &Replicate) {
         let mine = self.durable.epoch;
         if self.refuses(cx, shipped.epoch) {
@@ -73,19 +74,20 @@ impl Node {
             );
             return;
         }
-        // The epoch has its primary now, so that a restart need not guess.
+        // Record that the epoch has a primary, so that this is known after a restart.
         if shipped.epoch > mine || shipped.epoch == mine && !self.durable.in_office {
             self.set_epoch(cx, shipped.epoch, true);
         }
         self.become_backup(cx, from);
         self.primary = Some(from);
-        // One whose epoch is over is never promised anything, even where a backup takes its entries.
+        // A stale primary never gets a lease, even if the backup accepts its entries.
         let granted = if shipped.epoch < self.durable.epoch { 0 } else { self.promise(cx, shipped) };
         let outcome = self.store_shipped(cx, from, shipped);
         cx.send(from, Message::Stored { epoch: shipped.epoch, outcome, granted, attempt: shipped.attempt });
     }
 
-    /// Whether a primary's epoch is over. Without fencing, a backup takes what anybody ships who calls himself primary.
+    /// Returns whether this node rejects a primary's epoch as stale. Without fencing, a backup accepts entries from any
+    /// primary.
     fn refuses(&self, cx: &Cx<'_, PrimaryBackup>, epoch: Epoch) -> bool {
         if epoch >= self.durable.epoch {
             return false;
@@ -96,11 +98,11 @@ impl Node {
         }
     }
 
-    /// Stores what follows an entry that this log has too, and says how far the logs are the same.
+    /// Stores the shipped entries if this log has the preceding entry, and returns how far the logs match.
     fn store_shipped(&mut self, cx: &mut Cx<'_, PrimaryBackup>, from: ProcessId, shipped: &Replicate) -> Outcome {
         let Replicate { previous, entries, acknowledged, .. } = shipped;
         let found = self.durable.log.epoch(previous.index);
-        // Even without the rule an entry has its own index: what would leave a gap cannot be appended.
+        // Even the mutant cannot append entries that would leave a gap.
         let is_taken = found == Some(previous.epoch) || found.is_some() && cx.is_off(Mutant::NoConsistencyCheck);
         if !is_taken {
             return self.mismatch(cx, from, *previous, found);
@@ -117,7 +119,7 @@ impl Node {
         Outcome::Stored { last }
     }
 
-    /// The shipped entries do not join this log: tell the primary how far to back up.
+    /// Builds the response to entries that do not fit this log, which tells the primary how far to back up.
     fn mismatch(
         &self,
         cx: &mut Cx<'_, PrimaryBackup>,
@@ -140,7 +142,7 @@ impl Node {
         Outcome::Mismatch { previous: previous.index, conflict: found, first }
     }
 
-    /// A backup answers: count what it has, or back up and ship again.
+    /// Handles a backup's response: records its progress, or backs up and retransmits.
     pub(super) fn on_stored(
         &mut self,
         cx: &mut Cx<'_, PrimaryBackup>,
@@ -175,7 +177,7 @@ impl Node {
                 let known = conflict.and_then(|epoch| log.last_of_epoch(epoch, previous));
                 let next = known.map_or(first, |last| last + 1).clamp(1, previous.max(1));
                 about.next = about.next.min(next);
-                // What it lacks it has not stored, whatever an earlier answer said: without fencing, logs shrink.
+                // This overrides an earlier response, because without fencing a log can shrink.
                 about.stored = about.stored.min(about.next - 1);
                 let facts = [("backup", Fact::Process(from)), ("next", number(about.next))];
                 cx.note("primary-backup.backed_up", &facts);
@@ -185,8 +187,8 @@ impl Node {
         }
     }
 
-    /// Acknowledges what enough backups have stored. An entry of an earlier epoch counts only with one of the primary's
-    /// own behind it: alone, it could still lose to a log whose last entry is of an epoch between.
+    /// Acknowledges the entries that enough backups have stored. An entry from an earlier epoch counts only once it is
+    /// followed by one from the current epoch; alone, it could still lose to a log that ends in an intermediate epoch.
     pub(super) fn maybe_acknowledge(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         let Role::Primary { peers, .. } = &self.role else { return };
         let log = &self.durable.log;
@@ -212,8 +214,8 @@ impl Node {
         self.answer(cx, first);
     }
 
-    /// Applies what has been acknowledged from index `first` on, and answers the clients that wait for it. What a backup
-    /// applied before it became primary is not applied twice: the sessions have its replies.
+    /// Applies the acknowledged entries from index `first`, and replies to their clients. Entries that this node
+    /// applied as a backup are not applied twice, because the session table has their replies.
     fn answer(&mut self, cx: &mut Cx<'_, PrimaryBackup>, first: u32) {
         for index in first..=self.acknowledged {
             let Some(entry) = self.durable.log.entry(index) else { return };
@@ -226,7 +228,7 @@ impl Node {
     }
 }
 
-/// The largest value but `place` others; the least one where there are not so many.
+/// Returns the value at the zero-based `rank` in descending order, or the default if there are too few values.
 pub(super) fn nth_largest<T: Copy + Ord + Default>(values: impl Iterator<Item = T>, place: u16) -> T {
     let mut values: Vec<T> = values.collect();
     values.sort_unstable_by_key(|value| Reverse(*value));
@@ -238,7 +240,7 @@ fn note_append(cx: &mut Cx<'_, PrimaryBackup>, entry: Entry, index: u32) {
     match entry.command {
         Command::NoOp => cx.note("primary-backup.appends.no_op", &[index, epoch]),
         Command::Client { op, .. } => match op {
-            // Reads take no place in the log.
+            // Reads are not logged.
             Op::Read(_) => {}
             Op::Write(key, value) => {
                 let value = ("value", Fact::Number(value));

@@ -1,4 +1,4 @@
-//! What the registry knows of primary-backup replication: parsers, metrics.
+//! Describes primary-backup replication to the registry: defaults, conditions, directives and metrics.
 
 use super::mutants::Mutant;
 use super::node::Node;
@@ -22,7 +22,8 @@ impl Spec for PrimaryBackup {
         calm_setup(3, Config::semi_synchronous())
     }
 
-    /// `primary`, `primary n2`, `backup n1`, `epoch 2`, `acknowledged 4`, `applied 3 n2`, `logs equal`: of the nodes that are up.
+    /// Evaluates a condition on the nodes that are up: `primary`, `primary n2`, `backup n1`, `epoch 2`, `acknowledged
+    /// 4`, `applied 3 n2`, `logs equal`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let node = |name: &str| parse_process(world.node_count(), 0, name).map(|id| world.node(id));
         match words {
@@ -88,7 +89,7 @@ impl ReplicatedLog for PrimaryBackup {
     }
 }
 
-/// One primary, and every node is up, in its epoch and with its log, all of which is acknowledged.
+/// Returns whether there is one primary, and every node is up with its epoch and its fully acknowledged log.
 fn makes_progress(world: &World<PrimaryBackup>) -> bool {
     let seen = world.observation(ProcessId(0));
     let mut primaries = seen.up().filter(|(_, node)| node.is_primary());

@@ -1,4 +1,4 @@
-//! Primary-backup replication on the kernel; random faults and mutants are tested in `crates/lab`.
+//! Tests of primary-backup replication on the kernel. Random faults and mutants are tested in `crates/lab`.
 
 use super::log::{Epoch, Position};
 use super::node::Node;
@@ -36,7 +36,7 @@ impl Run {
         self.world.run_to(until, &mut self.journal);
     }
 
-    /// The first client invokes an operation at a node, which gets time to complete it.
+    /// Invokes an operation from the first client at a node, and waits for it to complete.
     fn invoke(&mut self, at: ProcessId, op: &str) {
         let op = Op::parse(op).expect("an operation");
         self.apply(&Edit::invoke(C1, op, Some(at)));
@@ -47,7 +47,7 @@ impl Run {
         self.world.node(id).expect("it is up")
     }
 
-    /// What a node's store holds.
+    /// Returns the contents of a node's store.
     fn values(&self, id: ProcessId) -> Vec<String> {
         self.node(id).store.values().map(|(key, value)| format!("{key}={value}")).collect()
     }
@@ -89,7 +89,7 @@ fn a_backup_takes_over_with_what_was_acknowledged() {
     assert!(run.world.findings().is_empty());
 }
 
-/// The old primary is alone with a write that nobody else has; it comes back to another log.
+/// The old primary is isolated with an unreplicated write, and rejoins a cluster with a different log.
 #[test]
 fn what_nobody_else_has_is_rolled_back() {
     let mut run = Run::new(&PrimaryBackup::defaults());
@@ -100,7 +100,7 @@ fn what_nobody_else_has_is_rolled_back() {
     assert_eq!((run.node(N1).acknowledged, run.values(N1)), (1, vec!["x=1".to_owned()]));
     run.wait(600 * MS);
     assert!(run.is_so("epoch 2") && run.is_so("acknowledged 2"));
-    // Its client does not come back with the write.
+    // Isolate the client, so that it cannot retry the write.
     run.apply(&Edit::Partition(vec![vec![N1, N2, N3], vec![C1]]));
     run.wait(500 * MS);
     assert!(run.is_so("backup n1") && run.is_so("logs equal"));
@@ -109,7 +109,7 @@ fn what_nobody_else_has_is_rolled_back() {
     assert!(run.world.findings().is_empty());
 }
 
-/// n3 is ordered to take over while n1 lives: it waits until its own promise to n1 has ended, and then n1 gives way.
+/// n3 is told to take over while n1 is up. It waits for the lease that it granted to expire, and then n1 steps down.
 #[test]
 fn a_candidate_waits_for_the_end_of_its_own_promise() {
     let mut run = Run::new(&PrimaryBackup::defaults());
@@ -125,7 +125,7 @@ fn a_candidate_waits_for_the_end_of_its_own_promise() {
     assert!(run.world.findings().is_empty());
 }
 
-/// The operator shortens the leases, and n3 restarts at once: n1 may still count on what n3 had promised before.
+/// The operator shortens the lease, and n3 restarts at once. n1 may still rely on the longer lease that n3 granted.
 #[test]
 fn a_restart_waits_for_the_longest_lease_that_may_be_in_force() {
     let mut run = Run::new(&PrimaryBackup::defaults());
@@ -141,7 +141,7 @@ fn a_restart_waits_for_the_longest_lease_that_may_be_in_force() {
     assert_eq!(restart(&mut run), 10 * MS, "the long ones have ended");
 }
 
-/// n3 lacks an entry that n2 has stored; n1 is gone, and n3 stands.
+/// n3 lacks an entry that n2 has stored. n1 crashes, and n3 becomes a candidate.
 #[test]
 fn a_candidate_takes_over_the_more_advanced_log() {
     let mut run = Run::new(&PrimaryBackup::defaults());

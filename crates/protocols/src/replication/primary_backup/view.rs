@@ -1,4 +1,4 @@
-//! The picture: a node's card, the messages' glyphs, the inspector's fields, the log matrix.
+//! Renders node cards, message glyphs, inspector fields and the log matrix.
 
 use super::log::{Command, Entry, Epoch, Log, Position};
 use super::message::{FenceAnswer, Message, Outcome};
@@ -20,10 +20,10 @@ use consistory_scene::{
     Arg, Card, Cell, Dots, Emphasis, Field, Matrix, Shape, Sign, Strip, Subject, Text, TimerArc, Tone, Why,
 };
 
-/// The words for a time.
+/// The translation key for a time.
 const TIME: &str = "primary-backup.time";
 
-/// A `Replicate` without entries.
+/// The style of a `Replicate` without entries.
 const HEARTBEAT: MessageLook = MessageLook::filled("Replicate", 'H', Shape::Circle, "primary-backup.says.heartbeat");
 
 messages! { Message, bytes Message::size, {
@@ -40,7 +40,7 @@ impl Picture for PrimaryBackup {
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let (role, emphasis) = match node.role {
-            // It has promised a candidate to refuse the primary, and has not heard from a new one.
+            // It has been fenced by a candidate, and has not heard from a new primary yet.
             Role::Backup if !node.durable.in_office => ("primary-backup.role.fenced", Emphasis::Plain),
             Role::Backup => ("primary-backup.role.backup", Emphasis::Plain),
             Role::Candidate { .. } => ("primary-backup.role.candidate", Emphasis::Tentative),
@@ -58,7 +58,7 @@ impl Picture for PrimaryBackup {
         }
     }
 
-    /// What of it is acknowledged, the node forgot.
+    /// A crash loses the commit index, so no entry is shown as acknowledged.
     fn stored(disk: &Durable) -> Option<Strip> {
         Some(drawn(&disk.log, 0, 0).strip())
     }
@@ -118,7 +118,7 @@ impl Picture for PrimaryBackup {
             field("primary-backup.field.applied", node.applied),
             time_field("primary-backup.field.promised_until", TIME, node.promised_until),
         ];
-        // A lease that needs nobody has no end to show.
+        // A lease that needs no grant never expires.
         if let Some(until) = node.lease_until(world.config()).filter(|until| *until < Time::MAX) {
             fields.push(time_field("primary-backup.field.lease_until", TIME, until));
         }
@@ -152,7 +152,7 @@ impl Picture for PrimaryBackup {
     }
 }
 
-/// The timer that matters; where only people order failovers, a backup has none that does.
+/// Returns the timer to show. A backup shows none under manual failover.
 fn timer(world: &World<PrimaryBackup>, id: ProcessId) -> Option<TimerArc> {
     let is_shown = |timer: Timer| timer != Timer::Suspect || world.config().automatic;
     let armed = world.timers(id).iter().find(|armed| is_shown(armed.timer))?;
@@ -167,14 +167,14 @@ fn timer_key(timer: Timer) -> &'static str {
     }
 }
 
-/// The nodes that a candidate has fenced.
+/// Returns the progress dots for the nodes that a candidate has fenced.
 fn dots(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Option<Dots> {
     let total = world.node_count();
     let have = node.fence_count(id);
     (have > 0).then(|| Dots { have, quorum: world.config().fence_quorum(total), total })
 }
 
-/// A log of which so much is acknowledged and applied.
+/// Renders a log with the given acknowledged and applied indexes.
 fn drawn(log: &Log, acknowledged: u32, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
         let round = log.epoch(index).unwrap_or(Epoch::NONE).round;
@@ -213,7 +213,7 @@ fn outcome_fields(outcome: Outcome) -> Vec<Field> {
     }
 }
 
-/// The entries that follow a position: the index of the first, then each with its round.
+/// Formats the entries after `previous`: the first index, then each entry with its round.
 fn entries(previous: Position, entries: &[Entry]) -> String {
     let listed = first_entries(entries.iter().map(|entry| match entry.command {
         Command::NoOp => format!("({}) –", entry.epoch.round),
@@ -226,7 +226,7 @@ fn position(position: Position) -> String {
     format!("({}, {})", position.index, position.epoch.round)
 }
 
-/// An epoch in full: its round, and whose it is.
+/// Returns a field with an epoch's round and node.
 fn epoch_field(epoch: Epoch) -> Field {
     let value = Text::key("primary-backup.epoch_of").with("epoch", number(epoch.round));
     text_field("primary-backup.field.epoch", value.with("owner", Arg::Process(epoch.node)))

@@ -1,8 +1,8 @@
-//! Why a node, an entry or an operation stands as it does: the rule, the numbers, and what is missing.
+//! Explains the state of a node, an entry or an operation: the rule, the numbers, and what is missing.
 //!
-//! The answers look at the whole world, as no node can. That one reaches another means that both directions of the link
-//! work and that the other runs; chance and latency are left out. Here are the answers about nodes; [`entry`] and
-//! [`operation`] have the others, [`seen`] what they all look at.
+//! Explanations use global state that no node has. A node counts as reachable if it is running and the link works in
+//! both directions; random loss and latency are ignored. This module explains nodes, [`entry`] and [`operation`]
+//! explain the other subjects, and [`facts`] has the queries that they share.
 
 mod entry;
 mod operation;
@@ -21,7 +21,7 @@ use seen::{
     in_epoch, is_bound, lease, log_ends, office, open_mark, refusal, sized, suspects, suspicion, takes, tally,
 };
 
-/// The answers to a question about the world as it stands; none where there is no such thing.
+/// Explains the current state of a subject. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<PrimaryBackup>, subject: Subject) -> Vec<Why> {
     match subject {
         Subject::Node(id) => of_node(world, id),
@@ -57,7 +57,7 @@ fn down(world: &World<PrimaryBackup>, id: ProcessId, disk: &Durable) -> Why {
     answer(claim, Text::key("primary-backup.why.rule.down"), "", facts)
 }
 
-/// Why a node is a backup, fenced or not, and when it will suspect its primary.
+/// Explains why a node is a backup, whether it is fenced, and when it will suspect the primary.
 fn backup(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     let (claim, rule) = if node.durable.in_office {
         ("primary-backup.why.backup", "primary-backup.why.rule.backup")
@@ -66,13 +66,13 @@ fn backup(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     };
     let mut facts = followed(world, id, node);
     facts.extend(suspects(world, id));
-    // Whatever it has heard from a primary or a candidate has armed the timer.
+    // The last message from a primary or candidate armed the timer.
     let since = suspicion(world, id).map(|armed| armed.cause);
     let source = if node.durable.in_office { APPROACH } else { VIEWSTAMPS };
     Why { since, ..answer(in_epoch(claim, id, node.epoch()), Text::key(rule), source, facts) }
 }
 
-/// What became of the primary that a backup follows, or of the candidate that has fenced it.
+/// Describes the primary that a backup follows, or the candidate that fenced it.
 fn followed(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Vec<Text> {
     let other = node.primary.unwrap_or(node.epoch().node);
     let acts = world.node(other).and_then(|peer| match peer.role {
@@ -86,7 +86,7 @@ fn followed(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Vec<Tex
     facts
 }
 
-/// Whether a backup could take office if it stood now.
+/// Explains whether a backup could become primary if it started a failover now.
 fn outlook(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     let owner = if is_off(world, Mutant::ReuseEpoch) { ProcessId(0) } else { id };
     let epoch = Epoch { round: node.epoch().round.saturating_add(1), node: owner };
@@ -95,7 +95,7 @@ fn outlook(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
         in_epoch(key, id, epoch)
     };
     if !world.config().fencing {
-        // It may be paused itself.
+        // The backup itself may be paused.
         let facts = obstacles(world, id, &[id]);
         let rule = Text::key("primary-backup.why.rule.unfenced");
         return answer(claim(facts.is_empty()), rule, APPROACH, facts);
@@ -108,7 +108,7 @@ fn outlook(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     answer(claim(wins), sized(world, "primary-backup.why.rule.fence"), VIEWSTAMPS, facts)
 }
 
-/// Why a candidate has not taken office, and whether it could now.
+/// Explains why a candidate is not yet primary, and whether it could be now.
 fn candidate(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     let own = node.durable.log.last();
     let answered: Vec<ProcessId> =
@@ -126,8 +126,8 @@ fn candidate(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     answer(claim, sized(world, "primary-backup.why.rule.fence"), VIEWSTAMPS, facts)
 }
 
-/// How many nodes are fenced for an epoch or would let themselves be fenced now, the candidate included, and what keeps
-/// the others. The candidate itself waits, too, until its own promise has ended.
+/// Returns how many nodes are or could now be fenced for `epoch`, including the candidate, and what prevents the
+/// others. The candidate must also wait for any lease that it granted to expire.
 fn poll(world: &World<PrimaryBackup>, id: ProcessId, epoch: Epoch, answered: &[ProcessId]) -> (usize, Vec<Text>) {
     let open: Vec<ProcessId> = nodes(world).filter(|peer| !answered.contains(peer)).collect();
     let reached: Vec<ProcessId> = open.iter().copied().filter(|peer| obstacle(world, id, *peer).is_none()).collect();
@@ -137,7 +137,7 @@ fn poll(world: &World<PrimaryBackup>, id: ProcessId, epoch: Epoch, answered: &[P
     (willing, reasons)
 }
 
-/// Why a node that hears a candidate of that epoch is not fenced, by the rules of `Node::on_fence` in their order.
+/// Describes why a reachable node would not be fenced for `epoch`. Mirrors the checks of `Node::on_fence`, in order.
 fn reluctance(world: &World<PrimaryBackup>, epoch: Epoch, peer: ProcessId) -> Option<Text> {
     let node = world.node(peer)?;
     if node.epoch() > epoch {
@@ -147,7 +147,7 @@ fn reluctance(world: &World<PrimaryBackup>, epoch: Epoch, peer: ProcessId) -> Op
     waits.then(|| about("primary-backup.why.bound", peer).with("time", Arg::Time(node.promised_until)))
 }
 
-/// Why a node holds itself for the primary, and whether it is the last to do so.
+/// Explains why a node believes that it is the primary, and whether it has been deposed.
 fn primary(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     let epoch = node.epoch();
     let members = nodes(world).filter(|peer| world.disk(*peer).is_some_and(|disk| disk.epoch == epoch));
@@ -169,7 +169,7 @@ fn primary(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     answer(in_epoch("primary-backup.why.primary", id, epoch), rule, APPROACH, vec![belong])
 }
 
-/// Whether a primary can acknowledge what it appends: how many backups would store it, and who has stored what.
+/// Explains whether a primary can acknowledge new entries: how many backups would store them, and their progress.
 fn acknowledges(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     let epoch = node.epoch();
     let peers: Vec<ProcessId> = nodes(world).filter(|peer| *peer != id).collect();
@@ -177,7 +177,7 @@ fn acknowledges(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why
         obstacle(world, id, **peer).is_none() && world.node(**peer).is_some_and(|other| takes(world, epoch, other))
     };
     let storing = peers.iter().filter(stores).count();
-    // Who waits for nobody must be sure of the office.
+    // An asynchronous primary needs a lease.
     let is_sure = world.config().acks_needed(world.node_count()) > 0 || has_lease(world, id, node);
     let able = is_sure && storing >= usize::from(backups_needed(world)) && !is_paused(world, id);
     let mut facts = vec![tally(world, "primary-backup.why.stores", storing).with("node", Arg::Process(id))];
@@ -192,7 +192,7 @@ fn acknowledges(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why
     answer(about(key, id), sized(world, "primary-backup.why.rule.acknowledge"), ALSBERG_DAY, facts)
 }
 
-/// How far each backup has stored the log, as its primary knows.
+/// Describes each backup's progress, as known to the primary.
 fn progress(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Option<Text> {
     let Role::Primary { peers, .. } = &node.role else { return None };
     let others = nodes(world).zip(peers).filter(|(peer, _)| *peer != id);
@@ -201,7 +201,7 @@ fn progress(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Option<
     Some(text.with("nodes", listed(known)))
 }
 
-/// Whether a primary answers reads: its mark is acknowledged, and it holds a lease.
+/// Explains whether a primary serves reads, which requires an acknowledged no-op entry and a lease.
 fn reads(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     let config = world.config();
     let mut facts = Vec::new();
@@ -218,12 +218,12 @@ fn reads(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     answer(about(key, id), Text::key(rule), LEASES, facts)
 }
 
-/// Whether a primary that hears a read answers it, as `Node::on_read` has it.
+/// Returns whether a primary would serve a read. Mirrors `Node::on_read`.
 fn may_read(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> bool {
     world.config().reads_anywhere || open_mark(node).is_none() && has_lease(world, id, node)
 }
 
-/// That the mark of an office is not acknowledged yet.
+/// Returns the fact that a primary's no-op entry is not acknowledged yet.
 fn mark(id: ProcessId, index: u32) -> Text {
     about("primary-backup.why.mark", id).with("index", number(index))
 }

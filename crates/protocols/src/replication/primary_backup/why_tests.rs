@@ -1,4 +1,4 @@
-//! Situations of primaries, backups, logs and clients, and why they are as they are.
+//! Tests of the explanations for primaries, backups, log entries and clients.
 
 use super::why::why;
 use super::{Directive, PrimaryBackup};
@@ -22,7 +22,7 @@ struct Run {
 }
 
 impl Run {
-    /// Three nodes, 10 ms apart, of which n1 is primary. For 400 ms nobody suspects it.
+    /// Creates three nodes with a latency of 10 ms. n1 is primary, and is not suspected for at least 400 ms.
     fn new(acks: u32, directives: Vec<(ProcessId, Directive)>) -> Self {
         let mut setup = PrimaryBackup::defaults();
         setup.network.latency = Latency::Constant(10 * MS);
@@ -47,7 +47,7 @@ impl Run {
         self.edit(&Edit::invoke(client, op, Some(target)));
     }
 
-    /// The answers to a question that has so many.
+    /// Returns the explanations for a subject. There must be exactly `COUNT`.
     fn ask<const COUNT: usize>(&self, subject: Subject) -> [Why; COUNT] {
         why(&self.world, subject).try_into().expect("so many answers")
     }
@@ -57,14 +57,15 @@ impl Run {
     }
 }
 
-/// The backups have heard n1 for the last time at 110 ms, and are bound by its lease until 260 ms.
+/// The backups last heard from n1 at 110 ms, and have granted it a lease until 260 ms.
 fn steady(acks: u32) -> Run {
     let mut run = Run::new(acks, Vec::new());
     run.until(115 * MS);
     run
 }
 
-/// As [`steady`]; then n1 is left with c1, whose write it appends at 125 ms, and n2 stands at 300 ms.
+/// Like [`steady`]; then n1 is isolated with c1, whose write it appends at 125 ms, and n2 becomes a candidate at 300
+/// ms.
 fn divided() -> Run {
     let mut run = steady(1);
     run.edit(&Edit::Partition(vec![vec![N1, C1], vec![N2, N3]]));
@@ -75,14 +76,14 @@ fn divided() -> Run {
     run
 }
 
-/// As [`divided`]; then n2 is primary from 320 ms on, and its mark is entry 1, acknowledged at 340 ms.
+/// Like [`partitioned`]; then n2 is primary from 320 ms, and its no-op is entry 1, acknowledged at 340 ms.
 fn deposed() -> Run {
     let mut run = divided();
     run.until(350 * MS);
     run
 }
 
-/// n1 has shipped the write of c1, has heard of nobody that it is stored, and is down; n2 is primary since 320 ms.
+/// n1 has shipped c1's write, received no response, and crashed. n2 is primary from 320 ms.
 fn inherited() -> Run {
     let mut run = steady(1);
     run.edit(&Edit::Cut(N2, N1));
@@ -96,7 +97,7 @@ fn inherited() -> Run {
     run
 }
 
-/// A key of these answers, or of all protocols' answers, without its beginning.
+/// Strips the protocol's prefix, or the shared one, from an explanation's key.
 fn short(key: &'static str) -> &'static str {
     let of_all = || key.strip_prefix("why.");
     key.strip_prefix("primary-backup.why.").or_else(of_all).expect("a key of answers")
@@ -110,7 +111,7 @@ fn claim(why: &Why) -> &'static str {
     short(why.claim.key)
 }
 
-/// What the first fact with that key has for a hole.
+/// Returns a placeholder's argument in the first fact with the given key.
 fn said(why: &Why, key: &str, hole: &str) -> Arg {
     let place = keys(why).iter().position(|known| *known == key).expect("a fact with that key");
     let arg = why.facts[place].args.iter().find(|(name, _)| *name == hole).expect("an argument of that name");
@@ -285,7 +286,7 @@ fn every_answer_has_its_words() {
     }
 }
 
-/// Both languages have the sentence, and every hole of it is filled.
+/// Asserts that the text exists in both languages and that every placeholder has an argument.
 fn check_words(text: &Text) {
     for language in ["en", "zh"] {
         let template = words::template(language, text.key).unwrap_or_else(|| panic!("{}: {language}", text.key));

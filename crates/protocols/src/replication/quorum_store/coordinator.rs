@@ -1,5 +1,5 @@
-//! The life of an operation, at the node that its client asked: the owners are asked, or who stands in for them, and the client
-//! is answered once as many have answered as the dials say.
+//! The coordinator role: the node that receives a client request contacts the key's owners or their fallback nodes, and
+//! replies once it has a read or write quorum.
 
 use super::message::{Message, Round};
 use super::mutants::Mutant;
@@ -10,70 +10,71 @@ use super::{Asks, Config, QuorumStore, Timer, ring};
 use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request};
 use std::rc::Rc;
 
-/// What a client asked.
+/// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Asked {
-    /// Who.
+    /// The client.
     pub client: ProcessId,
-    /// The number of the operation at its client.
+    /// The client's sequence number for the operation.
     pub serial: u32,
     /// The operation.
     pub op: Op,
 }
 
-/// An operation under way at its coordinator.
+/// An operation in progress at its coordinator.
 #[derive(Clone, Debug, Hash)]
 pub struct Operation {
-    /// What it is.
+    /// The client's request.
     pub asked: Asked,
-    /// What is written; of a read, the newest that was found.
+    /// The versions being written or, for a read, the merge of the responses so far.
     pub kept: Rc<Kept>,
-    /// One for each owner of the key.
+    /// One request for each owner that is contacted.
     pub places: Vec<Place>,
-    /// Whether the client has its answer. The coordinator waits for the others all the same, to bring them what they lack.
+    /// Whether the client has been sent its reply. The coordinator still waits for the other replicas, for read repair
+    /// and hinted handoff.
     pub is_answered: bool,
-    /// How often somebody was asked who had not answered.
+    /// The number of request timeouts so far.
     pub attempts: u16,
 }
 
-/// One of the copies of a key.
+/// The coordinator's request to one replica in the key's preference list.
 #[derive(Clone, Debug, Hash)]
 pub struct Place {
-    /// Whose it is.
+    /// The replica's owner.
     pub owner: ProcessId,
-    /// Who was asked for it last.
+    /// The node to which the request was last sent: the owner or a fallback node.
     pub asked: ProcessId,
-    /// Who has answered.
+    /// The node that responded.
     pub answer: Option<ProcessId>,
-    /// What that one had, if it was a read.
+    /// The versions that the replica returned. `None` for a write, or until it responds.
     pub told: Option<Rc<Kept>>,
 }
 
-/// An operation that its coordinator has just answered.
+/// An operation that its coordinator has just completed.
 #[derive(Clone, Debug, Hash)]
 pub struct Done {
-    /// Its number.
+    /// The operation's number at its coordinator.
     pub number: u32,
-    /// What it was.
+    /// The client's request.
     pub asked: Asked,
-    /// What was written, or found.
+    /// The versions written or read.
     pub kept: Rc<Kept>,
-    /// How many owners had answered by then, other than those who stood in for some.
+    /// The number of owners that had responded by then, excluding fallback nodes.
     pub owners: usize,
 }
 
 impl Operation {
-    /// How many answers there are.
+    /// Returns the number of responses so far.
     pub fn answers(&self) -> usize {
         self.places.iter().filter(|place| place.answer.is_some()).count()
     }
 
-    /// How many answers its client waits for.
+    /// Returns the number of responses needed to reply to the client.
     pub fn quorum(&self, config: &Config) -> usize {
         self.places.len().min(quorum(config, &self.asked.op))
     }
 
-    /// What is asked of whoever has the copy of that owner.
+    /// Returns the request for the replica of `owner`.
     fn request(&self, round: Round, owner: ProcessId) -> Message {
         let key = self.asked.op.key();
         match self.asked.op {
@@ -83,13 +84,13 @@ impl Operation {
     }
 }
 
-/// How many answers an operation needs.
+/// Returns the configured quorum size for an operation.
 fn quorum(config: &Config, op: &Op) -> usize {
     (if matches!(op, Op::Read(_)) { config.read_quorum } else { config.write_quorum }) as usize
 }
 
 impl Node {
-    /// A client asks: this node coordinates the operation, or has done so already.
+    /// Starts coordinating a client request, or repeats the reply to a duplicate.
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, QuorumStore>, request: &Request<QuorumStore>) {
         let Request { client, serial, .. } = *request;
         if let Some((last, reply)) = self.answered.get(&client).filter(|(last, _)| serial <= *last) {
@@ -128,7 +129,7 @@ impl Node {
         self.ask(cx, number);
     }
 
-    /// Whom an operation is about: all owners, or as many as its client waits for.
+    /// Selects the owners to contact: all of them, or a random quorum.
     fn asked(cx: &mut Cx<'_, QuorumStore>, op: &Op, mut owners: Vec<ProcessId>) -> Vec<ProcessId> {
         if cx.config().asks == Asks::All {
             return owners;
@@ -142,7 +143,8 @@ impl Node {
         asked
     }
 
-    /// A client does one thing at a time: what it asked before and has no answer to, it has given up.
+    /// Drops a client's earlier unanswered operations. A client has one outstanding operation, so it has abandoned
+    /// them.
     fn abandon(&mut self, cx: &mut Cx<'_, QuorumStore>, client: ProcessId) {
         let is_his = |operation: &Operation| operation.asked.client == client && !operation.is_answered;
         let given_up: Vec<u32> =
@@ -153,7 +155,8 @@ impl Node {
         }
     }
 
-    /// Numbers a write. Where nodes do that, an owner adds it to its own copy, and a node that owns nothing begins afresh.
+    /// Assigns a dot to a write and returns the versions to replicate. If nodes assign dots, an owner adds the write to
+    /// its own copy, and any other node starts from an empty one.
     fn new_version(
         &mut self,
         cx: &mut Cx<'_, QuorumStore>,
@@ -184,7 +187,7 @@ impl Node {
         kept
     }
 
-    /// Asks for every copy that nobody has answered for.
+    /// Sends the request for every replica that has no response yet, and arms the timeout.
     fn ask(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
         let round = self.round(number);
         let Some(operation) = self.running.get(&number) else { return };
@@ -195,7 +198,7 @@ impl Node {
         cx.set_timer(Timer::Patience(number), patience..=patience);
     }
 
-    /// Somebody has answered for the copy of an owner.
+    /// Handles a response for the replica of `owner`.
     pub(super) fn on_answer(
         &mut self,
         cx: &mut Cx<'_, QuorumStore>,
@@ -224,12 +227,12 @@ impl Node {
         }
     }
 
-    /// How many answers a coordinator does without.
+    /// Returns how many responses the `SmallQuorum` mutant omits: 1 if it is enabled, otherwise 0.
     fn missed(cx: &Cx<'_, QuorumStore>) -> usize {
         usize::from(cx.is_off(Mutant::SmallQuorum))
     }
 
-    /// As many have answered as the dials say.
+    /// Replies to the client after a quorum has responded.
     fn answer(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
         let Some(operation) = self.running.get_mut(&number) else { return };
         operation.is_answered = true;
@@ -249,7 +252,7 @@ impl Node {
             Op::Write(_, value, context) => {
                 let facts = [facts[0], facts[1], ("value", Fact::Number(*value))];
                 cx.mark(MarkKind::Commit, "quorum-store.write.done", &facts);
-                // Of values beside its own the client has seen nothing yet.
+                // The client has not seen any siblings, so its context must not cover them.
                 Reply::Written(if kept.versions.len() == 1 { kept.seen.clone() } else { context.clone() })
             }
         };
@@ -258,7 +261,8 @@ impl Node {
         cx.reply(client, serial, Answer::Done(reply));
     }
 
-    /// Not everybody has answered in time. For an owner that is silent the next node on the ring stands in, one for each.
+    /// Handles a request timeout by retrying. With hinted handoff, each unresponsive owner is replaced by the next
+    /// unused node on the ring.
     pub(super) fn on_patience(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
         let (nodes, stands_in) = (cx.nodes(), cx.config().hinted_handoff);
         let copies = ring::copies(cx.config().replicas, nodes);
@@ -285,7 +289,7 @@ impl Node {
         self.ask(cx, number);
     }
 
-    /// Nothing more is expected. A read brings what it has found to the owners that turned out not to have it.
+    /// Finishes an operation. A read repairs the owners that returned stale versions.
     fn end(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
         let versions = Self::versions(cx);
         if let Some(operation) = self.running.get(&number).filter(|_| cx.config().read_repair) {
@@ -305,8 +309,8 @@ impl Node {
     }
 }
 
-/// Who is asked next for a copy: of the nodes that own none the one after the last, unless it stands in for somebody else
-/// already; after all of them the owner again.
+/// Returns the node to try next for a replica: the next fallback node that is not in use for another replica, or the
+/// owner again after the last one.
 fn next_for(places: &[Place], place: usize, others: &[ProcessId]) -> ProcessId {
     let Place { owner, asked, .. } = places[place];
     let after = others.iter().position(|other| *other == asked).map_or(0, |position| position + 1);

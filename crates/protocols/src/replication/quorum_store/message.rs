@@ -1,4 +1,4 @@
-//! What nodes send each other.
+//! The messages between nodes.
 
 use super::trees::Entry;
 use super::version::Kept;
@@ -6,95 +6,95 @@ use crate::blocks::kv::Key;
 use consistory_kernel::ProcessId;
 use std::rc::Rc;
 
-/// One operation of one coordinator, so that an answer to an earlier one, or to a life that a crash ended, is told apart.
+/// Identifies one operation of a coordinator, so that responses to an earlier operation or incarnation are ignored.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Round {
-    /// How often the coordinator has booted.
+    /// The coordinator's incarnation (boot count).
     pub life: u32,
-    /// Which of the operations in that life, from 1.
+    /// The sequence number of the operation within the incarnation, from 1.
     pub number: u32,
 }
 
-/// What nodes send each other. Each copy of a key has an owner; who is asked for it may be another node that stands in.
+/// A message between nodes. Each replica of a key has an owner, but a request for it may go to a fallback node.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// The coordinator asks to keep a version.
+    /// Asks a node to store versions.
     Write {
         /// The operation.
         round: Round,
-        /// Which key.
+        /// The key.
         key: Key,
-        /// Whose copy it is for.
+        /// The replica's owner.
         owner: ProcessId,
-        /// What to keep.
+        /// The versions to store.
         kept: Rc<Kept>,
     },
-    /// It is on the disk.
+    /// Acknowledges that a write is on disk.
     Ack {
         /// The round of the write.
         round: Round,
-        /// Whose copy it is for.
+        /// The replica's owner.
         owner: ProcessId,
     },
-    /// The coordinator asks for a copy.
+    /// Requests a node's versions of a key.
     Read {
         /// The operation.
         round: Round,
-        /// Which key.
+        /// The key.
         key: Key,
-        /// Whose copy is wanted.
+        /// The replica's owner.
         owner: ProcessId,
     },
-    /// What there is.
+    /// The response to `Read`.
     Response {
         /// The round of the read.
         round: Round,
-        /// Which key.
+        /// The key.
         key: Key,
-        /// Whose copy was wanted.
+        /// The replica's owner.
         owner: ProcessId,
-        /// The copy.
+        /// The stored versions.
         kept: Rc<Kept>,
     },
-    /// A read has found something newer elsewhere.
+    /// Read repair: a read found newer versions at another replica.
     Repair {
-        /// Which key.
+        /// The key.
         key: Key,
-        /// What to keep.
+        /// The versions to store.
         kept: Rc<Kept>,
     },
-    /// A node that stood in brings an owner what it missed.
+    /// Hinted handoff: a fallback node delivers the writes that an owner missed.
     Handoff {
-        /// Which key.
+        /// The key.
         key: Key,
-        /// What to keep.
+        /// The versions to store.
         kept: Rc<Kept>,
     },
-    /// The owner has it on its disk.
+    /// Acknowledges that a handoff is on the owner's disk.
     Taken {
-        /// Which key.
+        /// The key.
         key: Key,
-        /// What was brought.
+        /// The versions that were delivered.
         kept: Rc<Kept>,
     },
-    /// Hashes of what both own.
+    /// Merkle tree hashes over the keys that both nodes own.
     Compare {
-        /// Branches of the tree, each with its hash.
+        /// Tree nodes, each with its hash.
         hashes: Vec<(u32, u64)>,
     },
-    /// Copies in parts of the ring where hashes differ.
+    /// The keys in the ring segments whose hashes differ.
     Exchange {
-        /// The parts.
+        /// The tree leaves of those segments.
         leaves: Vec<u32>,
-        /// All copies there.
+        /// The sender's versions of all keys in them.
         entries: Vec<Entry>,
-        /// Whether the other one has sent its copies already.
+        /// Whether this is the response to the receiver's `Exchange`.
         is_answer: bool,
     },
 }
 
 impl Message {
-    /// The copy that it carries, with its key; of several the first.
+    /// Returns the key and versions that the message carries, or the first if there are several.
     pub fn kept(&self) -> Option<(Key, &Kept)> {
         match self {
             Self::Write { key, kept, .. }
@@ -107,8 +107,9 @@ impl Message {
         }
     }
 
-    /// Bytes on the wire: a 20-byte frame, 10 bytes a round with its owner, 12 a hash with its place, 4 a part of the ring; of
-    /// a copy 8 bytes for its key, 10 for each entry of its vector, and 26 for a value with its dot and its time.
+    /// Returns the size on the wire in bytes: 20 for the frame, 10 per round with its owner, 12 per hash with its
+    /// position, and 4 per leaf. A version set takes 8 for its key, 10 per vector entry, and 26 per value with its dot
+    /// and timestamp.
     pub fn size(&self) -> u32 {
         let copy = |kept: &Kept| 8 + 10 * kept.seen.iter().count() + 26 * kept.versions.len();
         let bytes = match self {

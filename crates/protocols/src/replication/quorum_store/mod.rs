@@ -1,10 +1,15 @@
-//! A key-value store in the manner of Dynamo: few copies of each key, and quorums whose sizes are dials.
+//! A Dynamo-style key-value store with a configurable replication factor and configurable quorums.
 //!
-//! Giuseppe `DeCandia` and eight others, "Dynamo: Amazon's Highly Available Key-value Store", 2007. [`ring`] says which nodes own a key, [`version`] what becomes of two copies, [`op`] what
-//! clients ask and remember. [`node`] is what a node keeps, for itself and in the place of others; [`coordinator`] is the life
-//! of an operation. [`properties`] judges, [`mutants`] switches rules off, [`view`] draws. Messages have the four travel times
-//! of Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums", 2012. [`trees`] find what nobody reads.
-//! Not included: changes of the set of nodes.
+//! Follows Giuseppe `DeCandia` et al., "Dynamo: Amazon's Highly Available Key-value Store", 2007. Messages have the
+//! four latencies of Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums", 2012.
+//!
+//! - [`ring`] gives a key's preference list, whose first N nodes are the key's owners.
+//! - [`version`] orders and merges versions, and [`op`] defines client operations and contexts.
+//! - [`node`] stores replicas and hints, and [`coordinator`] runs an operation.
+//! - [`anti_entropy`] repairs the keys that no read repairs.
+//! - [`properties`] checks a run, [`mutants`] disables rules, and [`view`] renders.
+//!
+//! Membership changes are not implemented.
 
 mod coordinator;
 pub mod message;
@@ -33,63 +38,63 @@ use properties::Monitor;
 
 pub use QuorumStore as Registered;
 
-/// The most copies that a key can have.
+/// The maximum replication factor.
 const REPLICAS_MAX: u32 = 9;
 
 /// The protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct QuorumStore;
 
-/// Parameters, the same on every node.
+/// The parameters, identical on every node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// How many nodes own a key: N.
+    /// The replication factor N: the number of nodes that own a key.
     pub replicas: u32,
-    /// How many answers a read waits for: R.
+    /// The read quorum R: the number of responses that a read waits for.
     pub read_quorum: u32,
-    /// How many answers a write waits for: W.
+    /// The write quorum W: the number of acknowledgements that a write waits for.
     pub write_quorum: u32,
-    /// How many owners are asked.
+    /// How many owners a coordinator contacts.
     pub asks: Asks,
-    /// Whether a read brings the newest to owners that turn out not to have it.
+    /// Whether a read sends the newest versions to owners that returned stale ones.
     pub read_repair: bool,
-    /// Whether other nodes stand in for owners that do not answer.
+    /// Whether to use sloppy quorums with hinted handoff, in which fallback nodes replace unresponsive owners.
     pub hinted_handoff: bool,
-    /// How versions are told apart.
+    /// The versioning scheme.
     pub versions: Versions,
-    /// How long a coordinator waits for owners, in microseconds.
+    /// The coordinator's request timeout, in microseconds.
     pub patience: Time,
-    /// The time from one comparison of a node with another to its next, in microseconds.
+    /// The interval between a node's anti-entropy rounds, in microseconds.
     pub anti_entropy: Time,
-    /// How long a write travels to a copy: W.
+    /// The latency of a write request to a replica: W in the WARS model.
     pub write_latency: Option<Latency>,
-    /// How long its answer travels: A.
+    /// The latency of a write's acknowledgement: A in the WARS model.
     pub ack_latency: Option<Latency>,
-    /// How long a read travels to a copy: R.
+    /// The latency of a read request to a replica: R in the WARS model.
     pub request_latency: Option<Latency>,
-    /// How long its answer travels: S.
+    /// The latency of a read's response: S in the WARS model.
     pub response_latency: Option<Latency>,
 }
 
-/// How many owners a coordinator asks.
+/// How many owners a coordinator contacts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Asks {
-    /// All of them, and it waits for the quickest.
+    /// All N owners. The fastest responses form the quorum.
     All,
-    /// As many as it waits for, at random.
+    /// Only a quorum of owners, chosen at random.
     Quorum,
 }
 
-/// How versions are told apart.
+/// The scheme that orders the versions of a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Versions {
-    /// The later time stamp wins, whatever its writer had seen.
+    /// The later timestamp wins, regardless of causality.
     LastWriterWins,
-    /// Version vectors with an entry for each node; values that stand side by side share one.
+    /// Version vectors with one entry per node. Siblings share one vector.
     Server,
-    /// Version vectors with an entry for each client.
+    /// Version vectors with one entry per client.
     Client,
-    /// Dotted version vectors: an entry for each node, and a dot for each value.
+    /// Dotted version vectors: one entry per node, and one dot per value.
     Dotted,
 }
 
@@ -108,11 +113,11 @@ choices! { Versions {
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A coordinator has waited long enough for the answers to that operation.
+    /// The request timeout of the operation with this number.
     Patience(u32),
-    /// The next attempt to bring owners what they missed.
+    /// The next attempt to deliver hints.
     Handoff,
-    /// The next comparison with another node.
+    /// The next anti-entropy round.
     Compare,
 }
 

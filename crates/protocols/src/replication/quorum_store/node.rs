@@ -1,4 +1,4 @@
-//! What a node keeps: its copies, and in the place of other owners what they have missed.
+//! A node's storage: its own replicas, and hints for owners that missed a write.
 
 use super::coordinator::{Done, Operation};
 use super::message::{Message, Round};
@@ -10,50 +10,50 @@ use crate::blocks::kv::Key;
 use consistory_kernel::{Cx, Event, Fact, Map, Never, ProcessId, Storage};
 use std::rc::Rc;
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
-    /// Its own copies.
+    /// The node's own replica of each key.
     pub copies: Map<Key, Rc<Kept>>,
-    /// What it keeps for owners that did not answer: their hints.
+    /// The hints: versions held for unresponsive owners, by key and owner.
     pub hints: Map<(Key, ProcessId), Rc<Kept>>,
-    /// How often it has booted.
+    /// The node's incarnation (boot count).
     pub life: u32,
-    /// How many writes it has numbered that it only passed on.
+    /// The number of writes to which this node assigned a dot without owning the key.
     pub passed: u32,
-    /// For each client, the last write that it has coordinated: a copy of the request that comes after a restart is not done
-    /// again.
+    /// The sequence number of each client's last write coordinated here. Prevents a duplicate request from being
+    /// executed after a restart.
     pub begun: Map<ProcessId, u32>,
 }
 
 /// A forced write.
 #[derive(Clone, Debug, Hash)]
 pub enum Write {
-    /// Another life begins.
+    /// Starts a new incarnation.
     Boot,
-    /// It coordinates a write.
+    /// Records that the node coordinates a write.
     Begin {
-        /// Whose.
+        /// The client.
         client: ProcessId,
-        /// Which of that client's operations.
+        /// The client's sequence number for the operation.
         serial: u32,
-        /// How many writes it has numbered that it only passed on.
+        /// The number of writes to which this node assigned a dot without owning the key.
         passed: u32,
     },
-    /// Its copy of a key.
+    /// Replaces the node's replica of a key.
     Copy {
-        /// Which key.
+        /// The key.
         key: Key,
-        /// What it holds from now on.
+        /// The new versions.
         kept: Rc<Kept>,
     },
-    /// What it keeps for an owner.
+    /// Stores or deletes a hint.
     Hint {
-        /// Which key.
+        /// The key.
         key: Key,
-        /// Who owns it.
+        /// The owner that the hint is for.
         owner: ProcessId,
-        /// What that owner has missed; none once it has it.
+        /// The versions that the owner missed, or `None` once they are delivered.
         kept: Option<Rc<Kept>>,
     },
 }
@@ -83,46 +83,46 @@ impl Storage for Durable {
 }
 
 impl Durable {
-    /// Its copy of a key.
+    /// Returns the node's replica of a key.
     pub fn copy(&self, key: Key) -> Rc<Kept> {
         self.copies.get(&key).cloned().unwrap_or_default()
     }
 }
 
-/// A running node: its copy of what is on disk, and what a crash ends.
+/// A running node: an in-memory copy of its durable state, and its volatile state.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// What is on disk, as this node works with it.
+    /// The in-memory copy of the durable state.
     pub durable: Durable,
-    /// The operations that it coordinates, by their numbers.
+    /// The operations that this node coordinates, by number.
     pub running: Map<u32, Operation>,
-    /// For each client, the serial number and the reply of the last operation that it answered.
+    /// The sequence number and reply of each client's last completed operation.
     pub answered: Map<ProcessId, (u32, Reply)>,
-    /// Operations begun in this life.
+    /// The number of operations started in this incarnation.
     pub(super) operations: u32,
-    /// Comparisons with other nodes in this life.
+    /// The number of anti-entropy rounds in this incarnation.
     pub(super) compared: u16,
-    /// What its last step did.
+    /// The effects of the last step.
     pub last: Last,
 }
 
-/// What a step did, for whoever judges it.
+/// The effects of a step, for the monitor.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Last {
     /// The operation that began.
     pub begun: Option<u32>,
-    /// The operation that was answered.
+    /// The operation that completed.
     pub done: Option<Done>,
-    /// The keys whose copies have changed.
+    /// The keys whose replicas changed.
     pub stored: Vec<Key>,
-    /// The hint that was written or forgotten.
+    /// The hint that was written or deleted.
     pub hinted: Option<(Key, ProcessId)>,
-    /// Whether a read had to bring what was stored.
+    /// Whether read repair changed a replica.
     pub repaired: bool,
 }
 
 impl Node {
-    /// Boots from stable storage. The operations that it coordinated before are forgotten; their clients hear no more.
+    /// Boots from stable storage. Operations in progress before the crash are lost, and their clients get no reply.
     pub(super) fn start(cx: &mut Cx<'_, QuorumStore>, durable: &Durable) -> Self {
         let mut node = Self {
             durable: durable.clone(),
@@ -181,7 +181,7 @@ impl Node {
         }
     }
 
-    /// How versions are told apart.
+    /// Returns the effective versioning scheme, which the `ForgetDots` mutant changes.
     pub(super) fn versions(cx: &Cx<'_, QuorumStore>) -> Versions {
         match cx.config().versions {
             Versions::Dotted if cx.is_off(Mutant::ForgetDots) => Versions::Server,
@@ -189,7 +189,7 @@ impl Node {
         }
     }
 
-    /// All that it knows of a key, be it for itself or for others.
+    /// Returns the merge of the node's replica of a key and its hints for that key.
     fn known(&self, versions: Versions, key: Key) -> Rc<Kept> {
         let mut known = self.durable.copy(key);
         for ((_, _), kept) in self.durable.hints.iter().filter(|((hinted, _), _)| *hinted == key) {
@@ -198,7 +198,7 @@ impl Node {
         known
     }
 
-    /// Adds to its copy what somebody sends; says whether that was news, and in the words of that key.
+    /// Merges versions into the local replica. If that changes it, records the note `note_key` and returns `true`.
     pub(super) fn store(
         &mut self,
         cx: &mut Cx<'_, QuorumStore>,
@@ -219,7 +219,7 @@ impl Node {
         true
     }
 
-    /// Keeps something in the place of an owner that did not answer.
+    /// Stores a hint for an unresponsive owner.
     fn keep_for(&mut self, cx: &mut Cx<'_, QuorumStore>, owner: ProcessId, key: Key, kept: &Rc<Kept>) {
         let versions = Self::versions(cx);
         let before = self.durable.hints.get(&(key, owner)).cloned().unwrap_or_default();
@@ -243,7 +243,7 @@ impl Node {
         }
     }
 
-    /// Brings the owners what they have missed, again and again until they have it.
+    /// Sends each hint to its owner. Repeats until all are acknowledged.
     fn hand_off(&mut self, cx: &mut Cx<'_, QuorumStore>) {
         let hints: Vec<_> = self.durable.hints.iter().map(|(place, kept)| (*place, Rc::clone(kept))).collect();
         for ((key, owner), kept) in hints {
@@ -251,14 +251,14 @@ impl Node {
             if cx.is_off(Mutant::DropHints) {
                 self.last.hinted = Some((key, owner));
                 self.persist(cx, Write::Hint { key, owner, kept: None });
-                // One a step, as far as it is judged.
+                // The monitor tracks only one hint per step.
                 break;
             }
         }
         self.plan_handoff(cx);
     }
 
-    /// An owner has what was kept for it; unless more has come meanwhile, that can go.
+    /// Deletes a hint that its owner has acknowledged, unless newer versions were added in the meantime.
     fn on_taken(&mut self, cx: &mut Cx<'_, QuorumStore>, owner: ProcessId, key: Key, kept: &Kept) {
         let Some(hint) = self.durable.hints.get(&(key, owner)) else { return };
         if Self::versions(cx).covers(kept, hint) {
@@ -275,13 +275,13 @@ impl Node {
         cx.persist(write);
     }
 
-    /// The present operation of that number in this life.
+    /// Returns the id of the operation with this number in the current incarnation.
     pub(super) fn round(&self, number: u32) -> Round {
         Round { life: self.durable.life, number }
     }
 }
 
-/// A copy as facts of a note, after one fact about it.
+/// Returns the facts of a note: `first`, followed by the key and its newest value.
 pub(super) fn about(first: (&'static str, Fact), key: Key, kept: &Kept) -> [(&'static str, Fact); 3] {
     let value = kept.newest().map_or(Fact::Word("quorum-store.nothing"), |version| Fact::Number(version.value));
     [first, ("key", key.fact()), ("value", value)]

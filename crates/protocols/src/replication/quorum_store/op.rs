@@ -1,4 +1,4 @@
-//! What clients ask, what they are told, and what they keep of it for their next write.
+//! Client operations, their replies, and the contexts that a client keeps for its next write.
 
 use super::version::{Context, Kept};
 use crate::api::spec::ClientOp;
@@ -13,9 +13,9 @@ use std::rc::Rc;
 /// An operation on a key.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Op {
-    /// Reads it.
+    /// Reads a key.
     Read(Key),
-    /// Sets it to a number; with what the client has seen of it.
+    /// Writes a value, with the context that the client has seen for the key.
     Write(Key, i64, Context),
 }
 
@@ -23,7 +23,7 @@ impl Operation for Op {
     type Reply = Reply;
     type Memory = Memory;
 
-    /// An operation of that kind on a key by its number; none for what the store cannot do.
+    /// Generates an operation on the key with this number. Returns `None` for kinds that the store does not support.
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
         match kind {
             OpKind::Read => Some(Self::Read(Key::numbered(key))),
@@ -44,7 +44,7 @@ impl Operation for Op {
 }
 
 impl Op {
-    /// The key that it is about.
+    /// Returns the key that the operation accesses.
     pub fn key(&self) -> Key {
         match self {
             Self::Read(key) | Self::Write(key, ..) => *key,
@@ -52,17 +52,17 @@ impl Op {
     }
 }
 
-/// What a client is told.
+/// The reply to a client.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub enum Reply {
-    /// All values that stand side by side. The client takes the last one, and knows of the others.
+    /// All siblings. The client uses the newest value, and its context covers all of them.
     Read(Rc<Kept>),
-    /// The write was done; what the client has seen with it.
+    /// The write succeeded. Holds the client's new context.
     Written(Context),
 }
 
 impl fmt::Debug for Reply {
-    /// As transcripts print it: the values alone.
+    /// Prints only the values. Transcripts use this format.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Read(kept) => write!(formatter, "Read({})", values(kept)),
@@ -71,7 +71,7 @@ impl fmt::Debug for Reply {
     }
 }
 
-/// The values of a copy in a row; a sign for none.
+/// Formats the values of a version set, or `∅` if there are none.
 pub fn values(kept: &Kept) -> String {
     if kept.versions.is_empty() {
         return "∅".to_owned();
@@ -80,12 +80,12 @@ pub fn values(kept: &Kept) -> String {
     values.collect::<Vec<_>>().join(" | ")
 }
 
-/// What a client has seen of each key: it goes with its next write, which replaces that and nothing else.
+/// A client's context for each key. It is sent with the next write, which supersedes exactly the versions in it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Memory(Map<Key, Context>);
 
 impl Memory {
-    /// Keeps what a reply says.
+    /// Merges the context of a reply.
     pub fn keep(&mut self, op: &Op, reply: &Reply) {
         let seen = match reply {
             Reply::Read(kept) => &kept.seen,
@@ -94,7 +94,7 @@ impl Memory {
         self.0.entry(op.key()).or_default().join(seen);
     }
 
-    /// What was seen of a key.
+    /// Returns the context of a key.
     pub fn of(&self, key: Key) -> Context {
         self.0.get(&key).cloned().unwrap_or_default()
     }

@@ -1,7 +1,7 @@
-//! What the store promises, judged after every step; and what it does not promise, counted.
+//! Checks the store's guarantees after every step, and counts the anomalies that it permits.
 //!
-//! Where R + W > N, the owners that have answered a read and those that had acknowledged a write have one in common. So the
-//! monitor keeps what was acknowledged by how many owners had it then, and looks at what a read has found.
+//! If R + W > N, the owners that respond to a read intersect those that acknowledged a write. The monitor therefore
+//! groups acknowledged writes by the number of owners that stored them, and compares each read's result with them.
 
 use super::coordinator::Done;
 use super::op::Op;
@@ -22,75 +22,76 @@ const STALENESS: &str = "Bailis et al. 2012, §2";
 const DOTS: &str = "Almeida et al. 2014";
 
 properties! { "quorum-store.property." {
-    /// A read sees every write that so many owners had acknowledged that any R of them have one of these among them.
+    /// Quorum intersection: a read sees every write whose acknowledging owners must intersect the owners that it read.
     QUORUMS_MEET = always "quorums-meet" from DYNAMO;
-    /// What a node has stored goes only when something newer takes its place.
+    /// A node removes a stored version only when a newer one supersedes it.
     COPIES_GROW = always "copies-grow" from DYNAMO;
-    /// A node that stands in keeps what it has for an owner until that one has it.
+    /// A fallback node keeps a hint until the owner has stored it.
     HINTS_ARRIVE = always "hints-arrive" from HINTS;
-    /// No value stands beside one whose writer had seen it. Vectors that have an entry for each server alone do not promise it.
+    /// No version is a sibling of one whose writer had seen it. Version vectors with per-server entries do not
+    /// guarantee this.
     TRUE_SIBLINGS = always "true-siblings" from DOTS;
-    /// A read that began after a write was acknowledged has missed it.
+    /// A read misses a write that was acknowledged before the read began.
     STALE_READ = sometimes "stale-read" from STALENESS, harmful(Harm::Damage);
-    /// An acknowledged write is gone, and nobody who wrote afterwards had seen it.
+    /// An acknowledged write is overwritten by a writer that had not seen it.
     LOST_UPDATE = sometimes "lost-update" from DOTS, harmful(Harm::Damage);
-    /// A value stands beside one whose writer had seen it.
+    /// A version is a sibling of one whose writer had seen it.
     FALSE_SIBLING = sometimes "false-sibling" from DOTS, harmful(Harm::Setback);
-    /// Values stand side by side.
+    /// A key has siblings: concurrent versions.
     SIBLINGS = sometimes "siblings" from DYNAMO;
-    /// A node stands in for an owner.
+    /// A fallback node stores a hint.
     STANDS_IN = sometimes "stands-in" from HINTS;
-    /// A read brings an owner what it had missed.
+    /// Read repair updates a stale replica.
     READ_REPAIRS = sometimes "read-repairs" from DYNAMO;
-    /// No operation waits at a node that is up, and nothing is kept in the place of others.
+    /// No running node has a pending operation or a hint.
     PROGRESS = eventually "progress" from HINTS;
-    /// All owners of a key that are up have the same.
+    /// Convergence: all running owners of a key have the same versions.
     AGREEMENT = eventually "agreement" from TREES;
 } }
 
-/// What was acknowledged of a key, by how many of its owners had it then.
+/// The acknowledged versions of a key, indexed by the number of owners that had stored them.
 type Acknowledged = Rc<Vec<Kept>>;
 
-/// What is known of a key as an operation begins.
+/// The state of a key when an operation begins.
 #[derive(Clone, Debug, Default, Hash)]
 struct Before {
     acknowledged: Acknowledged,
     recent: Recent,
-    /// How long ago the last write was acknowledged.
+    /// The time since the last write was acknowledged.
     age: Aside<Option<Time>>,
 }
 
-/// The last acknowledged writes of a key, each with what its writer had seen, in the order of their times.
+/// The most recent acknowledged writes of a key, each with its writer's context, in timestamp order.
 type Recent = Rc<Vec<(Version, Rc<Context>)>>;
 
-/// How many of the last writes of a key are remembered, to count how far behind a read is.
+/// The number of recent writes kept per key, to measure how many versions a read is behind.
 const RECENT: usize = 15;
 
-/// What judges the properties along a run.
+/// Checks the properties over a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    /// What each node has on its disk.
+    /// The replicas on each node's disk.
     copies: Map<(ProcessId, Key), Rc<Kept>>,
-    /// What each keeps for an owner.
+    /// The hints, by fallback node, key and owner.
     hints: Map<(ProcessId, Key, ProcessId), Rc<Kept>>,
     acknowledged: Map<Key, Acknowledged>,
     recent: Map<Key, Recent>,
-    /// By coordinator and number of an operation, what was known when it began.
+    /// The state of each operation's key when it began, by coordinator and operation number.
     began: Map<(ProcessId, u32), Before>,
     written_at: Aside<Map<Key, Time>>,
     pub(super) ages: Aside<Ages>,
-    /// Reads that have missed a write.
+    /// The number of reads that missed an acknowledged write.
     pub stale_reads: u64,
-    /// How many reads were so many writes behind; the last ones perhaps more.
+    /// A histogram of reads by the number of versions that they were behind. The last bucket includes larger numbers.
     pub behind: [u32; RECENT + 1],
-    /// Writes that were acknowledged and never seen: an earlier one has the later time stamp.
+    /// The number of acknowledged writes that never became visible, because an earlier write has a later timestamp.
     pub lost_writes: u64,
-    /// Acknowledged writes that are gone unseen.
+    /// The number of acknowledged writes that were overwritten unseen.
     pub lost_updates: u64,
 }
 
 impl Observer<QuorumStore> for Monitor {
-    /// Judges the node that has just made a step.
+    /// Checks the node that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, QuorumStore>, ruling: &mut Ruling) {
         let me = world.changed;
         let Some(node) = world.node() else {
@@ -187,7 +188,7 @@ impl Monitor {
         self.behind[newer.count()] += 1;
         let mut missed =
             before.acknowledged.iter().enumerate().filter(|(_, kept)| !config.versions.knows(&done.kept, kept));
-        // The one that the most owners had comes last.
+        // The last one is the write that the most owners had stored.
         let missed = missed.next_back();
         if let Some(age) = before.age.0 {
             self.ages.0.count(config, age, missed.is_some());
@@ -211,7 +212,8 @@ impl Monitor {
             && let Some(last) = recent.last()
         {
             let (older, newer) = if new.0 < last.0 { (new, last) } else { (last, new) };
-            // Who sees a value and writes another one replaces it; a clock that is ahead does the opposite.
+            // Overwriting a value that the writer had seen is not a lost update, but a clock that is ahead can reverse
+            // the order.
             let was_replaced = newer.1.knows(older.0.dot) || newer.0.dot == older.0.dot;
             if !was_replaced {
                 self.lost_updates += 1;
@@ -223,7 +225,7 @@ impl Monitor {
         recent.drain(..recent.len().saturating_sub(RECENT));
     }
 
-    /// The keys that were ever stored.
+    /// Returns the keys that were ever stored, sorted.
     pub fn keys(&self) -> impl Iterator<Item = Key> {
         let mut keys: Vec<Key> = self.copies.keys().map(|(_, key)| *key).collect();
         keys.sort_unstable();

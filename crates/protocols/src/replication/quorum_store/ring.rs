@@ -1,21 +1,22 @@
-//! Which nodes own a key: the first from its place on the ring on, clockwise (Dynamo, §4.2 and §4.3).
+//! Consistent hashing: a key's owners are the first nodes clockwise from its position on the ring (Dynamo, §4.2 and
+//! §4.3).
 //!
-//! Nodes stand at equal distances, as in the last of Dynamo's strategies, which gives each an equal share.
+//! Nodes are evenly spaced, as in Dynamo's last partitioning strategy, which gives each node an equal share.
 
 use crate::blocks::kv::Key;
 use consistory_kernel::{Digest, ProcessId};
 use consistory_scene::KeyRing;
 use core::hash::Hasher;
 
-/// All nodes, in the order in which they are asked about a key: its owners first.
+/// Returns all nodes in the order in which they are tried for a key, owners first.
 pub fn order(key: Key, nodes: u16) -> impl Iterator<Item = ProcessId> + Clone {
     let first = place(key, nodes);
     (first..nodes).chain(0..first).map(ProcessId)
 }
 
-/// In which of so many equal parts of the ring a key has its place, from 0.
+/// Returns the zero-based segment that contains a key, when the ring is divided into `parts` equal segments.
 pub fn place(key: Key, parts: u16) -> u16 {
-    // The upper half of the product: the hash as a part of the ring.
+    // The upper half of the product scales the hash to the number of segments.
     u16::try_from((u128::from(hash(key)) * u128::from(parts)) >> 64).unwrap_or(0)
 }
 
@@ -25,14 +26,14 @@ fn hash(key: Key) -> u64 {
     digest.value()
 }
 
-/// The ring with these keys as it is drawn. A node stands at the end of its part, and the first at 12 o'clock.
+/// Renders the ring with the given keys. Each node is at the end of its segment, and the first is at 12 o'clock.
 pub fn drawn(nodes: u16, keys: impl Iterator<Item = Key>) -> KeyRing {
     let part = u32::MAX / u32::from(nodes);
     let mark = |key: Key| (u32::try_from(hash(key) >> 32).unwrap_or(0).wrapping_sub(part), key.to_string());
     KeyRing { nodes: (0..nodes).map(|node| u32::from(node) * part).collect(), keys: keys.map(mark).collect() }
 }
 
-/// How many owners a key has.
+/// Returns the number of owners of a key: the replication factor, capped at the number of nodes.
 pub fn copies(replicas: u32, nodes: u16) -> usize {
     usize::from(nodes).min(replicas as usize)
 }

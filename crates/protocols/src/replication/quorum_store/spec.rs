@@ -1,4 +1,4 @@
-//! What the registry knows of the store: conditions, metrics.
+//! Describes the quorum store to the registry: defaults, conditions and metrics.
 
 use super::mutants::Mutant;
 use super::{Asks, Config, QuorumStore, Versions, properties, ring};
@@ -39,7 +39,7 @@ impl Spec for QuorumStore {
         sticky_setup(5, config)
     }
 
-    /// On the ring, with the keys that anybody has.
+    /// Places the nodes on the ring, with every key that a node stores.
     fn place(world: &World<Self>) -> Place {
         let disks = || world.process_ids().filter_map(|id| world.disk(id));
         let hinted = disks().flat_map(|disk| disk.hints.keys().map(|(key, _)| key));
@@ -47,8 +47,13 @@ impl Spec for QuorumStore {
         Place::Ring(super::ring::drawn(world.node_count(), keys.into_iter()))
     }
 
-    /// `agreed`: all owners that are up have the same. `quiet`: nobody coordinates anything or stands in. `stores n1 x 1`,
-    /// `stores all x 1` (every owner): the values that stand there; `siblings x 2`: some owner has so many. `stands-in n4`.
+    /// Evaluates a scenario condition.
+    ///
+    /// - `agreed`: all running owners of each key have the same versions.
+    /// - `quiet`: no running node has a pending operation or a hint.
+    /// - `stores n1 x 1`, `stores all x 1`: the node, or every owner, has exactly these values.
+    /// - `siblings x 2`: some node has this many siblings.
+    /// - `stands-in n4`: the node has a hint.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let stores = |id: ProcessId, key: Key, values: &[i64]| {
             let copy = world.disk(id).map(|disk| disk.copy(key)).unwrap_or_default();
@@ -97,19 +102,19 @@ impl Spec for QuorumStore {
             0 => vec![monitor.stale_reads],
             1 => vec![monitor.behind.iter().copied().map(u64::from).sum()],
             2 => vec![monitor.lost_updates],
-            // One for each read.
+            // One sample per read.
             _ => (0..).zip(monitor.behind).flat_map(|(behind, reads)| (0..reads).map(move |_| behind)).collect(),
         }
     }
 }
 
-/// No node that is up coordinates anything, or keeps something in the place of others.
+/// Returns whether no running node has a pending operation or a hint.
 fn is_quiet(world: &World<QuorumStore>) -> bool {
     let seen = world.observation(ProcessId(0));
     seen.up().all(|(_, node)| node.running.is_empty() && node.durable.hints.is_empty())
 }
 
-/// All owners of each key that are up have the same.
+/// Returns whether all running owners of each key have the same versions.
 fn is_agreed(world: &World<QuorumStore>) -> bool {
     let copies = ring::copies(world.config().replicas, world.node_count());
     world.monitor().keys().all(|key| {

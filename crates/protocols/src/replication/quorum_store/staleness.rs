@@ -1,19 +1,19 @@
-//! How likely a read is stale: measured in this run, beside what Bailis et al. 2012 predict.
+//! The probability of a stale read: measured in the run, and as predicted by Bailis et al. 2012.
 
 use super::{Asks, Config, QuorumStore, ring};
 use crate::blocks::why::number;
 use consistory_kernel::{Chooser, Latency, MS, Map, Purpose, Set, Time, World};
 use consistory_scene::{Arg, Exhibit, Field, Pen, Plot, Text, Tone};
 
-/// Writes and reads of the prediction.
+/// The number of Monte Carlo trials, each a write and a read.
 const TRIALS: u64 = 2_000;
-/// Reads that make a point of the chart.
+/// The minimum number of reads for a point on the chart.
 const READS_LEAST: u64 = 10;
-/// Ages are told apart from this one on, and double so often along the chart.
+/// The width of the first age bucket, in microseconds. It doubles `DOUBLINGS` times along the chart.
 const FINEST: Time = 125;
 const DOUBLINGS: u64 = 14;
 
-/// The paper's fits of travel times: of writes, and of the other three.
+/// The paper's fitted latency distributions: one for write requests, and one for the other three messages.
 const FITS: [(&str, [&str; 2]); 3] = [
     ("quorum-store.says.ssd", [SSD, SSD]),
     ("quorum-store.says.disk", ["0.38*pareto:1.05ms,1.51+0.62*exp:5.464ms", SSD]),
@@ -24,11 +24,11 @@ const FITS: [(&str, [&str; 2]); 3] = [
 ];
 const SSD: &str = "0.9122*pareto:0.235ms,10+0.0878*exp:0.602ms";
 
-/// Reads by the time since the last write of their key was acknowledged, since the parameters last changed.
+/// A histogram of reads by the time since their key's last acknowledged write. Reset when the parameters change.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Ages {
     config: Option<Config>,
-    /// For each doubling: reads, the stale ones, and the sum of their ages.
+    /// For each bucket: the number of reads, the number of stale reads, and the sum of their ages.
     reads: Map<u32, [u64; 3]>,
 }
 
@@ -44,8 +44,8 @@ impl Ages {
     }
 }
 
-/// The WARS model, by the paper's Monte Carlo method with a fixed seed. For each trial, until how long after the
-/// acknowledgement a read would have been stale.
+/// Simulates the WARS model with the paper's Monte Carlo method and a fixed seed. Returns, for each trial, how long
+/// after the acknowledgement a read would still be stale.
 fn predicted(config: &Config, network: &Latency, copies: usize, trials: u64) -> Vec<Time> {
     let mut dice = Chooser::seeded(1);
     let ways = [&config.write_latency, &config.ack_latency, &config.request_latency, &config.response_latency];
@@ -66,7 +66,8 @@ fn predicted(config: &Config, network: &Latency, copies: usize, trials: u64) -> 
     (0..trials).map(trial).collect()
 }
 
-/// The chart, or the versions behind where only quorums are asked; and the published fits to try.
+/// Returns the staleness chart and the published distributions to try, or the k-staleness table if coordinators contact
+/// only a quorum. Returns nothing if R + W > N.
 pub(super) fn exhibits(world: &World<QuorumStore>) -> Vec<Exhibit> {
     let (config, copies) = (world.config(), ring::copies(world.config().replicas, world.node_count()));
     if (config.read_quorum + config.write_quorum) as usize > copies {
@@ -123,7 +124,7 @@ fn chart(world: &World<QuorumStore>, copies: usize) -> Plot {
     plot
 }
 
-/// k-staleness: (C(N−W, R) / C(N, R))^k.
+/// Compares the measured k-staleness with the predicted (C(N−W, R) / C(N, R))^k.
 fn behind(world: &World<QuorumStore>, copies: u64) -> Exhibit {
     let ways = |among: u64| (0..world.config().read_quorum).map(|taken| among - u64::from(taken)).product::<u64>();
     let (missing, all) = (ways(copies - u64::from(world.config().write_quorum)), ways(copies));
@@ -147,7 +148,7 @@ mod tests {
     use super::*;
     use crate::api::notation::parse_latency;
 
-    /// As in the paper: so many of a thousand reads are fresh, so many milliseconds after the write.
+    /// Compares with the paper's figures: fresh reads per thousand, a given number of milliseconds after the write.
     #[test]
     fn the_prediction_is_the_published_one() {
         for (fit, age, published, near) in

@@ -1,4 +1,4 @@
-//! The store on the kernel; random faults and mutants are tested in `crates/lab`, and so are the published figures.
+//! Tests of the store on the kernel. Random faults, mutants and the published figures are tested in `crates/lab`.
 
 use super::op::{Op, values};
 use super::{QuorumStore, Versions};
@@ -6,7 +6,7 @@ use crate::api::spec::{ClientOp, Spec};
 use crate::blocks::kv::Key;
 use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, PPM, ProcessId, Setup, StepId, World};
 
-/// Peter and Mary, after five nodes.
+/// The clients Peter and Mary, whose ids follow those of the five nodes.
 const PETER: ProcessId = ProcessId(5);
 const MARY: ProcessId = ProcessId(6);
 
@@ -32,7 +32,7 @@ impl Run {
         self.world.apply(edit, &mut self.journal).expect("it can be done now");
     }
 
-    /// A client asks the first owner of the key, and everything comes to rest.
+    /// Invokes an operation at the key's first owner, and waits for the run to settle.
     fn invoke(&mut self, client: ProcessId, op: &str) {
         let op = Op::parse(op).expect("an operation");
         self.apply(&Edit::invoke(client, op, Some(ProcessId(0))));
@@ -40,7 +40,7 @@ impl Run {
         self.world.run_to(until, &mut self.journal);
     }
 
-    /// What each node has of the key that the first three own.
+    /// Returns each node's values for a key that the first three nodes own.
     fn copies(&self) -> Vec<String> {
         let key = Key::parse("seat").expect("a key");
         (0..5).map(|id| values(&self.world.disk(ProcessId(id)).expect("a node").copy(key))).collect()
@@ -98,7 +98,7 @@ fn a_request_that_arrives_twice_is_done_once() {
     assert_eq!(run.copies()[..3], ["1"; 3]);
 }
 
-/// Only the keys in parts of the ring that differ travel, and both sides end up with all of them.
+/// Only the keys in differing ring segments are sent, and both sides end up with all of them.
 #[test]
 fn a_comparison_sends_what_differs() {
     let mut setup = QuorumStore::defaults();
@@ -118,6 +118,6 @@ fn a_comparison_sends_what_differs() {
     let of_second = run.world.disk(second).expect("a node");
     assert_eq!(values(&of_second.copy(Key::parse("c").expect("a key"))), "2");
     assert!(of_second.copies.len() == keys.len() && QuorumStore::condition(&run.world, &["agreed"]) == Some(true));
-    // Eight comparisons, and one copy both ways: all eight copies would be more.
+    // Eight rounds, and one key in each direction. Sending all eight keys would take more.
     assert!(run.world.counters().bytes - before < 1_200, "{} bytes", run.world.counters().bytes - before);
 }

@@ -1,7 +1,7 @@
-//! Anti-entropy: two owners compare hash trees of what both own, and send each other only what differs (Dynamo, §4.7).
+//! Anti-entropy: two owners compare Merkle trees of their shared keys, and exchange only what differs (Dynamo, §4.7).
 //!
-//! The leaves are equal parts of the ring, in which the keys have their places. Who is sent some hashes answers with those of
-//! the next level where its own are others, and with its copies where there is no next level.
+//! The leaves are equal segments of the ring. For each received hash that differs from its own, a node responds with
+//! the hashes of the children or, at a leaf, with its versions.
 
 use super::message::Message;
 use super::node::Node;
@@ -12,14 +12,14 @@ use consistory_kernel::{Cx, Digest, Fact, ProcessId};
 use core::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// Branches are numbered from 1, the root; those of one are numbered twice that, and one more. Leaves have these numbers.
+/// The numbers of the leaves. The root is 1, and the children of tree node n are 2n and 2n + 1.
 const LEAVES: core::ops::Range<u32> = 16..32;
 
-/// A copy with its key.
+/// A key and its versions.
 pub type Entry = (Key, Rc<Kept>);
 
 impl Node {
-    /// Arms the timer of the next comparison.
+    /// Arms the timer of the next anti-entropy round.
     pub(super) fn plan_comparison(cx: &mut Cx<'_, QuorumStore>) {
         let every = cx.config().anti_entropy;
         if ring::copies(cx.config().replicas, cx.nodes()) > 1 {
@@ -27,7 +27,7 @@ impl Node {
         }
     }
 
-    /// Compares with the next node, one after the other.
+    /// Starts an anti-entropy round with the next peer, in round-robin order.
     pub(super) fn compare(&mut self, cx: &mut Cx<'_, QuorumStore>) {
         let peers = cx.nodes() - 1;
         let peer = ProcessId((cx.me().0 + 1 + self.compared % peers) % cx.nodes());
@@ -37,7 +37,7 @@ impl Node {
         Self::plan_comparison(cx);
     }
 
-    /// Somebody has sent hashes: what is below those that differ.
+    /// Compares a peer's hashes with the local ones, and descends into the subtrees that differ.
     pub(super) fn on_hashes(&mut self, cx: &mut Cx<'_, QuorumStore>, from: ProcessId, hashes: &[(u32, u64)]) {
         let differ = |(branch, hash): &&(u32, u64)| self.branch_hash(cx, from, *branch) != *hash;
         let differing: Vec<u32> = hashes.iter().filter(differ).map(|(branch, _)| *branch).collect();
@@ -54,7 +54,7 @@ impl Node {
         }
     }
 
-    /// Somebody has sent its copies of some parts of the ring; the first to do so is sent this node's in return.
+    /// Merges a peer's versions of some ring segments, and sends the local ones in return unless this is the response.
     pub(super) fn on_exchange(
         &mut self,
         cx: &mut Cx<'_, QuorumStore>,
@@ -76,7 +76,7 @@ impl Node {
         self.shared(cx, peer).filter(|(key, _)| leaves.contains(&leaf(*key))).collect()
     }
 
-    /// The copies of keys that a peer owns as well.
+    /// Returns the local replicas of the keys that `peer` also owns.
     fn shared(&self, cx: &Cx<'_, QuorumStore>, peer: ProcessId) -> impl Iterator<Item = Entry> {
         let (nodes, copies) = (cx.nodes(), ring::copies(cx.config().replicas, cx.nodes()));
         let owned = move |key: Key| ring::order(key, nodes).take(copies).any(|owner| owner == peer);
@@ -84,7 +84,7 @@ impl Node {
         entries.filter(move |(key, _)| owned(*key))
     }
 
-    /// The hash of a branch: of the copies in a leaf, else of the two hashes below.
+    /// Returns the hash of a tree node: of its entries if it is a leaf, otherwise of its children's hashes.
     fn branch_hash(&self, cx: &Cx<'_, QuorumStore>, peer: ProcessId, branch: u32) -> u64 {
         let mut digest = Digest::default();
         if branch < LEAVES.start {
@@ -98,7 +98,7 @@ impl Node {
     }
 }
 
-/// The leaf in which a key has its place.
+/// Returns the leaf that contains a key.
 fn leaf(key: Key) -> u32 {
     LEAVES.start + u32::from(ring::place(key, 16))
 }

@@ -1,105 +1,105 @@
-//! Versions of a key, and what becomes of two copies: three ways of knowing which write had seen which, and one that asks the clock.
+//! Versions of a key and how replicas merge: three schemes that track causality, and last-writer-wins.
 
 use super::Versions;
 use consistory_kernel::{Map, ProcessId, Time};
 use core::cmp::Reverse;
 use std::rc::Rc;
 
-/// Who numbers writes: a client, a node that keeps the key, or a node that only passes a write on. That one has no copy to go
-/// on from, so that each such write has a life of its own.
+/// The owner of a version vector entry: a client, an owner of the key, or a node that only forwards a write.
+///
+/// A forwarding node has no replica from which to continue a counter, so it is a new actor for each write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Actor {
     /// The process.
     pub process: ProcessId,
-    /// 0 where it goes on from its copy, else the number of the write that it passes on.
+    /// 0 for a client or an owner; otherwise the forwarding node's number for the write.
     pub life: u32,
 }
 
-/// One write.
+/// The unique id of a write: an actor and a counter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Dot {
-    /// Who has numbered it.
+    /// The actor that numbered the write.
     pub actor: Actor,
-    /// Its number there, from 1.
+    /// The actor's counter, from 1.
     pub number: u32,
 }
 
-/// What somebody has seen of a key: all writes of each actor up to that number.
+/// A causal context: a version vector that covers each actor's writes up to a counter.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Context(Map<Actor, u32>);
 
 impl Context {
-    /// Whether a write is among them.
+    /// Returns whether the context covers a write.
     pub fn knows(&self, dot: Dot) -> bool {
         self.last(dot.actor) >= dot.number
     }
 
-    /// The last write of an actor; 0 for none.
+    /// Returns an actor's counter, or 0 if it has no entry.
     pub fn last(&self, actor: Actor) -> u32 {
         self.0.get(&actor).copied().unwrap_or(0)
     }
 
-    /// Whether everything that the other has seen is among them.
+    /// Returns whether this context covers everything that `other` covers.
     pub fn includes(&self, other: &Self) -> bool {
         other.0.iter().all(|(actor, number)| self.last(*actor) >= *number)
     }
 
-    /// Adds a write, and all before it.
+    /// Adds a write and its actor's earlier writes.
     pub fn add(&mut self, dot: Dot) {
         let last = self.0.entry(dot.actor).or_insert(0);
         *last = dot.number.max(*last);
     }
 
-    /// Adds what somebody else has seen.
+    /// Merges another context by taking the pointwise maximum.
     pub fn join(&mut self, other: &Self) {
         for (actor, number) in &other.0 {
             self.add(Dot { actor: *actor, number: *number });
         }
     }
 
-    /// Of each actor, the last write.
+    /// Returns each actor with its counter.
     pub fn iter(&self) -> impl Iterator<Item = (Actor, u32)> {
         self.0.iter().map(|(actor, number)| (*actor, *number))
     }
 }
 
-/// A value with what is known of its write.
+/// A value with the timestamp and id of its write.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Version {
-    /// When it was written, by the clock of the node that coordinated that.
+    /// The timestamp, from the coordinator's clock.
     pub at: Time,
-    /// Which write it was.
+    /// The id of the write.
     pub dot: Dot,
     /// The value.
     pub value: i64,
 }
 
-/// A value that is about to be written, with what its writer had seen before.
+/// A version that is about to be written, with its writer's context.
 #[derive(Clone, Debug)]
 pub struct New {
     /// The version.
     pub version: Version,
-    /// What the writer had seen.
+    /// The writes that the writer had seen.
     pub context: Context,
 }
 
-/// What a node keeps of a key: values that stand side by side, because nobody who wrote one had seen the others, and what
-/// was seen in all.
+/// A replica's state for one key: its siblings (concurrent versions) and their combined context.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Kept {
-    /// Every write that has come here, or was replaced by one that has.
+    /// Every write that this replica has received, or that a received write superseded.
     pub seen: Context,
-    /// The values, each with what its writer had seen, in the order of their times.
+    /// The siblings, each with its writer's context, in timestamp order.
     pub versions: Vec<(Version, Rc<Context>)>,
 }
 
 impl Kept {
-    /// The value that was written last, by the clocks.
+    /// Returns the version with the latest timestamp.
     pub fn newest(&self) -> Option<&Version> {
         self.versions.last().map(|(version, _)| version)
     }
 
-    /// A value of which the writer of another one had seen that it was there: it should have gone.
+    /// Returns a version that should have been superseded, because a sibling's writer had seen it.
     pub fn false_sibling(&self) -> Option<&Version> {
         let was_seen = |dot: Dot| self.versions.iter().any(|(other, context)| other.dot != dot && context.knows(dot));
         self.versions.iter().map(|(version, _)| version).find(|version| was_seen(version.dot))
@@ -113,10 +113,10 @@ impl Kept {
         self
     }
 
-    /// The values of both, each once, of which `stays` is so.
+    /// Returns the union of both sets, without duplicates, restricted to the dots for which `keep` is true.
     fn joined(&self, other: &Self, stays: impl Fn(Dot) -> bool) -> Self {
         let mut versions: Vec<_> = self.versions.iter().chain(&other.versions).cloned().collect();
-        // A client that has asked two nodes has its write twice, with two times: the later one counts.
+        // A write that was retried at a second node has two timestamps. Keep the later one.
         versions.sort_unstable_by_key(|(version, _)| Reverse((version.dot, version.at)));
         versions.dedup_by(|(one, _), (other, _)| one.dot == other.dot);
         versions.retain(|(version, _)| stays(version.dot));
@@ -130,23 +130,23 @@ impl Kept {
         self.time_of(dot).is_some()
     }
 
-    /// When a value was written that is still there.
+    /// Returns the timestamp of a version, if it is still present.
     fn time_of(&self, dot: Dot) -> Option<Time> {
         self.versions.iter().find(|(version, _)| version.dot == dot).map(|(version, _)| version.at)
     }
 }
 
 impl Versions {
-    /// Whether clients number their writes, rather than the nodes that coordinate them.
+    /// Returns whether clients assign the dots of their writes, rather than coordinators.
     pub fn are_numbered_by_clients(self) -> bool {
         matches!(self, Self::LastWriterWins | Self::Client)
     }
 
-    /// What a copy becomes with a new value.
+    /// Returns the version set that results from applying a write.
     pub fn write(self, kept: &Kept, new: New) -> Kept {
         match self {
             Self::LastWriterWins | Self::Client => Kept::default().with(new),
-            // All values share one vector: unless the writer had seen all of it, nobody can tell which value it had not.
+            // Siblings share one vector, so unless the context covers all of it, no sibling is known to be superseded.
             Self::Server if new.context.includes(&kept.seen) => Kept::default().with(new),
             Self::Server => kept.clone().with(new),
             Self::Dotted => {
@@ -157,7 +157,7 @@ impl Versions {
         }
     }
 
-    /// What two copies become when they meet.
+    /// Merges the version sets of two replicas.
     pub fn merge(self, mine: &Kept, theirs: &Kept) -> Kept {
         match self {
             Self::LastWriterWins => if theirs.newest() > mine.newest() { theirs } else { mine }.clone(),
@@ -166,14 +166,14 @@ impl Versions {
                 (false, true) => theirs.clone(),
                 (true, true) | (false, false) => mine.joined(theirs, |_| true),
             },
-            // What one has seen and has no more was replaced there.
+            // A version that one side has seen but no longer has was superseded there.
             Self::Client | Self::Dotted => mine.joined(theirs, |dot| {
                 (mine.has(dot) || !mine.seen.knows(dot)) && (theirs.has(dot) || !theirs.seen.knows(dot))
             }),
         }
     }
 
-    /// Whether whoever has a copy knows of every write that another one stems from.
+    /// Returns whether `mine` reflects every write that `theirs` reflects.
     pub fn knows(self, mine: &Kept, theirs: &Kept) -> bool {
         match self {
             Self::LastWriterWins => mine.newest() >= theirs.newest(),
@@ -181,11 +181,11 @@ impl Versions {
         }
     }
 
-    /// Whether a copy has all that another one has, or something newer in its place.
+    /// Returns whether `mine` contains or supersedes everything in `theirs`, so that a merge would change nothing.
     pub fn covers(self, mine: &Kept, theirs: &Kept) -> bool {
         let has_more = match self {
             Self::LastWriterWins => true,
-            // Values that share a vector come and go together.
+            // Siblings that share a vector are added and removed together.
             Self::Server => {
                 let has_all = || theirs.versions.iter().all(|(version, _)| mine.has(version.dot));
                 !theirs.seen.includes(&mine.seen) || has_all()

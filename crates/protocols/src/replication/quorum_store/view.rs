@@ -1,4 +1,4 @@
-//! The picture: a node's card, the messages' glyphs, the inspector's fields.
+//! Renders node cards, message glyphs and inspector fields.
 
 use super::coordinator::Operation;
 use super::message::Message;
@@ -29,7 +29,7 @@ messages! { Message, bytes Message::size, {
     Exchange = "Exchange" filled 'E' Diamond "quorum-store.says.exchange",
 } }
 
-/// Values that a badge has room for.
+/// The maximum number of values on a badge.
 const VALUES: usize = 3;
 
 impl Picture for QuorumStore {
@@ -49,7 +49,7 @@ impl Picture for QuorumStore {
             tone: newest.map_or(Tone::Neutral, tone),
             badge: badge(node),
             timer: timer(world, id),
-            // Who has answered, up to the quorum.
+            // The responses so far, against the quorum.
             dots: operation.map(|operation| dots(world, operation)),
             strip: Self::stored(&node.durable),
             fields: replica_table(node).map(|(key, kept)| data_field(key, values(kept))).chain(hints).collect(),
@@ -135,7 +135,7 @@ impl Picture for QuorumStore {
     }
 }
 
-/// The operation that a client of a node waits for.
+/// Returns the node's most recent operation whose client is still waiting.
 fn present(node: &Node) -> Option<&Operation> {
     node.running.values().rev().find(|operation| !operation.is_answered)
 }
@@ -146,7 +146,7 @@ fn dots(world: &World<QuorumStore>, operation: &Operation) -> Dots {
     Dots { have: number(operation.answers()), quorum, total: number(operation.places.len()) }
 }
 
-/// The copy that was written last: where there is no room for more, that is what matters.
+/// Returns the badge, which has room only for the most recently written key.
 fn badge(node: &Node) -> Text {
     let Some((key, kept)) = replica_table(node).max_by_key(|(_, kept)| kept.newest()) else { return Text::plain("") };
     let mut values: Vec<String> = kept.versions.iter().map(|(version, _)| version.value.to_string()).collect();
@@ -167,12 +167,12 @@ fn replica_table(node: &Node) -> impl Iterator<Item = (Key, &Kept)> {
     node.durable.copies.iter().map(|(key, kept)| (*key, &**kept))
 }
 
-/// Equal values have equal tints, so that they can be followed from node to node.
+/// Returns a version's colour. Equal values have equal colours, so a value can be followed across nodes.
 fn tone(version: &Version) -> Tone {
     Tone::epoch(version.value.unsigned_abs())
 }
 
-/// The values of a key, each with its time, and what was seen in all.
+/// Returns the fields for a key's values, and for the timestamp and writer of each.
 fn version_fields(key: Key, kept: &Kept) -> Vec<Field> {
     let mut fields = vec![data_field(key, values(kept))];
     for (version, _) in &kept.versions {
@@ -181,14 +181,14 @@ fn version_fields(key: Key, kept: &Kept) -> Vec<Field> {
     fields
 }
 
-/// When a version was written, and by whom.
+/// Describes when a version was written, and by which process.
 fn written(version: &Version) -> Text {
     let at = Text::key("quorum-store.written_at").with("time", Arg::Time(version.at));
     let at = at.with("value", Arg::Number(version.value)).with("node", Arg::Process(version.dot.actor.process));
     at.with("number", Arg::Number(version.dot.number.into()))
 }
 
-/// What a node keeps for an owner, as a dashed cell.
+/// Renders a hint as a dashed cell.
 fn hint(what: &str, owner: ProcessId, kept: &Kept) -> Cell {
     let title =
         Text::key("quorum-store.hint_cell").with("values", Arg::Plain(values(kept))).with("node", Arg::Process(owner));

@@ -1,4 +1,4 @@
-//! Why an operation waits, and why a node holds what it holds.
+//! Explains why an operation is waiting, and why a node stores its replicas and hints.
 
 use super::coordinator::Operation;
 use super::op::{Op, values};
@@ -10,11 +10,11 @@ use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 use core::iter::once;
 
-/// Where the rules stand.
+/// The citations for the rules.
 const QUORUMS: &str = "DeCandia et al. 2007, §4.5";
 const HINTS: &str = "DeCandia et al. 2007, §4.6";
 
-/// The answers to a question about the world as it stands; none where there is no such thing.
+/// Explains the current state of a subject. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<QuorumStore>, subject: Subject) -> Vec<Why> {
     match subject {
         Subject::Node(id) => of_node(world, id),
@@ -24,7 +24,7 @@ pub(super) fn why(world: &World<QuorumStore>, subject: Subject) -> Vec<Why> {
     }
 }
 
-/// What a node coordinates, what it keeps for others, and whose copies it has.
+/// Explains a node's pending operations, its hints and its replicas.
 fn of_node(world: &World<QuorumStore>, id: ProcessId) -> Vec<Why> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let running = world.node(id).into_iter().flat_map(|node| node.running.values());
@@ -47,7 +47,7 @@ fn of_node(world: &World<QuorumStore>, id: ProcessId) -> Vec<Why> {
     answers
 }
 
-/// Who has answered for which copy, and who has not.
+/// Explains which replicas have responded to an operation, and which have not.
 fn waits(world: &World<QuorumStore>, id: ProcessId, operation: &Operation) -> Why {
     let quorum = number(operation.quorum(world.config()));
     let answered: Vec<ProcessId> = operation.places.iter().filter_map(|place| place.answer).collect();
@@ -70,7 +70,7 @@ fn waits(world: &World<QuorumStore>, id: ProcessId, operation: &Operation) -> Wh
     answer(claim, rule.with("replicas", number(operation.places.len())), QUORUMS, facts)
 }
 
-/// Why a client has no answer; nothing if it waits for none.
+/// Explains why a client has no reply. Returns nothing if it has no pending request.
 fn of_operation(world: &World<QuorumStore>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let mut facts = waiting.facts.clone();
@@ -87,7 +87,7 @@ fn of_operation(world: &World<QuorumStore>, client: ProcessId) -> Vec<Why> {
     once(first).chain(coordinated).collect()
 }
 
-/// A text about a copy of a key.
+/// Adds a key and its values to a text.
 fn copy(text: Text, key: Key, values: &str) -> Text {
     text.with("key", Arg::Plain(key.to_string())).with("value", Arg::Plain(values.to_owned()))
 }

@@ -1,59 +1,60 @@
-//! What committing a transaction costs, counted as it happens, beside what a formula says.
+//! Measures the cost of committing a transaction, for comparison with the papers' formulas.
 //!
-//! Messages that carry the work are not counted, nor are those that answer the client. As the sources do, everything is
-//! counted until every participant has learned the outcome; acknowledgements, which only let a coordinator forget, are
-//! counted apart. Message delays are the messages on the longest chain of causes, from the step that begins to commit
-//! to the last participant that learns (Gray and Lamport, "Consensus on Transaction Commit", 2006, §2 and §3).
+//! Messages of the execution phase and replies to the client are not counted. As in the papers, counting stops when
+//! every participant has learned the outcome; acknowledgements, which only let a coordinator forget, are counted
+//! separately. Message delays are the length of the longest causal chain of messages, from the step that starts the
+//! commit to the last participant that learns the outcome (Gray and Lamport, "Consensus on Transaction Commit", 2006,
+//! §2 and §3).
 
 use super::{Outcome, TxnId};
 use consistory_kernel::{Chunks, Map, NodeSet, ProcessId};
 
-/// How many finished transactions are looked through for one that still costs something.
+/// The number of completed transactions that are searched when a late cost is recorded.
 const RECENT: usize = 64;
 
-/// What one transaction has cost.
+/// The cost of one transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Costs {
     /// The participants.
     pub members: NodeSet,
-    /// Those that vote read-only.
+    /// The participants that voted read-only.
     pub read_only: NodeSet,
-    /// Those that have learned the outcome.
+    /// The participants that have learned the outcome.
     pub learned: NodeSet,
-    /// How it ended, once that is decided.
+    /// The decision, once there is one.
     pub outcome: Option<Outcome>,
     /// Messages of the commit protocol.
     pub messages: u32,
     /// Forced writes.
     pub forced: u32,
-    /// Message delays from the beginning of the commit protocol.
+    /// Message delays from the start of the commit protocol.
     pub delays: u16,
     /// Message delays from the client's request to the beginning of the commit protocol.
     pub began: u16,
-    /// Acknowledgements.
+    /// Acknowledgements of the decision.
     pub acknowledgements: u32,
     /// Messages and forced writes after every participant had learned the outcome.
     pub later: u32,
 }
 
 impl Costs {
-    /// How many participants there are.
+    /// Returns the number of participants.
     pub fn count(&self) -> u16 {
         self.members.count()
     }
 
-    /// How many of them vote read-only.
+    /// Returns the number of participants that voted read-only.
     pub fn read_only_count(&self) -> u16 {
         self.read_only.count()
     }
 
-    /// Whether every participant that is to hear the outcome has learned it.
+    /// Returns whether every participant that needs the outcome has learned it.
     pub fn is_complete(&self) -> bool {
         self.outcome.is_some() && (self.members - self.read_only - self.learned).is_empty()
     }
 }
 
-/// What all transactions of a run have cost.
+/// The costs of all transactions of a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Ledger {
     open: Map<TxnId, Costs>,
@@ -61,19 +62,19 @@ pub struct Ledger {
 }
 
 impl Ledger {
-    /// A transaction is to be committed.
+    /// Starts counting for a transaction whose commit begins `delays` message delays after the client's request.
     pub fn begin(&mut self, txn: TxnId, members: NodeSet, delays: u16) {
         self.open.insert(txn, Costs { members, began: delays, ..Costs::default() });
     }
 
-    /// A participant votes read-only.
+    /// Records a read-only vote.
     pub fn read_only(&mut self, txn: TxnId, id: ProcessId) {
         if let Some(costs) = self.open.get_mut(&txn) {
             costs.read_only.insert(id);
         }
     }
 
-    /// A message of the commit protocol.
+    /// Counts a message of the commit protocol.
     pub fn message(&mut self, txn: TxnId) {
         match self.open.get_mut(&txn) {
             Some(costs) => costs.messages += 1,
@@ -81,7 +82,7 @@ impl Ledger {
         }
     }
 
-    /// A forced write.
+    /// Counts a forced write.
     pub fn forced(&mut self, txn: TxnId) {
         match self.open.get_mut(&txn) {
             Some(costs) => costs.forced += 1,
@@ -89,7 +90,7 @@ impl Ledger {
         }
     }
 
-    /// An acknowledgement.
+    /// Counts an acknowledgement.
     pub fn acknowledged(&mut self, txn: TxnId) {
         match self.open.get_mut(&txn) {
             Some(costs) => costs.acknowledgements += 1,
@@ -97,7 +98,7 @@ impl Ledger {
         }
     }
 
-    /// A coordinator has decided.
+    /// Records a coordinator's decision.
     pub fn decided(&mut self, txn: TxnId, outcome: Outcome) {
         if let Some(costs) = self.open.get_mut(&txn) {
             costs.outcome.get_or_insert(outcome);
@@ -105,7 +106,7 @@ impl Ledger {
         }
     }
 
-    /// A participant has learned the outcome, after so many message delays since the client's request.
+    /// Records that a participant learned the outcome, `delays` message delays after the client's request.
     pub fn learned(&mut self, txn: TxnId, id: ProcessId, outcome: Outcome, delays: u16) {
         if let Some(costs) = self.open.get_mut(&txn) {
             costs.outcome.get_or_insert(outcome);
@@ -139,36 +140,35 @@ impl Ledger {
         }
     }
 
-    /// What a transaction has cost so far; `None` for one that was not to be committed, or long ago.
+    /// Returns a transaction's cost so far, or `None` if its commit never began or completed long ago.
     pub fn costs(&self, txn: TxnId) -> Option<Costs> {
         let first = self.complete.len().saturating_sub(RECENT);
         let recent = || self.complete.iter_from(first).find(|(known, _)| *known == txn).map(|(_, costs)| *costs);
         self.open.get(&txn).copied().or_else(recent)
     }
 
-    /// The last transaction that every participant knows the outcome of, with what it has cost.
+    /// Returns the most recent transaction whose outcome all participants know, with its cost.
     pub fn last(&self) -> Option<(TxnId, Costs)> {
         self.complete.last().copied()
     }
 
-    /// The costs of the committed transactions that every participant knows the outcome of, in the order in which that
-    /// came to be.
+    /// Returns the costs of the committed transactions whose outcome all participants know, in order of completion.
     pub fn committed(&self) -> impl Iterator<Item = &Costs> {
         self.complete.iter().map(|(_, costs)| costs).filter(|costs| costs.outcome == Some(Outcome::Commit))
     }
 }
 
-/// A number that a formula gives, and the formula.
+/// A formula and its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Term {
-    /// The formula as the source has it, N being the number of participants: `3N − 1`.
+    /// The formula as printed in the paper, where N is the number of participants: `3N − 1`.
     pub text: String,
-    /// Its value.
+    /// The formula's value.
     pub value: u32,
 }
 
 impl Term {
-    /// `per` × N + `plus`, of so many participants.
+    /// Returns `per` × N + `plus`, for N = `count` participants.
     pub fn linear(per: u32, plus: i32, count: u16) -> Self {
         let value = i64::from(per) * i64::from(count) + i64::from(plus);
         let size = plus.unsigned_abs();
@@ -186,19 +186,19 @@ impl Term {
         Self { text, value: u32::try_from(value).unwrap_or(0) }
     }
 
-    /// A number that does not depend on how many participants there are.
+    /// Returns a term that does not depend on the number of participants.
     pub fn constant(value: u32) -> Self {
         Self { text: value.to_string(), value }
     }
 }
 
-/// What a source says that committing costs where nothing fails.
+/// The cost of a failure-free commit, according to a paper.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Formula {
     /// Messages until every participant has learned the outcome.
     pub messages: Term,
-    /// Forced writes until then.
+    /// Forced writes until every participant has learned the outcome.
     pub forced: Term,
-    /// Message delays until then.
+    /// Message delays until every participant has learned the outcome.
     pub delays: Term,
 }

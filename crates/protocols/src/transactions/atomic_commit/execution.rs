@@ -1,21 +1,20 @@
-//! The execution phase at the node that a client asks: which participant does what, what they have read, and what the
-//! client has been told.
+//! The state of the execution phase: each participant's progress, and the tables that filter duplicate requests.
 
 use super::op::{Action, Reply, Transaction};
 use super::placement::Placement;
 use super::{Member, TxnId};
 use consistory_kernel::{Map, ProcessId};
 
-/// A transaction whose participants work.
+/// A transaction in its execution phase, at the node that received the client's request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Execution {
     op: Transaction,
     placement: Placement,
-    /// Of each participant what it has answered.
+    /// Each participant's response, once it has arrived.
     answers: Map<ProcessId, Option<Answered>>,
 }
 
-/// A participant that has done its part.
+/// The response of a participant that has executed its part.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Answered {
     life: u32,
@@ -23,47 +22,49 @@ struct Answered {
 }
 
 impl Execution {
-    /// A transaction that nobody has begun to work on.
+    /// Creates an execution in which no participant has responded yet.
     pub fn new(op: Transaction, placement: Placement) -> Self {
         let answers = placement.split(op.actions()).into_keys().map(|holder| (holder, None)).collect();
         Self { op, placement, answers }
     }
 
-    /// A participant has done its part, in that life, and has read that. Only its first answer counts: where there are
-    /// two, a crash has undone the first, and it will vote no. Returns whether all participants have answered now.
+    /// Records the values that a participant read in incarnation `life`. Returns whether all participants have
+    /// responded.
+    ///
+    /// Only the first response counts: if there are two, a crash undid the first and the participant will vote no.
     pub fn on_answer(&mut self, from: ProcessId, life: u32, reads: Vec<Option<i64>>) -> bool {
         let Some(answer) = self.answers.get_mut(&from) else { return false };
         answer.get_or_insert(Answered { life, reads });
         self.answers.values().all(Option::is_some)
     }
 
-    /// What the client asked.
+    /// Returns the client's transaction.
     pub fn op(&self) -> &Transaction {
         &self.op
     }
 
-    /// What each participant has to do.
+    /// Returns the actions of each participant.
     pub fn parts(&self) -> Map<ProcessId, Vec<Action>> {
         self.placement.split(self.op.actions())
     }
 
-    /// The participants, whether they have answered or not.
+    /// Returns all participants, whether or not they have responded.
     pub fn participants(&self) -> impl Iterator<Item = ProcessId> {
         self.answers.keys().copied()
     }
 
-    /// The participants that have not answered.
+    /// Returns the participants that have not responded.
     pub fn missing(&self) -> impl Iterator<Item = ProcessId> {
         self.answers.iter().filter(|(_, answer)| answer.is_none()).map(|(id, _)| *id)
     }
 
-    /// The participants that have answered, each in the life in which it did.
+    /// Returns the participants that have responded, each with its incarnation at the time.
     pub fn members(&self) -> Vec<Member> {
         let answered = self.answers.iter().filter_map(|(id, answer)| Some((id, answer.as_ref()?)));
         answered.map(|(id, answer)| Member { id: *id, life: answer.life }).collect()
     }
 
-    /// What the whole transaction has read, in the order of its reads; nothing for what is not known.
+    /// Returns the results of the transaction's reads, in order. A result that is not known yet is `None`.
     pub fn reads(&self) -> Vec<Option<i64>> {
         let mut taken: Map<ProcessId, usize> = Map::new();
         let read = |action: &Action| {
@@ -77,27 +78,27 @@ impl Execution {
     }
 }
 
-/// What a node knows of its clients: of each the last operation that it has begun, and its reply once there is one.
+/// The client session table: each client's latest transaction, and its reply once there is one.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Sessions {
     last: Map<ProcessId, (TxnId, Option<Reply>)>,
 }
 
-/// What is to be done with a client's request.
+/// How a client request relates to the session table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Admission {
-    /// It is new.
+    /// The request is new.
     New,
-    /// It is being worked on: its client is answered when it is decided.
+    /// The request is in progress; the client gets its reply after the decision.
     UnderWay,
-    /// It was answered, with that.
+    /// The request has completed with this reply.
     Answered(Reply),
-    /// The client has gone on to another operation.
+    /// The client has since sent a later request.
     Outdated,
 }
 
 impl Sessions {
-    /// What is to be done with a request.
+    /// Classifies a request as new, duplicate or outdated.
     pub fn admit(&self, client: ProcessId, serial: u32) -> Admission {
         match self.last.get(&client) {
             Some((last, _)) if serial < last.serial => Admission::Outdated,
@@ -108,14 +109,14 @@ impl Sessions {
         }
     }
 
-    /// A transaction begins, or is found in the log without its end.
+    /// Records a transaction that begins, or that recovery finds unfinished in the log.
     pub fn begin(&mut self, txn: TxnId) {
         if self.last.get(&txn.client).is_none_or(|(last, _)| last.order() < txn.order()) {
             self.last.insert(txn.client, (txn, None));
         }
     }
 
-    /// A transaction has ended. Returns whether its client waits for the reply.
+    /// Records a transaction's reply. Returns whether it is still the client's latest transaction.
     pub fn end(&mut self, txn: TxnId, reply: Reply) -> bool {
         self.begin(txn);
         let Some((last, known)) = self.last.get_mut(&txn.client) else { return false };
@@ -127,8 +128,8 @@ impl Sessions {
     }
 }
 
-/// What a participant remembers of the transactions that it has worked on in its present life, or finds in its log: of
-/// each client the last one. A late or repeated message must not begin one anew.
+/// Each client's latest transaction at a participant, from this incarnation or from the log. Prevents a late or
+/// duplicate message from starting a transaction again.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Past<E> {
     last: Map<ProcessId, (TxnId, Option<E>)>,
@@ -141,7 +142,7 @@ impl<E> Default for Past<E> {
 }
 
 impl<E: Copy> Past<E> {
-    /// A transaction begins here; returns `false` if it, or a later one of its client, has begun already.
+    /// Records that a transaction begins. Returns `false` if it, or a later one of the same client, has already begun.
     pub fn begin(&mut self, txn: TxnId) -> bool {
         let is_new = self.last.get(&txn.client).is_none_or(|(last, _)| last.order() < txn.order());
         if is_new {
@@ -150,7 +151,7 @@ impl<E: Copy> Past<E> {
         is_new
     }
 
-    /// A transaction has ended here, or will never begin.
+    /// Records that a transaction has ended at this node, or must never begin.
     pub fn end(&mut self, txn: TxnId, end: E) {
         self.begin(txn);
         if let Some((last, known)) = self.last.get_mut(&txn.client)
@@ -160,7 +161,7 @@ impl<E: Copy> Past<E> {
         }
     }
 
-    /// How a transaction has ended here, if that is remembered.
+    /// Returns how a transaction ended at this node, if that is still remembered.
     pub fn ended(&self, txn: TxnId) -> Option<E> {
         self.last.get(&txn.client).filter(|(last, _)| *last == txn).and_then(|(_, end)| *end)
     }

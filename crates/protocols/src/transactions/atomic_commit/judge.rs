@@ -1,8 +1,8 @@
-//! What every atomic commit protocol promises, judged after every step.
+//! Checks the properties of atomic commit after every step.
 //!
-//! The properties are AC1 to AC3 of Bernstein, Hadzilacos and Goodman 1987 (§7.3), and strictness (§2.4). A node tells
-//! what its step has done ([`Happened`]); the judge keeps who has voted and decided what, across crashes, so that a
-//! step costs a few comparisons. Strictness is judged by what transactions have touched, not by their locks.
+//! The properties are AC1 to AC3 of Bernstein, Hadzilacos and Goodman 1987 (§7.3), and strictness (§2.4). Each node
+//! reports the events of its step ([`Happened`]). The checker keeps all votes and decisions across crashes, so a step
+//! costs only a few comparisons. Strictness is checked on the keys that transactions access, not on their locks.
 
 use super::costs::Ledger;
 use super::site::Commit;
@@ -11,39 +11,39 @@ use super::{Outcome, TxnId, Vote};
 use crate::blocks::kv::Key;
 use consistory_kernel::{Map, NodeSet, Observation, ProcessId, Ruling, Time};
 
-/// AC1: all processes that decide on a transaction decide the same, whether they have crashed since or not.
+/// AC1: all processes that decide on a transaction reach the same decision, even if they crash afterwards.
 pub const ATOMICITY: u8 = 0;
 /// AC3: a transaction is committed only if every participant has voted yes.
 pub const VALIDITY: u8 = 1;
-/// AC2: no process reverses its decision, not even by a crash.
+/// AC2: no process reverses its decision, even after a crash.
 pub const STABLE_DECISION: u8 = 2;
-/// Nothing that an undecided transaction has changed is read or changed by another one.
+/// No transaction reads or overwrites a value written by another, undecided transaction.
 pub const STRICTNESS: u8 = 3;
 /// A transaction is committed.
 pub const COMMITTED: u8 = 4;
 /// A transaction is aborted.
 pub const ABORTED: u8 = 5;
-/// A transaction waits for a lock that one in doubt holds.
+/// A transaction waits for a lock held by an in-doubt transaction.
 pub const WAITS_FOR_IN_DOUBT: u8 = 6;
-/// A transaction is aborted although every participant has voted yes. AC4 forbids that where nothing fails; then the
-/// coordinator was not patient enough for the network.
+/// A transaction is aborted although every participant voted yes. AC4 forbids this in the absence of failures; if it
+/// happens then, the coordinator's timeout is too short for the network.
 pub const ABORTED_DESPITE_YES: u8 = 7;
 
-/// In what part a node decides.
+/// The role in which a node decides.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// For all.
+    /// It decides for all participants.
     Coordinator,
-    /// For what it has done itself.
+    /// It decides for its own part.
     Participant,
 }
 
-/// Something that a step has done.
+/// An event that a node reports to the checker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Happened {
-    /// A transaction is to be committed: all its participants have done their parts.
+    /// The commit protocol began: all participants have executed their parts.
     Began {
-        /// Which.
+        /// The transaction.
         txn: TxnId,
         /// Its participants.
         members: Vec<ProcessId>,
@@ -52,75 +52,75 @@ pub enum Happened {
     },
     /// A participant has voted.
     Voted {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// How.
+        /// The vote.
         vote: Vote,
     },
     /// A node has decided, or has learned the decision.
     Decided {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// What.
+        /// The decision.
         outcome: Outcome,
-        /// As what.
+        /// The role in which the node decided.
         role: Role,
         /// Message delays since the client's request.
         delays: u16,
     },
-    /// A coordinator that knows nothing of a transaction has answered by presumption.
+    /// A coordinator with no record of the transaction responded with the presumed outcome.
     Presumed {
-        /// Which.
+        /// The transaction.
         txn: TxnId,
-        /// What it has answered.
+        /// The presumed outcome.
         outcome: Outcome,
-        /// To whom.
+        /// The participant that requested the decision.
         asker: ProcessId,
     },
-    /// A participant that has voted yes has waited in vain for the decision, and begins to ask.
+    /// A participant that voted yes timed out waiting for the decision, and starts to request it.
     Doubted {
-        /// For which transaction.
+        /// The transaction.
         txn: TxnId,
     },
     /// A message of the commit protocol was sent.
     Message {
-        /// For which transaction.
+        /// The transaction.
         txn: TxnId,
     },
     /// An acknowledgement was sent.
     Acknowledged {
-        /// For which transaction.
+        /// The transaction.
         txn: TxnId,
     },
-    /// Something was forced to disk, in one write.
+    /// One forced write was made.
     Forced {
-        /// For which transaction.
+        /// The transaction.
         txn: TxnId,
     },
 }
 
-/// How a node stands to a transaction, by its memory and its log.
+/// The status of a transaction at a node, according to the node's memory and log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// It has voted yes and does not know what is decided.
+    /// The node voted yes and does not know the decision.
     InDoubt,
-    /// It has decided, or knows what is decided.
+    /// The node has made or learned the decision.
     Decided(Outcome),
-    /// It has not voted yes, or does not know that it has.
+    /// The node has not voted yes, or has no record of it.
     Nothing,
 }
 
-/// A node as the judge sees it.
+/// The checker's view of a node.
 pub trait Judged {
-    /// What its last step has done, in order.
+    /// Returns the events of the node's last step, in order.
     fn happened(&self) -> &[Happened];
-    /// Its database.
+    /// Returns the node's database.
     fn store(&self) -> &Store;
-    /// How it stands to a transaction.
+    /// Returns the status of a transaction at this node.
     fn standing(&self, txn: TxnId) -> Standing;
 }
 
-/// What is known of a transaction: sets of nodes.
+/// A transaction's participants, and the nodes that cast each vote and reached each decision.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 struct Facts {
     members: NodeSet,
@@ -130,7 +130,7 @@ struct Facts {
     aborted: NodeSet,
 }
 
-/// A node after its last step.
+/// A snapshot of a node after its last step.
 #[derive(Clone, Debug, Default, Hash)]
 struct Seen {
     is_up: bool,
@@ -138,27 +138,27 @@ struct Seen {
     works: Map<TxnId, Touched>,
 }
 
-/// What a transaction had done at a node.
+/// A transaction's accesses at one node.
 #[derive(Clone, Debug, Default, Hash)]
 struct Touched {
     count: u32,
     changed: Vec<Key>,
 }
 
-/// What judges the properties along a run.
+/// Checks the atomic commit properties over a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Judge {
     facts: Map<TxnId, Facts>,
     seen: Vec<Seen>,
-    /// What transactions have cost.
+    /// The costs of the transactions.
     pub ledger: Ledger,
-    /// Since when a participant asks in vain.
+    /// When each in-doubt participant first requested the decision.
     doubts: Map<(ProcessId, TxnId), Time>,
     doubted: Time,
 }
 
 impl Judge {
-    /// Judges the node that has just made a step.
+    /// Checks the node that has just taken a step.
     pub fn observe<P: Commit>(&mut self, world: &Observation<'_, P>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
@@ -169,13 +169,13 @@ impl Judge {
         }
     }
 
-    /// How long participants have been in doubt in all, beyond the time after which they begin to ask, in microseconds.
+    /// Returns the total time that participants have been in doubt after their decision timeout, in microseconds.
     pub fn blocked(&self, now: Time) -> Time {
         let open: Time = self.doubts.values().map(|since| now.saturating_sub(*since)).sum();
         self.doubted + open
     }
 
-    /// How many transactions somebody has decided so.
+    /// Returns the number of transactions for which some node has decided `outcome`.
     pub fn count(&self, outcome: Outcome) -> u32 {
         let is_so = |facts: &&Facts| match outcome {
             Outcome::Commit => !facts.committed.is_empty(),
@@ -184,7 +184,7 @@ impl Judge {
         u32::try_from(self.facts.values().filter(is_so).count()).unwrap_or(u32::MAX)
     }
 
-    /// What has been decided on a transaction, if anybody has.
+    /// Returns the decision on a transaction, if any node has decided.
     pub fn outcome(&self, txn: TxnId) -> Option<Outcome> {
         let facts = self.facts.get(&txn)?;
         let known = [(facts.committed, Outcome::Commit), (facts.aborted, Outcome::Abort)];
@@ -212,8 +212,8 @@ impl Judge {
         self.on_store(me, node, ruling);
     }
 
-    /// A node is back. A transaction that it had voted for and that its log does not know, it has aborted (§7.4: a process
-    /// that recovers without a yes record aborts).
+    /// Handles a restart. If the node voted yes on a transaction that is missing from its log, it counts as having
+    /// aborted (§7.4: a process that recovers without a yes record aborts).
     fn on_boot(&mut self, me: ProcessId, node: &dyn Judged, ruling: &mut Ruling) {
         let is_open = |facts: &Facts| facts.yes.contains(me) && !(facts.committed | facts.aborted).contains(me);
         let open = self.facts.iter().filter(|&(_, facts)| is_open(facts)).map(|(txn, _)| *txn);
@@ -249,7 +249,7 @@ impl Judge {
             }
             Happened::Decided { txn, outcome, role, delays } => {
                 match role {
-                    // Who has voted read-only does not decide: what it tells itself afterwards is of no consequence.
+                    // A read-only participant does not decide, so any outcome that it assumes later is irrelevant.
                     Role::Participant if self.has_voted_read_only(me, *txn) => return,
                     Role::Participant => self.ledger.learned(*txn, me, *outcome, *delays),
                     Role::Coordinator => self.ledger.decided(*txn, *outcome),
@@ -270,7 +270,7 @@ impl Judge {
         }
     }
 
-    /// Whether a transaction on which all have voted yes is aborted, whichever came first.
+    /// Reports an abort after a unanimous yes, whether the abort or the last vote came first.
     fn on_unanimous(&self, txn: TxnId, ruling: &mut Ruling) {
         let Some(facts) = self.facts.get(&txn) else { return };
         let is_unanimous = !facts.yes.is_empty()
@@ -288,7 +288,7 @@ impl Judge {
     fn decide(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, ruling: &mut Ruling) {
         let facts = self.facts.entry(txn).or_default();
         if !facts.members.is_empty() && (facts.members - facts.read_only).is_empty() {
-            // Nobody has anything to commit or to undo: no decision is logged, and after a crash it may be another one.
+            // With nothing to commit or undo, no decision is logged, and it may differ after a crash.
             ruling.reach(if outcome == Outcome::Commit { COMMITTED } else { ABORTED });
             return;
         }
@@ -315,8 +315,8 @@ impl Judge {
         }
     }
 
-    /// An answer by presumption is a decision for whoever does not know it yet; what a late question of somebody else
-    /// brings is ignored there.
+    /// Checks a presumed outcome. It counts as a decision only if the requester does not know the outcome yet;
+    /// otherwise the request was late and the requester ignores the response.
     fn on_presumed(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, asker: ProcessId, ruling: &mut Ruling) {
         let Some(facts) = self.facts.get(&txn) else { return };
         let other = match outcome {
@@ -329,7 +329,7 @@ impl Judge {
         }
     }
 
-    /// Strictness: whatever this step has touched was not changed before by a transaction that is still undecided.
+    /// Checks strictness: no key accessed in this step was written by another transaction that is still undecided.
     fn on_store(&mut self, me: ProcessId, node: &dyn Judged, ruling: &mut Ruling) {
         let store = node.store();
         let seen = &mut self.seen[me.index()];

@@ -1,13 +1,12 @@
-//! A log whose records are forced to disk, or wait in memory for the next one that is; and the disk.
+//! A write-ahead log with forced and non-forced records, and a node's stable storage.
 
 use super::{Directive, TxnId};
 use consistory_kernel::{Chunks, Map, ProcessId, Storage};
 use core::hash::{Hash, Hasher};
 
-/// The log of a node that runs: what is on its disk, and the not-forced records after it. A crash loses these.
+/// The log of a running node: the records on disk, followed by buffered records that a crash loses.
 ///
-/// A forced write takes everything to disk that waits (one write of the kernel's, and so one forced write), so that the
-/// records on disk are always the first ones.
+/// A forced write flushes the whole buffer in one kernel write, so the records on disk are always a prefix of the log.
 #[derive(Clone, Debug, Hash)]
 pub struct Log<R> {
     stable: Chunks<R>,
@@ -15,25 +14,25 @@ pub struct Log<R> {
 }
 
 impl<R: Clone> Log<R> {
-    /// The log as a disk has it.
+    /// Creates the log from the records on disk.
     pub fn recover(stable: &Chunks<R>) -> Self {
         Self { stable: stable.clone(), buffer: Vec::new() }
     }
 
-    /// Writes a record that need not be on disk before anything else happens.
+    /// Appends a non-forced record to the buffer.
     pub fn write(&mut self, record: R) {
         self.buffer.push(record);
     }
 
-    /// Writes a record that must be on disk before this step sends anything. Returns what the step has to persist, in
-    /// one write.
+    /// Appends a record that must be on disk before this step sends anything. Returns the records that the caller must
+    /// persist in one write.
     #[must_use]
     pub fn force(&mut self, record: R) -> Vec<R> {
         self.buffer.push(record);
         self.flush()
     }
 
-    /// Takes to disk what waits. Returns what the step has to persist, in one write.
+    /// Flushes the buffer. Returns the records that the caller must persist in one write.
     #[must_use]
     pub fn flush(&mut self) -> Vec<R> {
         let records = core::mem::take(&mut self.buffer);
@@ -43,32 +42,32 @@ impl<R: Clone> Log<R> {
         records
     }
 
-    /// The last record on disk.
+    /// Returns the last record on disk.
     pub fn last_forced(&self) -> Option<&R> {
         self.stable.last()
     }
 
-    /// Whether records wait.
+    /// Returns whether any record is not on disk yet.
     pub fn has_buffered(&self) -> bool {
         !self.buffer.is_empty()
     }
 
-    /// How many records there are.
+    /// Returns the number of records, buffered ones included.
     pub fn len(&self) -> usize {
         self.stable.len() + self.buffer.len()
     }
 
-    /// Whether there is none.
+    /// Returns whether the log has no records.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }
 
-    /// Every record in order, and whether it is on disk.
+    /// Returns every record in order, with whether it is on disk.
     pub fn iter(&self) -> impl Iterator<Item = (&R, bool)> {
         self.iter_from(0)
     }
 
-    /// The records from `start` on, counted from 0, and whether they are on disk.
+    /// Returns the records from the zero-based index `start`, each with whether it is on disk.
     pub fn iter_from(&self, start: usize) -> impl Iterator<Item = (&R, bool)> {
         let stable = self.stable.iter_from(start.min(self.stable.len())).map(|record| (record, true));
         let waiting = start.saturating_sub(self.stable.len());
@@ -76,31 +75,31 @@ impl<R: Clone> Log<R> {
     }
 }
 
-/// What survives a crash: the log, which is never shortened, and how often the node has booted.
+/// The state that survives a crash: the log, which is never truncated, and the boot count.
 #[derive(Clone, Debug, Hash)]
 pub struct Durable<R> {
-    /// How often.
+    /// The node's incarnation (boot count).
     pub life: u32,
     /// The log.
     pub log: Chunks<R>,
-    /// Of each client the last transaction that it was told is aborted: a copy of the request that comes after a restart
-    /// must not execute it again.
+    /// The last transaction reported as aborted to each client. A duplicate request that arrives after a restart must
+    /// not execute it again.
     pub refused: Map<ProcessId, TxnId>,
-    /// Whether its first vote is no, by somebody's order.
+    /// Whether a directive makes the node's first vote a no.
     pub is_unwilling: bool,
 }
 
 /// A forced write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Write<R> {
-    /// What the protocol itself writes.
+    /// A write made by the commit protocol.
     Log(LogWrite<R>),
-    /// A client is told that its transaction is aborted.
+    /// Records that a client was sent an abort reply for this transaction.
     Refused(TxnId),
 }
 
 impl<R: Hash> Hash for Write<R> {
-    /// What a client is told is in a run's digest already.
+    /// Skips `Refused`, because the reply to the client is already part of the run's digest.
     fn hash<H: Hasher>(&self, state: &mut H) {
         if let Self::Log(write) = self {
             write.hash(state);
@@ -108,12 +107,12 @@ impl<R: Hash> Hash for Write<R> {
     }
 }
 
-/// A forced write of the protocol itself.
+/// A forced write made by the commit protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum LogWrite<R> {
-    /// Another life begins.
+    /// Starts a new incarnation.
     Boot,
-    /// These records follow those in the log, in one write.
+    /// Appends these records to the log in one write.
     Force(Vec<R>),
 }
 

@@ -1,18 +1,17 @@
-//! What the atomic commit protocols have in common: transactions and their local halves, apart from how they are
-//! decided.
+//! Code shared by the atomic commit protocols: everything about a transaction except how it is decided.
 //!
-//! A transaction reads and writes keys that several participants hold. Before it can be committed, each participant
-//! executes its part under strict two-phase locking (Bernstein, Hadzilacos and Goodman, "Concurrency Control and
-//! Recovery in Database Systems", 1987, chapters 2 and 3). [`op`] is what clients ask, [`placement`] says who holds a
-//! key, [`store`] is a participant's database with its locks and before-images, [`execution`] collects what the
-//! participants have read, [`log`] is a log with forced and not-forced records, [`outbox`] sends a round one message at
-//! a time. [`judge`] decides the properties that all these protocols promise (the book's AC1 to AC5, and strictness),
-//! [`costs`] counts messages, forced writes and message delays beside what a formula says.
+//! A transaction reads and writes keys at several participants. Before it can commit, each participant executes its
+//! part under strict two-phase locking (Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery in
+//! Database Systems", 1987, chapters 2 and 3).
 //!
-//! [`site`] is what every node has of all that, and what a protocol must say of itself ([`site::Commit`]) so that
-//! [`work`] can execute its transactions until it begins to commit them, [`spec`] can tell what is known of all these
-//! protocols, and [`view`] and [`why`] can put locks, logs and costs into pictures and answers. How a transaction is
-//! decided, nothing here knows.
+//! - [`op`] defines client transactions, and [`placement`] maps keys to participants.
+//! - [`store`] is a participant's database, with locks and before-images; [`log`] is its write-ahead log.
+//! - [`site`] holds the state common to all nodes, and [`site::Commit`], the trait that each protocol implements.
+//! - [`work`] runs the execution phase, whose state is in [`execution`].
+//! - [`outbox`] sends a round of messages one at a time.
+//! - [`checker`] checks the common properties: the book's AC1 to AC5, and strictness.
+//! - [`costs`] counts messages, forced writes and message delays, for comparison with the papers' formulas.
+//! - [`spec`], [`view`] and [`why`] provide the shared metadata, rendering and explanations.
 
 pub mod costs;
 pub mod execution;
@@ -35,34 +34,34 @@ pub mod work;
 use consistory_kernel::{Fact, ProcessId};
 use consistory_scene::Arg;
 
-/// The node of the transaction manager, which is also called the coordinator.
+/// The node of the transaction manager (TM), also called the coordinator.
 pub const MANAGER: ProcessId = ProcessId(0);
 
-/// The name of a transaction, which no other one ever has: a client's operation, and the life of the node that executes
-/// it.
+/// A unique transaction id: a client operation, and the incarnation of the node that executes it.
 ///
-/// A node that restarts without remembering an operation executes a repeated request as another transaction, because
-/// the participants may know of the first one.
+/// A node that restarts and has forgotten an operation executes a retried request as a new transaction, because the
+/// participants may already know the first one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TxnId {
-    /// Whose transaction it is.
+    /// The client that submitted the transaction.
     pub client: ProcessId,
-    /// The number of the operation at its client, from 1.
+    /// The client's sequence number for the operation, from 1.
     pub serial: u32,
-    /// How often the node that executes it had booted, from 1.
+    /// The incarnation (boot count) of the executing node, from 1.
     pub attempt: u32,
-    /// The number of the client, from 1, for the sake of the name.
+    /// The client's number, from 1. Used only for the display name.
     number: u16,
 }
 
 impl TxnId {
-    /// The transaction of an operation, executed by a node in that life of its, in a run with so many nodes.
+    /// Creates the id of a client operation, executed by a node in incarnation `attempt`, in a cluster of `nodes`
+    /// nodes.
     pub fn new(nodes: u16, client: ProcessId, serial: u32, attempt: u32) -> Self {
         Self { client, serial, attempt, number: client.0.saturating_sub(nodes).saturating_add(1) }
     }
 
-    /// As pictures show it: `T1.3` is the first client's third operation. Lives after the first add a prime each, or
-    /// their number.
+    /// Returns the display name: `T1.3` is the first client's third operation. The second and third incarnations add
+    /// one and two primes; later ones add their number.
     pub fn name(self) -> String {
         let Self { serial, attempt, number, .. } = self;
         match attempt {
@@ -73,7 +72,7 @@ impl TxnId {
         }
     }
 
-    /// As a fact of a note; what exceeds eight characters is cut off.
+    /// Returns the name as a note fact, truncated to eight bytes.
     pub fn fact(self) -> Fact {
         let mut name = [0; 8];
         for (place, byte) in name.iter_mut().zip(self.name().bytes()) {
@@ -82,28 +81,28 @@ impl TxnId {
         Fact::Name(name)
     }
 
-    /// As what fills a hole of a text.
+    /// Returns the name as an argument of a translated text.
     pub fn arg(self) -> Arg {
         Arg::Plain(self.name())
     }
 
-    /// What is greater for later transactions of the same client.
+    /// Returns a sort key that increases with each transaction of the same client.
     pub fn order(self) -> (u32, u32) {
         (self.serial, self.attempt)
     }
 }
 
-/// How a transaction ends.
+/// The decision on a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Outcome {
-    /// It takes effect at every participant.
+    /// The transaction takes effect at every participant.
     Commit,
-    /// It takes effect nowhere.
+    /// The transaction takes effect at no participant.
     Abort,
 }
 
 impl Outcome {
-    /// The word key of its name.
+    /// Returns the translation key of its name.
     pub fn word(self) -> &'static str {
         match self {
             Self::Commit => "transaction.outcome.commit",
@@ -112,19 +111,20 @@ impl Outcome {
     }
 }
 
-/// What a participant answers when it is asked to prepare.
+/// A participant's response to the prepare request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Vote {
-    /// It can commit, and will do whatever is decided.
+    /// The participant can commit, and will follow the decision.
     Yes,
-    /// It has aborted.
+    /// The participant has aborted.
     No,
-    /// It has only read, has released its locks, and need not hear the decision (Mohan, Lindsay and Obermarck 1986).
+    /// The participant has only read, has released its locks, and does not need the decision (Mohan, Lindsay and
+    /// Obermarck 1986).
     ReadOnly,
 }
 
 impl Vote {
-    /// The word key of its name.
+    /// Returns the translation key of its name.
     pub fn word(self) -> &'static str {
         match self {
             Self::Yes => "transaction.vote.yes",
@@ -134,25 +134,24 @@ impl Vote {
     }
 }
 
-/// A participant of a transaction, in the life in which it has executed its part: what a crash has undone, it must not
-/// vote for.
+/// A participant, and the incarnation in which it executed its part. It must not vote yes for work lost in a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Member {
-    /// Which node.
+    /// The participant's node.
     pub id: ProcessId,
-    /// How often it had booted.
+    /// The participant's incarnation (boot count).
     pub life: u32,
 }
 
-/// How a run prepares a node before its first boot.
+/// Configures a node before its first boot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Directive {
-    /// It votes no on the first transaction that it is asked to vote on.
+    /// The node votes no on the first transaction that it is asked to prepare.
     VoteNo,
 }
 
 impl Directive {
-    /// `vote rm2 no`: the first vote of rm2 is no. Parses what is before and after the node's name.
+    /// Parses a directive such as `vote rm2 no`, given the words before and after the node's name.
     pub fn parse(keyword: &str, arguments: &[&str]) -> Option<Self> {
         match (keyword, arguments) {
             ("vote", ["no"]) => Some(Self::VoteNo),
@@ -160,7 +159,7 @@ impl Directive {
         }
     }
 
-    /// What is before and after the node's name.
+    /// Returns the scenario text before and after the node's name.
     pub fn text(self) -> (&'static str, String) {
         match self {
             Self::VoteNo => ("vote", "no".to_owned()),
@@ -168,12 +167,12 @@ impl Directive {
     }
 }
 
-/// A transaction as a fact of a note.
+/// Returns the `txn` fact of a note.
 pub fn fact(txn: TxnId) -> (&'static str, Fact) {
     ("txn", txn.fact())
 }
 
-/// A number of nodes or of other things as a fact of a note.
+/// Returns a count as a named fact of a note.
 pub fn number(name: &'static str, count: impl TryInto<i64>) -> (&'static str, Fact) {
     (name, Fact::Number(count.try_into().unwrap_or(i64::MAX)))
 }

@@ -1,4 +1,4 @@
-//! What clients ask: a transaction of several actions, which takes effect as a whole or not at all.
+//! The client operation: a transaction of several actions, which takes effect atomically.
 
 use super::Outcome;
 use crate::api::spec::ClientOp;
@@ -16,19 +16,19 @@ pub enum Action {
     Read(Key),
     /// Sets a key.
     Write(Key, i64),
-    /// Adds to what a key holds; one that was never written counts as 0.
+    /// Adds to a key's value. A key that was never written counts as 0.
     Add(Key, i64),
 }
 
 impl Action {
-    /// The key that it is about.
+    /// Returns the key that the action accesses.
     pub fn key(self) -> Key {
         match self {
             Self::Read(key) | Self::Write(key, _) | Self::Add(key, _) => key,
         }
     }
 
-    /// Whether it changes the key.
+    /// Returns whether the action modifies its key.
     pub fn changes(self) -> bool {
         match self {
             Self::Read(_) => false,
@@ -36,7 +36,7 @@ impl Action {
         }
     }
 
-    /// As a picture shows it, without what a read has returned: `x ?`, `y ← 2`, `z − 10`.
+    /// Formats the action for display, without a read's result: `x ?`, `y ← 2`, `z − 10`.
     fn symbol(self) -> String {
         match self {
             Self::Read(key) => format!("{key} ?"),
@@ -68,7 +68,7 @@ impl Action {
 }
 
 impl fmt::Display for Action {
-    /// As in the scenario language: `read x`, `write y 2`, `add z -10`.
+    /// Uses the scenario syntax: `read x`, `write y 2`, `add z -10`.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Read(key) => write!(formatter, "read {key}"),
@@ -78,7 +78,7 @@ impl fmt::Display for Action {
     }
 }
 
-/// A transaction: 1 to [`Transaction::ACTIONS_MAX`] actions, done in their order where they are about the same key.
+/// A transaction of 1 to [`Transaction::ACTIONS_MAX`] actions. Actions on the same key execute in order.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Transaction(Rc<[Action]>);
 
@@ -86,8 +86,8 @@ impl Operation for Transaction {
     type Reply = Reply;
     type Memory = ();
 
-    /// A transaction of that kind on the key of that number and on its neighbour, which another participant holds where
-    /// there are two: reads of both, a write of both that reads the first, a transfer, a sum that is read.
+    /// Generates a transaction on key number `key` and its neighbour, which is at another participant if there are two.
+    /// Depending on `kind`, it reads, writes both keys after reading the first, transfers, or adds and reads the sum.
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
         let (one, other) = (register(key), register(key ^ 1));
         let amount = value.rem_euclid(10) + 1;
@@ -103,20 +103,20 @@ impl Operation for Transaction {
 }
 
 impl Transaction {
-    /// The most actions of a transaction.
+    /// The maximum number of actions in a transaction.
     pub const ACTIONS_MAX: usize = 8;
 
-    /// A transaction of these actions; `None` where there are none or too many.
+    /// Creates a transaction. Returns `None` if there are no actions or too many.
     pub fn new(actions: &[Action]) -> Option<Self> {
         (1..=Self::ACTIONS_MAX).contains(&actions.len()).then(|| Self(actions.into()))
     }
 
-    /// Its actions.
+    /// Returns the actions, in order.
     pub fn actions(&self) -> &[Action] {
         &self.0
     }
 
-    /// As a picture shows it; the values in the order of its reads, as far as they are known.
+    /// Formats the transaction for display. `reads` holds the results known so far, in order.
     fn symbols(&self, reads: &[Option<i64>]) -> String {
         let mut reads = reads.iter();
         let symbol = |action: &Action| match action {
@@ -132,24 +132,24 @@ impl Transaction {
 }
 
 impl fmt::Display for Transaction {
-    /// As in the scenario language: `txn read x, write y 2`.
+    /// Uses the scenario syntax: `txn read x, write y 2`.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let actions: Vec<String> = self.0.iter().map(ToString::to_string).collect();
         write!(formatter, "txn {}", actions.join(", "))
     }
 }
 
-/// What a client is told.
+/// The reply to a client.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Reply {
-    /// It has taken effect; the values that it has read, in the order of its reads.
+    /// The transaction committed. Holds the results of its reads, in order.
     Committed(Vec<Option<i64>>),
-    /// It has not taken effect and never will.
+    /// The transaction has not taken effect and never will.
     Aborted,
 }
 
 impl Reply {
-    /// What a client is told of a transaction with that outcome, which has read that.
+    /// Returns the reply for an outcome. `reads` is dropped on abort.
     pub fn of(outcome: Outcome, reads: Vec<Option<i64>>) -> Self {
         match outcome {
             Outcome::Commit => Self::Committed(reads),
@@ -206,13 +206,13 @@ impl ClientOp for Transaction {
     }
 }
 
-/// Values that were read, one after the other.
+/// Formats read results as a comma-separated list.
 pub fn values_text(reads: &[Option<i64>]) -> String {
     let text = |read: &Option<i64>| read.map_or("∅".to_owned(), |value| value.to_string());
     reads.iter().map(text).collect::<Vec<_>>().join(", ")
 }
 
-/// The key of a number.
+/// Returns the key with the given number.
 fn register(number: u32) -> Key {
     const NAMES: [u8; 6] = *b"xyzuvw";
     let place = usize::try_from(number).unwrap_or(0) % NAMES.len();

@@ -1,10 +1,11 @@
-//! Messages of a round that leave one at a time, so that a crash can come between them.
+//! Sends a round of messages one at a time, so that a crash can fall between them.
 
 use consistory_kernel::ProcessId;
 use std::collections::VecDeque;
 
-/// Messages that wait for their turn; a crash loses them. A step of the simulator is never interrupted, but a
-/// coordinator that tells its participants something is: some have been told, and others not.
+/// A queue of unsent messages, lost in a crash.
+///
+/// A simulator step is atomic, but a real coordinator can crash after sending to only some of its participants.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Outbox<M> {
     waiting: VecDeque<(ProcessId, M)>,
@@ -17,23 +18,23 @@ impl<M> Default for Outbox<M> {
 }
 
 impl<M> Outbox<M> {
-    /// Puts a message behind those that wait. Returns whether it is the first, so that somebody must come for it.
+    /// Queues a message. Returns whether the queue was empty, in which case the caller must arm the send timer.
     pub fn put(&mut self, to: ProcessId, message: M) -> bool {
         self.waiting.push_back((to, message));
         self.waiting.len() == 1
     }
 
-    /// The next message that leaves.
+    /// Removes and returns the next message to send.
     pub fn take(&mut self) -> Option<(ProcessId, M)> {
         self.waiting.pop_front()
     }
 
-    /// How many wait.
+    /// Returns the number of queued messages.
     pub fn len(&self) -> usize {
         self.waiting.len()
     }
 
-    /// Whether none waits.
+    /// Returns whether no message is queued.
     pub fn is_empty(&self) -> bool {
         self.waiting.is_empty()
     }

@@ -1,13 +1,12 @@
-//! Which participant holds a key.
+//! Maps keys to participants.
 
 use super::op::Action;
 use crate::blocks::kv::Key;
 use consistory_kernel::{Map, ProcessId};
 
-/// The participants of a run, who hold the keys among them: a pure function of the key and of how many there are.
+/// The assignment of keys to participants: a pure function of the key and the number of participants.
 ///
-/// `x` is at the first, `y` at the second, `z` at the third, then `u`, `v`, `w`, beginning again where there are fewer;
-/// other names go by the sum of their bytes.
+/// The keys `x`, `y`, `z`, `u`, `v` and `w` are assigned round robin. Other keys are hashed by the sum of their bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Placement {
     first: u16,
@@ -15,27 +14,27 @@ pub struct Placement {
 }
 
 impl Placement {
-    /// So many participants, at least one, with ids from `first` on.
+    /// Creates a placement over `count` participants (at least one) with consecutive ids from `first`.
     pub fn new(first: ProcessId, count: u16) -> Self {
         Self { first: first.0, count: count.max(1) }
     }
 
-    /// The participant that holds a key.
+    /// Returns the participant that stores a key.
     pub fn holder(self, key: Key) -> ProcessId {
         ProcessId(self.first + place(key) % self.count)
     }
 
-    /// Every participant, in order.
+    /// Returns all participants, in order.
     pub fn holders(self) -> impl Iterator<Item = ProcessId> {
         (self.first..self.first + self.count).map(ProcessId)
     }
 
-    /// Whether a node is a participant.
+    /// Returns whether a node is a participant.
     pub fn has(self, id: ProcessId) -> bool {
         (self.first..self.first + self.count).contains(&id.0)
     }
 
-    /// The actions of each participant, in their order.
+    /// Groups actions by participant, preserving their order.
     pub fn split(self, actions: &[Action]) -> Map<ProcessId, Vec<Action>> {
         let mut parts: Map<ProcessId, Vec<Action>> = Map::new();
         for action in actions {

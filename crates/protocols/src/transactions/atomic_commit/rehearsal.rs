@@ -1,4 +1,4 @@
-//! Runs of a commit protocol in tests.
+//! A test harness for the commit protocols.
 
 use super::costs::Costs;
 use super::op::Transaction;
@@ -24,7 +24,7 @@ impl<P: Commit> Run<P> {
         Self { world, journal }
     }
 
-    /// So many nodes, 10 ms apart from each other.
+    /// Creates a run of `nodes` nodes with a constant latency of 10 ms.
     pub(crate) fn of(nodes: u16, config: P::Config) -> Self {
         let mut setup = P::defaults();
         setup.nodes = nodes;
@@ -49,19 +49,19 @@ impl<P: Commit> Run<P> {
         self.apply(&Edit::Crash(id, DiskFate::Kept));
     }
 
-    /// The first client invokes a transaction at the node that executes it.
+    /// Submits a transaction from the first client to its home node.
     pub(crate) fn invoke(&mut self, op: &str) {
         self.invoke_as(ProcessId(self.world.node_count()), op);
     }
 
-    /// Some client does.
+    /// Submits a transaction from `client` to its home node.
     pub(crate) fn invoke_as(&mut self, client: ProcessId, op: &str) {
         let op = Transaction::parse(op).expect(op);
         let home = P::terms(self.world.config(), self.world.node_count()).home(&op);
         self.apply(&Edit::invoke(client, op, Some(home)));
     }
 
-    /// Copies the message that was sent last, as the network may, and holds the copy back.
+    /// Duplicates the most recent message in flight, and holds the duplicate.
     pub(crate) fn hold_copy(&mut self) -> MessageId {
         let last = |run: &Self| run.world.flights().map(|flight| flight.id).max().expect("something is under way");
         self.apply(&Edit::Message(last(self), MessageAct::Duplicate));
@@ -70,8 +70,8 @@ impl<P: Commit> Run<P> {
         copy
     }
 
-    /// The client is told that its transaction is aborted, because a participant is down. Then everybody is back, and a
-    /// copy of the request arrives at a node that has restarted.
+    /// Asserts that an abort reply is final. A transaction aborts because a participant is down; after the participant
+    /// and the home node have restarted, a duplicate of the request arrives.
     pub(crate) fn assert_aborted_for_good(mut self, about: &str) {
         let op = "txn write x 1, write y 1";
         let terms = P::terms(self.world.config(), self.world.node_count());
@@ -98,7 +98,7 @@ impl<P: Commit> Run<P> {
         P::condition(&self.world, &words).expect("a condition")
     }
 
-    /// What a key holds, if it holds anything; the node that holds it is up.
+    /// Returns a key's value. The node that stores it must be up.
     pub(crate) fn value(&self, key: &str) -> Option<i64> {
         let key = Key::parse(key).expect("a key");
         let holder = P::terms(self.world.config(), self.world.node_count()).placement.holder(key);
@@ -110,14 +110,14 @@ impl<P: Commit> Run<P> {
         last.expect("a transaction that everybody knows the outcome of").1
     }
 
-    /// Nothing is undecided, the first two participants agree, and nothing is broken.
+    /// Asserts that no transaction is undecided, the first two participants agree, and no property is violated.
     pub(crate) fn assert_settled(&self, about: &str) {
         assert!(self.is_so("quiet"), "{about}");
         assert_eq!(self.value("x"), self.value("y"), "{about}");
         assert!(self.world.findings().is_empty(), "{about}: {:?}", self.world.findings());
     }
 
-    /// The answers to a question, all of which can be read in both languages.
+    /// Returns the explanations for a subject, after asserting that they can be rendered in both languages.
     pub(crate) fn ask(&self, subject: Subject) -> Vec<Why> {
         let answers = P::why(&self.world, subject);
         for answer in &answers {
@@ -133,25 +133,25 @@ impl<P: Commit> Run<P> {
         answers
     }
 
-    /// What they claim.
+    /// Returns the claims of the explanations for a subject.
     pub(crate) fn claims(&self, subject: Subject) -> Vec<&'static str> {
         claims(&self.ask(subject))
     }
 }
 
-/// What answers claim, by the ends of their keys.
+/// Returns the key suffix of each explanation's claim.
 pub(crate) fn claims(answers: &[Why]) -> Vec<&'static str> {
     answers.iter().map(|answer| short(answer.claim.key)).collect()
 }
 
-/// A transaction that changes so many keys, each at another participant.
+/// Returns a transaction that writes one key at each of `participants` participants.
 pub(crate) fn writes(participants: u16) -> String {
     let keys = ["x", "y", "z", "u", "v"].iter().take(usize::from(participants));
     let actions: Vec<String> = keys.map(|key| format!("write {key} 1")).collect();
     format!("txn {}", actions.join(", "))
 }
 
-/// The facts of an answer, by the ends of their keys.
+/// Returns the key suffix of each fact of an explanation.
 pub(crate) fn facts(why: &Why) -> Vec<&'static str> {
     why.facts.iter().map(|fact| short(fact.key)).collect()
 }
@@ -160,7 +160,7 @@ fn short(key: &'static str) -> &'static str {
     key.split_once("why.").expect("a key of answers").1
 }
 
-/// Every hole of a text has an argument.
+/// Asserts that every placeholder of a text has an argument.
 fn is_filled(text: &Text) {
     for language in ["en", "zh"] {
         let template = words::template(language, text.key).unwrap_or_else(|| panic!("no word {}", text.key));

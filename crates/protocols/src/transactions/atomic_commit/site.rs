@@ -1,4 +1,4 @@
-//! What every node of a commit protocol has, and what a protocol says of itself so that the rest can be shared.
+//! The state common to all nodes of a commit protocol, and the traits through which shared code calls a protocol.
 
 use super::execution::{Execution, Past, Sessions};
 use super::judge::{Happened, Judge, Judged, Standing};
@@ -14,27 +14,27 @@ use consistory_kernel::{Answer, Cx, Map, ProcessId, Time, WriteOf};
 pub trait Commit: Spec<Op = Transaction> {
     /// A record of a node's log.
     type Record: Logged;
-    /// A transaction at one that takes part in it and does not know how it ends.
+    /// The state of an undecided transaction at a participant.
     type Part: Undecided;
-    /// How a transaction has ended at one that took part in it.
+    /// How a transaction ended at a participant.
     type Ended: Copy + From<Outcome>;
 
-    /// What a node has that every node of a commit protocol has.
+    /// Returns the node's protocol-independent state.
     fn site(node: &Self::Node) -> &Site<Self::Record, Self::Part, Self::Ended>;
-    /// The same, to be changed.
+    /// Returns the node's protocol-independent state, mutably.
     fn site_mut(node: &mut Self::Node) -> &mut Site<Self::Record, Self::Part, Self::Ended>;
-    /// What judges the properties along a run.
+    /// Returns the monitor's checker of the atomic commit properties.
     fn judge(monitor: &Self::Monitor) -> &Judge;
-    /// Who executes transactions among so many nodes, and how long they wait.
+    /// Returns the settings of the execution phase for a cluster of `nodes` nodes.
     fn terms(config: &Self::Config, nodes: u16) -> Terms;
-    /// The timer that ends a wait.
+    /// Returns the protocol's timer for a timeout of the execution phase.
     fn timer(wait: Wait, txn: TxnId) -> Self::Timer;
-    /// The write that remembers that a client was told that its transaction is aborted.
+    /// Returns the write that records that a client was sent an abort reply.
     fn refusal(txn: TxnId) -> WriteOf<Self>;
-    /// What a node tells another about the execution of a transaction.
+    /// Converts a message of the execution phase to the protocol's message type.
     fn message(txn: TxnId, errand: Errand) -> Self::Message;
 
-    /// Every participant has done its part, and the node that executes a transaction begins to commit it.
+    /// Starts the commit protocol at the home node, after every participant has executed its part.
     fn begin_commit(
         node: &mut Self::Node,
         cx: &mut Cx<'_, Self>,
@@ -43,27 +43,27 @@ pub trait Commit: Spec<Op = Transaction> {
         reads: Vec<Option<i64>>,
     );
 
-    /// Whether a participant need not begin its part, because it has told the node that executes the transaction of an
-    /// earlier execution of the same operation.
+    /// Lets a participant report an earlier execution of the same operation to the home node. Returns `true` if it did,
+    /// in which case it skips its part of `txn`.
     fn tells_of_earlier(_node: &mut Self::Node, _cx: &mut Cx<'_, Self>, _home: ProcessId, _txn: TxnId) -> bool {
         false
     }
 
-    /// Whether no earlier execution of the same operation can be committed, so that its client may be told that it is
-    /// aborted when the work takes too long.
+    /// Returns whether no earlier execution of the same operation can commit, so that the client may be sent an abort
+    /// reply when the execution phase times out.
     fn is_certain(_node: &Self::Node, _txn: TxnId) -> bool {
         true
     }
 
-    /// Answers the client of a transaction that ends, unless the client has gone on.
+    /// Records a transaction's reply and sends it, unless the client has moved on to a later operation.
     fn answer(node: &mut Self::Node, cx: &mut Cx<'_, Self>, txn: TxnId, reply: Reply) {
         if Self::site_mut(node).sessions.end(txn, reply.clone()) {
             Self::tell_client(node, cx, txn, reply);
         }
     }
 
-    /// Tells a client how its transaction has ended. That it is aborted is on disk before, or a copy of the request that
-    /// comes after a restart would be executed although the client has been told that it never will be.
+    /// Sends a reply to the client. An abort is persisted first; otherwise a duplicate request that arrives after a
+    /// restart would execute a transaction that was reported as aborted.
     fn tell_client(node: &Self::Node, cx: &mut Cx<'_, Self>, txn: TxnId, reply: Reply) {
         if reply == Reply::Aborted && !Self::site(node).has_just_logged_abort(txn) {
             cx.persist(Self::refusal(txn));
@@ -71,7 +71,7 @@ pub trait Commit: Spec<Op = Transaction> {
         cx.reply(txn.client, txn.serial, Answer::Done(reply));
     }
 
-    /// The transactions that a node coordinates apart from its own part in them, and whether each is undecided there.
+    /// Returns the transactions that the node coordinates, other than as a participant, and whether each is undecided.
     fn coordinated(_node: &Self::Node) -> Vec<(TxnId, bool)> {
         Vec::new()
     }
@@ -79,48 +79,47 @@ pub trait Commit: Spec<Op = Transaction> {
 
 /// A record of a commit protocol's log.
 pub trait Logged: Clone {
-    /// The transaction that it is about.
+    /// Returns the record's transaction.
     fn txn(&self) -> TxnId;
-    /// The decision that it records, if it does.
+    /// Returns the decision, if this is a decision record.
     fn outcome(&self) -> Option<Outcome>;
-    /// A participant has learned the decision, or has aborted before it promised anything.
+    /// Creates the record of a participant that has learned the decision, or has aborted before voting yes.
     fn ended(txn: TxnId, outcome: Outcome) -> Self;
 }
 
-/// A transaction at one that takes part in it and does not know how it ends.
+/// The state of an undecided transaction at a participant.
 pub trait Undecided {
-    /// One of which nothing is done yet.
+    /// Creates the state of a transaction that has just begun.
     fn begun(home: ProcessId) -> Self;
-    /// The node that executes it.
+    /// Returns the home node: the node that executes the transaction.
     fn home(&self) -> ProcessId;
-    /// Whether this node has promised to do whatever is decided.
+    /// Returns whether this node has voted yes and so must follow the decision.
     fn is_in_doubt(&self) -> bool;
-    /// Whether this node, with that id, answers the client when the transaction ends here.
+    /// Returns whether this node, `me`, replies to the client when the transaction ends here.
     fn answers(&self, me: ProcessId) -> bool;
 }
 
-/// Who executes transactions, and how long they wait.
+/// The settings of the execution phase.
 #[derive(Clone, Copy, Debug)]
 pub struct Terms {
-    /// Who holds which key.
+    /// The assignment of keys to participants.
     pub placement: Placement,
-    /// Whether a transaction is executed by the participant that holds its first key, or else by the manager.
+    /// Whether the home node is the participant that stores the transaction's first key, rather than the manager.
     pub is_executed_by_holder: bool,
-    /// How long the node that executes a transaction waits for its participants, and a participant for the question
-    /// whether it can commit.
+    /// How long the home node waits for its participants, and a participant for the prepare request, in microseconds.
     pub work_timeout: Time,
-    /// How long a transaction waits for a lock.
+    /// How long a transaction waits for a lock, in microseconds.
     pub lock_timeout: Time,
 }
 
 impl Terms {
-    /// The node that executes a transaction and answers its client.
+    /// Returns the home node: the node that executes the transaction and replies to its client.
     pub fn home(&self, op: &Transaction) -> ProcessId {
         let first = op.actions().first().filter(|_| self.is_executed_by_holder);
         first.map_or(MANAGER, |first| self.placement.holder(first.key()))
     }
 
-    /// How long a wait may be.
+    /// Returns the timeout of a wait, in microseconds.
     pub fn patience(&self, wait: Wait) -> Time {
         match wait {
             Wait::Work | Wait::Request => self.work_timeout,
@@ -129,58 +128,58 @@ impl Terms {
     }
 }
 
-/// What is waited for before a transaction is committed.
+/// A wait during the execution phase. Each has a timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wait {
-    /// The node that executes it waits for its participants.
+    /// The home node waits for its participants.
     Work,
-    /// A participant that has done its part waits to be asked whether it can commit.
+    /// A participant that has executed its part waits for the prepare request.
     Request,
     /// A participant waits for a lock.
     Lock,
 }
 
-/// What nodes tell each other before a transaction is committed.
+/// A message of the execution phase.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Errand {
-    /// Do these actions.
+    /// Asks a participant to execute these actions.
     Do(Vec<Action>),
-    /// That is done.
+    /// A participant's response to `Do`.
     Done {
-        /// How often the participant had booted.
+        /// The participant's incarnation (boot count).
         life: u32,
-        /// What it has read; `None` if it has aborted instead.
+        /// The values read, or `None` if the participant aborted.
         reads: Option<Vec<Option<i64>>>,
     },
-    /// The transaction is aborted.
+    /// Tells a participant to abort.
     Undo,
 }
 
-/// A node of a commit protocol, as far as all have the same: log, database and what it works on.
+/// The protocol-independent state of a node: its log, its database and its open transactions.
 #[derive(Clone, Debug, Hash)]
 pub struct Site<R, T, E = Outcome> {
-    /// How often it has booted.
+    /// The node's incarnation (boot count).
     pub life: u32,
-    /// Its log.
+    /// The write-ahead log.
     pub log: Log<R>,
-    /// Its part of the database.
+    /// The node's partition of the database.
     pub store: Store,
-    /// The transactions that it executes, as the node that their clients asked.
+    /// The transactions in their execution phase for which this is the home node.
     pub running: Map<TxnId, Execution>,
-    /// What it knows of its clients.
+    /// The client session table.
     pub sessions: Sessions,
-    /// The undecided transactions in which it takes part.
+    /// The undecided transactions in which the node participates.
     pub parts: Map<TxnId, T>,
-    /// How the transactions ended in which it took part.
+    /// The recent transactions in which the node participated, and how they ended.
     pub past: Past<E>,
-    /// Whether it votes no the next time.
+    /// Whether the node's next vote is no.
     pub is_unwilling: bool,
-    /// What its last step has done.
+    /// The events of the last step, for the checker.
     pub happened: Vec<Happened>,
 }
 
 impl<R: Logged, T: Undecided, E: Copy + From<Outcome>> Site<R, T, E> {
-    /// One that boots: it knows nothing but its log.
+    /// Creates the state of a node that boots from stable storage.
     pub fn boot(durable: &Durable<R>) -> Self {
         let life = durable.life + 1;
         let mut sessions = Sessions::default();
@@ -200,35 +199,35 @@ impl<R: Logged, T: Undecided, E: Copy + From<Outcome>> Site<R, T, E> {
         }
     }
 
-    /// Writes a record that must be on disk before this step sends anything. Returns what the step has to persist.
+    /// Appends a record that must be on disk before this step sends anything. Returns the write to persist.
     #[must_use]
     pub fn force(&mut self, record: R) -> Write<R> {
         self.happened.push(Happened::Forced { txn: record.txn() });
         Write::Log(LogWrite::Force(self.log.force(record)))
     }
 
-    /// Whether it takes part in a transaction and has promised nothing.
+    /// Returns whether the node participates in `txn` and has not voted yes.
     pub fn is_working(&self, txn: TxnId) -> bool {
         self.parts.get(&txn).is_some_and(|part| !part.is_in_doubt())
     }
 
-    /// Whether it takes part in a transaction without having promised anything.
+    /// Returns whether the node participates in any transaction on which it has not voted yes.
     pub fn has_work(&self) -> bool {
         self.parts.values().any(|part| !part.is_in_doubt())
     }
 
-    /// Whether it is in doubt about a transaction.
+    /// Returns whether the node is in doubt about any transaction.
     pub fn has_doubt(&self) -> bool {
         self.parts.values().any(T::is_in_doubt)
     }
 
-    /// Whether the last record on disk is that this transaction is aborted.
+    /// Returns whether the last record on disk is the abort record of `txn`.
     fn has_just_logged_abort(&self, txn: TxnId) -> bool {
         let last = self.log.last_forced();
         last.is_some_and(|record| record.txn() == txn && record.outcome() == Some(Outcome::Abort))
     }
 
-    /// What the log has as decided on a transaction.
+    /// Returns the logged decision on a transaction, if any.
     pub fn recorded(&self, txn: TxnId) -> Option<Outcome> {
         let of_txn = self.log.iter().filter(|(record, _)| record.txn() == txn);
         of_txn.filter_map(|(record, _)| record.outcome()).last()

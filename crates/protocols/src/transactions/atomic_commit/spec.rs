@@ -1,4 +1,4 @@
-//! What the registry is told of all commit protocols alike: properties, limits of parameters, conditions, metrics.
+//! Registry metadata shared by the commit protocols: properties, parameter ranges, conditions and metrics.
 
 use super::Outcome;
 use super::site::Commit;
@@ -9,36 +9,36 @@ use crate::blocks::why::alive;
 use consistory_kernel::{MS, ParameterKind, World};
 use consistory_scene::Harm;
 
-/// The words of transactions, which every commit protocol needs.
+/// The translations shared by the commit protocols.
 pub const WORDS: Words = words!("atomic-commit");
 
 const BHG: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.3";
 const BHG_STRICT: &str = "Bernstein, Hadzilacos, Goodman 1987, §2.4";
 
-/// [`super::judge::ATOMICITY`].
+/// Describes [`super::judge::ATOMICITY`].
 pub const ATOMICITY: Property =
     Property::always("atomicity", "transaction.atomicity", "transaction.atomicity.says", BHG);
 
-/// [`super::judge::VALIDITY`].
+/// Describes [`super::judge::VALIDITY`].
 pub const VALIDITY: Property = Property::always("validity", "transaction.validity", "transaction.validity.says", BHG);
 
-/// [`super::judge::STABLE_DECISION`].
+/// Describes [`super::judge::STABLE_DECISION`].
 pub const STABLE_DECISION: Property =
     Property::always("stable-decision", "transaction.stable_decision", "transaction.stable_decision.says", BHG);
 
-/// [`super::judge::STRICTNESS`].
+/// Describes [`super::judge::STRICTNESS`].
 pub const STRICTNESS: Property =
     Property::always("strictness", "transaction.strictness", "transaction.strictness.says", BHG_STRICT);
 
-/// [`super::judge::COMMITTED`].
+/// Describes [`super::judge::COMMITTED`].
 pub const COMMITTED: Property =
     Property::sometimes("committed", "transaction.committed", "transaction.committed.says", BHG);
 
-/// [`super::judge::ABORTED`].
+/// Describes [`super::judge::ABORTED`].
 pub const ABORTED: Property =
     Property::sometimes("aborted", "transaction.aborted_once", "transaction.aborted_once.says", BHG);
 
-/// [`super::judge::WAITS_FOR_IN_DOUBT`]; the source is where a protocol says who is in doubt.
+/// Describes [`super::judge::WAITS_FOR_IN_DOUBT`]. `source` cites the protocol's definition of "in doubt".
 pub const fn waits_for_in_doubt(source: &'static str) -> Property {
     Property::sometimes(
         "waits-for-in-doubt",
@@ -49,7 +49,7 @@ pub const fn waits_for_in_doubt(source: &'static str) -> Property {
     .harmful(Harm::Setback)
 }
 
-/// [`super::judge::ABORTED_DESPITE_YES`].
+/// Describes [`super::judge::ABORTED_DESPITE_YES`].
 pub const ABORTED_DESPITE_YES: Property = Property::sometimes(
     "aborted-despite-yes",
     "transaction.aborted_despite_yes",
@@ -62,9 +62,11 @@ pub const ABORTED_DESPITE_YES: Property = Property::sometimes(
 pub const TERMINATION: Property =
     Property::eventually("termination", "transaction.termination", "transaction.termination.says", BHG);
 
-/// The properties of an atomic commit protocol: those of all, by the numbers of [`judge`](super::judge), and between them
-/// rows of its own, as [`properties!`](crate::api::metadata::properties) has them. Before these stand the words that the keys of their
-/// names begin with, where the source says who is in doubt, and when the protocol is not atomic.
+/// Declares the properties of an atomic commit protocol: the shared ones, numbered as in [`checker`](super::checker),
+/// then the protocol's own rows in the syntax of [`properties!`](crate::api::metadata::properties), then termination.
+///
+/// The leading arguments are the prefix of the translation keys, the citation for "in doubt", and the condition under
+/// which the protocol is not atomic.
 macro_rules! commit_properties {
     ($words:literal, doubt from $doubt:expr, atomic unless $beyond:expr; { $($own:tt)* }) => {
         $crate::api::metadata::properties! { $words {
@@ -92,13 +94,13 @@ macro_rules! commit_properties {
 }
 pub(crate) use commit_properties;
 
-/// What a time-out can be.
+/// The range of a timeout parameter.
 pub const TIMEOUT: ParameterKind = ParameterKind::Duration(MS, 60_000 * MS);
 
-/// The limits of how long a node takes from one message of a round to the next.
+/// The range of the delay between consecutive messages of a round.
 pub const STAGGER: ParameterKind = ParameterKind::Duration(0, 1_000 * MS);
 
-/// What is measured beyond what is of every protocol; [`metric`] has the values.
+/// The metrics specific to commit protocols. [`metric`] computes them.
 pub const METRICS: &[Metric] = &[
     Metric { name: "message_delays" },
     Metric { name: "commit_messages" },
@@ -106,7 +108,7 @@ pub const METRICS: &[Metric] = &[
     Metric { name: "blocked_ms" },
 ];
 
-/// The value of a metric of [`METRICS`].
+/// Returns the samples of the metric at this index of [`METRICS`].
 pub fn metric<P: Commit>(world: &World<P>, metric: usize) -> Vec<u64> {
     let judge = P::judge(world.monitor());
     let committed = judge.ledger.committed();
@@ -118,9 +120,13 @@ pub fn metric<P: Commit>(world: &World<P>, metric: usize) -> Vec<u64> {
     }
 }
 
-/// `waiting rm1`, `working rm1`, `in-doubt rm1`, `in-doubt 2`, `quiet`, `committed 1`, `aborted 1`, `value x 5`: of the
-/// nodes that are up; `cost messages 9`, `cost forced 7`, `cost delays 3`: of the last transaction whose participants
-/// all know the outcome.
+/// Evaluates a scenario condition, or returns `None` if it is not recognised.
+///
+/// - `waiting rm1`, `working rm1`, `in-doubt rm1`, `in-doubt 2`, `quiet` and `value x 5` refer to the nodes that are
+///   up.
+/// - `committed 1` and `aborted 1` count decided transactions.
+/// - `cost messages 9`, `cost forced 7` and `cost delays 3` refer to the last transaction whose participants all know
+///   the outcome.
 pub fn condition<P: Commit>(world: &World<P>, words: &[&str]) -> Option<bool> {
     let judge = P::judge(world.monitor());
     let so = match words {
@@ -150,7 +156,8 @@ pub fn condition<P: Commit>(world: &World<P>, words: &[&str]) -> Option<bool> {
     Some(so)
 }
 
-/// Whether the node of that name is up and like that, or at least so many nodes are.
+/// Returns whether the named node is up and satisfies `predicate`. If `selector` is a number, returns whether at least
+/// that many nodes do.
 pub fn some<P: Commit>(world: &World<P>, whom: &str, is_so: impl Fn(&P::Node) -> bool) -> Option<bool> {
     if let Some(id) = names_of(world).parse(0, whom) {
         return Some(world.node(id).is_some_and(is_so));
@@ -159,8 +166,8 @@ pub fn some<P: Commit>(world: &World<P>, whom: &str, is_so: impl Fn(&P::Node) ->
     Some(alive(world).filter(|(_, node)| is_so(node)).count() >= count)
 }
 
-/// No node that is up has an undecided transaction. Nodes that are down are left out: they take up again what they have
-/// promised when they are back.
+/// Returns whether no node that is up has an undecided transaction. A crashed node is ignored: it resumes its prepared
+/// transactions when it restarts.
 pub fn is_quiet<P: Commit>(world: &World<P>) -> bool {
     alive(world).all(|(_, node)| {
         let (site, coordinated) = (P::site(node), P::coordinated(node));

@@ -1,10 +1,10 @@
-//! The local database of a participant: values, strict two-phase locking, and before-images to undo with.
+//! A participant's local database, with strict two-phase locking and before-images for undo.
 //!
-//! Bernstein, Hadzilacos and Goodman 1987: a transaction locks what it reads (shared) and what it changes (exclusive),
-//! and keeps its locks until it is decided (§3.2: strict two-phase locking, so that histories are serialisable and
-//! strict). Values change in place; the before-images undo what is aborted (§6.2). There is no deadlock detector:
-//! whoever waits too long gives up, which is the participant's affair. Locks are lost in a crash; those of a
-//! transaction that is in doubt are taken again for what it changes, since it has read all that it ever reads.
+//! Follows Bernstein, Hadzilacos and Goodman 1987. A transaction takes shared locks for reads and exclusive locks for
+//! writes, and holds them until it is decided (§3.2), so histories are serialisable and strict. Values are updated in
+//! place, and an abort restores the before-images (§6.2). There is no deadlock detector: the participant aborts a
+//! transaction whose lock wait times out. A crash loses all locks. Recovery reacquires only the write locks of an
+//! in-doubt transaction, because it has finished reading.
 
 use super::op::Action;
 use super::{Outcome, TxnId};
@@ -12,12 +12,12 @@ use crate::blocks::kv::Key;
 use consistory_kernel::{Map, Set};
 use std::collections::VecDeque;
 
-/// How a transaction holds a key, or wants to.
+/// A lock mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Mode {
-    /// With others who read it.
+    /// A read lock, compatible with other read locks.
     Shared,
-    /// Alone.
+    /// A write lock.
     Exclusive,
 }
 
@@ -29,17 +29,17 @@ pub struct Lock {
 }
 
 impl Lock {
-    /// Who holds it: one exclusively, or any number shared.
+    /// Returns the holders: one in exclusive mode, or any number in shared mode.
     pub fn holders(&self) -> &[(TxnId, Mode)] {
         &self.holders
     }
 
-    /// Who waits for it, first come first served; a holder who wants it exclusively comes before the others.
+    /// Returns the waiting transactions in FIFO order, except that a lock upgrade goes first.
     pub fn queue(&self) -> impl Iterator<Item = (TxnId, Mode)> {
         self.queue.iter().copied()
     }
 
-    /// Takes the lock, or joins the queue; returns whether it was taken.
+    /// Acquires the lock or joins the queue. Returns whether the lock was acquired.
     fn acquire(&mut self, txn: TxnId, mode: Mode) -> bool {
         let held = self.holders.iter().find(|(holder, _)| *holder == txn).map(|(_, held)| *held);
         match held {
@@ -50,7 +50,7 @@ impl Lock {
         self.grant().contains(&txn)
     }
 
-    /// Grants what can be granted, in the order of the queue; returns to whom.
+    /// Grants the lock to compatible requests at the front of the queue, and returns their transactions.
     fn grant(&mut self) -> Vec<TxnId> {
         let mut granted = Vec::new();
         while let Some((txn, mode)) = self.queue.front().copied() {
@@ -70,14 +70,15 @@ impl Lock {
         granted
     }
 
-    /// The transaction neither holds it nor waits for it any longer; returns to whom it is granted then.
+    /// Removes a transaction from the holders and the queue. Returns the transactions that acquire the lock as a
+    /// result.
     fn release(&mut self, txn: TxnId) -> Vec<TxnId> {
         self.holders.retain(|(holder, _)| *holder != txn);
         self.queue.retain(|(waiting, _)| *waiting != txn);
         self.grant()
     }
 
-    /// Whom a transaction in the queue waits for: those who hold the lock, and those before it.
+    /// Returns the transactions that a queued transaction waits for: the holders, and those ahead of it in the queue.
     fn ahead_of(&self, txn: TxnId) -> Vec<TxnId> {
         let before = self.queue.iter().take_while(|(waiting, _)| *waiting != txn);
         let ahead: Set<TxnId> = self.holders.iter().chain(before).map(|(ahead, _)| *ahead).collect();
@@ -85,47 +86,47 @@ impl Lock {
     }
 }
 
-/// What an undecided transaction has done at this participant.
+/// The progress of an undecided transaction at this participant.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Work {
     actions: Vec<Action>,
-    /// How many of its actions are done.
+    /// The number of actions executed.
     done: u8,
     reads: Vec<Option<i64>>,
-    /// What the keys held that it has changed, in the order of their first changes.
+    /// The before-images of the keys written, in order of first write.
     before: Vec<(Key, Option<i64>)>,
-    /// The keys of the actions that are done, in order.
+    /// The keys of the executed actions, in order.
     touched: Vec<Key>,
     waits_for: Option<Key>,
 }
 
 impl Work {
-    /// Whether all its actions are done.
+    /// Returns whether all actions have been executed.
     pub fn is_done(&self) -> bool {
         self.next().is_none()
     }
 
-    /// What it has read so far, in the order of its reads.
+    /// Returns the results of the reads so far, in order.
     pub fn reads(&self) -> &[Option<i64>] {
         &self.reads
     }
 
-    /// The keys of what it has done so far, in order.
+    /// Returns the keys of the executed actions, in order.
     pub fn touched(&self) -> &[Key] {
         &self.touched
     }
 
-    /// The keys that it has changed, in the order of their first changes.
+    /// Returns the keys written, in order of first write.
     pub fn changed(&self) -> impl Iterator<Item = Key> {
         self.before.iter().map(|(key, _)| *key)
     }
 
-    /// Whether it has changed a key.
+    /// Returns whether the transaction has written `key`.
     pub fn has_changed(&self, key: Key) -> bool {
         self.changed().any(|changed| changed == key)
     }
 
-    /// The key whose lock it waits for.
+    /// Returns the key whose lock the transaction waits for.
     pub fn waits_for(&self) -> Option<Key> {
         self.waits_for
     }
@@ -138,11 +139,11 @@ impl Work {
 /// A transaction that waits for a lock.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Wait {
-    /// Which.
+    /// The transaction.
     pub txn: TxnId,
     /// The key of the lock.
     pub key: Key,
-    /// For whom it waits: who holds the lock, and who is before it in the queue.
+    /// The transactions that it waits for: the lock's holders, and those ahead of it in the queue.
     pub on: Vec<TxnId>,
 }
 
@@ -156,22 +157,22 @@ pub struct Store {
 }
 
 impl Store {
-    /// Begins a transaction's actions here and does them as far as locks allow; returns whether all are done.
+    /// Starts a transaction and executes its actions until one blocks on a lock. Returns whether all were executed.
     pub fn begin(&mut self, txn: TxnId, actions: &[Action]) -> bool {
         self.version = self.version.wrapping_add(1);
         self.works.insert(txn, Work { actions: actions.to_vec(), ..Work::default() });
         self.go_on(txn)
     }
 
-    /// Makes a transaction's changes final and releases its locks. Returns the transactions that have done all their
-    /// actions thanks to that.
+    /// Makes a transaction's writes final and releases its locks. Returns the waiting transactions that finish
+    /// executing as a result.
     pub fn commit(&mut self, txn: TxnId) -> Vec<TxnId> {
         self.works.remove(&txn);
         self.release(txn)
     }
 
-    /// Undoes a transaction and releases its locks. Returns the transactions that have done all their actions thanks to
-    /// that.
+    /// Rolls a transaction back and releases its locks. Returns the waiting transactions that finish executing as a
+    /// result.
     pub fn abort(&mut self, txn: TxnId) -> Vec<TxnId> {
         let work = self.works.remove(&txn).unwrap_or_default();
         for (key, before) in work.before.into_iter().rev() {
@@ -180,7 +181,7 @@ impl Store {
         self.release(txn)
     }
 
-    /// Does what is decided on a transaction. Returns as [`Store::commit`].
+    /// Commits or aborts a transaction. Returns the waiting transactions that finish executing as a result.
     pub fn end(&mut self, txn: TxnId, outcome: Outcome) -> Vec<TxnId> {
         match outcome {
             Outcome::Commit => self.commit(txn),
@@ -188,20 +189,20 @@ impl Store {
         }
     }
 
-    /// Releases a transaction's locks although it is not decided: what strict two-phase locking forbids. Returns as
-    /// [`Store::commit`].
+    /// Releases the locks of an undecided transaction, in violation of strict two-phase locking. Returns the waiting
+    /// transactions that finish executing as a result.
     pub fn unlock(&mut self, txn: TxnId) -> Vec<TxnId> {
         self.release(txn)
     }
 
-    /// Makes changes that the log has as committed.
+    /// Reapplies committed writes from the log.
     pub fn redo(&mut self, changes: &[(Key, i64)]) {
         for (key, value) in changes {
             self.set(*key, Some(*value));
         }
     }
 
-    /// Takes up a transaction that the log has as undecided: its changes are made, and locked.
+    /// Restores an in-doubt transaction from the log: reapplies its writes and reacquires their locks.
     pub fn restore(&mut self, txn: TxnId, changes: &[(Key, i64)]) {
         self.version = self.version.wrapping_add(1);
         let before: Vec<_> = changes.iter().map(|(key, _)| (*key, self.value(*key))).collect();
@@ -212,7 +213,7 @@ impl Store {
         self.works.insert(txn, Work { before, ..Work::default() });
     }
 
-    /// Does the actions of a transaction until one needs a lock that somebody else has.
+    /// Executes a transaction's remaining actions until one blocks on a lock. Returns whether all were executed.
     fn go_on(&mut self, txn: TxnId) -> bool {
         while let Some(action) = self.works.get(&txn).and_then(Work::next) {
             let (key, mode) = (action.key(), if action.changes() { Mode::Exclusive } else { Mode::Shared });
@@ -254,44 +255,44 @@ impl Store {
         self.version = self.version.wrapping_add(1);
         let mut granted: Vec<TxnId> = self.locks.values_mut().flat_map(|lock| lock.release(txn)).collect();
         self.locks.retain(|_, lock| !lock.holders.is_empty());
-        // One that held a lock anew, or holds it exclusively now, does its next actions.
+        // Each transaction that acquired or upgraded a lock continues with its next actions.
         granted.retain(|granted| self.go_on(*granted));
         granted
     }
 
-    /// What a key holds, undecided changes included.
+    /// Returns a key's value, including uncommitted writes.
     pub fn value(&self, key: Key) -> Option<i64> {
         self.values.get(&key).copied()
     }
 
-    /// Every key that holds something or is locked, with what it holds.
+    /// Returns every key that has a value or a lock, with both.
     pub fn entries(&self) -> impl Iterator<Item = (Key, Option<i64>, Option<&Lock>)> {
         let keys: Set<Key> = self.values.keys().chain(self.locks.keys()).copied().collect();
         keys.into_iter().map(move |key| (key, self.value(key), self.locks.get(&key)))
     }
 
-    /// The undecided transactions that have done something here or wait.
+    /// Returns the undecided transactions that have executed actions here or wait for a lock.
     pub fn works(&self) -> &Map<TxnId, Work> {
         &self.works
     }
 
-    /// Whether a transaction has done all its actions here.
+    /// Returns whether a transaction has executed all its actions here.
     pub fn is_done(&self, txn: TxnId) -> bool {
         self.works.get(&txn).is_some_and(Work::is_done)
     }
 
-    /// What a transaction has read, in the order of its reads here.
+    /// Returns the results of a transaction's reads at this participant, in order.
     pub fn reads(&self, txn: TxnId) -> Vec<Option<i64>> {
         self.works.get(&txn).map(|work| work.reads.clone()).unwrap_or_default()
     }
 
-    /// What a transaction has changed, with what the keys hold now.
+    /// Returns the keys that a transaction has written, with their current values.
     pub fn changes(&self, txn: TxnId) -> Vec<(Key, i64)> {
         let keys = self.works.get(&txn).into_iter().flat_map(Work::changed);
         keys.filter_map(|key| Some((key, self.value(key)?))).collect()
     }
 
-    /// The transactions that wait for a lock.
+    /// Returns the transactions that wait for a lock.
     pub fn waits(&self) -> impl Iterator<Item = Wait> {
         self.works.iter().filter_map(move |(txn, work)| {
             let key = work.waits_for?;
@@ -299,7 +300,7 @@ impl Store {
         })
     }
 
-    /// Counts up whenever a transaction begins here, goes on or ends.
+    /// Returns a counter that increases whenever a transaction begins, resumes or ends here.
     pub fn version(&self) -> u32 {
         self.version
     }

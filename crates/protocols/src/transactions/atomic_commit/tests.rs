@@ -1,4 +1,4 @@
-//! The shared parts by themselves: locks, undo, placement, texts, logs, counts.
+//! Unit tests of the shared parts: locks, undo, placement, parsing, logs and costs.
 
 use super::costs::{Ledger, Term};
 use super::execution::{Admission, Execution, Past, Sessions};
@@ -24,7 +24,7 @@ fn op(text: &str) -> Transaction {
     Transaction::parse(text).expect(text)
 }
 
-/// A transaction begins at a store; returns whether it is done.
+/// Begins a transaction in a store. Returns whether all its actions were executed.
 fn begin(store: &mut Store, serial: u32, text: &str) -> bool {
     store.begin(txn(serial), op(text).actions())
 }

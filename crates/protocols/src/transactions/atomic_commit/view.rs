@@ -1,4 +1,4 @@
-//! Pictures of what the commit protocols share: cards, values with their locks, logs, and what a transaction has cost.
+//! Rendering shared by the commit protocols: node cards, values and locks, logs, and costs.
 
 use super::costs::{Costs, Formula, Term};
 use super::log::{Durable, Log};
@@ -15,46 +15,46 @@ use consistory_scene::{
     Arg, Card, Cell, Dots, Emphasis, Field, Holds, LogKind, Matrix, MatrixRow, Strip, Text, TimerArc, Tone,
 };
 
-/// Records that a card shows; older ones are counted.
+/// The number of log records shown on a card. Older records are only counted.
 const STRIP: usize = 8;
 
-/// Columns that the matrix of logs shows.
+/// The number of columns in the log matrix.
 const COLUMNS: usize = 14;
 
-/// The word key of the timer of a round's next message: its turns are too short to be seen on a card.
+/// The translation key of the outbox timer, which is too short to be shown on a card.
 pub const NEXT: &str = "transaction.timer.next";
 
-/// A commit protocol whose nodes, logs and costs are shown.
+/// The protocol-specific part of rendering nodes, logs and costs.
 pub trait Shown: Commit {
-    /// What a node's disk has.
+    /// Returns the protocol-independent part of a node's stable storage.
     fn disk(disk: &Self::Durable) -> &Durable<Self::Record>;
-    /// How a record of the log looks.
+    /// Returns the display style of a log record.
     fn look(record: &Self::Record) -> Look;
-    /// The word key of a timer.
+    /// Returns the translation key of a timer.
     fn timer_key(timer: Self::Timer) -> &'static str;
-    /// What a transaction should have cost.
+    /// Returns the expected cost of a transaction whose measured cost is `spent`.
     fn formula(world: &World<Self>, spent: &Costs) -> Option<Formula>;
 }
 
-/// How a record of the log looks, and why it is on disk or is not.
+/// The display style of a log record, and the rule that says whether it is forced.
 #[derive(Clone, Debug)]
 pub struct Look {
-    /// What its cell shows.
+    /// The label of the record's cell.
     pub label: &'static str,
-    /// Its tint.
+    /// The colour of the cell.
     pub tone: Tone,
-    /// What it says.
+    /// The description of the record.
     pub title: Text,
-    /// The word key of the rule by which it is forced to disk, or need not be.
+    /// The translation key of the rule that says whether the record is forced.
     pub rule: &'static str,
-    /// Where that rule stands.
+    /// The citation for the rule.
     pub source: &'static str,
 }
 
-/// What a node is doing: the word key, and how its card says it.
+/// A node's current activity: its translation key, and the emphasis and tone of its card.
 pub type Role = (&'static str, Emphasis, Tone);
 
-/// A node that is up, as a card.
+/// Builds the card of a running node.
 pub fn card<P: Shown>(
     world: &World<P>,
     id: ProcessId,
@@ -80,7 +80,7 @@ pub fn card<P: Shown>(
     }
 }
 
-/// The transactions that are not ended at a node.
+/// Returns the transactions that are open at a node, sorted.
 fn open<P: Commit>(node: &P::Node) -> Vec<TxnId> {
     let site = P::site(node);
     let coordinated = P::coordinated(node).into_iter().map(|(txn, _)| txn);
@@ -90,21 +90,21 @@ fn open<P: Commit>(node: &P::Node) -> Vec<TxnId> {
     open
 }
 
-/// The time-out that comes first.
+/// Returns the timeout that expires first.
 fn timer<P: Shown>(world: &World<P>, id: ProcessId) -> Option<TimerArc> {
     let shown = world.timers(id).iter().filter(|armed| P::timer_key(armed.timer) != NEXT);
     let armed = shown.min_by_key(|armed| armed.fires_at)?;
     Some(arc(P::timer_key(armed.timer), armed))
 }
 
-/// The tone of a node that is at rest: that of what it has logged last, if that is a decision.
+/// Returns the tone of an idle node: that of its last log record if this is a decision, otherwise neutral.
 pub fn tone_at_rest<P: Commit>(node: &P::Node) -> Tone {
     let log = &P::site(node).log;
     let last = log.iter_from(log.len().saturating_sub(1)).find_map(|(record, _)| record.outcome());
     last.map_or(Tone::Neutral, outcome_tone)
 }
 
-/// The tone of a decision.
+/// Returns the tone of a decision.
 pub fn outcome_tone(outcome: Outcome) -> Tone {
     match outcome {
         Outcome::Commit => Tone::Good,
@@ -112,7 +112,7 @@ pub fn outcome_tone(outcome: Outcome) -> Tone {
     }
 }
 
-/// The letter and the name of the record of what a participant has learned.
+/// Returns the label and the translation key of a participant's decision record.
 pub fn learned(outcome: Outcome) -> (&'static str, &'static str) {
     match outcome {
         Outcome::Commit => ("c", "transaction.record.commit"),
@@ -120,7 +120,7 @@ pub fn learned(outcome: Outcome) -> (&'static str, &'static str) {
     }
 }
 
-/// What a node that is down has on its disk.
+/// Renders the log on the disk of a crashed node.
 pub fn stored<P: Shown>(disk: &P::Durable) -> Strip {
     strip::<P>(&Log::recover(&P::disk(disk).log))
 }
@@ -130,7 +130,7 @@ fn strip<P: Shown>(log: &Log<P::Record>) -> Strip {
     Strip { holds: Holds::Log, hidden: u32::try_from(hidden).unwrap_or(u32::MAX), cells: cells::<P>(log, hidden) }
 }
 
-/// The records after the first `before`: forced ones are solid, those that wait for the next forced write dashed.
+/// Renders the records after the first `before`. Records on disk are solid, and buffered ones are dashed.
 fn cells<P: Shown>(log: &Log<P::Record>, before: usize) -> Vec<Cell> {
     let cell = |(place, (record, is_stable)): (usize, (&P::Record, bool))| {
         let Look { label, tone, title, .. } = P::look(record);
@@ -140,7 +140,7 @@ fn cells<P: Shown>(log: &Log<P::Record>, before: usize) -> Vec<Cell> {
     log.iter_from(before).enumerate().map(cell).collect()
 }
 
-/// The log of a node; of one that is down, what is on its disk.
+/// Returns a node's log, or the records on its disk if it is down.
 pub(super) fn log_of<P: Shown>(world: &World<P>, id: ProcessId) -> Option<Log<P::Record>> {
     match world.node(id) {
         Some(node) => Some(P::site(node).log.clone()),
@@ -148,7 +148,7 @@ pub(super) fn log_of<P: Shown>(world: &World<P>, id: ProcessId) -> Option<Log<P:
     }
 }
 
-/// The logs side by side. Their records do not belong together by their places, as those of replicas would.
+/// Renders all logs side by side. Unlike in replicated logs, records in the same column are unrelated.
 pub fn matrix<P: Shown>(world: &World<P>) -> Matrix {
     let logs: Vec<(ProcessId, Log<P::Record>)> = nodes(world).filter_map(|id| Some((id, log_of(world, id)?))).collect();
     let longest = logs.iter().map(|(_, log)| log.len()).max().unwrap_or(0);
@@ -167,8 +167,8 @@ pub fn matrix<P: Shown>(world: &World<P>) -> Matrix {
     }
 }
 
-/// What a participant's card shows of its database: each key with its value, who holds its lock (S shared, X exclusive)
-/// and who waits for it.
+/// Renders a participant's database for its card: each key with its value, its lock holders (S shared, X exclusive) and
+/// its waiters.
 fn entries(store: &Store) -> Vec<Field> {
     let field = |(key, value, lock): (Key, Option<i64>, Option<&Lock>)| {
         let value = value.map_or("∅".to_owned(), |value| value.to_string());
@@ -178,7 +178,7 @@ fn entries(store: &Store) -> Vec<Field> {
     store.entries().map(field).collect()
 }
 
-/// ` X T1.1 ← T2.1`.
+/// Formats a lock's holders and waiters: ` X T1.1 ← T2.1`.
 fn lock_text(lock: &Lock) -> String {
     let mode = |mode: Mode| match mode {
         Mode::Shared => 'S',
@@ -194,12 +194,12 @@ fn lock_text(lock: &Lock) -> String {
     text
 }
 
-/// A field about a transaction.
+/// Returns a field labelled with a transaction's name.
 pub fn of_txn(txn: TxnId, value: Text) -> Field {
     Field { name: Text::plain(txn.name()), value }
 }
 
-/// What the inspector shows of the transactions that a node executes.
+/// Returns the inspector fields for the transactions that a node is executing.
 pub fn running_fields<P: Commit>(world: &World<P>, node: &P::Node) -> Vec<Field> {
     let running = P::site(node).running.iter().map(|(txn, execution)| {
         let missing: Vec<ProcessId> = execution.missing().collect();
@@ -209,7 +209,7 @@ pub fn running_fields<P: Commit>(world: &World<P>, node: &P::Node) -> Vec<Field>
     running.collect()
 }
 
-/// What the inspector shows of the database: which transaction waits for which.
+/// Returns the inspector fields that show which transaction waits for which.
 pub fn waits(store: &Store) -> Vec<Field> {
     let field = |wait: Wait| {
         let on: Vec<String> = wait.on.iter().map(|txn| txn.name()).collect();
@@ -220,20 +220,20 @@ pub fn waits(store: &Store) -> Vec<Field> {
     store.waits().map(field).collect()
 }
 
-/// What the inspector shows of a node's life and of its timers.
+/// Returns the inspector fields for a node's incarnation and timers.
 pub fn life_fields<P: Shown>(world: &World<P>, id: ProcessId, node: &P::Node) -> Vec<Field> {
     let timers = timer_fields(world, id, "transaction.at_time", P::timer_key);
     core::iter::once(life_field(P::site(node).life)).chain(timers).collect()
 }
 
-/// The transactions whose costs a node's inspector shows: those that are open there, or else the last one of the run.
+/// Returns the costs that a node's inspector shows: those of its open transactions, or else of the run's last one.
 pub fn spent<P: Commit>(world: &World<P>, node: &P::Node) -> Vec<(TxnId, Costs)> {
     let ledger = &P::judge(world.monitor()).ledger;
     let of_open: Vec<_> = open::<P>(node).into_iter().filter_map(|txn| Some((txn, ledger.costs(txn)?))).collect();
     if of_open.is_empty() { ledger.last().into_iter().collect() } else { of_open }
 }
 
-/// What a transaction has cost, beside what the formula gives once everybody knows the outcome.
+/// Returns the fields for a transaction's cost, with the formulas once all participants know the outcome.
 pub fn costs<P: Shown>(world: &World<P>, txn: TxnId, costs: &Costs) -> Vec<Field> {
     let formula = P::formula(world, costs).filter(|_| costs.is_complete());
     let formula = formula.as_ref();
@@ -248,7 +248,7 @@ pub fn costs<P: Shown>(world: &World<P>, txn: TxnId, costs: &Costs) -> Vec<Field
     ]
 }
 
-/// `11 = 3N − 1`, or `12 (3N − 1 = 11)` where it is not what the formula gives.
+/// Formats a cost as `11 = 3N − 1`, or as `12 (3N − 1 = 11)` if it differs from the formula.
 fn cost(count: u32, term: Option<&Term>) -> Text {
     match term {
         Some(term) if term.value == count => Text::plain(format!("{count} = {}", term.text)),
@@ -257,28 +257,28 @@ fn cost(count: u32, term: Option<&Term>) -> Text {
     }
 }
 
-/// The transaction that a message is about.
+/// Returns the field for a message's transaction.
 pub fn txn_field(txn: TxnId) -> Field {
     field("transaction.field.txn", txn.name())
 }
 
-/// What a participant is to do.
+/// Returns the field for the actions that a participant is asked to execute.
 pub fn work_field(actions: &[Action]) -> Field {
     let actions: Vec<String> = actions.iter().map(ToString::to_string).collect();
     field("transaction.field.actions", actions.join(", "))
 }
 
-/// What a participant has done, and in which life.
+/// Returns the fields for a participant's read results and incarnation.
 pub fn worked_fields(life: u32, reads: Option<&[Option<i64>]>) -> [Field; 2] {
     [field("transaction.field.reads", reads.map_or("✗".to_owned(), values_text)), life_field(life)]
 }
 
-/// How often a node had booted.
+/// Returns the field for a node's incarnation.
 pub fn life_field(life: u32) -> Field {
     field("transaction.field.life", life)
 }
 
-/// What is decided.
+/// Returns the field for a decision.
 pub fn decision_field(outcome: Outcome) -> Field {
     word_field("transaction.field.decision", outcome.word())
 }

@@ -1,5 +1,5 @@
-//! Answers to "why" that the commit protocols share: why a transaction is not being committed yet, waits for a lock or
-//! is not answered, and why a record is or is not on disk.
+//! Explanations shared by the commit protocols: why a transaction is still executing, waits for a lock or has no reply,
+//! and why a log record is or is not on disk.
 
 use super::judge::{Judged, Standing};
 use super::site::{Commit, Undecided, Wait};
@@ -9,27 +9,27 @@ use crate::blocks::why::{about, alive, answer, is_paused, names, number, obstacl
 use consistory_kernel::{ArmedTimer, ProcessId, Protocol, World};
 use consistory_scene::{Arg, Text, Why};
 
-/// Where it stands who may abort by himself.
+/// The citation for unilateral abort.
 const TWO_PHASE_COMMIT: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.4";
 
-/// Where the rule of locks stands.
+/// The citation for the locking rule.
 const TWO_PHASE_LOCKING: &str = "Bernstein, Hadzilacos, Goodman 1987, §3.2";
 
-/// The word keys of rules that are not the same for all protocols.
+/// The translation keys of the rules that differ between protocols.
 #[derive(Clone, Copy, Debug)]
 pub struct Rules {
-    /// Where the protocol is described.
+    /// The citation for the protocol.
     pub source: &'static str,
-    /// What a node does that is paused.
+    /// The rule for a paused node.
     pub paused: &'static str,
-    /// How long a transaction is undecided at a node.
+    /// The rule for how long a transaction stays undecided at a node.
     pub idle: &'static str,
-    /// When a client is answered.
+    /// The rule for when a client gets its reply.
     pub answer: &'static str,
 }
 
 impl Rules {
-    /// The usual rules, for a protocol that is described there.
+    /// Returns the default rules, with `source` as the citation.
     pub const fn of(source: &'static str) -> Self {
         Self {
             source,
@@ -40,8 +40,7 @@ impl Rules {
     }
 }
 
-/// Why a node is as it is: that it is down, or paused; then what the protocol says of the transactions that it has not
-/// ended, or else that there are none.
+/// Explains a node's state: that it is down or paused, and then its undecided transactions or that it has none.
 pub fn of_node<P: Shown>(
     world: &World<P>,
     id: ProcessId,
@@ -62,18 +61,18 @@ pub fn of_node<P: Shown>(
     answers
 }
 
-/// That a node is down, with the rule of what follows from that.
+/// Explains that a node is down. `rule` describes the consequences.
 pub fn is_down<P: Shown>(world: &World<P>, id: ProcessId, rule: Text, source: &'static str) -> Why {
     answer(about("transaction.why.is_down", id), rule, source, vec![logged(world, id)])
 }
 
-/// How long a node's log is.
+/// Returns a fact that states the length of a node's log.
 fn logged<P: Shown>(world: &World<P>, id: ProcessId) -> Text {
     let records = log_of(world, id).map_or(0, |log| log.len());
     about("transaction.why.logged", id).with("count", number(records))
 }
 
-/// Why a transaction that a node executes is not being committed yet.
+/// Explains why a transaction is still in its execution phase at its home node.
 pub fn executes<P: Commit>(world: &World<P>, id: ProcessId, node: &P::Node, txn: TxnId) -> Why {
     let execution = P::site(node).running.get(&txn);
     let missing: Vec<ProcessId> = execution.map(|execution| execution.missing().collect()).unwrap_or_default();
@@ -88,7 +87,7 @@ pub fn executes<P: Commit>(world: &World<P>, id: ProcessId, node: &P::Node, txn:
     answer(of_txn("transaction.why.executing", id, txn), rule, TWO_PHASE_LOCKING, facts)
 }
 
-/// Why a transaction at a participant is promised nothing yet: who waits for whom.
+/// Explains why a participant has not voted on a transaction, including any lock waits.
 pub fn works<P: Commit>(world: &World<P>, id: ProcessId, node: &P::Node, txn: TxnId, part: &P::Part) -> Why {
     let (site, home) = (P::site(node), part.home());
     let mut facts = waits(site);
@@ -105,13 +104,13 @@ pub fn works<P: Commit>(world: &World<P>, id: ProcessId, node: &P::Node, txn: Tx
     Why { since, ..answer(of_txn(key, id, txn), Text::key(rule), source, facts) }
 }
 
-/// [`works`] of every transaction for which a participant has promised nothing.
+/// Calls [`explain_unvoted`] for every transaction on which a participant has not voted yes.
 pub fn all_works<P: Commit>(world: &World<P>, id: ProcessId, node: &P::Node) -> Vec<Why> {
     let working = P::site(node).parts.iter().filter(|(_, part)| !part.is_in_doubt());
     working.map(|(txn, part)| works(world, id, node, *txn, part)).collect()
 }
 
-/// Why a record is on disk, or waits in memory.
+/// Explains why the log record at the one-based `index` is on disk or buffered.
 pub fn entry<P: Shown>(world: &World<P>, id: ProcessId, index: u64) -> Option<Why> {
     let place = usize::try_from(index.checked_sub(1)?).ok()?;
     let log = log_of(world, id)?;
@@ -122,8 +121,8 @@ pub fn entry<P: Shown>(world: &World<P>, id: ProcessId, index: u64) -> Option<Wh
     Some(answer(claim, Text::key(look.rule), look.source, Vec::new()))
 }
 
-/// Why a client has no answer: what it has asked, who executes it, and what the protocol says of its transaction at each
-/// node that is up. Nothing if it waits for none.
+/// Explains why a client has no reply: its request, the home node, and the transaction's state at each running node.
+/// Returns nothing if the client has no pending request.
 pub fn of_operation<P: Shown>(
     world: &World<P>,
     client: ProcessId,
@@ -148,7 +147,7 @@ pub fn of_operation<P: Shown>(
     answers
 }
 
-/// Why the transactions that wait at a node wait: who holds the lock, and whether that one is in doubt.
+/// Describes each lock wait at a node, and whether it waits for an in-doubt transaction.
 fn waits(node: &dyn Judged) -> Vec<Text> {
     let text = |wait: store::Wait| {
         let is_in_doubt = wait.on.iter().any(|txn| node.standing(*txn) == Standing::InDoubt);
@@ -160,17 +159,17 @@ fn waits(node: &dyn Judged) -> Vec<Text> {
     node.store().waits().map(text).collect()
 }
 
-/// A timer of a node, if it is armed.
+/// Returns a node's timer, if it is armed.
 pub fn armed<P: Protocol>(world: &World<P>, id: ProcessId, timer: P::Timer) -> Option<&ArmedTimer<P::Timer>> {
     world.timers(id).iter().find(|armed| armed.timer == timer)
 }
 
-/// Something that happens when a timer fires.
+/// Returns a text about a node, with the time at which a timer fires.
 pub fn at<T>(key: &'static str, id: ProcessId, armed: &ArmedTimer<T>) -> Text {
     about(key, id).with("time", Arg::Time(armed.fires_at))
 }
 
-/// A text about a node and a transaction.
+/// Returns a text about a node and a transaction.
 pub fn of_txn(key: &'static str, id: ProcessId, txn: TxnId) -> Text {
     about(key, id).with("txn", txn.arg())
 }

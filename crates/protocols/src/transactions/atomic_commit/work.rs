@@ -1,5 +1,5 @@
-//! The execution of transactions: the node that a client asks gives each participant its part and collects what they
-//! have read; a participant locks and executes. Whoever waits too long gives up: nobody has promised anything yet.
+//! The execution phase. The home node sends each participant its actions and collects the read results; a participant
+//! locks and executes. No node has voted yet, so any of them may abort on a timeout.
 
 use super::execution::{Admission, Execution};
 use super::judge::{Happened, Role};
@@ -8,7 +8,7 @@ use super::site::{Commit, Errand, Logged, Undecided, Wait};
 use super::{Outcome, TxnId, fact, number};
 use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request};
 
-/// A client asks: the node that executes its transaction begins, any other says which one that is.
+/// Handles a client request. The home node starts executing it; any other node redirects the client.
 pub fn on_request<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, request: &Request<P>) {
     let (client, serial) = (request.client, request.serial);
     let home = P::terms(cx.config(), cx.nodes()).home(&request.op);
@@ -45,17 +45,17 @@ fn execute<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, client: ProcessId,
     }
 }
 
-/// Arms the timer that ends a wait.
+/// Arms the timeout of a wait.
 pub fn wait_for<P: Commit>(cx: &mut Cx<'_, P>, wait: Wait, txn: TxnId) {
     let patience = P::terms(cx.config(), cx.nodes()).patience(wait);
     cx.set_timer(P::timer(wait, txn), patience..=patience);
 }
 
-/// A participant does its part, as far as locks allow.
+/// Executes a participant's actions until one blocks on a lock.
 pub fn on_work<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, home: ProcessId, txn: TxnId, actions: &[Action]) {
     let site = P::site(node);
     if site.parts.contains_key(&txn) {
-        // The message was repeated on its way; the answer may have been lost.
+        // The request is a duplicate, and the response may have been lost.
         if site.store.is_done(txn) {
             let reads = site.store.reads(txn);
             report(node, cx, home, txn, Some(reads));
@@ -67,7 +67,7 @@ pub fn on_work<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, home: ProcessI
     }
     let site = P::site_mut(node);
     if !site.past.begin(txn) {
-        // It has ended here already, or its client has gone on.
+        // The transaction has already ended here, or its client has moved on.
         report(node, cx, home, txn, None);
         return;
     }
@@ -83,7 +83,7 @@ pub fn on_work<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, home: ProcessI
     wait_for(cx, Wait::Lock, txn);
 }
 
-/// A participant has done its part.
+/// Reports to the home node that this participant has executed its part.
 fn on_done<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let site = P::site(node);
     let Some(home) = site.parts.get(&txn).map(Undecided::home) else { return };
@@ -96,14 +96,14 @@ fn on_done<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     report(node, cx, home, txn, Some(reads));
 }
 
-/// Transactions that waited for a lock have done their parts.
+/// Reports the transactions that finished executing after they acquired a lock.
 pub fn wake<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, done: Vec<TxnId>) {
     for txn in done {
         on_done(node, cx, txn);
     }
 }
 
-/// Tells the node that executes a transaction what was read, or that there is nothing to commit.
+/// Sends the read results to the home node, or `None` if this participant aborted.
 fn report<P: Commit>(
     node: &mut P::Node,
     cx: &mut Cx<'_, P>,
@@ -119,7 +119,7 @@ fn report<P: Commit>(
     }
 }
 
-/// A participant has done its part, or has aborted.
+/// Handles a participant's response at the home node. `reads` is `None` if the participant aborted.
 pub fn on_worked<P: Commit>(
     node: &mut P::Node,
     cx: &mut Cx<'_, P>,
@@ -140,7 +140,7 @@ pub fn on_worked<P: Commit>(
     }
 }
 
-/// Every participant has done its part: the commit protocol begins.
+/// Starts the commit protocol, after every participant has executed its part.
 fn begin_commit<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let site = P::site_mut(node);
     let Some(execution) = site.running.remove(&txn) else { return };
@@ -151,7 +151,7 @@ fn begin_commit<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     P::begin_commit(node, cx, txn, members, reads);
 }
 
-/// A transaction is given up before anybody has promised anything: its participants undo what they have done.
+/// Aborts a transaction in its execution phase, and tells its participants to roll back.
 pub fn withdraw<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let site = P::site_mut(node);
     let Some(execution) = site.running.remove(&txn) else { return };
@@ -167,7 +167,7 @@ pub fn withdraw<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     }
 }
 
-/// The participants take too long.
+/// Aborts a transaction whose participants did not respond in time.
 pub fn on_work_timeout<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let Some(execution) = P::site(node).running.get(&txn) else { return };
     cx.note("transaction.work_timeout", &[fact(txn), number("missing", execution.missing().count())]);
@@ -178,7 +178,7 @@ pub fn on_work_timeout<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: T
     }
 }
 
-/// A lock does not come: it may be a deadlock, and so the participant refuses.
+/// Aborts a transaction whose lock wait timed out, because it may be deadlocked.
 pub fn on_lock_timeout<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let site = P::site(node);
     let Some(part) = site.parts.get(&txn).filter(|part| !part.is_in_doubt()) else { return };
@@ -191,8 +191,8 @@ pub fn on_lock_timeout<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: T
     report(node, cx, home, txn, None);
 }
 
-/// Nobody asks whether it can commit: a participant that has promised nothing may abort by itself (Bernstein,
-/// Hadzilacos and Goodman 1987, §7.4).
+/// Aborts a transaction whose prepare request did not arrive in time. A participant that has not voted yes may abort
+/// unilaterally (Bernstein, Hadzilacos and Goodman 1987, §7.4).
 pub fn on_request_timeout<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     if P::site(node).is_working(txn) {
         cx.note("transaction.request_timeout", &[fact(txn)]);
@@ -200,8 +200,8 @@ pub fn on_request_timeout<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn
     }
 }
 
-/// A participant that has promised nothing aborts. Its record need not be forced: without the record of a promise, a
-/// restart aborts, too.
+/// Aborts a transaction at a participant that has not voted yes. The abort record is not forced, because recovery also
+/// aborts a transaction that has no yes record.
 pub fn abort_work<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let outcome = Outcome::Abort;
     let site = P::site_mut(node);

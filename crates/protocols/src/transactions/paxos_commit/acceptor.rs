@@ -1,8 +1,8 @@
-//! The acceptors: for each transaction they promise ballots and accept values, in every instance of Paxos at once.
+//! The acceptor role: promises ballots and accepts values, in all Paxos instances of a transaction at once.
 //!
-//! A leader begins a ballot in all instances of a transaction, so that one promise covers them all. In ballot 0 each RM
-//! proposes in its own instance; an acceptor waits until it has them all, then accepts them in one write and tells them
-//! in one message (§4.3). One that is aborted is told at once: it decides the outcome.
+//! A leader starts a ballot in all instances of a transaction, so one promise covers them all. In ballot 0 each RM
+//! proposes in its own instance. An acceptor waits for all the proposals, accepts them in one write and reports them in
+//! one message (§4.3). It reports an aborted vote at once, because that determines the outcome.
 
 use super::PaxosCommit;
 use super::ballot::{Accepted, Ballot, Value, Votes};
@@ -16,51 +16,51 @@ use crate::transactions::atomic_commit::{TxnId, fact, number};
 use consistory_kernel::{Cx, Fact, Map, ProcessId, Set};
 use std::rc::Rc;
 
-/// Of each client's transactions, so many are kept in memory; older ones are looked up in the log.
+/// The number of recent transactions per client that stay in memory. Older ones are read from the log.
 const KEPT: u32 = 8;
 
-/// A transaction at an acceptor.
+/// An acceptor's state for one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Acceptance {
-    /// Which.
+    /// The transaction's header.
     pub head: Rc<Head>,
-    /// The highest ballot that it has promised.
+    /// The highest ballot promised.
     pub promised: Ballot,
-    /// What it has accepted.
+    /// The last value accepted in each instance.
     pub accepted: Accepted,
-    /// What RMs have proposed in ballot 0 and it has not accepted yet: it waits for the others. A crash loses that.
+    /// The ballot 0 proposals that wait for those of the other RMs before they are accepted. Lost in a crash.
     pub pending: Votes,
 }
 
-/// Something that an acceptor's step has done, for those who judge it.
+/// An event that an acceptor reports to the checker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Deed {
-    /// It has promised a ballot.
+    /// The acceptor promised a ballot.
     Promised {
-        /// For which transaction.
+        /// The transaction.
         txn: TxnId,
         /// The ballot.
         ballot: Ballot,
     },
-    /// It has accepted.
+    /// The acceptor accepted values.
     Accepted {
-        /// For which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// In which ballot.
+        /// The ballot.
         ballot: Ballot,
-        /// In which instance what.
+        /// The value in each instance.
         votes: Votes,
     },
 }
 
 impl Acceptance {
-    /// A transaction of which nothing is known yet.
+    /// Creates the state of a transaction for which nothing is promised or accepted.
     pub fn new(head: &Rc<Head>) -> Self {
         let (accepted, pending) = (Accepted::new(), Votes::new());
         Self { head: Rc::clone(head), promised: Ballot::ZERO, accepted, pending }
     }
 
-    /// What a log has of a transaction.
+    /// Rebuilds the state of a transaction from the log.
     fn of_log(head: &Rc<Head>, log: &Log<Record>) -> Self {
         let mut acceptance = Self::new(head);
         for (record, _) in log.iter().filter(|(record, _)| record.txn() == head.txn) {
@@ -69,7 +69,7 @@ impl Acceptance {
         acceptance
     }
 
-    /// What a record of the log adds.
+    /// Applies a log record.
     pub(super) fn redo(&mut self, record: &Record) {
         match record {
             Record::Accepted { ballot, votes, .. } => self.accept(*ballot, votes),
@@ -83,30 +83,30 @@ impl Acceptance {
         self.accepted.extend(votes.iter().map(|(rm, value)| (*rm, (ballot, *value))));
     }
 
-    /// Whether it has accepted something in every instance in that ballot.
+    /// Returns whether a value is accepted in `ballot` in every instance.
     pub fn has_accepted_all(&self, ballot: Ballot) -> bool {
         self.head.ids().all(|id| self.accepted.get(&id).is_some_and(|(accepted, _)| *accepted == ballot))
     }
 
-    /// In how many instances it has neither accepted anything nor heard from the RM.
+    /// Returns the number of instances with neither an accepted value nor a pending proposal.
     pub fn missing(&self) -> usize {
         self.head.ids().filter(|id| !self.accepted.contains_key(id) && !self.pending.contains_key(id)).count()
     }
 
-    /// What it has accepted in ballot 0.
+    /// Returns the values accepted in ballot 0.
     fn votes(&self) -> Votes {
         let of_rms = self.accepted.iter().filter(|(_, (ballot, _))| *ballot == Ballot::ZERO);
         of_rms.map(|(rm, (_, value))| (*rm, *value)).collect()
     }
 }
 
-/// Keeps of each client only the last transactions.
+/// Removes the entries of the client of `newest` that are too old to keep in memory.
 pub(super) fn forget_old<T>(known: &mut Map<TxnId, T>, newest: TxnId) {
     known.retain(|txn, _| txn.client != newest.client || txn.serial.saturating_add(KEPT) >= newest.serial);
 }
 
 impl Node {
-    /// What it has promised and accepted for a transaction.
+    /// Returns the acceptor state of a transaction, after creating it or loading it from the log if necessary.
     pub(super) fn acceptance(&mut self, head: &Rc<Head>) -> &mut Acceptance {
         let txn = head.txn;
         if !self.ballots.contains_key(&txn) {
@@ -118,7 +118,7 @@ impl Node {
         self.ballots.entry(txn).or_insert_with(|| Acceptance::new(head))
     }
 
-    /// An RM proposes in ballot 0, in its own instance.
+    /// Handles an RM's ballot 0 proposal in its own instance.
     pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>, rm: ProcessId, value: Value) {
         if !cx.config().roles(cx.nodes()).is_acceptor(cx.me()) || !head.has(rm) {
             return;
@@ -131,7 +131,7 @@ impl Node {
             return;
         }
         if acceptance.accepted.contains_key(&rm) {
-            // The message was repeated on its way; the answer may have been lost.
+            // The proposal is a duplicate, and the response may have been lost.
             self.send_bundle(cx, head);
             return;
         }
@@ -148,7 +148,7 @@ impl Node {
         self.send_bundle(cx, head);
     }
 
-    /// Phase 2b of ballot 0: what it has accepted from the RMs, in one message to the leader, or to each RM (§5).
+    /// Phase 2b of ballot 0: sends the accepted votes in one message to the leader, or to each RM (§5).
     fn send_bundle(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>) {
         let votes = self.acceptance(head).votes();
         let learners: Set<ProcessId> =
@@ -157,14 +157,14 @@ impl Node {
         self.tell_all(cx, &learners, &Message::Phase2b { txn: head.txn, ballot: Ballot::ZERO, votes });
     }
 
-    /// Accepts in memory; returns the record of it.
+    /// Accepts values in memory, and returns the record to log.
     fn accept(&mut self, head: &Rc<Head>, ballot: Ballot, votes: Votes) -> Record {
         self.acceptance(head).accept(ballot, &votes);
         self.deeds.push(Deed::Accepted { txn: head.txn, ballot, votes: votes.clone() });
         Record::Accepted { head: Rc::clone(head), ballot, votes }
     }
 
-    /// What it has accepted is on disk before anybody hears of it.
+    /// Forces an accepted record to disk before any message reports it.
     fn log_accepted(&mut self, cx: &mut Cx<'_, PaxosCommit>, record: Record) {
         if cx.is_off(Mutant::ForgetAccepted) {
             self.site.log.write(record);
@@ -173,7 +173,7 @@ impl Node {
         }
     }
 
-    /// Phase 1b: promises a ballot that is not below the one promised before, and reports what it has accepted.
+    /// Phase 1b: promises a ballot unless a higher one is promised, and reports the accepted values.
     pub(super) fn on_phase_1a(
         &mut self,
         cx: &mut Cx<'_, PaxosCommit>,
@@ -203,8 +203,8 @@ impl Node {
         self.tell(cx, from, Message::Phase1b { txn, ballot, accepted });
     }
 
-    /// Promises a ballot. What RMs have proposed so far is accepted first, in the same write, so that the leader hears
-    /// of it. The promise is on disk before anybody hears of it.
+    /// Promises a ballot, and forces the promise to disk before any message reports it. Pending RM proposals are
+    /// accepted first, in the same write, so that the leader learns of them.
     fn promise(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>, ballot: Ballot) {
         let forgets = cx.is_off(Mutant::ForgetPromise);
         let pending = core::mem::take(&mut self.acceptance(head).pending);
@@ -223,7 +223,7 @@ impl Node {
         }
     }
 
-    /// Phase 2b: accepts, unless it has promised a higher ballot.
+    /// Phase 2b: accepts the values unless a higher ballot is promised.
     pub(super) fn on_phase_2a(
         &mut self,
         cx: &mut Cx<'_, PaxosCommit>,
@@ -258,7 +258,7 @@ impl Node {
         self.tell(cx, from, Message::Phase2b { txn, ballot, votes });
     }
 
-    /// Tells a leader that a higher ballot is promised.
+    /// Sends a leader a `Nack` with the higher ballot that is promised.
     fn refuse(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, txn: TxnId, ballot: Ballot, promised: Ballot) {
         let [round, leader] = ballot_facts(promised);
         cx.note("paxos-commit.refuses", &[fact(txn), ("from", Fact::Process(from)), round, leader]);
@@ -266,7 +266,7 @@ impl Node {
     }
 }
 
-/// A ballot as facts of a note.
+/// Returns a ballot's round and leader as facts of a note.
 pub(super) fn ballot_facts(ballot: Ballot) -> [(&'static str, Fact); 2] {
     [("round", Fact::Number(i64::from(ballot.round))), ("leader", Fact::Process(ballot.leader))]
 }

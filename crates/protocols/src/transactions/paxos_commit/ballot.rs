@@ -1,18 +1,20 @@
-//! Ballots, what is proposed in them, and what a majority of acceptors has chosen.
+//! Ballots, the values proposed in them, and the rules for proposing and choosing.
 
 use crate::transactions::atomic_commit::{Member, Outcome};
 use consistory_kernel::{Map, ProcessId};
 use consistory_scene::Tone;
 
-/// The number of a ballot: ordered by round, then by leader. Ballot 0 belongs to the RMs, each in its own instance; a
-/// leader uses its lives to tell its ballots apart, so that it need not write down which ones it has used.
+/// A ballot number, ordered by round and then by leader.
+///
+/// Ballot 0 belongs to the RMs, each in its own instance. A ballot includes the leader's incarnation, so a leader does
+/// not need to log which ballots it has used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
     /// The round, from 1; 0 for the RMs.
     pub round: u32,
-    /// Whose ballot it is.
+    /// The leader that owns the ballot.
     pub leader: ProcessId,
-    /// How often that node had booted.
+    /// The leader's incarnation (boot count).
     pub life: u32,
 }
 
@@ -20,7 +22,7 @@ impl Ballot {
     /// The ballot of the RMs.
     pub const ZERO: Self = Self { round: 0, leader: ProcessId(0), life: 0 };
 
-    /// The tone of what belongs to it.
+    /// Returns the tone in which the ballot's messages and records are drawn.
     pub fn tone(self) -> Tone {
         Tone::epoch(u64::from(self.round))
     }
@@ -32,17 +34,17 @@ impl Default for Ballot {
     }
 }
 
-/// What an instance can choose.
+/// A value that an instance can choose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Value {
     /// The RM is prepared.
     Prepared,
-    /// It has aborted, or counts as if it had.
+    /// The RM has aborted, or is treated as aborted.
     Aborted,
 }
 
 impl Value {
-    /// The word key of its name.
+    /// Returns the translation key of its name.
     pub fn word(self) -> &'static str {
         match self {
             Self::Prepared => "paxos-commit.value.prepared",
@@ -51,19 +53,19 @@ impl Value {
     }
 }
 
-/// By instance, that is, by RM, what is proposed or accepted there in one ballot.
+/// The values proposed or accepted in one ballot, keyed by instance (that is, by RM).
 pub type Votes = Map<ProcessId, Value>;
 
-/// By instance what an acceptor has accepted last, and in which ballot.
+/// An acceptor's last accepted ballot and value, keyed by instance.
 pub type Accepted = Map<ProcessId, (Ballot, Value)>;
 
-/// How many instances of some have a value.
+/// Returns the number of instances whose value is `wanted`.
 pub fn count_of(votes: &Votes, wanted: Value) -> usize {
     votes.values().filter(|value| **value == wanted).count()
 }
 
-/// What the acceptors have chosen for a transaction, by what each of them has told of one ballot: commit if each
-/// instance has a quorum for prepared, abort if one has a quorum for aborted.
+/// Returns the outcome implied by the acceptors' phase 2b messages for one ballot: commit if every instance has a
+/// quorum for prepared, abort if any has a quorum for aborted.
 pub fn chosen(members: &[Member], told: &Map<ProcessId, Votes>, quorum: u16) -> Option<Outcome> {
     let has_quorum = |member: &Member, wanted: Value| {
         let agreeing = told.values().filter(|votes| votes.get(&member.id) == Some(&wanted)).count();
@@ -78,8 +80,8 @@ pub fn chosen(members: &[Member], told: &Map<ProcessId, Votes>, quorum: u16) -> 
     }
 }
 
-/// What a leader proposes once a majority has promised: in each instance what was accepted there in the highest ballot
-/// that the promises report; where they report nothing, it is free to choose, and takes `free`.
+/// Returns the values that a leader proposes after a majority has promised. In each instance this is the value of the
+/// highest ballot reported, or `free` if none is reported.
 pub fn proposal<'a>(members: &[Member], reports: &(impl Iterator<Item = &'a Accepted> + Clone), free: Value) -> Votes {
     let value_of = |member: &Member| {
         let reported = reports.clone().filter_map(|accepted| accepted.get(&member.id));

@@ -1,11 +1,12 @@
-//! What committing a transaction should cost where nothing fails, by the paper's formulas (Gray and Lamport, §4.3, §5,
-//! Fig. 4), and what two-phase commit would cost in the same place.
+//! The expected cost of a failure-free commit (Gray and Lamport, §4.3, §5, Fig. 4), and that of two-phase commit for
+//! comparison.
 //!
-//! N RMs, F faults. Where the roles are apart: `BeginCommit` and N − 1 orders to prepare (or N, where the manager
-//! begins), N(F + 1) proposals, F + 1 bundles, N decisions: (N + 1)(F + 3) − 2 messages in all. Where the leader is an
-//! acceptor, its own bundle is no message, and the `BeginCommit` of an RM is its proposal there, too: (N + 1)(F + 3) −
-//! 4, as in the figure. Where acceptors are on RMs' nodes and the first RM is on the leader's: N(F + 3) − 3. In Faster
-//! Paxos Commit, bundles go to each RM and replace the decisions. N RMs and F + 1 acceptors write, once each.
+//! With N RMs, F faults and separate nodes for all roles, the messages are `BeginCommit` and N − 1 prepare requests (or
+//! N if the manager initiates), N(F + 1) proposals, F + 1 bundles and N decisions: (N + 1)(F + 3) − 2 in total. If the
+//! leader is an acceptor, its own bundle is local and an RM's `BeginCommit` carries its proposal: (N + 1)(F + 3) − 4,
+//! as in the figure. If the acceptors are on the RMs' nodes and the first RM is on the leader's: N(F + 3) − 3. In
+//! Faster Paxos Commit, bundles go to each RM and replace the decisions. N RMs and F + 1 acceptors each make one forced
+//! write.
 
 use super::roles::Layout;
 use super::{Begin, Config};
@@ -13,9 +14,10 @@ use crate::transactions::atomic_commit::Outcome;
 use crate::transactions::atomic_commit::costs::{Costs, Formula, Term};
 use consistory_kernel::NodeSet;
 
-/// The formula for a committed transaction that has cost that much, in a run with so many nodes. None for one that is
-/// aborted; and none, where acceptors are on RMs' nodes, for one that not all of these take part in: the paper does not
-/// count it.
+/// Returns the expected cost of the transaction measured in `costs`, in a cluster of `nodes` nodes.
+///
+/// Returns `None` for cases that the paper does not count: an aborted transaction, or one in which an RM that hosts an
+/// active acceptor does not participate.
 pub fn formula(config: &Config, nodes: u16, costs: &Costs) -> Option<Formula> {
     let roles = config.roles(nodes);
     let hosts = roles.used().collect::<NodeSet>();
@@ -47,8 +49,8 @@ fn messages(config: &Config, layout: Layout, count: i64, faults: i64) -> Term {
     }
 }
 
-/// Prepare, the proposals, the bundles, the decisions; before them `BeginCommit` where an RM begins on another node
-/// than the leader's. A single RM that begins need not wait for an order.
+/// Counts the message delays: prepare, proposals, bundles and decisions, preceded by `BeginCommit` if the initiating RM
+/// is not on the leader's node. A sole RM that initiates needs no prepare request.
 fn delays(config: &Config, layout: Layout, count: i64, faults: i64) -> u32 {
     let begins = match (layout, config.begin) {
         (Layout::Together, _) if count == 1 => return 0,
@@ -56,12 +58,13 @@ fn delays(config: &Config, layout: Layout, count: i64, faults: i64) -> u32 {
         (Layout::Apart | Layout::Leader, Begin::Participant) => 2,
         (Layout::Apart | Layout::Leader, Begin::Coordinator) | (Layout::Together, _) => 1,
     };
-    // The only acceptor is on the leader's node; or the RMs hear from the acceptors.
+    // A delay is saved if the only acceptor is on the leader's node, or if acceptors send directly to the RMs.
     let has_local_bundles = layout != Layout::Apart && faults == 0;
     begins + if config.fast || has_local_bundles { 2 } else { 3 }
 }
 
-/// What two-phase commit costs with as many RMs, its coordinator in the same place (§3.2): the acceptor of F = 0.
+/// Returns the cost of two-phase commit with `count` RMs (§3.2). Its coordinator takes the place of the acceptor of F =
+/// 0.
 pub fn two_phase(config: &Config, nodes: u16, count: u16) -> Formula {
     let layout = config.roles(nodes).layout();
     let (saved, delays) = match (layout, config.begin) {

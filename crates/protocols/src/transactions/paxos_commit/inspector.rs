@@ -1,4 +1,4 @@
-//! The messages' glyphs, and what the inspector shows of messages and nodes, with what transactions have cost.
+//! Message glyphs, and the inspector's fields for messages, nodes and costs.
 
 use super::PaxosCommit;
 use super::ballot::{Accepted, Ballot, Value, Votes};
@@ -65,7 +65,7 @@ pub(super) fn message_fields(message: &Message) -> Vec<Field> {
     fields
 }
 
-/// How many RMs a transaction has, and who executed it and leads it.
+/// Returns the fields for a transaction's number of RMs, home node and leader.
 fn head_fields(head: &Head) -> [Field; 3] {
     let process = |name, id| text_field(name, process_text(id));
     [
@@ -75,7 +75,7 @@ fn head_fields(head: &Head) -> [Field; 3] {
     ]
 }
 
-/// By instance what is proposed or accepted.
+/// Returns a field for the value in each instance.
 fn vote_fields(votes: &Votes) -> Vec<Field> {
     let of_instance = |(rm, value): (&ProcessId, &Value)| {
         let name = process_text(*rm);
@@ -84,7 +84,7 @@ fn vote_fields(votes: &Votes) -> Vec<Field> {
     votes.iter().map(of_instance).collect()
 }
 
-/// By instance what was accepted, and in which ballot.
+/// Returns a field for the accepted value and ballot in each instance.
 fn accepted_fields(accepted: &Accepted) -> Vec<Field> {
     let of_instance = |(rm, (ballot, value)): (&ProcessId, &(Ballot, Value))| {
         let text = Text::key("paxos-commit.accepted_in").with("value", Arg::Word(value.word()));
@@ -121,7 +121,7 @@ pub(super) fn node_fields(world: &World<PaxosCommit>, id: ProcessId, node: &Node
     fields
 }
 
-/// What two-phase commit would cost in the place of what a transaction has cost.
+/// Returns a field with the cost of the same transaction under two-phase commit.
 fn two_phase_field(world: &World<PaxosCommit>, spent: &Costs) -> Field {
     let other = two_phase(world.config(), world.node_count(), spent.count());
     let term = |term: &Term| Arg::Plain(format!("{} = {}", term.text, term.value));
@@ -131,7 +131,7 @@ fn two_phase_field(world: &World<PaxosCommit>, spent: &Costs) -> Field {
     text_field("paxos-commit.field.two_phase", text)
 }
 
-/// What a leader waits for.
+/// Describes what a leader is waiting for.
 fn lead_text(world: &World<PaxosCommit>, lead: &Lead) -> Text {
     let key = match &lead.stage {
         Stage::Promises { .. } => "paxos-commit.state.promises",

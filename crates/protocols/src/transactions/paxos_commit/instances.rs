@@ -1,7 +1,6 @@
-//! The instances of Paxos as a witness of all acceptors sees them: what is chosen, and whether promises are kept.
+//! Checks the Paxos instances across all acceptors: that at most one value is chosen, and that promises are kept.
 //!
-//! A value is chosen in an instance when F + 1 acceptors have accepted it in one ballot, whether anybody knows it or
-//! not.
+//! A value is chosen in an instance once F + 1 acceptors have accepted it in one ballot, even if no node knows that.
 
 use super::PaxosCommit;
 use super::acceptor::{Deed, forget_old};
@@ -10,26 +9,25 @@ use super::properties::{INSTANCE_AGREEMENT, PROMISE_KEPT};
 use crate::transactions::atomic_commit::TxnId;
 use consistory_kernel::{Map, NodeSet, Observation, ProcessId, Ruling};
 
-/// All instances of the last transactions of each client.
+/// The instances of each client's recent transactions.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Instances {
-    /// By acceptor and transaction the highest ballot that it has promised or accepted.
+    /// The highest ballot promised or accepted, by acceptor and transaction.
     kept: Vec<Map<TxnId, Ballot>>,
     tallies: Map<TxnId, Vec<Tally>>,
 }
 
-/// Who has accepted a value in an instance.
+/// The acceptors that have accepted one value in one ballot of an instance.
 #[derive(Clone, Copy, Debug, Hash)]
 struct Tally {
     rm: ProcessId,
     ballot: Ballot,
     value: Value,
-    /// Who has.
     acceptors: NodeSet,
 }
 
 impl Instances {
-    /// Judges the node that has just made a step.
+    /// Checks the node that has just taken a step.
     pub fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut Ruling) {
         if self.kept.len() < world.nodes.len() {
             self.kept.resize(world.nodes.len(), Map::new());
@@ -61,7 +59,7 @@ impl Instances {
         *highest = (*highest).max(ballot);
     }
 
-    /// An acceptor has accepted: judges the instances in which it has.
+    /// Records an acceptor's accepted values, and checks agreement in their instances.
     fn on_accepted(
         &mut self,
         me: ProcessId,

@@ -1,9 +1,9 @@
-//! The leaders: the one of ballot 0, which orders the RMs to prepare, and those who finish what it has left.
+//! The leader role: the initial leader, which asks the RMs to prepare, and the leaders that take over from it.
 //!
-//! A leader learns what is chosen in every instance and tells the outcome. In ballot 0 the RMs propose for themselves;
-//! if something is missing there when its patience ends, a leader begins a ballot of its own in every instance, and
-//! takes an RM of which nobody has heard for aborted (§4.2). It writes nothing down that it would need: what was
-//! chosen, any candidate can find out from a majority of the acceptors.
+//! A leader learns the value chosen in every instance and announces the outcome. In ballot 0 the RMs propose for
+//! themselves. If ballot 0 times out, a leader starts its own ballot in every instance, and proposes aborted for any RM
+//! with no reported vote (§4.2). It needs no log records: any candidate can recover the chosen values from a majority
+//! of the acceptors.
 
 use super::acceptor::ballot_facts;
 use super::ballot::{Accepted, Ballot, Value, Votes, chosen, count_of, proposal};
@@ -17,42 +17,42 @@ use crate::transactions::atomic_commit::{Outcome, TxnId, fact, number};
 use consistory_kernel::{Answer, Cx, Fact, Map, MarkKind, ProcessId, Set};
 use std::rc::Rc;
 
-/// A transaction at a leader that does not know its outcome.
+/// A leader's state for an undecided transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Lead {
-    /// Which.
+    /// The transaction's header.
     pub head: Rc<Head>,
-    /// The present ballot.
+    /// The current ballot.
     pub ballot: Ballot,
-    /// The highest round that it has heard of.
+    /// The highest round seen.
     pub highest: u32,
-    /// How far the ballot has come.
+    /// The phase of the current ballot.
     pub stage: Stage,
 }
 
-/// How far a ballot has come.
+/// The phase of a ballot at its leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Stage {
-    /// Waits for the promises of a majority.
+    /// Phase 1: waits for promises from a majority.
     Promises {
-        /// By acceptor what it has accepted before.
+        /// The previously accepted values that each acceptor reported.
         reports: Map<ProcessId, Accepted>,
     },
-    /// Waits for a majority to accept, in every instance.
+    /// Phase 2: waits for a majority to accept in every instance.
     Acceptances {
-        /// By acceptor what it has accepted in this ballot.
+        /// The values that each acceptor has accepted in this ballot.
         told: Map<ProcessId, Votes>,
     },
 }
 
 impl Lead {
-    /// A transaction whose RMs propose for themselves.
+    /// Creates the state for ballot 0, in which the RMs propose for themselves.
     pub fn new(head: &Rc<Head>) -> Self {
         let stage = Stage::Acceptances { told: Map::new() };
         Self { head: Rc::clone(head), ballot: Ballot::ZERO, highest: 0, stage }
     }
 
-    /// The acceptors that have answered in this stage.
+    /// Returns the acceptors that have responded in the current phase.
     pub fn answered(&self) -> Vec<ProcessId> {
         match &self.stage {
             Stage::Promises { reports } => reports.keys().copied().collect(),
@@ -62,13 +62,13 @@ impl Lead {
 }
 
 impl Node {
-    /// How many acceptors a leader takes for a majority.
+    /// Returns the number of acceptors that a leader treats as a majority.
     pub(super) fn quorum(cx: &Cx<'_, PaxosCommit>) -> u16 {
         let roles = cx.config().roles(cx.nodes());
         if cx.is_off(Mutant::DecideOnMinority) { roles.faults().max(1) } else { roles.quorum() }
     }
 
-    /// The node that has executed a transaction asks this one to lead it.
+    /// Handles the home node's request that this node lead the commit.
     pub(super) fn on_begin_commit(
         &mut self,
         cx: &mut Cx<'_, PaxosCommit>,
@@ -82,12 +82,12 @@ impl Node {
         }
     }
 
-    /// Begins to commit: orders every RM to prepare, but for the one that has begun and so is prepared. Where acceptors
-    /// tell the RMs, a leader that need not answer the client has nothing more to do.
+    /// Starts the commit: sends `Prepare` to every RM except the initiator, which is already prepared. In Faster Paxos
+    /// Commit, a leader that is not the home node has nothing more to do.
     pub(super) fn coordinate(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>, begun_by: Option<ProcessId>) {
         let (me, txn) = (cx.me(), head.txn);
-        // Somebody else's request to lead may be a copy. What this node has executed itself it leads once, even if its client
-        // has gone on and a later transaction of it was faster.
+        // A request from another node may be a duplicate. A transaction that this node executed gets here only once,
+        // and is led even if a later transaction of the same client has overtaken it.
         if !self.led.begin(txn) && begun_by.is_some() {
             return;
         }
@@ -106,7 +106,7 @@ impl Node {
         }
     }
 
-    /// A candidate is to find out what is decided, or to decide: it leads, in a ballot of its own.
+    /// Becomes the leader of a transaction and starts a new ballot, to learn or make the decision.
     pub(super) fn take_over(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>) {
         let txn = head.txn;
         if self.leading.contains_key(&txn) {
@@ -119,7 +119,7 @@ impl Node {
         self.begin_ballot(cx, txn);
     }
 
-    /// Something is missing when the leader's patience ends.
+    /// Starts a higher ballot after the current one timed out.
     pub(super) fn on_ballot_timeout(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
         let Some(attempt) = self.leading.get(&txn) else { return };
         let answered = number("answered", attempt.answered().len());
@@ -132,7 +132,7 @@ impl Node {
         self.begin_ballot(cx, txn);
     }
 
-    /// Phase 1a, in every instance: a ballot above all that this leader has heard of.
+    /// Phase 1a: starts a ballot in every instance, higher than any that this leader has seen.
     fn begin_ballot(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
         let promised = self.ballots.get(&txn).map_or(0, |acceptance| acceptance.promised.round);
         let life = self.site.life;
@@ -151,8 +151,8 @@ impl Node {
         self.tell_all(cx, &acceptors, &Message::Phase1a { head, ballot });
     }
 
-    /// Phase 2a, once a majority has promised: in each instance what may have been chosen there, or aborted where
-    /// nothing can have been.
+    /// Records a promise. With a majority, starts phase 2a: in each instance, proposes the value that may have been
+    /// chosen, or aborted if none can have been.
     pub(super) fn on_phase_1b(
         &mut self,
         cx: &mut Cx<'_, PaxosCommit>,
@@ -184,7 +184,7 @@ impl Node {
         self.tell_all(cx, &acceptors, &Message::Phase2a { head, ballot, votes });
     }
 
-    /// An acceptor tells what it has accepted: to a leader, or in ballot 0 to an RM.
+    /// Handles an acceptor's accepted values, as a leader or, in ballot 0, as an RM.
     pub(super) fn on_phase_2b(
         &mut self,
         cx: &mut Cx<'_, PaxosCommit>,
@@ -207,8 +207,8 @@ impl Node {
         }
     }
 
-    /// An acceptor has promised a higher ballot than this leader's: its next one is higher still. It waits until then,
-    /// in case the other leader finishes.
+    /// Records that an acceptor has promised a higher ballot, so that the next ballot exceeds it. The leader waits for
+    /// its timeout before it retries, in case the other leader finishes.
     pub(super) fn on_nack(
         &mut self,
         cx: &mut Cx<'_, PaxosCommit>,
@@ -225,9 +225,11 @@ impl Node {
         }
     }
 
-    /// A leader knows what is chosen, and tells the outcome: to the RMs; after a ballot of its own also to all who
-    /// could lead, so that they need not, and to the client of a committed transaction, whose node may be down. That
-    /// something is aborted only the node that has executed it may say: it may be executing the operation again.
+    /// Announces the chosen outcome to the RMs.
+    ///
+    /// After a ballot above 0, also notifies the other candidates, so that they need not lead, and replies to the
+    /// client of a committed transaction, whose home node may be down. Only the home node may report an abort to the
+    /// client, because it may be executing the operation again.
     fn decide(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: Outcome) {
         let Some(Lead { head, ballot, .. }) = self.leading.remove(&txn) else { return };
         let me = cx.me();
@@ -260,16 +262,16 @@ impl Node {
         }
     }
 
-    /// A leader stops leading a transaction that is decided.
+    /// Stops leading a decided transaction.
     fn finish(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: Outcome) {
         cx.cancel_timer(Timer::Ballot(txn));
         self.led.end(txn, outcome);
-        // It need not be forced: the acceptors have what it rests on.
+        // The record is not forced, because the decision can be recovered from the acceptors.
         self.site.log.write(Record::Decided { txn, outcome });
         self.site.happened.push(Happened::Decided { txn, outcome, role: Role::Coordinator, delays: cx.delays() });
     }
 
-    /// Somebody tells what is decided: another leader, or whoever was asked and knows.
+    /// Handles a decision from another leader, or in response to a decision request.
     pub(super) fn on_decision(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, txn: TxnId, outcome: Outcome) {
         self.follow(cx, from);
         if let Some(attempt) = self.leading.remove(&txn) {

@@ -1,5 +1,4 @@
-//! What nodes send each other: the work, the two phases of each ballot, the decision, and the questions of those in
-//! doubt.
+//! The messages: execution, the two phases of a ballot, the decision, and decision requests.
 
 use super::ballot::{Accepted, Ballot, Value, Votes};
 use crate::transactions::atomic_commit::op::{Action, Reply};
@@ -7,34 +6,34 @@ use crate::transactions::atomic_commit::{Member, Outcome, TxnId};
 use consistory_kernel::ProcessId;
 use std::rc::Rc;
 
-/// What everybody has to know of a transaction who takes part in committing it. It travels with the messages, so that
-/// any candidate can lead.
+/// The description of a transaction that every role needs during the commit. Messages carry it so that any candidate
+/// can lead.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Head {
-    /// Which.
+    /// The transaction.
     pub txn: TxnId,
-    /// Who has executed it and answers its client.
+    /// The home node, which executed the transaction and replies to its client.
     pub home: ProcessId,
-    /// Who leads in ballot 0.
+    /// The leader of ballot 0.
     pub leader: ProcessId,
-    /// Its RMs, each of them an instance of Paxos.
+    /// The RMs. Each has an instance of Paxos.
     pub members: Vec<Member>,
-    /// What it has read, for its client.
+    /// The results of the reads, for the reply to the client.
     pub reads: Vec<Option<i64>>,
 }
 
 impl Head {
-    /// Its RMs.
+    /// Returns the ids of the RMs.
     pub fn ids(&self) -> impl Iterator<Item = ProcessId> {
         self.members.iter().map(|member| member.id)
     }
 
-    /// Whether a node is one of its RMs.
+    /// Returns whether a node is one of the RMs.
     pub fn has(&self, id: ProcessId) -> bool {
         self.ids().any(|member| member == id)
     }
 
-    /// What its client is told if it ends like that.
+    /// Returns the client's reply for an outcome.
     pub fn reply(&self, outcome: Outcome) -> Reply {
         Reply::of(outcome, self.reads.clone())
     }
@@ -44,111 +43,111 @@ impl Head {
     }
 }
 
-/// What nodes send each other.
+/// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Do these actions of a transaction.
+    /// Asks a participant to execute its part of a transaction.
     Work {
-        /// Which.
+        /// The transaction.
         txn: TxnId,
-        /// What the receiver has to do.
+        /// The actions to execute.
         actions: Vec<Action>,
     },
-    /// The answer to it.
+    /// The response to `Work`.
     Worked {
-        /// Which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// How often the RM had booted.
+        /// The RM's incarnation (boot count).
         life: u32,
-        /// What it has read; `None` if it has aborted instead.
+        /// The values read, or `None` if the participant aborted.
         reads: Option<Vec<Option<i64>>>,
     },
-    /// Another answer to it: the RM was prepared to commit the same operation before, as an earlier life of the
-    /// receiver has executed it.
+    /// An alternative response to `Work`: the RM has already prepared the same operation, as executed by an earlier
+    /// incarnation of the home node.
     Earlier {
-        /// The transaction that the RM was to work on.
+        /// The transaction that the RM was asked to execute.
         txn: TxnId,
-        /// The earlier one.
+        /// The header of the earlier transaction.
         head: Rc<Head>,
-        /// What is decided on that one, if the RM knows.
+        /// The decision on the earlier transaction, if the RM knows it.
         outcome: Option<Outcome>,
     },
-    /// The node that has executed a transaction asks the leader to commit it.
+    /// The home node asks the leader to commit a transaction.
     BeginCommit {
-        /// Which.
+        /// The transaction's header.
         head: Rc<Head>,
-        /// What the sender proposes as an RM, where the leader is one of the acceptors.
+        /// The sender's proposal as an RM, if the leader is one of the acceptors.
         vote: Option<Value>,
     },
-    /// The leader orders an RM to prepare.
+    /// The leader asks an RM to prepare.
     Prepare {
-        /// For which transaction.
+        /// The transaction's header.
         head: Rc<Head>,
     },
     /// A leader begins a ballot in every instance of a transaction.
     Phase1a {
-        /// Which.
+        /// The transaction's header.
         head: Rc<Head>,
         /// The ballot.
         ballot: Ballot,
     },
     /// An acceptor promises not to accept anything in a lower ballot.
     Phase1b {
-        /// For which transaction.
+        /// The transaction.
         txn: TxnId,
         /// The ballot.
         ballot: Ballot,
-        /// What it has accepted in which instance.
+        /// The value and ballot last accepted in each instance.
         accepted: Accepted,
     },
-    /// An RM, in ballot 0 and in its own instance, or a leader, in all instances, asks to accept.
+    /// A request to accept: from an RM for its own instance in ballot 0, or from a leader for all instances.
     Phase2a {
-        /// For which transaction.
+        /// The transaction's header.
         head: Rc<Head>,
         /// The ballot.
         ballot: Ballot,
-        /// What is proposed in which instance.
+        /// The proposed value in each instance.
         votes: Votes,
     },
-    /// An acceptor has accepted that.
+    /// An acceptor has accepted the values.
     Phase2b {
-        /// For which transaction.
+        /// The transaction.
         txn: TxnId,
         /// The ballot.
         ballot: Ballot,
-        /// In which instance what.
+        /// The accepted value in each instance.
         votes: Votes,
     },
     /// An acceptor has promised a higher ballot.
     Nack {
-        /// For which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// The ballot that it refuses.
+        /// The rejected ballot.
         ballot: Ballot,
-        /// The ballot that it has promised.
+        /// The promised ballot.
         promised: Ballot,
     },
-    /// Commit or Abort: what is decided, from whoever knows it.
+    /// Commit or Abort: the decision, from any node that knows it.
     Decision {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// What.
+        /// The decision.
         outcome: Outcome,
     },
-    /// An RM that is prepared asks what is decided.
+    /// A prepared RM requests the decision.
     DecisionReq {
-        /// On which transaction.
+        /// The transaction's header.
         head: Rc<Head>,
     },
 }
 
 impl Message {
-    /// An RM's proposal in ballot 0.
+    /// Creates an RM's ballot 0 proposal.
     pub fn vote(head: &Rc<Head>, rm: ProcessId, value: Value) -> Self {
         Self::Phase2a { head: Rc::clone(head), ballot: Ballot::ZERO, votes: Votes::from([(rm, value)]) }
     }
 
-    /// The transaction that it is about.
+    /// Returns the transaction that the message refers to.
     pub fn txn(&self) -> TxnId {
         match self {
             Self::Work { txn, .. }
@@ -166,7 +165,7 @@ impl Message {
         }
     }
 
-    /// The ballot that it belongs to, if it belongs to one.
+    /// Returns the message's ballot, if it has one.
     pub fn ballot(&self) -> Option<Ballot> {
         match self {
             Self::Phase1a { ballot, .. }
@@ -184,8 +183,8 @@ impl Message {
         }
     }
 
-    /// Bytes on the wire: a 20-byte frame, 10 a transaction's name, 17 an action, 9 a value that was read, 10 a ballot,
-    /// 6 an RM, 3 a value in an instance, 4 a number, 2 a node, 1 a decision.
+    /// Returns the size on the wire in bytes: 20 for the frame, 10 per transaction id, 17 per action, 9 per read
+    /// result, 10 per ballot, 6 per RM, 3 per instance value, 4 per number, 2 per node id and 1 per decision.
     pub fn size(&self) -> u32 {
         match self {
             Self::Work { actions, .. } => 30 + each(actions.len(), 17),

@@ -1,18 +1,19 @@
-//! Paxos Commit: two-phase commit without the one node that everybody waits for.
+//! Paxos Commit: two-phase commit without a single point of failure.
 //!
-//! Gray and Lamport, "Consensus on Transaction Commit", ACM Transactions on Database Systems 31(1), 2006: each resource
-//! manager (RM) has an instance of Paxos, in which 2F + 1 acceptors agree whether it is prepared or has aborted; a
-//! transaction is committed if every instance chooses prepared (§4.2). The RM itself proposes in ballot 0; if it, the
-//! leader or an acceptor fails, a leader finishes with a higher ballot. No F failures make anybody wait. Acceptors
-//! bundle what they accept for one transaction, and only F + 1 of them are asked where nothing fails (§4.3); `fast`
-//! lets them tell the RMs directly.
+//! Follows Gray and Lamport, "Consensus on Transaction Commit", ACM Transactions on Database Systems 31(1), 2006. Each
+//! resource manager (RM) has an instance of Paxos, in which 2F + 1 acceptors agree whether it is prepared or aborted. A
+//! transaction commits if every instance chooses prepared (§4.2). The RM itself proposes in ballot 0; if it, the leader
+//! or an acceptor fails, a leader finishes with a higher ballot. The protocol does not block with up to F failures.
+//! Acceptors bundle their phase 2b messages for a transaction, and only F + 1 of them are used in the normal case
+//! (§4.3). With `fast`, they send these directly to the RMs.
 //!
-//! [`roles`] says who is where, [`ballot`] what is proposed, [`message`] and [`record`] what is sent and logged;
-//! [`node`] holds the state and the dispatch of events, [`participant`] the RMs, [`acceptor`] the acceptors, [`leader`]
-//! the leaders, [`recovery`] restarts; [`formula`] has what that should cost. [`properties`] judges, with [`instances`]
-//! for the instances of Paxos; [`mutants`] switches rules off, [`view`] and [`inspector`] draw, [`why`] answers,
-//! [`spec`] describes it to the registry. Transactions are executed by [`crate::transactions::atomic_commit`], which learns from
-//! [`work`] what it needs to know; locks, logs and costs are its own, too.
+//! - [`roles`] assigns roles to nodes; [`ballot`], [`message`] and [`record`] define ballots, messages and log records.
+//! - [`node`] holds the state and dispatches events to [`participant`], [`acceptor`] and [`leader`]; [`recovery`]
+//!   handles restarts.
+//! - [`execution`] connects the protocol to [`crate::transactions::atomic_commit`], which provides the execution phase,
+//!   locks, logs and cost counting. [`formula`] gives the expected costs.
+//! - [`properties`] and [`instances`] check a run, and [`mutants`] disables rules.
+//! - [`view`] and [`inspector`] render, [`why`] explains, and [`spec`] describes the protocol to the registry.
 
 pub mod acceptor;
 pub mod ballot;
@@ -48,51 +49,47 @@ use properties::Monitor;
 use record::Durable;
 use roles::{Layout, Roles};
 
-/// The node of the transaction manager, which leads as long as it is up.
+/// The node of the transaction manager, which is the leader as long as it is up.
 pub use crate::transactions::atomic_commit::MANAGER;
 pub use PaxosCommit as Registered;
 
-/// The most faults that a run can be set up to tolerate.
+/// The maximum number of faults that a run can be configured to tolerate.
 pub const FAULTS_MAX: u32 = 2;
 
 /// The protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct PaxosCommit;
 
-/// Parameters, the same on every node. Who is where is chosen before the run begins.
+/// The parameters, identical on every node. The layout is fixed before the run starts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// Who begins to commit.
+    /// Which node initiates the commit.
     pub begin: Begin,
     /// Which roles share a node.
     pub layout: Layout,
-    /// How many acceptors may fail, if there are nodes enough: F, from 0 to [`FAULTS_MAX`].
+    /// F, the number of acceptors that may fail, from 0 to [`FAULTS_MAX`]. Reduced if there are too few nodes.
     pub faults: u32,
-    /// Whether acceptors tell the RMs directly: Faster Paxos Commit.
+    /// Whether acceptors send phase 2b messages directly to the RMs: Faster Paxos Commit.
     pub fast: bool,
-    /// How long a leader waits for what acceptors accept in ballot 0 before it begins a ballot of its own, in
-    /// microseconds.
+    /// How long a leader waits for the phase 2b messages of ballot 0 before it starts its own ballot, in microseconds.
     pub vote_timeout: Time,
-    /// How long a leader gives a ballot of its own before it begins a higher one: at least that, at most twice as much.
-    /// In microseconds.
+    /// How long a leader waits for its own ballot before it starts a higher one, in microseconds. The actual timeout is
+    /// between this value and twice this value.
     pub ballot_timeout: Time,
-    /// How long the node that executes a transaction waits for its RMs, and an RM for the order to prepare, in
-    /// microseconds.
+    /// How long the home node waits for its RMs, and an RM for the prepare request, in microseconds.
     pub work_timeout: Time,
-    /// How long an RM that is prepared waits for the decision before it asks, and between two questions, in
-    /// microseconds.
+    /// How long a prepared RM waits for the decision before it requests it, and between requests, in microseconds.
     pub decision_timeout: Time,
-    /// How long a transaction waits for a lock before its RM gives up, in microseconds.
+    /// How long a transaction waits for a lock before its RM aborts it, in microseconds.
     pub lock_timeout: Time,
-    /// How long a node takes from one message of a round to the next, and before the first; 0 for all at once. In
-    /// microseconds.
+    /// The delay before each message of a round, in microseconds. With 0, all are sent at once.
     pub stagger: Time,
 }
 
-/// Who begins to commit a transaction.
+/// The node that initiates the commit of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Begin {
-    /// The transaction manager executes the transaction and orders every RM to prepare.
+    /// The transaction manager executes the transaction and sends `Prepare` to every RM.
     Coordinator,
     /// The RM that holds the transaction's first key executes it, prepares, and sends the leader `BeginCommit`, as in
     /// the paper.
@@ -105,7 +102,7 @@ choices! { Begin {
 } }
 
 impl Config {
-    /// Each role on nodes of its own, one fault, and time-outs of some round trips.
+    /// Returns the default configuration: separate nodes for each role, F = 1, and timeouts of a few round trips.
     pub fn usual() -> Self {
         Self {
             begin: Begin::Coordinator,
@@ -121,7 +118,7 @@ impl Config {
         }
     }
 
-    /// Who does what among so many nodes.
+    /// Returns the roles in a cluster of `nodes` nodes.
     pub fn roles(&self, nodes: u16) -> Roles {
         Roles::new(nodes, self.layout, self.faults)
     }
@@ -130,17 +127,17 @@ impl Config {
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The node that executes a transaction waits for its RMs.
+    /// The home node waits for its RMs to execute their parts.
     Work(TxnId),
-    /// An RM that has done its part waits for the order to prepare.
+    /// An RM that has executed its part waits for the prepare request.
     Request(TxnId),
     /// An RM's transaction waits for a lock.
     Lock(TxnId),
-    /// A leader waits for acceptors, in whichever ballot.
+    /// A leader waits for acceptors, in any ballot.
     Ballot(TxnId),
-    /// An RM that is prepared waits for the decision, or for an answer to its question.
+    /// A prepared RM waits for the decision, or for a response to its decision request.
     Doubt(TxnId),
-    /// The next message of a round leaves.
+    /// Sends the next message of a round.
     Outbox,
 }
 

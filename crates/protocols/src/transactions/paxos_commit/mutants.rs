@@ -1,20 +1,20 @@
-//! Rules that can be switched off, each with the property that must then fail.
+//! Mutants: each disables one rule and names the property that must then fail.
 
 use crate::api::metadata::mutants;
 
 mutants! { "paxos-commit.mutant." {
-    /// An RM proposes prepared before that is on disk.
+    /// An RM proposes prepared without forcing its prepared record.
     NoPreparedRecord = "no-prepared-record" breaks "atomicity",
-    /// A leader that is free to choose takes silence for prepared.
+    /// A leader proposes prepared for an RM with no reported vote.
     SilenceIsYes = "silence-is-yes" breaks "validity",
     /// An RM releases its locks when it is prepared.
     UnlockAtVote = "unlock-at-vote" breaks "strictness",
-    /// An acceptor tells what it has accepted before that is on disk.
+    /// An acceptor reports accepted values without forcing them to disk.
     ForgetAccepted = "forget-accepted" breaks "stable-decision",
-    /// An acceptor does not write down what it promises.
+    /// An acceptor does not log its promises.
     ForgetPromise = "forget-promise" breaks "promise-kept",
-    /// A leader proposes aborted, whatever the promises report.
+    /// A leader proposes aborted regardless of the values reported in phase 1.
     IgnoreAccepted = "ignore-accepted" breaks "instance-agreement",
-    /// A leader takes F acceptors for a majority.
+    /// A leader treats F acceptors as a majority.
     DecideOnMinority = "decide-on-minority" breaks "atomicity",
 } }

@@ -1,4 +1,4 @@
-//! A node's state, as manager, RM, acceptor and leader, and the dispatch of events.
+//! A node's state as manager, RM, acceptor and leader, and event dispatch.
 
 use super::acceptor::{Acceptance, Deed};
 use super::ballot::Votes;
@@ -15,50 +15,50 @@ use crate::transactions::atomic_commit::{Outcome, TxnId, work};
 use consistory_kernel::{Cx, Event, Map, ProcessId};
 use std::rc::Rc;
 
-/// A running node. What belongs to a role that it does not have is empty.
+/// A running node. The fields of roles that it does not have stay empty.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// What every node of a commit protocol has.
+    /// The protocol-independent state.
     pub site: Site<Record, Joined>,
-    /// Transactions whose client waits for the answer under a later name, by which they were to be executed again.
+    /// Maps an earlier execution of an operation to the re-execution under whose id the client awaits the reply.
     pub(super) renamed: Map<TxnId, TxnId>,
-    /// The transactions that it leads and whose outcome it does not know.
+    /// The undecided transactions that this node leads.
     pub leading: Map<TxnId, Lead>,
-    /// The transactions that it has led in this life, or has learned the outcome of as somebody who could.
+    /// The transactions that this node has led in this incarnation, or whose outcome it learned as a candidate.
     pub(super) led: Past<Outcome>,
-    /// What it has promised and accepted, as an acceptor, for the last transactions of each client.
+    /// The acceptor state of each client's recent transactions.
     pub ballots: Map<TxnId, Acceptance>,
-    /// Whom it takes for the leader.
+    /// The node that this node believes to be the leader.
     pub leader: ProcessId,
-    /// The messages of a round that have still to leave.
+    /// The unsent messages of the current rounds.
     pub outbox: Outbox<Message>,
-    /// Whether its last step has decided by a ballot above 0.
+    /// Whether the last step decided in a ballot above 0.
     pub has_raised: bool,
-    /// What its last step has promised and accepted.
+    /// The promises and acceptances of the last step, for the checker.
     pub(super) deeds: Vec<Deed>,
 }
 
-/// A transaction at an RM that does not know its outcome.
+/// An RM's state for an undecided transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Joined {
-    /// Who executes it.
+    /// The home node, which executes the transaction.
     pub home: ProcessId,
-    /// What has to be known of it, once it is to be committed.
+    /// The transaction's header, once the commit has begun.
     pub head: Option<Rc<Head>>,
-    /// How far it is.
+    /// The RM's progress.
     pub phase: Phase,
-    /// By acceptor what it has accepted in ballot 0, where acceptors tell the RMs.
+    /// The values that each acceptor has accepted in ballot 0. Used only in Faster Paxos Commit.
     pub told: Map<ProcessId, Votes>,
 }
 
-/// How far a transaction is at an RM.
+/// The progress of a transaction at an RM.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It may still abort by itself.
+    /// The RM may still abort unilaterally.
     Working,
-    /// It is prepared, and in doubt until it hears the decision.
+    /// The RM is prepared, and in doubt until it learns the decision.
     Prepared {
-        /// How often it has asked for the decision.
+        /// The number of times that it has requested the decision.
         asked: u16,
     },
 }
@@ -82,7 +82,7 @@ impl Undecided for Joined {
 }
 
 impl Joined {
-    /// Whether it has asked everybody of so many who could lead, and nobody could tell in time.
+    /// Returns whether the RM has requested the decision from all `candidates` possible leaders and timed out.
     pub fn is_blocked(&self, candidates: usize) -> bool {
         match self.phase {
             Phase::Working => false,
@@ -132,13 +132,13 @@ impl Node {
         }
     }
 
-    /// Writes a record to disk before this step sends anything.
+    /// Forces a record to disk before this step sends anything.
     pub(super) fn force(&mut self, cx: &mut Cx<'_, PaxosCommit>, record: Record) {
         let write = self.site.force(record);
         cx.persist(write);
     }
 
-    /// Sends a message of the commit protocol; one to the node itself is no message, and is handled at once.
+    /// Sends and counts a message of the commit protocol. A message to this node is handled at once and not counted.
     pub(super) fn tell(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
@@ -148,7 +148,7 @@ impl Node {
         }
     }
 
-    /// Sends a message of a round that goes to several: at once, or in its turn.
+    /// Sends one message of a round, through the outbox if rounds are staggered.
     pub(super) fn tell_in_turn(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: ProcessId, message: Message) {
         let stagger = cx.config().stagger;
         let is_at_once = to == cx.me() || stagger == 0 && self.outbox.is_empty();
@@ -159,7 +159,7 @@ impl Node {
         }
     }
 
-    /// Sends the same message to several, to the node itself last: what it does then may end the transaction.
+    /// Sends a message to several nodes. This node comes last, because handling the message may end the transaction.
     pub(super) fn tell_all(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: &[ProcessId], message: &Message) {
         let me = cx.me();
         for id in to.iter().filter(|id| **id != me) {
@@ -170,7 +170,7 @@ impl Node {
         }
     }
 
-    /// The next message of a round leaves.
+    /// Sends the next message in the outbox.
     fn post(&mut self, cx: &mut Cx<'_, PaxosCommit>) {
         if let Some((to, message)) = self.outbox.take() {
             self.tell(cx, to, message);
@@ -181,7 +181,7 @@ impl Node {
         }
     }
 
-    /// Answers the client of a transaction that ends, once, unless the client has gone on.
+    /// Replies to the client of a finished transaction, at most once and only if the client has not moved on.
     pub(super) fn answer(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, reply: Reply) {
         let name = self.renamed.remove(&txn).unwrap_or(txn);
         let is_answered = matches!(self.site.sessions.admit(name.client, name.serial), Admission::Answered(_));
@@ -190,8 +190,7 @@ impl Node {
         }
     }
 
-    /// What this node knows to be decided on a transaction, in whichever role: also that it has aborted its own part
-    /// and so everything.
+    /// Returns the decision that this node knows in any of its roles. Having aborted its own part counts as an abort.
     pub(super) fn known(&self, txn: TxnId) -> Option<Outcome> {
         self.site.past.ended(txn).or_else(|| self.led.ended(txn)).or_else(|| self.site.recorded(txn))
     }

@@ -1,5 +1,5 @@
-//! The RMs: each proposes prepared or aborted in its own instance of Paxos, and does what is decided. One that is
-//! prepared and hears nothing asks those who could lead, one more of them each time.
+//! The RM role: proposes prepared or aborted in its own Paxos instance, and applies the decision. A prepared RM that
+//! times out requests the decision from the candidate leaders, from one more on each retry.
 
 use super::ballot::{Value, Votes, chosen};
 use super::message::{Head, Message};
@@ -15,8 +15,8 @@ use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
 use std::rc::Rc;
 
 impl Node {
-    /// The node that has executed a transaction asks the leader to commit it. If it is an RM of it, it is prepared by
-    /// then; if it cannot prepare, nobody need.
+    /// Asks the leader to commit a transaction that this node executed. If this node is one of its RMs it prepares
+    /// first, and aborts the other RMs if it cannot.
     pub(super) fn ask_to_commit(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>) {
         let (me, txn) = (cx.me(), head.txn);
         if !head.has(me) {
@@ -37,15 +37,15 @@ impl Node {
         }
     }
 
-    /// `BeginCommit`, and the RM's own proposal to the acceptors. If the leader is one of them, one message is both
-    /// (§4.3).
+    /// Sends `BeginCommit` to the leader and this RM's proposal to the acceptors. If the leader is an acceptor, one
+    /// message carries both (§4.3).
     fn begin_and_cast(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>) {
         let me = cx.me();
         let used: Vec<ProcessId> = cx.config().roles(cx.nodes()).used().collect();
         if !used.contains(&head.leader) {
             self.tell_in_turn(cx, head.leader, Message::BeginCommit { head: Rc::clone(head), vote: None });
         }
-        // What it tells itself comes last: it may end the transaction.
+        // The message to this node comes last, because it may end the transaction.
         let (own, others): (Vec<ProcessId>, Vec<ProcessId>) = used.into_iter().partition(|id| *id == me);
         for id in others.into_iter().chain(own) {
             let message = if id == head.leader {
@@ -57,21 +57,21 @@ impl Node {
         }
     }
 
-    /// Phase 2a of ballot 0: proposes in its own instance.
+    /// Phase 2a of ballot 0: proposes `value` in this RM's instance.
     pub(super) fn cast(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>, value: Value) {
         let used: Vec<ProcessId> = cx.config().roles(cx.nodes()).used().collect();
         let message = Message::vote(head, cx.me(), value);
         self.tell_all(cx, &used, &message);
     }
 
-    /// A leader orders it to prepare. In ballot 0 it proposes only one thing: what it has forgotten by a crash, it was
-    /// not prepared for.
+    /// Handles a prepare request. An RM proposes only one value in ballot 0; if a crash made it forget the transaction,
+    /// it cannot have been prepared.
     pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, head: &Rc<Head>) {
         self.follow(cx, from);
         let txn = head.txn;
         let is_lost = !head.members.contains(&Member { id: cx.me(), life: self.site.life });
         let value = match self.site.parts.get(&txn) {
-            // What it has proposed may have been lost.
+            // Repeat the proposal, which may have been lost.
             Some(joined) if joined.is_in_doubt() => Value::Prepared,
             Some(_) if !is_lost && self.site.store.is_done(txn) => self.vote(cx, head),
             Some(_) => {
@@ -94,13 +94,14 @@ impl Node {
         self.cast(cx, head, value);
     }
 
-    /// Whether it has proposed prepared for a transaction that has ended here since: then it must not propose aborted.
+    /// Returns whether this RM proposed prepared for a transaction that has since ended. If so, it must not propose
+    /// aborted.
     fn was_prepared(&self, txn: TxnId) -> bool {
         self.site.log.iter().any(|(record, _)| record.prepared().is_some_and(|head| head.txn == txn))
     }
 
-    /// Prepares what it has done, or aborts it. That it is prepared is a promise to do whatever is decided, and so it
-    /// is on disk before it is proposed, with all that is needed to keep it.
+    /// Prepares or aborts this RM's part, and returns the value to propose. Preparing commits the RM to follow the
+    /// decision, so it first forces a record with everything needed to do so.
     pub(super) fn vote(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>) -> Value {
         let txn = head.txn;
         let Some(joined) = self.site.parts.get_mut(&txn) else { return Value::Aborted };
@@ -136,8 +137,8 @@ impl Node {
         }
     }
 
-    /// Acceptors tell the RMs what they have accepted in ballot 0: an RM that has heard enough of them knows the
-    /// outcome as the leader would (§5).
+    /// Handles ballot 0 votes sent directly by an acceptor. With a quorum, the RM learns the outcome as the leader
+    /// would (§5).
     pub(super) fn on_direct_votes(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, txn: TxnId, votes: &Votes) {
         let quorum = Self::quorum(cx);
         let Some(joined) = self.site.parts.get_mut(&txn) else { return };
@@ -150,19 +151,19 @@ impl Node {
         }
     }
 
-    /// Somebody tells what is decided.
+    /// Handles a decision message in the RM role.
     pub(super) fn on_told(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, txn: TxnId, outcome: Outcome) {
         if self.site.parts.contains_key(&txn) {
             let facts = [("from", Fact::Process(from)), ("outcome", Fact::Word(outcome.word()))];
             cx.note("transaction.learns", &[fact(txn), facts[0], facts[1]]);
             self.settle(cx, txn, outcome);
         } else if self.site.past.begin(txn) {
-            // What it has not begun it will not begin any more.
+            // A transaction that has not begun here must not begin later.
             self.site.past.end(txn, outcome);
         }
     }
 
-    /// The outcome is known here.
+    /// Ends this RM's part of a transaction whose outcome is known.
     pub(super) fn settle(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: Outcome) {
         match self.site.parts.get(&txn) {
             Some(joined) if !joined.is_in_doubt() && outcome == Outcome::Abort => abort_work(self, cx, txn),
@@ -171,8 +172,8 @@ impl Node {
         }
     }
 
-    /// Does what is decided: makes the changes final or undoes them, and releases the locks. That need not be forced: a
-    /// restart makes it ask again, and somebody can always tell.
+    /// Commits or rolls back, and releases the locks. The record is not forced: after a restart the RM requests the
+    /// decision again, and it can always be recovered.
     fn learn(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: Outcome) {
         let Some(joined) = self.site.parts.remove(&txn) else { return };
         cx.cancel_timer(Timer::Doubt(txn));
@@ -188,7 +189,7 @@ impl Node {
         wake(self, cx, done);
     }
 
-    /// Whoever could lead and tells something is taken for the leader from now on.
+    /// Treats the sender as the leader from now on, if it is a candidate.
     pub(super) fn follow(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId) {
         if from != self.leader && cx.config().roles(cx.nodes()).is_candidate(from) {
             cx.note("paxos-commit.follows", &[("leader", Fact::Process(from))]);
@@ -196,13 +197,13 @@ impl Node {
         }
     }
 
-    /// An RM that is prepared has waited for the decision, or for an answer to its question, in vain.
+    /// Handles a prepared RM's timeout while it waits for the decision.
     pub(super) fn on_doubt(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
         self.ask(cx, txn);
     }
 
-    /// Asks what is decided: the leader, and each time one more of those who could lead, in order. Who is asked and
-    /// does not know leads, and finds out.
+    /// Requests the decision from the leader, and from one more candidate on each retry. A candidate that does not know
+    /// the decision takes over as leader.
     pub(super) fn ask(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
         let mut candidates = cx.config().roles(cx.nodes()).candidates();
         let place = candidates.iter().position(|candidate| *candidate == self.leader).unwrap_or(0);
@@ -230,8 +231,8 @@ impl Node {
         }
     }
 
-    /// An RM that is prepared asks. As an acceptor, this node takes that for its proposal in ballot 0, which may have
-    /// been lost.
+    /// Handles a prepared RM's decision request. An acceptor also treats it as the RM's ballot 0 proposal, which may
+    /// have been lost.
     pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, head: &Rc<Head>) {
         let txn = head.txn;
         if self.known(txn).is_none() {

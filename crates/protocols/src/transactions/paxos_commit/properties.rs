@@ -1,5 +1,4 @@
-//! The properties, judged after every step: those of all atomic commit protocols, those of the instances of Paxos, and
-//! what this protocol is known for.
+//! The properties checked after every step: those of atomic commit, of the Paxos instances, and of Paxos Commit.
 
 use super::instances::Instances;
 use super::{MANAGER, PaxosCommit};
@@ -20,21 +19,21 @@ commit_properties! { "paxos-commit.property.", doubt from PAXOS_COMMIT, atomic u
     BALLOT_RAISED = sometimes "ballot-raised" from PAXOS_COMMIT;
     /// A leader decides while the transaction manager is down.
     RESOLVED_WITHOUT_MANAGER = sometimes "resolved-without-tm" from PAXOS_COMMIT;
-    /// An RM in doubt has asked everybody who could lead, and nobody could tell.
+    /// An in-doubt RM has requested the decision from every candidate without getting it.
     BLOCKED = sometimes "blocked" from PAXOS_COMMIT, harmful(Harm::Setback);
 } }
 
-/// What judges the properties along a run.
+/// Checks the properties over a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    /// What all atomic commit protocols are judged by.
+    /// The checker of the atomic commit properties.
     pub judge: Judge,
-    /// What the acceptors have chosen.
+    /// The checker of the Paxos instances.
     pub instances: Instances,
 }
 
 impl Observer<PaxosCommit> for Monitor {
-    /// Judges the node that has just made a step.
+    /// Checks the node that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut Ruling) {
         self.judge.observe(world, ruling);
         self.instances.observe(world, ruling);

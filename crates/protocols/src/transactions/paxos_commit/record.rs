@@ -1,4 +1,4 @@
-//! What nodes log, and what is on their disks.
+//! Log records and stable storage.
 
 use super::ballot::{Ballot, Votes};
 use super::message::Head;
@@ -7,50 +7,50 @@ use crate::transactions::atomic_commit::site::Logged;
 use crate::transactions::atomic_commit::{Outcome, TxnId, log};
 use std::rc::Rc;
 
-/// A record of the log, of an RM, an acceptor or a leader.
+/// A log record of an RM, an acceptor or a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
     /// An RM is prepared.
     Prepared {
-        /// For which transaction.
+        /// The transaction's header.
         head: Rc<Head>,
-        /// What the transaction has changed here, with the new values.
+        /// The keys that the transaction wrote at this node, with their new values.
         changes: Vec<(Key, i64)>,
     },
     /// An RM has learned the decision, or has aborted before it was prepared.
     Learned {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// What.
+        /// The decision.
         outcome: Outcome,
     },
     /// An acceptor has accepted, in one ballot and in one or more instances.
     Accepted {
-        /// For which transaction.
+        /// The transaction's header.
         head: Rc<Head>,
         /// The ballot.
         ballot: Ballot,
-        /// In which instance what.
+        /// The accepted value in each instance.
         votes: Votes,
     },
     /// An acceptor has promised a ballot, in every instance of a transaction.
     Promised {
-        /// Of which.
+        /// The transaction's header.
         head: Rc<Head>,
         /// The ballot.
         ballot: Ballot,
     },
-    /// A leader has learned what is chosen in every instance that matters.
+    /// A leader has learned enough chosen values to determine the outcome.
     Decided {
-        /// Of which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// What that comes to.
+        /// The decision.
         outcome: Outcome,
     },
 }
 
 impl Record {
-    /// What an RM is prepared for, if that is what it records.
+    /// Returns the transaction's header if this is an RM's prepared record.
     pub fn prepared(&self) -> Option<&Rc<Head>> {
         match self {
             Self::Prepared { head, .. } => Some(head),
@@ -79,7 +79,7 @@ impl Logged for Record {
     }
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 pub type Durable = log::Durable<Record>;
 
 /// A forced write.

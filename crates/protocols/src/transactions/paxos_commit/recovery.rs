@@ -1,8 +1,8 @@
-//! Restarts: what the log says is taken up where it was left.
+//! Crash recovery from the log.
 //!
-//! An RM makes committed changes again, forgets what it was not prepared for, and takes the locks of what is in doubt
-//! before anybody else can have them; then it asks. An acceptor keeps what it has promised and accepted. A leader has
-//! lost what it was leading, and is asked for it by those in doubt.
+//! An RM redoes committed writes, drops unprepared transactions, and reacquires the locks of in-doubt transactions
+//! before any other transaction runs; then it requests their decisions. An acceptor restores its promises and accepted
+//! values. A leader loses its state, and takes over again when an in-doubt RM requests the decision.
 
 use super::message::Head;
 use super::node::{Joined, Node, Phase};
@@ -17,7 +17,7 @@ use crate::transactions::atomic_commit::{Outcome, TxnId, fact, number};
 use consistory_kernel::{Cx, Map, MarkKind};
 use std::rc::Rc;
 
-/// What an RM was prepared for, as its log has it: the transaction, and what it has changed.
+/// The prepared transactions found in the log, each with its header and writes.
 type Promises = Map<TxnId, (Rc<Head>, Vec<(Key, i64)>)>;
 
 impl Node {
@@ -48,7 +48,7 @@ impl Node {
         node
     }
 
-    /// Reads the log from its beginning: redoes what is committed, and collects what is not ended.
+    /// Replays the log: redoes committed writes and collects the unfinished transactions.
     fn replay(&mut self, cx: &Cx<'_, PaxosCommit>, durable: &Durable) -> Promises {
         let mut promises = Promises::new();
         for record in durable.log.iter() {
@@ -72,7 +72,7 @@ impl Node {
         promises
     }
 
-    /// The RM here knew the decision: what it had changed is made again, or not.
+    /// Replays a decision at a participant, and redoes the writes if it is a commit.
     fn replay_learned(&mut self, cx: &Cx<'_, PaxosCommit>, promises: &mut Promises, txn: TxnId, outcome: Outcome) {
         let Some((head, changes)) = promises.remove(&txn) else { return };
         if outcome == Outcome::Commit {
@@ -83,7 +83,7 @@ impl Node {
         }
     }
 
-    /// What is in doubt is locked again, and the question what is decided goes out at once.
+    /// Reacquires the locks of in-doubt transactions, and requests their decisions at once.
     fn take_up_promises(&mut self, cx: &mut Cx<'_, PaxosCommit>, promises: Promises) {
         for (txn, (head, changes)) in promises {
             cx.note("paxos-commit.relocks", &[fact(txn), number("changes", changes.len())]);

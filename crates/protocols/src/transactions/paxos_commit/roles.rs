@@ -1,4 +1,4 @@
-//! Who is where: the transaction manager, the RMs and the acceptors, on nodes of their own or together.
+//! Assigns the roles of transaction manager, RM and acceptor to nodes.
 
 use super::MANAGER;
 use crate::api::spec::{Group, Names};
@@ -8,12 +8,12 @@ use consistory_kernel::{ProcessId, choices};
 /// Which roles share a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Layout {
-    /// None: tm, then the RMs, then the acceptors.
+    /// No roles share a node. The order is tm, the RMs, the acceptors.
     Apart,
-    /// The manager is the first acceptor: tm, then the RMs, then the other acceptors. What an acceptor on the leader's
-    /// node tells it is no message, and an RM's `BeginCommit` is also what it proposes there.
+    /// The manager is also the first acceptor. The order is tm, the RMs, the other acceptors. This acceptor needs no
+    /// message to reach the leader, and an RM's `BeginCommit` carries its proposal.
     Leader,
-    /// Every node is an RM; the first of them is the manager, too, and the first 2F + 1 are acceptors, too.
+    /// Every node is an RM. The first is also the manager, and the first 2F + 1 are also acceptors.
     Together,
 }
 
@@ -25,8 +25,8 @@ choices! { Layout {
 
 /// The roles of all nodes.
 ///
-/// F is made smaller where the nodes do not suffice: there is at least one RM. Below three nodes no role has a node of
-/// its own but the RM; a single node is everything.
+/// F is reduced if necessary to leave at least one RM. With two nodes the manager and the acceptor share a node; a
+/// single node has every role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Roles {
     nodes: u16,
@@ -35,7 +35,7 @@ pub struct Roles {
 }
 
 impl Roles {
-    /// The roles of so many nodes, of which F are wanted to be allowed to fail.
+    /// Assigns roles to `nodes` nodes, to tolerate up to `faults` acceptor failures.
     pub fn new(nodes: u16, layout: Layout, faults: u32) -> Self {
         let layout = match (nodes, layout) {
             (0 | 1, _) => Layout::Together,
@@ -51,27 +51,27 @@ impl Roles {
         Self { nodes, layout, faults }
     }
 
-    /// Which roles share a node, in fact.
+    /// Returns the effective layout, which may differ from the requested one in a small cluster.
     pub fn layout(self) -> Layout {
         self.layout
     }
 
-    /// F: how many acceptors may fail.
+    /// Returns F, the number of acceptors that may fail.
     pub fn faults(self) -> u16 {
         self.faults
     }
 
-    /// How many acceptors there are: 2F + 1.
+    /// Returns the number of acceptors, 2F + 1.
     pub fn acceptor_count(self) -> u16 {
         2 * self.faults + 1
     }
 
-    /// How many acceptors are a majority, and how many are asked where nothing fails: F + 1.
+    /// Returns F + 1: the size of a majority, and the number of acceptors used in the normal case.
     pub fn quorum(self) -> u16 {
         self.faults + 1
     }
 
-    /// How many RMs there are.
+    /// Returns the number of RMs.
     pub fn rm_count(self) -> u16 {
         match self.layout {
             Layout::Apart => self.nodes - 1 - self.acceptor_count(),
@@ -80,7 +80,7 @@ impl Roles {
         }
     }
 
-    /// The RMs, and who of them holds which key.
+    /// Returns the assignment of keys to RMs.
     pub fn placement(self) -> Placement {
         match self.layout {
             Layout::Apart | Layout::Leader => Placement::new(ProcessId(1), self.rm_count()),
@@ -88,40 +88,40 @@ impl Roles {
         }
     }
 
-    /// The acceptors, in order.
+    /// Returns the acceptors, in order.
     pub fn acceptors(self) -> impl Iterator<Item = ProcessId> + Clone {
         (0..self.acceptor_count()).map(move |place| self.acceptor(place))
     }
 
-    /// The acceptors to which RMs propose in ballot 0: the first F + 1. The others are asked when one of these fails.
+    /// Returns the first F + 1 acceptors, to which RMs propose in ballot 0. The others are needed only after a failure.
     pub fn used(self) -> impl Iterator<Item = ProcessId> + Clone {
         (0..self.quorum()).map(move |place| self.acceptor(place))
     }
 
-    /// Whether a node is an acceptor.
+    /// Returns whether a node is an acceptor.
     pub fn is_acceptor(self, id: ProcessId) -> bool {
         self.acceptors().any(|acceptor| acceptor == id)
     }
 
-    /// Those who can lead, in the order in which they are asked to: the manager, then the acceptors.
+    /// Returns the candidate leaders in the order in which they are tried: the manager, then the acceptors.
     pub fn candidates(self) -> Vec<ProcessId> {
         let others = self.acceptors().filter(|acceptor| *acceptor != MANAGER);
         core::iter::once(MANAGER).chain(others).collect()
     }
 
-    /// How many can lead.
+    /// Returns the number of candidate leaders.
     pub fn candidate_count(self) -> usize {
         let own = u16::from(self.layout == Layout::Apart);
         usize::from(self.acceptor_count() + own)
     }
 
-    /// Whether a node can lead.
+    /// Returns whether a node can become leader.
     pub fn is_candidate(self, id: ProcessId) -> bool {
         id == MANAGER || self.is_acceptor(id)
     }
 
-    /// The nodes' names: `tm`, `rm1`, …, `a1`, …, in three rows; or `rm1`, … in one ring. Where the manager is an
-    /// acceptor, it has no second name.
+    /// Returns the node names: `tm`, `rm1`, …, `a1`, … in three rows, or `rm1`, … in one ring. A manager that is also
+    /// an acceptor has no second name.
     pub fn names(self) -> Names {
         let rms = Group::numbered("rm", self.rm_count());
         match self.layout {

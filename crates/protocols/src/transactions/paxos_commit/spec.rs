@@ -1,4 +1,4 @@
-//! What the registry knows of Paxos Commit: parsers, metrics.
+//! Describes Paxos Commit to the registry: defaults, conditions, directives and metrics.
 
 use super::ballot::Ballot;
 use super::mutants::Mutant;
@@ -16,7 +16,7 @@ impl Spec for PaxosCommit {
     const PROPERTIES: &'static [Property] = properties::ROWS;
     const MUTANTS: &'static [MutantInfo] = Mutant::ROWS;
     const DIRECTIVES: &'static [&'static str] = &["vote"];
-    /// A manager, six RMs and the five acceptors of two faults.
+    /// A manager, six RMs and the five acceptors needed for F = 2.
     const NODES_MAX: u16 = 12;
     const METRICS: &'static [Metric] = spec::METRICS;
 
@@ -25,14 +25,14 @@ impl Spec for PaxosCommit {
         calm_setup(7, Config::usual())
     }
 
-    /// The manager stands above the RMs, the acceptors below.
+    /// The manager is drawn above the RMs, and the acceptors below them.
     fn names(nodes: u16, config: &Config) -> Names {
         config.roles(nodes).names()
     }
 
-    /// `collecting` (somebody leads in ballot 0), `leads a1` (in a ballot of its own), `leader rm1 a1` (rm1 takes a1 for
-    /// the leader), `blocked rm1`, `accepted a1` (it has accepted in every instance of a transaction), `accepted 2`,
-    /// `promised a1 1` (a round): of the nodes that are up.
+    /// Evaluates a condition on the nodes that are up: `collecting` (a node leads in ballot 0), `leads a1` (in its own
+    /// ballot), `leader rm1 a1` (rm1 believes a1 to be the leader), `blocked rm1`, `accepted a1` (in every instance of
+    /// a transaction), `accepted 2`, `promised a1 1` (at least that round).
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         match words {
             ["collecting"] => Some(alive(world).any(|(_, node)| leads(node, |ballot| ballot == Ballot::ZERO))),
@@ -72,12 +72,12 @@ impl Spec for PaxosCommit {
     }
 }
 
-/// Whether a node leads in such a ballot.
+/// Returns whether a node leads in a ballot that satisfies `predicate`.
 fn leads(node: &Node, is_so: impl Fn(Ballot) -> bool) -> bool {
     node.leading.values().any(|lead| is_so(lead.ballot))
 }
 
-/// Whether an acceptor has accepted something in every instance of a transaction, in ballot 0 or in all in one ballot.
+/// Returns whether an acceptor has accepted a value in every instance of some transaction.
 fn has_accepted(node: &Node) -> bool {
     node.ballots.values().any(|known| known.head.ids().all(|id| known.accepted.contains_key(&id)))
 }

@@ -1,4 +1,4 @@
-//! Paxos Commit on the kernel; random faults and mutants are tested in `crates/lab`.
+//! Tests of Paxos Commit on the kernel. Random faults and mutants are tested in `crates/lab`.
 
 use super::formula::{formula, two_phase};
 use super::message::Message;
@@ -13,7 +13,7 @@ use consistory_kernel::{ClientPolicy, Edit, Flight, Latency, MS, MessageAct, Opa
 const BEGINS: [Begin; 2] = [Begin::Coordinator, Begin::Participant];
 const LAYOUTS: [Layout; 3] = [Layout::Apart, Layout::Leader, Layout::Together];
 
-/// So many RMs, and as many acceptors as F needs, 10 ms apart from each other.
+/// Creates a run with `rms` RMs, 2F + 1 acceptors and a latency of 10 ms.
 fn run_of(config: Config, rms: u16) -> Run<PaxosCommit> {
     let acceptors = u16::try_from(2 * config.faults + 1).expect("a small number");
     let nodes = match config.layout {
@@ -28,13 +28,13 @@ fn roles(run: &Run<PaxosCommit>) -> Roles {
     run.world.config().roles(run.world.node_count())
 }
 
-/// What the paper's figure says, for N RMs and F faults: messages and delays.
+/// Returns the messages and delays given by the paper's figure for N RMs and F faults.
 fn figure(config: &Config, rms: u32) -> (u32, u32) {
     let faults = config.faults;
     let (usual, faster) = ((rms + 1) * (faults + 3), rms * (2 * faults + 3));
     let orders = match (config.layout, config.begin) {
         (Layout::Together, _) | (Layout::Apart | Layout::Leader, Begin::Coordinator) => 1,
-        // One that is alone need not be ordered to prepare.
+        // A sole RM needs no prepare request.
         (Layout::Apart | Layout::Leader, Begin::Participant) => 2 * u32::from(rms > 1),
     };
     let is_two_phase = faults == 0 && config.layout != Layout::Apart;
@@ -53,7 +53,7 @@ fn figure(config: &Config, rms: u32) -> (u32, u32) {
     }
 }
 
-/// Every way to begin, every layout, both variants.
+/// Returns every combination of initiator, layout and variant.
 fn configs() -> Vec<Config> {
     let mut configs = Vec::new();
     for begin in BEGINS {
@@ -103,7 +103,7 @@ fn five_resource_managers_cost_what_the_paper_says() {
     }
 }
 
-/// Without faults to tolerate, the acceptor on the manager's node is the coordinator of two-phase commit.
+/// With F = 0, the acceptor on the manager's node is the coordinator of two-phase commit.
 #[test]
 fn no_faults_is_two_phase_commit() {
     for begin in BEGINS {
@@ -117,7 +117,7 @@ fn no_faults_is_two_phase_commit() {
     }
 }
 
-/// One node crashes at any time and comes back: the transaction takes effect everywhere or nowhere, and ends.
+/// One node crashes at any time and restarts. The transaction is atomic and terminates.
 #[test]
 fn a_crash_at_any_time_leaves_all_or_nothing() {
     for config in configs().into_iter().map(|config| Config { stagger: 3 * MS, ..config }) {
@@ -138,7 +138,7 @@ fn a_crash_at_any_time_leaves_all_or_nothing() {
     }
 }
 
-/// The manager, or any acceptor, crashes at any time and stays down: nobody waits for it.
+/// The manager or any acceptor crashes permanently at any time. No RM blocks.
 #[test]
 fn nobody_waits_for_one_that_is_down() {
     let mut outcomes = [0, 0];
@@ -158,7 +158,7 @@ fn nobody_waits_for_one_that_is_down() {
     assert!(outcomes[0] > 20 && outcomes[1] > 200, "{outcomes:?}");
 }
 
-/// F acceptors and the manager, at any time, for good.
+/// F acceptors and the manager crash permanently at any time.
 #[test]
 fn nobody_waits_for_two_acceptors_and_the_manager() {
     for time in (35..120).step_by(5) {
@@ -174,7 +174,7 @@ fn nobody_waits_for_two_acceptors_and_the_manager() {
     }
 }
 
-/// With F + 1 acceptors down nobody can tell, until one of them is back.
+/// With F + 1 acceptors down, the RMs block until one restarts.
 #[test]
 fn a_majority_of_acceptors_is_needed() {
     let mut run = run_of(Config::usual(), 2);
@@ -192,7 +192,7 @@ fn a_majority_of_acceptors_is_needed() {
     assert_eq!(run.value("x"), Some(1), "the first acceptor had accepted it");
 }
 
-/// A manager that restarts executes a repeated request again, unless the first execution can still be committed.
+/// A restarted manager re-executes a retried request, unless the first execution can still commit.
 #[test]
 fn a_repeated_request_takes_effect_once() {
     for config in configs() {
@@ -237,7 +237,7 @@ fn what_a_client_was_told_to_be_aborted_is_never_executed() {
     }
 }
 
-/// rm1 is prepared, the transaction is aborted because of rm2, and then a copy of the order to prepare comes to rm1.
+/// rm1 prepares, rm2 makes the transaction abort, and then rm1 receives a duplicate prepare request.
 #[test]
 fn a_resource_manager_proposes_one_value_in_ballot_0() {
     let (rm1, rm2) = (ProcessId(1), ProcessId(2));
@@ -282,7 +282,7 @@ fn a_resource_manager_that_must_aborts() {
     assert_eq!((run.value("x"), run.value("y")), (Some(2), Some(2)));
 }
 
-/// After the manager is gone, an acceptor leads, and transactions begin with it at once.
+/// After the manager crashes, an acceptor becomes leader, and later transactions go directly to it.
 #[test]
 fn the_next_transaction_begins_with_the_new_leader() {
     let mut run = run_of(Config { begin: Begin::Participant, ..Config::usual() }, 2);

@@ -1,4 +1,4 @@
-//! The picture: a node's card, its log, the logs of all. The inspector's part is in [`super::inspector`].
+//! Renders node cards and logs. The inspector's fields are in [`super::inspector`].
 
 use super::acceptor::Acceptance;
 use super::ballot::{Ballot, Value};
@@ -114,7 +114,7 @@ impl Shown for PaxosCommit {
     }
 }
 
-/// What a node is doing, the gravest first: a doubt, a ballot of its own, votes that are missing, work.
+/// Returns a node's most significant activity: being blocked, leading, being in doubt, or executing.
 fn role(roles: Roles, id: ProcessId, node: &Node) -> Role {
     let is_blocked = |joined: &Joined| joined.is_blocked(roles.candidate_count());
     if node.site.parts.values().any(is_blocked) {
@@ -139,7 +139,7 @@ fn role(roles: Roles, id: ProcessId, node: &Node) -> Role {
     (role_at_rest(roles, id), if id == MANAGER { Emphasis::Strong } else { Emphasis::Plain }, tone)
 }
 
-/// What a node is that has nothing to do.
+/// Returns the translation key of an idle node's role.
 fn role_at_rest(roles: Roles, id: ProcessId) -> &'static str {
     match (roles.layout(), id == MANAGER, roles.is_acceptor(id)) {
         (Layout::Apart, true, _) => "paxos-commit.role.manager",
@@ -151,7 +151,7 @@ fn role_at_rest(roles: Roles, id: ProcessId) -> &'static str {
     }
 }
 
-/// Of each client the last transaction that an acceptor knows of.
+/// Returns the acceptor state of each client's latest transaction.
 fn newest(node: &Node) -> Vec<&Acceptance> {
     let mut newest: Map<ProcessId, &Acceptance> = Map::new();
     for (txn, known) in &node.ballots {
@@ -160,7 +160,7 @@ fn newest(node: &Node) -> Vec<&Acceptance> {
     newest.into_values().collect()
 }
 
-/// `rm1 ✓ rm2 (✓) rm3 ·`: accepted, heard of, nothing known; with the highest ballot that is promised.
+/// Formats the instances as `rm1 ✓ rm2 (✓) rm3 ·` (accepted, pending, unknown), with the highest promised ballot.
 fn acceptance_field(world: &World<PaxosCommit>, known: &Acceptance) -> Field {
     let name = Text::plain(known.head.txn.name());
     let votes = instances(world, known);
@@ -173,7 +173,7 @@ fn acceptance_field(world: &World<PaxosCommit>, known: &Acceptance) -> Field {
     Field { name, value }
 }
 
-/// The instances of a transaction at an acceptor, each with a sign.
+/// Formats an acceptor's state in each instance of a transaction.
 pub(super) fn instances(world: &World<PaxosCommit>, known: &Acceptance) -> String {
     let names = names_of(world);
     let instance = |id: ProcessId| {
@@ -195,7 +195,7 @@ fn value_sign(value: Value) -> &'static str {
     }
 }
 
-/// A ballot by its name.
+/// Returns a ballot's display name.
 pub(super) fn ballot_text(ballot: Ballot) -> Text {
     if ballot == Ballot::ZERO {
         return Text::key("paxos-commit.ballot_zero");
@@ -204,8 +204,8 @@ pub(super) fn ballot_text(ballot: Ballot) -> Text {
     text.with("leader", Arg::Process(ballot.leader))
 }
 
-/// At a leader the acceptors that have answered, of which it needs a majority; at an acceptor the RMs that it has heard
-/// from, of which it needs all.
+/// Returns the progress dots: at a leader, the acceptors that have responded, of which it needs a majority; at an
+/// acceptor, the RMs that have proposed, of which it needs all.
 fn dots(roles: Roles, node: &Node) -> Option<Dots> {
     let count = |number: usize| u16::try_from(number).unwrap_or(u16::MAX);
     if let Some(answered) = node.leading.values().max_by_key(|lead| lead.ballot).map(Lead::answered) {

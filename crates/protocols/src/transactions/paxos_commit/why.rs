@@ -1,8 +1,8 @@
-//! Why a transaction is undecided, why an RM is blocked, what a leader or an acceptor waits for, and why a record is or
-//! is not on disk.
+//! Explains why a transaction is undecided, why an RM is blocked, what a leader or an acceptor waits for, and why a log
+//! record is or is not on disk.
 //!
-//! The answers look at the whole world, as no node can. That one reaches another means that both directions of the link
-//! work and that the other runs; chance and latency are left out.
+//! Explanations use global state that no node has. A node counts as reachable if it is running and the link works in
+//! both directions; random loss and latency are ignored.
 
 use super::acceptor::Acceptance;
 use super::ballot::Ballot;
@@ -19,7 +19,7 @@ use crate::transactions::atomic_commit::why::{
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 
-/// Where the rules stand.
+/// The citations for the rules.
 const PAXOS: &str = "Gray, Lamport 2006, §4.1";
 const PAXOS_COMMIT: &str = "Gray, Lamport 2006, §4.2";
 const COSTS: &str = "Gray, Lamport 2006, §4.3";
@@ -27,7 +27,7 @@ const COSTS: &str = "Gray, Lamport 2006, §4.3";
 const RULES: Rules =
     Rules { idle: "paxos-commit.why.rule.idle", answer: "paxos-commit.why.rule.answer", ..Rules::of(PAXOS_COMMIT) };
 
-/// A rule of what must be on disk, and where it stands.
+/// The translation key of a logging rule, and its citation.
 type Rule = (&'static str, &'static str);
 
 pub(super) const PREPARED: Rule = ("paxos-commit.why.rule.prepared", PAXOS_COMMIT);
@@ -36,7 +36,7 @@ pub(super) const ACCEPTED: Rule = ("paxos-commit.why.rule.accepted", COSTS);
 pub(super) const PROMISED: Rule = ("paxos-commit.why.rule.promised", PAXOS);
 pub(super) const DECIDED: Rule = ("paxos-commit.why.rule.decided", COSTS);
 
-/// The answers to a question about the world as it stands; none where there is no such thing.
+/// Explains the current state of a subject. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<PaxosCommit>, subject: Subject) -> Vec<Why> {
     match subject {
         Subject::Node(id) => of_node(world, id, &RULES, down, undecided),
@@ -45,7 +45,7 @@ pub(super) fn why(world: &World<PaxosCommit>, subject: Subject) -> Vec<Why> {
     }
 }
 
-/// What there is to say of a node, the gravest first.
+/// Explains a node's open transactions, most significant first.
 fn undecided(world: &World<PaxosCommit>, id: ProcessId, node: &Node) -> Vec<Why> {
     let mut answers = doubts(world, id, node, &|_| true);
     answers.extend(node.leading.iter().map(|(txn, lead)| leads(world, id, *txn, lead)));
@@ -56,7 +56,7 @@ fn undecided(world: &World<PaxosCommit>, id: ProcessId, node: &Node) -> Vec<Why>
     answers
 }
 
-/// What there is to say of the transactions that a client waits for.
+/// Explains the transactions at a node that are selected by `filter`.
 fn meant(world: &World<PaxosCommit>, id: ProcessId, node: &Node, is_meant: &dyn Fn(&TxnId) -> bool) -> Vec<Why> {
     let leading = node.leading.iter().filter(|(txn, _)| is_meant(txn));
     let leading = leading.map(|(txn, lead)| leads(world, id, *txn, lead));
@@ -80,7 +80,7 @@ fn down(world: &World<PaxosCommit>, id: ProcessId) -> Why {
     why
 }
 
-/// Why an RM does not know what is decided, and who could find out.
+/// Explains why an RM does not know the decision, and which nodes could determine it.
 fn in_doubt(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, joined: &Joined) -> Why {
     let roles = world.config().roles(world.node_count());
     let is_blocked = joined.is_blocked(roles.candidate_count());
@@ -99,7 +99,7 @@ fn in_doubt(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, joined: &Join
     Why { since, ..answer(of_txn(key, id, txn), rule, PAXOS_COMMIT, facts) }
 }
 
-/// What one that could lead knows or does about a transaction; nothing of one that is down.
+/// Describes what a candidate leader knows about a transaction. Returns `None` if it is down or knows nothing.
 fn could_tell(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId) -> Option<Text> {
     let node = world.node(id)?;
     if let Some(outcome) = node.known(txn) {
@@ -113,7 +113,7 @@ fn could_tell(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId) -> Option<T
     Some(of_txn("paxos-commit.why.has_accepted", id, txn).with("votes", Arg::Plain(instances(world, known))))
 }
 
-/// Why a leader does not know the outcome.
+/// Explains why a leader does not know the outcome.
 fn leads(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, lead: &Lead) -> Why {
     let roles = world.config().roles(world.node_count());
     let have = lead.answered();
@@ -145,7 +145,7 @@ fn leads(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, lead: &Lead) -> 
     Why { since, ..answer(claim, with_majority(world, rule), PAXOS_COMMIT, facts) }
 }
 
-/// Why an acceptor has not told what RMs have proposed to it.
+/// Explains why an acceptor has not yet reported the RMs' proposals.
 fn collects(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, known: &Acceptance) -> Why {
     let is_missing = |rm: &ProcessId| !known.accepted.contains_key(rm) && !known.pending.contains_key(rm);
     let missing: Vec<ProcessId> = known.head.ids().filter(is_missing).collect();
@@ -155,13 +155,13 @@ fn collects(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, known: &Accep
     answer(of_txn("paxos-commit.why.bundles", id, txn), rule, COSTS, facts)
 }
 
-/// A rule that speaks of majorities.
+/// Returns a rule's text with the quorum size and the number of acceptors filled in.
 fn with_majority(world: &World<PaxosCommit>, rule: &'static str) -> Text {
     let roles = world.config().roles(world.node_count());
     Text::key(rule).with("quorum", number(roles.quorum())).with("total", number(roles.acceptor_count()))
 }
 
-/// How many acceptors are up, and how many are needed.
+/// Returns a fact that states how many acceptors are up and how many are needed.
 fn majority(world: &World<PaxosCommit>) -> Text {
     let roles = world.config().roles(world.node_count());
     let up = roles.acceptors().filter(|acceptor| world.node(*acceptor).is_some()).count();

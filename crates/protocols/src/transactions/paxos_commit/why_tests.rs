@@ -1,4 +1,4 @@
-//! Situations of leaders, RMs, acceptors and clients, and why they are as they are.
+//! Tests of the explanations for leaders, RMs, acceptors and clients.
 
 use super::{Config, MANAGER, PaxosCommit};
 use crate::transactions::atomic_commit::rehearsal::{Run, claims, facts};
@@ -12,8 +12,8 @@ const A2: ProcessId = ProcessId(4);
 const A3: ProcessId = ProcessId(5);
 const C1: ProcessId = ProcessId(6);
 
-/// Two RMs and three acceptors, 10 ms apart; c1 changes x and y: tm has the request at 10 ms, the work at 30 ms, the
-/// acceptors have the votes at 50 ms, tm has the bundles at 60 ms.
+/// Starts a run with two RMs, three acceptors and a latency of 10 ms, in which c1 writes x and y. tm has the request at
+/// 10 ms and the RMs' responses at 30 ms; the acceptors have the votes at 50 ms; tm has the bundles at 60 ms.
 fn begun(config: Config) -> Run<PaxosCommit> {
     let mut run = Run::<PaxosCommit>::of(6, config);
     run.invoke("txn write x 1, write y 1");
@@ -49,7 +49,7 @@ fn an_rm_in_doubt_is_told_who_could_find_out() {
         "a1 and a2 have accepted, a3 was not asked"
     );
     assert_eq!(run.claims(Subject::Node(MANAGER)), ["is_down"]);
-    // A question to tm and one to a1 later.
+    // By now rm1 has requested the decision from tm, and then from a1.
     run.until(452 * MS);
     let answers = run.ask(Subject::Node(A1));
     assert_eq!(claims(&answers), ["promises"]);

@@ -1,8 +1,8 @@
-//! What the execution of transactions needs to know of Paxos Commit, and what it does beyond the usual.
+//! Connects Paxos Commit to the shared execution phase, and detects re-executed operations.
 //!
-//! A node that executes transactions writes nothing down for them; acceptors and RMs do. So one that has restarted may
-//! execute an operation for a second time whose first execution is being committed, or has ended. Then an RM that was
-//! prepared says so, and the first execution counts. An RM that has begun the second one never prepares for the first.
+//! Only RMs and acceptors log a transaction; its home node does not. After a restart, the home node may therefore
+//! re-execute an operation whose first execution is committing or has ended. An RM that prepared the first execution
+//! reports it, and that execution counts. An RM that has begun the second never prepares the first.
 
 use super::message::{Head, Message};
 use super::node::{Joined, Node};
@@ -36,7 +36,7 @@ impl Commit for PaxosCommit {
         &monitor.judge
     }
 
-    /// Where the manager is on an RM's node, that one executes all transactions in any case.
+    /// If the manager shares a node with an RM, that node executes all transactions regardless of `begin`.
     fn terms(config: &Config, nodes: u16) -> Terms {
         let roles = config.roles(nodes);
         Terms {
@@ -85,7 +85,7 @@ impl Commit for PaxosCommit {
         node.tell_of_earlier(cx, home, txn)
     }
 
-    /// An RM that has begun to work never prepares for an earlier execution; and in its first life a node has begun none.
+    /// An RM that has begun this execution never prepares an earlier one, and a first incarnation has no earlier ones.
     fn is_certain(node: &Node, txn: TxnId) -> bool {
         let site = &node.site;
         let has_begun = |execution: &Execution| !execution.members().is_empty();
@@ -102,9 +102,9 @@ impl Commit for PaxosCommit {
 }
 
 impl Node {
-    /// The same operation may have been prepared here under an earlier name: then that one counts, whatever becomes of
-    /// it, and this one is not begun. One that has not been prepared never will be. Returns whether the node that
-    /// executes it was told of an earlier one.
+    /// Reports an earlier execution of the same operation to the home node, if this RM prepared one. That execution
+    /// counts whatever its outcome, and `txn` is not begun. Earlier executions that are not prepared are aborted.
+    /// Returns whether an earlier execution was reported.
     fn tell_of_earlier(&mut self, cx: &mut Cx<'_, PaxosCommit>, home: ProcessId, txn: TxnId) -> bool {
         let is_earlier =
             |other: TxnId| other.client == txn.client && other.serial == txn.serial && other.attempt < txn.attempt;
@@ -129,7 +129,7 @@ impl Node {
         true
     }
 
-    /// An RM was prepared for an earlier execution of the same operation: that one counts.
+    /// Handles an RM's report of an earlier execution of the same operation: aborts `txn` and adopts the earlier one.
     pub(super) fn on_earlier(
         &mut self,
         cx: &mut Cx<'_, PaxosCommit>,

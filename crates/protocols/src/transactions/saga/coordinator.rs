@@ -1,4 +1,4 @@
-//! The coordinator: step by step forward, and after a refusal, a time-out or a crash step by step back.
+//! The coordinator: executes the steps in order, and undoes them after a rejection, a timeout or a crash.
 
 use super::node::{Deed, Message, Node, Write};
 use super::{COORDINATOR, Mutant, Saga, Style};
@@ -8,10 +8,10 @@ use crate::transactions::atomic_commit::placement::Placement;
 use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request};
 use std::rc::Rc;
 
-/// Transactions that may be open before more are refused.
+/// The maximum number of open transactions. Further requests are dropped.
 const OPEN_MAX: usize = 64;
 
-/// Which way a transaction goes.
+/// The phase of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Phase {
     Forward,
@@ -25,17 +25,18 @@ pub struct Run {
     pub(super) client: ProcessId,
     pub(super) serial: u32,
     pub(super) op: Transaction,
-    /// One for each participant, in the order in which their keys are named.
+    /// One step per participant, in the order in which their keys appear in the transaction.
     pub(super) steps: Vec<(ProcessId, Vec<Action>)>,
-    /// What each step has read that is done.
+    /// The read results of each completed step.
     pub(super) reads: Vec<Vec<Option<i64>>>,
     pub(super) phase: Phase,
-    /// Who has yet to confirm or to undo.
+    /// The participants that have yet to confirm or undo their step.
     pub(super) owing: Vec<ProcessId>,
 }
 
 impl Run {
-    /// Whose answer it waits for. A saga is compensated in reverse order; reservations are settled all at once.
+    /// Returns the participants whose responses are awaited. A saga compensates one step at a time in reverse order;
+    /// TCC confirms or cancels all reservations at once.
     pub(super) fn awaited(&self, style: Style) -> Vec<ProcessId> {
         match (self.phase, style) {
             (Phase::Forward, _) => vec![self.steps[self.reads.len()].0],
@@ -44,7 +45,7 @@ impl Run {
         }
     }
 
-    /// Leaves the way forward, with so many steps to settle.
+    /// Leaves the forward phase. The first `steps` steps must be confirmed or undone.
     fn turn(&mut self, phase: Phase, steps: usize) {
         self.phase = phase;
         self.owing = self.steps.iter().take(steps).map(|(holder, _)| *holder).collect();
@@ -110,7 +111,8 @@ impl Node {
         }
     }
 
-    /// Backward recovery. The step that is unanswered may have been done, and is undone too. What is decided goes on for ever.
+    /// Starts backward recovery. The unanswered step may have been executed, so it is undone too. A transaction that is
+    /// past the forward phase is retried indefinitely.
     pub(super) fn recover(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
         if let Some(mut run) =
             self.durable.runs.get(&id).filter(|run| run.phase == Phase::Forward).map(|run| Run::clone(run))
@@ -122,7 +124,7 @@ impl Node {
         self.drive(cx, id);
     }
 
-    /// Sends what a transaction waits for, once more or for the first time.
+    /// Sends or resends a transaction's outstanding requests.
     pub(super) fn drive(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
         let Some(run) = self.durable.runs.get(&id) else { return };
         for holder in run.awaited(cx.config().style) {
@@ -149,7 +151,7 @@ impl Node {
             .map(|run| Run::clone(run))
     }
 
-    /// Logs how far a transaction has come; at its end, answers.
+    /// Logs a transaction's progress, and replies to the client if it has finished.
     fn log(&mut self, cx: &mut Cx<'_, Saga>, id: u32, run: Run) {
         self.attempts.remove(&id);
         if run.phase == Phase::Forward || !run.owing.is_empty() {

@@ -1,4 +1,4 @@
-//! A participant: each step is a local transaction, and no lock outlasts it.
+//! A participant: executes each step as a local transaction, and holds no locks between steps.
 
 use super::node::{Deed, Message, Node, Write};
 use super::{COORDINATOR, Mutant, Saga, Style};
@@ -7,36 +7,36 @@ use crate::blocks::kv::Key;
 use crate::transactions::atomic_commit::op::Action;
 use consistory_kernel::{Cx, Fact, Map};
 
-/// Where a step stands.
+/// The status of a step at its participant.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum Stand {
     Reserved,
     Done,
-    /// Refused, undone, or undone before it came.
+    /// Rejected, undone, or undone before it arrived.
     #[default]
     Void,
 }
 
-/// What a participant remembers of a step, so that it can come again, or be undone.
+/// A participant's record of a step, used to detect duplicates and to undo the step.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Record {
     pub(super) stand: Stand,
     pub(super) actions: Vec<Action>,
-    /// What each action found.
+    /// The value of each action's key before the action.
     found: Vec<Option<i64>>,
 }
 
-/// What a participant has.
+/// A participant's durable state.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Ledger {
     pub(super) values: Map<Key, i64>,
     pub(super) records: Map<u32, Record>,
-    /// All its transactions below this number have ended, and are forgotten.
+    /// All of this participant's transactions with a lower id have ended, and their records are discarded.
     pub(super) floor: u32,
 }
 
 impl Ledger {
-    /// Whether an action that finds that value leaves all reservations good, and no debit uncovered.
+    /// Returns whether an action on the value `found` respects all reservations and causes no overdraft.
     fn permits(&self, action: Action, found: Option<i64>, counts_reserved: bool) -> bool {
         let reserved = self.records.values().filter(|record| counts_reserved && record.stand == Stand::Reserved);
         let mut free = i128::from(found.unwrap_or(0));
@@ -52,7 +52,7 @@ impl Ledger {
     }
 }
 
-/// Performs an action, and returns what it found.
+/// Performs an action and returns the key's previous value.
 fn perform(values: &mut Map<Key, i64>, action: Action) -> Option<i64> {
     let found = values.get(&action.key()).copied();
     match action {
@@ -106,7 +106,8 @@ impl Node {
         cx.send(COORDINATOR, Message::Settled(id, true));
     }
 
-    /// A compensation undoes the meaning of a step, whatever has happened since. It may fail, but not refuse.
+    /// Compensates or cancels a step. A compensation is a semantic undo, applied whatever has happened since. It may
+    /// fail, but it cannot be rejected.
     pub(super) fn on_undo(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
         let (ledger, facts) = (&self.durable.ledger, [("id", Fact::count(id))]);
         let (record, mut values) = (ledger.records.get(&id), ledger.values.clone());
@@ -122,7 +123,7 @@ impl Node {
                 for (action, found) in actions.iter().zip(found).rev() {
                     match (*action, *found) {
                         (Action::Add(key, by), _) => perform(&mut values, Action::Add(key, by.wrapping_neg())),
-                        // What somebody else has changed since is theirs.
+                        // Keep a value that another transaction has written since.
                         (Action::Write(key, value), _) if values.get(&key) != Some(&value) => None,
                         (Action::Write(key, _), Some(old)) => values.insert(key, old),
                         (Action::Write(key, _), None) => values.remove(&key),

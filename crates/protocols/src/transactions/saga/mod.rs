@@ -1,7 +1,7 @@
-//! Two ways to do without atomic commit: a saga commits each step by itself, and compensates if a later one fails (Garcia-Molina
-//! and Salem 1987); try-confirm-cancel reserves first (Helland 2007).
+//! Two alternatives to atomic commit. A saga commits each step separately and compensates if a later step fails
+//! (Garcia-Molina and Salem 1987). Try-confirm-cancel (TCC) reserves resources first (Helland 2007).
 //!
-//! `coordinator` drives a transaction, `ledger` is what a participant does with its step.
+//! `coordinator` drives a transaction, and `participant` executes its steps.
 
 mod coordinator;
 mod ledger;
@@ -21,7 +21,7 @@ pub use Saga as Registered;
 #[derive(Clone, Copy, Debug)]
 pub struct Saga;
 
-/// The node that coordinates.
+/// The coordinator's node.
 const COORDINATOR: ProcessId = ProcessId(0);
 
 /// Parameters.
@@ -29,9 +29,9 @@ const COORDINATOR: ProcessId = ProcessId(0);
 pub struct Config {
     style: Style,
     retry: Time,
-    /// How often a step is sent before the transaction is given up.
+    /// How many times a step is sent before the transaction is aborted.
     attempts: u32,
-    /// How likely a compensation or a cancellation fails.
+    /// The probability that a compensation or cancellation fails, in parts per million.
     undo_fails: Ppm,
 }
 
@@ -47,13 +47,13 @@ choices! { Style {
 } }
 
 mutants! { "saga.mutant." {
-    /// A step that comes again is done again.
+    /// A duplicate step is executed again.
     RepeatSteps = "repeat-steps" breaks "all-or-nothing",
-    /// A compensation that comes before its step leaves no trace.
+    /// A compensation that arrives before its step is not recorded.
     ForgetEarlyUndo = "forget-early-undo" breaks "all-or-nothing",
-    /// A compensation that fails is not tried again.
+    /// A failed compensation is not retried.
     GiveUp = "give-up" breaks "all-or-nothing",
-    /// A try does not count what others have reserved.
+    /// A try ignores the reservations of other transactions.
     IgnoreReservations = "ignore-reservations" breaks "covered",
 } }
 

@@ -1,4 +1,4 @@
-//! A node, what it keeps, and what it is told.
+//! A node's state, its stable storage and the messages.
 
 use super::Saga;
 use super::coordinator::Run;
@@ -9,26 +9,26 @@ use crate::transactions::atomic_commit::op::{Action, Reply};
 use consistory_kernel::{Cx, Event, Map, Never, ProcessId, Storage};
 use std::rc::Rc;
 
-/// What nodes send each other, each about the transaction of that number.
+/// A message between nodes. The first field is the transaction id.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// A step or a try; and the number below which all transactions with a step there have ended.
+    /// A saga step or a TCC try. The last field is the id below which all of the receiver's transactions have ended.
     Do(u32, Vec<Action>, u32),
-    /// What it has read, unless it is refused.
+    /// The step's read results, or `None` if it was rejected.
     Done(u32, Option<Vec<Option<i64>>>),
     Undo(u32),
     Confirm(u32),
-    /// Whether the one or the other has succeeded.
+    /// The response to `Undo` or `Confirm`: whether it succeeded.
     Settled(u32, bool),
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
-    /// The coordinator's log, as far as transactions have not ended.
+    /// The coordinator's log of unfinished transactions.
     pub(super) runs: Map<u32, Rc<Run>>,
     pub(super) begun: u32,
-    /// Each client's last request, and its answer once there is one.
+    /// Each client's last request, and its reply once there is one.
     pub(super) asked: Map<ProcessId, (u32, Option<Reply>)>,
     pub(super) ledger: Ledger,
 }
@@ -38,7 +38,8 @@ pub struct Durable {
 pub enum Write {
     Log(u32, Rc<Run>),
     End(u32, Reply),
-    /// A local transaction: what became of a step, the values after it, and the number below which all have ended.
+    /// A local transaction: the id, the step's record, the new values, and the id below which all transactions have
+    /// ended.
     Book(u32, Record, Map<Key, i64>, u32),
 }
 
@@ -71,7 +72,7 @@ impl Storage for Durable {
     }
 }
 
-/// What a step did for a transaction, for the properties.
+/// An event of a transaction that a node reports to the monitor.
 #[derive(Clone, Debug)]
 pub(super) enum Deed {
     Began(Rc<Run>),
@@ -87,7 +88,7 @@ pub(super) enum Deed {
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) durable: Durable,
-    /// How often the present step of each transaction was sent.
+    /// How many times the current step of each transaction has been sent.
     pub(super) attempts: Map<u32, u32>,
     pub(super) deed: Aside<Option<(u32, Deed)>>,
 }

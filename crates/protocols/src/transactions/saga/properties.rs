@@ -1,4 +1,4 @@
-//! What is kept without atomic commit, and what is not.
+//! The guarantees that remain without atomic commit, and the anomalies that appear.
 
 use super::Saga;
 use super::coordinator::Run;
@@ -13,13 +13,13 @@ use std::rc::Rc;
 const SAGAS: &str = "Garcia-Molina, Salem 1987";
 
 properties! { "saga.property." {
-    /// When a transaction ends, each of its steps is in effect once, or none is; and nothing more is done for it afterwards.
+    /// When a transaction ends, either every step is in effect exactly once or none is, and no step runs afterwards.
     ALL_OR_NOTHING = always "all-or-nothing" from SAGAS;
-    /// No step and no confirmation takes more than is there.
+    /// No step or confirmation overdraws a value.
     COVERED = always "covered" from "Helland 2007";
-    /// A transaction meets a key of another that is in effect at some participants and not at others.
+    /// A transaction accesses a key written by another that is in effect at only some of its participants.
     HALF_SEEN = sometimes "half-seen" from SAGAS, harmful(Harm::Damage);
-    /// A compensation takes back what was spent.
+    /// A compensation withdraws an amount that has already been spent.
     OVERDRAWN = sometimes "overdrawn" from SAGAS, harmful(Harm::Damage);
     /// No transaction is open.
     SETTLED = eventually "settled" from SAGAS;
@@ -29,13 +29,13 @@ properties! { "saga.property." {
 #[derive(Clone, Debug, Hash)]
 struct Open {
     run: Rc<Run>,
-    /// At each participant, how often its step is in effect, and how often reserved.
+    /// For each participant, how many times the step is in effect and how many times it is reserved.
     stands: Map<ProcessId, [i32; 2]>,
-    /// What it has added to all values together.
+    /// The transaction's net change to the sum of all values.
     added: i64,
 }
 
-/// What judges the properties along a run.
+/// Checks the properties over a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     open: Map<u32, Open>,
@@ -100,7 +100,8 @@ impl Open {
         [0, 1].iter().all(|times| changing().any(|(holder, _)| self.stands[holder][0] == *times))
     }
 
-    /// Of one that only adds, the values themselves must say so too.
+    /// Returns whether all steps are in effect once if `commits`, and none otherwise. For a transaction without writes,
+    /// the sum of the values must confirm this.
     fn is_whole(&self, commits: bool) -> bool {
         let amount = |action: &Action| match action {
             Action::Add(_, by) if commits => Some(*by),

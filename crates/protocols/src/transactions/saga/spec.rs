@@ -1,4 +1,4 @@
-//! What the registry knows of sagas.
+//! Describes sagas to the registry.
 
 use super::{COORDINATOR, Config, Mutant, Saga, Style, properties};
 use crate::api::metadata::folder;
@@ -21,7 +21,7 @@ impl Spec for Saga {
         Names::of(&[Group::single("tm"), Group::numbered("rm", nodes - 1)])
     }
 
-    /// `quiet`: no transaction is open; `value x 5`.
+    /// Evaluates `quiet` (no transaction is open) and `value x 5`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         Some(match words {
             ["quiet"] => Self::eventually(world, usize::from(properties::SETTLED)),

@@ -1,4 +1,4 @@
-//! The picture: open transactions at the coordinator, values and steps at the participants, and the sum of all values.
+//! Renders the coordinator's open transactions, the participants' values and steps, and the sum of all values.
 
 use super::coordinator::Phase;
 use super::ledger::{Record, Stand};

@@ -13,7 +13,7 @@ use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, fact, num
 use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId};
 
 impl Node {
-    /// The first phase: the manager asks every participant to vote.
+    /// Phase 1: the manager sends a vote request to every participant.
     pub(super) fn coordinate(
         &mut self,
         cx: &mut Cx<'_, ThreePhaseCommit>,
@@ -34,7 +34,7 @@ impl Node {
         Self::wait_for_round(cx, txn);
     }
 
-    /// A single node has nobody to agree with.
+    /// Commits in a single-node cluster, where no agreement is needed.
     pub(super) fn commit_alone(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, reads: Vec<Option<i64>>) {
         let members = vec![Member { id: MANAGER, life: self.site.life }];
         let changes = self.site.store.changes(txn);
@@ -46,13 +46,13 @@ impl Node {
         self.finish(cx, txn, Outcome::Commit);
     }
 
-    /// Arms the time-out after which those who have not answered count as failed.
+    /// Arms the timeout after which processes that have not responded count as failed.
     pub(super) fn wait_for_round(cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let patience = cx.config().round_timeout;
         cx.set_timer(Timer::Round(txn), patience..=patience);
     }
 
-    /// A participant has voted.
+    /// Handles a participant's vote.
     pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId, vote: Vote) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let members = part.group().without(MANAGER);
@@ -72,7 +72,7 @@ impl Node {
         }
     }
 
-    /// All have voted yes.
+    /// Starts phase 2 after all participants have voted yes.
     fn on_all_yes(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         if cx.is_off(Mutant::SkipPreCommit) {
             cx.mark(MarkKind::Milestone, "three-phase-commit.decides.skips", &[fact(txn)]);
@@ -85,7 +85,7 @@ impl Node {
         self.pre_commit(cx, txn, members);
     }
 
-    /// The second phase: tells these that all have voted yes, having logged that, and waits for their acknowledgements.
+    /// Phase 2: logs that all voted yes, sends PRE-COMMIT to `waiting`, and waits for their acknowledgements.
     pub(super) fn pre_commit(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, waiting: NodeSet) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         part.lead = Some(Lead::Acks { waiting });
@@ -106,7 +106,7 @@ impl Node {
         Self::wait_for_round(cx, txn);
     }
 
-    /// A participant knows that all have voted yes.
+    /// Handles the acknowledgement of a PRE-COMMIT.
     pub(super) fn on_ack(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let Some(Lead::Acks { waiting }) = &mut part.lead else { return };
@@ -116,14 +116,14 @@ impl Node {
         }
     }
 
-    /// Nobody who is up is uncertain any more: commit.
+    /// Commits, because no operational process is uncertain any more.
     pub(super) fn on_all_acknowledged(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         cx.mark(MarkKind::Commit, "three-phase-commit.decides.commit", &[fact(txn)]);
         self.decide(cx, txn, Outcome::Commit);
     }
 
-    /// Somebody has not answered a coordinator in time, and so has failed. A vote that is missing is a no; a state or
-    /// an acknowledgement that is missing does not count.
+    /// Treats the processes that did not respond in time as failed. A missing vote counts as no; a missing state or
+    /// acknowledgement is ignored.
     pub(super) fn on_round_timeout(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         match part.lead.clone() {
@@ -156,7 +156,7 @@ impl Node {
         }
     }
 
-    /// The third phase: the decision is on disk, and is told to everybody, those included that seem to have failed.
+    /// Phase 3: forces the decision and sends it to all processes, including those suspected to have failed.
     pub(super) fn decide(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, outcome: Outcome) {
         let Some(part) = self.site.parts.get(&txn) else { return };
         let others = part.others(cx.me());
@@ -166,8 +166,8 @@ impl Node {
         }
     }
 
-    /// Logs a decision and does what is decided here: changes become final or are undone, locks are released, and the
-    /// manager answers the client.
+    /// Logs a decision and applies it locally: commits or rolls back, releases the locks and, at the manager, replies
+    /// to the client.
     pub(super) fn finish(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, outcome: Outcome) {
         let Some(part) = self.site.parts.remove(&txn) else { return };
         self.drop_round(cx, txn);

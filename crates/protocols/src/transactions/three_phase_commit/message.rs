@@ -1,108 +1,107 @@
-//! What nodes send each other: the work, the three phases, the termination protocol, and the questions of who has
-//! recovered.
+//! The messages: execution, the three phases, the termination protocol, and recovery.
 
 use super::node::Report;
 use crate::transactions::atomic_commit::op::Action;
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote};
 
-/// What nodes send each other.
+/// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Do these actions of a transaction.
+    /// Asks a participant to execute its part of a transaction.
     Work {
-        /// Which.
+        /// The transaction.
         txn: TxnId,
-        /// What the receiver has to do.
+        /// The actions to execute.
         actions: Vec<Action>,
     },
-    /// The answer to it.
+    /// The response to `Work`.
     Worked {
-        /// Which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// How often the participant had booted.
+        /// The participant's incarnation (boot count).
         life: u32,
-        /// What it has read; `None` if it has aborted instead.
+        /// The values read, or `None` if the participant aborted.
         reads: Option<Vec<Option<i64>>>,
     },
     /// The coordinator asks for a vote: VOTE-REQ.
     VoteReq {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
         /// Its participants.
         members: Vec<Member>,
     },
     /// A participant votes: YES or NO.
     Vote {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// How.
+        /// The vote.
         vote: Vote,
     },
     /// All have voted yes: PRE-COMMIT.
     PreCommit {
-        /// Which transaction.
+        /// The transaction.
         txn: TxnId,
     },
-    /// The answer to it: ACK.
+    /// ACK: the response to PRE-COMMIT.
     Ack {
-        /// Which transaction.
+        /// The transaction.
         txn: TxnId,
     },
-    /// COMMIT or ABORT: what is decided, from whoever knows it.
+    /// COMMIT or ABORT: the decision, from any process that knows it.
     Decision {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// What.
+        /// The decision.
         outcome: Outcome,
     },
-    /// The receiver is the first of those who are still up, in the eyes of the sender: UR-ELECTED.
+    /// UR-ELECTED: the sender believes the receiver to be the first operational process.
     Elected {
-        /// For which transaction.
+        /// The transaction.
         txn: TxnId,
     },
-    /// A new coordinator asks how far the receiver is: STATE-REQ.
+    /// STATE-REQ: a new coordinator requests the receiver's state.
     StateReq {
-        /// With which transaction.
+        /// The transaction.
         txn: TxnId,
     },
-    /// The answer to it, or to the news of an election.
+    /// The response to STATE-REQ, or a failed process's response to UR-ELECTED.
     State {
-        /// With which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// How far the sender is.
+        /// The sender's state.
         state: State,
     },
-    /// A process that has recovered asks what is decided.
+    /// A recovered process requests the decision.
     DecisionReq {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
     },
-    /// The receiver of such a question has recovered itself, and says what its log has.
+    /// The response to a decision request from a process that is itself recovering.
     Recovering {
-        /// Of which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// What it has.
+        /// The state in the sender's log.
         report: Report,
     },
 }
 
-/// How far a process is with a transaction, as it tells a new coordinator.
+/// A process's state in a transaction, as reported to a new coordinator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum State {
     /// It has not voted, has voted no, or has learned of an abort.
     Aborted,
     /// It has voted yes and knows nothing more.
     Uncertain,
-    /// It has a PRE-COMMIT.
+    /// It has received PRE-COMMIT.
     Committable,
     /// It has learned of a commit.
     Committed,
-    /// It has crashed meanwhile, and takes no part.
+    /// It has crashed and restarted, and takes no part in termination.
     Failed,
 }
 
 impl State {
-    /// The word key of its name.
+    /// Returns the translation key of its name.
     pub fn word(self) -> &'static str {
         match self {
             Self::Aborted => "three-phase-commit.state.aborted",
@@ -124,7 +123,7 @@ impl From<Outcome> for State {
 }
 
 impl Message {
-    /// The transaction that it is about.
+    /// Returns the transaction that the message refers to.
     pub fn txn(&self) -> TxnId {
         match self {
             Self::Work { txn, .. }
@@ -142,8 +141,8 @@ impl Message {
         }
     }
 
-    /// Bytes on the wire: a 20-byte frame, 10 a transaction's name, 17 an action, 9 a value that was read, 6 a
-    /// participant, 4 a number, 1 a vote, a decision or a state.
+    /// Returns the size on the wire in bytes: 20 for the frame, 10 per transaction id, 17 per action, 9 per read
+    /// result, 6 per participant, 4 per number, and 1 per vote, decision or state.
     pub fn size(&self) -> u32 {
         let each = |count: usize, bytes: u32| u32::try_from(count).unwrap_or(0).saturating_mul(bytes);
         match self {

@@ -1,15 +1,18 @@
-//! Three-phase commit: nobody who is up ever waits for somebody who is down.
+//! Three-phase commit: a non-blocking commit protocol, in which no operational process waits for a failed one.
 //!
-//! Skeen, "Nonblocking Commit Protocols", 1981, in the form of Bernstein, Hadzilacos and Goodman, "Concurrency Control
-//! and Recovery in Database Systems", 1987, §7.5: a round of PRE-COMMITs stands between the votes and the decision, so
-//! that nobody commits as long as somebody who is up is uncertain. It relies on a network that is neither lossy,
-//! partitioned nor slower than the time-outs are made for: only sites may fail.
+//! Follows Skeen, "Nonblocking Commit Protocols", 1981, as presented by Bernstein, Hadzilacos and Goodman, "Concurrency
+//! Control and Recovery in Database Systems", 1987, §7.5. A round of PRE-COMMITs between the votes and the decision
+//! ensures that no process commits while an operational process is uncertain. Only site failures are tolerated: the
+//! network must not lose messages, partition, or be slower than the timeouts allow.
 //!
-//! [`node`] holds the state and the dispatch of events, [`coordinator`] the three phases, [`participant`] votes and
-//! decisions, [`termination`] the election of a new coordinator and its rules, [`recovery`] restarts and total failures;
-//! [`message`] and [`record`] say what is sent and logged. [`properties`] judges, [`mutants`] switches rules off,
-//! [`view`] draws, [`why`] answers, [`spec`] describes it to the registry. Transactions are executed by
-//! [`crate::transactions::atomic_commit`], which learns from [`work`] what it needs to know; locks, logs and costs are its own, too.
+//! - [`message`] and [`record`] define the messages and log records.
+//! - [`node`] holds the state and dispatches events to [`coordinator`] and [`participant`].
+//! - [`termination`] elects a new coordinator and applies the termination rules; [`recovery`] handles restarts and
+//!   total failures.
+//! - [`execution`] connects the protocol to [`crate::transactions::atomic_commit`], which provides the execution phase,
+//!   locks, logs and cost counting.
+//! - [`properties`] checks a run, and [`mutants`] disables rules.
+//! - [`view`] renders, [`why`] explains, and [`spec`] describes the protocol to the registry.
 
 mod coordinator;
 pub mod message;
@@ -48,28 +51,27 @@ pub use ThreePhaseCommit as Registered;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ThreePhaseCommit;
 
-/// Parameters, the same on every node. The time-outs must be longer than what they wait for may take: see
-/// [`Config::suits`].
+/// The parameters, identical on every node. The timeouts must exceed the longest possible waits: see
+/// [`Config::tolerates_latency`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// How long a coordinator waits for votes, acknowledgements or states before it takes those who are missing for
+    /// How long a coordinator waits for votes, acknowledgements or states before it considers the missing processes
     /// failed, in microseconds.
     pub round_timeout: Time,
-    /// How long the manager waits for its participants' work, and a participant for the question to vote, in
+    /// How long the manager waits for its participants to execute, and a participant for the vote request, in
     /// microseconds.
     pub work_timeout: Time,
-    /// How long a participant that has voted yes waits for its coordinator before it takes it for failed; also how
-    /// often a process that has recovered asks. In microseconds.
+    /// How long a participant that has voted yes waits before it considers its coordinator failed, in microseconds.
+    /// Also the interval at which a recovered process requests the decision.
     pub decision_timeout: Time,
-    /// How long a transaction waits for a lock before its participant gives up, in microseconds.
+    /// How long a transaction waits for a lock before its participant aborts it, in microseconds.
     pub lock_timeout: Time,
-    /// How long a coordinator takes from one message of a round to the next, and before the first; 0 for all at once.
-    /// In microseconds.
+    /// The coordinator's delay before each message of a round, in microseconds. With 0, all are sent at once.
     pub stagger: Time,
 }
 
 impl Config {
-    /// Time-outs for messages that take at most 20 ms, among up to eight nodes.
+    /// Returns timeouts for up to eight nodes and a latency of at most 20 ms.
     pub fn textbook() -> Self {
         Self {
             round_timeout: 100 * MS,
@@ -80,13 +82,14 @@ impl Config {
         }
     }
 
-    /// Whether a time-out means that somebody has failed, among so many nodes whose messages take that long: a
-    /// coordinator must wait longer than its messages leave and their answers come back; a participant longer than its
-    /// coordinator waits twice, for states and for acknowledgements.
+    /// Returns whether a timeout implies a failure, given the number of nodes and the latency.
+    ///
+    /// A coordinator must wait longer than it takes to send a round and receive the responses. A participant must wait
+    /// longer than two of the coordinator's rounds: one for states and one for acknowledgements.
     pub fn suits(&self, nodes: u16, latency: &Latency) -> bool {
         let longest = match latency {
             Latency::Constant(time) | Latency::Uniform(_, time) => *time,
-            // Nothing is longer than what has no end.
+            // No timeout exceeds an unbounded latency.
             Latency::Exponential(_) | Latency::Pareto { .. } | Latency::Mixture(_) => return false,
         };
         let leaving = self.stagger.saturating_mul(u64::from(nodes));
@@ -96,7 +99,7 @@ impl Config {
     }
 }
 
-/// Which of so many nodes are participants: all but the manager, or the only one.
+/// Returns the participants among `nodes` nodes: all except the manager, or the manager if it is the only node.
 pub fn placement(nodes: u16) -> Placement {
     if nodes < 2 { Placement::new(MANAGER, 1) } else { Placement::new(ProcessId(1), nodes - 1) }
 }
@@ -104,9 +107,9 @@ pub fn placement(nodes: u16) -> Placement {
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The manager waits for the work of its participants.
+    /// The manager waits for its participants to execute their parts.
     Work(TxnId),
-    /// A participant that has done its part waits for the question to vote.
+    /// A participant that has executed its part waits for the vote request.
     Request(TxnId),
     /// A participant's transaction waits for a lock.
     Lock(TxnId),
@@ -114,9 +117,9 @@ pub enum Timer {
     Round(TxnId),
     /// A participant that has voted yes waits for its coordinator.
     Doubt(TxnId),
-    /// A process that has recovered asks again.
+    /// A recovered process requests the decision again.
     Ask(TxnId),
-    /// The next message of a round leaves.
+    /// Sends the next message of a round.
     Next(TxnId),
 }
 

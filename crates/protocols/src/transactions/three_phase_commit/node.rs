@@ -1,4 +1,4 @@
-//! A node's state, as manager and as participant, and the dispatch of events.
+//! A node's state as manager and as participant, and event dispatch.
 
 use super::message::{Message, State};
 use super::record::Record;
@@ -12,41 +12,42 @@ use consistory_kernel::{Cx, Event, Map, NodeSet, ProcessId};
 /// A running node.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// What every node of a commit protocol has. The manager takes part in each transaction that it coordinates.
+    /// The protocol-independent state. The manager has an entry in `parts` for each transaction that it coordinates.
     pub site: Site<Record, Part>,
-    /// By transaction the messages of a round that have still to leave.
+    /// The unsent messages of each transaction's current round.
     pub(super) outboxes: Map<TxnId, Outbox<Message>>,
-    /// Whether its last step has made it a new coordinator.
+    /// Whether the node became a new coordinator in its last step.
     pub has_taken_over: bool,
-    /// Whether its last step has decided after everybody had failed.
+    /// Whether the last step decided after a total failure.
     pub has_resolved: bool,
 }
 
-/// An undecided transaction at one of its processes: the manager, or a participant.
+/// The state of an undecided transaction at the manager or a participant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Part {
     /// The participants, once they are known.
     pub members: Vec<Member>,
-    /// At the manager, what the transaction has read.
+    /// The results of the transaction's reads. Set only at the manager.
     pub reads: Vec<Option<i64>>,
-    /// How far it is.
+    /// The process's progress.
     pub stage: Stage,
-    /// Whom it obeys.
+    /// The coordinator that this process follows.
     pub coordinator: ProcessId,
-    /// The processes that it takes to be up, itself included.
+    /// The UP set: the processes believed to be operational, including this one.
     pub up: NodeSet,
-    /// Whether it has crashed since it has voted or pre-committed: it takes no part then, and asks.
+    /// Whether this process has crashed since it voted or pre-committed. If so, it takes no part in termination and
+    /// requests the decision instead.
     pub has_failed: bool,
-    /// What it waits for as the coordinator.
+    /// The responses that this process awaits, if it is the coordinator.
     pub lead: Option<Lead>,
-    /// What others that have failed, too, have told.
+    /// The reports of other recovering processes.
     pub reports: Map<ProcessId, Report>,
 }
 
-/// How far a transaction is at a process.
+/// The progress of a transaction at a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Stage {
-    /// It has not voted, or, at the manager, collects votes: it may abort by itself.
+    /// The process has not voted, or is the manager and collects votes. It may abort unilaterally.
     Working,
     /// It has voted yes.
     Uncertain,
@@ -54,38 +55,38 @@ pub enum Stage {
     Committable,
 }
 
-/// What a coordinator waits for.
+/// The responses that a coordinator is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Lead {
-    /// Votes: these have voted yes so far.
+    /// Waits for votes. Holds the participants that have voted yes.
     Votes(NodeSet),
-    /// States, at a new coordinator.
+    /// A new coordinator waits for states.
     States {
-        /// What has been told, its own state included.
+        /// The states reported so far, including the coordinator's own.
         told: Map<ProcessId, State>,
-        /// Who has not answered.
+        /// The processes that have not responded.
         waiting: NodeSet,
     },
-    /// Acknowledgements of PRE-COMMITs.
+    /// Waits for acknowledgements of PRE-COMMIT.
     Acks {
-        /// Who has not answered.
+        /// The processes that have not responded.
         waiting: NodeSet,
     },
 }
 
-/// What the log of a process that has failed says about a transaction.
+/// The state of a transaction in the log of a failed process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Report {
-    /// How far it was.
+    /// The process's progress when it failed.
     pub stage: Stage,
-    /// Whom it obeyed.
+    /// The coordinator that it followed.
     pub coordinator: ProcessId,
-    /// Whom it took to be up.
+    /// Its UP set: the processes that it believed to be operational.
     pub up: NodeSet,
 }
 
 impl Part {
-    /// A transaction whose participants are not known yet.
+    /// Creates the state of a transaction whose participants are not known yet.
     pub(super) fn working() -> Self {
         Self {
             members: Vec::new(),
@@ -99,22 +100,22 @@ impl Part {
         }
     }
 
-    /// The processes of the transaction, the manager included.
+    /// Returns the transaction's processes, including the manager.
     pub fn group(&self) -> NodeSet {
         self.members.iter().fold(NodeSet::of(MANAGER), |set, member| set.with(member.id))
     }
 
-    /// The processes of the transaction but one.
+    /// Returns the transaction's processes except `me`.
     pub(super) fn others(&self, me: ProcessId) -> Vec<ProcessId> {
         self.group().without(me).to_vec()
     }
 
-    /// What its log says.
+    /// Returns the report that this process sends while it is recovering.
     pub fn report(&self) -> Report {
         Report { stage: self.stage, coordinator: self.coordinator, up: self.up }
     }
 
-    /// What it tells a new coordinator.
+    /// Returns the state that this process reports to a new coordinator.
     pub fn state(&self) -> State {
         match (self.has_failed, self.stage) {
             (true, _) => State::Failed,
@@ -142,14 +143,14 @@ impl Undecided for Part {
         }
     }
 
-    /// Only the manager does, as the coordinator.
+    /// Only the manager replies to the client, in its role as coordinator.
     fn answers(&self, _: ProcessId) -> bool {
         false
     }
 }
 
 impl Node {
-    /// Whether it has a transaction that is like that.
+    /// Returns whether any undecided transaction at this node satisfies `predicate`.
     pub fn has(&self, is_so: impl Fn(&Part) -> bool) -> bool {
         self.site.parts.values().any(is_so)
     }
@@ -195,13 +196,13 @@ impl Node {
         }
     }
 
-    /// Writes a record to disk before this step sends anything.
+    /// Forces a record to disk before this step sends anything.
     pub(super) fn force(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, record: Record) {
         let write = self.site.force(record);
         cx.persist(write);
     }
 
-    /// Logs whom it obeys and whom it takes to be up, before anything is done because of it.
+    /// Forces the current coordinator and UP set to the log, before the process acts on them.
     pub(super) fn log_view(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         if let Some(part) = self.site.parts.get(&txn) {
             let record = Record::View { txn, coordinator: part.coordinator, up: part.up };
@@ -209,13 +210,13 @@ impl Node {
         }
     }
 
-    /// Sends a message of the commit protocol.
+    /// Sends and counts a message of the commit protocol.
     pub(super) fn tell(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, to: ProcessId, message: Message) {
         self.site.happened.push(Happened::Message { txn: message.txn() });
         cx.send(to, message);
     }
 
-    /// Sends a message of a round that goes to several: at once, or in its turn.
+    /// Sends one message of a round, through the outbox if rounds are staggered.
     pub(super) fn tell_in_turn(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, to: ProcessId, message: Message) {
         let (txn, stagger) = (message.txn(), cx.config().stagger);
         let is_idle = self.outboxes.get(&txn).is_none_or(Outbox::is_empty);
@@ -226,7 +227,7 @@ impl Node {
         }
     }
 
-    /// The next message of a round leaves.
+    /// Sends the next message in the outbox.
     fn post(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let Some(outbox) = self.outboxes.get_mut(&txn) else { return };
         let next = outbox.take();
@@ -241,15 +242,15 @@ impl Node {
         }
     }
 
-    /// What it still had to send about a transaction is out of date.
+    /// Discards a transaction's unsent messages, which are out of date.
     pub(super) fn drop_round(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         if self.outboxes.remove(&txn).is_some() {
             cx.cancel_timer(Timer::Next(txn));
         }
     }
 
-    /// What this process knows of a transaction that it does not take part in any more, or never did: without a record
-    /// it has not voted yes, and never will.
+    /// Returns the outcome of a transaction that is not open at this process. Without a record the process has not
+    /// voted yes and never will, so the outcome is abort.
     pub(super) fn verdict(&mut self, txn: TxnId) -> Outcome {
         let known = self.site.past.ended(txn).or_else(|| self.site.recorded(txn));
         let outcome = known.unwrap_or(Outcome::Abort);
@@ -260,7 +261,7 @@ impl Node {
     }
 }
 
-/// As what a node decides.
+/// Returns the role in which a node decides.
 pub(super) fn role(me: ProcessId) -> Role {
     if me == MANAGER { Role::Coordinator } else { Role::Participant }
 }

@@ -1,4 +1,4 @@
-//! A participant in the three phases: it votes, knows that all have voted yes, and learns the decision.
+//! The participant role in the three phases: vote, PRE-COMMIT and decision.
 
 use super::message::Message;
 use super::mutants::Mutant;
@@ -11,7 +11,7 @@ use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, fact};
 use consistory_kernel::{Cx, Fact, ProcessId};
 
 impl Node {
-    /// The manager asks for a vote.
+    /// Handles the manager's vote request.
     pub(super) fn on_vote_req(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, members: Vec<Member>) {
         let me = Member { id: cx.me(), life: self.site.life };
         let is_ready = members.contains(&me) && self.site.store.is_done(txn);
@@ -22,7 +22,7 @@ impl Node {
                 abort_work(self, cx, txn);
                 self.tell(cx, MANAGER, Message::Vote { txn, vote: Vote::No });
             }
-            // The question was repeated on its way.
+            // The request is a duplicate.
             Some(Stage::Uncertain | Stage::Committable) => {}
             None => {
                 if self.verdict(txn) == Outcome::Abort {
@@ -32,7 +32,7 @@ impl Node {
         }
     }
 
-    /// Votes on what it has done. A yes is on disk before it is told, with all that is needed to keep it.
+    /// Votes on the executed part. Before it sends a yes, it forces a record with everything needed to commit.
     fn vote(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, members: Vec<Member>) {
         cx.cancel_timer(Timer::Request(txn));
         if core::mem::take(&mut self.site.is_unwilling) {
@@ -58,15 +58,14 @@ impl Node {
         }
     }
 
-    /// Arms the time-out after which the coordinator counts as failed, afresh.
+    /// Restarts the timeout after which the coordinator counts as failed.
     pub(super) fn wait_for_coordinator(cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let patience = cx.config().decision_timeout;
         cx.set_timer(Timer::Doubt(txn), patience..=patience);
     }
 
-    /// The coordinator tells that all have voted yes. Who has failed meanwhile takes no part, and nobody obeys a
-    /// coordinator that counts as failed. That it is committable is on disk before the acknowledgement leaves: after a
-    /// total failure it must be known.
+    /// Handles PRE-COMMIT. It is ignored if this process has failed or the sender is not its current coordinator. The
+    /// committable state is forced before the acknowledgement, because recovery from a total failure needs it.
     pub(super) fn on_pre_commit(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         if part.has_failed || from != part.coordinator || part.lead.is_some() {
@@ -85,7 +84,7 @@ impl Node {
         Self::wait_for_coordinator(cx, txn);
     }
 
-    /// Somebody tells what is decided.
+    /// Handles a decision message.
     pub(super) fn on_decision(
         &mut self,
         cx: &mut Cx<'_, ThreePhaseCommit>,
@@ -94,7 +93,7 @@ impl Node {
         outcome: Outcome,
     ) {
         let Some(part) = self.site.parts.get(&txn) else {
-            // What has not begun here must not begin any more.
+            // A transaction that has not begun here must not begin later.
             if self.site.past.begin(txn) {
                 self.site.past.end(txn, outcome);
             }

@@ -1,4 +1,4 @@
-//! What nodes log, and what is on their disks.
+//! Log records and stable storage.
 
 use crate::blocks::kv::Key;
 use crate::transactions::atomic_commit::site::Logged;
@@ -8,45 +8,45 @@ use consistory_kernel::{NodeSet, ProcessId};
 /// A record of the log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// The manager asks these to vote.
+    /// The manager starts to collect votes.
     Start {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
         /// Its participants.
         members: Vec<Member>,
     },
     /// A participant votes yes.
     Yes {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
         /// Its participants.
         members: Vec<Member>,
-        /// What the transaction has changed here, with the new values.
+        /// The keys that the transaction wrote at this node, with their new values.
         changes: Vec<(Key, i64)>,
     },
     /// All have voted yes, and this process knows it.
     PreCommit {
-        /// Which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// At the manager, what the transaction has read.
+        /// The results of the transaction's reads. Set only at the manager.
         reads: Vec<Option<i64>>,
     },
-    /// Whom this process obeys, and whom it takes to be up: only where that changes.
+    /// This process's coordinator and UP set. Logged only when they change.
     View {
-        /// With respect to which transaction.
+        /// The transaction.
         txn: TxnId,
         /// The coordinator.
         coordinator: ProcessId,
-        /// The processes that it takes to be up.
+        /// The processes believed to be operational.
         up: NodeSet,
     },
     /// The decision.
     Decided {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// What.
+        /// The decision.
         outcome: Outcome,
-        /// At the manager, what the transaction has read.
+        /// The results of the transaction's reads. Set only at the manager.
         reads: Vec<Option<i64>>,
     },
 }
@@ -74,7 +74,7 @@ impl Logged for Record {
     }
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 pub type Durable = log::Durable<Record>;
 
 /// A forced write.

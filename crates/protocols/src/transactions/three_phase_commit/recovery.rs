@@ -1,10 +1,10 @@
-//! Restarts. A process that comes back and has promised something asks the others; those who were up all the time have
-//! decided or will. If there is none such, all have failed, and only the last to fail can tell.
+//! Crash recovery. A restarted process that is in doubt requests the decision from the others; any process that stayed
+//! up has decided or will. If none stayed up, this is a total failure, and only the last process to fail can determine
+//! the outcome.
 //!
-//! Each process has on disk whom it took to be up. Those who have recovered may decide as soon as they are all of those
-//! whom each of them took to be up: then the last process to fail is among them (§7.5, after Skeen 1985). What they go
-//! by is what those say who have obeyed the latest coordinator among them: the others had failed before it took over,
-//! and may have been left behind.
+//! Each process logs its UP set. The recovered processes may decide once they include the intersection of their UP
+//! sets, because then the last process to fail is among them (§7.5, after Skeen 1985). They use only the states of
+//! those that followed the latest coordinator: the others failed before it took over, and may be out of date.
 
 use super::message::Message;
 use super::node::{Node, Part, Report, Stage};
@@ -19,7 +19,7 @@ use crate::transactions::atomic_commit::work::abort_work;
 use crate::transactions::atomic_commit::{Outcome, TxnId, fact, number};
 use consistory_kernel::{Cx, Map, MarkKind, NodeSet, ProcessId};
 
-/// What a participant has changed and not ended, as its log has it.
+/// The writes of each unfinished transaction in the log.
 type Changes = Map<TxnId, Vec<(Key, i64)>>;
 
 impl Node {
@@ -37,7 +37,7 @@ impl Node {
         node
     }
 
-    /// Reads the log from its beginning: redoes what is committed, and collects what is not ended.
+    /// Replays the log: redoes committed writes and collects the unfinished transactions.
     fn replay(&mut self, durable: &Durable) -> Changes {
         let mut changes = Changes::new();
         for record in durable.log.iter() {
@@ -85,8 +85,8 @@ impl Node {
         self.site.parts.insert(txn, Part { has_failed: true, ..part });
     }
 
-    /// What is in doubt is locked again, and asked for. The manager aborts where it had not pre-committed: then nobody
-    /// can have committed.
+    /// Reacquires the locks of in-doubt transactions and requests their decisions. The manager aborts a transaction
+    /// that it had not pre-committed, because no process can have committed it.
     fn take_up(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, changes: &Changes) {
         let found: Vec<(TxnId, Stage)> = self.site.parts.iter().map(|(txn, part)| (*txn, part.stage)).collect();
         for (txn, stage) in found {
@@ -104,7 +104,7 @@ impl Node {
         }
     }
 
-    /// A process that has failed asks the others what is decided, again and again.
+    /// Requests the decision from all other processes after a restart, and arms the retry timer.
     pub(super) fn ask(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let Some(part) = self.site.parts.get(&txn).filter(|part| part.has_failed) else { return };
         let others = part.others(cx.me());
@@ -118,7 +118,8 @@ impl Node {
         self.maybe_terminate(cx, txn);
     }
 
-    /// A process that has recovered asks. Those who are in the middle of the protocol will tell it in the end.
+    /// Handles a recovered process's decision request. A process that is still running the protocol sends the decision
+    /// later.
     pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some(part) = self.site.parts.get(&txn) else {
             let outcome = self.verdict(txn);
@@ -134,7 +135,7 @@ impl Node {
         }
     }
 
-    /// Another process that has failed, too, says what its log has.
+    /// Records the report of another recovering process.
     pub(super) fn on_recovering(
         &mut self,
         cx: &mut Cx<'_, ThreePhaseCommit>,
@@ -147,7 +148,7 @@ impl Node {
         self.maybe_terminate(cx, txn);
     }
 
-    /// Decides after a total failure, if the last process to fail is among those who have recovered.
+    /// Decides after a total failure, if the last process to fail has recovered.
     fn maybe_terminate(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let Some(part) = self.site.parts.get(&txn) else { return };
         let Some(outcome) = verdict_of_recovered(cx.me(), part) else { return };
@@ -162,7 +163,7 @@ impl Node {
     }
 }
 
-/// What those decide who have recovered; nothing as long as one may be missing that failed last.
+/// Returns the decision of the recovered processes, or `None` while the last process to fail may still be missing.
 pub(super) fn verdict_of_recovered(me: ProcessId, part: &Part) -> Option<Outcome> {
     let others = part.reports.iter().map(|(id, report)| (*id, *report));
     let all: Vec<(ProcessId, Report)> = others.chain([(me, part.report())]).collect();

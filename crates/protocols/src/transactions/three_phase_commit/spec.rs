@@ -1,4 +1,4 @@
-//! What the registry knows of three-phase commit: parsers, metrics.
+//! Describes three-phase commit to the registry: defaults, conditions, directives and metrics.
 
 use super::mutants::Mutant;
 use super::node::{Node, Stage};
@@ -23,7 +23,7 @@ impl Spec for ThreePhaseCommit {
         calm_setup(4, Config::textbook())
     }
 
-    /// Atomicity needs time-outs that tell failures from slowness, and a network that loses nothing.
+    /// Atomicity requires a lossless network, and timeouts that distinguish failed processes from slow ones.
     fn promises(setup: &Setup<Self>) -> bool {
         let Network { loss, reorder, latency, link_latency, .. } = &setup.network;
         let is_between_nodes = |(from, to): &(ProcessId, ProcessId)| from.max(to).0 < setup.nodes;
@@ -36,8 +36,8 @@ impl Spec for ThreePhaseCommit {
         Names::of(&[Group::single("tm"), Group::numbered("rm", nodes.saturating_sub(1))])
     }
 
-    /// `working rm1`, `working 2`, `uncertain rm1`, `committable 2`, `failed rm1`, `coordinator rm1`: of the nodes that
-    /// are up; a number in the place of a name asks for at least so many.
+    /// Evaluates a condition on the nodes that are up: `working rm1`, `working 2`, `uncertain rm1`, `committable 2`,
+    /// `failed rm1`, `coordinator rm1`. A number instead of a name means at least that many nodes.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         match words {
             ["failed", whom] => some(world, whom, |node| node.has(|part| part.has_failed)),
@@ -66,7 +66,7 @@ impl Spec for ThreePhaseCommit {
     }
 }
 
-/// Whether a node of that name has a transaction in that stage, or so many participants have.
+/// Returns whether the named node, or at least the given number of participants, has a transaction in `stage`.
 fn in_stage(world: &World<ThreePhaseCommit>, whom: &str, stage: Stage) -> Option<bool> {
     let is_there = |node: &Node| node.has(|part| part.stage == stage);
     if names_of(world).parse(0, whom).is_some() {

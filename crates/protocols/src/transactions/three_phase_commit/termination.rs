@@ -1,7 +1,7 @@
-//! The termination protocol: who waits in vain takes the coordinator for failed; the first of those who are up takes
-//! over, asks how far they are, and decides by four rules (§7.5).
+//! The termination protocol. A participant that times out considers the coordinator failed. The first operational
+//! process takes over, collects the others' states and decides by four termination rules (§7.5).
 //!
-//! A process that has crashed meanwhile takes no part, although it may be back: what it does not know, it asks for.
+//! A process that has crashed takes no part even after it restarts; it requests the decision instead.
 
 use super::message::{Message, State};
 use super::mutants::Mutant;
@@ -14,8 +14,8 @@ use crate::transactions::atomic_commit::{Outcome, TxnId, fact, number};
 use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId};
 
 impl Node {
-    /// A participant that has voted yes has waited in vain: its coordinator has failed. It turns to the first of those
-    /// that it takes to be up.
+    /// Handles the timeout of a participant that voted yes: it suspects its coordinator and elects the first process in
+    /// its UP set.
     pub(super) fn on_doubt(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let Some(part) = self.site.parts.get_mut(&txn).filter(|part| !part.has_failed && part.is_in_doubt()) else {
             return;
@@ -42,7 +42,7 @@ impl Node {
         Self::wait_for_coordinator(cx, txn);
     }
 
-    /// Somebody else has found that all before this process have failed.
+    /// Handles UR-ELECTED: the sender has found that all processes before this one have failed.
     pub(super) fn on_elected(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some(part) = self.site.parts.get(&txn) else {
             let outcome = self.verdict(txn);
@@ -59,8 +59,7 @@ impl Node {
         }
     }
 
-    /// A process that may still abort by itself does so, because somebody asks: a participant that has not voted, or
-    /// the manager while it collects votes.
+    /// Aborts unilaterally, as a participant that has not voted or as the manager while it collects votes.
     fn abort_unvoted(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         if cx.me() == MANAGER {
             self.decide(cx, txn, Outcome::Abort);
@@ -69,11 +68,11 @@ impl Node {
         }
     }
 
-    /// It is the first of those who are up, and so the new coordinator: it asks how far the others are.
+    /// Becomes the new coordinator, as the first operational process, and requests the others' states.
     fn take_over(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let me = cx.me();
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
-        // All before it have failed.
+        // All earlier processes have failed.
         part.up = (part.up - NodeSet::below(me)).with(me);
         part.coordinator = me;
         let waiting = part.up.without(me);
@@ -92,7 +91,7 @@ impl Node {
         Self::wait_for_round(cx, txn);
     }
 
-    /// A new coordinator asks. Who obeys one that comes later in the order ignores it: that one has failed.
+    /// Handles STATE-REQ. A process that already follows a later coordinator ignores it, because the sender has failed.
     pub(super) fn on_state_req(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some(part) = self.site.parts.get_mut(&txn) else {
             let state = State::from(self.verdict(txn));
@@ -123,8 +122,7 @@ impl Node {
         self.tell(cx, from, Message::State { txn, state });
     }
 
-    /// A process tells how far it is. Outside of a round of questions, the news that somebody has failed is an answer
-    /// to the news of its election.
+    /// Handles a state report. Outside a round of STATE-REQs, `Failed` is the response to UR-ELECTED.
     pub(super) fn on_state(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId, state: State) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let has_failed = state == State::Failed;
@@ -146,7 +144,7 @@ impl Node {
         }
     }
 
-    /// The rules TR1 to TR4, by the states of those who are up.
+    /// Applies the termination rules TR1 to TR4 to the states of the operational processes.
     pub(super) fn conclude(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let Some(Lead::States { told, .. }) = self.site.parts.get(&txn).and_then(|part| part.lead.clone()) else {
             return;

@@ -1,4 +1,4 @@
-//! Three-phase commit on the kernel; random crashes and mutants are tested in `crates/lab`.
+//! Tests of three-phase commit on the kernel. Random crashes and mutants are tested in `crates/lab`.
 
 use super::node::{Part, Report, Stage};
 use super::recovery::verdict_of_recovered;
@@ -13,7 +13,7 @@ use consistory_kernel::{Edit, Latency, MS, NodeSet, ProcessId};
 const RM1: ProcessId = ProcessId(1);
 const RM2: ProcessId = ProcessId(2);
 
-/// So many participants, 10 ms apart from each other.
+/// Creates a run with the given number of participants and a latency of 10 ms.
 fn run_of(participants: u16) -> Run<ThreePhaseCommit> {
     Run::of(participants + 1, Config::textbook())
 }
@@ -76,7 +76,7 @@ fn a_process_may_crash_and_come_back_at_any_time() {
     }
 }
 
-/// The orders in which three processes can do something.
+/// All permutations of the three processes.
 const ORDERS: [[ProcessId; 3]; 6] = [
     [MANAGER, RM1, RM2],
     [MANAGER, RM2, RM1],
@@ -86,7 +86,7 @@ const ORDERS: [[ProcessId; 3]; 6] = [
     [RM2, RM1, MANAGER],
 ];
 
-/// All crash, in any order, and come back in any order: whatever some have decided, the others find out.
+/// All processes crash and restart, in any order. Each learns any decision that another has made.
 #[test]
 fn a_total_failure_ends_when_the_last_to_fail_is_back() {
     for failing in ORDERS {
@@ -112,7 +112,7 @@ fn a_total_failure_ends_when_the_last_to_fail_is_back() {
     }
 }
 
-/// Two of three crash and the third goes on; they come back while it is up, or when it has failed itself.
+/// Two of three processes crash and the third decides. The two restart after the third has crashed as well.
 #[test]
 fn who_is_left_decides_for_those_who_have_failed() {
     for [first, second, third] in ORDERS {
@@ -139,7 +139,7 @@ fn who_is_left_decides_for_those_who_have_failed() {
     }
 }
 
-/// A process that has failed, with what others have told it.
+/// Creates the state of a recovered process that has received the given reports.
 fn recovered(own: Report, others: &[(ProcessId, Report)]) -> Part {
     Part {
         stage: own.stage,
@@ -157,13 +157,13 @@ fn the_latest_of_those_who_have_recovered_count() {
     let report = |stage, coordinator, up| Report { stage, coordinator, up };
     let of_tm = report(Committable, MANAGER, NodeSet::from_iter([MANAGER, RM1, RM2]));
     let decides = |own, others: &[(ProcessId, Report)]| verdict_of_recovered(RM1, &recovered(own, others));
-    // rm1 took rm2 to be up: it may have gone on.
+    // rm2 is in rm1's UP set, so it may have continued.
     assert_eq!(decides(of_tm, &[(MANAGER, of_tm)]), None);
     assert_eq!(decides(of_tm, &[(MANAGER, of_tm), (RM2, of_tm)]), Some(Outcome::Commit));
-    // rm2 has obeyed a later coordinator than the others, who had failed before.
+    // rm2 followed a later coordinator than the others, which failed earlier.
     let later = report(Uncertain, RM1, NodeSet::from_iter([RM1, RM2]));
     assert_eq!(decides(of_tm, &[(RM2, later)]), Some(Outcome::Abort));
-    // Who has failed last can decide alone.
+    // The last process to fail can decide alone.
     assert_eq!(decides(report(Uncertain, RM1, NodeSet::of(RM1)), &[]), Some(Outcome::Abort));
     assert_eq!(decides(report(Committable, RM1, NodeSet::of(RM1)), &[]), Some(Outcome::Commit));
 }

@@ -1,4 +1,4 @@
-//! The picture: a node's card, the messages' glyphs, the inspector's fields, the logs.
+//! Renders node cards, message glyphs, inspector fields and logs.
 
 use super::message::{Message, State};
 use super::node::{Lead, Node, Part, Stage};
@@ -146,8 +146,8 @@ impl Shown for ThreePhaseCommit {
         }
     }
 
-    /// What a committed transaction costs where nothing fails: five rounds of N messages; start, PRE-COMMIT and
-    /// decision at the manager, yes, PRE-COMMIT and decision at each participant.
+    /// A failure-free commit takes five rounds of N messages. The manager forces start, PRE-COMMIT and decision
+    /// records; each participant forces yes, PRE-COMMIT and decision records.
     fn formula(_: &World<Self>, spent: &Costs) -> Option<Formula> {
         let count = spent.count();
         (spent.outcome != Some(Outcome::Abort)).then(|| Formula {
@@ -158,7 +158,7 @@ impl Shown for ThreePhaseCommit {
     }
 }
 
-/// What a node is doing, the gravest first.
+/// Returns a node's most significant activity.
 fn role(id: ProcessId, node: &Node) -> Role {
     if node.has(|part| part.has_failed) {
         return ("three-phase-commit.role.recovering", Emphasis::Tentative, Tone::Warning);
@@ -192,7 +192,7 @@ fn role(id: ProcessId, node: &Node) -> Role {
     }
 }
 
-/// What a coordinator has of what it waits for: votes, states or acknowledgements.
+/// Returns the progress dots for the votes, states or acknowledgements that a coordinator is collecting.
 fn dots(id: ProcessId, node: &Node) -> Option<Dots> {
     let (part, lead) = node.site.parts.values().find_map(|part| Some((part, part.lead.as_ref()?)))?;
     let participants = part.group().without(MANAGER);
@@ -212,7 +212,7 @@ fn state_sign(state: State) -> Sign {
     }
 }
 
-/// The word key of how far a process is.
+/// Returns the translation key of a stage.
 pub(super) fn stage_key(stage: Stage) -> &'static str {
     match stage {
         Stage::Working => "three-phase-commit.stage.working",
@@ -221,7 +221,7 @@ pub(super) fn stage_key(stage: Stage) -> &'static str {
     }
 }
 
-/// How far a process is, whom it obeys, and whom it takes to be up.
+/// Describes a process's stage, coordinator and UP set.
 fn part_text(world: &World<ThreePhaseCommit>, part: &Part) -> Text {
     let key = if part.has_failed { "three-phase-commit.part.failed" } else { "three-phase-commit.part" };
     let up: Vec<String> = part.up.nodes().map(|id| names_of(world).name(id)).collect();

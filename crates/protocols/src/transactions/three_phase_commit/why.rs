@@ -1,7 +1,7 @@
-//! Why a transaction is undecided, who takes over and who does not, who waits for whom, and why a record is on disk.
+//! Explains why a transaction is undecided, which process takes over, what each waits for, and why a record is on disk.
 //!
-//! The answers look at the whole world, as no node can. That one reaches another means that both directions of the link
-//! work and that the other runs; chance and latency are left out.
+//! Explanations use global state that no node has. A node counts as reachable if it is running and the link works in
+//! both directions; random loss and latency are ignored.
 
 use super::node::{Lead, Node, Part, Stage};
 use super::recovery::verdict_of_recovered;
@@ -15,13 +15,13 @@ use crate::transactions::atomic_commit::why::{
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 
-/// Where the rules stand.
+/// The citations for the rules.
 pub(super) const THREE_PHASE: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.5";
 const LAST_TO_FAIL: &str = "Skeen 1985";
 
 const RULES: Rules = Rules { paused: "three-phase-commit.why.rule.paused", ..Rules::of(THREE_PHASE) };
 
-/// The answers to a question about the world as it stands; none where there is no such thing.
+/// Explains the current state of a subject. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<ThreePhaseCommit>, subject: Subject) -> Vec<Why> {
     match subject {
         Subject::Node(id) => of_node(world, id, &RULES, down, undecided),
@@ -34,19 +34,19 @@ fn down(world: &World<ThreePhaseCommit>, id: ProcessId) -> Why {
     is_down(world, id, Text::key("three-phase-commit.why.rule.down"), THREE_PHASE)
 }
 
-/// What there is to say of a node.
+/// Explains a node's open transactions.
 fn undecided(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node) -> Vec<Why> {
     let running = node.site.running.keys().map(|txn| executes(world, id, node, *txn));
     meant(world, id, node, &|_| true).into_iter().chain(running).collect()
 }
 
-/// What there is to say of the transactions that a client waits for.
+/// Explains the transactions at a node that are selected by `filter`.
 fn meant(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node, is_meant: &dyn Fn(&TxnId) -> bool) -> Vec<Why> {
     let parts = node.site.parts.iter().filter(|(txn, _)| is_meant(txn));
     parts.map(|(txn, part)| of_part(world, id, node, *txn, part)).collect()
 }
 
-/// Why a process does not know what is decided.
+/// Explains why a process does not know the decision.
 fn of_part(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node, txn: TxnId, part: &Part) -> Why {
     if part.has_failed {
         return recovering(world, id, txn, part);
@@ -58,7 +58,7 @@ fn of_part(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node, txn: Txn
     }
 }
 
-/// What a coordinator waits for.
+/// Explains what a coordinator is waiting for.
 fn leads(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part, lead: &Lead) -> Why {
     let (key, rule, missing) = match lead {
         Lead::Votes(yes) => {
@@ -81,7 +81,7 @@ fn leads(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part
     Why { since, ..answer(of_txn(key, id, txn), Text::key(rule), THREE_PHASE, facts) }
 }
 
-/// Why a participant that has voted yes waits, and what it will do.
+/// Explains why a participant that voted yes is waiting, and what it will do on a timeout.
 fn obeys(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part) -> Why {
     let coordinator = Arg::Process(part.coordinator);
     let claim = of_txn("three-phase-commit.why.obeys", id, txn).with("coordinator", coordinator);
@@ -106,7 +106,7 @@ fn obeys(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part
     Why { since, ..answer(claim, Text::key(rule), THREE_PHASE, facts) }
 }
 
-/// Why a process that has recovered does not know, and whom it needs.
+/// Explains why a recovered process does not know the decision, and which processes it needs.
 fn recovering(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part) -> Why {
     let claim = of_txn("three-phase-commit.why.recovering", id, txn).with("stage", Arg::Word(stage_key(part.stage)));
     let others: Vec<ProcessId> = part.group().without(id).to_vec();

@@ -1,4 +1,4 @@
-//! Situations of coordinators, participants and clients, and why they are as they are.
+//! Tests of the explanations for coordinators, participants and clients.
 
 use super::{Config, MANAGER, ThreePhaseCommit};
 use crate::transactions::atomic_commit::rehearsal::{Run, claims, facts};
@@ -9,8 +9,8 @@ const RM1: ProcessId = ProcessId(1);
 const RM2: ProcessId = ProcessId(2);
 const C1: ProcessId = ProcessId(3);
 
-/// Two participants, 10 ms apart; c1 changes x and y: votes are asked for from 30 ms on, all are in at 60 ms, and the
-/// acknowledgements at 90 ms.
+/// Starts a run with two participants and a latency of 10 ms, in which c1 writes x and y. Vote requests start at 30 ms,
+/// all votes arrive by 60 ms, and all acknowledgements by 90 ms.
 fn begun() -> Run<ThreePhaseCommit> {
     let mut run = Run::<ThreePhaseCommit>::of(3, Config::textbook());
     run.invoke("txn write x 1, write y 1");

@@ -1,4 +1,4 @@
-//! What the execution of transactions needs to know of three-phase commit: the manager executes them all.
+//! Connects three-phase commit to the shared execution phase. The manager executes all transactions.
 
 use super::message::Message;
 use super::node::{Node, Part};

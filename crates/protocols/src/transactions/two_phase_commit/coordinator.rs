@@ -1,4 +1,4 @@
-//! The coordinator: it asks for votes, decides, and tells its decision until everybody who must has acknowledged it.
+//! The coordinator role: collects votes, decides, and resends the decision until it has the required acknowledgements.
 
 use super::message::Message;
 use super::mutants::Mutant;
@@ -12,7 +12,7 @@ use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, fact, num
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
 
 impl Node {
-    /// The first phase: asks every participant to vote that has not done so already. `first` has, and how.
+    /// Phase 1: sends a vote request to every participant that has not voted. `first` is the initiator's vote, if any.
     pub(super) fn coordinate(
         &mut self,
         cx: &mut Cx<'_, TwoPhaseCommit>,
@@ -42,8 +42,8 @@ impl Node {
         }
     }
 
-    /// What the coordinator logs before it asks. Presumed commit needs to know after a restart whom it has asked, or it
-    /// would presume that they have committed; presumed abort needs nothing.
+    /// Logs the start of the commit. Presumed commit forces the list of participants, or a restarted coordinator would
+    /// presume an undecided transaction committed. Presumed abort logs nothing.
     fn log_start(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, members: &[Member]) {
         let record = Record::Start { txn, members: members.to_vec() };
         match cx.config().presume {
@@ -53,8 +53,9 @@ impl Node {
         }
     }
 
-    /// A participant asks to commit a transaction that it has executed. One that was meant for an earlier life of the
-    /// coordinator may have been begun then; in that life, none is begun twice.
+    /// Handles a participant's request to commit a transaction that it executed. A request addressed to an earlier
+    /// incarnation is rejected, because that incarnation may have begun it. Within an incarnation, duplicates are
+    /// ignored.
     pub(super) fn on_begin_commit(
         &mut self,
         cx: &mut Cx<'_, TwoPhaseCommit>,
@@ -75,7 +76,7 @@ impl Node {
         }
     }
 
-    /// A participant has voted.
+    /// Handles a participant's vote.
     pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId, vote: Vote) {
         let Some(coordination) = self.coordinated.get_mut(&txn) else { return };
         let is_member = coordination.members.iter().any(|member| member.id == from);
@@ -89,7 +90,7 @@ impl Node {
         self.maybe_decide(cx, txn);
     }
 
-    /// Decides once a participant has voted no, or all have voted something else.
+    /// Decides once a participant has voted no, or all have voted.
     fn maybe_decide(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
         let Some(coordination) = self.coordinated.get(&txn).filter(|known| known.decided.is_none()) else { return };
         let against = coordination.votes.values().any(|vote| *vote == Vote::No);
@@ -104,7 +105,7 @@ impl Node {
         }
     }
 
-    /// Somebody has not voted in time: the coordinator aborts (§7.4).
+    /// Aborts because a vote did not arrive in time (§7.4).
     pub(super) fn on_vote_timeout(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
         let Some(coordination) = self.coordinated.get(&txn).filter(|known| known.decided.is_none()) else { return };
         let missing = number("missing", coordination.members.len() - coordination.votes.len());
@@ -117,13 +118,13 @@ impl Node {
         self.decide(cx, txn, Outcome::Abort);
     }
 
-    /// The second phase: logs the decision, tells it, and answers the client if that is done here.
+    /// Phase 2: logs the decision, sends it, and replies to the client if this is the home node.
     pub(super) fn decide(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, outcome: Outcome) {
         cx.cancel_timer(Timer::Votes(txn));
         let Some(coordination) = self.coordinated.get_mut(&txn) else { return };
         let me = cx.me();
         let reads = coordination.reads.clone();
-        // Who has voted no has aborted, and who has voted read-only need not know.
+        // A participant that voted no has aborted, and one that voted read-only does not need the decision.
         let hears = |id: &ProcessId| match coordination.votes.get(id) {
             Some(Vote::Yes) | None => true,
             Some(Vote::No | Vote::ReadOnly) => false,
@@ -141,7 +142,7 @@ impl Node {
             self.tell_in_turn(cx, target, Message::Decision { txn, outcome });
         }
         if is_own {
-            // Its log has the decision already.
+            // The shared log already has the decision.
             self.learn(cx, txn, outcome);
         }
         if cx.config().begin(cx.nodes()) != Begin::Participant {
@@ -150,8 +151,8 @@ impl Node {
         self.await_acknowledgements(cx, txn);
     }
 
-    /// The decision is on disk before it is told, except where the presumption says the same without it: an abort with
-    /// presumed abort. Where nobody has changed anything there is nothing to remember.
+    /// Logs the decision. It is forced before it is sent, unless it is an abort under presumed abort or no participant
+    /// has anything to commit or undo.
     fn log_decision(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, record: Record, has_changes: bool) {
         let is_presumed = match cx.config().presume {
             Presume::Abort => record.outcome() == Some(Outcome::Abort),
@@ -164,7 +165,7 @@ impl Node {
         }
     }
 
-    /// Waits for those who must acknowledge the decision; if there are none, forgets the transaction.
+    /// Waits for the outstanding acknowledgements, or forgets the transaction if there are none.
     pub(super) fn await_acknowledgements(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
         let Some((_, waiting)) = self.coordinated.get(&txn).and_then(|known| known.decided.as_ref()) else { return };
         if waiting.is_empty() {
@@ -175,7 +176,7 @@ impl Node {
         cx.set_timer(Timer::Resend(txn), patience..=patience);
     }
 
-    /// Repeats a decision to those who have not acknowledged it.
+    /// Resends the decision to the participants that have not acknowledged it.
     pub(super) fn resend(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
         let Some((outcome, waiting)) = self.coordinated.get(&txn).and_then(|known| known.decided.clone()) else {
             return;
@@ -188,7 +189,7 @@ impl Node {
         self.await_acknowledgements(cx, txn);
     }
 
-    /// A participant knows the decision and has it on disk.
+    /// Handles a participant's acknowledgement that the decision is on its disk.
     pub(super) fn on_ack(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some((_, waiting)) = self.coordinated.get_mut(&txn).and_then(|known| known.decided.as_mut()) else {
             return;
@@ -201,7 +202,7 @@ impl Node {
         }
     }
 
-    /// The coordinator need not know of a transaction any longer: nobody will ask, or the presumption answers.
+    /// Forgets a transaction: either no participant will request its decision, or the presumption gives the right one.
     fn forget(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
         cx.cancel_timer(Timer::Resend(txn));
         if let Some((outcome, _)) = self.coordinated.remove(&txn).and_then(|known| known.decided) {
@@ -209,11 +210,11 @@ impl Node {
         }
     }
 
-    /// Somebody in doubt asks the coordinator.
+    /// Handles an in-doubt participant's decision request at the coordinator.
     pub(super) fn answer_as_coordinator(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
         match self.coordinated.get(&txn).map(|known| known.decided.clone()) {
             Some(Some((outcome, _))) => self.tell(cx, from, Message::Decision { txn, outcome }),
-            // It will be told.
+            // The participant gets the decision once it is made.
             Some(None) => {}
             None if self.site.running.contains_key(&txn) => {}
             None => {
@@ -221,7 +222,7 @@ impl Node {
                 let word = ("outcome", Fact::Word(outcome.word()));
                 cx.note("two-phase-commit.presumes", &[fact(txn), ("asker", Fact::Process(from)), word]);
                 self.site.happened.push(Happened::Presumed { txn, outcome, asker: from });
-                // A `BeginCommit` that comes after this answer comes too late.
+                // A `BeginCommit` that arrives after this response must be ignored.
                 self.begun.end(txn, outcome);
                 self.tell(cx, from, Message::Decision { txn, outcome });
             }

@@ -1,18 +1,18 @@
-//! What committing a transaction should cost where nothing fails, by the sources' formulas.
+//! The expected cost of a failure-free commit, according to the papers.
 //!
-//! N participants, of whom R vote read-only: 3N messages in three rounds where the coordinator asks (Bernstein,
-//! Hadzilacos and Goodman, §7.4); 3N − 1 messages and four delays where a participant begins, 3N − 3 and three where
-//! the coordinator is on the first participant's node, N + 1 forced writes in both (Gray and Lamport, §3). A read-only
-//! participant saves its part of the decision and all its writes. Where the coordinator begins, participants force what
-//! they learn before they acknowledge it (Mohan, Lindsay and Obermarck): with presumed commit a commit is not
-//! acknowledged, but whom it asks the coordinator forces first.
+//! With N participants, a commit initiated by the coordinator takes 3N messages in three rounds (Bernstein, Hadzilacos
+//! and Goodman, §7.4). It takes 3N − 1 messages and four delays if a participant initiates, and 3N − 3 messages and
+//! three delays if the coordinator is on the first participant's node; both need N + 1 forced writes (Gray and Lamport,
+//! §3). A read-only participant saves its decision message and all its writes. If the coordinator initiates,
+//! participants force the decision before they acknowledge it (Mohan, Lindsay and Obermarck). Under presumed commit a
+//! commit is not acknowledged, but the coordinator first forces the list of participants.
 
 use super::{Begin, COORDINATOR, Config, Presume};
 use crate::transactions::atomic_commit::Outcome;
 use crate::transactions::atomic_commit::costs::{Costs, Formula, Term};
 
-/// The formula for a committed transaction with that many participants, in a run with so many nodes. None for one that
-/// is aborted: the sources differ there by when and why.
+/// Returns the expected cost of the transaction measured in `costs`, in a cluster of `nodes` nodes. Returns `None` for
+/// an aborted transaction, whose cost in the papers depends on when and why it aborts.
 pub fn formula(config: &Config, nodes: u16, costs: &Costs) -> Option<Formula> {
     if costs.outcome == Some(Outcome::Abort) {
         return None;
@@ -34,14 +34,14 @@ pub fn formula(config: &Config, nodes: u16, costs: &Costs) -> Option<Formula> {
         Begin::Participant if count == 1 && !is_asked_first => 2,
         Begin::Participant => 4,
         Begin::Together if has_own && others == 0 => 0,
-        // The coordinator's own participant knows when the last vote is there.
+        // The participant on the coordinator's node learns the outcome when the last vote arrives.
         Begin::Together if has_own && told == 0 => 2,
         Begin::Coordinator | Begin::Together => 3,
     };
     Some(Formula {
         messages: Term::linear(3, extra - i32::from(read_only - own_read_only), count),
         forced: forced(config, nodes, count, read_only),
-        // Where everybody votes read-only nobody learns anything.
+        // If all votes are read-only, no participant learns the outcome.
         delays: Term::constant(if read_only == count { 0 } else { delays }),
     })
 }
@@ -51,7 +51,7 @@ fn forced(config: &Config, nodes: u16, count: u16, read_only: u16) -> Term {
     if read_only == count {
         return Term::linear(0, start, count);
     }
-    // Its yes, and what it learns where it forces that.
+    // Each participant forces its yes record, and in some variants its decision record.
     let (per, saved) = if config.forces_learned(nodes, Outcome::Commit) { (2, 2) } else { (1, 1) };
     Term::linear(per, 1 + start - saved * i32::from(read_only), count)
 }

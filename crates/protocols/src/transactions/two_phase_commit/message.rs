@@ -1,85 +1,85 @@
-//! What nodes send each other: the work, the two phases, and the questions of those in doubt.
+//! The messages: execution, the two phases, and the termination protocol.
 
 use crate::transactions::atomic_commit::op::Action;
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote};
 
-/// What nodes send each other.
+/// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Do these actions of a transaction.
+    /// Asks a participant to execute its part of a transaction.
     Work {
-        /// Which.
+        /// The transaction.
         txn: TxnId,
-        /// What the receiver has to do.
+        /// The actions to execute.
         actions: Vec<Action>,
     },
-    /// The answer to it.
+    /// The response to `Work`.
     Worked {
-        /// Which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// How often the participant had booted.
+        /// The participant's incarnation (boot count).
         life: u32,
-        /// What it has read; `None` if it has aborted instead.
+        /// The values read, or `None` if the participant aborted.
         reads: Option<Vec<Option<i64>>>,
     },
     /// A participant asks the coordinator to commit (Gray and Lamport).
     BeginCommit {
-        /// Which transaction.
+        /// The transaction.
         txn: TxnId,
         /// Its participants.
         members: Vec<Member>,
-        /// How the sender votes; `None` if it wants to be asked like the others.
+        /// The sender's vote, or `None` if it waits for a vote request like the others.
         vote: Option<Vote>,
-        /// How often the coordinator had booted, as far as the sender knows.
+        /// The coordinator's incarnation, as far as the sender knows.
         life: u32,
     },
-    /// The coordinator has booted so often that a `BeginCommit` was meant for an earlier life of it.
+    /// The coordinator announces its incarnation, after a restart or in response to an outdated `BeginCommit`.
     Hello {
-        /// How often.
+        /// The coordinator's incarnation (boot count).
         life: u32,
     },
     /// The coordinator asks for a vote: VOTE-REQ, or Prepare.
     VoteReq {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
         /// Its participants.
         members: Vec<Member>,
     },
     /// A participant votes.
     Vote {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// How.
+        /// The vote.
         vote: Vote,
     },
-    /// COMMIT or ABORT: what is decided, from whoever knows it.
+    /// COMMIT or ABORT: the decision, from any process that knows it.
     Decision {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// What.
+        /// The decision.
         outcome: Outcome,
     },
-    /// A participant will not ask for a decision any more.
+    /// A participant acknowledges the decision and will not request it again.
     Ack {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
     },
-    /// A participant in doubt asks what is decided: DECISION-REQ.
+    /// DECISION-REQ: an in-doubt participant requests the decision.
     DecisionReq {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// In which life the receiver has worked on it, if it is a participant.
+        /// The incarnation in which the receiver executed its part, if it is a participant.
         life: u32,
     },
-    /// The receiver of such a question is in doubt itself, or knows nothing that could help.
+    /// The response to DECISION-REQ from a participant that does not know the decision.
     Uncertain {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
     },
 }
 
 impl Message {
-    /// The transaction that it is about.
+    /// Returns the transaction that the message refers to.
     pub fn txn(&self) -> Option<TxnId> {
         match self {
             Self::Work { txn, .. }
@@ -95,8 +95,8 @@ impl Message {
         }
     }
 
-    /// Bytes on the wire: a 20-byte frame, 10 a transaction's name, 17 an action, 9 a value that was read, 6 a
-    /// participant, 4 a number, 1 a vote or a decision.
+    /// Returns the size on the wire in bytes: 20 for the frame, 10 per transaction id, 17 per action, 9 per read
+    /// result, 6 per participant, 4 per number, and 1 per vote or decision.
     pub fn size(&self) -> u32 {
         let each = |count: usize, bytes: u32| u32::try_from(count).unwrap_or(0).saturating_mul(bytes);
         match self {

@@ -1,16 +1,18 @@
 //! Two-phase commit, with participants that execute real transactions.
 //!
-//! The protocol is that of Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery in Database Systems",
-//! 1987, §7.4, with its time-outs, its recovery and its cooperative termination protocol. The presumptions and the
-//! read-only optimisation are those of Mohan, Lindsay and Obermarck, "Transaction Management in the R* Distributed
-//! Database Management System", 1986. A participant may begin to commit, alone or on the coordinator's node, as in Gray
+//! Follows Bernstein, Hadzilacos and Goodman, "Concurrency Control and Recovery in Database Systems", 1987, §7.4,
+//! including timeouts, recovery and the cooperative termination protocol. Presumed abort, presumed commit and the
+//! read-only optimisation are from Mohan, Lindsay and Obermarck, "Transaction Management in the R* Distributed Database
+//! Management System", 1986. A participant may initiate the commit, from its own node or the coordinator's, as in Gray
 //! and Lamport, "Consensus on Transaction Commit", 2006, §3.
 //!
-//! [`node`] holds the state and the dispatch of events, [`coordinator`] and [`participant`] the two phases,
-//! [`termination`] what a participant in doubt does, [`recovery`] restarts; [`message`] and [`record`] say what is sent
-//! and logged, [`formula`] what that should cost. [`properties`] judges, [`mutants`] switches rules off, [`view`] draws,
-//! [`why`] answers, [`spec`] describes it to the registry. Transactions are executed by [`crate::transactions::atomic_commit`], which
-//! learns from [`work`] what it needs to know; locks, logs and costs are its own, too.
+//! - [`message`] and [`record`] define the messages and log records.
+//! - [`node`] holds the state and dispatches events to [`coordinator`] and [`participant`].
+//! - [`termination`] resolves in-doubt transactions, and [`recovery`] handles restarts.
+//! - [`execution`] connects the protocol to [`crate::transactions::atomic_commit`], which provides the execution phase,
+//!   locks, logs and cost counting. [`formula`] gives the expected costs.
+//! - [`properties`] checks a run, and [`mutants`] disables rules.
+//! - [`view`] renders, [`why`] explains, and [`spec`] describes the protocol to the registry.
 
 mod coordinator;
 pub mod formula;
@@ -51,33 +53,31 @@ pub use TwoPhaseCommit as Registered;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct TwoPhaseCommit;
 
-/// Parameters, the same on every node. What is logged and who is where is chosen before the run begins.
+/// The parameters, identical on every node. The logging variant and the layout are fixed before the run starts.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// Who begins to commit.
+    /// Which node initiates the commit.
     pub begin: Begin,
-    /// What a coordinator answers that knows nothing of a transaction.
+    /// The outcome that the coordinator presumes for a transaction of which it has no record.
     pub presume: Presume,
-    /// Whether a participant that has only read leaves after the first phase.
+    /// Whether a participant that has only read skips the second phase.
     pub read_only: bool,
-    /// Whether a participant in doubt asks the other participants, too.
+    /// Whether an in-doubt participant also requests the decision from the other participants.
     pub cooperative: bool,
     /// How long the coordinator waits for votes before it aborts, in microseconds.
     pub vote_timeout: Time,
-    /// How long the node that executes a transaction waits for its participants, and a participant for the question to
-    /// vote, in microseconds.
+    /// How long the home node waits for its participants, and a participant for the vote request, in microseconds.
     pub work_timeout: Time,
-    /// How long a participant that has voted yes waits for the decision before it asks, and between two questions; also
-    /// how long the coordinator waits for acknowledgements before it repeats its decision. In microseconds.
+    /// How long a participant that has voted yes waits before each decision request, in microseconds. Also how long the
+    /// coordinator waits for acknowledgements before it resends its decision.
     pub decision_timeout: Time,
-    /// How long a transaction waits for a lock before its participant gives up, in microseconds.
+    /// How long a transaction waits for a lock before its participant aborts it, in microseconds.
     pub lock_timeout: Time,
-    /// How long the coordinator takes from one message of a round to the next, and before the first; 0 for all at once.
-    /// In microseconds.
+    /// The coordinator's delay before each message of a round, in microseconds. With 0, all are sent at once.
     pub stagger: Time,
 }
 
-/// Who begins to commit a transaction.
+/// The node that initiates the commit of a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Begin {
     /// The coordinator executes the transaction and asks every participant to vote: centralised two-phase commit.
@@ -85,8 +85,8 @@ pub enum Begin {
     /// The participant that holds the transaction's first key executes it, prepares, and sends the coordinator
     /// `BeginCommit`, which is its vote, too.
     Participant,
-    /// The coordinator's node executes transactions and is the first participant as well: what the two tell each other
-    /// is no message.
+    /// The coordinator's node executes transactions and is also the first participant. The two roles communicate
+    /// without messages.
     Together,
 }
 
@@ -96,15 +96,16 @@ choices! { Begin {
     Together = "together", "two-phase-commit.begin.together";
 } }
 
-/// What a coordinator answers that knows nothing of a transaction, and so need not remember.
+/// The outcome that a coordinator presumes for a transaction of which it has no record, and so need not remember.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Presume {
-    /// Nothing by design: it forgets only what everybody has acknowledged. What it does not know then it has not
-    /// decided, and so aborts.
+    /// Presumed nothing: a decision is forgotten only after all participants have acknowledged it. A request about an
+    /// unknown transaction thus concerns an undecided one, and the response is abort.
     Nothing,
-    /// Abort: aborted transactions are forgotten at once.
+    /// Presumed abort: aborted transactions are forgotten at once.
     Abort,
-    /// Commit: committed transactions are forgotten at once; who is to vote is on disk before anybody is asked.
+    /// Presumed commit: committed transactions are forgotten at once. The list of participants is forced before any
+    /// vote is requested.
     Commit,
 }
 
@@ -115,7 +116,7 @@ choices! { Presume {
 } }
 
 impl Config {
-    /// The textbook's protocol, with time-outs of some round trips.
+    /// Returns the textbook protocol, with timeouts of a few round trips.
     pub fn textbook() -> Self {
         Self {
             begin: Begin::Coordinator,
@@ -130,12 +131,12 @@ impl Config {
         }
     }
 
-    /// Who begins in a run with so many nodes: a single one is everything.
+    /// Returns the effective initiator in a cluster of `nodes` nodes. A single node has every role.
     pub fn begin(&self, nodes: u16) -> Begin {
         if nodes < 2 { Begin::Together } else { self.begin }
     }
 
-    /// Which of so many nodes are participants.
+    /// Returns the participants in a cluster of `nodes` nodes.
     pub fn placement(&self, nodes: u16) -> Placement {
         match self.begin(nodes) {
             Begin::Coordinator | Begin::Participant => Placement::new(ProcessId(1), nodes - 1),
@@ -143,7 +144,7 @@ impl Config {
         }
     }
 
-    /// What a coordinator that knows nothing of a transaction answers.
+    /// Returns the coordinator's response for a transaction of which it has no record.
     pub fn presumed(&self) -> Outcome {
         match self.presume {
             Presume::Nothing | Presume::Abort => Outcome::Abort,
@@ -151,7 +152,7 @@ impl Config {
         }
     }
 
-    /// Whether participants acknowledge such a decision, so that the coordinator may forget it.
+    /// Returns whether participants acknowledge `outcome`, so that the coordinator may forget it.
     pub fn is_acknowledged(&self, outcome: Outcome) -> bool {
         match self.presume {
             Presume::Nothing => true,
@@ -160,9 +161,11 @@ impl Config {
         }
     }
 
-    /// Whether a participant that was prepared forces such a decision to disk when it learns it. Where it is
-    /// acknowledged, R* does so before the acknowledgement. Gray and Lamport do not count this write: there it waits
-    /// for the next forced one, and the acknowledgement with it; after a crash the participant asks again.
+    /// Returns whether a prepared participant forces its decision record for `outcome`.
+    ///
+    /// R* forces it before the acknowledgement, if there is one. Gray and Lamport do not count this write, so in their
+    /// variants the record and the acknowledgement wait for the next forced write; after a crash the participant
+    /// requests the decision again.
     pub fn forces_learned(&self, nodes: u16, outcome: Outcome) -> bool {
         match self.begin(nodes) {
             Begin::Coordinator => self.is_acknowledged(outcome),
@@ -174,19 +177,19 @@ impl Config {
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The node that executes a transaction waits for its participants.
+    /// The home node waits for its participants to execute their parts.
     Work(TxnId),
-    /// A participant that has done its part waits for the question to vote.
+    /// A participant that has executed its part waits for the vote request.
     Request(TxnId),
     /// A participant's transaction waits for a lock.
     Lock(TxnId),
     /// The coordinator waits for votes.
     Votes(TxnId),
-    /// A participant that has voted yes waits for the decision, or for answers to its question.
+    /// A participant that has voted yes waits for the decision, or for responses to its decision request.
     Doubt(TxnId),
-    /// The coordinator repeats its decision to those who have not acknowledged it.
+    /// The coordinator resends its decision to the participants that have not acknowledged it.
     Resend(TxnId),
-    /// The next message of a round leaves.
+    /// Sends the next message of a round.
     Outbox,
 }
 

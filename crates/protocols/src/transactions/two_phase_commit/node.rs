@@ -1,4 +1,4 @@
-//! A node's state, as coordinator and as participant, and the dispatch of events.
+//! A node's state as coordinator and as participant, and event dispatch.
 
 use super::message::Message;
 use super::record::{Record, Write};
@@ -11,62 +11,61 @@ use crate::transactions::atomic_commit::site::{Site, Undecided};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, work};
 use consistory_kernel::{Cx, Event, Map, ProcessId};
 
-/// A running node. One that is only a coordinator has an empty store, one that is only a participant coordinates
-/// nothing.
+/// A running node. A pure coordinator has an empty store, and a pure participant coordinates nothing.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// What every node of a commit protocol has.
+    /// The protocol-independent state.
     pub site: Site<Record, Joined, Ended>,
-    /// The transactions that it coordinates.
+    /// The transactions that this node coordinates.
     pub coordinated: Map<TxnId, Coordination>,
-    /// The transactions that it has begun to commit in this life.
+    /// The transactions whose commit this node has begun in this incarnation.
     pub(super) begun: Past<Outcome>,
-    /// The life of the coordinator, as far as this node knows.
+    /// The coordinator's incarnation, as far as this node knows.
     pub(super) coordinator_life: u32,
-    /// The messages of a round that have still to leave.
+    /// The unsent messages of the current rounds.
     pub outbox: Outbox<Message>,
-    /// Decisions that it has learned and not acknowledged, because they are not on disk.
+    /// The transactions whose decision is not acknowledged yet, because its record is not on disk.
     pub unacknowledged: Vec<TxnId>,
-    /// Whether its last step has ended a doubt thanks to another participant.
+    /// Whether the last step resolved an in-doubt transaction with a decision from another participant.
     pub is_helped: bool,
 }
 
-/// A transaction at its coordinator.
+/// The coordinator's state for one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Coordination {
     /// The participants.
     pub members: Vec<Member>,
-    /// What it has read, if its client is answered here.
+    /// The results of the reads, if this node replies to the client.
     pub reads: Vec<Option<i64>>,
     /// The votes so far.
     pub votes: Map<ProcessId, Vote>,
-    /// What is decided, and who has not acknowledged it; `None` while votes are collected.
+    /// The decision and the participants that have not acknowledged it, or `None` while votes are collected.
     pub decided: Option<(Outcome, Vec<ProcessId>)>,
 }
 
-/// A transaction at a participant that does not know its decision.
+/// A participant's state for an undecided transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Joined {
-    /// Who executes it.
+    /// The home node, which executes the transaction.
     pub home: ProcessId,
     /// The participants, once they are known.
     pub members: Vec<Member>,
-    /// What the whole transaction has read, if this participant answers the client.
+    /// The results of all the transaction's reads, if this participant replies to the client.
     pub reply: Option<Vec<Option<i64>>>,
-    /// How far it is.
+    /// The participant's progress.
     pub phase: Phase,
 }
 
-/// How far a transaction is at a participant.
+/// The progress of a transaction at a participant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// It has not voted, and may still abort by itself.
+    /// The participant has not voted, and may still abort unilaterally.
     Working,
-    /// It has voted yes: it is in doubt until it hears the decision.
+    /// The participant has voted yes, and is in doubt until it learns the decision.
     Prepared {
-        /// How often it has asked for the decision.
+        /// The number of times that it has requested the decision.
         asked: u32,
-        /// Who has answered since it asked last, and could not help.
+        /// The participants that responded `Uncertain` to the latest request.
         helpless: Vec<ProcessId>,
     },
 }
@@ -105,7 +104,7 @@ impl Undecided for Joined {
 }
 
 impl Joined {
-    /// Whether it has asked for the decision, and nobody could tell in all that time.
+    /// Returns whether the participant has requested the decision and timed out without getting it.
     pub fn is_blocked(&self) -> bool {
         matches!(self.phase, Phase::Prepared { asked: 2.., .. })
     }
@@ -152,8 +151,7 @@ impl Node {
         }
     }
 
-    /// Writes a record to disk before this step sends anything. What was learned and was not on disk can be
-    /// acknowledged then.
+    /// Forces a record to disk before this step sends anything, and acknowledges the decisions flushed with it.
     pub(super) fn force(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, record: Record) {
         let write = self.site.force(record);
         cx.persist(write);
@@ -162,7 +160,7 @@ impl Node {
         }
     }
 
-    /// Takes to disk what was learned, so that it can be acknowledged.
+    /// Flushes the log and acknowledges the decisions that were buffered.
     pub(super) fn flush(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
         self.site.happened.push(Happened::Forced { txn });
         let records = self.site.log.flush();
@@ -177,7 +175,7 @@ impl Node {
         cx.send(COORDINATOR, Message::Ack { txn });
     }
 
-    /// Sends a message of the commit protocol.
+    /// Sends and counts a message of the commit protocol.
     pub(super) fn tell(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, to: ProcessId, message: Message) {
         if let Some(txn) = message.txn() {
             self.site.happened.push(Happened::Message { txn });
@@ -185,7 +183,7 @@ impl Node {
         cx.send(to, message);
     }
 
-    /// Sends a message of a round that goes to several: at once, or in its turn.
+    /// Sends one message of a round, through the outbox if rounds are staggered.
     pub(super) fn tell_in_turn(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, to: ProcessId, message: Message) {
         let stagger = cx.config().stagger;
         if stagger == 0 && self.outbox.is_empty() {
@@ -195,7 +193,7 @@ impl Node {
         }
     }
 
-    /// The next message of a round leaves.
+    /// Sends the next message in the outbox.
     fn post(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>) {
         if let Some((to, message)) = self.outbox.take() {
             self.tell(cx, to, message);
@@ -206,7 +204,7 @@ impl Node {
         }
     }
 
-    /// Whether it coordinates something that is not decided.
+    /// Returns whether this node coordinates an undecided transaction.
     pub fn is_collecting(&self) -> bool {
         self.coordinated.values().any(|coordination| coordination.decided.is_none())
     }

@@ -1,4 +1,4 @@
-//! A participant: it votes, and does what is decided.
+//! The participant role: votes and applies the decision.
 
 use super::message::Message;
 use super::mutants::Mutant;
@@ -13,8 +13,9 @@ use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, fact};
 use consistory_kernel::{Cx, Fact, ProcessId};
 
 impl Node {
-    /// A participant that has executed a transaction asks the coordinator to commit it. With presumed commit nobody may
-    /// be prepared before the coordinator has logged who the participants are, and so it waits to be asked.
+    /// Asks the coordinator to commit a transaction that this participant executed. Under presumed commit no
+    /// participant may prepare before the coordinator has logged the participants, so this one waits for the vote
+    /// request.
     pub(super) fn ask_to_commit(
         &mut self,
         cx: &mut Cx<'_, TwoPhaseCommit>,
@@ -44,12 +45,12 @@ impl Node {
         self.tell(cx, COORDINATOR, Message::BeginCommit { txn, members, vote, life });
     }
 
-    /// The coordinator asks for a vote.
+    /// Handles the coordinator's vote request.
     pub(super) fn on_vote_req(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, members: Vec<Member>) {
         let me = Member { id: cx.me(), life: self.site.life };
         let is_lost = !members.contains(&me);
         let vote = match self.site.parts.get(&txn) {
-            // Its vote may have been lost.
+            // Repeat the vote, which may have been lost.
             Some(joined) if joined.is_in_doubt() => Some(Vote::Yes),
             Some(_) if !is_lost && self.site.store.is_done(txn) => Some(self.vote(cx, txn, members)),
             Some(_) => {
@@ -64,8 +65,8 @@ impl Node {
         }
     }
 
-    /// The vote on a transaction that has ended here or was never begun in this life; none where the coordinator must
-    /// have the vote, since it has decided.
+    /// Returns the vote on a transaction that has ended here or never began in this incarnation. Returns `None` if it
+    /// committed, because then the coordinator already has the vote.
     fn vote_again(&self, txn: TxnId) -> Option<Vote> {
         match self.site.past.ended(txn) {
             Some(Ended::ReadOnly) => Some(Vote::ReadOnly),
@@ -75,8 +76,8 @@ impl Node {
         }
     }
 
-    /// Votes on what it has done. A yes is a promise to do whatever is decided, and so it is on disk before it is told,
-    /// with all that is needed to keep it.
+    /// Votes on the executed part. A yes commits the participant to follow the decision, so it first forces a record
+    /// with everything needed to do so.
     pub(super) fn vote(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, members: Vec<Member>) -> Vote {
         let Some(joined) = self.site.parts.get_mut(&txn) else { return Vote::No };
         let changes = self.site.store.changes(txn);
@@ -128,7 +129,7 @@ impl Node {
         }
     }
 
-    /// Somebody tells what is decided.
+    /// Handles a decision message.
     pub(super) fn on_decision(
         &mut self,
         cx: &mut Cx<'_, TwoPhaseCommit>,
@@ -157,13 +158,13 @@ impl Node {
         if is_stable {
             self.acknowledge(cx, txn);
         } else {
-            // With the next forced write, or when the coordinator asks again.
+            // Acknowledge after the next forced write, or when the coordinator resends the decision.
             self.unacknowledged.push(txn);
         }
     }
 
-    /// A participant that has ended a transaction, or has never begun it, hears the decision. What it never begins
-    /// again it can acknowledge.
+    /// Handles a decision on a transaction that has ended here or never began. It will never begin, so the decision can
+    /// be acknowledged.
     fn on_repeated_decision(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId, outcome: Outcome) {
         if self.site.past.begin(txn) {
             self.site.past.end(txn, Ended::Decided(outcome));
@@ -172,15 +173,15 @@ impl Node {
             return;
         }
         if self.unacknowledged.contains(&txn) {
-            // The coordinator asks a second time: it should not have to wait for the next forced write.
+            // The coordinator has resent the decision, so do not make it wait for the next forced write.
             self.flush(cx, txn);
         } else {
             self.acknowledge(cx, txn);
         }
     }
 
-    /// Does what is decided: makes the changes final or undoes them, and releases the locks. Returns whether a restart
-    /// would not make it ask again.
+    /// Commits or rolls back, and releases the locks. Returns `true` if the participant would not request the decision
+    /// again after a restart.
     pub(super) fn learn(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, outcome: Outcome) -> bool {
         let Some(joined) = self.site.parts.remove(&txn) else { return true };
         cx.cancel_timer(Timer::Doubt(txn));

@@ -1,4 +1,4 @@
-//! The properties, judged after every step: those of all atomic commit protocols, and what this one is known for.
+//! The properties checked after every step: those of atomic commit, and those specific to this protocol.
 
 use super::TwoPhaseCommit;
 use super::node::Joined;
@@ -10,21 +10,21 @@ use consistory_scene::Harm;
 const BHG_2PC: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.4";
 
 commit_properties! { "two-phase-commit.property.", doubt from BHG_2PC, atomic unless None; {
-    /// A participant in doubt has asked, and nobody could tell.
+    /// An in-doubt participant has requested the decision without getting it.
     BLOCKED = sometimes "blocked" from BHG_2PC, harmful(Harm::Setback);
-    /// Another participant tells one in doubt what is decided.
+    /// An in-doubt participant learns the decision from another participant.
     RESOLVED_BY_PEER = sometimes "resolved-by-peer" from BHG_2PC;
 } }
 
-/// What judges the properties along a run.
+/// Checks the properties over a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    /// What all atomic commit protocols are judged by.
+    /// The checker of the atomic commit properties.
     pub judge: Judge,
 }
 
 impl Observer<TwoPhaseCommit> for Monitor {
-    /// Judges the node that has just made a step.
+    /// Checks the node that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, TwoPhaseCommit>, ruling: &mut Ruling) {
         self.judge.observe(world, ruling);
         let Some(node) = world.node() else { return };

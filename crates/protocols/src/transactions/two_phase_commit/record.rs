@@ -1,4 +1,4 @@
-//! What nodes log, and what is on their disks.
+//! Log records and stable storage.
 
 use crate::blocks::kv::Key;
 use crate::transactions::atomic_commit::site::Logged;
@@ -8,45 +8,45 @@ use consistory_kernel::ProcessId;
 /// A record of the log, of the coordinator or of a participant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Record {
-    /// The coordinator asks these to vote: start-2PC, or the collecting record of presumed commit.
+    /// The coordinator starts to collect votes: start-2PC, or the collecting record of presumed commit.
     Start {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
         /// Its participants.
         members: Vec<Member>,
     },
     /// The coordinator has decided.
     Decided {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// What.
+        /// The decision.
         outcome: Outcome,
-        /// Who is to hear it, apart from the coordinator's own node.
+        /// The participants that need the decision, excluding the coordinator's own node.
         targets: Vec<ProcessId>,
-        /// What the transaction has read, for its client.
+        /// The results of the reads, for the reply to the client.
         reads: Vec<Option<i64>>,
     },
-    /// Everybody has acknowledged the decision.
+    /// All participants have acknowledged the decision.
     End {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
     },
     /// A participant votes yes: it is prepared.
     Yes {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
         /// Its participants.
         members: Vec<Member>,
-        /// What the transaction has changed here, with the new values.
+        /// The keys that the transaction wrote at this node, with their new values.
         changes: Vec<(Key, i64)>,
-        /// What the whole transaction has read, if this participant answers the client.
+        /// The results of all the transaction's reads, if this participant replies to the client.
         reply: Option<Vec<Option<i64>>>,
     },
     /// A participant has learned the decision, or has aborted before it voted.
     Learned {
-        /// On which transaction.
+        /// The transaction.
         txn: TxnId,
-        /// What.
+        /// The decision.
         outcome: Outcome,
     },
 }
@@ -74,7 +74,7 @@ impl Logged for Record {
     }
 }
 
-/// What survives a crash.
+/// The state that survives a crash.
 pub type Durable = log::Durable<Record>;
 
 /// A forced write.

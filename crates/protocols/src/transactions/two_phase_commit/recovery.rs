@@ -1,8 +1,8 @@
-//! Restarts: what the log says is taken up where it was left (§7.4).
+//! Crash recovery from the log (§7.4).
 //!
-//! A participant makes committed changes again, forgets what it had not voted yes on, and takes the locks of what is in
-//! doubt before anybody else can have them. The coordinator aborts what it had not decided, and repeats what nobody has
-//! acknowledged; of what its log does not know, it will say what is presumed.
+//! A participant redoes committed writes, drops the transactions on which it had not voted yes, and reacquires the
+//! locks of in-doubt transactions before any other transaction runs. The coordinator aborts undecided transactions and
+//! resends unacknowledged decisions. For a transaction that is not in its log, it responds with the presumed outcome.
 
 use super::message::Message;
 use super::node::{Coordination, Ended, Joined, Node, Phase};
@@ -17,7 +17,7 @@ use crate::transactions::atomic_commit::site::{Logged, Site};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, fact, number};
 use consistory_kernel::{Cx, Map, MarkKind, ProcessId};
 
-/// What a participant had promised, as its log has it.
+/// The prepared transactions found in the log, each with its state and writes.
 type Promises = Map<TxnId, (Joined, Vec<(Key, i64)>)>;
 
 impl Node {
@@ -44,7 +44,7 @@ impl Node {
         node
     }
 
-    /// Participants that begin to commit need to know which life of the coordinator they ask; of the first they know.
+    /// Announces a new incarnation to participants that initiate commits. They assume the first one by default.
     fn tell_life(&self, cx: &mut Cx<'_, TwoPhaseCommit>) {
         if self.site.life > 1 && cx.config().begin(cx.nodes()) == Begin::Participant {
             for peer in cx.peers() {
@@ -53,7 +53,7 @@ impl Node {
         }
     }
 
-    /// Reads the log from its beginning: redoes what is committed, and collects what is not ended.
+    /// Replays the log: redoes committed writes and collects the unfinished transactions.
     fn replay(&mut self, cx: &Cx<'_, TwoPhaseCommit>, durable: &Durable) -> Promises {
         let mut promises = Promises::new();
         for record in durable.log.iter() {
@@ -87,7 +87,7 @@ impl Node {
         promises
     }
 
-    /// The coordinator had decided.
+    /// Replays the coordinator's decision record.
     fn replay_decision(
         &mut self,
         cx: &Cx<'_, TwoPhaseCommit>,
@@ -108,7 +108,7 @@ impl Node {
         }
     }
 
-    /// The participant here knew the decision: what it had changed is made again, or not.
+    /// Replays a decision at a participant, and redoes the writes if it is a commit.
     fn replay_learned(&mut self, promises: &mut Promises, txn: TxnId, outcome: Outcome) {
         let Some((joined, changes)) = promises.remove(&txn) else { return };
         if outcome == Outcome::Commit {
@@ -119,7 +119,7 @@ impl Node {
         }
     }
 
-    /// What is in doubt is locked again, and the question what is decided goes out at once.
+    /// Reacquires the locks of in-doubt transactions, and requests their decisions at once.
     fn take_up_promises(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, promises: Promises) {
         for (txn, (joined, changes)) in promises {
             cx.note("two-phase-commit.relocks", &[fact(txn), number("changes", changes.len())]);
@@ -131,8 +131,8 @@ impl Node {
         }
     }
 
-    /// The coordinator aborts what it had not decided, which the participants on its own node hear, too, and repeats
-    /// the decisions that are not acknowledged.
+    /// Aborts the coordinator's undecided transactions, also at the participant on its own node, and resends
+    /// unacknowledged decisions.
     fn take_up_coordination(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>) {
         let found: Vec<(TxnId, bool)> =
             self.coordinated.iter().map(|(txn, known)| (*txn, known.decided.is_some())).collect();
@@ -144,7 +144,7 @@ impl Node {
                 self.decide(cx, txn, Outcome::Abort);
             }
         }
-        // A participant on the coordinator's node has nobody to ask: what the coordinator does not know is presumed.
+        // A participant on the coordinator's node sends no decision request: it applies the presumed outcome.
         let own: Vec<TxnId> =
             if cx.me() == COORDINATOR { self.site.parts.keys().copied().collect() } else { Vec::new() };
         for txn in own {
@@ -155,7 +155,7 @@ impl Node {
 }
 
 impl Coordination {
-    /// A transaction that the log has as begun.
+    /// Creates the state of a transaction found in the log, with no votes.
     fn of(members: Vec<Member>) -> Self {
         Self { members, reads: Vec::new(), votes: Map::new(), decided: None }
     }

@@ -1,4 +1,4 @@
-//! What the registry knows of two-phase commit: parsers, metrics.
+//! Describes two-phase commit to the registry: defaults, conditions, directives and metrics.
 
 use super::mutants::Mutant;
 use super::node::{Joined, Node};
@@ -22,7 +22,7 @@ impl Spec for TwoPhaseCommit {
         calm_setup(4, Config::textbook())
     }
 
-    /// The coordinator stands above the participants; where it is on the first one's node, that node is rm1.
+    /// The coordinator is drawn above the participants. If it shares the first participant's node, that node is rm1.
     fn names(nodes: u16, config: &Config) -> Names {
         match config.begin(nodes) {
             Begin::Coordinator | Begin::Participant => {
@@ -32,7 +32,7 @@ impl Spec for TwoPhaseCommit {
         }
     }
 
-    /// `collecting`, `blocked rm1`, `voted 2`: of the nodes that are up.
+    /// Evaluates a condition on the nodes that are up: `collecting`, `blocked rm1`, `voted 2`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         match words {
             ["collecting"] => Some(alive(world).any(|(_, node)| node.is_collecting())),

@@ -1,5 +1,6 @@
-//! What a participant in doubt does: it asks, again and again, the coordinator alone or everybody (the cooperative
-//! termination protocol, §7.4). As long as everybody whom it reaches is in doubt itself, it is blocked.
+//! The termination protocol. An in-doubt participant repeatedly requests the decision from the coordinator or, in the
+//! cooperative termination protocol (§7.4), from all processes. It is blocked while every process that it reaches is
+//! also in doubt.
 
 use super::message::Message;
 use super::mutants::Mutant;
@@ -12,7 +13,7 @@ use crate::transactions::atomic_commit::{Outcome, TxnId, fact, number};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
 
 impl Node {
-    /// A participant that has voted yes has waited for the decision, or for an answer to its question, in vain.
+    /// Handles an in-doubt participant's timeout while it waits for the decision.
     pub(super) fn on_doubt(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
         if !self.site.parts.get(&txn).is_some_and(Undecided::is_in_doubt) {
             return;
@@ -25,7 +26,7 @@ impl Node {
         self.ask(cx, txn);
     }
 
-    /// Asks what is decided.
+    /// Sends the decision requests and arms the retry timer.
     pub(super) fn ask(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
         let Some(joined) = self.site.parts.get_mut(&txn) else { return };
         let Phase::Prepared { asked, helpless } = &mut joined.phase else { return };
@@ -55,7 +56,7 @@ impl Node {
         cx.set_timer(Timer::Doubt(txn), patience..=patience);
     }
 
-    /// A participant in doubt asks.
+    /// Handles an in-doubt participant's decision request.
     pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId, life: u32) {
         if cx.me() == COORDINATOR {
             self.answer_as_coordinator(cx, from, txn);
@@ -72,14 +73,14 @@ impl Node {
         }
     }
 
-    /// What a participant can tell about a transaction: what it knows to be decided; or that it is aborted, because it
-    /// has not voted yes and never will. One that may have voted read-only has left it to the others.
+    /// Returns the outcome that this participant can report: the decision if it knows it, or abort if it has not voted
+    /// yes and never will. Returns `None` if it is in doubt or may have voted read-only.
     fn known_outcome(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, life: u32) -> Option<Outcome> {
         if let Some(joined) = self.site.parts.get(&txn) {
             if joined.is_in_doubt() {
                 return None;
             }
-            // Where it has worked in an earlier life, it may have voted read-only then.
+            // If it executed its part in an earlier incarnation, it may have voted read-only then.
             if life != self.site.life && cx.config().read_only {
                 return None;
             }
@@ -100,7 +101,7 @@ impl Node {
         }
     }
 
-    /// Somebody whom this participant has asked does not know either.
+    /// Records that another participant does not know the decision either.
     pub(super) fn on_uncertain(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some(joined) = self.site.parts.get_mut(&txn) else { return };
         let Phase::Prepared { helpless, .. } = &mut joined.phase else { return };

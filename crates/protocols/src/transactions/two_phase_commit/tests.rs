@@ -1,4 +1,4 @@
-//! Two-phase commit on the kernel; random faults and mutants are tested in `crates/lab`.
+//! Tests of two-phase commit on the kernel. Random faults and mutants are tested in `crates/lab`.
 
 use super::formula::formula;
 use super::node::Node;
@@ -13,7 +13,7 @@ use consistory_kernel::{Edit, MS, PPM, ProcessId};
 const BEGINS: [Begin; 3] = [Begin::Coordinator, Begin::Participant, Begin::Together];
 const PRESUMPTIONS: [Presume; 3] = [Presume::Nothing, Presume::Abort, Presume::Commit];
 
-/// So many participants, 10 ms apart from each other.
+/// Creates a run with the given number of participants and a latency of 10 ms.
 fn run_of(config: Config, participants: u16) -> Run<TwoPhaseCommit> {
     Run::of(if config.begin == Begin::Together { participants } else { participants + 1 }, config)
 }
@@ -69,7 +69,7 @@ fn read_only_participants_cost_what_the_formulas_say() {
     }
 }
 
-/// One node crashes at any time and comes back: the transaction takes effect everywhere or nowhere, and ends.
+/// One node crashes at any time and restarts. The transaction is atomic and terminates.
 #[test]
 fn a_crash_at_any_time_leaves_all_or_nothing() {
     let configs = BEGINS.iter().flat_map(|begin| PRESUMPTIONS.iter().map(move |presume| (*begin, *presume)));
@@ -122,7 +122,7 @@ fn what_a_client_was_told_to_be_aborted_is_never_executed() {
     }
 }
 
-/// AC4: where nothing fails and all vote yes, the decision is commit, if the coordinator waits for the votes.
+/// AC4: if nothing fails and all vote yes, the decision is commit, provided that the vote timeout is long enough.
 #[test]
 fn a_coordinator_without_patience_aborts_what_all_have_voted_for() {
     for (patience, is_aborted) in [(15 * MS, true), (150 * MS, false)] {
@@ -147,7 +147,7 @@ fn a_participant_that_must_votes_no() {
     assert_eq!((run.value("x"), run.value("y")), (Some(2), Some(2)));
 }
 
-/// In doubt at rm1, which has lost nothing by its crash: what another transaction wants there waits.
+/// rm1 is in doubt and restarts with its log intact. Another transaction on the same key must wait.
 #[test]
 fn what_is_in_doubt_is_locked_after_a_restart() {
     let mut run = run_of(Config { lock_timeout: 2_000 * MS, ..Config::textbook() }, 2);

@@ -1,4 +1,4 @@
-//! The picture: a node's card, the messages' glyphs, the inspector's fields, the logs.
+//! Renders node cards, message glyphs, inspector fields and logs.
 
 use super::formula::formula;
 use super::message::Message;
@@ -140,7 +140,8 @@ impl Shown for TwoPhaseCommit {
     }
 }
 
-/// What a node is doing, the gravest first: a doubt, votes that are missing, work, a decision that is not acknowledged.
+/// Returns a node's most significant activity: being in doubt, collecting votes, executing, or awaiting
+/// acknowledgements.
 fn role(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node) -> Role {
     let is_coordinator = id == COORDINATOR;
     if node.site.parts.values().any(Joined::is_blocked) {
@@ -169,7 +170,7 @@ fn role(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node) -> Role {
     }
 }
 
-/// The votes that a coordinator has, all of which it needs.
+/// Returns the progress dots for a coordinator's votes, of which it needs all.
 fn dots(node: &Node) -> Option<Dots> {
     let open = node.coordinated.values().find(|known| known.decided.is_none())?;
     let total = u16::try_from(open.members.len()).unwrap_or(u16::MAX);
@@ -177,7 +178,7 @@ fn dots(node: &Node) -> Option<Dots> {
     Some(Dots { have: u16::try_from(have).unwrap_or(u16::MAX), quorum: total, total })
 }
 
-/// How many participants there are.
+/// Returns the field for the number of participants.
 fn members_field(members: &[Member]) -> Field {
     field("transaction.field.participants", members.len())
 }

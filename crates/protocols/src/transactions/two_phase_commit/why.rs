@@ -1,8 +1,8 @@
-//! Why a transaction is undecided, why a participant is blocked, who waits for whom, and why a record is or is not on
-//! disk.
+//! Explains why a transaction is undecided, why a participant is blocked, what each node waits for, and why a log
+//! record is or is not on disk.
 //!
-//! The answers look at the whole world, as no node can. That one reaches another means that both directions of the link
-//! work and that the other runs; chance and latency are left out.
+//! Explanations use global state that no node has. A node counts as reachable if it is running and the link works in
+//! both directions; random loss and latency are ignored.
 
 use super::node::{Coordination, Joined, Node, Phase};
 use super::{COORDINATOR, Presume, Timer, TwoPhaseCommit};
@@ -15,12 +15,12 @@ use crate::transactions::atomic_commit::{Outcome, TxnId};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 
-/// Where the rules stand.
+/// The citation for the protocol's rules.
 const TWO_PHASE: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.4";
-/// Where the rules of the log stand.
+/// The citation for the logging rules.
 pub(super) const PRESUMPTIONS: &str = "Mohan, Lindsay, Obermarck 1986";
 
-/// The answers to a question about the world as it stands; none where there is no such thing.
+/// Explains the current state of a subject. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<TwoPhaseCommit>, subject: Subject) -> Vec<Why> {
     match subject {
         Subject::Node(id) => of_node(world, id, &Rules::of(TWO_PHASE), down, undecided),
@@ -37,7 +37,7 @@ fn down(world: &World<TwoPhaseCommit>, id: ProcessId) -> Why {
     is_down(world, id, Text::key(rule), TWO_PHASE)
 }
 
-/// What there is to say of a node, the gravest first.
+/// Explains a node's open transactions, most significant first.
 fn undecided(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node) -> Vec<Why> {
     let mut answers = doubts(world, id, node, &|_| true);
     answers.extend(node.coordinated.iter().map(|(txn, known)| coordinates(world, id, *txn, known)));
@@ -46,7 +46,7 @@ fn undecided(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node) -> Vec<W
     answers
 }
 
-/// What there is to say of the transactions that a client waits for.
+/// Explains the transactions at a node that are selected by `filter`.
 fn meant(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node, is_meant: &dyn Fn(&TxnId) -> bool) -> Vec<Why> {
     let known = node.coordinated.iter().filter(|(txn, _)| is_meant(txn));
     let coordinated = known.map(|(txn, known)| coordinates(world, id, *txn, known));
@@ -58,7 +58,7 @@ fn doubts(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node, is_meant: &
     doubts.map(|(txn, joined)| in_doubt(world, id, *txn, joined)).collect()
 }
 
-/// Why a participant does not know what is decided, and whether anybody could tell.
+/// Explains why a participant does not know the decision, and whether another node does.
 fn in_doubt(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId, joined: &Joined) -> Why {
     let key = if joined.is_blocked() { "two-phase-commit.why.blocked" } else { "two-phase-commit.why.in_doubt" };
     let mut facts = vec![could_tell(world, COORDINATOR, txn)];
@@ -82,7 +82,7 @@ fn in_doubt(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId, joined: &J
     Why { since, ..answer(of_txn(key, id, txn), rule, TWO_PHASE, facts) }
 }
 
-/// What a node could tell somebody in doubt, if it heard the question.
+/// Describes how a node would respond to a decision request.
 fn could_tell(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId) -> Text {
     let Some(node) = world.node(id) else { return of_txn("two-phase-commit.why.tells_nothing", id, txn) };
     let known = node.coordinated.get(&txn).map(|known| known.decided.as_ref().map(|(outcome, _)| *outcome));
@@ -101,7 +101,7 @@ fn could_tell(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId) -> Text 
     }
 }
 
-/// Why a coordinator has not decided, or still knows of what it has decided.
+/// Explains why a coordinator has not decided, or has not yet forgotten its decision.
 fn coordinates(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId, known: &Coordination) -> Why {
     match &known.decided {
         None => {
@@ -130,7 +130,7 @@ fn coordinates(world: &World<TwoPhaseCommit>, id: ProcessId, txn: TxnId, known: 
     }
 }
 
-/// The rule of what a coordinator may forget.
+/// Returns the translation key of the rule for when a coordinator may forget a transaction.
 fn forgetting(world: &World<TwoPhaseCommit>) -> &'static str {
     match world.config().presume {
         Presume::Nothing => "two-phase-commit.why.rule.forget_nothing",

@@ -1,4 +1,4 @@
-//! Situations of coordinators, participants and clients, and why they are as they are.
+//! Tests of the explanations for coordinators, participants and clients.
 
 use super::{COORDINATOR, Config, TwoPhaseCommit};
 use crate::transactions::atomic_commit::rehearsal::{Run, claims, facts};
@@ -9,8 +9,8 @@ const RM1: ProcessId = ProcessId(1);
 const RM2: ProcessId = ProcessId(2);
 const C1: ProcessId = ProcessId(3);
 
-/// Two participants, 10 ms apart; c1 changes x and y: tm has the request at 10 ms, the work at 30 ms, the votes at
-/// 50 ms.
+/// Starts a run with two participants and a latency of 10 ms, in which c1 writes x and y. tm has the request at 10 ms,
+/// the participants' responses at 30 ms, and the votes at 50 ms.
 fn begun(config: Config) -> Run<TwoPhaseCommit> {
     let mut run = Run::<TwoPhaseCommit>::of(3, config);
     run.invoke("txn write x 1, write y 1");

@@ -1,4 +1,4 @@
-//! What the execution of transactions needs to know of two-phase commit.
+//! Connects two-phase commit to the shared execution phase.
 
 use super::message::Message;
 use super::node::{Ended, Joined, Node};

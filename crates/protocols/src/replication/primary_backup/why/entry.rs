@@ -1,4 +1,4 @@
-//! Why an entry of a log is acknowledged or not, and whether it stays.
+//! Explains whether a log entry is acknowledged, and whether it will be kept.
 
 use super::seen::{ALSBERG_DAY, APPROACH, in_epoch, log_ends, log_of, refusal, sized, takes, tally, vacancy};
 use crate::blocks::replicated_log;
@@ -26,17 +26,17 @@ impl<'a> Stored<'a> {
         Some(Self { world, at, index, epoch: log.entry(index)?.epoch, chain: log.chain(index) })
     }
 
-    /// Whether a log has it, with the same entries before it.
+    /// Returns whether a log has this entry, with the same prefix.
     fn is_in(&self, log: &Log) -> bool {
         self.index <= log.last_index() && log.chain(self.index) == self.chain
     }
 
-    /// Whether a node knows it to be acknowledged.
+    /// Returns whether a node knows that this entry is acknowledged.
     fn is_known_to(&self, node: &Node) -> bool {
         node.acknowledged >= self.index && self.is_in(&node.durable.log)
     }
 
-    /// Whether the node that stores it here knows that.
+    /// Returns whether the node that stores this entry knows that it is acknowledged.
     fn is_known_here(&self) -> bool {
         self.world.node(self.at).is_some_and(|node| self.is_known_to(node))
     }
@@ -45,7 +45,7 @@ impl<'a> Stored<'a> {
         in_epoch(key, self.at, self.epoch).with("index", number(self.index))
     }
 
-    /// Which nodes have it on disk.
+    /// Describes which nodes have this entry on disk.
     fn copies(&self) -> Text {
         let has_it = |id: &ProcessId| log_of(self.world, *id).is_some_and(|log| self.is_in(log));
         let holders: Vec<ProcessId> = nodes(self.world).filter(has_it).collect();
@@ -55,7 +55,7 @@ impl<'a> Stored<'a> {
     }
 }
 
-/// Whether an entry is acknowledged, and whether it stays.
+/// Explains the entry at `index` in a node's log, or its absence.
 pub(super) fn answers(world: &World<PrimaryBackup>, id: ProcessId, index: u32) -> Vec<Why> {
     let Some(log) = log_of(world, id).filter(|_| index > 0) else { return Vec::new() };
     match Stored::find(world, id, index) {
@@ -78,7 +78,7 @@ fn absent(world: &World<PrimaryBackup>, id: ProcessId, index: u32, last: Positio
     answer(claim, Text::key("primary-backup.why.rule.ship"), ALSBERG_DAY, facts)
 }
 
-/// Whether an entry gives way to another; else whether it is acknowledged: as its node knows, as another knows, or not.
+/// Explains whether an entry will be overwritten, is acknowledged (as known here or elsewhere), or is unacknowledged.
 pub(super) fn acknowledgement(entry: &Stored<'_>) -> Why {
     let world = entry.world;
     if let Some((primary, node)) = replicated_log::leader(world)
@@ -98,11 +98,11 @@ pub(super) fn acknowledgement(entry: &Stored<'_>) -> Why {
     }
 }
 
-/// The primary has something else in that place, or nothing.
+/// Explains an entry where the primary's log has a different one, or none.
 fn gives_way(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Why {
     let log = &node.durable.log;
     let mut facts = vec![entry.copies()];
-    // What no backup had to store, or what was acknowledged without fencing, may be lost all the same.
+    // An entry that was acknowledged asynchronously or without fencing can still be lost.
     if entry.is_known_here() {
         facts.push(entry.text("primary-backup.why.acknowledged"));
     }
@@ -116,7 +116,7 @@ fn gives_way(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Why {
     answer(claim, Text::key("primary-backup.why.rule.ship"), APPROACH, facts)
 }
 
-/// Another node knows that it is acknowledged.
+/// Explains an entry that only another node knows to be acknowledged.
 fn unheard(entry: &Stored<'_>, other: ProcessId, informed: &Node) -> Why {
     let world = entry.world;
     let mut facts = vec![acknowledged_to(other, informed)];
@@ -145,7 +145,8 @@ fn unacknowledged(entry: &Stored<'_>) -> Why {
     answer(claim, sized(world, "primary-backup.why.rule.acknowledge"), ALSBERG_DAY, facts)
 }
 
-/// What a primary lacks to acknowledge an entry of its log: that backups have stored it, or the first that counts.
+/// Describes what the primary needs to acknowledge an entry: more backups for it or, if it is from an earlier epoch,
+/// for the no-op entry.
 fn missing(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Vec<Text> {
     let Role::Primary { since, peers } = &node.role else { return Vec::new() };
     let (world, epoch) = (entry.world, node.epoch());

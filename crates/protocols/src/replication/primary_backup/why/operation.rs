@@ -1,4 +1,4 @@
-//! Why a client has no answer yet.
+//! Explains why a client has no reply yet.
 
 use super::entry::{Stored, acknowledgement};
 use super::seen::{APPROACH, has_lease, higher, lease, log_of, open_mark, vacancy};
@@ -12,7 +12,7 @@ use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
 use core::iter::once;
 
-/// Why a client has no answer; nothing if it waits for none.
+/// Explains why a client has no reply. Returns nothing if it has no pending request.
 pub(super) fn answers(world: &World<PrimaryBackup>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
@@ -31,7 +31,7 @@ pub(super) fn answers(world: &World<PrimaryBackup>, client: ProcessId) -> Vec<Wh
     once(first).chain(open.map(|entry| acknowledgement(&entry))).collect()
 }
 
-/// What keeps a node from serving a client.
+/// Describes what prevents a node from serving a client.
 fn unserved(world: &World<PrimaryBackup>, client: ProcessId, target: ProcessId, op: Op) -> Vec<Text> {
     let stops = obstacles(world, client, &[target]);
     let hears = world.node(target).filter(|_| stops.is_empty());
@@ -47,13 +47,13 @@ fn unserved(world: &World<PrimaryBackup>, client: ProcessId, target: ProcessId, 
         return vec![text.with("client", Arg::Process(client))];
     }
     let mut facts = withheld(world, target, node, op);
-    // It may be a primary that does not know that its office is over.
+    // The primary may have been deposed without knowing it.
     facts.extend(higher(world, node.epoch()).map(|(_, text)| text));
     facts
 }
 
-/// What a primary lacks to serve a client, beside backups that store: of a read its mark and its lease; of a write its
-/// lease, where it would acknowledge the write alone.
+/// Describes what a primary needs, other than backups, to serve a client: its no-op entry and lease for a read, and its
+/// lease for an asynchronous write.
 fn withheld(world: &World<PrimaryBackup>, id: ProcessId, node: &Node, op: Op) -> Vec<Text> {
     let is_alone = world.config().acks_needed(world.node_count()) == 0;
     let mut facts = Vec::new();
@@ -66,13 +66,13 @@ fn withheld(world: &World<PrimaryBackup>, id: ProcessId, node: &Node, op: Op) ->
     facts
 }
 
-/// The mark that a read waits for, at the primary that it asks.
+/// Returns the no-op entry that a read waits for at the primary `target`.
 fn awaited(world: &World<PrimaryBackup>, target: ProcessId, op: Op) -> Option<Stored<'_>> {
     let node = world.node(target).filter(|_| is_read(op) && !world.config().reads_anywhere)?;
     Stored::find(world, target, open_mark(node)?)
 }
 
-/// The entry that holds an operation: in the primary's log, else where the client asks, else anywhere.
+/// Finds an operation's entry: in the primary's log, else at the client's target, else at any node.
 fn placed(world: &World<PrimaryBackup>, client: ProcessId, target: ProcessId, serial: u32) -> Option<Stored<'_>> {
     let primary = replicated_log::leader(world).map(|(id, _)| id);
     let mut order = primary.into_iter().chain([target]).chain(nodes(world));

@@ -1,4 +1,4 @@
-//! What the answers look at, and how they put it: nodes, primaries, obstacles, leases, numbers.
+//! Queries and texts shared by the explanations: primaries, fencing, leases and quorum sizes.
 
 use crate::blocks::replicated_log;
 use crate::blocks::why::{about, alive, armed, clock, is_off, is_paused, names, nodes, number, obstacle};
@@ -10,13 +10,13 @@ use consistory_kernel::{ArmedTimer, ProcessId, ProcessStatus, Time, World};
 use consistory_scene::{Arg, Text};
 use core::iter::once;
 
-/// Where the rules stand: what is stored and acknowledged, who is primary, epochs and fences, leases.
+/// The citations for replication, the primary's role, epochs and fencing, and leases.
 pub(super) const ALSBERG_DAY: &str = "Alsberg, Day 1976";
 pub(super) const APPROACH: &str = "Budhiraja et al. 1993";
 pub(super) const VIEWSTAMPS: &str = "Oki, Liskov 1988";
 pub(super) const LEASES: &str = "Gray, Cheriton 1989";
 
-/// Who is primary; where nobody is, who may become it next.
+/// Describes the primary or, if there is none, the node most likely to become it.
 pub(super) fn office(world: &World<PrimaryBackup>) -> Vec<Text> {
     match replicated_log::leader(world) {
         Some((id, node)) => vec![in_epoch("primary-backup.why.primary", id, node.epoch())],
@@ -24,7 +24,7 @@ pub(super) fn office(world: &World<PrimaryBackup>) -> Vec<Text> {
     }
 }
 
-/// That there is no primary, and who is on the way to become it.
+/// States that there is no primary, and describes the candidate or the first backup that will become one.
 pub(super) fn vacancy(world: &World<PrimaryBackup>) -> Vec<Text> {
     let is_up = |id: &ProcessId| world.process(*id).is_some_and(|process| process.status == ProcessStatus::Up);
     let vacant = tally(world, "primary-backup.why.no_primary", nodes(world).filter(is_up).count());
@@ -39,7 +39,7 @@ pub(super) fn vacancy(world: &World<PrimaryBackup>) -> Vec<Text> {
     once(vacant).chain(next).collect()
 }
 
-/// When a backup loses patience with its primary, if it does so by itself.
+/// Describes when a backup will suspect its primary, or that failover is manual.
 pub(super) fn suspects(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Text> {
     if !world.config().automatic {
         return Some(Text::key("primary-backup.why.by_hand"));
@@ -49,12 +49,12 @@ pub(super) fn suspects(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Te
     Some(text.with("time", Arg::Time(armed.fires_at)))
 }
 
-/// The suspicion that is still to come.
+/// Returns a node's failure detection timer, if it is armed.
 pub(super) fn suspicion(world: &World<PrimaryBackup>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
     armed(world, id, Timer::Suspect)
 }
 
-/// What a node has answered to a candidate: where its log ends.
+/// Returns the end of a peer's log, if the peer has responded to the candidate's fence request.
 pub(super) fn fenced_at(candidate: &Node, peer: ProcessId) -> Option<Position> {
     match &candidate.role {
         Role::Candidate { answers } => answers.get(peer.index()).copied().flatten(),
@@ -62,7 +62,7 @@ pub(super) fn fenced_at(candidate: &Node, peer: ProcessId) -> Option<Position> {
     }
 }
 
-/// The nodes that a candidate has fenced, itself included, whose logs are not more advanced than its own.
+/// Describes the fenced nodes whose logs are no more advanced than the candidate's, including the candidate.
 pub(super) fn fences(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Text {
     let own = node.durable.log.last();
     let counts = |peer: &ProcessId| *peer == id || fenced_at(node, *peer).is_some_and(|last| last <= own);
@@ -71,7 +71,7 @@ pub(super) fn fences(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -
     text.with("nodes", names(world, &fenced))
 }
 
-/// Whoever is in a higher epoch, a primary rather than others, and that it is.
+/// Returns a node in a higher epoch, preferably a primary, with a text that says so.
 pub(super) fn higher(world: &World<PrimaryBackup>, epoch: Epoch) -> Option<(ProcessId, Text)> {
     let above = alive(world).filter(|(_, node)| node.epoch() > epoch);
     let (id, node) = above.max_by_key(|(_, node)| (node.is_primary(), node.epoch()))?;
@@ -79,24 +79,24 @@ pub(super) fn higher(world: &World<PrimaryBackup>, epoch: Epoch) -> Option<(Proc
     Some((id, in_epoch(key, id, node.epoch())))
 }
 
-/// Whether a node takes what a primary of that epoch ships, as `Node::on_replicate` has it.
+/// Returns whether a node accepts entries from a primary of `epoch`. Mirrors `Node::on_replicate`.
 pub(super) fn takes(world: &World<PrimaryBackup>, epoch: Epoch, peer: &Node) -> bool {
     let is_credulous = !world.config().fencing || is_off(world, Mutant::AcceptOldEpoch);
     epoch >= peer.epoch() || peer.is_backup() && is_credulous
 }
 
-/// That a node refuses what a primary of that epoch ships, if it does so and hears it.
+/// Returns a text if the peer is reachable and rejects entries from a primary of `epoch`.
 pub(super) fn refusal(world: &World<PrimaryBackup>, primary: ProcessId, epoch: Epoch, peer: ProcessId) -> Option<Text> {
     let node = world.node(peer).filter(|_| obstacle(world, primary, peer).is_none())?;
     (!takes(world, epoch, node)).then(|| in_epoch("primary-backup.why.in_higher", peer, node.epoch()))
 }
 
-/// Whether a node has promised a primary to take part in no fence, and that promise has not ended.
+/// Returns whether a lease that the node granted is still valid.
 pub(super) fn is_bound(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> bool {
     clock(world, id) < node.promised_until
 }
 
-/// Whether the mark that begins a primary's office is still to be acknowledged; its index.
+/// Returns the index of a primary's initial no-op entry, if it is not acknowledged yet.
 pub(super) fn open_mark(node: &Node) -> Option<u32> {
     match node.role {
         Role::Primary { since, .. } => Some(since).filter(|since| node.acknowledged < *since),
@@ -104,14 +104,14 @@ pub(super) fn open_mark(node: &Node) -> Option<u32> {
     }
 }
 
-/// Whether a primary may answer from its own state, as `Node::has_lease` has it, now rather than at its last step.
+/// Returns whether a primary may reply from local state. Mirrors `Node::has_lease`, but at the current time.
 pub(super) fn has_lease(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> bool {
     let is_needed = world.config().lease_length() > 0 && !is_off(world, Mutant::IgnoreLease);
     !is_needed || node.lease_until(world.config()).is_some_and(|until| clock(world, id) < until)
 }
 
-/// Until when a primary's lease runs, and which promises it has run out of. Nothing where a lease is not needed or never
-/// ends.
+/// Describes when a primary's lease expires, and which grants have expired. Returns nothing if no lease is needed or it
+/// never expires.
 pub(super) fn lease(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Vec<Text> {
     let config = world.config();
     let until = node.lease_until(config).filter(|until| config.lease_length() > 0 && *until < Time::MAX);
@@ -126,17 +126,17 @@ pub(super) fn lease(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) ->
     once(text).chain(ended.map(|text| text.with("nodes", names(world, &over)))).collect()
 }
 
-/// The log of a node; of one that is down, what its disk has.
+/// Returns a node's log, or the log on its disk if it is down.
 pub(super) fn log_of(world: &World<PrimaryBackup>, id: ProcessId) -> Option<&Log> {
     world.node(id).map(|node| &node.durable.log).or_else(|| world.disk(id).map(|disk| &disk.log))
 }
 
-/// How many backups must have stored an entry, as `Node::maybe_acknowledge` has it.
+/// Returns how many backups must store an entry. Mirrors `Node::maybe_acknowledge`.
 pub(super) fn backups_needed(world: &World<PrimaryBackup>) -> u16 {
     if is_off(world, Mutant::AcknowledgeEarly) { 0 } else { world.config().acks_needed(world.node_count()) }
 }
 
-/// How many nodes a candidate must have fenced, as `Node::maybe_take_office` has it.
+/// Returns how many nodes a candidate must fence. Mirrors `Node::maybe_become_primary`.
 pub(super) fn fences_needed(world: &World<PrimaryBackup>) -> u16 {
     if is_off(world, Mutant::SkipFenceQuorum) { 1 } else { world.config().fence_quorum(world.node_count()) }
 }
@@ -145,12 +145,12 @@ pub(super) fn in_epoch(key: &'static str, id: ProcessId, epoch: Epoch) -> Text {
     about(key, id).with("epoch", number(epoch.round)).with("owner", Arg::Process(epoch.node))
 }
 
-/// Where the log of a node ends.
+/// Describes where a node's log ends.
 pub(super) fn log_ends(id: ProcessId, last: Position) -> Text {
     about("primary-backup.why.log_ends", id).with("index", number(last.index)).with("epoch", number(last.epoch.round))
 }
 
-/// A text beside the numbers in force: nodes, those that a fence needs, backups that a primary waits for.
+/// Returns a text with the cluster size, the fence quorum, and the number of backups that a primary waits for.
 pub(super) fn sized(world: &World<PrimaryBackup>, key: &'static str) -> Text {
     let text = Text::key(key).with("total", number(world.node_count()));
     text.with("needed", number(fences_needed(world))).with("acks", number(backups_needed(world)))

@@ -132,22 +132,121 @@ pub mod majority_vote {
 
 pub mod transaction {
     pub use crate::transactions::atomic_commit::*;
+    pub mod costs {
+        pub use crate::transactions::atomic_commit::costs::{CostTracker as Ledger, *};
+    }
+    pub mod execution {
+        pub use crate::transactions::atomic_commit::execution::{RecentTxns as Past, *};
+    }
+    pub mod judge {
+        pub use crate::transactions::atomic_commit::checker::{
+            CheckedNode as Judged, Checker as Judge, MonitorEvent as Happened, TxnStatus as Standing, *,
+        };
+    }
+    pub mod site {
+        pub use crate::transactions::atomic_commit::site::{
+            CommitProtocol as Commit, ExecutionConfig as Terms, ExecutionMessage as Errand, LogRecord as Logged,
+            UndecidedTxn as Undecided, *,
+        };
+    }
     pub mod spec {
-        pub use crate::transactions::atomic_commit::spec::*;
+        pub use crate::transactions::atomic_commit::spec::{nodes_satisfy as some, *};
         pub const ANSWERS: consistory_words::Words = crate::compat::NO_WORDS;
+    }
+    pub mod view {
+        pub use crate::transactions::atomic_commit::view::{
+            CommitView as Shown, OUTBOX_TIMER_KEY as NEXT, RecordStyle as Look, RoleStyle as Role,
+            cost_fields as costs, decision_label as learned, displayed_costs as spent, idle_tone as tone_at_rest,
+            txn_state_field as of_txn, wait_fields as waits, *,
+        };
+    }
+    pub mod why {
+        pub use crate::transactions::atomic_commit::why::{
+            explain_all_unvoted as all_works, explain_down as is_down, explain_entry as entry,
+            explain_executing as executes, explain_node as of_node, explain_operation as of_operation,
+            explain_unvoted as works, timer_text as at, txn_text as of_txn, *,
+        };
+    }
+    pub mod work {
+        pub use crate::transactions::atomic_commit::work::{abort_execution as withdraw, arm_timeout as wait_for, *};
+    }
+    #[doc(hidden)]
+    impl execution::Execution {
+        pub fn on_answer(&mut self, from: consistory_kernel::ProcessId, life: u32, reads: Vec<Option<i64>>) -> bool {
+            self.on_response(from, life, reads)
+        }
+    }
+    #[doc(hidden)]
+    impl op::Reply {
+        pub fn of(outcome: Outcome, reads: Vec<Option<i64>>) -> Self {
+            Self::from_outcome(outcome, reads)
+        }
+    }
+    #[doc(hidden)]
+    impl<M> outbox::Outbox<M> {
+        pub fn put(&mut self, to: consistory_kernel::ProcessId, message: M) -> bool {
+            self.push(to, message)
+        }
+        pub fn take(&mut self) -> Option<(consistory_kernel::ProcessId, M)> {
+            self.pop()
+        }
+    }
+    #[doc(hidden)]
+    impl site::ExecutionConfig {
+        pub fn patience(&self, wait: site::Wait) -> consistory_kernel::Time {
+            self.timeout(wait)
+        }
+    }
+    #[doc(hidden)]
+    impl why::Rules {
+        pub const fn of(source: &'static str) -> Self {
+            Self::with_source(source)
+        }
     }
 }
 
 pub mod two_phase_commit {
     pub use crate::transactions::two_phase_commit::*;
+    pub mod node {
+        pub use crate::transactions::two_phase_commit::node::{
+            CoordinatorTxn as Coordination, ParticipantTxn as Joined, *,
+        };
+    }
 }
 
 pub mod three_phase_commit {
     pub use crate::transactions::three_phase_commit::*;
+    pub mod node {
+        pub use crate::transactions::three_phase_commit::node::{CoordinatorState as Lead, SiteTxn as Part, *};
+    }
+    #[doc(hidden)]
+    impl Config {
+        pub fn suits(&self, nodes: u16, latency: &consistory_kernel::Latency) -> bool {
+            self.tolerates_latency(nodes, latency)
+        }
+    }
 }
 
 pub mod paxos_commit {
     pub use crate::transactions::paxos_commit::*;
+    pub mod acceptor {
+        pub use crate::transactions::paxos_commit::acceptor::{AcceptorEvent as Deed, AcceptorState as Acceptance, *};
+    }
+    pub mod leader {
+        pub use crate::transactions::paxos_commit::leader::{LeaderState as Lead, *};
+    }
+    pub mod message {
+        pub use crate::transactions::paxos_commit::message::{TxnHeader as Head, *};
+    }
+    pub mod node {
+        pub use crate::transactions::paxos_commit::node::{ParticipantTxn as Joined, *};
+    }
+    #[doc(hidden)]
+    impl roles::Roles {
+        pub fn used(self) -> impl Iterator<Item = consistory_kernel::ProcessId> + Clone {
+            self.active_acceptors()
+        }
+    }
 }
 
 pub mod saga {
@@ -156,14 +255,54 @@ pub mod saga {
 
 pub mod primary_backup {
     pub use crate::replication::primary_backup::*;
+    #[doc(hidden)]
+    impl log::Log {
+        pub fn chain(&self, index: u32) -> u64 {
+            self.prefix_digest(index)
+        }
+    }
 }
 
 pub mod abd {
     pub use crate::replication::abd::*;
+    pub mod node {
+        pub use crate::replication::abd::node::{ClientRequest as Asked, NumberedWrite as Numbered, *};
+    }
 }
 
 pub mod quorum_store {
     pub use crate::replication::quorum_store::*;
+    pub use crate::replication::quorum_store::{Fanout as Asks, Versioning as Versions};
+    pub mod node {
+        pub use crate::replication::quorum_store::node::{StepEffects as Last, *};
+    }
+    pub mod op {
+        pub use crate::replication::quorum_store::op::{ClientContexts as Memory, *};
+    }
+    pub mod ring {
+        pub use crate::replication::quorum_store::ring::{
+            owner_count as copies, preference_list as order, render as drawn, segment as place, *,
+        };
+    }
+    pub use crate::replication::quorum_store::anti_entropy as trees;
+    pub mod version {
+        pub use crate::replication::quorum_store::version::{NewVersion as New, VersionSet as Kept, *};
+    }
+    #[doc(hidden)]
+    impl node::Durable {
+        pub fn copy(&self, key: crate::blocks::kv::Key) -> std::rc::Rc<version::VersionSet> {
+            self.replica(key)
+        }
+    }
+    #[doc(hidden)]
+    impl op::ClientContexts {
+        pub fn keep(&mut self, op: &op::Op, reply: &op::Reply) {
+            self.update(op, reply);
+        }
+        pub fn of(&self, key: crate::blocks::kv::Key) -> version::Context {
+            self.context(key)
+        }
+    }
 }
 
 pub mod chain_replication {

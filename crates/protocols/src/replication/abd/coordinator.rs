@@ -2,7 +2,7 @@
 
 use super::message::{Cause, Message, Round, Tag, Version};
 use super::mutants::Mutant;
-use super::node::{Asked, Completed, Node, Numbered, Operation, Phase, Write, fact, version_facts};
+use super::node::{ClientRequest, Completed, Node, NumberedWrite, Operation, Phase, Write, fact, version_facts};
 use super::{Abd, Timer, WRITER, Writers};
 use crate::blocks::kv::Key;
 use crate::blocks::register::{Op, Reply};
@@ -26,8 +26,8 @@ impl Node {
     /// Starts coordinating a client request, or repeats the reply to a duplicate.
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, Abd>, request: &Request<Abd>) {
         let Request { client, serial, op } = *request;
-        let is_sole = cx.config().writers == Writers::One;
-        if op.is_write() && is_sole && cx.me() != WRITER {
+        let is_single_writer = cx.config().writers == Writers::One;
+        if op.is_write() && is_single_writer && cx.me() != WRITER {
             cx.note("abd.redirected", &[("client", Fact::Process(client)), ("writer", Fact::Process(WRITER))]);
             cx.reply(client, serial, Answer::Redirect(Some(WRITER)));
             return;
@@ -47,12 +47,12 @@ impl Node {
             // A client has one outstanding operation, so it has abandoned the earlier one.
             cx.note("abd.abandoned", &[("client", Fact::Process(client))]);
         }
-        let asked = Asked { client, serial, op };
+        let asked = ClientRequest { client, serial, op };
         if op.is_write() && self.resume(cx, asked) {
             return;
         }
         match op {
-            Op::Write(_, value) if is_sole => {
+            Op::Write(_, value) if is_single_writer => {
                 let tag = self.new_tag(cx, asked, value, None);
                 self.begin_update(cx, asked, Version { tag, value: Some(value) });
             }
@@ -62,48 +62,48 @@ impl Node {
 
     /// Handles a write that was tagged before a restart. The client's latest write resumes with the same tag, so it
     /// takes effect at most once; an older write is dropped. Returns whether either case applied.
-    fn resume(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked) -> bool {
-        let Some((last, number)) = self.durable.numbered.get(&asked.client).copied() else { return false };
-        let (Op::Write(key, value), true) = (asked.op, asked.serial <= last.serial) else { return false };
-        if asked.serial == last.serial {
+    fn resume(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest) -> bool {
+        let Some((last, number)) = self.durable.numbered.get(&request.client).copied() else { return false };
+        let (Op::Write(key, value), true) = (request.op, request.serial <= last.serial) else { return false };
+        if request.serial == last.serial {
             let version = Version { tag: Tag { number, writer: cx.me() }, value: Some(value) };
-            cx.note("abd.write.resumed", &version_facts(("client", Fact::Process(asked.client)), key, version));
-            self.begin_update(cx, asked, version);
+            cx.note("abd.write.resumed", &version_facts(("client", Fact::Process(request.client)), key, version));
+            self.begin_update(cx, request, version);
         }
         true
     }
 
     /// Starts the query phase of a read or a multi-writer write. The coordinator's own copy counts as a response.
-    fn begin_query(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked) {
-        let (client, key) = (("client", Fact::Process(asked.client)), ("key", asked.op.key().fact()));
-        match asked.op {
+    fn begin_query(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest) {
+        let (client, key) = (("client", Fact::Process(request.client)), ("key", request.op.key().fact()));
+        match request.op {
             Op::Read(_) => cx.note("abd.read.begun", &[client, key]),
             Op::Write(_, value) => cx.note("abd.write.begun", &[client, key, ("value", Fact::Number(value))]),
         }
-        let greatest = self.durable.version(asked.op.key());
-        self.begin_phase(cx, asked, Phase::Query { greatest, agreed: true });
+        let greatest = self.durable.version(request.op.key());
+        self.begin_phase(cx, request, Phase::Query { greatest, agreed: true });
     }
 
     /// Starts the update phase. The coordinator stores the version on its own disk before it sends it to other
     /// replicas.
-    fn begin_update(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked, version: Version) {
-        let is_new = self.store(cx, asked.op.key(), version);
-        self.repaired |= is_new && !asked.op.is_write();
-        self.begin_phase(cx, asked, Phase::Update { version });
+    fn begin_update(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, version: Version) {
+        let is_new = self.store(cx, request.op.key(), version);
+        self.repaired |= is_new && !request.op.is_write();
+        self.begin_phase(cx, request, Phase::Update { version });
     }
 
-    fn begin_phase(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked, phase: Phase) {
+    fn begin_phase(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, phase: Phase) {
         self.phases += 1;
         let round = Round { life: self.durable.life, number: self.phases };
-        self.running.insert(asked.client, Operation { asked, round, phase, answered: NodeSet::of(cx.me()) });
-        self.ask(cx, asked.client);
+        self.running.insert(request.client, Operation { asked: request, round, phase, answered: NodeSet::of(cx.me()) });
+        self.send_requests(cx, request.client);
         if Self::quorum(cx) == 1 {
-            self.end_phase(cx, asked.client);
+            self.end_phase(cx, request.client);
         }
     }
 
     /// Sends the current phase's request to every replica that has not responded, and arms the retry timer.
-    fn ask(&self, cx: &mut Cx<'_, Abd>, client: ProcessId) {
+    fn send_requests(&self, cx: &mut Cx<'_, Abd>, client: ProcessId) {
         let Some(operation) = self.running.get(&client) else { return };
         let request = operation.request();
         for peer in cx.peers() {
@@ -120,7 +120,7 @@ impl Node {
         let Some(operation) = self.running.get(&client) else { return };
         let missing = u32::from(cx.nodes().saturating_sub(operation.answered.count()));
         cx.note("abd.retried", &[("client", Fact::Process(client)), ("missing", fact(missing))]);
-        self.ask(cx, client);
+        self.send_requests(cx, client);
     }
 
     /// Counts a response to the current query, and keeps the version with the greatest tag.
@@ -151,32 +151,32 @@ impl Node {
 
     /// Finishes the current phase after a majority has responded.
     fn end_phase(&mut self, cx: &mut Cx<'_, Abd>, client: ProcessId) {
-        let Some(Operation { asked, phase, .. }) = self.running.get(&client).copied() else { return };
-        match (phase, asked.op) {
-            (Phase::Query { greatest, agreed }, Op::Read(key)) => self.write_back(cx, asked, key, greatest, agreed),
+        let Some(Operation { asked: request, phase, .. }) = self.running.get(&client).copied() else { return };
+        match (phase, request.op) {
+            (Phase::Query { greatest, agreed }, Op::Read(key)) => self.write_back(cx, request, key, greatest, agreed),
             (Phase::Query { greatest, .. }, Op::Write(_, value)) => {
-                let tag = self.new_tag(cx, asked, value, Some(greatest.tag.number));
-                self.begin_update(cx, asked, Version { tag, value: Some(value) });
+                let tag = self.new_tag(cx, request, value, Some(greatest.tag.number));
+                self.begin_update(cx, request, Version { tag, value: Some(value) });
             }
             (Phase::Update { version }, Op::Read(key) | Op::Write(key, _)) => {
                 let facts = version_facts(("client", Fact::Process(client)), key, version);
-                match (asked.op, version.value) {
+                match (request.op, version.value) {
                     (Op::Write(..), _) => cx.mark(MarkKind::Commit, "abd.write.done", &facts),
                     (Op::Read(_), Some(_)) => cx.note("abd.read.done", &facts),
                     (Op::Read(_), None) => cx.note("abd.read.done.nothing", &facts),
                 }
-                self.complete(cx, asked, version);
+                self.complete(cx, request, version);
             }
         }
     }
 
     /// Writes back the version with the greatest tag before the read returns it. The read may have seen a write that
     /// reached only a minority, and no later read may miss that write.
-    fn write_back(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked, key: Key, greatest: Version, agreed: bool) {
-        let facts = version_facts(("client", Fact::Process(asked.client)), key, greatest);
+    fn write_back(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, key: Key, greatest: Version, agreed: bool) {
+        let facts = version_facts(("client", Fact::Process(request.client)), key, greatest);
         if cx.is_off(Mutant::SkipWriteBack) {
             cx.note("abd.read.not_written_back", &facts);
-            self.complete(cx, asked, greatest);
+            self.complete(cx, request, greatest);
             return;
         }
         if !agreed {
@@ -186,39 +186,39 @@ impl Node {
         } else {
             cx.note("abd.read.nothing", &facts);
         }
-        self.begin_update(cx, asked, greatest);
+        self.begin_update(cx, request, greatest);
     }
 
     /// Returns a tag for a new value. Its number exceeds `queried`, the greatest that a majority reported, and every
     /// number that this writer has used, so no tag stands for two values. The number is persisted before it is sent.
-    fn new_tag(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked, value: i64, told: Option<u32>) -> Tag {
+    fn new_tag(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, value: i64, queried: Option<u32>) -> Tag {
         let used = self.durable.number;
-        let highest = match told {
-            Some(told) if cx.is_off(Mutant::ForgetNumber) => told,
-            Some(told) => told.max(used),
+        let highest = match queried {
+            Some(queried) if cx.is_off(Mutant::ForgetNumber) => queried,
+            Some(queried) => queried.max(used),
             None => used,
         };
         let number = highest.saturating_add(1);
-        let write = Write::Number(Numbered { number, asked });
+        let write = Write::Number(NumberedWrite { number, asked: request });
         self.durable.write(&write);
         cx.persist(write);
-        let (client, key) = (("client", Fact::Process(asked.client)), ("key", asked.op.key().fact()));
+        let (client, key) = (("client", Fact::Process(request.client)), ("key", request.op.key().fact()));
         let (value, chosen, used) = (("value", Fact::Number(value)), ("number", fact(number)), ("used", fact(used)));
-        match told {
-            Some(told) => cx.note("abd.write.tagged", &[client, key, value, chosen, ("told", fact(told)), used]),
+        match queried {
+            Some(queried) => cx.note("abd.write.tagged", &[client, key, value, chosen, ("told", fact(queried)), used]),
             None => cx.note("abd.write.counted", &[client, key, value, chosen, used]),
         }
         Tag { number, writer: cx.me() }
     }
 
     /// Replies to the client, and caches the reply for duplicate requests.
-    fn complete(&mut self, cx: &mut Cx<'_, Abd>, asked: Asked, version: Version) {
-        let Asked { client, serial, op } = asked;
+    fn complete(&mut self, cx: &mut Cx<'_, Abd>, request: ClientRequest, version: Version) {
+        let ClientRequest { client, serial, op } = request;
         let reply = if op.is_write() { Reply::Written } else { Reply::Read(version.value) };
         self.running.remove(&client);
         cx.cancel_timer(Timer::Retry(client));
         self.answered.insert(client, (serial, reply));
-        self.completed = Some(Completed { asked, version });
+        self.completed = Some(Completed { asked: request, version });
         cx.reply(client, serial, Answer::Done(reply));
     }
 }

@@ -17,7 +17,6 @@ mod coordinator;
 pub mod message;
 pub mod mutants;
 pub mod node;
-mod places;
 pub mod properties;
 mod spec;
 #[cfg(test)]
@@ -26,6 +25,7 @@ mod view;
 mod why;
 #[cfg(test)]
 mod why_tests;
+mod write_order;
 
 use crate::blocks::kv::Key;
 use crate::blocks::register::Op;

@@ -18,7 +18,7 @@ pub struct Durable {
     /// The node's incarnation (boot count).
     pub life: u32,
     /// Each client's last write that this replica tagged, with its number. Detects a duplicate request after a restart.
-    pub numbered: Map<ProcessId, (Asked, u32)>,
+    pub numbered: Map<ProcessId, (ClientRequest, u32)>,
 }
 
 /// A forced write.
@@ -27,7 +27,7 @@ pub enum Write {
     /// Starts a new incarnation.
     Boot,
     /// Records that the writer has used a tag number.
-    Number(Numbered),
+    Number(NumberedWrite),
     /// Replaces the replica's copy of a register.
     Store {
         /// The register.
@@ -39,14 +39,14 @@ pub enum Write {
 
 /// A client's write and the tag number assigned to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Numbered {
+pub struct NumberedWrite {
     /// The tag number.
     pub number: u32,
     /// The write request.
-    pub asked: Asked,
+    pub asked: ClientRequest,
 }
 
-impl Hash for Numbered {
+impl Hash for NumberedWrite {
     /// Skips the request, which the run's digest already covers through the messages.
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.number.hash(state);
@@ -60,7 +60,7 @@ impl Storage for Durable {
     fn write(&mut self, write: &Write) {
         match *write {
             Write::Boot => self.life += 1,
-            Write::Number(Numbered { number, asked }) => {
+            Write::Number(NumberedWrite { number, asked }) => {
                 self.number = number;
                 self.numbered.insert(asked.client, (asked, number));
             }
@@ -103,7 +103,7 @@ pub struct Node {
 
 /// A client's request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Asked {
+pub struct ClientRequest {
     /// The client.
     pub client: ProcessId,
     /// The client's sequence number for the operation.
@@ -116,7 +116,7 @@ pub struct Asked {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Operation {
     /// The client's request.
-    pub asked: Asked,
+    pub asked: ClientRequest,
     /// The id of the current phase, which responses repeat.
     pub round: Round,
     /// The current phase.
@@ -146,7 +146,7 @@ pub enum Phase {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Completed {
     /// The client's request.
-    pub asked: Asked,
+    pub asked: ClientRequest,
     /// The version read or written.
     pub version: Version,
 }

@@ -7,8 +7,8 @@
 
 use super::Abd;
 use super::message::{Tag, Version};
-use super::node::{Asked, Completed, Node, Phase};
-use super::places::Places;
+use super::node::{ClientRequest, Completed, Node, Phase};
+use super::write_order::WriteOrder;
 use crate::api::metadata::properties;
 use crate::blocks::kv::Key;
 use crate::blocks::register::Op;
@@ -41,18 +41,18 @@ properties! { "abd.property." {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     /// A snapshot of each replica after its last step; empty while it is down.
-    seen: Vec<Seen>,
+    seen: Vec<ReplicaSnapshot>,
     /// The greatest tag of a completed operation, by register.
     completed: Map<Key, Tag>,
     /// Each client's last operation.
-    last: Map<ProcessId, Begun>,
+    last: Map<ProcessId, ClientOperation>,
     /// The operations in progress, by coordinator and client.
-    running: Map<(ProcessId, ProcessId), Asked>,
+    running: Map<(ProcessId, ProcessId), ClientRequest>,
     /// The values written by each writer to each register, in increasing order of tag number.
     written: Map<(Key, ProcessId), Chunks<Written>>,
     /// The values whose tag number was out of order.
-    others: Map<(Key, Tag), Written>,
-    places: Places,
+    out_of_order: Map<(Key, Tag), Written>,
+    write_order: WriteOrder,
 }
 
 /// The value written with a tag.
@@ -66,7 +66,7 @@ struct Written {
 
 /// A snapshot of a replica after its last step.
 #[derive(Clone, Debug, Default, Hash)]
-struct Seen {
+struct ReplicaSnapshot {
     /// The tags of its copies.
     tags: Map<Key, Tag>,
     /// The operation that the step completed.
@@ -75,26 +75,26 @@ struct Seen {
 
 /// A client's last operation.
 #[derive(Clone, Copy, Debug, Hash)]
-struct Begun {
-    asked: Asked,
+struct ClientOperation {
+    asked: ClientRequest,
     /// The greatest tag of a completed operation when this one began.
     floor: Tag,
     /// The tag behind its first reply.
     answer: Option<Tag>,
     /// Whether the client has received the reply.
-    is_heard: bool,
+    is_delivered: bool,
 }
 
 impl Observer<Abd> for Monitor {
     /// Checks the replica that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, Abd>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
-            self.seen.resize(world.nodes.len(), Seen::default());
+            self.seen.resize(world.nodes.len(), ReplicaSnapshot::default());
         }
-        self.on_heard(world);
+        self.on_replies_delivered(world);
         let me = world.changed;
         let Some(node) = world.node() else {
-            self.seen[me.index()] = Seen::default();
+            self.seen[me.index()] = ReplicaSnapshot::default();
             self.running.retain(|(coordinator, _), _| *coordinator != me);
             return;
         };
@@ -104,7 +104,7 @@ impl Observer<Abd> for Monitor {
             self.on_completed(me, done, ruling);
         }
         self.on_running(me, node, ruling);
-        self.on_copies(me, node, ruling);
+        self.check_replica(me, node, ruling);
         if node.repaired {
             ruling.reach(READ_REPAIRS);
         }
@@ -114,63 +114,63 @@ impl Observer<Abd> for Monitor {
 impl Monitor {
     /// Checks atomicity for the operation that the step completed.
     fn on_completed(&mut self, me: ProcessId, done: Completed, ruling: &mut Ruling) {
-        let Completed { asked, version } = done;
-        let key = asked.op.key();
+        let Completed { asked: request, version } = done;
+        let key = request.op.key();
         self.on_version(key, version, ruling);
-        self.on_tagged(asked, version.tag);
+        self.on_tagged(request, version.tag);
         // An operation that began and ended in one step has not been recorded yet.
-        self.on_asked(asked);
-        let Some(begun) = self.last.get_mut(&asked.client).filter(|begun| begun.asked == asked) else { return };
+        self.on_invoked(request);
+        let Some(begun) = self.last.get_mut(&request.client).filter(|begun| begun.asked == request) else { return };
         if begun.answer.is_some() {
             // This is a second execution. The client has moved on, or will receive only one of the two replies.
             return;
         }
         begun.answer = Some(version.tag);
         let floor = begun.floor;
-        let place = match asked.op {
-            Op::Read(_) => self.see(key, version.tag),
-            Op::Write(..) => self.places.of(key, version.tag),
+        let position = match request.op {
+            Op::Read(_) => self.mark_observed(key, version.tag),
+            Op::Write(..) => self.write_order.position(key, version.tag),
         };
-        let is_in_order = match asked.op {
-            Op::Read(_) => place >= floor,
-            Op::Write(..) => place > floor,
+        let is_in_order = match request.op {
+            Op::Read(_) => position >= floor,
+            Op::Write(..) => position > floor,
         };
         if !is_in_order {
             ruling.violate(ATOMICITY, &[me]);
         }
         let greatest = self.completed.entry(key).or_insert(Tag::INITIAL);
-        *greatest = place.max(*greatest);
+        *greatest = position.max(*greatest);
     }
 
     /// Records the writes whose acknowledgements have reached their clients.
-    fn on_heard(&mut self, world: &Observation<'_, Abd>) {
-        let is_new = |(client, begun): &(&ProcessId, &mut Begun)| {
-            !begun.is_heard && begun.asked.op.is_write() && world.answered(**client) == begun.asked.serial
+    fn on_replies_delivered(&mut self, world: &Observation<'_, Abd>) {
+        let is_new = |(client, begun): &(&ProcessId, &mut ClientOperation)| {
+            !begun.is_delivered && begun.asked.op.is_write() && world.answered(**client) == begun.asked.serial
         };
         let mut heard = Vec::new();
         for (_, begun) in self.last.iter_mut().filter(is_new) {
-            begun.is_heard = true;
+            begun.is_delivered = true;
             heard.extend(begun.answer.map(|tag| (begun.asked.op.key(), tag)));
         }
         for (key, tag) in heard {
-            self.see(key, tag);
+            self.mark_observed(key, tag);
         }
     }
 
     /// Records that a client observed a tag, and returns the position of its write.
-    fn see(&mut self, key: Key, tag: Tag) -> Tag {
+    fn mark_observed(&mut self, key: Key, tag: Tag) -> Tag {
         if let Some(written) = self.written_with(key, tag) {
             written.is_seen = true;
         }
-        self.places.see(key, tag)
+        self.write_order.mark_observed(key, tag)
     }
 
     /// Tracks the operations that begin and end at a replica, and the tags of writes.
     fn on_running(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
-        let runs = |client: &ProcessId, asked: &Asked| {
-            node.running.get(client).is_some_and(|operation| operation.asked == *asked)
+        let runs = |client: &ProcessId, request: &ClientRequest| {
+            node.running.get(client).is_some_and(|operation| operation.asked == *request)
         };
-        self.running.retain(|(coordinator, client), asked| *coordinator != me || runs(client, asked));
+        self.running.retain(|(coordinator, client), request| *coordinator != me || runs(client, request));
         for (client, operation) in &node.running {
             if let Phase::Update { version } = operation.phase {
                 self.on_tagged(operation.asked, version.tag);
@@ -181,39 +181,41 @@ impl Monitor {
         }
     }
 
-    fn on_begun(&mut self, place: (ProcessId, ProcessId), asked: Asked, ruling: &mut Ruling) {
-        let key = asked.op.key();
-        let rivals = |other: &Asked| other.client != asked.client && other.op.is_write() && other.op.key() == key;
-        if asked.op.is_write() && self.running.values().any(rivals) {
+    fn on_begun(&mut self, id: (ProcessId, ProcessId), request: ClientRequest, ruling: &mut Ruling) {
+        let key = request.op.key();
+        let is_concurrent_write =
+            |other: &ClientRequest| other.client != request.client && other.op.is_write() && other.op.key() == key;
+        if request.op.is_write() && self.running.values().any(is_concurrent_write) {
             ruling.reach(CONCURRENT_WRITES);
         }
-        self.on_asked(asked);
-        self.running.insert(place, asked);
+        self.on_invoked(request);
+        self.running.insert(id, request);
     }
 
     /// Records the start of an operation, unless another replica received it first.
-    fn on_asked(&mut self, asked: Asked) {
-        if self.last.get(&asked.client).is_none_or(|begun| begun.asked.serial < asked.serial) {
-            let floor = self.completed.get(&asked.op.key()).copied().unwrap_or(Tag::INITIAL);
-            self.last.insert(asked.client, Begun { asked, floor, answer: None, is_heard: false });
+    fn on_invoked(&mut self, request: ClientRequest) {
+        if self.last.get(&request.client).is_none_or(|begun| begun.asked.serial < request.serial) {
+            let floor = self.completed.get(&request.op.key()).copied().unwrap_or(Tag::INITIAL);
+            self.last
+                .insert(request.client, ClientOperation { asked: request, floor, answer: None, is_delivered: false });
         }
     }
 
     /// Records the tag of a write.
-    fn on_tagged(&mut self, asked: Asked, tag: Tag) {
-        if asked.op.is_write() {
-            let key = asked.op.key();
-            let (written, others) = (&self.written, &self.others);
+    fn on_tagged(&mut self, request: ClientRequest, tag: Tag) {
+        if request.op.is_write() {
+            let key = request.op.key();
+            let (written, out_of_order) = (&self.written, &self.out_of_order);
             let is_seen = |tag: Tag| {
                 let known = written.get(&(key, tag.writer)).and_then(|written| written.get(find(written, tag.number)?));
-                known.or_else(|| others.get(&(key, tag))).is_some_and(|written| written.is_seen)
+                known.or_else(|| out_of_order.get(&(key, tag))).is_some_and(|written| written.is_seen)
             };
-            self.places.tagged((asked.client, asked.serial), key, tag, is_seen);
+            self.write_order.record_tag((request.client, request.serial), key, tag, is_seen);
         }
     }
 
     /// Checks that a replica's tags never decrease, and records the versions that it stores.
-    fn on_copies(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
+    fn check_replica(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
         for (key, version) in &node.durable.registers {
             let before = self.seen[me.index()].tags.insert(*key, version.tag);
             if before == Some(version.tag) {
@@ -236,7 +238,7 @@ impl Monitor {
             return;
         }
         if find(written, tag.number).is_none() {
-            self.others.entry((key, tag)).or_insert(new);
+            self.out_of_order.entry((key, tag)).or_insert(new);
         }
         if self.written_with(key, tag).is_some_and(|first| first.value != value) {
             ruling.violate(UNIQUE_TAGS, &[tag.writer]);
@@ -247,8 +249,8 @@ impl Monitor {
     fn written_with(&mut self, key: Key, tag: Tag) -> Option<&mut Written> {
         let written = self.written.get_mut(&(key, tag.writer))?;
         match find(written, tag.number) {
-            Some(place) => written.get_mut(place),
-            None => self.others.get_mut(&(key, tag)),
+            Some(index) => written.get_mut(index),
+            None => self.out_of_order.get_mut(&(key, tag)),
         }
     }
 }

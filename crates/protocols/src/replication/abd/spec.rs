@@ -38,7 +38,7 @@ impl Spec for Abd {
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let seen = world.observation(ProcessId(0));
         let replica = |name: &str| parse_process(world.node_count(), 0, name);
-        let so = match words {
+        let holds = match words {
             ["quiet"] => is_quiet(world),
             ["querying", name] => world.node(replica(name)?).is_some_and(Node::is_querying),
             ["updating", name] => world.node(replica(name)?).is_some_and(Node::is_updating),
@@ -56,7 +56,7 @@ impl Spec for Abd {
             }
             _ => return None,
         };
-        Some(so)
+        Some(holds)
     }
 
     /// Parses `register n1 x 5 3 n2`: n1 starts with x = 5 and the tag (3, n2).

@@ -33,12 +33,12 @@ struct Run {
 impl Run {
     fn new(setup: &Setup<Abd>) -> Self {
         let mut journal = Journal::from_step(StepId(0));
-        let world = World::new(setup, &mut journal).expect("a setup that can run");
+        let world = World::new(setup, &mut journal).expect("a valid setup");
         Self { world, journal }
     }
 
     fn apply(&mut self, edit: &Edit) {
-        self.world.apply(edit, &mut self.journal).expect("it can be done now");
+        self.world.apply(edit, &mut self.journal).expect("a valid edit");
     }
 
     fn wait(&mut self, time: u64) {
@@ -61,7 +61,7 @@ impl Run {
     }
 
     /// Invokes an operation from the first client, and holds a duplicate of the request.
-    fn hold_copy(&mut self, at: ProcessId, op: &str) -> MessageId {
+    fn hold_duplicate(&mut self, at: ProcessId, op: &str) -> MessageId {
         let op = Op::parse(op).expect("an operation");
         self.apply(&Edit::invoke(CLIENT, op, Some(at)));
         let last = |run: &Self| run.world.flights().map(|flight| flight.id).max().expect("the request");
@@ -72,7 +72,7 @@ impl Run {
     }
 
     fn node(&self, id: ProcessId) -> &Node {
-        self.world.node(id).expect("it is up")
+        self.world.node(id).expect("the node is up")
     }
 
     /// Returns every replica's copy. All replicas must be up.
@@ -95,7 +95,7 @@ fn a_write_is_stored_everywhere_and_read_anywhere() {
 
 /// The initial copy stands for a write whose coordinator reached no other replica.
 #[test]
-fn a_read_writes_back_what_only_one_replica_has() {
+fn a_read_writes_back_a_minority_version() {
     let holder = ProcessId(2);
     let mut setup = Abd::defaults();
     setup.directives.push((holder, Directive { key: key(), version: version(7, 4, holder) }));
@@ -108,7 +108,7 @@ fn a_read_writes_back_what_only_one_replica_has() {
 }
 
 #[test]
-fn a_request_that_arrives_twice_is_done_once() {
+fn a_duplicate_request_is_executed_once() {
     let mut setup = Abd::defaults();
     setup.network.duplicate = PPM;
     let mut run = Run::new(&setup);
@@ -120,10 +120,10 @@ fn a_request_that_arrives_twice_is_done_once() {
 
 /// The network delivers a duplicate write after its coordinator has restarted, and after another write.
 #[test]
-fn a_write_takes_effect_once_although_a_copy_comes_after_a_restart() {
+fn a_duplicate_write_after_a_restart_takes_effect_once() {
     let (one, other) = (ProcessId(0), ProcessId(1));
     let mut run = Run::new(&Abd::defaults());
-    let copy = run.hold_copy(one, "write x 1");
+    let copy = run.hold_duplicate(one, "write x 1");
     run.wait(300 * MS);
     run.invoke_as(ProcessId(6), other, "write x 2");
     run.apply(&Edit::Crash(one, DiskFate::Kept));
@@ -138,13 +138,13 @@ fn a_write_takes_effect_once_although_a_copy_comes_after_a_restart() {
 /// A client times out and retries at a second replica, which executes the write. After another client's write, the
 /// first replica executes it too. The tags increase, but a reader sees the register revert.
 #[test]
-fn a_write_that_is_done_twice_breaks_atomicity_once_it_is_read() {
+fn a_write_executed_twice_breaks_atomicity_once_it_is_read() {
     let (one, other, writer) = (ProcessId(0), ProcessId(1), ProcessId(6));
     let mut setup = Abd::defaults();
     setup.policy = ClientPolicy { retry_after: 200 * MS, give_up_after: 2_000 * MS };
     assert!(!Abd::promises(&setup));
     let mut run = Run::new(&setup);
-    let copy = run.hold_copy(other, "write x 1");
+    let copy = run.hold_duplicate(other, "write x 1");
     run.apply(&Edit::Crash(other, DiskFate::Kept));
     run.wait(100 * MS);
     run.apply(&Edit::Restart(other));
@@ -154,13 +154,13 @@ fn a_write_that_is_done_twice_breaks_atomicity_once_it_is_read() {
     run.apply(&Edit::Message(copy, MessageAct::Release));
     run.wait(300 * MS);
     assert_eq!(run.node(one).durable.version(key()).value, Some(1));
-    assert!(run.world.findings().is_empty(), "nobody has seen it");
+    assert!(run.world.findings().is_empty(), "no client has read it");
     run.invoke_as(writer, one, "read x");
     assert_eq!(run.world.findings().first().map(|finding| finding.property), Some(ATOMICITY));
 }
 
 #[test]
-fn a_coordinator_asks_again_until_a_majority_answers() {
+fn a_coordinator_retries_until_a_majority_responds() {
     let coordinator = ProcessId(0);
     let mut run = Run::new(&Abd::defaults());
     let minority = vec![coordinator, ProcessId(1), CLIENT];
@@ -189,7 +189,7 @@ fn two_writes_of_a_single_writer(mutants: u32) -> Run {
 }
 
 #[test]
-fn a_single_writer_goes_on_counting_after_a_restart() {
+fn a_single_writer_keeps_its_counter_across_a_restart() {
     let run = two_writes_of_a_single_writer(0);
     assert_eq!(run.copies(), [version(2, 2, WRITER); 5]);
     assert_eq!(run.world.client(CLIENT).map(|client| client.target), Some(WRITER));

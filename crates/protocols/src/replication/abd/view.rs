@@ -148,14 +148,14 @@ fn version_fields(key: Key, version: Version) -> Vec<Field> {
 }
 
 /// Formats the operations whose phase matches `filter`: the client, the operation and the number of responses.
-fn operations(world: &World<Abd>, node: &Node, is_meant: impl Fn(Phase) -> bool) -> Vec<String> {
+fn operations(world: &World<Abd>, node: &Node, filter: impl Fn(Phase) -> bool) -> Vec<String> {
     let total = world.node_count();
-    let meant = node.running.values().filter(|operation| is_meant(operation.phase));
-    let told = meant.map(|operation| {
+    let matching = node.running.values().filter(|operation| filter(operation.phase));
+    let texts = matching.map(|operation| {
         let client = process_name(total, operation.asked.client);
         format!("{client} {} ({}/{total})", operation.asked.op, operation.answered.count())
     });
-    told.collect()
+    texts.collect()
 }
 
 fn listed(texts: &[String]) -> String {

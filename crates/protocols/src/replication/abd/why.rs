@@ -22,17 +22,17 @@ const MULTI_WRITER: &str = "Lynch, Shvartsman 1997";
 /// Explains the current state of a subject. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<Abd>, subject: Subject) -> Vec<Why> {
     match subject {
-        Subject::Node(id) => of_replica(world, id),
+        Subject::Node(id) => explain_replica(world, id),
         // There is no log.
         Subject::Entry(..) => Vec::new(),
-        Subject::Operation(client) => of_operation(world, client),
+        Subject::Operation(client) => explain_operation(world, client),
     }
 }
 
 /// Explains the operations that a replica coordinates or, if there are none, its copies.
-fn of_replica(world: &World<Abd>, id: ProcessId) -> Vec<Why> {
+fn explain_replica(world: &World<Abd>, id: ProcessId) -> Vec<Why> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
-    let mut answers = Vec::new();
+    let mut explanations = Vec::new();
     let stopped = match obstacle(world, id, id) {
         Some(Obstacle::Down) => Some(("abd.why.is_down", "abd.why.rule.down")),
         Some(Obstacle::Paused) => Some(("why.is_paused", "abd.why.rule.paused")),
@@ -40,28 +40,28 @@ fn of_replica(world: &World<Abd>, id: ProcessId) -> Vec<Why> {
     };
     if let Some((claim, rule)) = stopped {
         let running = nodes(world).filter(|peer| obstacle(world, *peer, *peer).is_none()).count();
-        let facts = vec![tally(world, "abd.why.running", running)];
-        answers.push(answer(about(claim, id), Text::key(rule), "", facts));
+        let facts = vec![count_text(world, "abd.why.running", running)];
+        explanations.push(answer(about(claim, id), Text::key(rule), "", facts));
     }
     let running = world.node(id).into_iter().flat_map(|node| node.running.values());
-    let waiting: Vec<Why> = running.map(|operation| waits(world, id, operation)).collect();
+    let waiting: Vec<Why> = running.map(|operation| explain_pending(world, id, operation)).collect();
     if waiting.is_empty() {
-        answers.push(copies(world, id, disk));
+        explanations.push(copies(world, id, disk));
     }
-    answers.extend(waiting);
-    answers
+    explanations.extend(waiting);
+    explanations
 }
 
 /// Explains why an operation is still in progress: which replicas have responded in the current phase.
-fn waits(world: &World<Abd>, id: ProcessId, operation: &Operation) -> Why {
-    let (asked, key) = (operation.asked, operation.asked.op.key());
+fn explain_pending(world: &World<Abd>, id: ProcessId, operation: &Operation) -> Why {
+    let (request, key) = (operation.asked, operation.asked.op.key());
     let (answered, missing): (Vec<ProcessId>, Vec<ProcessId>) =
         nodes(world).partition(|peer| operation.answered.contains(*peer));
-    let mut facts = vec![tally(world, "abd.why.answered", answered.len()).with("nodes", names(world, &answered))];
+    let mut facts = vec![count_text(world, "abd.why.answered", answered.len()).with("nodes", names(world, &answered))];
     let (claim, rule, source) = match operation.phase {
         Phase::Query { greatest, .. } => {
             facts.push(version(Text::key("abd.why.greatest"), key, greatest));
-            let source = if asked.op.is_write() { MULTI_WRITER } else { ABD };
+            let source = if request.op.is_write() { MULTI_WRITER } else { ABD };
             (Text::key("abd.why.querying"), "abd.why.rule.query", source)
         }
         Phase::Update { version: stored } => {
@@ -74,12 +74,12 @@ fn waits(world: &World<Abd>, id: ProcessId, operation: &Operation) -> Why {
     if !due.is_empty() {
         facts.push(about("abd.why.due", id).with("nodes", names(world, &due)));
     }
-    facts.push(tally(world, "abd.why.possible", answered.len() + due.len()));
-    let retry = world.timers(id).iter().find(|armed| armed.timer == Timer::Retry(asked.client));
+    facts.push(count_text(world, "abd.why.possible", answered.len() + due.len()));
+    let retry = world.timers(id).iter().find(|armed| armed.timer == Timer::Retry(request.client));
     facts.extend(retry.map(|armed| about("abd.why.asks_again", id).with("time", Arg::Time(armed.fires_at))));
-    let claim = claim.with("node", Arg::Process(id)).with("client", Arg::Process(asked.client));
-    let claim = claim.with("operation", Arg::Text(Box::new(asked.op.label())));
-    answer(claim, sized(world, rule), source, facts)
+    let claim = claim.with("node", Arg::Process(id)).with("client", Arg::Process(request.client));
+    let claim = claim.with("operation", Arg::Text(Box::new(request.op.label())));
+    answer(claim, quorum_text(world, rule), source, facts)
 }
 
 /// Explains a replica's copies, which of them are stale, and what a read returns regardless.
@@ -92,7 +92,7 @@ fn copies(world: &World<Abd>, id: ProcessId, disk: &Durable) -> Why {
         let newest = newest(world, key);
         let held = disk.version(key);
         if held.tag >= newest.tag {
-            current.push(spread(world, key, newest));
+            current.push(holders_text(world, key, newest));
             continue;
         }
         outdated += 1;
@@ -101,7 +101,7 @@ fn copies(world: &World<Abd>, id: ProcessId, disk: &Durable) -> Why {
         } else {
             version(about("abd.why.older", id), key, held)
         });
-        older.push(spread(world, key, newest));
+        older.push(holders_text(world, key, newest));
     }
     let claim = if outdated == 0 {
         about("abd.why.idle", id).with("count", number(disk.registers.len()))
@@ -109,7 +109,7 @@ fn copies(world: &World<Abd>, id: ProcessId, disk: &Durable) -> Why {
         about("abd.why.outdated", id).with("count", number(outdated))
     };
     older.extend(current);
-    answer(claim, sized(world, "abd.why.rule.copies"), ABD, older)
+    answer(claim, quorum_text(world, "abd.why.rule.copies"), ABD, older)
 }
 
 /// Returns the version of a register with the greatest tag on any disk.
@@ -119,42 +119,48 @@ fn newest(world: &World<Abd>, key: Key) -> Version {
 }
 
 /// Describes which replicas store the newest version of a register, and whether they intersect every quorum.
-fn spread(world: &World<Abd>, key: Key, newest: Version) -> Text {
+fn holders_text(world: &World<Abd>, key: Key, newest: Version) -> Text {
     let stores = |id: &ProcessId| world.disk(*id).is_some_and(|disk| disk.version(key).tag == newest.tag);
     let holders: Vec<ProcessId> = nodes(world).filter(stores).collect();
     let is_settled = holders.len() + quorum(world) > usize::from(world.node_count());
     let text = if is_settled { "abd.why.settled" } else { "abd.why.unsettled" };
-    version(tally(world, text, holders.len()), key, newest).with("nodes", names(world, &holders))
+    version(count_text(world, text, holders.len()), key, newest).with("nodes", names(world, &holders))
 }
 
 /// Explains why a client has no reply. Returns nothing if it has no pending request.
-fn of_operation(world: &World<Abd>, client: ProcessId) -> Vec<Why> {
+fn explain_operation(world: &World<Abd>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
-    facts.extend(unserved(world, client, state, *waiting.op, since));
+    facts.extend(serving_obstacles(world, client, state, *waiting.op, since));
     facts.push(waiting.patience("abd.why.patience"));
-    let first = Why { since, ..answer(waiting.claim, sized(world, "abd.why.rule.answer"), ABD, facts) };
+    let first = Why { since, ..answer(waiting.claim, quorum_text(world, "abd.why.rule.answer"), ABD, facts) };
     let coordinators = nodes(world).filter_map(|id| Some((id, coordinated(world, id, client, state.serial)?)));
-    once(first).chain(coordinators.map(|(id, operation)| waits(world, id, operation))).collect()
+    once(first).chain(coordinators.map(|(id, operation)| explain_pending(world, id, operation))).collect()
 }
 
 /// Describes what prevents a replica from serving a client. `sent` is the step that sent the message in flight.
-fn unserved(world: &World<Abd>, client: ProcessId, state: &ClientState, op: Op, sent: Option<StepId>) -> Vec<Text> {
+fn serving_obstacles(
+    world: &World<Abd>,
+    client: ProcessId,
+    state: &ClientState,
+    op: Op,
+    sent: Option<StepId>,
+) -> Vec<Text> {
     let (target, serial) = (state.target, state.serial);
     let mut facts = obstacles(world, client, &[target]);
-    let told = |key| about(key, target).with("client", Arg::Process(client));
+    let client_text = |key| about(key, target).with("client", Arg::Process(client));
     if coordinated(world, target, client, serial).is_some() {
         return facts;
     }
     let answered = world.node(target).and_then(|node| node.answered.get(&client));
     let is_done = answered.is_some_and(|(last, _)| *last >= serial);
-    let is_sole = world.config().writers == Writers::One;
+    let is_single_writer = world.config().writers == Writers::One;
     if is_done {
-        facts.push(told("abd.why.done"));
-    } else if is_sole && op.is_write() && target != WRITER {
-        facts.push(told("abd.why.redirects").with("writer", Arg::Process(WRITER)));
+        facts.push(client_text("abd.why.done"));
+    } else if is_single_writer && op.is_write() && target != WRITER {
+        facts.push(client_text("abd.why.redirects").with("writer", Arg::Process(WRITER)));
     } else if sent.is_none() || world.node(target).is_none() {
-        facts.push(told("abd.why.forgotten"));
+        facts.push(client_text("abd.why.forgotten"));
     }
     facts
 }
@@ -180,11 +186,11 @@ fn name(key: Key) -> Arg {
     Arg::Plain(key.to_string())
 }
 
-fn sized(world: &World<Abd>, key: &'static str) -> Text {
+fn quorum_text(world: &World<Abd>, key: &'static str) -> Text {
     Text::key(key).with("total", number(world.node_count())).with("quorum", number(quorum(world)))
 }
 
 /// Returns a text with a number of replicas, the cluster size and the quorum size.
-fn tally(world: &World<Abd>, key: &'static str, count: usize) -> Text {
-    sized(world, key).with("count", number(count))
+fn count_text(world: &World<Abd>, key: &'static str, count: usize) -> Text {
+    quorum_text(world, key).with("count", number(count))
 }

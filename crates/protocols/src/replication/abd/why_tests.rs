@@ -31,12 +31,12 @@ impl Run {
         setup.config.writers = writers;
         setup.directives = directives;
         let mut journal = Journal::from_step(StepId(0));
-        let world = World::new(&setup, &mut journal).expect("a setup that can run");
+        let world = World::new(&setup, &mut journal).expect("a valid setup");
         Self { world, journal }
     }
 
     fn edit(&mut self, edit: &Edit) {
-        self.world.apply(edit, &mut self.journal).expect("an edit that can be made");
+        self.world.apply(edit, &mut self.journal).expect("a valid edit");
     }
 
     fn until(&mut self, time: Time) {
@@ -50,7 +50,7 @@ impl Run {
 
     /// Returns the explanations for a subject. There must be exactly `COUNT`.
     fn ask<const COUNT: usize>(&self, subject: Subject) -> [Why; COUNT] {
-        why(&self.world, subject).try_into().expect("so many answers")
+        why(&self.world, subject).try_into().expect("the expected number of explanations")
     }
 
     fn step(&self, why: &Why) -> &StepRecord {
@@ -67,7 +67,7 @@ fn writing(time: Time) -> Run {
 }
 
 /// Like [`writing`], but n1 can reach only n2.
-fn divided() -> Run {
+fn partitioned() -> Run {
     let mut run = Run::new(Writers::Many, Vec::new());
     run.edit(&Edit::Partition(vec![vec![N1, N2, C1]]));
     run.invoke("write x 1", N1);
@@ -88,8 +88,8 @@ fn prepared() -> Run {
 
 /// Strips the protocol's prefix, or the shared one, from an explanation's key.
 fn short(key: &'static str) -> &'static str {
-    let of_all = || key.strip_prefix("why.");
-    key.strip_prefix("abd.why.").or_else(of_all).expect("a key of answers")
+    let shared = || key.strip_prefix("why.");
+    key.strip_prefix("abd.why.").or_else(shared).expect("an explanation key")
 }
 
 fn keys(why: &Why) -> Vec<&'static str> {
@@ -101,9 +101,9 @@ fn claim(why: &Why) -> &'static str {
 }
 
 /// Returns a placeholder's argument in the first fact with the given key.
-fn said(why: &Why, key: &str, hole: &str) -> Arg {
-    let place = keys(why).iter().position(|known| *known == key).expect("a fact with that key");
-    let arg = why.facts[place].args.iter().find(|(name, _)| *name == hole).expect("an argument of that name");
+fn fact_arg(why: &Why, key: &str, placeholder: &str) -> Arg {
+    let index = keys(why).iter().position(|known| *known == key).expect("a fact with that key");
+    let arg = why.facts[index].args.iter().find(|(name, _)| *name == placeholder).expect("an argument of that name");
     arg.1.clone()
 }
 
@@ -117,61 +117,64 @@ fn names(names: &str) -> Arg {
 
 #[test]
 fn a_coordinator_without_a_majority_waits() {
-    let run = divided();
+    let run = partitioned();
     let [query] = run.ask(Subject::Node(N1));
     assert_eq!(claim(&query), "querying");
     assert_eq!(keys(&query), ["answered", "greatest", "cut_off", "possible", "asks_again"]);
-    assert_eq!((said(&query, "answered", "nodes"), said(&query, "answered", "quorum")), (names("n1, n2"), number(3)));
-    assert_eq!(said(&query, "greatest", "value"), Arg::Word("abd.nothing"));
-    assert_eq!(said(&query, "cut_off", "nodes"), names("n3, n4, n5"));
-    assert_eq!(said(&query, "possible", "count"), number(2));
-    assert_eq!(said(&query, "asks_again", "time"), Arg::Time(110 * MS));
+    assert_eq!(
+        (fact_arg(&query, "answered", "nodes"), fact_arg(&query, "answered", "quorum")),
+        (names("n1, n2"), number(3))
+    );
+    assert_eq!(fact_arg(&query, "greatest", "value"), Arg::Word("abd.nothing"));
+    assert_eq!(fact_arg(&query, "cut_off", "nodes"), names("n3, n4, n5"));
+    assert_eq!(fact_arg(&query, "possible", "count"), number(2));
+    assert_eq!(fact_arg(&query, "asks_again", "time"), Arg::Time(110 * MS));
     let [operation, phase] = run.ask(Subject::Operation(C1));
     assert_eq!((claim(&operation), keys(&operation)), ("no_answer", vec!["asked", "patience"]));
     assert_eq!((claim(&phase), phase.facts), ("querying", query.facts));
 }
 
 #[test]
-fn a_majority_stores_what_is_written() {
+fn the_update_phase_waits_for_a_majority() {
     let run = writing(45 * MS);
     let [update] = run.ask(Subject::Node(N1));
     assert_eq!((claim(&update), keys(&update)), ("updating", vec!["answered", "due", "possible", "asks_again"]));
-    assert_eq!(said(&update, "answered", "nodes"), names("n1"));
-    assert_eq!(said(&update, "due", "nodes"), names("n2, n3, n4, n5"));
-    assert_eq!(said(&update, "possible", "count"), number(5));
+    assert_eq!(fact_arg(&update, "answered", "nodes"), names("n1"));
+    assert_eq!(fact_arg(&update, "due", "nodes"), names("n2, n3, n4, n5"));
+    assert_eq!(fact_arg(&update, "possible", "count"), number(5));
     let [copies] = run.ask(Subject::Node(N2));
     assert_eq!((claim(&copies), keys(&copies)), ("idle", vec!["settled"]));
-    assert_eq!((said(&copies, "settled", "count"), said(&copies, "settled", "value")), (number(5), number(1)));
+    assert_eq!((fact_arg(&copies, "settled", "count"), fact_arg(&copies, "settled", "value")), (number(5), number(1)));
 }
 
 #[test]
-fn an_old_copy_does_no_harm() {
+fn a_stale_replica_is_explained() {
     let run = prepared();
     let [copies] = run.ask(Subject::Node(N1));
     assert_eq!((claim(&copies), keys(&copies)), ("outdated", vec!["older", "settled", "lacks", "unsettled"]));
-    assert_eq!((said(&copies, "older", "value"), said(&copies, "older", "number")), (number(30), number(3)));
+    assert_eq!((fact_arg(&copies, "older", "value"), fact_arg(&copies, "older", "number")), (number(30), number(3)));
     assert_eq!(
-        (said(&copies, "settled", "number"), said(&copies, "settled", "nodes")),
+        (fact_arg(&copies, "settled", "number"), fact_arg(&copies, "settled", "nodes")),
         (number(5), names("n2, n3, n4"))
     );
-    assert_eq!((said(&copies, "lacks", "key"), said(&copies, "unsettled", "nodes")), (names("y"), names("n3")));
+    assert_eq!((fact_arg(&copies, "lacks", "key"), fact_arg(&copies, "unsettled", "nodes")), (names("y"), names("n3")));
     let [copies] = run.ask(Subject::Node(N3));
     assert_eq!((claim(&copies), keys(&copies)), ("idle", vec!["settled", "unsettled"]));
 }
 
 #[test]
-fn a_coordinator_that_is_down_has_forgotten() {
+fn a_crashed_coordinator_loses_its_operations() {
     let mut run = writing(5 * MS);
     let [operation] = run.ask(Subject::Operation(C1));
     assert_eq!(keys(&operation), ["asked", "travels", "patience"]);
-    assert_eq!(said(&operation, "travels", "time"), Arg::Time(10 * MS));
+    assert_eq!(fact_arg(&operation, "travels", "time"), Arg::Time(10 * MS));
     assert_eq!(run.step(&operation).kind, StepKind::Edit);
     run.until(15 * MS);
     run.edit(&Edit::Crash(N1, DiskFate::Kept));
     let [operation] = run.ask(Subject::Operation(C1));
     assert_eq!(keys(&operation), ["asked", "down", "forgotten", "patience"]);
     let [down, copies] = run.ask(Subject::Node(N1));
-    assert_eq!((claim(&down), said(&down, "running", "count")), ("is_down", number(4)));
+    assert_eq!((claim(&down), fact_arg(&down, "running", "count")), ("is_down", number(4)));
     assert_eq!((claim(&copies), copies.facts.len()), ("idle", 0));
     run.edit(&Edit::Restart(N1));
     let [operation] = run.ask(Subject::Operation(C1));
@@ -188,7 +191,7 @@ fn a_coordinator_that_is_paused_or_has_answered() {
     let run = writing(55 * MS);
     let [operation] = run.ask(Subject::Operation(C1));
     assert_eq!(keys(&operation), ["asked", "travels", "done", "patience"]);
-    assert_eq!(said(&operation, "travels", "time"), Arg::Time(60 * MS));
+    assert_eq!(fact_arg(&operation, "travels", "time"), Arg::Time(60 * MS));
 }
 
 #[test]
@@ -198,11 +201,11 @@ fn only_the_single_writer_writes() {
     run.until(5 * MS);
     let [operation] = run.ask(Subject::Operation(C1));
     assert_eq!(keys(&operation), ["asked", "travels", "redirects", "patience"]);
-    assert_eq!(said(&operation, "redirects", "writer"), Arg::Process(WRITER));
+    assert_eq!(fact_arg(&operation, "redirects", "writer"), Arg::Process(WRITER));
 }
 
 #[test]
-fn what_does_not_exist_has_no_reason() {
+fn unknown_subjects_have_no_explanation() {
     let run = prepared();
     for subject in [Subject::Node(C1), Subject::Entry(N1, 1), Subject::Operation(N1), Subject::Operation(C1)] {
         assert!(why(&run.world, subject).is_empty(), "{subject:?}");
@@ -210,8 +213,8 @@ fn what_does_not_exist_has_no_reason() {
 }
 
 #[test]
-fn every_answer_has_its_words() {
-    for run in [divided(), prepared(), writing(5 * MS), writing(45 * MS), writing(55 * MS)] {
+fn every_explanation_is_translated() {
+    for run in [partitioned(), prepared(), writing(5 * MS), writing(45 * MS), writing(55 * MS)] {
         for id in run.world.process_ids() {
             for subject in [Subject::Node(id), Subject::Operation(id)] {
                 for Why { claim, rule, facts, .. } in why(&run.world, subject) {
@@ -226,9 +229,9 @@ fn every_answer_has_its_words() {
 fn check_words(text: &Text) {
     for language in ["en", "zh"] {
         let template = words::template(language, text.key).unwrap_or_else(|| panic!("{}: {language}", text.key));
-        let holes = template.split("%{").skip(1).filter_map(|rest| rest.split_once('}'));
-        for (hole, _) in holes {
-            assert!(text.args.iter().any(|(name, _)| *name == hole), "{}: {hole}", text.key);
+        let placeholders = template.split("%{").skip(1).filter_map(|rest| rest.split_once('}'));
+        for (placeholder, _) in placeholders {
+            assert!(text.args.iter().any(|(name, _)| *name == placeholder), "{}: {placeholder}", text.key);
         }
     }
 }

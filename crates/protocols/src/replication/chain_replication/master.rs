@@ -8,7 +8,7 @@ use consistory_kernel::{Answer, Cx, Event, Fact, MarkKind, ProcessId, Request};
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Master {
     pub(super) chain: Chain,
-    lives: Vec<u32>,
+    incarnations: Vec<u32>,
     silence: Silence,
 }
 
@@ -17,7 +17,7 @@ impl Master {
         cx.wake_in(Timer::Tick, cx.config().heartbeat);
         Self {
             chain: disk.chain.clone().unwrap_or_else(|| Chain::first(cx.nodes())),
-            lives: vec![0; cx.nodes().into()],
+            incarnations: vec![0; cx.nodes().into()],
             silence: Silence::new(cx.nodes()),
         }
     }
@@ -25,7 +25,7 @@ impl Master {
     pub(super) fn step(&mut self, cx: &mut Cx<'_, ChainReplication>, event: &Event<ChainReplication>) {
         match *event {
             Event::Client(Request { client, serial, op }) => {
-                cx.reply(client, serial, Answer::Redirect(server::in_charge(&self.chain, op)));
+                cx.reply(client, serial, Answer::Redirect(server::server_for(&self.chain, op)));
             }
             Event::Timer(_) => {
                 cx.wake_in(Timer::Tick, cx.config().heartbeat);
@@ -38,7 +38,7 @@ impl Master {
             }
             Event::Message { from, message: Message::Beat { life, epoch, since } } => {
                 self.silence.end(from);
-                self.lives[from.index()] = life;
+                self.incarnations[from.index()] = life;
                 let is_new = self.chain.is_growing && self.chain.links.last() == Some(&from);
                 if since == 0 && !is_new {
                     self.remove(cx, from);
@@ -75,7 +75,7 @@ impl Master {
         cx.epoch(self.chain.epoch.into());
         cx.mark(MarkKind::Milestone, what, &[("server", Fact::Process(server))]);
         for link in &self.chain.links {
-            cx.send(*link, Message::Links { life: self.lives[link.index()], chain: self.chain.clone() });
+            cx.send(*link, Message::Links { life: self.incarnations[link.index()], chain: self.chain.clone() });
         }
     }
 }

@@ -28,8 +28,8 @@ impl Chain {
     }
 
     /// Returns the server `offset` positions after `server`. A negative offset counts towards the head.
-    pub(super) fn beside(&self, server: ProcessId, places: isize) -> Option<ProcessId> {
-        self.links.get(self.links.iter().position(|id| *id == server)?.checked_add_signed(places)?).copied()
+    pub(super) fn neighbour(&self, server: ProcessId, offset: isize) -> Option<ProcessId> {
+        self.links.get(self.links.iter().position(|id| *id == server)?.checked_add_signed(offset)?).copied()
     }
 }
 
@@ -116,9 +116,9 @@ pub enum Timer {
 
 /// An event that a server reports to the monitor.
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
+pub(super) enum ServerEvent {
     /// The server replied from a history of `length` updates.
-    Answered { length: u32, is_read: bool },
+    Replied { length: u32, is_read: bool },
 }
 
 #[derive(Clone, Debug, Hash)]
@@ -131,7 +131,7 @@ pub(super) enum Role {
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     pub(super) role: Role,
-    pub(super) deeds: Aside<Vec<Deed>>,
+    pub(super) events: Aside<Vec<ServerEvent>>,
 }
 
 impl Node {
@@ -141,14 +141,14 @@ impl Node {
         } else {
             Role::Server(Server::start(cx, disk))
         };
-        Self { role, deeds: Aside::default() }
+        Self { role, events: Aside::default() }
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, ChainReplication>, event: Event<ChainReplication>) {
-        self.deeds.0.clear();
+        self.events.0.clear();
         match &mut self.role {
             Role::Master(master) => master.step(cx, &event),
-            Role::Server(server) => server.step(cx, event, &mut self.deeds.0),
+            Role::Server(server) => server.step(cx, event, &mut self.events.0),
         }
     }
 

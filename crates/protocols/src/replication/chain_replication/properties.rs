@@ -1,6 +1,6 @@
 //! The guarantees of chain replication with fail-stop servers.
 
-use super::node::Deed;
+use super::node::ServerEvent;
 use super::{ChainReplication, node};
 use crate::api::metadata::properties;
 use consistory_kernel::{Observation, Observer, ProcessId, Ruling, Time};
@@ -20,38 +20,42 @@ properties! { "chain-replication.property." {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     /// The length and digest of the longest history that a reply has reflected.
-    pub(super) told: (u32, u64),
+    pub(super) longest_reply: (u32, u64),
     /// When a server in the chain crashed, if the chain is not repaired yet.
     broken_at: Option<Time>,
+    /// How long the last repair of the chain took, in microseconds.
     pub(super) recovery: Option<Time>,
 }
 
 impl Observer<ChainReplication> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, ChainReplication>, ruling: &mut Ruling) {
-        let me = seen.changed;
-        let at = |id: ProcessId| seen.nodes[id.index()].as_deref()?.server().filter(|server| server.is_linked(id));
-        if seen.node().is_none() && seen.up().any(|(id, _)| at(id).is_some_and(|other| other.chain.links.contains(&me)))
+    fn observe(&mut self, world: &Observation<'_, ChainReplication>, ruling: &mut Ruling) {
+        let me = world.changed;
+        let at = |id: ProcessId| world.nodes[id.index()].as_deref()?.server().filter(|server| server.is_linked(id));
+        if world.node().is_none()
+            && world.up().any(|(id, _)| at(id).is_some_and(|other| other.chain.links.contains(&me)))
         {
-            self.broken_at.get_or_insert(seen.time);
+            self.broken_at.get_or_insert(world.time);
         }
-        let (Some(node), Some(server)) = (seen.node(), at(me)) else { return };
-        let beside = |id| at(id).filter(|other| other.chain.epoch == server.chain.epoch);
-        if let Some(since) = self.broken_at.take_if(|_| server.chain.links.iter().all(|id| beside(*id).is_some())) {
-            self.recovery = Some(seen.time - since);
+        let (Some(node), Some(server)) = (world.node(), at(me)) else { return };
+        let same_epoch = |id| at(id).filter(|other| other.chain.epoch == server.chain.epoch);
+        if let Some(since) = self.broken_at.take_if(|_| server.chain.links.iter().all(|id| same_epoch(*id).is_some())) {
+            self.recovery = Some(world.time - since);
         }
         let history = &server.disk.history;
-        if let Some(previous) = server.chain.beside(me, -1)
-            && beside(previous).is_some_and(|other| {
+        if let Some(previous) = server.chain.neighbour(me, -1)
+            && same_epoch(previous).is_some_and(|other| {
                 node::digest(&other.disk.history, history.len()) != node::digest(history, history.len())
             })
         {
             ruling.violate(UPDATE_PROPAGATION, &[previous, me]);
         }
-        for &Deed::Answered { length, is_read } in &node.deeds.0 {
-            if (is_read || length >= self.told.0) && node::digest(history, self.told.0 as usize) != Some(self.told.1) {
+        for &ServerEvent::Replied { length, is_read } in &node.events.0 {
+            if (is_read || length >= self.longest_reply.0)
+                && node::digest(history, self.longest_reply.0 as usize) != Some(self.longest_reply.1)
+            {
                 ruling.violate(STRONG_CONSISTENCY, &[me]);
             }
-            self.told = self.told.max((length, node::digest(history, length as usize).unwrap_or(0)));
+            self.longest_reply = self.longest_reply.max((length, node::digest(history, length as usize).unwrap_or(0)));
         }
     }
 }

@@ -1,6 +1,6 @@
 //! A chain server (§3.1). The paper assumes reliable FIFO links; here updates are numbered and retransmitted.
 
-use super::node::{Chain, Deed, Disk, History, Message, Timer, Update, Write};
+use super::node::{Chain, Disk, History, Message, ServerEvent, Timer, Update, Write};
 use super::{ChainReplication, Mutant};
 use crate::blocks::control_nodes::MASTER;
 use crate::blocks::kv;
@@ -8,7 +8,7 @@ use crate::blocks::numbers::small;
 use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, ProcessId, Request};
 
 /// Returns the server that handles an operation: the tail for a read, otherwise the head.
-pub(super) fn in_charge(chain: &Chain, op: kv::Op) -> Option<ProcessId> {
+pub(super) fn server_for(chain: &Chain, op: kv::Op) -> Option<ProcessId> {
     if let kv::Op::Read(_) = op { chain.links.last() } else { chain.links.first() }.copied()
 }
 
@@ -21,9 +21,9 @@ pub(super) struct Server {
     /// The number of updates that the tail is known to have. The rest of the history is the paper's `Sent`.
     pub(super) acked: u32,
     /// The number of ticks for which `acked` has not advanced although updates or a state transfer are outstanding.
-    stalled: u32,
+    stalled_ticks: u32,
     /// Updates that arrived out of order, by index.
-    early: Map<u32, Update>,
+    out_of_order: Map<u32, Update>,
 }
 
 impl Server {
@@ -62,34 +62,35 @@ impl Server {
         &mut self,
         cx: &mut Cx<'_, ChainReplication>,
         event: Event<ChainReplication>,
-        deeds: &mut Vec<Deed>,
+        events: &mut Vec<ServerEvent>,
     ) {
         let before = self.acked;
         match event {
-            Event::Client(request) => self.on_request(cx, &request, deeds),
+            Event::Client(request) => self.on_request(cx, &request, events),
             Event::Message { from, message } => self.on_message(cx, from, message),
             Event::Timer(_) => {
-                self.beat(cx);
-                self.stalled = if self.acked < self.length() || self.chain.is_growing { self.stalled + 1 } else { 0 };
-                if self.stalled > small(self.chain.links.len()) {
-                    self.send_again(cx);
+                self.send_heartbeat(cx);
+                self.stalled_ticks =
+                    if self.acked < self.length() || self.chain.is_growing { self.stalled_ticks + 1 } else { 0 };
+                if self.stalled_ticks > small(self.chain.links.len()) {
+                    self.retransmit(cx);
                 }
             }
         }
         if self.chain.tail() == Some(cx.me()) && self.acked < self.length() {
             cx.mark(MarkKind::Commit, "chain-replication.commits", &[("index", Fact::count(self.length()))]);
-            self.reply_after(cx, self.acked, deeds);
+            self.reply_after(cx, self.acked, events);
             self.acked = self.length();
         }
         if self.acked > before {
-            self.stalled = 0;
-            if let Some(previous) = self.chain.beside(cx.me(), -1) {
+            self.stalled_ticks = 0;
+            if let Some(previous) = self.chain.neighbour(cx.me(), -1) {
                 cx.send(previous, Message::Ack { epoch: self.chain.epoch, length: self.acked });
             }
         }
     }
 
-    fn beat(&self, cx: &mut Cx<'_, ChainReplication>) {
+    fn send_heartbeat(&self, cx: &mut Cx<'_, ChainReplication>) {
         cx.wake_in(Timer::Tick, cx.config().heartbeat);
         cx.send(MASTER, Message::Beat { life: self.life, epoch: self.chain.epoch, since: self.disk.since });
     }
@@ -98,21 +99,21 @@ impl Server {
         &mut self,
         cx: &mut Cx<'_, ChainReplication>,
         &Request { client, serial, op }: &Request<ChainReplication>,
-        deeds: &mut Vec<Deed>,
+        events: &mut Vec<ServerEvent>,
     ) {
-        let (is_read, server) = (matches!(op, kv::Op::Read(_)), in_charge(&self.chain, op));
+        let (is_read, server) = (matches!(op, kv::Op::Read(_)), server_for(&self.chain, op));
         if is_read && (self.chain.tail() == Some(cx.me()) || cx.is_off(Mutant::ReadAnywhere) && self.is_linked(cx.me()))
         {
-            deeds.push(Deed::Answered { length: self.length(), is_read });
+            events.push(ServerEvent::Replied { length: self.length(), is_read });
             cx.reply(client, serial, Answer::Done(self.store.execute(op)));
         } else if is_read || server != Some(cx.me()) {
             cx.reply(client, serial, Answer::Redirect(server.filter(|id| *id != cx.me())));
         } else {
             // A retry also travels down the chain. It changes nothing, and the tail replies to it.
             self.append(cx, Update { client, serial, op });
-            self.pass_on(cx, self.length() - 1);
+            self.forward(cx, self.length() - 1);
             if cx.is_off(Mutant::HeadReplies) {
-                self.reply_after(cx, self.length() - 1, deeds);
+                self.reply_after(cx, self.length() - 1, events);
             }
         }
     }
@@ -122,24 +123,24 @@ impl Server {
         match message {
             Message::Links { life, chain } if life == self.life && chain.epoch > own => {
                 self.chain = chain;
-                self.early.clear();
-                self.send_again(cx);
+                self.out_of_order.clear();
+                self.retransmit(cx);
             }
             Message::Transfer { epoch, history } if epoch == own && !self.is_linked(cx.me()) => {
                 cx.store(&mut self.disk, Write::Replace(epoch, history));
                 self.acked = 0;
                 self.replay();
-                self.beat(cx);
+                self.send_heartbeat(cx);
             }
             Message::Updates { epoch, after, updates } if epoch == own && self.is_linked(cx.me()) => {
                 let after = if cx.is_off(Mutant::SkipGaps) { after.min(length) } else { after };
-                for (place, update) in (after..).zip(updates).filter(|(place, _)| *place >= length) {
-                    self.early.insert(place, update);
+                for (index, update) in (after..).zip(updates).filter(|(index, _)| *index >= length) {
+                    self.out_of_order.insert(index, update);
                 }
-                while let Some(next) = self.early.remove(&self.length()) {
+                while let Some(next) = self.out_of_order.remove(&self.length()) {
                     self.append(cx, next);
                 }
-                self.pass_on(cx, length);
+                self.forward(cx, length);
                 if after < self.acked {
                     cx.send(from, Message::Ack { epoch, length: self.acked });
                 }
@@ -154,8 +155,8 @@ impl Server {
         self.store.apply(update.client, update.serial, update.op);
     }
 
-    fn pass_on(&self, cx: &mut Cx<'_, ChainReplication>, after: u32) {
-        let Some(next) = self.chain.beside(cx.me(), 1).filter(|_| after < self.length()) else { return };
+    fn forward(&self, cx: &mut Cx<'_, ChainReplication>, after: u32) {
+        let Some(next) = self.chain.neighbour(cx.me(), 1).filter(|_| after < self.length()) else { return };
         cx.send(
             next,
             Message::Updates {
@@ -167,18 +168,18 @@ impl Server {
     }
 
     /// Retransmits to the successor, which may be new or may have missed a message.
-    fn send_again(&mut self, cx: &mut Cx<'_, ChainReplication>) {
-        self.stalled = 0;
+    fn retransmit(&mut self, cx: &mut Cx<'_, ChainReplication>) {
+        self.stalled_ticks = 0;
         match self.chain.links[..] {
             [.., me, new] if me == cx.me() && self.chain.is_growing => {
                 cx.send(new, Message::Transfer { epoch: self.chain.epoch, history: self.disk.history.clone() });
             }
-            _ => self.pass_on(cx, self.acked),
+            _ => self.forward(cx, self.acked),
         }
     }
 
-    fn reply_after(&self, cx: &mut Cx<'_, ChainReplication>, after: u32, deeds: &mut Vec<Deed>) {
-        deeds.push(Deed::Answered { length: self.length(), is_read: false });
+    fn reply_after(&self, cx: &mut Cx<'_, ChainReplication>, after: u32, events: &mut Vec<ServerEvent>) {
+        events.push(ServerEvent::Replied { length: self.length(), is_read: false });
         for (Update { client, serial, .. }, _) in self.disk.history.iter_from(after as usize) {
             if let Some((_, reply)) = self.store.session(*client).filter(|(last, _)| last == serial) {
                 cx.reply(*client, *serial, Answer::Done(reply.clone()));

@@ -69,8 +69,8 @@ impl Spec for ChainReplication {
     }
 
     fn lost_writes(world: &World<Self>) -> Option<u64> {
-        let kept = chain(world).links.iter().filter_map(|id| Some(world.disk(*id)?.history.len())).max()?;
-        Some(world.monitor().told.0.saturating_sub(small(kept)).into())
+        let longest = chain(world).links.iter().filter_map(|id| Some(world.disk(*id)?.history.len())).max()?;
+        Some(world.monitor().longest_reply.0.saturating_sub(small(longest)).into())
     }
 }
 

@@ -98,7 +98,7 @@ impl Picture for ChainReplication {
 
     fn message_fields(message: &Message) -> Vec<Field> {
         if let Message::Updates { after, updates, .. } = message {
-            (after + 1..).zip(updates).take(8).map(|(place, update)| data_field(place, update.op)).collect()
+            (after + 1..).zip(updates).take(8).map(|(index, update)| data_field(index, update.op)).collect()
         } else {
             Vec::new()
         }
@@ -140,12 +140,12 @@ impl Picture for ChainReplication {
 }
 
 fn strip(disk: &Disk, acked: u32) -> Strip {
-    let cell = |place: usize| Cell {
-        committed: small(place) < acked,
+    let cell = |index: usize| Cell {
+        committed: small(index) < acked,
         ..Cell::new(
-            (place + 1).to_string(),
+            (index + 1).to_string(),
             Tone::Client,
-            disk.history.get(place).map_or(Text::plain(""), |(update, _)| ClientOp::label(&update.op)),
+            disk.history.get(index).map_or(Text::plain(""), |(update, _)| ClientOp::label(&update.op)),
         )
     };
     Strip::last("chain-replication.cells", (0..disk.history.len()).map(cell))

@@ -1,7 +1,7 @@
 //! The master. It has no persistent state: chunkservers report their chunks (§2.6.2). The chunks with the fewest
 //! replicas are re-replicated first (§4.3).
 
-use super::node::{Held, Message, Timer};
+use super::node::{ChunkSet, Message, Timer};
 use super::{ChunkStore, Config, Mutant, node, racks};
 use crate::blocks::control_nodes::{Silence, servers};
 use crate::blocks::numbers::small;
@@ -19,15 +19,15 @@ pub(super) struct Repair {
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Master {
     /// Each server's last report. Empty for a dead server.
-    reports: Vec<Held>,
+    reports: Vec<ChunkSet>,
     /// The servers that store each chunk: the inverse of `reports`.
     holders: Vec<Vec<ProcessId>>,
     /// The under- and over-replicated chunks that have at least one replica, as (replica count, chunk).
-    odd: Set<(u32, u32)>,
+    misreplicated: Set<(u32, u32)>,
     pub(super) repairs: Map<u32, Repair>,
     pub(super) silence: Silence,
     /// The remaining ticks for which a restarted master only collects reports.
-    listens: u8,
+    warmup_ticks: u8,
 }
 
 impl Master {
@@ -35,17 +35,17 @@ impl Master {
         cx.wake_in(Timer::Tick, cx.config().heartbeat);
         let config = cx.config();
         let mut master = Self {
-            reports: vec![Held::default(); cx.nodes().into()],
+            reports: vec![ChunkSet::default(); cx.nodes().into()],
             holders: vec![Vec::new(); config.chunks as usize],
-            odd: Set::new(),
+            misreplicated: Set::new(),
             repairs: Map::new(),
             silence: Silence::new(cx.nodes()),
-            listens: Silence::LIMIT,
+            warmup_ticks: Silence::LIMIT,
         };
         if cx.is_founding() {
-            master.listens = 0;
+            master.warmup_ticks = 0;
             for id in servers(cx.nodes()) {
-                master.learn(config, id, Rc::clone(&config.given[id.index()]));
+                master.apply_report(config, id, Rc::clone(&config.initial_chunks[id.index()]));
             }
         }
         master
@@ -56,7 +56,7 @@ impl Master {
             self.silence.end(from);
             let before = self.repairs.len();
             self.repairs.retain(|chunk, repair| repair.to != from || !held.contains(chunk));
-            self.learn(cx.config(), from, held);
+            self.apply_report(cx.config(), from, held);
             if self.repairs.len() < before {
                 self.repair(cx);
             }
@@ -69,30 +69,30 @@ impl Master {
                 "chunk-store.misses",
                 &[("server", Fact::Process(dead)), ("count", Fact::count(self.reports[dead.index()].len()))],
             );
-            self.learn(cx.config(), dead, Held::default());
+            self.apply_report(cx.config(), dead, ChunkSet::default());
         }
         self.repairs.retain(|_, repair| {
             repair.ticks_left -= 1;
             repair.ticks_left > 0 && !self.silence.is_dead(repair.from) && !self.silence.is_dead(repair.to)
         });
-        self.listens = self.listens.saturating_sub(1);
-        if self.listens == 0 {
+        self.warmup_ticks = self.warmup_ticks.saturating_sub(1);
+        if self.warmup_ticks == 0 {
             self.repair(cx);
             self.trim(cx);
         }
     }
 
-    fn learn(&mut self, config: &Config, server: ProcessId, held: Held) {
+    fn apply_report(&mut self, config: &Config, server: ProcessId, held: ChunkSet) {
         for (chunk, has) in node::changes(&self.reports[server.index()], &held) {
             let holders = &mut self.holders[chunk as usize];
-            self.odd.remove(&(small(holders.len()), chunk));
+            self.misreplicated.remove(&(small(holders.len()), chunk));
             if has {
                 holders.push(server);
             } else {
                 holders.retain(|id| *id != server);
             }
             if ![0, config.copies].contains(&small(holders.len())) {
-                self.odd.insert((small(holders.len()), chunk));
+                self.misreplicated.insert((small(holders.len()), chunk));
             }
         }
         self.reports[server.index()] = held;
@@ -106,7 +106,7 @@ impl Master {
             busy[repair.from.index()].0 = true;
             busy[repair.to.index()].1 = true;
         }
-        for (_, chunk) in self.odd.iter().take_while(|(count, _)| *count < config.copies) {
+        for (_, chunk) in self.misreplicated.iter().take_while(|(count, _)| *count < config.copies) {
             if (1..=small(self.repairs.len())).contains(&config.repairs) {
                 return;
             }
@@ -118,26 +118,26 @@ impl Master {
             };
             let free = servers(cx.nodes()).filter(|id| !self.silence.is_dead(*id) && !holders.contains(id));
             let best = free.min_by_key(|id| {
-                (racks::misfit(&config, holders, *id), busy[id.index()].1, self.reports[id.index()].len())
+                (racks::placement_penalty(&config, holders, *id), busy[id.index()].1, self.reports[id.index()].len())
             });
             let Some(to) = best.filter(|id| !busy[id.index()].1) else { continue };
             (busy[from.index()].0, busy[to.index()].1) = (true, true);
             self.repairs.insert(
                 *chunk,
-                Repair { from, to, ticks_left: config.copying() / config.heartbeat + u64::from(Silence::LIMIT) },
+                Repair { from, to, ticks_left: config.copy_time() / config.heartbeat + u64::from(Silence::LIMIT) },
             );
             cx.send(from, Message::Repair { chunk: *chunk, to });
         }
     }
 
     fn trim(&self, cx: &mut Cx<'_, ChunkStore>) {
-        let (mut orders, wanted): (Map<ProcessId, Vec<u32>>, _) = (Map::new(), cx.config().copies);
-        for (_, chunk) in self.odd.iter().rev().take_while(|(count, _)| *count > wanted) {
+        let (mut orders, target_replicas): (Map<ProcessId, Vec<u32>>, _) = (Map::new(), cx.config().copies);
+        for (_, chunk) in self.misreplicated.iter().rev().take_while(|(count, _)| *count > target_replicas) {
             let holders = &self.holders[*chunk as usize];
             let spare = if cx.is_off(Mutant::TrimAny) {
                 Some(holders[cx.pick(holders.len())])
             } else {
-                racks::least_needed(cx.config(), *chunk, holders)
+                racks::excess_replica(cx.config(), *chunk, holders)
             };
             if let Some(spare) = spare {
                 orders.entry(spare).or_default().push(*chunk);

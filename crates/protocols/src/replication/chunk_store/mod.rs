@@ -32,7 +32,7 @@ pub struct Config {
     /// The number of racks.
     racks: u32,
     /// The replica placement policy.
-    placement: Spread,
+    placement: PlacementPolicy,
     /// Each server's re-replication bandwidth, in MB/s.
     bandwidth: u32,
     /// The maximum number of concurrent repairs, or 0 for no limit.
@@ -40,7 +40,7 @@ pub struct Config {
     /// The heartbeat interval, in microseconds.
     heartbeat: Time,
     /// The initial chunks of each node.
-    given: Rc<[node::Held]>,
+    initial_chunks: Rc<[node::ChunkSet]>,
 }
 
 impl Default for Config {
@@ -49,35 +49,35 @@ impl Default for Config {
             chunks: 12,
             copies: 3,
             racks: 3,
-            placement: Spread::Racks,
+            placement: PlacementPolicy::Racks,
             bandwidth: 20,
             repairs: 0,
             heartbeat: 60 * MS,
-            given: Rc::default(),
+            initial_chunks: Rc::default(),
         }
     }
 }
 
 impl Config {
     /// Returns how long a server takes to send a chunk, in microseconds.
-    fn copying(&self) -> Time {
+    fn copy_time(&self) -> Time {
         1_000 * MS / u64::from(self.bandwidth)
     }
 
     /// Returns the target number of replicas: the replication factor, capped at the number of servers.
-    fn wanted(&self) -> u32 {
-        self.copies.min(small(self.given.len() - 1))
+    fn target_replicas(&self) -> u32 {
+        self.copies.min(small(self.initial_chunks.len() - 1))
     }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-enum Spread {
+enum PlacementPolicy {
     Racks,
     Random,
     OneRack,
 }
 
-choices! { Spread {
+choices! { PlacementPolicy {
     Racks = "racks", "chunk-store.parameter.placement.racks";
     Random = "random", "chunk-store.parameter.placement.random";
     OneRack = "one-rack", "chunk-store.parameter.placement.one-rack";
@@ -91,7 +91,7 @@ mutants! { "chunk-store.mutant." {
 impl Protocol for ChunkStore {
     type Config = Config;
     type Node = node::Node;
-    type Durable = node::Held;
+    type Durable = node::ChunkSet;
     type Message = node::Message;
     type Timer = node::Timer;
     type Op = Never;
@@ -102,14 +102,14 @@ impl Protocol for ChunkStore {
         fixed chunks: ParameterKind::Number(1, 10_000),
         fixed copies: ParameterKind::Number(1, 9),
         fixed racks: ParameterKind::Number(1, 100),
-        fixed placement: ParameterKind::Choice(Spread::CHOICES),
+        fixed placement: ParameterKind::Choice(PlacementPolicy::CHOICES),
         live bandwidth: ParameterKind::Number(1, 10_000),
         live repairs: ParameterKind::Number(0, 1_000),
         live heartbeat: ParameterKind::Duration(5 * MS, 60_000 * MS),
     } };
 
     fn derive(config: &mut Config, count: u16, seed: u64) {
-        config.given = racks::deal(config, count, seed);
+        config.initial_chunks = racks::initial_placement(config, count, seed);
     }
 
     fn start(cx: &mut Cx<'_, Self>, disk: &Self::Durable) -> Self::Node {

@@ -8,12 +8,12 @@ use consistory_kernel::{Cx, Event, ProcessId, Set};
 use std::rc::Rc;
 
 /// The chunks on a disk.
-pub(super) type Held = Rc<Set<u32>>;
+pub(super) type ChunkSet = Rc<Set<u32>>;
 
 /// A message between nodes.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    Report(Held),
+    Report(ChunkSet),
     Repair { chunk: u32, to: ProcessId },
     Chunk(u32),
     Delete(Vec<u32>),
@@ -27,7 +27,7 @@ pub enum Timer {
 }
 
 /// Returns the chunks that are in only one of the two sets, each with `true` if it was added.
-pub(super) fn changes(old: &Held, new: &Held) -> Vec<(u32, bool)> {
+pub(super) fn changes(old: &ChunkSet, new: &ChunkSet) -> Vec<(u32, bool)> {
     if Rc::ptr_eq(old, new) {
         return Vec::new();
     }
@@ -48,7 +48,7 @@ pub struct Node {
 }
 
 impl Node {
-    pub(super) fn start(cx: &mut Cx<'_, ChunkStore>, disk: &Held) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_, ChunkStore>, disk: &ChunkSet) -> Self {
         let role =
             if cx.me() == MASTER { Role::Master(Master::start(cx)) } else { Role::Server(Server::start(cx, disk)) };
         Self { role }

@@ -1,6 +1,6 @@
 //! Checks the actual number of replicas of each chunk.
 
-use super::node::Held;
+use super::node::ChunkSet;
 use super::{ChunkStore, node};
 use crate::api::metadata::properties;
 use crate::blocks::measurement::Series;
@@ -23,28 +23,29 @@ properties! { "chunk-store.property." {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     /// For each node, the chunks on its disk and the chunks that it serves.
-    servers: Vec<[Held; 2]>,
+    servers: Vec<[ChunkSet; 2]>,
     /// For each chunk, the number of disks that store it and the number of servers that serve it.
     pub(super) counts: Vec<[u32; 2]>,
     /// The number of surviving chunks with too few available replicas.
-    pub(super) short: u32,
+    pub(super) under_replicated: u32,
     pub(super) lost: u64,
     pub(super) curve: Series,
     /// When the current period of under-replication began.
     since: Option<Time>,
+    /// How long the last such period lasted, in microseconds.
     pub(super) recovery: Option<Time>,
 }
 
 impl Observer<ChunkStore> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, ChunkStore>, ruling: &mut Ruling) {
-        let (me, given) = (seen.changed, &seen.config.given);
+    fn observe(&mut self, world: &Observation<'_, ChunkStore>, ruling: &mut Ruling) {
+        let (me, initial_chunks) = (world.changed, &world.config.initial_chunks);
         if self.servers.is_empty() {
-            self.servers = given.iter().map(|held| [Rc::clone(held), Rc::clone(held)]).collect();
-            self.counts = vec![[seen.config.wanted(); 2]; seen.config.chunks as usize];
+            self.servers = initial_chunks.iter().map(|held| [Rc::clone(held), Rc::clone(held)]).collect();
+            self.counts = vec![[world.config.target_replicas(); 2]; world.config.chunks as usize];
         }
-        let (wanted, is_up) = (seen.config.wanted(), seen.node().is_some());
-        let is_short = |[stored, served]: [u32; 2]| u32::from(stored > 0 && served < wanted);
-        for (side, new) in [Rc::clone(seen.disk()), if is_up { Rc::clone(seen.disk()) } else { Held::default() }]
+        let (target_replicas, is_up) = (world.config.target_replicas(), world.node().is_some());
+        let is_under_replicated = |[stored, served]: [u32; 2]| u32::from(stored > 0 && served < target_replicas);
+        for (side, new) in [Rc::clone(world.disk()), if is_up { Rc::clone(world.disk()) } else { ChunkSet::default() }]
             .into_iter()
             .enumerate()
         {
@@ -52,22 +53,23 @@ impl Observer<ChunkStore> for Monitor {
                 let count = &mut self.counts[chunk as usize];
                 let before = *count;
                 count[side] = if has { count[side] + 1 } else { count[side] - 1 };
-                self.short = self.short + is_short(*count) - is_short(before);
+                self.under_replicated =
+                    self.under_replicated + is_under_replicated(*count) - is_under_replicated(before);
                 self.lost = self.lost + u64::from(count[0] == 0) - u64::from(before[0] == 0);
                 if count[side] == 0 && (side == 0 || count[0] > 0) {
                     ruling.reach([DATA_LOST, UNREACHABLE][side]);
                 }
-                if is_up && !has && count[0] < wanted {
+                if is_up && !has && count[0] < target_replicas {
                     ruling.violate(ENOUGH_COPIES, &[me]);
                 }
             }
             self.servers[me.index()][side] = new;
         }
-        self.curve.set(seen.time, self.short);
-        if self.short > 0 {
-            self.since.get_or_insert(seen.time);
+        self.curve.set(world.time, self.under_replicated);
+        if self.under_replicated > 0 {
+            self.since.get_or_insert(world.time);
         } else if let Some(since) = self.since.take() {
-            self.recovery = Some(seen.time - since);
+            self.recovery = Some(world.time - since);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Replica placement (§4.2). Servers are assigned to racks round robin: n1 to the first, n2 to the second.
 
-use super::node::Held;
-use super::{Config, Spread};
+use super::node::ChunkSet;
+use super::{Config, PlacementPolicy};
 use crate::blocks::control_nodes::servers;
 use crate::blocks::hashing::hash_of;
 use consistory_kernel::{ProcessId, Set};
@@ -12,18 +12,18 @@ pub(super) fn rack(config: &Config, server: ProcessId) -> u32 {
 }
 
 /// Returns the penalty for adding a replica on `server`, given the current `holders`. Lower is better.
-pub(super) fn misfit(config: &Config, holders: &[ProcessId], server: ProcessId) -> usize {
+pub(super) fn placement_penalty(config: &Config, holders: &[ProcessId], server: ProcessId) -> usize {
     let near = holders.iter().filter(|id| rack(config, **id) == rack(config, server)).count();
     match config.placement {
-        Spread::Racks => near,
-        Spread::Random => 0,
-        Spread::OneRack => holders.len() - near,
+        PlacementPolicy::Racks => near,
+        PlacementPolicy::Random => 0,
+        PlacementPolicy::OneRack => holders.len() - near,
     }
 }
 
 /// Returns the replica to delete: the last in a fixed order that ranks one replica per rack before any rack's second.
 /// The first replicas in that order are never deleted, however stale the master's information is.
-pub(super) fn least_needed(config: &Config, chunk: u32, holders: &[ProcessId]) -> Option<ProcessId> {
+pub(super) fn excess_replica(config: &Config, chunk: u32, holders: &[ProcessId]) -> Option<ProcessId> {
     let rank = |id: ProcessId| hash_of(0, chunk.into(), id.0.into());
     holders.iter().copied().max_by_key(|id| {
         (
@@ -37,20 +37,20 @@ pub(super) fn least_needed(config: &Config, chunk: u32, holders: &[ProcessId]) -
 }
 
 /// Returns the initial chunks of each node.
-pub(super) fn deal(config: &Config, count: u16, seed: u64) -> Rc<[Held]> {
-    let mut given = vec![Set::new(); count.into()];
+pub(super) fn initial_placement(config: &Config, count: u16, seed: u64) -> Rc<[ChunkSet]> {
+    let mut initial_chunks = vec![Set::new(); count.into()];
     for chunk in 0..config.chunks {
         let mut holders = Vec::new();
         for _ in 0..config.copies {
             holders.extend(
-                servers(count)
-                    .filter(|id| !holders.contains(id))
-                    .min_by_key(|id| (misfit(config, &holders, *id), hash_of(seed, chunk.into(), id.0.into()))),
+                servers(count).filter(|id| !holders.contains(id)).min_by_key(|id| {
+                    (placement_penalty(config, &holders, *id), hash_of(seed, chunk.into(), id.0.into()))
+                }),
             );
         }
         for holder in holders {
-            given[holder.index()].insert(chunk);
+            initial_chunks[holder.index()].insert(chunk);
         }
     }
-    given.into_iter().map(Rc::new).collect()
+    initial_chunks.into_iter().map(Rc::new).collect()
 }

@@ -1,21 +1,21 @@
 //! A chunkserver: reports its chunks to the master, and copies one chunk at a time.
 
 use super::ChunkStore;
-use super::node::{Held, Message, Timer};
+use super::node::{ChunkSet, Message, Timer};
 use crate::blocks::control_nodes::MASTER;
 use consistory_kernel::{Cx, Event, Fact, ProcessId};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Server {
-    pub(super) held: Held,
+    pub(super) held: ChunkSet,
     pub(super) sending: Option<(u32, ProcessId)>,
 }
 
 impl Server {
-    pub(super) fn start(cx: &mut Cx<'_, ChunkStore>, disk: &Held) -> Self {
+    pub(super) fn start(cx: &mut Cx<'_, ChunkStore>, disk: &ChunkSet) -> Self {
         cx.set_timer(Timer::Tick, 1..=cx.config().heartbeat);
-        let held = Rc::clone(if cx.is_founding() { &cx.config().given[cx.me().index()] } else { disk });
+        let held = Rc::clone(if cx.is_founding() { &cx.config().initial_chunks[cx.me().index()] } else { disk });
         if cx.is_founding() {
             cx.persist(Rc::clone(&held));
         }
@@ -34,7 +34,7 @@ impl Server {
                 if self.sending.is_none() && self.held.contains(&chunk) =>
             {
                 self.sending = Some((chunk, to));
-                cx.wake_in(Timer::Sent, cx.config().copying());
+                cx.wake_in(Timer::Sent, cx.config().copy_time());
             }
             Event::Message { from, message: Message::Chunk(chunk) } => {
                 Rc::make_mut(&mut self.held).insert(chunk);

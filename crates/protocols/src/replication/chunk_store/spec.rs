@@ -18,7 +18,7 @@ impl Spec for ChunkStore {
         ("chunk-store.says.stored_mb", |world| {
             Some(world.monitor().counts.iter().map(|[stored, _]| u64::from(*stored)).sum())
         }),
-        ("chunk-store.says.short", |world| Some(world.monitor().short.into())),
+        ("chunk-store.says.short", |world| Some(world.monitor().under_replicated.into())),
         ("chunk-store.says.lost_chunks", |world| Some(world.monitor().lost)),
         ("chunk-store.says.recovery_ms", |world| world.monitor().recovery),
     ];
@@ -41,7 +41,7 @@ impl Spec for ChunkStore {
     }
 
     fn eventually(world: &World<Self>, _: usize) -> bool {
-        world.monitor().short == 0
-            && world.monitor().counts.iter().all(|[_, served]| *served <= world.config().wanted())
+        world.monitor().under_replicated == 0
+            && world.monitor().counts.iter().all(|[_, served]| *served <= world.config().target_replicas())
     }
 }

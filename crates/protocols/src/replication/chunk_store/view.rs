@@ -1,6 +1,6 @@
 //! Renders each server's chunks, under-replicated ones last, and a count of chunks by number of replicas.
 
-use super::node::{Held, Message, Node, Role, Timer};
+use super::node::{ChunkSet, Message, Node, Role, Timer};
 use super::{ChunkStore, racks};
 use crate::api::figures;
 use crate::api::message_style::Looks;
@@ -45,11 +45,11 @@ impl Picture for ChunkStore {
             },
             Role::Server(server) => {
                 let reach = |chunk: u32| world.monitor().counts[chunk as usize][1];
-                let (mut chunks, short): (Vec<u32>, Vec<u32>) =
-                    server.held.iter().partition(|chunk| reach(**chunk) >= world.config().wanted());
-                chunks.extend(short);
+                let (mut chunks, under_replicated): (Vec<u32>, Vec<u32>) =
+                    server.held.iter().partition(|chunk| reach(**chunk) >= world.config().target_replicas());
+                chunks.extend(under_replicated);
                 let cell = |chunk: u32| Cell {
-                    committed: reach(chunk) >= world.config().wanted(),
+                    committed: reach(chunk) >= world.config().target_replicas(),
                     ..Cell::new(
                         (chunk + 1).to_string(),
                         tone(world, reach(chunk)),
@@ -73,7 +73,7 @@ impl Picture for ChunkStore {
         }
     }
 
-    fn stored(disk: &Held) -> Option<Strip> {
+    fn stored(disk: &ChunkSet) -> Option<Strip> {
         Some(Strip::set(
             CELLS,
             disk.iter().map(|chunk| Cell::new((chunk + 1).to_string(), Tone::Muted, Text::key("chunk-store.stored"))),
@@ -97,15 +97,16 @@ impl Picture for ChunkStore {
     fn curve(world: &World<Self>, _: Time) -> Option<Curve> {
         let (config, mut curve) =
             (world.config(), world.monitor().curve.curve(Text::key("chunk-store.says.short"), None));
-        let (time, most) = curve.measured.iter().copied().rev().max_by_key(|(_, short)| *short)?;
-        let helpers = small(alive(world).filter(|(id, _)| *id != MASTER).count());
-        let helpers = if config.repairs == 0 { helpers } else { helpers.min(config.repairs) };
+        let (time, peak) =
+            curve.measured.iter().copied().rev().max_by_key(|(_, under_replicated)| *under_replicated)?;
+        let sources = small(alive(world).filter(|(id, _)| *id != MASTER).count());
+        let sources = if config.repairs == 0 { sources } else { sources.min(config.repairs) };
         let noticed = time + u64::from(control_nodes::Silence::LIMIT) * config.heartbeat;
-        if most > 0 && helpers > 0 {
+        if peak > 0 && sources > 0 {
             curve.theory = vec![
-                (time, most),
-                (noticed, most),
-                (noticed + u64::from(most.div_ceil(helpers)) * config.copying(), 0),
+                (time, peak),
+                (noticed, peak),
+                (noticed + u64::from(peak.div_ceil(sources)) * config.copy_time(), 0),
             ];
         }
         Some(curve)
@@ -116,7 +117,7 @@ impl Picture for ChunkStore {
         let with = |served: u32| Field {
             name: count_badge("chunk-store.says.with", served),
             value: Chart::count(
-                counts.iter().filter(|count| count[1].min(world.config().wanted()) == served).count() as u64
+                counts.iter().filter(|count| count[1].min(world.config().target_replicas()) == served).count() as u64,
             ),
         };
         let offer = alive(world)
@@ -127,7 +128,7 @@ impl Picture for ChunkStore {
             "chunk-store.says.board",
             vec![
                 Exhibit::Offers(Vec::from_iter(offer)),
-                Exhibit::Figures((0..=world.config().wanted()).rev().map(with).collect()),
+                Exhibit::Figures((0..=world.config().target_replicas()).rev().map(with).collect()),
                 figures::exhibit(world),
             ],
         ))
@@ -148,7 +149,7 @@ impl Picture for ChunkStore {
 }
 
 fn tone(world: &World<ChunkStore>, served: u32) -> Tone {
-    if served >= world.config().wanted() {
+    if served >= world.config().target_replicas() {
         Tone::Neutral
     } else if served > 1 {
         Tone::Warning

@@ -57,13 +57,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn copies_are_known_in_any_order() {
+    fn duplicates_are_detected_in_any_order() {
         let mut attempts = Attempts::default();
         let sent: Vec<Attempt> = (0..70).map(|_| attempts.begin()).collect();
-        let mut is_first = |place: usize| attempts.is_first(sent[place]);
+        let mut is_first = |index: usize| attempts.is_first(sent[index]);
         assert!(is_first(3) && is_first(1) && is_first(2));
         assert!(!is_first(1) && !is_first(2) && !is_first(3));
-        assert!(is_first(69) && is_first(6) && !is_first(69), "63 later ones are no hindrance");
-        assert!(!is_first(5), "64 are");
+        assert!(is_first(69) && is_first(6) && !is_first(69), "63 later messages fit in the window");
+        assert!(!is_first(5), "64 later messages do not fit");
     }
 }

@@ -5,7 +5,7 @@ use super::log::{Command, Entry, Epoch, Position};
 use super::message::{FenceAnswer, Message};
 use super::mutants::Mutant;
 use super::node::{Node, Progress, Role, number, primary_fact};
-use super::shipping::BATCH;
+use super::shipping::BATCH_MAX;
 use super::{PrimaryBackup, Timer};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
 
@@ -21,17 +21,17 @@ impl Node {
         let suspected = primary_fact(self.primary);
         self.set_epoch(cx, epoch, false);
         cx.mark(MarkKind::Milestone, "primary-backup.candidate", &[("epoch", number(epoch.round)), suspected]);
-        self.stand(cx);
+        self.become_candidate(cx);
     }
 
     /// Resumes a candidacy that a crash interrupted, so that a manual failover needs only one command.
     pub(super) fn resume_candidacy(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         let epoch = number(self.durable.epoch.round);
         cx.mark(MarkKind::Milestone, "primary-backup.candidate.resumed", &[("epoch", epoch)]);
-        self.stand(cx);
+        self.become_candidate(cx);
     }
 
-    fn stand(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    fn become_candidate(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         self.primary = None;
         self.role = Role::Candidate { answers: vec![None; usize::from(cx.nodes())] };
         cx.cancel_timer(Timer::Suspect);
@@ -47,16 +47,16 @@ impl Node {
         if !cx.config().fencing {
             let epoch = number(self.durable.epoch.round);
             cx.mark(MarkKind::Leader, "primary-backup.office.unfenced", &[("epoch", epoch)]);
-            self.take_office(cx);
+            self.become_primary(cx);
             return;
         }
-        if self.is_bound() {
+        if self.has_granted_lease() {
             let wait = self.promised_until - self.clock;
             cx.note("primary-backup.fence.waits", &[("until", Fact::Time(self.promised_until))]);
             cx.set_timer(Timer::FenceRetry, wait..=wait);
             return;
         }
-        self.maybe_take_office(cx);
+        self.maybe_become_primary(cx);
         if self.is_primary() {
             return;
         }
@@ -79,9 +79,9 @@ impl Node {
         next: u32,
     ) {
         let mine = self.durable.epoch;
-        let (name, asked) = (("candidate", Fact::Process(from)), ("epoch", number(epoch.round)));
+        let (name, requested) = (("candidate", Fact::Process(from)), ("epoch", number(epoch.round)));
         if epoch < mine {
-            let facts = [name, asked, ("current", number(mine.round)), ("owner", Fact::Process(mine.node))];
+            let facts = [name, requested, ("current", number(mine.round)), ("owner", Fact::Process(mine.node))];
             cx.note("primary-backup.fence.refused", &facts);
             cx.send(from, Message::Fenced { epoch: mine, answer: FenceAnswer::Refused });
             return;
@@ -90,27 +90,27 @@ impl Node {
             return;
         }
         // Leases protect the primary and do not bind it, so it can step down at once.
-        if !self.is_primary() && self.is_bound() {
-            cx.note("primary-backup.fence.deferred", &[name, asked, ("until", Fact::Time(self.promised_until))]);
+        if !self.is_primary() && self.has_granted_lease() {
+            cx.note("primary-backup.fence.deferred", &[name, requested, ("until", Fact::Time(self.promised_until))]);
             return;
         }
         if epoch > mine {
             self.set_epoch(cx, epoch, false);
             self.primary = None;
             let own = self.durable.log.last();
-            let facts = [name, asked, ("index", number(own.index)), ("last_epoch", number(own.epoch.round))];
+            let facts = [name, requested, ("index", number(own.index)), ("last_epoch", number(own.epoch.round))];
             cx.note("primary-backup.fenced", &facts);
             self.become_backup(cx, from);
         } else if self.is_backup() {
             Self::wait_for_primary(cx);
         }
-        let answer = self.hand_over(last, next);
+        let answer = self.build_promise(last, next);
         cx.send(from, Message::Fenced { epoch, answer });
     }
 
     /// Builds the promise. If this log is more advanced than one that ends at `last`, includes entries from index
     /// `next`.
-    fn hand_over(&self, last: Position, next: u32) -> FenceAnswer {
+    fn build_promise(&self, last: Position, next: u32) -> FenceAnswer {
         let log = &self.durable.log;
         let own = log.last();
         if own <= last {
@@ -118,7 +118,11 @@ impl Node {
         }
         // A more advanced log can still be shorter.
         let next = next.clamp(1, own.index.max(1));
-        FenceAnswer::Promised { last: own, previous: log.position(next - 1), entries: log.entries_from(next, BATCH) }
+        FenceAnswer::Promised {
+            last: own,
+            previous: log.position(next - 1),
+            entries: log.entries_from(next, BATCH_MAX),
+        }
     }
 
     /// Handles a response to a fence request: counts the promise, and adopts any entries that the candidate lacks.
@@ -143,18 +147,18 @@ impl Node {
         let last = if cx.is_off(Mutant::IgnoreLongerLog) { Position::default() } else { last };
         answers[from.index()] = Some(last);
         if last > self.durable.log.last() {
-            let next = self.take_over(cx, from, previous, entries);
+            let next = self.adopt_entries(cx, from, previous, entries);
             let own = self.durable.log.last();
             if last > own {
                 cx.send(from, Message::Fence { epoch, last: own, next });
             }
         }
-        self.maybe_take_office(cx);
+        self.maybe_become_primary(cx);
     }
 
     /// Adopts entries from a more advanced log, and returns the next index to request. Acknowledged entries are in both
     /// logs and are kept.
-    fn take_over(
+    fn adopt_entries(
         &mut self,
         cx: &mut Cx<'_, PrimaryBackup>,
         from: ProcessId,
@@ -167,7 +171,7 @@ impl Node {
             let end = log.last_index() + 1;
             return if previous.index < end { log.first_of_epoch_at(previous.index) } else { end };
         }
-        self.take_entries(cx, from, previous.index, entries);
+        self.append_entries(cx, from, previous.index, entries);
         self.apply_received();
         let last = previous.index + u32::try_from(entries.len()).unwrap_or(0);
         cx.note("primary-backup.took_over", &[("source", Fact::Process(from)), ("index", number(last))]);
@@ -176,7 +180,7 @@ impl Node {
 
     /// Becomes primary once a quorum is fenced whose logs are no more advanced than this one. The quorum intersects the
     /// nodes that stored any acknowledged write, so this log has every acknowledged write.
-    fn maybe_take_office(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    fn maybe_become_primary(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         let needed = if cx.is_off(Mutant::SkipFenceQuorum) { 1 } else { cx.config().fence_quorum(cx.nodes()) };
         let fenced = self.fence_count(cx.me());
         if fenced < needed {
@@ -184,7 +188,7 @@ impl Node {
         }
         let facts = [("epoch", number(self.durable.epoch.round)), ("fenced", Fact::Number(i64::from(fenced)))];
         cx.mark(MarkKind::Leader, "primary-backup.office", &facts);
-        self.take_office(cx);
+        self.become_primary(cx);
     }
 
     /// Returns the number of fenced nodes whose logs are no more advanced than this one, including this node. Returns 0
@@ -193,7 +197,7 @@ impl Node {
         let Role::Candidate { answers } = &self.role else { return 0 };
         let own = self.durable.log.last();
         let counts = |last: Option<Position>| last.is_some_and(|last| last <= own);
-        let others = answers.iter().enumerate().filter(|(place, last)| *place != me.index() && counts(**last));
+        let others = answers.iter().enumerate().filter(|(index, last)| *index != me.index() && counts(**last));
         u16::try_from(others.count() + 1).unwrap_or(u16::MAX)
     }
 
@@ -208,10 +212,10 @@ impl Node {
     }
 
     /// Resumes as primary after a restart. The first node of a new run starts the same way.
-    pub(super) fn resume_office(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    pub(super) fn resume_primary(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         let key = if self.is_fresh() { "primary-backup.office.boot" } else { "primary-backup.office.resumed" };
         cx.mark(MarkKind::Leader, key, &[("epoch", number(self.durable.epoch.round))]);
-        self.take_office(cx);
+        self.become_primary(cx);
     }
 
     /// Returns whether the node is still in the boot epoch with an empty log.
@@ -221,7 +225,7 @@ impl Node {
 
     /// Becomes primary. Existing entries may have been acknowledged earlier; they count as acknowledged again once the
     /// no-op entry that starts this term is.
-    fn take_office(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
+    fn become_primary(&mut self, cx: &mut Cx<'_, PrimaryBackup>) {
         cx.cancel_timer(Timer::Suspect);
         cx.cancel_timer(Timer::FenceRetry);
         if !self.durable.in_office {

@@ -13,7 +13,7 @@ use consistory_kernel::{Cx, Storage, Time};
 
 impl Node {
     /// Grants the lease that the primary requests. Returns its expiry on the primary's clock, or 0 if none is granted.
-    pub(super) fn promise(&mut self, cx: &mut Cx<'_, PrimaryBackup>, shipped: &Replicate) -> Time {
+    pub(super) fn grant_lease(&mut self, cx: &mut Cx<'_, PrimaryBackup>, shipped: &Replicate) -> Time {
         if shipped.lease == 0 || !cx.config().fencing {
             return 0;
         }
@@ -21,21 +21,21 @@ impl Node {
         // Persist a longer lease length before granting it, and a shorter one only when no longer lease is valid.
         let longest = self.durable.lease.unwrap_or(0);
         if shipped.lease > longest || shipped.lease < longest && self.promised_until <= until {
-            self.remember_lease(cx, shipped.lease);
+            self.persist_lease(cx, shipped.lease);
         }
         self.promised_until = self.promised_until.max(until);
         shipped.stamp.saturating_add(shipped.lease)
     }
 
     /// Persists the lease length that this node must wait out after a restart, before this step sends anything.
-    pub(super) fn remember_lease(&mut self, cx: &mut Cx<'_, PrimaryBackup>, lease: Time) {
+    pub(super) fn persist_lease(&mut self, cx: &mut Cx<'_, PrimaryBackup>, lease: Time) {
         let write = Write::Lease(lease);
         self.durable.write(&write);
         cx.persist(write);
     }
 
     /// Returns whether a lease that this node granted still prevents it from being fenced.
-    pub(super) fn is_bound(&self) -> bool {
+    pub(super) fn has_granted_lease(&self) -> bool {
         self.clock < self.promised_until
     }
 
@@ -45,7 +45,7 @@ impl Node {
         let Role::Primary { peers, .. } = &self.role else { return None };
         let nodes = u16::try_from(peers.len()).unwrap_or(u16::MAX);
         let grantors = nodes.saturating_sub(config.fence_quorum(nodes));
-        let granted = |place| nth_largest(peers.iter().map(|about| about.granted), place);
+        let granted = |rank| nth_largest(peers.iter().map(|progress| progress.granted), rank);
         Some(grantors.checked_sub(1).map_or(Time::MAX, granted))
     }
 

@@ -77,7 +77,7 @@ impl Log {
     /// Appends an entry at the next index.
     pub fn append(&mut self, entry: Entry) {
         let mut digest = Digest::default();
-        digest.word(self.chain(self.last_index()));
+        digest.word(self.prefix_digest(self.last_index()));
         entry.hash(&mut digest);
         self.slots.push(Slot { entry, chain: digest.value() });
     }
@@ -117,17 +117,17 @@ impl Log {
 
     /// Returns a digest of the entries up to `index`, or 0 at index 0 and past the end. Equal digests mean equal
     /// prefixes.
-    pub fn chain(&self, index: u32) -> u64 {
+    pub fn prefix_digest(&self, index: u32) -> u64 {
         index.checked_sub(1).and_then(|slot| self.slots.get(slot as usize)).map_or(0, |slot| slot.chain)
     }
 
     /// Returns at most `limit` entries, starting at `index`.
-    pub fn entries_from(&self, index: u32, most: u32) -> Vec<Entry> {
+    pub fn entries_from(&self, index: u32, limit: u32) -> Vec<Entry> {
         if index > self.last_index() {
             return Vec::new();
         }
         let start = index.max(1) as usize - 1;
-        self.slots.iter_from(start).take(most as usize).map(|slot| slot.entry).collect()
+        self.slots.iter_from(start).take(limit as usize).map(|slot| slot.entry).collect()
     }
 
     /// Returns the first index of the run of entries that have the same epoch as the entry at `index`.
@@ -146,7 +146,7 @@ impl Log {
     /// Returns whether the entry at `index` is the client's operation with this sequence number.
     pub fn holds_request(&self, index: u32, client: ProcessId, serial: u32) -> bool {
         let held = self.entry(index).map(|entry| entry.command);
-        matches!(held, Some(Command::Client { client: whose, serial: which, .. }) if whose == client && which == serial)
+        matches!(held, Some(Command::Client { client: id, serial: number, .. }) if id == client && number == serial)
     }
 }
 
@@ -186,11 +186,11 @@ mod tests {
     }
 
     #[test]
-    fn the_chain_tells_prefixes_apart() {
+    fn prefix_digests_distinguish_prefixes() {
         let (one, other) = (log(&[1, 1, 4]), log(&[1, 2, 4]));
-        assert_eq!(one.chain(1), other.chain(1));
-        assert_ne!(one.chain(2), other.chain(2));
-        assert_ne!(one.chain(3), other.chain(3), "same entry, different prefix");
+        assert_eq!(one.prefix_digest(1), other.prefix_digest(1));
+        assert_ne!(one.prefix_digest(2), other.prefix_digest(2));
+        assert_ne!(one.prefix_digest(3), other.prefix_digest(3), "same entry, different prefix");
     }
 
     #[test]

@@ -10,7 +10,7 @@ use core::hash::{Hash, Hasher};
 
 /// The failure detection timeout under manual failover: one day, in microseconds. The timer is armed anyway so that an
 /// operator can fire it.
-const BY_HAND: Time = 86_400_000 * MS;
+const MANUAL_FAILOVER_TIMEOUT: Time = 86_400_000 * MS;
 
 /// The state that survives a crash.
 #[derive(Clone, Debug, Hash)]
@@ -181,11 +181,11 @@ impl Node {
         node.apply_received();
         let lease = cx.config().lease_length();
         if node.durable.lease.is_none() {
-            node.remember_lease(cx, lease);
+            node.persist_lease(cx, lease);
         }
         if epoch.node == cx.me() && in_office {
             // A primary has granted no lease.
-            node.resume_office(cx);
+            node.resume_primary(cx);
             return node;
         }
         // Before the crash it may have granted a lease longer than the configured one.
@@ -227,13 +227,14 @@ impl Node {
     /// Restarts the failure detection timer.
     pub(super) fn wait_for_primary(cx: &mut Cx<'_, PrimaryBackup>) {
         let config = cx.config();
-        let (low, high) = if config.automatic { config.suspect_after } else { (BY_HAND, BY_HAND) };
+        let (low, high) =
+            if config.automatic { config.suspect_after } else { (MANUAL_FAILOVER_TIMEOUT, MANUAL_FAILOVER_TIMEOUT) };
         cx.set_timer(Timer::Suspect, low..=high);
     }
 
     /// Steps down if this node is a primary or candidate, and waits for a primary.
-    pub(super) fn become_backup(&mut self, cx: &mut Cx<'_, PrimaryBackup>, because: ProcessId) {
-        let facts = [("epoch", number(self.durable.epoch.round)), ("because", Fact::Process(because))];
+    pub(super) fn become_backup(&mut self, cx: &mut Cx<'_, PrimaryBackup>, cause: ProcessId) {
+        let facts = [("epoch", number(self.durable.epoch.round)), ("because", Fact::Process(cause))];
         match core::mem::replace(&mut self.role, Role::Backup) {
             Role::Backup => {}
             Role::Candidate { .. } => {
@@ -264,7 +265,7 @@ impl Node {
     }
 
     /// Appends entries after index `after`. Conflicting entries are rolled back.
-    pub(super) fn take_entries(
+    pub(super) fn append_entries(
         &mut self,
         cx: &mut Cx<'_, PrimaryBackup>,
         source: ProcessId,
@@ -283,13 +284,13 @@ impl Node {
 
     /// Removes the entry at `index` and all that follow it, and rebuilds the store from the remaining entries.
     fn roll_back(&mut self, cx: &mut Cx<'_, PrimaryBackup>, index: u32, source: ProcessId) {
-        let gone = (self.durable.log.last_index() + 1).saturating_sub(index);
-        let facts = [("entries", number(gone)), ("index", number(index)), ("source", Fact::Process(source))];
+        let removed = (self.durable.log.last_index() + 1).saturating_sub(index);
+        let facts = [("entries", number(removed)), ("index", number(index)), ("source", Fact::Process(source))];
         cx.mark(MarkKind::Milestone, "primary-backup.rolled_back", &facts);
         self.write_log(cx, LogWrite::Truncate { from: index });
-        let kept = index.saturating_sub(1);
-        self.acknowledged = self.acknowledged.min(kept);
-        if self.applied > kept {
+        let last_kept = index.saturating_sub(1);
+        self.acknowledged = self.acknowledged.min(last_kept);
+        if self.applied > last_kept {
             self.store = Store::default();
             self.applied = 0;
             self.apply_received();

@@ -48,14 +48,14 @@ properties! { "primary-backup.property." {
 /// Checks the properties over a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    seen: Vec<Seen>,
-    offices: Map<Epoch, Office>,
+    seen: Vec<NodeSnapshot>,
+    terms: Map<Epoch, PrimaryTerm>,
     /// For each index, the entry most recently acknowledged there by a primary.
     acknowledged: Chunks<Acknowledged>,
     /// The acknowledged client writes, and how many of them are lost.
     pub writes: Writes,
     /// Acknowledged entries up to this index are guaranteed to survive.
-    covered: u32,
+    guaranteed: u32,
     /// The last epoch in which fencing was off. Its primary's information about the backups may be out of date.
     unfenced: Epoch,
     /// Whether any clock has been seen to differ from the others. If so, leases give no guarantee.
@@ -70,7 +70,7 @@ pub struct Monitor {
 
 /// A snapshot of a node after its last step.
 #[derive(Clone, Copy, Debug, Default, Hash)]
-struct Seen {
+struct NodeSnapshot {
     up: bool,
     epoch: Epoch,
     is_primary: bool,
@@ -84,7 +84,7 @@ struct Seen {
 }
 
 #[derive(Clone, Copy, Debug, Hash)]
-struct Office {
+struct PrimaryTerm {
     holder: ProcessId,
     /// The fence quorum that the term required: all nodes for the boot epoch, and 0 without fencing.
     fenced: u16,
@@ -105,21 +105,21 @@ impl Observer<PrimaryBackup> for Monitor {
     /// Checks the node that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, PrimaryBackup>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
-            self.seen.resize(world.nodes.len(), Seen::default());
+            self.seen.resize(world.nodes.len(), NodeSnapshot::default());
         }
         let me = world.changed;
         let before = self.seen[me.index()];
         let Some(node) = world.node() else {
-            self.seen[me.index()] = Seen::default();
+            self.seen[me.index()] = NodeSnapshot::default();
             return;
         };
         self.clocks_differ |= node.clock != world.made_at;
         if !world.config.fencing {
-            self.uncover(0);
+            self.limit_guarantee(0);
             self.unfenced = self.unfenced.max(node.epoch());
         }
         if node.is_primary() && !(before.is_primary && before.epoch == node.epoch()) {
-            self.on_office(world, node, ruling);
+            self.on_new_primary(world, node, ruling);
         }
         if before.up {
             self.on_log(world, node, before, ruling);
@@ -135,14 +135,14 @@ impl Observer<PrimaryBackup> for Monitor {
             self.on_read(world, node, ruling);
         }
         let log = &node.durable.log;
-        self.seen[me.index()] = Seen {
+        self.seen[me.index()] = NodeSnapshot {
             up: true,
             epoch: node.epoch(),
             is_primary: node.is_primary(),
             length: log.last_index(),
-            chain: log.chain(log.last_index()),
+            chain: log.prefix_digest(log.last_index()),
             acknowledged: node.acknowledged,
-            holds: self.counted(log, self.agreed(log, self.covered_by(node.epoch()))),
+            holds: self.counted(log, self.agreed(log, self.guaranteed_in(node.epoch()))),
             reads: node.reads,
         };
     }
@@ -150,54 +150,60 @@ impl Observer<PrimaryBackup> for Monitor {
 
 impl Monitor {
     /// Checks a new primary: it must be the only one of its epoch, and must have every guaranteed entry.
-    fn on_office(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
+    fn on_new_primary(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
         let (me, epoch) = (world.changed, node.epoch());
         if world.up().any(|(id, other)| id != me && other.is_primary()) {
             ruling.reach(TWO_PRIMARIES);
         }
-        if let Some(office) = self.offices.get(&epoch) {
-            if office.holder != me {
-                ruling.violate(ONE_PRIMARY_PER_EPOCH, &[me.min(office.holder), me.max(office.holder)]);
+        if let Some(term) = self.terms.get(&epoch) {
+            if term.holder != me {
+                ruling.violate(ONE_PRIMARY_PER_EPOCH, &[me.min(term.holder), me.max(term.holder)]);
             }
             return;
         }
         let nodes = node_count(world);
-        if self.offices.is_empty() {
-            self.offices.insert(epoch, Office { holder: me, fenced: nodes });
+        if self.terms.is_empty() {
+            self.terms.insert(epoch, PrimaryTerm { holder: me, fenced: nodes });
             return;
         }
         let fenced = if world.config.fencing { world.config.fence_quorum(nodes) } else { 0 };
-        self.offices.insert(epoch, Office { holder: me, fenced });
+        self.terms.insert(epoch, PrimaryTerm { holder: me, fenced });
         self.failovers += 1;
         ruling.reach(FAILOVER);
         // Entries that this fence quorum could have missed are no longer guaranteed.
-        while let Some(last) = self.slot(self.covered) {
+        while let Some(last) = self.slot(self.guaranteed) {
             if last.epoch >= epoch || fenced + last.backups + 1 > nodes {
                 break;
             }
-            self.uncover(self.covered - 1);
+            self.limit_guarantee(self.guaranteed - 1);
         }
-        let lacks = |(index, known): (u32, Acknowledged)| node.durable.log.chain(index) != known.chain;
+        let lacks = |(index, known): (u32, Acknowledged)| node.durable.log.prefix_digest(index) != known.chain;
         if self.latest(self.length(), |known| known.is_write && known.epoch <= epoch).is_some_and(lacks) {
             ruling.reach(WRITE_LOST);
         }
-        self.writes.compare(|index| node.durable.log.chain(index), ruling);
-        if self.latest(self.covered, |known| known.epoch <= epoch).is_some_and(lacks) {
+        self.writes.compare(|index| node.durable.log.prefix_digest(index), ruling);
+        if self.latest(self.guaranteed, |known| known.epoch <= epoch).is_some_and(lacks) {
             ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[me]);
         }
     }
 
     /// Checks that a rollback removes no guaranteed entry.
-    fn on_log(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, before: Seen, ruling: &mut Ruling) {
+    fn on_log(
+        &mut self,
+        world: &Observation<'_, PrimaryBackup>,
+        node: &Node,
+        before: NodeSnapshot,
+        ruling: &mut Ruling,
+    ) {
         let (me, log) = (world.changed, &node.durable.log);
-        if log.last_index() >= before.length && log.chain(before.length) == before.chain {
+        if log.last_index() >= before.length && log.prefix_digest(before.length) == before.chain {
             return;
         }
         self.rollbacks += 1;
         ruling.reach(ROLLED_BACK);
         // The guarantee may have been weakened in this same step.
-        let expected = self.seen[me.index()].holds.min(self.covered);
-        if self.agreed(log, self.covered) < expected {
+        let expected = self.seen[me.index()].holds.min(self.guaranteed);
+        if self.agreed(log, self.guaranteed) < expected {
             ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[me]);
         }
     }
@@ -216,15 +222,17 @@ impl Monitor {
             ruling.reach(WRITE_ACKNOWLEDGED);
         }
         let backups = world.config.acks_needed(node_count(world));
-        let is_covered = self.is_covered(world, epoch);
+        let is_guaranteed = self.is_guaranteed(world, epoch);
         let later = world.up().find(|(_, other)| {
-            other.is_primary() && other.epoch() > epoch && other.durable.log.chain(index) != log.chain(index)
+            other.is_primary()
+                && other.epoch() > epoch
+                && other.durable.log.prefix_digest(index) != log.prefix_digest(index)
         });
         for index in (acknowledged_before + 1..=index).filter(|index| is_write(log, *index)) {
-            self.writes.acknowledge(index, log.chain(index), ruling);
+            self.writes.acknowledge(index, log.prefix_digest(index), ruling);
         }
         if let Some((_, later)) = later {
-            self.writes.compare(|index| later.durable.log.chain(index), ruling);
+            self.writes.compare(|index| later.durable.log.prefix_digest(index), ruling);
         }
         let known = index.min(self.length());
         let agreed = self.agreed(log, known);
@@ -233,7 +241,7 @@ impl Monitor {
             if has_write {
                 ruling.reach(WRITE_LOST);
             }
-            if is_covered {
+            if is_guaranteed {
                 let lacking = later.map_or(world.changed, |(id, _)| id);
                 ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[lacking]);
             }
@@ -241,33 +249,34 @@ impl Monitor {
         }
         if agreed < known {
             // Entries acknowledged by an earlier primary are missing from this log, and so from its followers' logs.
-            if agreed < self.covered {
+            if agreed < self.guaranteed {
                 ruling.violate(ACKNOWLEDGED_WRITES_SURVIVE, &[world.changed]);
             }
             self.acknowledged.truncate(agreed as usize);
-            self.uncover(self.covered.min(agreed));
+            self.limit_guarantee(self.guaranteed.min(agreed));
         }
-        let first = if is_covered { self.covered.min(index) } else { self.length() };
+        let first = if is_guaranteed { self.guaranteed.min(index) } else { self.length() };
         for index in first + 1..=index {
-            let entry = Acknowledged { chain: log.chain(index), epoch, backups, is_write: is_write(log, index) };
+            let entry =
+                Acknowledged { chain: log.prefix_digest(index), epoch, backups, is_write: is_write(log, index) };
             match self.acknowledged.get_mut(index as usize - 1) {
                 Some(slot) => *slot = entry,
                 None => self.acknowledged.push(entry),
             }
         }
-        if is_covered {
-            self.covered = self.covered.max(index);
+        if is_guaranteed {
+            self.guaranteed = self.guaranteed.max(index);
         }
     }
 
     /// Checks that the entries that a backup learns to be acknowledged match those acknowledged in its epoch or
     /// earlier.
     fn on_learn(&self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
-        let index = node.acknowledged.min(self.covered);
+        let index = node.acknowledged.min(self.guaranteed);
         let Some(known) = self.slot(index).filter(|known| known.epoch <= node.epoch()) else { return };
-        if node.durable.log.chain(index) != known.chain {
+        if node.durable.log.prefix_digest(index) != known.chain {
             let me = world.changed;
-            let holder = self.offices.get(&known.epoch).map_or(me, |office| office.holder);
+            let holder = self.terms.get(&known.epoch).map_or(me, |term| term.holder);
             let mut both = vec![me.min(holder), me.max(holder)];
             both.dedup();
             ruling.violate(PREFIX, &both);
@@ -277,36 +286,37 @@ impl Monitor {
     /// Counts a stale read, and reports a violation if a lease should have prevented it.
     fn on_read(&mut self, world: &Observation<'_, PrimaryBackup>, node: &Node, ruling: &mut Ruling) {
         let log = &node.durable.log;
-        let misses = |(index, known): (u32, Acknowledged)| node.applied < index || log.chain(index) != known.chain;
+        let misses =
+            |(index, known): (u32, Acknowledged)| node.applied < index || log.prefix_digest(index) != known.chain;
         if self.latest(self.length(), |known| known.is_write).is_some_and(misses) {
             self.stale_reads += 1;
             ruling.reach(STALE_READ);
         }
         let is_leased = world.config.lease_length() > 0 && !world.config.reads_anywhere && !self.clocks_differ;
-        let is_judged = is_leased && self.is_covered(world, node.epoch());
-        if is_judged && self.latest(self.covered, |known| known.is_write).is_some_and(misses) {
+        let is_checked = is_leased && self.is_guaranteed(world, node.epoch());
+        if is_checked && self.latest(self.guaranteed, |known| known.is_write).is_some_and(misses) {
             ruling.violate(FRESH_READS, &[world.changed]);
         }
     }
 
     /// Returns whether entries that a primary of `epoch` acknowledges now are guaranteed to survive. This requires
     /// fencing, and that every later fence quorum intersects every set of a primary and the backups that it waits for.
-    fn is_covered(&self, world: &Observation<'_, PrimaryBackup>, epoch: Epoch) -> bool {
+    fn is_guaranteed(&self, world: &Observation<'_, PrimaryBackup>, epoch: Epoch) -> bool {
         let nodes = node_count(world);
         let backups = world.config.acks_needed(nodes);
-        let mut later = self.offices.range((Bound::Excluded(epoch), Bound::Unbounded));
+        let mut later = self.terms.range((Bound::Excluded(epoch), Bound::Unbounded));
         world.config.fencing
             && epoch > self.unfenced
             && backups > 0
-            && later.all(|(_, office)| office.fenced + backups + 1 > nodes)
+            && later.all(|(_, term)| term.fenced + backups + 1 > nodes)
     }
 
     /// Withdraws the guarantee from the entries after index `covered`.
-    fn uncover(&mut self, covered: u32) {
-        if covered < self.covered {
-            self.covered = covered;
+    fn limit_guarantee(&mut self, guaranteed: u32) {
+        if guaranteed < self.guaranteed {
+            self.guaranteed = guaranteed;
             for seen in &mut self.seen {
-                seen.holds = seen.holds.min(covered);
+                seen.holds = seen.holds.min(guaranteed);
             }
         }
     }
@@ -329,33 +339,33 @@ impl Monitor {
     }
 
     /// Returns the last of the first `limit` acknowledged entries that matches `filter`, with its index.
-    fn latest(&self, limit: u32, is_meant: impl Fn(&Acknowledged) -> bool) -> Option<(u32, Acknowledged)> {
+    fn latest(&self, limit: u32, filter: impl Fn(&Acknowledged) -> bool) -> Option<(u32, Acknowledged)> {
         let mut known = (1..=limit).rev().filter_map(|index| Some((index, self.slot(index)?)));
-        known.find(|(_, known)| is_meant(known))
+        known.find(|(_, known)| filter(known))
     }
 
     /// Returns the last guaranteed index that was acknowledged in `epoch` or earlier.
-    fn covered_by(&self, epoch: Epoch) -> u32 {
-        last_so(self.covered, |index| self.slot(index).is_some_and(|known| known.epoch <= epoch))
+    fn guaranteed_in(&self, epoch: Epoch) -> u32 {
+        last_matching(self.guaranteed, |index| self.slot(index).is_some_and(|known| known.epoch <= epoch))
     }
 
     /// Returns the length of the common prefix of a log and the first `limit` acknowledged entries.
     fn agreed(&self, log: &Log, limit: u32) -> u32 {
         let limit = limit.min(log.last_index()).min(self.length());
-        last_so(limit, |index| self.slot(index).is_some_and(|known| known.chain == log.chain(index)))
+        last_matching(limit, |index| self.slot(index).is_some_and(|known| known.chain == log.prefix_digest(index)))
     }
 }
 
 /// Finds the last index in `1..=limit` that satisfies `predicate` by binary search, or 0 if none does. The predicate
 /// must hold for a prefix of the range, as agreement of prefix digests does.
-fn last_so(limit: u32, is_so: impl Fn(u32) -> bool) -> u32 {
-    if limit == 0 || is_so(limit) {
+fn last_matching(limit: u32, predicate: impl Fn(u32) -> bool) -> u32 {
+    if limit == 0 || predicate(limit) {
         return limit;
     }
     let (mut low, mut high) = (0, limit);
     while high - low > 1 {
         let middle = low + (high - low) / 2;
-        if is_so(middle) {
+        if predicate(middle) {
             low = middle;
         } else {
             high = middle;

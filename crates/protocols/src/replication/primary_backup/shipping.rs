@@ -12,7 +12,7 @@ use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Time};
 use core::cmp::Reverse;
 
 /// The maximum number of entries in one message.
-pub(super) const BATCH: u32 = 64;
+pub(super) const BATCH_MAX: u32 = 64;
 
 impl Node {
     /// Appends a command at the primary and ships it at once.
@@ -40,11 +40,11 @@ impl Node {
 
     fn ship_to(&mut self, cx: &mut Cx<'_, PrimaryBackup>, peer: ProcessId) {
         let Role::Primary { peers, .. } = &mut self.role else { return };
-        let about = &mut peers[peer.index()];
+        let progress = &mut peers[peer.index()];
         let log = &self.durable.log;
-        let previous = log.position(about.next.saturating_sub(1));
-        let entries = log.entries_from(about.next, BATCH);
-        about.next += u32::try_from(entries.len()).unwrap_or(0);
+        let previous = log.position(progress.next.saturating_sub(1));
+        let entries = log.entries_from(progress.next, BATCH_MAX);
+        progress.next += u32::try_from(entries.len()).unwrap_or(0);
         let shipped = Replicate {
             epoch: self.durable.epoch,
             previous,
@@ -52,7 +52,7 @@ impl Node {
             acknowledged: self.acknowledged,
             stamp: cx.now(),
             lease: cx.config().lease_length(),
-            attempt: about.attempts.begin(),
+            attempt: progress.attempts.begin(),
         };
         cx.send(peer, Message::Replicate(shipped));
     }
@@ -81,7 +81,7 @@ impl Node {
         self.become_backup(cx, from);
         self.primary = Some(from);
         // A stale primary never gets a lease, even if the backup accepts its entries.
-        let granted = if shipped.epoch < self.durable.epoch { 0 } else { self.promise(cx, shipped) };
+        let granted = if shipped.epoch < self.durable.epoch { 0 } else { self.grant_lease(cx, shipped) };
         let outcome = self.store_shipped(cx, from, shipped);
         cx.send(from, Message::Stored { epoch: shipped.epoch, outcome, granted, attempt: shipped.attempt });
     }
@@ -107,7 +107,7 @@ impl Node {
         if !is_taken {
             return self.mismatch(cx, from, *previous, found);
         }
-        self.take_entries(cx, from, previous.index, entries);
+        self.append_entries(cx, from, previous.index, entries);
         let last = previous.index + u32::try_from(entries.len()).unwrap_or(0);
         if let Some(entry) = entries.last() {
             let (index, epoch) = (("index", number(last)), ("epoch", number(entry.epoch.round)));
@@ -160,26 +160,26 @@ impl Node {
             return;
         }
         let log = &self.durable.log;
-        let about = &mut peers[from.index()];
-        about.granted = about.granted.max(granted);
+        let progress = &mut peers[from.index()];
+        progress.granted = progress.granted.max(granted);
         match outcome {
             Outcome::Stored { last } => {
-                about.stored = about.stored.max(last);
-                about.next = about.next.max(last + 1);
-                let is_behind = about.next <= log.last_index();
+                progress.stored = progress.stored.max(last);
+                progress.next = progress.next.max(last + 1);
+                let is_behind = progress.next <= log.last_index();
                 self.maybe_acknowledge(cx);
                 if is_behind {
                     self.ship_to(cx, from);
                 }
             }
-            Outcome::Mismatch { .. } if !about.attempts.is_first(attempt) => {}
+            Outcome::Mismatch { .. } if !progress.attempts.is_first(attempt) => {}
             Outcome::Mismatch { previous, conflict, first } => {
                 let known = conflict.and_then(|epoch| log.last_of_epoch(epoch, previous));
                 let next = known.map_or(first, |last| last + 1).clamp(1, previous.max(1));
-                about.next = about.next.min(next);
+                progress.next = progress.next.min(next);
                 // This overrides an earlier response, because without fencing a log can shrink.
-                about.stored = about.stored.min(about.next - 1);
-                let facts = [("backup", Fact::Process(from)), ("next", number(about.next))];
+                progress.stored = progress.stored.min(progress.next - 1);
+                let facts = [("backup", Fact::Process(from)), ("next", number(progress.next))];
                 cx.note("primary-backup.backed_up", &facts);
                 self.ship_to(cx, from);
             }
@@ -195,11 +195,11 @@ impl Node {
         let needed = if cx.is_off(Mutant::AcknowledgeEarly) { 0 } else { cx.config().acks_needed(cx.nodes()) };
         let highest = match needed.checked_sub(1) {
             None => log.last_index(),
-            Some(place) => nth_largest(peers.iter().map(|about| about.stored), place),
+            Some(rank) => nth_largest(peers.iter().map(|progress| progress.stored), rank),
         };
-        let Some(of) = log.epoch(highest).filter(|_| highest > self.acknowledged) else { return };
-        let (index, epoch) = (("index", number(highest)), ("epoch", number(of.round)));
-        if of != self.durable.epoch {
+        let Some(entry_epoch) = log.epoch(highest).filter(|_| highest > self.acknowledged) else { return };
+        let (index, epoch) = (("index", number(highest)), ("epoch", number(entry_epoch.round)));
+        if entry_epoch != self.durable.epoch {
             let current = ("current", number(self.durable.epoch.round));
             cx.note("primary-backup.acknowledge.old_epoch", &[index, epoch, current]);
             return;
@@ -229,10 +229,10 @@ impl Node {
 }
 
 /// Returns the value at the zero-based `rank` in descending order, or the default if there are too few values.
-pub(super) fn nth_largest<T: Copy + Ord + Default>(values: impl Iterator<Item = T>, place: u16) -> T {
+pub(super) fn nth_largest<T: Copy + Ord + Default>(values: impl Iterator<Item = T>, rank: u16) -> T {
     let mut values: Vec<T> = values.collect();
     values.sort_unstable_by_key(|value| Reverse(*value));
-    values.get(usize::from(place)).copied().unwrap_or_default()
+    values.get(usize::from(rank)).copied().unwrap_or_default()
 }
 
 fn note_append(cx: &mut Cx<'_, PrimaryBackup>, entry: Entry, index: u32) {

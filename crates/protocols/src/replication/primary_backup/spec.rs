@@ -85,7 +85,7 @@ impl ReplicatedLog for PrimaryBackup {
 
     fn digest(node: &Node) -> (u32, u64) {
         let log = &node.durable.log;
-        (log.last_index(), log.chain(log.last_index()))
+        (log.last_index(), log.prefix_digest(log.last_index()))
     }
 }
 
@@ -99,7 +99,7 @@ fn makes_progress(world: &World<PrimaryBackup>) -> bool {
         let log = &node.durable.log;
         node.epoch() == primary.epoch()
             && log.last_index() == last
-            && log.chain(last) == primary.durable.log.chain(last)
+            && log.prefix_digest(last) == primary.durable.log.prefix_digest(last)
     });
     same.count() == usize::from(world.node_count()) && primary.acknowledged == last
 }

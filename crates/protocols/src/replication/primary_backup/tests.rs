@@ -23,12 +23,12 @@ struct Run {
 impl Run {
     fn new(setup: &Setup<PrimaryBackup>) -> Self {
         let mut journal = Journal::from_step(StepId(0));
-        let world = World::new(setup, &mut journal).expect("a setup that can run");
+        let world = World::new(setup, &mut journal).expect("a valid setup");
         Self { world, journal }
     }
 
     fn apply(&mut self, edit: &Edit) {
-        self.world.apply(edit, &mut self.journal).expect("it can be done now");
+        self.world.apply(edit, &mut self.journal).expect("a valid edit");
     }
 
     fn wait(&mut self, time: Time) {
@@ -44,7 +44,7 @@ impl Run {
     }
 
     fn node(&self, id: ProcessId) -> &Node {
-        self.world.node(id).expect("it is up")
+        self.world.node(id).expect("the node is up")
     }
 
     /// Returns the contents of a node's store.
@@ -52,7 +52,7 @@ impl Run {
         self.node(id).store.values().map(|(key, value)| format!("{key}={value}")).collect()
     }
 
-    fn is_so(&self, condition: &str) -> bool {
+    fn holds(&self, condition: &str) -> bool {
         let words: Vec<&str> = condition.split(' ').collect();
         PrimaryBackup::condition(&self.world, &words).expect("a condition")
     }
@@ -63,35 +63,35 @@ fn a_write_is_stored_by_the_backups_and_read_at_the_primary() {
     let mut run = Run::new(&PrimaryBackup::defaults());
     run.invoke(N1, "write x 1");
     run.invoke(N3, "read x");
-    assert_eq!(run.world.counters().operations_ok, 2, "the backup sends the client to the primary");
+    assert_eq!(run.world.counters().operations_ok, 2, "the backup redirects the client to the primary");
     for id in [N1, N2, N3] {
         assert_eq!(run.values(id), ["x=1"]);
     }
-    assert!(run.is_so("primary n1") && run.is_so("acknowledged 1") && run.is_so("logs equal"));
+    assert!(run.holds("primary n1") && run.holds("acknowledged 1") && run.holds("logs equal"));
     assert!(PrimaryBackup::eventually(&run.world, 10));
     assert!(run.world.findings().is_empty());
 }
 
 #[test]
-fn a_backup_takes_over_with_what_was_acknowledged() {
+fn failover_keeps_acknowledged_writes() {
     let mut run = Run::new(&PrimaryBackup::defaults());
     run.invoke(N1, "write x 1");
     run.apply(&Edit::Crash(N1, DiskFate::Kept));
     run.wait(1_000 * MS);
-    assert!(run.is_so("epoch 2"));
+    assert!(run.holds("epoch 2"));
     let primary = if run.node(N2).is_primary() { N2 } else { N3 };
     assert!(run.node(primary).is_primary());
     run.invoke(primary, "read x");
     assert_eq!(run.world.counters().operations_ok, 2);
     run.apply(&Edit::Restart(N1));
     run.wait(500 * MS);
-    assert!(run.is_so("backup n1") && run.is_so("logs equal"));
+    assert!(run.holds("backup n1") && run.holds("logs equal"));
     assert!(run.world.findings().is_empty());
 }
 
 /// The old primary is isolated with an unreplicated write, and rejoins a cluster with a different log.
 #[test]
-fn what_nobody_else_has_is_rolled_back() {
+fn an_unreplicated_write_is_rolled_back() {
     let mut run = Run::new(&PrimaryBackup::defaults());
     run.invoke(N1, "write x 1");
     run.apply(&Edit::Partition(vec![vec![N1, C1], vec![N2, N3]]));
@@ -99,11 +99,11 @@ fn what_nobody_else_has_is_rolled_back() {
     assert_eq!(run.node(N1).durable.log.last_index(), 2);
     assert_eq!((run.node(N1).acknowledged, run.values(N1)), (1, vec!["x=1".to_owned()]));
     run.wait(600 * MS);
-    assert!(run.is_so("epoch 2") && run.is_so("acknowledged 2"));
+    assert!(run.holds("epoch 2") && run.holds("acknowledged 2"));
     // Isolate the client, so that it cannot retry the write.
     run.apply(&Edit::Partition(vec![vec![N1, N2, N3], vec![C1]]));
     run.wait(500 * MS);
-    assert!(run.is_so("backup n1") && run.is_so("logs equal"));
+    assert!(run.holds("backup n1") && run.holds("logs equal"));
     assert_eq!(run.values(N1), ["x=1"]);
     assert_eq!(run.world.monitor().rollbacks, 1);
     assert!(run.world.findings().is_empty());
@@ -111,7 +111,7 @@ fn what_nobody_else_has_is_rolled_back() {
 
 /// n3 is told to take over while n1 is up. It waits for the lease that it granted to expire, and then n1 steps down.
 #[test]
-fn a_candidate_waits_for_the_end_of_its_own_promise() {
+fn a_candidate_waits_for_the_lease_it_granted() {
     let mut run = Run::new(&PrimaryBackup::defaults());
     run.wait(400 * MS);
     run.apply(&Edit::Rearm(N3, 0));
@@ -121,7 +121,7 @@ fn a_candidate_waits_for_the_end_of_its_own_promise() {
     run.world.run_to(Moment::after(until - 1), &mut run.journal);
     assert!(!run.node(N3).is_primary());
     run.wait(200 * MS);
-    assert!(run.node(N3).is_primary() && run.is_so("backup n1") && run.is_so("logs equal"));
+    assert!(run.node(N3).is_primary() && run.holds("backup n1") && run.holds("logs equal"));
     assert!(run.world.findings().is_empty());
 }
 
@@ -138,12 +138,12 @@ fn a_restart_waits_for_the_longest_lease_that_may_be_in_force() {
     run.apply(&Edit::Tune(6, Setting::Duration(10 * MS)));
     assert_eq!(restart(&mut run), 150 * MS);
     run.wait(400 * MS);
-    assert_eq!(restart(&mut run), 10 * MS, "the long ones have ended");
+    assert_eq!(restart(&mut run), 10 * MS, "the long leases have expired");
 }
 
 /// n3 lacks an entry that n2 has stored. n1 crashes, and n3 becomes a candidate.
 #[test]
-fn a_candidate_takes_over_the_more_advanced_log() {
+fn a_candidate_adopts_the_more_advanced_log() {
     let mut run = Run::new(&PrimaryBackup::defaults());
     run.apply(&Edit::Cut(N1, N3));
     run.invoke(N1, "write x 1");
@@ -153,13 +153,13 @@ fn a_candidate_takes_over_the_more_advanced_log() {
     assert_eq!(behind, Position::default());
     run.apply(&Edit::Rearm(N3, 0));
     run.wait(600 * MS);
-    assert!(run.is_so("primary n3") && run.is_so("logs equal"));
+    assert!(run.holds("primary n3") && run.holds("logs equal"));
     assert_eq!(run.values(N3), ["x=1"]);
     assert!(run.world.findings().is_empty());
 }
 
 #[test]
-fn fences_meet_every_set_that_acknowledges() {
+fn fence_quorums_intersect_write_quorums() {
     for nodes in 1..=7 {
         for acks in 0..=6 {
             let config = Config { acks, ..Config::semi_synchronous() };
@@ -172,7 +172,7 @@ fn fences_meet_every_set_that_acknowledges() {
 }
 
 #[test]
-fn a_node_that_is_down_shows_what_its_disk_has() {
+fn a_crashed_node_shows_the_log_on_its_disk() {
     let mut setup = PrimaryBackup::defaults();
     for id in [N1, N2, N3] {
         setup.directives.push((id, Directive::Log(vec![1, 1, 2])));
@@ -182,7 +182,7 @@ fn a_node_that_is_down_shows_what_its_disk_has() {
     run.apply(&Edit::Crash(N3, DiskFate::Lost));
     let scene = scene_of(&run.world);
     let shown = |id| {
-        let strip = scene.card(id).and_then(|card| card.strip.as_ref()).expect("a log of every node");
+        let strip = scene.card(id).and_then(|card| card.strip.as_ref()).expect("every node has a log");
         strip.cells.iter().map(|cell| (cell.label.as_str(), cell.committed)).collect::<Vec<_>>()
     };
     assert_eq!(shown(N2), [("1", false), ("1", false), ("2", false)]);

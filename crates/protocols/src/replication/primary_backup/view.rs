@@ -52,7 +52,7 @@ impl Picture for PrimaryBackup {
             badge: EPOCH.of(round),
             timer: timer(world, id),
             dots: dots(world, id, node),
-            strip: Some(drawn(&node.durable.log, node.acknowledged, node.applied).strip()),
+            strip: Some(render_log(&node.durable.log, node.acknowledged, node.applied).strip()),
             fields: store_fields(&node.store),
             ..plain_card(world, id, role, emphasis)
         }
@@ -60,7 +60,7 @@ impl Picture for PrimaryBackup {
 
     /// A crash loses the commit index, so no entry is shown as acknowledged.
     fn stored(disk: &Durable) -> Option<Strip> {
-        Some(drawn(&disk.log, 0, 0).strip())
+        Some(render_log(&disk.log, 0, 0).strip())
     }
 
     fn glyph(message: &Message) -> Glyph {
@@ -141,11 +141,11 @@ impl Picture for PrimaryBackup {
         };
         let row = |id: ProcessId| {
             let log = match world.node(id) {
-                Some(node) => Some(drawn(&node.durable.log, node.acknowledged, node.applied)),
-                None => world.disk(id).map(|disk| drawn(&disk.log, 0, 0)),
+                Some(node) => Some(render_log(&node.durable.log, node.acknowledged, node.applied)),
+                None => world.disk(id).map(|disk| render_log(&disk.log, 0, 0)),
             };
             let progress = progress(id);
-            (log, [or_dash(progress.map(|about| about.next)), or_dash(progress.map(|about| about.stored))])
+            (log, [or_dash(progress.map(|backup| backup.next)), or_dash(progress.map(|backup| backup.stored))])
         };
         let lengths = nodes(world).filter_map(|id| world.disk(id)).map(|disk| disk.log.last_index());
         Some(log_view::matrix(world, lengths, ["primary-backup.next", "primary-backup.stored_up_to"], row))
@@ -175,7 +175,7 @@ fn dots(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Option<Dots
 }
 
 /// Renders a log with the given acknowledged and applied indexes.
-fn drawn(log: &Log, acknowledged: u32, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
+fn render_log(log: &Log, acknowledged: u32, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
         let round = log.epoch(index).unwrap_or(Epoch::NONE).round;
         Cell {

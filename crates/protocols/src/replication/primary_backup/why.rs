@@ -5,8 +5,8 @@
 //! explain the other subjects, and [`facts`] has the queries that they share.
 
 mod entry;
+mod facts;
 mod operation;
-mod seen;
 
 use super::PrimaryBackup;
 use super::log::Epoch;
@@ -16,43 +16,44 @@ use crate::api::spec::process_name;
 use crate::blocks::why::{about, answer, is_off, is_paused, listed, names, nodes, number, obstacle, obstacles};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
-use seen::{
-    ALSBERG_DAY, APPROACH, LEASES, VIEWSTAMPS, backups_needed, fenced_at, fences, fences_needed, has_lease, higher,
-    in_epoch, is_bound, lease, log_ends, office, open_mark, refusal, sized, suspects, suspicion, takes, tally,
+use facts::{
+    ALSBERG_DAY, APPROACH, LEASES, VIEWSTAMPS, accepts, backups_needed, count_text, fenced_at, fences, fences_needed,
+    has_granted_lease, has_lease, higher, in_epoch, lease, log_ends, pending_no_op, primary_facts, quorum_text,
+    refusal, suspect_timer, suspects,
 };
 
 /// Explains the current state of a subject. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<PrimaryBackup>, subject: Subject) -> Vec<Why> {
     match subject {
-        Subject::Node(id) => of_node(world, id),
+        Subject::Node(id) => explain_node(world, id),
         Subject::Entry(id, index) => {
-            u32::try_from(index).map(|index| entry::answers(world, id, index)).unwrap_or_default()
+            u32::try_from(index).map(|index| entry::explain(world, id, index)).unwrap_or_default()
         }
-        Subject::Operation(client) => operation::answers(world, client),
+        Subject::Operation(client) => operation::explain(world, client),
     }
 }
 
-fn of_node(world: &World<PrimaryBackup>, id: ProcessId) -> Vec<Why> {
+fn explain_node(world: &World<PrimaryBackup>, id: ProcessId) -> Vec<Why> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let Some(node) = world.node(id) else { return vec![down(world, id, disk)] };
-    let mut answers = Vec::new();
+    let mut explanations = Vec::new();
     if is_paused(world, id) {
         let claim = about("why.is_paused", id);
-        answers.push(answer(claim, Text::key("primary-backup.why.rule.paused"), "", office(world)));
+        explanations.push(answer(claim, Text::key("primary-backup.why.rule.paused"), "", primary_facts(world)));
     }
     match node.role {
-        Role::Backup => answers.extend([backup(world, id, node), outlook(world, id, node)]),
-        Role::Candidate { .. } => answers.push(candidate(world, id, node)),
+        Role::Backup => explanations.extend([backup(world, id, node), failover_outlook(world, id, node)]),
+        Role::Candidate { .. } => explanations.push(candidate(world, id, node)),
         Role::Primary { .. } => {
-            answers.extend([primary(world, id, node), acknowledges(world, id, node), reads(world, id, node)]);
+            explanations.extend([primary(world, id, node), acknowledges(world, id, node), reads(world, id, node)]);
         }
     }
-    answers
+    explanations
 }
 
 fn down(world: &World<PrimaryBackup>, id: ProcessId, disk: &Durable) -> Why {
     let mut facts = vec![log_ends(id, disk.log.last())];
-    facts.extend(office(world));
+    facts.extend(primary_facts(world));
     let claim = in_epoch("primary-backup.why.is_down", id, disk.epoch);
     answer(claim, Text::key("primary-backup.why.rule.down"), "", facts)
 }
@@ -67,7 +68,7 @@ fn backup(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     let mut facts = followed(world, id, node);
     facts.extend(suspects(world, id));
     // The last message from a primary or candidate armed the timer.
-    let since = suspicion(world, id).map(|armed| armed.cause);
+    let since = suspect_timer(world, id).map(|armed| armed.cause);
     let source = if node.durable.in_office { APPROACH } else { VIEWSTAMPS };
     Why { since, ..answer(in_epoch(claim, id, node.epoch()), Text::key(rule), source, facts) }
 }
@@ -87,7 +88,7 @@ fn followed(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Vec<Tex
 }
 
 /// Explains whether a backup could become primary if it started a failover now.
-fn outlook(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
+fn failover_outlook(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     let owner = if is_off(world, Mutant::ReuseEpoch) { ProcessId(0) } else { id };
     let epoch = Epoch { round: node.epoch().round.saturating_add(1), node: owner };
     let claim = |wins: bool| {
@@ -100,12 +101,12 @@ fn outlook(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
         let rule = Text::key("primary-backup.why.rule.unfenced");
         return answer(claim(facts.is_empty()), rule, APPROACH, facts);
     }
-    let (willing, reasons) = poll(world, id, epoch, &[]);
-    let acts = !is_paused(world, id) && !is_bound(world, id, node);
+    let (willing, reasons) = count_fenceable(world, id, epoch, &[]);
+    let acts = !is_paused(world, id) && !has_granted_lease(world, id, node);
     let wins = acts && willing >= usize::from(fences_needed(world));
-    let mut facts = vec![tally(world, "primary-backup.why.fenceable", willing)];
+    let mut facts = vec![count_text(world, "primary-backup.why.fenceable", willing)];
     facts.extend(reasons);
-    answer(claim(wins), sized(world, "primary-backup.why.rule.fence"), VIEWSTAMPS, facts)
+    answer(claim(wins), quorum_text(world, "primary-backup.why.rule.fence"), VIEWSTAMPS, facts)
 }
 
 /// Explains why a candidate is not yet primary, and whether it could be now.
@@ -119,31 +120,36 @@ fn candidate(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     if !ahead.is_empty() {
         facts.push(about("primary-backup.why.longer", id).with("nodes", names(world, &ahead)));
     }
-    let (willing, reasons) = poll(world, id, node.epoch(), &answered);
+    let (willing, reasons) = count_fenceable(world, id, node.epoch(), &answered);
     facts.extend(reasons);
-    facts.push(tally(world, "primary-backup.why.fenceable", willing));
+    facts.push(count_text(world, "primary-backup.why.fenceable", willing));
     let claim = in_epoch("primary-backup.why.candidate", id, node.epoch());
-    answer(claim, sized(world, "primary-backup.why.rule.fence"), VIEWSTAMPS, facts)
+    answer(claim, quorum_text(world, "primary-backup.why.rule.fence"), VIEWSTAMPS, facts)
 }
 
 /// Returns how many nodes are or could now be fenced for `epoch`, including the candidate, and what prevents the
 /// others. The candidate must also wait for any lease that it granted to expire.
-fn poll(world: &World<PrimaryBackup>, id: ProcessId, epoch: Epoch, answered: &[ProcessId]) -> (usize, Vec<Text>) {
+fn count_fenceable(
+    world: &World<PrimaryBackup>,
+    id: ProcessId,
+    epoch: Epoch,
+    answered: &[ProcessId],
+) -> (usize, Vec<Text>) {
     let open: Vec<ProcessId> = nodes(world).filter(|peer| !answered.contains(peer)).collect();
     let reached: Vec<ProcessId> = open.iter().copied().filter(|peer| obstacle(world, id, *peer).is_none()).collect();
-    let mut reasons: Vec<Text> = reached.iter().filter_map(|peer| reluctance(world, epoch, *peer)).collect();
+    let mut reasons: Vec<Text> = reached.iter().filter_map(|peer| fence_obstacle(world, epoch, *peer)).collect();
     let willing = answered.len() + reached.len() - reasons.len();
     reasons.extend(obstacles(world, id, &open));
     (willing, reasons)
 }
 
 /// Describes why a reachable node would not be fenced for `epoch`. Mirrors the checks of `Node::on_fence`, in order.
-fn reluctance(world: &World<PrimaryBackup>, epoch: Epoch, peer: ProcessId) -> Option<Text> {
+fn fence_obstacle(world: &World<PrimaryBackup>, epoch: Epoch, peer: ProcessId) -> Option<Text> {
     let node = world.node(peer)?;
     if node.epoch() > epoch {
         return Some(in_epoch("primary-backup.why.in_higher", peer, node.epoch()));
     }
-    let waits = !node.is_primary() && is_bound(world, peer, node);
+    let waits = !node.is_primary() && has_granted_lease(world, peer, node);
     waits.then(|| about("primary-backup.why.bound", peer).with("time", Arg::Time(node.promised_until)))
 }
 
@@ -152,7 +158,7 @@ fn primary(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     let epoch = node.epoch();
     let members = nodes(world).filter(|peer| world.disk(*peer).is_some_and(|disk| disk.epoch == epoch));
     let members: Vec<ProcessId> = members.collect();
-    let belong = tally(world, "primary-backup.why.in_epoch", members.len()).with("nodes", names(world, &members));
+    let belong = count_text(world, "primary-backup.why.in_epoch", members.len()).with("nodes", names(world, &members));
     let belong = belong.with("epoch", number(epoch.round));
     if let Some((other, text)) = higher(world, epoch) {
         let mut facts = vec![text];
@@ -163,7 +169,7 @@ fn primary(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     }
     let rule = match (epoch == Epoch::BOOT, world.config().fencing) {
         (true, _) => in_epoch("primary-backup.why.rule.boot", id, epoch),
-        (false, true) => sized(world, "primary-backup.why.rule.fence"),
+        (false, true) => quorum_text(world, "primary-backup.why.rule.fence"),
         (false, false) => Text::key("primary-backup.why.rule.unfenced"),
     };
     answer(in_epoch("primary-backup.why.primary", id, epoch), rule, APPROACH, vec![belong])
@@ -174,22 +180,22 @@ fn acknowledges(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why
     let epoch = node.epoch();
     let peers: Vec<ProcessId> = nodes(world).filter(|peer| *peer != id).collect();
     let stores = |peer: &&ProcessId| {
-        obstacle(world, id, **peer).is_none() && world.node(**peer).is_some_and(|other| takes(world, epoch, other))
+        obstacle(world, id, **peer).is_none() && world.node(**peer).is_some_and(|other| accepts(world, epoch, other))
     };
     let storing = peers.iter().filter(stores).count();
     // An asynchronous primary needs a lease.
-    let is_sure = world.config().acks_needed(world.node_count()) > 0 || has_lease(world, id, node);
-    let able = is_sure && storing >= usize::from(backups_needed(world)) && !is_paused(world, id);
-    let mut facts = vec![tally(world, "primary-backup.why.stores", storing).with("node", Arg::Process(id))];
+    let may_act_alone = world.config().acks_needed(world.node_count()) > 0 || has_lease(world, id, node);
+    let able = may_act_alone && storing >= usize::from(backups_needed(world)) && !is_paused(world, id);
+    let mut facts = vec![count_text(world, "primary-backup.why.stores", storing).with("node", Arg::Process(id))];
     facts.extend(progress(world, id, node));
-    if !is_sure {
+    if !may_act_alone {
         facts.extend(lease(world, id, node));
     }
     // The primary itself may be paused.
     facts.extend(obstacles(world, id, &nodes(world).collect::<Vec<_>>()));
     facts.extend(peers.iter().filter_map(|peer| refusal(world, id, epoch, *peer)));
     let key = if able { "primary-backup.why.can_acknowledge" } else { "primary-backup.why.cannot_acknowledge" };
-    answer(about(key, id), sized(world, "primary-backup.why.rule.acknowledge"), ALSBERG_DAY, facts)
+    answer(about(key, id), quorum_text(world, "primary-backup.why.rule.acknowledge"), ALSBERG_DAY, facts)
 }
 
 /// Describes each backup's progress, as known to the primary.
@@ -206,7 +212,7 @@ fn reads(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
     let config = world.config();
     let mut facts = Vec::new();
     if !config.reads_anywhere {
-        facts.extend(open_mark(node).map(|index| mark(id, index)));
+        facts.extend(pending_no_op(node).map(|index| no_op_text(id, index)));
         facts.extend(lease(world, id, node));
     }
     // The primary itself may be paused.
@@ -220,10 +226,10 @@ fn reads(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> Why {
 
 /// Returns whether a primary would serve a read. Mirrors `Node::on_read`.
 fn may_read(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> bool {
-    world.config().reads_anywhere || open_mark(node).is_none() && has_lease(world, id, node)
+    world.config().reads_anywhere || pending_no_op(node).is_none() && has_lease(world, id, node)
 }
 
 /// Returns the fact that a primary's no-op entry is not acknowledged yet.
-fn mark(id: ProcessId, index: u32) -> Text {
+fn no_op_text(id: ProcessId, index: u32) -> Text {
     about("primary-backup.why.mark", id).with("index", number(index))
 }

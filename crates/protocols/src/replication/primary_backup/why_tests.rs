@@ -30,12 +30,12 @@ impl Run {
         setup.config.suspect_after = (400 * MS, 800 * MS);
         setup.directives = directives;
         let mut journal = Journal::from_step(StepId(0));
-        let world = World::new(&setup, &mut journal).expect("a setup that can run");
+        let world = World::new(&setup, &mut journal).expect("a valid setup");
         Self { world, journal }
     }
 
     fn edit(&mut self, edit: &Edit) {
-        self.world.apply(edit, &mut self.journal).expect("an edit that can be made");
+        self.world.apply(edit, &mut self.journal).expect("a valid edit");
     }
 
     fn until(&mut self, time: Time) {
@@ -49,7 +49,7 @@ impl Run {
 
     /// Returns the explanations for a subject. There must be exactly `COUNT`.
     fn ask<const COUNT: usize>(&self, subject: Subject) -> [Why; COUNT] {
-        why(&self.world, subject).try_into().expect("so many answers")
+        why(&self.world, subject).try_into().expect("the expected number of explanations")
     }
 
     fn step(&self, why: &Why) -> &StepRecord {
@@ -66,7 +66,7 @@ fn steady(acks: u32) -> Run {
 
 /// Like [`steady`]; then n1 is isolated with c1, whose write it appends at 125 ms, and n2 becomes a candidate at 300
 /// ms.
-fn divided() -> Run {
+fn partitioned() -> Run {
     let mut run = steady(1);
     run.edit(&Edit::Partition(vec![vec![N1, C1], vec![N2, N3]]));
     run.invoke(C1, "write x 9", N1);
@@ -78,7 +78,7 @@ fn divided() -> Run {
 
 /// Like [`partitioned`]; then n2 is primary from 320 ms, and its no-op is entry 1, acknowledged at 340 ms.
 fn deposed() -> Run {
-    let mut run = divided();
+    let mut run = partitioned();
     run.until(350 * MS);
     run
 }
@@ -99,8 +99,8 @@ fn inherited() -> Run {
 
 /// Strips the protocol's prefix, or the shared one, from an explanation's key.
 fn short(key: &'static str) -> &'static str {
-    let of_all = || key.strip_prefix("why.");
-    key.strip_prefix("primary-backup.why.").or_else(of_all).expect("a key of answers")
+    let shared = || key.strip_prefix("why.");
+    key.strip_prefix("primary-backup.why.").or_else(shared).expect("an explanation key")
 }
 
 fn keys(why: &Why) -> Vec<&'static str> {
@@ -112,9 +112,9 @@ fn claim(why: &Why) -> &'static str {
 }
 
 /// Returns a placeholder's argument in the first fact with the given key.
-fn said(why: &Why, key: &str, hole: &str) -> Arg {
-    let place = keys(why).iter().position(|known| *known == key).expect("a fact with that key");
-    let arg = why.facts[place].args.iter().find(|(name, _)| *name == hole).expect("an argument of that name");
+fn fact_arg(why: &Why, key: &str, placeholder: &str) -> Arg {
+    let index = keys(why).iter().position(|known| *known == key).expect("a fact with that key");
+    let arg = why.facts[index].args.iter().find(|(name, _)| *name == placeholder).expect("an argument of that name");
     arg.1.clone()
 }
 
@@ -129,16 +129,19 @@ fn names(names: &str) -> Arg {
 #[test]
 fn a_backup_hears_its_primary_and_is_bound_by_its_lease() {
     let run = steady(1);
-    let [role, outlook] = run.ask(Subject::Node(N2));
+    let [role, failover_outlook] = run.ask(Subject::Node(N2));
     assert_eq!((claim(&role), keys(&role)), ("backup", vec!["primary", "suspects"]));
-    assert_eq!(said(&role, "primary", "node"), Arg::Process(N1));
-    assert_eq!(said(&role, "suspects", "since"), Arg::Time(110 * MS));
+    assert_eq!(fact_arg(&role, "primary", "node"), Arg::Process(N1));
+    assert_eq!(fact_arg(&role, "suspects", "since"), Arg::Time(110 * MS));
     let heard = run.step(&role);
     assert_eq!((heard.kind, heard.actor, heard.time), (StepKind::Deliver, N2, 110 * MS));
-    assert_eq!((claim(&outlook), keys(&outlook)), ("could_not_win", vec!["fenceable", "bound", "bound"]));
-    assert_eq!(said(&outlook, "fenceable", "count"), number(1));
-    assert_eq!(said(&outlook, "fenceable", "needed"), number(2));
-    assert_eq!(said(&outlook, "bound", "time"), Arg::Time(260 * MS));
+    assert_eq!(
+        (claim(&failover_outlook), keys(&failover_outlook)),
+        ("could_not_win", vec!["fenceable", "bound", "bound"])
+    );
+    assert_eq!(fact_arg(&failover_outlook, "fenceable", "count"), number(1));
+    assert_eq!(fact_arg(&failover_outlook, "fenceable", "needed"), number(2));
+    assert_eq!(fact_arg(&failover_outlook, "bound", "time"), Arg::Time(260 * MS));
 }
 
 #[test]
@@ -146,12 +149,12 @@ fn a_primary_with_its_backups_acknowledges_and_reads() {
     let run = steady(1);
     let [role, acknowledges, reads] = run.ask(Subject::Node(N1));
     assert_eq!((claim(&role), keys(&role)), ("primary", vec!["in_epoch"]));
-    assert_eq!(said(&role, "in_epoch", "nodes"), names("n1, n2, n3"));
+    assert_eq!(fact_arg(&role, "in_epoch", "nodes"), names("n1, n2, n3"));
     assert_eq!((claim(&acknowledges), keys(&acknowledges)), ("can_acknowledge", vec!["stores", "progress"]));
-    assert_eq!(said(&acknowledges, "progress", "nodes"), names("n2 0, n3 0"));
+    assert_eq!(fact_arg(&acknowledges, "progress", "nodes"), names("n2 0, n3 0"));
     assert_eq!((claim(&reads), keys(&reads)), ("reads", vec!["lease"]));
-    assert_eq!(said(&reads, "lease", "time"), Arg::Time(200 * MS));
-    assert_eq!(said(&reads, "lease", "count"), number(1));
+    assert_eq!(fact_arg(&reads, "lease", "time"), Arg::Time(200 * MS));
+    assert_eq!(fact_arg(&reads, "lease", "count"), number(1));
 }
 
 #[test]
@@ -161,7 +164,7 @@ fn a_candidate_waits_for_a_promise_and_for_enough_nodes() {
     run.until(115 * MS);
     let [bound] = run.ask(Subject::Node(N3));
     assert_eq!((claim(&bound), keys(&bound)), ("candidate", vec!["fences", "bound", "bound", "fenceable"]));
-    assert_eq!(said(&bound, "fenceable", "count"), number(1));
+    assert_eq!(fact_arg(&bound, "fenceable", "count"), number(1));
     let mut run = steady(1);
     run.edit(&Edit::Partition(vec![vec![N2], vec![N1, N3]]));
     run.until(300 * MS);
@@ -169,18 +172,21 @@ fn a_candidate_waits_for_a_promise_and_for_enough_nodes() {
     run.until(305 * MS);
     let [alone] = run.ask(Subject::Node(N2));
     assert_eq!((claim(&alone), keys(&alone)), ("candidate", vec!["fences", "cut_off", "fenceable"]));
-    assert_eq!(said(&alone, "fences", "nodes"), names("n2"));
-    assert_eq!(said(&alone, "cut_off", "nodes"), names("n1, n3"));
-    assert_eq!((said(&alone, "fenceable", "count"), said(&alone, "fenceable", "needed")), (number(1), number(2)));
+    assert_eq!(fact_arg(&alone, "fences", "nodes"), names("n2"));
+    assert_eq!(fact_arg(&alone, "cut_off", "nodes"), names("n1, n3"));
+    assert_eq!(
+        (fact_arg(&alone, "fenceable", "count"), fact_arg(&alone, "fenceable", "needed")),
+        (number(1), number(2))
+    );
 }
 
 #[test]
 fn a_fenced_node_waits_for_its_candidate() {
-    let run = divided();
+    let run = partitioned();
     let [role, _] = run.ask(Subject::Node(N3));
     assert_eq!((claim(&role), keys(&role)), ("fenced", vec!["fences", "suspects"]));
-    assert_eq!(said(&role, "fences", "node"), Arg::Process(N2));
-    assert_eq!(said(&role, "suspects", "since"), Arg::Time(310 * MS));
+    assert_eq!(fact_arg(&role, "fences", "node"), Arg::Process(N2));
+    assert_eq!(fact_arg(&role, "suspects", "since"), Arg::Time(310 * MS));
 }
 
 #[test]
@@ -188,13 +194,19 @@ fn a_deposed_primary_can_neither_acknowledge_nor_read() {
     let mut run = deposed();
     let [role, acknowledges, reads] = run.ask(Subject::Node(N1));
     assert_eq!((claim(&role), keys(&role)), ("deposed", vec!["primary", "cut_off", "in_epoch"]));
-    assert_eq!((said(&role, "primary", "node"), said(&role, "primary", "epoch")), (Arg::Process(N2), number(2)));
-    assert_eq!(said(&role, "in_epoch", "nodes"), names("n1"));
+    assert_eq!(
+        (fact_arg(&role, "primary", "node"), fact_arg(&role, "primary", "epoch")),
+        (Arg::Process(N2), number(2))
+    );
+    assert_eq!(fact_arg(&role, "in_epoch", "nodes"), names("n1"));
     assert_eq!(claim(&acknowledges), "cannot_acknowledge");
     assert_eq!(keys(&acknowledges), ["stores", "progress", "cut_off"]);
-    assert_eq!((said(&acknowledges, "stores", "count"), said(&acknowledges, "stores", "acks")), (number(0), number(1)));
+    assert_eq!(
+        (fact_arg(&acknowledges, "stores", "count"), fact_arg(&acknowledges, "stores", "acks")),
+        (number(0), number(1))
+    );
     assert_eq!((claim(&reads), keys(&reads)), ("no_reads", vec!["lease", "promises_over"]));
-    assert_eq!(said(&reads, "promises_over", "nodes"), names("n2, n3"));
+    assert_eq!(fact_arg(&reads, "promises_over", "nodes"), names("n2, n3"));
     run.invoke(C2, "read x", N1);
     run.until(355 * MS);
     let [read] = run.ask(Subject::Operation(C2));
@@ -203,59 +215,65 @@ fn a_deposed_primary_can_neither_acknowledge_nor_read() {
 }
 
 #[test]
-fn what_a_deposed_primary_appended_gives_way() {
+fn a_deposed_primarys_entry_is_overwritten() {
     let run = deposed();
     let [operation, entry] = run.ask(Subject::Operation(C1));
     assert_eq!((claim(&operation), keys(&operation)), ("no_answer", vec!["asked", "primary", "holds", "patience"]));
     assert_eq!((claim(&entry), keys(&entry)), ("gives_way", vec!["copies", "primary", "instead", "cut_off"]));
-    assert_eq!((said(&entry, "copies", "count"), said(&entry, "copies", "acks")), (number(1), number(1)));
-    assert_eq!(said(&entry, "instead", "epoch"), number(2));
+    assert_eq!((fact_arg(&entry, "copies", "count"), fact_arg(&entry, "copies", "acks")), (number(1), number(1)));
+    assert_eq!(fact_arg(&entry, "instead", "epoch"), number(2));
     let [mark] = run.ask(Subject::Entry(N2, 1));
     assert_eq!((claim(&mark), keys(&mark)), ("acknowledged", vec!["copies"]));
-    assert_eq!(said(&mark, "copies", "nodes"), names("n2, n3"));
-    let [unheard] = run.ask(Subject::Entry(N3, 1));
-    assert_eq!((claim(&unheard), keys(&unheard)), ("unheard", vec!["acknowledged_to"; 2]));
-    assert_eq!(said(&unheard, "acknowledged_to", "node"), Arg::Process(N2));
+    assert_eq!(fact_arg(&mark, "copies", "nodes"), names("n2, n3"));
+    let [acknowledged_elsewhere] = run.ask(Subject::Entry(N3, 1));
+    assert_eq!(
+        (claim(&acknowledged_elsewhere), keys(&acknowledged_elsewhere)),
+        ("unheard", vec!["acknowledged_to"; 2])
+    );
+    assert_eq!(fact_arg(&acknowledged_elsewhere, "acknowledged_to", "node"), Arg::Process(N2));
 }
 
 #[test]
-fn an_entry_waits_for_backups_and_for_the_mark_of_the_office() {
+fn an_entry_waits_for_backups_and_for_the_no_op() {
     let mut run = steady(2);
     run.edit(&Edit::Crash(N3, DiskFate::Kept));
     run.invoke(C1, "write x 9", N1);
     run.until(150 * MS);
     let [entry] = run.ask(Subject::Entry(N1, 1));
     assert_eq!((claim(&entry), keys(&entry)), ("unacknowledged", vec!["copies", "down"]));
-    assert_eq!((said(&entry, "copies", "nodes"), said(&entry, "copies", "acks")), (names("n1, n2"), number(2)));
+    assert_eq!((fact_arg(&entry, "copies", "nodes"), fact_arg(&entry, "copies", "acks")), (names("n1, n2"), number(2)));
     let run = inherited();
     let [entry] = run.ask(Subject::Entry(N2, 1));
     assert_eq!(claim(&entry), "unacknowledged");
     assert_eq!(keys(&entry), ["copies", "old_epoch", "copies", "down", "unanswered"]);
-    assert_eq!(said(&entry, "copies", "nodes"), names("n1, n2, n3"));
-    assert_eq!((said(&entry, "old_epoch", "epoch"), said(&entry, "old_epoch", "mark")), (number(1), number(2)));
-    assert_eq!((said(&entry, "down", "nodes"), said(&entry, "unanswered", "nodes")), (names("n1"), names("n3")));
+    assert_eq!(fact_arg(&entry, "copies", "nodes"), names("n1, n2, n3"));
+    assert_eq!((fact_arg(&entry, "old_epoch", "epoch"), fact_arg(&entry, "old_epoch", "mark")), (number(1), number(2)));
+    assert_eq!(
+        (fact_arg(&entry, "down", "nodes"), fact_arg(&entry, "unanswered", "nodes")),
+        (names("n1"), names("n3"))
+    );
 }
 
 #[test]
-fn nobody_serves_while_there_is_no_primary() {
+fn no_request_is_served_without_a_primary() {
     let mut run = steady(1);
     run.edit(&Edit::Crash(N1, DiskFate::Kept));
     run.invoke(C1, "read x", N2);
     let [down] = run.ask(Subject::Node(N1));
     assert_eq!((claim(&down), keys(&down)), ("is_down", vec!["log_ends", "no_primary", "suspects"]));
-    assert_eq!(said(&down, "no_primary", "count"), number(2));
+    assert_eq!(fact_arg(&down, "no_primary", "count"), number(2));
     let [role, _] = run.ask(Subject::Node(N2));
     assert_eq!(keys(&role), ["gone", "down", "suspects"]);
     let [read] = run.ask(Subject::Operation(C1));
     assert_eq!(keys(&read), ["asked", "travels", "redirects", "no_primary", "suspects", "patience"]);
     run.edit(&Edit::Pause(N2));
-    let [paused, _, outlook] = run.ask(Subject::Node(N2));
-    assert_eq!((claim(&paused), claim(&outlook)), ("is_paused", "could_not_win"));
-    assert_eq!(keys(&outlook), ["fenceable", "bound", "down", "paused"]);
+    let [paused, _, failover_outlook] = run.ask(Subject::Node(N2));
+    assert_eq!((claim(&paused), claim(&failover_outlook)), ("is_paused", "could_not_win"));
+    assert_eq!(keys(&failover_outlook), ["fenceable", "bound", "down", "paused"]);
 }
 
 #[test]
-fn what_does_not_exist_has_no_reason() {
+fn unknown_subjects_have_no_explanation() {
     let run = steady(1);
     for subject in [
         Subject::Node(C1),
@@ -272,9 +290,9 @@ fn what_does_not_exist_has_no_reason() {
 }
 
 #[test]
-fn every_answer_has_its_words() {
+fn every_explanation_is_translated() {
     let logs = vec![(N1, Directive::Log(vec![1])), (N2, Directive::Log(vec![1, 2]))];
-    for run in [steady(0), steady(2), divided(), deposed(), inherited(), Run::new(1, logs)] {
+    for run in [steady(0), steady(2), partitioned(), deposed(), inherited(), Run::new(1, logs)] {
         for id in run.world.process_ids() {
             let entries = (1..5).map(|index| Subject::Entry(id, index));
             for subject in entries.chain([Subject::Node(id), Subject::Operation(id)]) {
@@ -290,9 +308,9 @@ fn every_answer_has_its_words() {
 fn check_words(text: &Text) {
     for language in ["en", "zh"] {
         let template = words::template(language, text.key).unwrap_or_else(|| panic!("{}: {language}", text.key));
-        let holes = template.split("%{").skip(1).filter_map(|rest| rest.split_once('}'));
-        for (hole, _) in holes {
-            assert!(text.args.iter().any(|(name, _)| *name == hole), "{}: {hole}", text.key);
+        let placeholders = template.split("%{").skip(1).filter_map(|rest| rest.split_once('}'));
+        for (placeholder, _) in placeholders {
+            assert!(text.args.iter().any(|(name, _)| *name == placeholder), "{}: {placeholder}", text.key);
         }
     }
 }

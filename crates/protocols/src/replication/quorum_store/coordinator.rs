@@ -5,14 +5,14 @@ use super::message::{Message, Round};
 use super::mutants::Mutant;
 use super::node::{Node, Write, about};
 use super::op::{Op, Reply};
-use super::version::{Actor, Context, Dot, Kept, New, Version};
-use super::{Asks, Config, QuorumStore, Timer, ring};
+use super::version::{Actor, Context, Dot, NewVersion, Version, VersionSet};
+use super::{Config, Fanout, QuorumStore, Timer, ring};
 use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Request};
 use std::rc::Rc;
 
 /// A client's request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Asked {
+pub struct ClientRequest {
     /// The client.
     pub client: ProcessId,
     /// The client's sequence number for the operation.
@@ -25,11 +25,11 @@ pub struct Asked {
 #[derive(Clone, Debug, Hash)]
 pub struct Operation {
     /// The client's request.
-    pub asked: Asked,
+    pub asked: ClientRequest,
     /// The versions being written or, for a read, the merge of the responses so far.
-    pub kept: Rc<Kept>,
+    pub kept: Rc<VersionSet>,
     /// One request for each owner that is contacted.
-    pub places: Vec<Place>,
+    pub places: Vec<ReplicaRequest>,
     /// Whether the client has been sent its reply. The coordinator still waits for the other replicas, for read repair
     /// and hinted handoff.
     pub is_answered: bool,
@@ -39,7 +39,7 @@ pub struct Operation {
 
 /// The coordinator's request to one replica in the key's preference list.
 #[derive(Clone, Debug, Hash)]
-pub struct Place {
+pub struct ReplicaRequest {
     /// The replica's owner.
     pub owner: ProcessId,
     /// The node to which the request was last sent: the owner or a fallback node.
@@ -47,18 +47,18 @@ pub struct Place {
     /// The node that responded.
     pub answer: Option<ProcessId>,
     /// The versions that the replica returned. `None` for a write, or until it responds.
-    pub told: Option<Rc<Kept>>,
+    pub told: Option<Rc<VersionSet>>,
 }
 
 /// An operation that its coordinator has just completed.
 #[derive(Clone, Debug, Hash)]
-pub struct Done {
+pub struct Completed {
     /// The operation's number at its coordinator.
     pub number: u32,
     /// The client's request.
-    pub asked: Asked,
+    pub asked: ClientRequest,
     /// The versions written or read.
-    pub kept: Rc<Kept>,
+    pub kept: Rc<VersionSet>,
     /// The number of owners that had responded by then, excluding fallback nodes.
     pub owners: usize,
 }
@@ -66,7 +66,7 @@ pub struct Done {
 impl Operation {
     /// Returns the number of responses so far.
     pub fn answers(&self) -> usize {
-        self.places.iter().filter(|place| place.answer.is_some()).count()
+        self.places.iter().filter(|replica| replica.answer.is_some()).count()
     }
 
     /// Returns the number of responses needed to reply to the client.
@@ -105,14 +105,15 @@ impl Node {
             return;
         }
         self.abandon(cx, client);
-        let asked = Asked { client, serial, op: request.op.clone() };
+        let asked = ClientRequest { client, serial, op: request.op.clone() };
         let (facts, key) = ([("client", Fact::Process(client)), ("key", asked.op.key().fact())], asked.op.key());
-        let copies = ring::copies(cx.config().replicas, cx.nodes());
-        let owners: Vec<ProcessId> = ring::order(key, cx.nodes()).take(copies).collect();
+        let copies = ring::owner_count(cx.config().replicas, cx.nodes());
+        let owners: Vec<ProcessId> = ring::preference_list(key, cx.nodes()).take(copies).collect();
         let is_owner = owners.contains(&cx.me());
-        let place = |owner: ProcessId| Place { owner, asked: owner, answer: None, told: None };
-        let places: Vec<Place> = Self::asked(cx, &asked.op, owners).into_iter().map(place).collect();
-        let kept = match &asked.op {
+        let replica = |owner: ProcessId| ReplicaRequest { owner, asked: owner, answer: None, told: None };
+        let replicas: Vec<ReplicaRequest> =
+            Self::select_owners(cx, &asked.op, owners).into_iter().map(replica).collect();
+        let version_set = match &asked.op {
             Op::Read(_) => {
                 cx.note("quorum-store.read.begun", &facts);
                 Rc::default()
@@ -125,30 +126,31 @@ impl Node {
         self.operations += 1;
         let number = self.operations;
         self.last.begun = Some(number);
-        self.running.insert(number, Operation { asked, kept, places, is_answered: false, attempts: 0 });
-        self.ask(cx, number);
+        self.running
+            .insert(number, Operation { asked, kept: version_set, places: replicas, is_answered: false, attempts: 0 });
+        self.send_requests(cx, number);
     }
 
     /// Selects the owners to contact: all of them, or a random quorum.
-    fn asked(cx: &mut Cx<'_, QuorumStore>, op: &Op, mut owners: Vec<ProcessId>) -> Vec<ProcessId> {
-        if cx.config().asks == Asks::All {
+    fn select_owners(cx: &mut Cx<'_, QuorumStore>, op: &Op, mut owners: Vec<ProcessId>) -> Vec<ProcessId> {
+        if cx.config().asks == Fanout::All {
             return owners;
         }
-        let mut asked = Vec::new();
+        let mut selected = Vec::new();
         for _ in 0..quorum(cx.config(), op).min(owners.len()) {
             let options = u32::try_from(owners.len()).unwrap_or(1);
             let chosen = cx.choose("quorum-store.which_owner", options);
-            asked.push(owners.remove(chosen as usize));
+            selected.push(owners.remove(chosen as usize));
         }
-        asked
+        selected
     }
 
     /// Drops a client's earlier unanswered operations. A client has one outstanding operation, so it has abandoned
     /// them.
     fn abandon(&mut self, cx: &mut Cx<'_, QuorumStore>, client: ProcessId) {
-        let is_his = |operation: &Operation| operation.asked.client == client && !operation.is_answered;
+        let is_unanswered = |operation: &Operation| operation.asked.client == client && !operation.is_answered;
         let given_up: Vec<u32> =
-            self.running.iter().filter(|(_, operation)| is_his(operation)).map(|(number, _)| *number).collect();
+            self.running.iter().filter(|(_, operation)| is_unanswered(operation)).map(|(number, _)| *number).collect();
         for number in given_up {
             cx.note("quorum-store.abandoned", &[("client", Fact::Process(client))]);
             self.forget(cx, number);
@@ -160,17 +162,17 @@ impl Node {
     fn new_version(
         &mut self,
         cx: &mut Cx<'_, QuorumStore>,
-        asked: &Asked,
+        request: &ClientRequest,
         value: i64,
         context: &Context,
         is_owner: bool,
-    ) -> Rc<Kept> {
-        let versions = Self::versions(cx);
-        let (key, me) = (asked.op.key(), cx.me());
-        let mine = if is_owner { self.durable.copy(key) } else { Rc::default() };
+    ) -> Rc<VersionSet> {
+        let versioning = Self::versioning(cx);
+        let (key, me) = (request.op.key(), cx.me());
+        let mine = if is_owner { self.durable.replica(key) } else { Rc::default() };
         let mut passed = self.durable.passed;
-        let dot = if versions.are_numbered_by_clients() {
-            Dot { actor: Actor { process: asked.client, life: 0 }, number: asked.serial }
+        let dot = if versioning.are_numbered_by_clients() {
+            Dot { actor: Actor { process: request.client, life: 0 }, number: request.serial }
         } else if is_owner {
             let actor = Actor { process: me, life: 0 };
             Dot { actor, number: mine.seen.last(actor) + 1 }
@@ -178,48 +180,48 @@ impl Node {
             passed += 1;
             Dot { actor: Actor { process: me, life: passed }, number: 1 }
         };
-        self.persist(cx, Write::Begin { client: asked.client, serial: asked.serial, passed });
+        self.persist(cx, Write::Begin { client: request.client, serial: request.serial, passed });
         let version = Version { at: cx.now(), dot, value };
-        let kept = Rc::new(versions.write(&mine, New { version, context: context.clone() }));
-        if is_owner && !versions.are_numbered_by_clients() {
-            self.store(cx, key, &kept, ("quorum-store.stored", me));
+        let version_set = Rc::new(versioning.write(&mine, NewVersion { version, context: context.clone() }));
+        if is_owner && !versioning.are_numbered_by_clients() {
+            self.store(cx, key, &version_set, ("quorum-store.stored", me));
         }
-        kept
+        version_set
     }
 
     /// Sends the request for every replica that has no response yet, and arms the timeout.
-    fn ask(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
+    fn send_requests(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
         let round = self.round(number);
         let Some(operation) = self.running.get(&number) else { return };
-        for place in operation.places.iter().filter(|place| place.answer.is_none()) {
-            cx.send(place.asked, operation.request(round, place.owner));
+        for replica in operation.places.iter().filter(|replica| replica.answer.is_none()) {
+            cx.send(replica.asked, operation.request(round, replica.owner));
         }
-        let patience = cx.config().patience;
-        cx.set_timer(Timer::Patience(number), patience..=patience);
+        let timeout = cx.config().patience;
+        cx.set_timer(Timer::Patience(number), timeout..=timeout);
     }
 
     /// Handles a response for the replica of `owner`.
-    pub(super) fn on_answer(
+    pub(super) fn on_response(
         &mut self,
         cx: &mut Cx<'_, QuorumStore>,
         from: ProcessId,
         round: Round,
         owner: ProcessId,
-        told: Option<Rc<Kept>>,
+        returned: Option<Rc<VersionSet>>,
     ) {
-        let versions = Self::versions(cx);
+        let versioning = Self::versioning(cx);
         let operation = self.running.get_mut(&round.number).filter(|_| round.life == self.durable.life);
         let Some(operation) = operation else { return };
-        let place = operation.places.iter_mut().find(|place| place.owner == owner && place.answer.is_none());
-        let Some(place) = place else { return };
-        place.answer = Some(from);
-        if let Some(told) = told {
-            operation.kept = Rc::new(versions.merge(&operation.kept, &told));
-            place.told = Some(told);
+        let replica = operation.places.iter_mut().find(|replica| replica.owner == owner && replica.answer.is_none());
+        let Some(replica) = replica else { return };
+        replica.answer = Some(from);
+        if let Some(returned) = returned {
+            operation.kept = Rc::new(versioning.merge(&operation.kept, &returned));
+            replica.told = Some(returned);
         }
-        let is_complete = operation.places.iter().all(|place| place.answer.is_some());
+        let is_complete = operation.places.iter().all(|replica| replica.answer.is_some());
         let missing = operation.quorum(cx.config()).saturating_sub(operation.answers());
-        if !operation.is_answered && missing <= Self::missed(cx) {
+        if !operation.is_answered && missing <= Self::quorum_shortfall(cx) {
             self.answer(cx, round.number);
         }
         if is_complete {
@@ -228,7 +230,7 @@ impl Node {
     }
 
     /// Returns how many responses the `SmallQuorum` mutant omits: 1 if it is enabled, otherwise 0.
-    fn missed(cx: &Cx<'_, QuorumStore>) -> usize {
+    fn quorum_shortfall(cx: &Cx<'_, QuorumStore>) -> usize {
         usize::from(cx.is_off(Mutant::SmallQuorum))
     }
 
@@ -236,49 +238,50 @@ impl Node {
     fn answer(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
         let Some(operation) = self.running.get_mut(&number) else { return };
         operation.is_answered = true;
-        let (asked, kept) = (operation.asked.clone(), Rc::clone(&operation.kept));
-        let owners = operation.places.iter().filter(|place| place.answer == Some(place.owner)).count();
-        let (client, serial) = (asked.client, asked.serial);
-        let facts = about(("client", Fact::Process(client)), asked.op.key(), &kept);
-        let reply = match &asked.op {
-            Op::Read(_) if kept.versions.len() > 1 => {
+        let (request, version_set) = (operation.asked.clone(), Rc::clone(&operation.kept));
+        let owners = operation.places.iter().filter(|replica| replica.answer == Some(replica.owner)).count();
+        let (client, serial) = (request.client, request.serial);
+        let facts = about(("client", Fact::Process(client)), request.op.key(), &version_set);
+        let reply = match &request.op {
+            Op::Read(_) if version_set.versions.len() > 1 => {
                 cx.mark(MarkKind::Milestone, "quorum-store.read.siblings", &facts);
-                Reply::Read(Rc::clone(&kept))
+                Reply::Read(Rc::clone(&version_set))
             }
             Op::Read(_) => {
                 cx.note("quorum-store.read.done", &facts);
-                Reply::Read(Rc::clone(&kept))
+                Reply::Read(Rc::clone(&version_set))
             }
             Op::Write(_, value, context) => {
                 let facts = [facts[0], facts[1], ("value", Fact::Number(*value))];
                 cx.mark(MarkKind::Commit, "quorum-store.write.done", &facts);
                 // The client has not seen any siblings, so its context must not cover them.
-                Reply::Written(if kept.versions.len() == 1 { kept.seen.clone() } else { context.clone() })
+                Reply::Written(if version_set.versions.len() == 1 { version_set.seen.clone() } else { context.clone() })
             }
         };
         self.answered.insert(client, (serial, reply.clone()));
-        self.last.done = Some(Done { number, asked, kept, owners: owners + Self::missed(cx) });
+        self.last.done =
+            Some(Completed { number, asked: request, kept: version_set, owners: owners + Self::quorum_shortfall(cx) });
         cx.reply(client, serial, Answer::Done(reply));
     }
 
     /// Handles a request timeout by retrying. With hinted handoff, each unresponsive owner is replaced by the next
     /// unused node on the ring.
-    pub(super) fn on_patience(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
-        let (nodes, stands_in) = (cx.nodes(), cx.config().hinted_handoff);
-        let copies = ring::copies(cx.config().replicas, nodes);
+    pub(super) fn on_timeout(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
+        let (nodes, is_sloppy) = (cx.nodes(), cx.config().hinted_handoff);
+        let copies = ring::owner_count(cx.config().replicas, nodes);
         let Some(operation) = self.running.get_mut(&number) else { return };
         operation.attempts = operation.attempts.saturating_add(1);
         let is_read = matches!(operation.asked.op, Op::Read(_));
-        let is_hopeless = !stands_in || is_read || operation.attempts > nodes;
-        if operation.is_answered && is_hopeless {
+        let is_finished = !is_sloppy || is_read || operation.attempts > nodes;
+        if operation.is_answered && is_finished {
             self.end(cx, number);
             return;
         }
-        if stands_in {
-            let others: Vec<ProcessId> = ring::order(operation.asked.op.key(), nodes).skip(copies).collect();
-            for place in 0..operation.places.len() {
-                if operation.places[place].answer.is_none() {
-                    operation.places[place].asked = next_for(&operation.places, place, &others);
+        if is_sloppy {
+            let others: Vec<ProcessId> = ring::preference_list(operation.asked.op.key(), nodes).skip(copies).collect();
+            for index in 0..operation.places.len() {
+                if operation.places[index].answer.is_none() {
+                    operation.places[index].asked = next_fallback(&operation.places, index, &others);
                 }
             }
         }
@@ -286,17 +289,17 @@ impl Node {
         let missing = i64::try_from(missing).unwrap_or(i64::MAX);
         let client = ("client", Fact::Process(operation.asked.client));
         cx.note("quorum-store.waited", &[client, ("missing", Fact::Number(missing))]);
-        self.ask(cx, number);
+        self.send_requests(cx, number);
     }
 
     /// Finishes an operation. A read repairs the owners that returned stale versions.
     fn end(&mut self, cx: &mut Cx<'_, QuorumStore>, number: u32) {
-        let versions = Self::versions(cx);
+        let versioning = Self::versioning(cx);
         if let Some(operation) = self.running.get(&number).filter(|_| cx.config().read_repair) {
-            let (key, kept) = (operation.asked.op.key(), &operation.kept);
-            for place in operation.places.iter().filter(|place| place.answer == Some(place.owner)) {
-                if place.told.as_ref().is_some_and(|told| !versions.covers(told, kept)) {
-                    cx.send(place.owner, Message::Repair { key, kept: Rc::clone(kept) });
+            let (key, version_set) = (operation.asked.op.key(), &operation.kept);
+            for replica in operation.places.iter().filter(|replica| replica.answer == Some(replica.owner)) {
+                if replica.told.as_ref().is_some_and(|returned| !versioning.covers(returned, version_set)) {
+                    cx.send(replica.owner, Message::Repair { key, kept: Rc::clone(version_set) });
                 }
             }
         }
@@ -311,11 +314,11 @@ impl Node {
 
 /// Returns the node to try next for a replica: the next fallback node that is not in use for another replica, or the
 /// owner again after the last one.
-fn next_for(places: &[Place], place: usize, others: &[ProcessId]) -> ProcessId {
-    let Place { owner, asked, .. } = places[place];
+fn next_fallback(replicas: &[ReplicaRequest], index: usize, others: &[ProcessId]) -> ProcessId {
+    let ReplicaRequest { owner, asked, .. } = replicas[index];
     let after = others.iter().position(|other| *other == asked).map_or(0, |position| position + 1);
     let is_free = |other: &&ProcessId| {
-        !places.iter().any(|place| place.answer.map_or(place.asked == **other, |answer| answer == **other))
+        !replicas.iter().any(|replica| replica.answer.map_or(replica.asked == **other, |answer| answer == **other))
     };
     others.get(after..).and_then(|rest| rest.iter().find(is_free)).copied().unwrap_or(owner)
 }

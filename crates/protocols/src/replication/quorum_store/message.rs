@@ -1,7 +1,7 @@
 //! The messages between nodes.
 
-use super::trees::Entry;
-use super::version::Kept;
+use super::anti_entropy::Entry;
+use super::version::VersionSet;
 use crate::blocks::kv::Key;
 use consistory_kernel::ProcessId;
 use std::rc::Rc;
@@ -27,7 +27,7 @@ pub enum Message {
         /// The replica's owner.
         owner: ProcessId,
         /// The versions to store.
-        kept: Rc<Kept>,
+        kept: Rc<VersionSet>,
     },
     /// Acknowledges that a write is on disk.
     Ack {
@@ -54,28 +54,28 @@ pub enum Message {
         /// The replica's owner.
         owner: ProcessId,
         /// The stored versions.
-        kept: Rc<Kept>,
+        kept: Rc<VersionSet>,
     },
     /// Read repair: a read found newer versions at another replica.
     Repair {
         /// The key.
         key: Key,
         /// The versions to store.
-        kept: Rc<Kept>,
+        kept: Rc<VersionSet>,
     },
     /// Hinted handoff: a fallback node delivers the writes that an owner missed.
     Handoff {
         /// The key.
         key: Key,
         /// The versions to store.
-        kept: Rc<Kept>,
+        kept: Rc<VersionSet>,
     },
     /// Acknowledges that a handoff is on the owner's disk.
     Taken {
         /// The key.
         key: Key,
         /// The versions that were delivered.
-        kept: Rc<Kept>,
+        kept: Rc<VersionSet>,
     },
     /// Merkle tree hashes over the keys that both nodes own.
     Compare {
@@ -95,14 +95,14 @@ pub enum Message {
 
 impl Message {
     /// Returns the key and versions that the message carries, or the first if there are several.
-    pub fn kept(&self) -> Option<(Key, &Kept)> {
+    pub fn kept(&self) -> Option<(Key, &VersionSet)> {
         match self {
-            Self::Write { key, kept, .. }
-            | Self::Response { key, kept, .. }
-            | Self::Repair { key, kept }
-            | Self::Handoff { key, kept }
-            | Self::Taken { key, kept } => Some((*key, kept)),
-            Self::Exchange { entries, .. } => entries.first().map(|(key, kept)| (*key, &**kept)),
+            Self::Write { key, kept: version_set, .. }
+            | Self::Response { key, kept: version_set, .. }
+            | Self::Repair { key, kept: version_set }
+            | Self::Handoff { key, kept: version_set }
+            | Self::Taken { key, kept: version_set } => Some((*key, version_set)),
+            Self::Exchange { entries, .. } => entries.first().map(|(key, version_set)| (*key, &**version_set)),
             Self::Ack { .. } | Self::Read { .. } | Self::Compare { .. } => None,
         }
     }
@@ -111,15 +111,18 @@ impl Message {
     /// position, and 4 per leaf. A version set takes 8 for its key, 10 per vector entry, and 26 per value with its dot
     /// and timestamp.
     pub fn size(&self) -> u32 {
-        let copy = |kept: &Kept| 8 + 10 * kept.seen.iter().count() + 26 * kept.versions.len();
+        let copy =
+            |version_set: &VersionSet| 8 + 10 * version_set.seen.iter().count() + 26 * version_set.versions.len();
         let bytes = match self {
-            Self::Write { kept, .. } | Self::Response { kept, .. } => 10 + copy(kept),
+            Self::Write { kept: version_set, .. } | Self::Response { kept: version_set, .. } => 10 + copy(version_set),
             Self::Ack { .. } => 10,
             Self::Read { .. } => 18,
-            Self::Repair { kept, .. } | Self::Handoff { kept, .. } | Self::Taken { kept, .. } => copy(kept),
+            Self::Repair { kept: version_set, .. }
+            | Self::Handoff { kept: version_set, .. }
+            | Self::Taken { kept: version_set, .. } => copy(version_set),
             Self::Compare { hashes } => 12 * hashes.len(),
             Self::Exchange { leaves, entries, .. } => {
-                4 * leaves.len() + entries.iter().map(|(_, kept)| copy(kept)).sum::<usize>()
+                4 * leaves.len() + entries.iter().map(|(_, version_set)| copy(version_set)).sum::<usize>()
             }
         };
         20 + u32::try_from(bytes).unwrap_or(u32::MAX - 20)

@@ -11,6 +11,7 @@
 //!
 //! Membership changes are not implemented.
 
+pub mod anti_entropy;
 mod coordinator;
 pub mod message;
 pub mod mutants;
@@ -22,7 +23,6 @@ mod spec;
 mod staleness;
 #[cfg(test)]
 mod tests;
-pub mod trees;
 pub mod version;
 mod view;
 mod why;
@@ -55,13 +55,13 @@ pub struct Config {
     /// The write quorum W: the number of acknowledgements that a write waits for.
     pub write_quorum: u32,
     /// How many owners a coordinator contacts.
-    pub asks: Asks,
+    pub asks: Fanout,
     /// Whether a read sends the newest versions to owners that returned stale ones.
     pub read_repair: bool,
     /// Whether to use sloppy quorums with hinted handoff, in which fallback nodes replace unresponsive owners.
     pub hinted_handoff: bool,
     /// The versioning scheme.
-    pub versions: Versions,
+    pub versions: Versioning,
     /// The coordinator's request timeout, in microseconds.
     pub patience: Time,
     /// The interval between a node's anti-entropy rounds, in microseconds.
@@ -78,7 +78,7 @@ pub struct Config {
 
 /// How many owners a coordinator contacts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Asks {
+pub enum Fanout {
     /// All N owners. The fastest responses form the quorum.
     All,
     /// Only a quorum of owners, chosen at random.
@@ -87,7 +87,7 @@ pub enum Asks {
 
 /// The scheme that orders the versions of a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Versions {
+pub enum Versioning {
     /// The later timestamp wins, regardless of causality.
     LastWriterWins,
     /// Version vectors with one entry per node. Siblings share one vector.
@@ -98,12 +98,12 @@ pub enum Versions {
     Dotted,
 }
 
-choices! { Asks {
+choices! { Fanout {
     All = "all", "quorum-store.asks.all";
     Quorum = "quorum", "quorum-store.asks.quorum";
 } }
 
-choices! { Versions {
+choices! { Versioning {
     LastWriterWins = "last-writer-wins", "quorum-store.versions.last_writer_wins";
     Server = "server", "quorum-store.versions.server";
     Client = "client", "quorum-store.versions.client";
@@ -135,10 +135,10 @@ impl Protocol for QuorumStore {
         fixed replicas: ParameterKind::Number(1, REPLICAS_MAX),
         live read_quorum: ParameterKind::Number(1, REPLICAS_MAX),
         live write_quorum: ParameterKind::Number(1, REPLICAS_MAX),
-        live asks: ParameterKind::Choice(Asks::CHOICES),
+        live asks: ParameterKind::Choice(Fanout::CHOICES),
         live read_repair: ParameterKind::SWITCH,
         live hinted_handoff: ParameterKind::SWITCH,
-        fixed versions: ParameterKind::Choice(Versions::CHOICES),
+        fixed versions: ParameterKind::Choice(Versioning::CHOICES),
         live patience: ParameterKind::Duration(MS, 600_000 * MS),
         live anti_entropy: ParameterKind::Duration(MS, 3_600_000 * MS),
         live write_latency: ParameterKind::Latency,

@@ -1,11 +1,11 @@
 //! A node's storage: its own replicas, and hints for owners that missed a write.
 
-use super::coordinator::{Done, Operation};
+use super::coordinator::{Completed, Operation};
 use super::message::{Message, Round};
 use super::mutants::Mutant;
 use super::op::Reply;
-use super::version::Kept;
-use super::{QuorumStore, Timer, Versions};
+use super::version::VersionSet;
+use super::{QuorumStore, Timer, Versioning};
 use crate::blocks::kv::Key;
 use consistory_kernel::{Cx, Event, Fact, Map, Never, ProcessId, Storage};
 use std::rc::Rc;
@@ -14,9 +14,9 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
     /// The node's own replica of each key.
-    pub copies: Map<Key, Rc<Kept>>,
+    pub copies: Map<Key, Rc<VersionSet>>,
     /// The hints: versions held for unresponsive owners, by key and owner.
-    pub hints: Map<(Key, ProcessId), Rc<Kept>>,
+    pub hints: Map<(Key, ProcessId), Rc<VersionSet>>,
     /// The node's incarnation (boot count).
     pub life: u32,
     /// The number of writes to which this node assigned a dot without owning the key.
@@ -45,7 +45,7 @@ pub enum Write {
         /// The key.
         key: Key,
         /// The new versions.
-        kept: Rc<Kept>,
+        kept: Rc<VersionSet>,
     },
     /// Stores or deletes a hint.
     Hint {
@@ -54,7 +54,7 @@ pub enum Write {
         /// The owner that the hint is for.
         owner: ProcessId,
         /// The versions that the owner missed, or `None` once they are delivered.
-        kept: Option<Rc<Kept>>,
+        kept: Option<Rc<VersionSet>>,
     },
 }
 
@@ -69,11 +69,11 @@ impl Storage for Durable {
                 self.begun.insert(*client, *serial);
                 self.passed = *passed;
             }
-            Write::Copy { key, kept } => {
-                self.copies.insert(*key, Rc::clone(kept));
+            Write::Copy { key, kept: version_set } => {
+                self.copies.insert(*key, Rc::clone(version_set));
             }
-            Write::Hint { key, owner, kept: Some(kept) } => {
-                self.hints.insert((*key, *owner), Rc::clone(kept));
+            Write::Hint { key, owner, kept: Some(version_set) } => {
+                self.hints.insert((*key, *owner), Rc::clone(version_set));
             }
             Write::Hint { key, owner, kept: None } => {
                 self.hints.remove(&(*key, *owner));
@@ -84,7 +84,7 @@ impl Storage for Durable {
 
 impl Durable {
     /// Returns the node's replica of a key.
-    pub fn copy(&self, key: Key) -> Rc<Kept> {
+    pub fn replica(&self, key: Key) -> Rc<VersionSet> {
         self.copies.get(&key).cloned().unwrap_or_default()
     }
 }
@@ -101,18 +101,18 @@ pub struct Node {
     /// The number of operations started in this incarnation.
     pub(super) operations: u32,
     /// The number of anti-entropy rounds in this incarnation.
-    pub(super) compared: u16,
+    pub(super) anti_entropy_rounds: u16,
     /// The effects of the last step.
-    pub last: Last,
+    pub last: StepEffects,
 }
 
 /// The effects of a step, for the monitor.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Last {
+pub struct StepEffects {
     /// The operation that began.
     pub begun: Option<u32>,
     /// The operation that completed.
-    pub done: Option<Done>,
+    pub done: Option<Completed>,
     /// The keys whose replicas changed.
     pub stored: Vec<Key>,
     /// The hint that was written or deleted.
@@ -129,21 +129,21 @@ impl Node {
             running: Map::new(),
             answered: Map::new(),
             operations: 0,
-            compared: 0,
-            last: Last::default(),
+            anti_entropy_rounds: 0,
+            last: StepEffects::default(),
         };
         node.persist(cx, Write::Boot);
-        node.plan_handoff(cx);
-        Self::plan_comparison(cx);
+        node.schedule_handoff(cx);
+        Self::schedule_anti_entropy(cx);
         node
     }
 
     /// Handles one event.
     pub(super) fn step(&mut self, cx: &mut Cx<'_, QuorumStore>, event: Event<QuorumStore>) {
-        self.last = Last::default();
+        self.last = StepEffects::default();
         match event {
             Event::Message { from, message } => self.on_message(cx, from, message),
-            Event::Timer(Timer::Patience(number)) => self.on_patience(cx, number),
+            Event::Timer(Timer::Patience(number)) => self.on_timeout(cx, number),
             Event::Timer(Timer::Handoff) => self.hand_off(cx),
             Event::Timer(Timer::Compare) => self.compare(cx),
             Event::Client(request) => self.on_request(cx, &request),
@@ -152,28 +152,30 @@ impl Node {
 
     fn on_message(&mut self, cx: &mut Cx<'_, QuorumStore>, from: ProcessId, message: Message) {
         match message {
-            Message::Write { round, key, owner, kept } => {
+            Message::Write { round, key, owner, kept: version_set } => {
                 if owner == cx.me() {
-                    self.store(cx, key, &kept, ("quorum-store.stored", from));
+                    self.store(cx, key, &version_set, ("quorum-store.stored", from));
                 } else {
-                    self.keep_for(cx, owner, key, &kept);
+                    self.store_hint(cx, owner, key, &version_set);
                 }
                 cx.send(from, Message::Ack { round, owner });
             }
-            Message::Ack { round, owner } => self.on_answer(cx, from, round, owner, None),
+            Message::Ack { round, owner } => self.on_response(cx, from, round, owner, None),
             Message::Read { round, key, owner } => {
-                let kept = self.known(Self::versions(cx), key);
-                cx.send(from, Message::Response { round, key, owner, kept });
+                let version_set = self.known(Self::versioning(cx), key);
+                cx.send(from, Message::Response { round, key, owner, kept: version_set });
             }
-            Message::Response { round, owner, kept, .. } => self.on_answer(cx, from, round, owner, Some(kept)),
-            Message::Repair { key, kept } => {
-                self.last.repaired = self.store(cx, key, &kept, ("quorum-store.repaired", from));
+            Message::Response { round, owner, kept: version_set, .. } => {
+                self.on_response(cx, from, round, owner, Some(version_set));
             }
-            Message::Handoff { key, kept } => {
-                self.store(cx, key, &kept, ("quorum-store.handed", from));
-                cx.send(from, Message::Taken { key, kept });
+            Message::Repair { key, kept: version_set } => {
+                self.last.repaired = self.store(cx, key, &version_set, ("quorum-store.repaired", from));
             }
-            Message::Taken { key, kept } => self.on_taken(cx, from, key, &kept),
+            Message::Handoff { key, kept: version_set } => {
+                self.store(cx, key, &version_set, ("quorum-store.handed", from));
+                cx.send(from, Message::Taken { key, kept: version_set });
+            }
+            Message::Taken { key, kept: version_set } => self.on_taken(cx, from, key, &version_set),
             Message::Compare { hashes } => self.on_hashes(cx, from, &hashes),
             Message::Exchange { leaves, entries, is_answer } => {
                 self.on_exchange(cx, from, leaves, &entries, is_answer);
@@ -182,18 +184,18 @@ impl Node {
     }
 
     /// Returns the effective versioning scheme, which the `ForgetDots` mutant changes.
-    pub(super) fn versions(cx: &Cx<'_, QuorumStore>) -> Versions {
+    pub(super) fn versioning(cx: &Cx<'_, QuorumStore>) -> Versioning {
         match cx.config().versions {
-            Versions::Dotted if cx.is_off(Mutant::ForgetDots) => Versions::Server,
-            versions => versions,
+            Versioning::Dotted if cx.is_off(Mutant::ForgetDots) => Versioning::Server,
+            versioning => versioning,
         }
     }
 
     /// Returns the merge of the node's replica of a key and its hints for that key.
-    fn known(&self, versions: Versions, key: Key) -> Rc<Kept> {
-        let mut known = self.durable.copy(key);
-        for ((_, _), kept) in self.durable.hints.iter().filter(|((hinted, _), _)| *hinted == key) {
-            known = Rc::new(versions.merge(&known, kept));
+    fn known(&self, versioning: Versioning, key: Key) -> Rc<VersionSet> {
+        let mut known = self.durable.replica(key);
+        for ((_, _), version_set) in self.durable.hints.iter().filter(|((hinted, _), _)| *hinted == key) {
+            known = Rc::new(versioning.merge(&known, version_set));
         }
         known
     }
@@ -203,51 +205,51 @@ impl Node {
         &mut self,
         cx: &mut Cx<'_, QuorumStore>,
         key: Key,
-        kept: &Rc<Kept>,
-        (words, from): (&'static str, ProcessId),
+        version_set: &Rc<VersionSet>,
+        (note_key, from): (&'static str, ProcessId),
     ) -> bool {
-        let versions = Self::versions(cx);
-        let mine = self.durable.copy(key);
-        let is_mutated = cx.is_off(Mutant::AcceptOlder) && **kept != *mine;
-        if versions.covers(&mine, kept) && !is_mutated {
+        let versioning = Self::versioning(cx);
+        let mine = self.durable.replica(key);
+        let is_mutated = cx.is_off(Mutant::AcceptOlder) && **version_set != *mine;
+        if versioning.covers(&mine, version_set) && !is_mutated {
             return false;
         }
-        let merged = if is_mutated { Rc::clone(kept) } else { Rc::new(versions.merge(&mine, kept)) };
-        cx.note(words, &about(("from", Fact::Process(from)), key, &merged));
+        let merged = if is_mutated { Rc::clone(version_set) } else { Rc::new(versioning.merge(&mine, version_set)) };
+        cx.note(note_key, &about(("from", Fact::Process(from)), key, &merged));
         self.last.stored.push(key);
         self.persist(cx, Write::Copy { key, kept: merged });
         true
     }
 
     /// Stores a hint for an unresponsive owner.
-    fn keep_for(&mut self, cx: &mut Cx<'_, QuorumStore>, owner: ProcessId, key: Key, kept: &Rc<Kept>) {
-        let versions = Self::versions(cx);
+    fn store_hint(&mut self, cx: &mut Cx<'_, QuorumStore>, owner: ProcessId, key: Key, version_set: &Rc<VersionSet>) {
+        let versioning = Self::versioning(cx);
         let before = self.durable.hints.get(&(key, owner)).cloned().unwrap_or_default();
-        if versions.covers(&before, kept) {
+        if versioning.covers(&before, version_set) {
             return;
         }
-        let merged = Rc::new(versions.merge(&before, kept));
+        let merged = Rc::new(versioning.merge(&before, version_set));
         cx.note("quorum-store.stands_in", &about(("owner", Fact::Process(owner)), key, &merged));
         self.last.hinted = Some((key, owner));
         let is_first = self.durable.hints.is_empty();
         self.persist(cx, Write::Hint { key, owner, kept: Some(merged) });
         if is_first {
-            self.plan_handoff(cx);
+            self.schedule_handoff(cx);
         }
     }
 
-    fn plan_handoff(&self, cx: &mut Cx<'_, QuorumStore>) {
+    fn schedule_handoff(&self, cx: &mut Cx<'_, QuorumStore>) {
         if !self.durable.hints.is_empty() {
-            let patience = cx.config().patience;
-            cx.set_timer(Timer::Handoff, patience..=patience);
+            let timeout = cx.config().patience;
+            cx.set_timer(Timer::Handoff, timeout..=timeout);
         }
     }
 
     /// Sends each hint to its owner. Repeats until all are acknowledged.
     fn hand_off(&mut self, cx: &mut Cx<'_, QuorumStore>) {
-        let hints: Vec<_> = self.durable.hints.iter().map(|(place, kept)| (*place, Rc::clone(kept))).collect();
-        for ((key, owner), kept) in hints {
-            cx.send(owner, Message::Handoff { key, kept });
+        let hints: Vec<_> = self.durable.hints.iter().map(|(id, version_set)| (*id, Rc::clone(version_set))).collect();
+        for ((key, owner), version_set) in hints {
+            cx.send(owner, Message::Handoff { key, kept: version_set });
             if cx.is_off(Mutant::DropHints) {
                 self.last.hinted = Some((key, owner));
                 self.persist(cx, Write::Hint { key, owner, kept: None });
@@ -255,13 +257,13 @@ impl Node {
                 break;
             }
         }
-        self.plan_handoff(cx);
+        self.schedule_handoff(cx);
     }
 
     /// Deletes a hint that its owner has acknowledged, unless newer versions were added in the meantime.
-    fn on_taken(&mut self, cx: &mut Cx<'_, QuorumStore>, owner: ProcessId, key: Key, kept: &Kept) {
+    fn on_taken(&mut self, cx: &mut Cx<'_, QuorumStore>, owner: ProcessId, key: Key, version_set: &VersionSet) {
         let Some(hint) = self.durable.hints.get(&(key, owner)) else { return };
-        if Self::versions(cx).covers(kept, hint) {
+        if Self::versioning(cx).covers(version_set, hint) {
             self.last.hinted = Some((key, owner));
             self.persist(cx, Write::Hint { key, owner, kept: None });
             if self.durable.hints.is_empty() {
@@ -282,7 +284,7 @@ impl Node {
 }
 
 /// Returns the facts of a note: `first`, followed by the key and its newest value.
-pub(super) fn about(first: (&'static str, Fact), key: Key, kept: &Kept) -> [(&'static str, Fact); 3] {
-    let value = kept.newest().map_or(Fact::Word("quorum-store.nothing"), |version| Fact::Number(version.value));
+pub(super) fn about(first: (&'static str, Fact), key: Key, version_set: &VersionSet) -> [(&'static str, Fact); 3] {
+    let value = version_set.newest().map_or(Fact::Word("quorum-store.nothing"), |version| Fact::Number(version.value));
     [first, ("key", key.fact()), ("value", value)]
 }

@@ -1,6 +1,6 @@
 //! Client operations, their replies, and the contexts that a client keeps for its next write.
 
-use super::version::{Context, Kept};
+use super::version::{Context, VersionSet};
 use crate::api::spec::ClientOp;
 use crate::blocks::kv::Key;
 use consistory_checks as checks;
@@ -21,7 +21,7 @@ pub enum Op {
 
 impl Operation for Op {
     type Reply = Reply;
-    type Memory = Memory;
+    type Memory = ClientContexts;
 
     /// Generates an operation on the key with this number. Returns `None` for kinds that the store does not support.
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
@@ -32,13 +32,13 @@ impl Operation for Op {
         }
     }
 
-    fn remember(&self, reply: &Reply, memory: &mut Memory) {
-        memory.keep(self, reply);
+    fn remember(&self, reply: &Reply, memory: &mut ClientContexts) {
+        memory.update(self, reply);
     }
 
-    fn recall(&mut self, memory: &Memory) {
+    fn recall(&mut self, memory: &ClientContexts) {
         if let Self::Write(key, _, context) = self {
-            *context = memory.of(*key);
+            *context = memory.context(*key);
         }
     }
 }
@@ -56,7 +56,7 @@ impl Op {
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub enum Reply {
     /// All siblings. The client uses the newest value, and its context covers all of them.
-    Read(Rc<Kept>),
+    Read(Rc<VersionSet>),
     /// The write succeeded. Holds the client's new context.
     Written(Context),
 }
@@ -65,37 +65,37 @@ impl fmt::Debug for Reply {
     /// Prints only the values. Transcripts use this format.
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Read(kept) => write!(formatter, "Read({})", values(kept)),
+            Self::Read(version_set) => write!(formatter, "Read({})", values(version_set)),
             Self::Written(_) => write!(formatter, "Written"),
         }
     }
 }
 
 /// Formats the values of a version set, or `∅` if there are none.
-pub fn values(kept: &Kept) -> String {
-    if kept.versions.is_empty() {
+pub fn values(version_set: &VersionSet) -> String {
+    if version_set.versions.is_empty() {
         return "∅".to_owned();
     }
-    let values = kept.versions.iter().map(|(version, _)| version.value.to_string());
+    let values = version_set.versions.iter().map(|(version, _)| version.value.to_string());
     values.collect::<Vec<_>>().join(" | ")
 }
 
 /// A client's context for each key. It is sent with the next write, which supersedes exactly the versions in it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Memory(Map<Key, Context>);
+pub struct ClientContexts(Map<Key, Context>);
 
-impl Memory {
+impl ClientContexts {
     /// Merges the context of a reply.
-    pub fn keep(&mut self, op: &Op, reply: &Reply) {
+    pub fn update(&mut self, op: &Op, reply: &Reply) {
         let seen = match reply {
-            Reply::Read(kept) => &kept.seen,
+            Reply::Read(version_set) => &version_set.seen,
             Reply::Written(seen) => seen,
         };
         self.0.entry(op.key()).or_default().join(seen);
     }
 
     /// Returns the context of a key.
-    pub fn of(&self, key: Key) -> Context {
+    pub fn context(&self, key: Key) -> Context {
         self.0.get(&key).cloned().unwrap_or_default()
     }
 }
@@ -129,12 +129,12 @@ impl ClientOp for Op {
     }
 
     fn answered(&self, reply: &Reply) -> Text {
-        let Reply::Read(kept) = reply else { return self.label() };
+        let Reply::Read(version_set) = reply else { return self.label() };
         let name = Arg::Plain(self.key().to_string());
-        if kept.versions.is_empty() {
+        if version_set.versions.is_empty() {
             return Text::key("kv.read.nothing").with("key", name);
         }
-        Text::key("kv.read.value").with("key", name).with("value", Arg::Plain(values(kept)))
+        Text::key("kv.read.value").with("key", name).with("value", Arg::Plain(values(version_set)))
     }
 
     fn call(&self) -> (checks::Value, Call) {
@@ -147,7 +147,7 @@ impl ClientOp for Op {
 
     fn returned(reply: &Reply) -> Option<checks::Value> {
         let newest = match reply {
-            Reply::Read(kept) => kept.newest().map(|version| version.value),
+            Reply::Read(version_set) => version_set.newest().map(|version| version.value),
             Reply::Written(_) => None,
         };
         Some(newest.map_or(checks::Value::Nil, checks::Value::Number))
@@ -155,7 +155,7 @@ impl ClientOp for Op {
 
     fn reply_text(reply: &Reply) -> String {
         match reply {
-            Reply::Read(kept) => values(kept),
+            Reply::Read(version_set) => values(version_set),
             Reply::Written(_) => "ok".to_owned(),
         }
     }

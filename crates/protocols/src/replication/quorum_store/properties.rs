@@ -3,11 +3,11 @@
 //! If R + W > N, the owners that respond to a read intersect those that acknowledged a write. The monitor therefore
 //! groups acknowledged writes by the number of owners that stored them, and compares each read's result with them.
 
-use super::coordinator::Done;
+use super::coordinator::Completed;
 use super::op::Op;
-use super::staleness::Ages;
-use super::version::{Context, Kept, Version};
-use super::{Config, QuorumStore, Versions, ring};
+use super::staleness::AgeHistogram;
+use super::version::{Context, Version, VersionSet};
+use super::{Config, QuorumStore, Versioning, ring};
 use crate::api::metadata::properties;
 use crate::blocks::applied_log::Aside;
 use crate::blocks::kv::Key;
@@ -50,11 +50,11 @@ properties! { "quorum-store.property." {
 } }
 
 /// The acknowledged versions of a key, indexed by the number of owners that had stored them.
-type Acknowledged = Rc<Vec<Kept>>;
+type Acknowledged = Rc<Vec<VersionSet>>;
 
 /// The state of a key when an operation begins.
 #[derive(Clone, Debug, Default, Hash)]
-struct Before {
+struct KeySnapshot {
     acknowledged: Acknowledged,
     recent: Recent,
     /// The time since the last write was acknowledged.
@@ -71,15 +71,15 @@ const RECENT: usize = 15;
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     /// The replicas on each node's disk.
-    copies: Map<(ProcessId, Key), Rc<Kept>>,
+    copies: Map<(ProcessId, Key), Rc<VersionSet>>,
     /// The hints, by fallback node, key and owner.
-    hints: Map<(ProcessId, Key, ProcessId), Rc<Kept>>,
+    hints: Map<(ProcessId, Key, ProcessId), Rc<VersionSet>>,
     acknowledged: Map<Key, Acknowledged>,
     recent: Map<Key, Recent>,
     /// The state of each operation's key when it began, by coordinator and operation number.
-    began: Map<(ProcessId, u32), Before>,
+    began: Map<(ProcessId, u32), KeySnapshot>,
     written_at: Aside<Map<Key, Time>>,
-    pub(super) ages: Aside<Ages>,
+    pub(super) ages: Aside<AgeHistogram>,
     /// The number of reads that missed an acknowledged write.
     pub stale_reads: u64,
     /// A histogram of reads by the number of versions that they were behind. The last bucket includes larger numbers.
@@ -100,7 +100,7 @@ impl Observer<QuorumStore> for Monitor {
         };
         let config = world.config;
         for key in &node.last.stored {
-            self.on_stored(me, *key, &node.durable.copy(*key), config, ruling);
+            self.on_stored(me, *key, &node.durable.replica(*key), config, ruling);
         }
         if let Some((key, owner)) = node.last.hinted {
             let hint = node.durable.hints.get(&(key, owner));
@@ -112,7 +112,7 @@ impl Observer<QuorumStore> for Monitor {
         if let Some(number) = node.last.begun {
             self.began.retain(|(coordinator, number), _| *coordinator != me || node.running.contains_key(number));
             let key = node.running.get(&number).map(|operation| operation.asked.op.key());
-            let before = key.map(|key| Before {
+            let before = key.map(|key| KeySnapshot {
                 age: Aside(self.written_at.0.get(&key).map(|time| world.time - time)),
                 acknowledged: self.acknowledged.get(&key).cloned().unwrap_or_default(),
                 recent: self.recent.get(&key).cloned().unwrap_or_default(),
@@ -122,12 +122,12 @@ impl Observer<QuorumStore> for Monitor {
         if let Some(done) = &node.last.done
             && let Some(before) = self.began.remove(&(me, done.number))
         {
-            let copies = ring::copies(config.replicas, u16::try_from(world.nodes.len()).unwrap_or(u16::MAX));
+            let copies = ring::owner_count(config.replicas, u16::try_from(world.nodes.len()).unwrap_or(u16::MAX));
             match &done.asked.op {
                 Op::Read(_) => self.on_read(me, done, &before, copies, config, ruling),
                 Op::Write(key, ..) => {
                     self.written_at.0.insert(*key, world.time);
-                    let by_clock = config.versions == Versions::LastWriterWins;
+                    let by_clock = config.versions == Versioning::LastWriterWins;
                     let last = before.recent.last().map(|(version, _)| version);
                     let is_late = last > done.kept.newest();
                     self.lost_writes += u64::from(by_clock && is_late);
@@ -139,17 +139,24 @@ impl Observer<QuorumStore> for Monitor {
 }
 
 impl Monitor {
-    fn on_stored(&mut self, me: ProcessId, key: Key, kept: &Rc<Kept>, config: &Config, ruling: &mut Ruling) {
-        let before = self.copies.insert((me, key), Rc::clone(kept));
-        if before.is_some_and(|before| !config.versions.covers(kept, &before)) {
+    fn on_stored(
+        &mut self,
+        me: ProcessId,
+        key: Key,
+        version_set: &Rc<VersionSet>,
+        config: &Config,
+        ruling: &mut Ruling,
+    ) {
+        let before = self.copies.insert((me, key), Rc::clone(version_set));
+        if before.is_some_and(|before| !config.versions.covers(version_set, &before)) {
             ruling.violate(COPIES_GROW, &[me]);
         }
-        if kept.versions.len() > 1 {
+        if version_set.versions.len() > 1 {
             ruling.reach(SIBLINGS);
         }
-        if kept.false_sibling().is_some() {
+        if version_set.false_sibling().is_some() {
             ruling.reach(FALSE_SIBLING);
-            if config.versions != Versions::Server {
+            if config.versions != Versioning::Server {
                 ruling.violate(TRUE_SIBLINGS, &[me]);
             }
         }
@@ -158,7 +165,7 @@ impl Monitor {
     fn on_hinted(
         &mut self,
         place: (ProcessId, Key, ProcessId),
-        hint: Option<&Rc<Kept>>,
+        hint: Option<&Rc<VersionSet>>,
         config: &Config,
         ruling: &mut Ruling,
     ) {
@@ -168,8 +175,8 @@ impl Monitor {
             self.hints.insert(place, Rc::clone(hint));
             return;
         }
-        let Some(kept) = self.hints.remove(&place) else { return };
-        let has_it = self.copies.get(&(owner, key)).is_some_and(|copy| config.versions.covers(copy, &kept));
+        let Some(version_set) = self.hints.remove(&place) else { return };
+        let has_it = self.copies.get(&(owner, key)).is_some_and(|copy| config.versions.covers(copy, &version_set));
         if !has_it {
             ruling.violate(HINTS_ARRIVE, &[me]);
         }
@@ -178,16 +185,19 @@ impl Monitor {
     fn on_read(
         &mut self,
         me: ProcessId,
-        done: &Done,
-        before: &Before,
+        done: &Completed,
+        before: &KeySnapshot,
         copies: usize,
         config: &Config,
         ruling: &mut Ruling,
     ) {
         let newer = before.recent.iter().filter(|(version, _)| Some(version) > done.kept.newest());
         self.behind[newer.count()] += 1;
-        let mut missed =
-            before.acknowledged.iter().enumerate().filter(|(_, kept)| !config.versions.knows(&done.kept, kept));
+        let mut missed = before
+            .acknowledged
+            .iter()
+            .enumerate()
+            .filter(|(_, version_set)| !config.versions.knows(&done.kept, version_set));
         // The last one is the write that the most owners had stored.
         let missed = missed.next_back();
         if let Some(age) = before.age.0 {
@@ -201,14 +211,14 @@ impl Monitor {
         }
     }
 
-    fn on_written(&mut self, key: Key, done: &Done, copies: usize, config: &Config, ruling: &mut Ruling) {
+    fn on_written(&mut self, key: Key, done: &Completed, copies: usize, config: &Config, ruling: &mut Ruling) {
         let acknowledged = Rc::make_mut(self.acknowledged.entry(key).or_default());
-        acknowledged.resize(copies + 1, Kept::default());
-        let place = &mut acknowledged[done.owners.min(copies)];
-        *place = config.versions.merge(place, &done.kept);
+        acknowledged.resize(copies + 1, VersionSet::default());
+        let slot = &mut acknowledged[done.owners.min(copies)];
+        *slot = config.versions.merge(slot, &done.kept);
         let Some(new) = done.kept.versions.last() else { return };
         let recent = Rc::make_mut(self.recent.entry(key).or_default());
-        if config.versions == Versions::LastWriterWins
+        if config.versions == Versioning::LastWriterWins
             && let Some(last) = recent.last()
         {
             let (older, newer) = if new.0 < last.0 { (new, last) } else { (last, new) };

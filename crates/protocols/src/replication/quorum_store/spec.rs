@@ -1,7 +1,7 @@
 //! Describes the quorum store to the registry: defaults, conditions and metrics.
 
 use super::mutants::Mutant;
-use super::{Asks, Config, QuorumStore, Versions, properties, ring};
+use super::{Config, Fanout, QuorumStore, Versioning, properties, ring};
 use crate::api::metadata::folder;
 use crate::api::spec::{Metric, MutantInfo, Property, Spec, parse_process, sticky_setup};
 use crate::blocks::kv::Key;
@@ -25,10 +25,10 @@ impl Spec for QuorumStore {
             replicas: 3,
             read_quorum: 2,
             write_quorum: 2,
-            asks: Asks::All,
+            asks: Fanout::All,
             read_repair: true,
             hinted_handoff: true,
-            versions: Versions::LastWriterWins,
+            versions: Versioning::LastWriterWins,
             patience: 100 * MS,
             anti_entropy: 1_000 * MS,
             write_latency: None,
@@ -44,7 +44,7 @@ impl Spec for QuorumStore {
         let disks = || world.process_ids().filter_map(|id| world.disk(id));
         let hinted = disks().flat_map(|disk| disk.hints.keys().map(|(key, _)| key));
         let keys: Set<_> = disks().flat_map(|disk| disk.copies.keys()).chain(hinted).copied().collect();
-        Place::Ring(super::ring::drawn(world.node_count(), keys.into_iter()))
+        Place::Ring(super::ring::render(world.node_count(), keys.into_iter()))
     }
 
     /// Evaluates a scenario condition.
@@ -56,32 +56,32 @@ impl Spec for QuorumStore {
     /// - `stands-in n4`: the node has a hint.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let stores = |id: ProcessId, key: Key, values: &[i64]| {
-            let copy = world.disk(id).map(|disk| disk.copy(key)).unwrap_or_default();
+            let copy = world.disk(id).map(|disk| disk.replica(key)).unwrap_or_default();
             copy.versions.iter().map(|(version, _)| version.value).eq(values.iter().copied())
         };
         let node = |name: &str| parse_process(world.node_count(), 0, name);
-        let so = match words {
+        let holds = match words {
             ["quiet"] => is_quiet(world),
             ["agreed"] => is_agreed(world),
             ["stands-in", name] => world.disk(node(name)?).is_some_and(|disk| !disk.hints.is_empty()),
             ["siblings", key, count] => {
                 let (key, count) = (Key::parse(key)?, count.parse::<usize>().ok()?);
                 let mut disks = (0..world.node_count()).filter_map(|id| world.disk(ProcessId(id)));
-                disks.any(|disk| disk.copy(key).versions.len() == count)
+                disks.any(|disk| disk.replica(key).versions.len() == count)
             }
             ["stores", place, key, values @ ..] if !values.is_empty() => {
                 let key = Key::parse(key)?;
                 let values = values.iter().map(|value| value.parse::<i64>().ok()).collect::<Option<Vec<_>>>()?;
                 if *place == "all" {
-                    let copies = ring::copies(world.config().replicas, world.node_count());
-                    ring::order(key, world.node_count()).take(copies).all(|owner| stores(owner, key, &values))
+                    let copies = ring::owner_count(world.config().replicas, world.node_count());
+                    ring::preference_list(key, world.node_count()).take(copies).all(|owner| stores(owner, key, &values))
                 } else {
                     stores(node(place)?, key, &values)
                 }
             }
             _ => return None,
         };
-        Some(so)
+        Some(holds)
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {
@@ -116,10 +116,11 @@ fn is_quiet(world: &World<QuorumStore>) -> bool {
 
 /// Returns whether all running owners of each key have the same versions.
 fn is_agreed(world: &World<QuorumStore>) -> bool {
-    let copies = ring::copies(world.config().replicas, world.node_count());
+    let copies = ring::owner_count(world.config().replicas, world.node_count());
     world.monitor().keys().all(|key| {
-        let mut owners = ring::order(key, world.node_count()).take(copies).filter_map(|owner| world.node(owner));
-        let first = owners.next().map(|node| node.durable.copy(key));
-        owners.all(|node| Some(node.durable.copy(key)) == first)
+        let mut owners =
+            ring::preference_list(key, world.node_count()).take(copies).filter_map(|owner| world.node(owner));
+        let first = owners.next().map(|node| node.durable.replica(key));
+        owners.all(|node| Some(node.durable.replica(key)) == first)
     })
 }

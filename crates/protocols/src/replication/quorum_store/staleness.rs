@@ -1,6 +1,6 @@
 //! The probability of a stale read: measured in the run, and as predicted by Bailis et al. 2012.
 
-use super::{Asks, Config, QuorumStore, ring};
+use super::{Config, Fanout, QuorumStore, ring};
 use crate::blocks::why::number;
 use consistory_kernel::{Chooser, Latency, MS, Map, Purpose, Set, Time, World};
 use consistory_scene::{Arg, Exhibit, Field, Pen, Plot, Text, Tone};
@@ -8,9 +8,9 @@ use consistory_scene::{Arg, Exhibit, Field, Pen, Plot, Text, Tone};
 /// The number of Monte Carlo trials, each a write and a read.
 const TRIALS: u64 = 2_000;
 /// The minimum number of reads for a point on the chart.
-const READS_LEAST: u64 = 10;
+const READS_MIN: u64 = 10;
 /// The width of the first age bucket, in microseconds. It doubles `DOUBLINGS` times along the chart.
-const FINEST: Time = 125;
+const FIRST_BUCKET_WIDTH: Time = 125;
 const DOUBLINGS: u64 = 14;
 
 /// The paper's fitted latency distributions: one for write requests, and one for the other three messages.
@@ -26,18 +26,18 @@ const SSD: &str = "0.9122*pareto:0.235ms,10+0.0878*exp:0.602ms";
 
 /// A histogram of reads by the time since their key's last acknowledged write. Reset when the parameters change.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Ages {
+pub(super) struct AgeHistogram {
     config: Option<Config>,
     /// For each bucket: the number of reads, the number of stale reads, and the sum of their ages.
     reads: Map<u32, [u64; 3]>,
 }
 
-impl Ages {
+impl AgeHistogram {
     pub(super) fn count(&mut self, config: &Config, age: Time, is_stale: bool) {
         if self.config.as_ref() != Some(config) {
             *self = Self { config: Some(config.clone()), reads: Map::new() };
         }
-        let [reads, stale, ages] = self.reads.entry((age / FINEST + 1).ilog2()).or_default();
+        let [reads, stale, ages] = self.reads.entry((age / FIRST_BUCKET_WIDTH + 1).ilog2()).or_default();
         *reads += 1;
         *stale += u64::from(is_stale);
         *ages += age;
@@ -47,14 +47,15 @@ impl Ages {
 /// Simulates the WARS model with the paper's Monte Carlo method and a fixed seed. Returns, for each trial, how long
 /// after the acknowledgement a read would still be stale.
 fn predicted(config: &Config, network: &Latency, copies: usize, trials: u64) -> Vec<Time> {
-    let mut dice = Chooser::seeded(1);
+    let mut chooser = Chooser::seeded(1);
     let ways = [&config.write_latency, &config.ack_latency, &config.request_latency, &config.response_latency];
     let trial = |_| {
         let times: Vec<[Time; 4]> = (0..copies)
-            .map(|_| ways.map(|way| dice.latency(Purpose::Network, way.as_ref().unwrap_or(network))))
+            .map(|_| ways.map(|way| chooser.latency(Purpose::Network, way.as_ref().unwrap_or(network))))
             .collect();
         let first = |quorum: u32, way: usize| {
-            let order: Set<(Time, usize)> = times.iter().map(|of| of[way] + of[way + 1]).zip(0..).collect();
+            let order: Set<(Time, usize)> =
+                times.iter().map(|latencies| latencies[way] + latencies[way + 1]).zip(0..).collect();
             order.into_iter().take(quorum as usize)
         };
         let acknowledged = first(config.write_quorum, 0).next_back().map_or(0, |(time, _)| time);
@@ -69,11 +70,11 @@ fn predicted(config: &Config, network: &Latency, copies: usize, trials: u64) -> 
 /// Returns the staleness chart and the published distributions to try, or the k-staleness table if coordinators contact
 /// only a quorum. Returns nothing if R + W > N.
 pub(super) fn exhibits(world: &World<QuorumStore>) -> Vec<Exhibit> {
-    let (config, copies) = (world.config(), ring::copies(world.config().replicas, world.node_count()));
+    let (config, copies) = (world.config(), ring::owner_count(world.config().replicas, world.node_count()));
     if (config.read_quorum + config.write_quorum) as usize > copies {
         return Vec::new();
     }
-    if config.asks != Asks::All {
+    if config.asks != Fanout::All {
         return vec![behind(world, copies as u64)];
     }
     let offer = |(name, [write, other]): (_, [&str; 2])| {
@@ -88,22 +89,26 @@ pub(super) fn exhibits(world: &World<QuorumStore>) -> Vec<Exhibit> {
 fn chart(world: &World<QuorumStore>, copies: usize) -> Plot {
     let trials = predicted(world.config(), &world.network().latency, copies, TRIALS);
     let chance = |age: Time| 1_000 * trials.iter().filter(|until| age < **until).count() as u64 / TRIALS;
-    let theory: Vec<_> =
-        (0..=DOUBLINGS).map(|power| (FINEST << power) - FINEST).map(|age| (age, chance(age))).collect();
+    let theory: Vec<_> = (0..=DOUBLINGS)
+        .map(|power| (FIRST_BUCKET_WIDTH << power) - FIRST_BUCKET_WIDTH)
+        .map(|age| (age, chance(age)))
+        .collect();
     let ages = &world.monitor().ages.0;
     let counted = || ages.reads.values().filter(|_| ages.config.as_ref() == Some(world.config()));
     let measured: Vec<_> = counted()
-        .filter(|[reads, ..]| *reads >= READS_LEAST)
+        .filter(|[reads, ..]| *reads >= READS_MIN)
         .map(|[reads, stale, ages]| (ages / reads, 1_000 * stale / reads))
         .collect();
     let top = theory.iter().chain(&measured).map(|(_, permille)| *permille).fold(1, u64::max).next_multiple_of(20);
     let across = |age: Time| {
-        let power = (age / FINEST + 1).ilog2();
-        ((Plot::SIDE * u64::from(power) + Plot::SIDE * (age + FINEST) / (FINEST << power) - Plot::SIDE) / DOUBLINGS)
+        let power = (age / FIRST_BUCKET_WIDTH + 1).ilog2();
+        ((Plot::SIDE * u64::from(power) + Plot::SIDE * (age + FIRST_BUCKET_WIDTH) / (FIRST_BUCKET_WIDTH << power)
+            - Plot::SIDE)
+            / DOUBLINGS)
             .min(Plot::SIDE)
     };
     let at = |&(age, permille): &(Time, u64)| (across(age), Plot::SIDE - Plot::SIDE * permille / top);
-    let [reads, stale] = [0, 1].map(|place| number(counted().map(|counts| counts[place]).sum::<u64>()));
+    let [reads, stale] = [0, 1].map(|index| number(counted().map(|counts| counts[index]).sum::<u64>()));
     let mut plot = Plot::new(
         Text::key("quorum-store.says.chart")
             .with("reads", reads)
@@ -150,7 +155,7 @@ mod tests {
 
     /// Compares with the paper's figures: fresh reads per thousand, a given number of milliseconds after the write.
     #[test]
-    fn the_prediction_is_the_published_one() {
+    fn the_prediction_matches_the_paper() {
         for (fit, age, published, near) in
             [(0, 0, 974, 3), (0, 5, 999, 1), (1, 0, 439, 8), (1, 10, 925, 5), (2, 0, 893, 8), (2, 1_364, 999, 1)]
         {

@@ -1,7 +1,7 @@
 //! Tests of the store on the kernel. Random faults, mutants and the published figures are tested in `crates/lab`.
 
 use super::op::{Op, values};
-use super::{QuorumStore, Versions};
+use super::{QuorumStore, Versioning};
 use crate::api::spec::{ClientOp, Spec};
 use crate::blocks::kv::Key;
 use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, PPM, ProcessId, Setup, StepId, World};
@@ -18,18 +18,18 @@ struct Run {
 impl Run {
     fn new(setup: &Setup<QuorumStore>) -> Self {
         let mut journal = Journal::from_step(StepId(0));
-        let world = World::new(setup, &mut journal).expect("a setup that can run");
+        let world = World::new(setup, &mut journal).expect("a valid setup");
         Self { world, journal }
     }
 
-    fn with(versions: Versions) -> Self {
+    fn with(versions: Versioning) -> Self {
         let mut setup = QuorumStore::defaults();
         setup.config.versions = versions;
         Self::new(&setup)
     }
 
     fn apply(&mut self, edit: &Edit) {
-        self.world.apply(edit, &mut self.journal).expect("it can be done now");
+        self.world.apply(edit, &mut self.journal).expect("a valid edit");
     }
 
     /// Invokes an operation at the key's first owner, and waits for the run to settle.
@@ -43,12 +43,12 @@ impl Run {
     /// Returns each node's values for a key that the first three nodes own.
     fn copies(&self) -> Vec<String> {
         let key = Key::parse("seat").expect("a key");
-        (0..5).map(|id| values(&self.world.disk(ProcessId(id)).expect("a node").copy(key))).collect()
+        (0..5).map(|id| values(&self.world.disk(ProcessId(id)).expect("a node").replica(key))).collect()
     }
 }
 
 #[test]
-fn three_of_five_keep_a_key() {
+fn three_of_five_nodes_store_a_key() {
     let mut run = Run::new(&QuorumStore::defaults());
     run.invoke(PETER, "write seat 1");
     assert_eq!(run.copies(), ["1", "1", "1", "∅", "∅"]);
@@ -60,12 +60,12 @@ fn three_of_five_keep_a_key() {
 
 /// Almeida et al., Table 1: Peter writes, Mary writes without having read, Peter writes again.
 #[test]
-fn each_way_of_telling_versions_apart_keeps_what_the_paper_says() {
+fn each_versioning_scheme_matches_the_paper() {
     let cases = [
-        (Versions::LastWriterWins, "3"),
-        (Versions::Server, "1 | 2 | 3"),
-        (Versions::Client, "2 | 3"),
-        (Versions::Dotted, "2 | 3"),
+        (Versioning::LastWriterWins, "3"),
+        (Versioning::Server, "1 | 2 | 3"),
+        (Versioning::Client, "2 | 3"),
+        (Versioning::Dotted, "2 | 3"),
     ];
     for (versions, left) in cases {
         let mut run = Run::with(versions);
@@ -78,8 +78,8 @@ fn each_way_of_telling_versions_apart_keeps_what_the_paper_says() {
 }
 
 #[test]
-fn who_has_read_all_values_replaces_them_all() {
-    for versions in [Versions::Server, Versions::Client, Versions::Dotted] {
+fn a_write_after_reading_all_siblings_replaces_them() {
+    for versions in [Versioning::Server, Versioning::Client, Versioning::Dotted] {
         let mut run = Run::with(versions);
         run.invoke(PETER, "write seat 1");
         run.invoke(MARY, "write seat 2");
@@ -90,9 +90,9 @@ fn who_has_read_all_values_replaces_them_all() {
 }
 
 #[test]
-fn a_request_that_arrives_twice_is_done_once() {
+fn a_duplicate_request_is_executed_once() {
     let mut setup = QuorumStore::defaults();
-    (setup.config.versions, setup.network.duplicate) = (Versions::Dotted, PPM);
+    (setup.config.versions, setup.network.duplicate) = (Versioning::Dotted, PPM);
     let mut run = Run::new(&setup);
     run.invoke(PETER, "write seat 1");
     assert_eq!(run.copies()[..3], ["1"; 3]);
@@ -100,7 +100,7 @@ fn a_request_that_arrives_twice_is_done_once() {
 
 /// Only the keys in differing ring segments are sent, and both sides end up with all of them.
 #[test]
-fn a_comparison_sends_what_differs() {
+fn anti_entropy_sends_only_differences() {
     let mut setup = QuorumStore::defaults();
     (setup.nodes, setup.config.hinted_handoff) = (3, false);
     let mut run = Run::new(&setup);
@@ -115,9 +115,9 @@ fn a_comparison_sends_what_differs() {
     let before = run.world.counters().bytes;
     let until = Moment::after(run.world.time() + 3_000 * MS);
     run.world.run_to(until, &mut run.journal);
-    let of_second = run.world.disk(second).expect("a node");
-    assert_eq!(values(&of_second.copy(Key::parse("c").expect("a key"))), "2");
-    assert!(of_second.copies.len() == keys.len() && QuorumStore::condition(&run.world, &["agreed"]) == Some(true));
+    let second_disk = run.world.disk(second).expect("a node");
+    assert_eq!(values(&second_disk.replica(Key::parse("c").expect("a key"))), "2");
+    assert!(second_disk.copies.len() == keys.len() && QuorumStore::condition(&run.world, &["agreed"]) == Some(true));
     // Eight rounds, and one key in each direction. Sending all eight keys would take more.
     assert!(run.world.counters().bytes - before < 1_200, "{} bytes", run.world.counters().bytes - before);
 }

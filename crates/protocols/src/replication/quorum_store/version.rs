@@ -1,6 +1,6 @@
 //! Versions of a key and how replicas merge: three schemes that track causality, and last-writer-wins.
 
-use super::Versions;
+use super::Versioning;
 use consistory_kernel::{Map, ProcessId, Time};
 use core::cmp::Reverse;
 use std::rc::Rc;
@@ -77,7 +77,7 @@ pub struct Version {
 
 /// A version that is about to be written, with its writer's context.
 #[derive(Clone, Debug)]
-pub struct New {
+pub struct NewVersion {
     /// The version.
     pub version: Version,
     /// The writes that the writer had seen.
@@ -86,14 +86,14 @@ pub struct New {
 
 /// A replica's state for one key: its siblings (concurrent versions) and their combined context.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
-pub struct Kept {
+pub struct VersionSet {
     /// Every write that this replica has received, or that a received write superseded.
     pub seen: Context,
     /// The siblings, each with its writer's context, in timestamp order.
     pub versions: Vec<(Version, Rc<Context>)>,
 }
 
-impl Kept {
+impl VersionSet {
     /// Returns the version with the latest timestamp.
     pub fn newest(&self) -> Option<&Version> {
         self.versions.last().map(|(version, _)| version)
@@ -105,7 +105,7 @@ impl Kept {
         self.versions.iter().map(|(version, _)| version).find(|version| was_seen(version.dot))
     }
 
-    fn with(mut self, new: New) -> Self {
+    fn with(mut self, new: NewVersion) -> Self {
         self.seen.join(&new.context);
         self.seen.add(new.version.dot);
         self.versions.push((new.version, Rc::new(new.context)));
@@ -114,12 +114,12 @@ impl Kept {
     }
 
     /// Returns the union of both sets, without duplicates, restricted to the dots for which `keep` is true.
-    fn joined(&self, other: &Self, stays: impl Fn(Dot) -> bool) -> Self {
+    fn union(&self, other: &Self, keep: impl Fn(Dot) -> bool) -> Self {
         let mut versions: Vec<_> = self.versions.iter().chain(&other.versions).cloned().collect();
         // A write that was retried at a second node has two timestamps. Keep the later one.
         versions.sort_unstable_by_key(|(version, _)| Reverse((version.dot, version.at)));
         versions.dedup_by(|(one, _), (other, _)| one.dot == other.dot);
-        versions.retain(|(version, _)| stays(version.dot));
+        versions.retain(|(version, _)| keep(version.dot));
         versions.sort_unstable_by(|(one, _), (other, _)| one.cmp(other));
         let mut seen = self.seen.clone();
         seen.join(&other.seen);
@@ -136,21 +136,21 @@ impl Kept {
     }
 }
 
-impl Versions {
+impl Versioning {
     /// Returns whether clients assign the dots of their writes, rather than coordinators.
     pub fn are_numbered_by_clients(self) -> bool {
         matches!(self, Self::LastWriterWins | Self::Client)
     }
 
     /// Returns the version set that results from applying a write.
-    pub fn write(self, kept: &Kept, new: New) -> Kept {
+    pub fn write(self, version_set: &VersionSet, new: NewVersion) -> VersionSet {
         match self {
-            Self::LastWriterWins | Self::Client => Kept::default().with(new),
+            Self::LastWriterWins | Self::Client => VersionSet::default().with(new),
             // Siblings share one vector, so unless the context covers all of it, no sibling is known to be superseded.
-            Self::Server if new.context.includes(&kept.seen) => Kept::default().with(new),
-            Self::Server => kept.clone().with(new),
+            Self::Server if new.context.includes(&version_set.seen) => VersionSet::default().with(new),
+            Self::Server => version_set.clone().with(new),
             Self::Dotted => {
-                let mut left = kept.clone();
+                let mut left = version_set.clone();
                 left.versions.retain(|(version, _)| !new.context.knows(version.dot));
                 left.with(new)
             }
@@ -158,23 +158,23 @@ impl Versions {
     }
 
     /// Merges the version sets of two replicas.
-    pub fn merge(self, mine: &Kept, theirs: &Kept) -> Kept {
+    pub fn merge(self, mine: &VersionSet, theirs: &VersionSet) -> VersionSet {
         match self {
             Self::LastWriterWins => if theirs.newest() > mine.newest() { theirs } else { mine }.clone(),
             Self::Server => match (mine.seen.includes(&theirs.seen), theirs.seen.includes(&mine.seen)) {
                 (true, false) => mine.clone(),
                 (false, true) => theirs.clone(),
-                (true, true) | (false, false) => mine.joined(theirs, |_| true),
+                (true, true) | (false, false) => mine.union(theirs, |_| true),
             },
             // A version that one side has seen but no longer has was superseded there.
-            Self::Client | Self::Dotted => mine.joined(theirs, |dot| {
+            Self::Client | Self::Dotted => mine.union(theirs, |dot| {
                 (mine.has(dot) || !mine.seen.knows(dot)) && (theirs.has(dot) || !theirs.seen.knows(dot))
             }),
         }
     }
 
     /// Returns whether `mine` reflects every write that `theirs` reflects.
-    pub fn knows(self, mine: &Kept, theirs: &Kept) -> bool {
+    pub fn knows(self, mine: &VersionSet, theirs: &VersionSet) -> bool {
         match self {
             Self::LastWriterWins => mine.newest() >= theirs.newest(),
             Self::Client | Self::Server | Self::Dotted => mine.seen.includes(&theirs.seen),
@@ -182,7 +182,7 @@ impl Versions {
     }
 
     /// Returns whether `mine` contains or supersedes everything in `theirs`, so that a merge would change nothing.
-    pub fn covers(self, mine: &Kept, theirs: &Kept) -> bool {
+    pub fn covers(self, mine: &VersionSet, theirs: &VersionSet) -> bool {
         let has_more = match self {
             Self::LastWriterWins => true,
             // Siblings that share a vector are added and removed together.

@@ -4,7 +4,7 @@ use super::coordinator::Operation;
 use super::message::Message;
 use super::node::{Durable, Node};
 use super::op::{Op, values};
-use super::version::{Kept, Version};
+use super::version::{Version, VersionSet};
 use super::{QuorumStore, Timer, why};
 use crate::api::message_style::Looks;
 use crate::api::metadata::messages;
@@ -30,21 +30,21 @@ messages! { Message, bytes Message::size, {
 } }
 
 /// The maximum number of values on a badge.
-const VALUES: usize = 3;
+const BADGE_VALUES_MAX: usize = 3;
 
 impl Picture for QuorumStore {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
-        let operation = present(node);
+        let operation = pending_operation(node);
         let (role, emphasis) = match operation.map(|operation| &operation.asked.op) {
             None if node.durable.hints.is_empty() => ("quorum-store.role.node", Emphasis::Plain),
             None => ("quorum-store.role.stands_in", Emphasis::Tentative),
             Some(Op::Read(_)) => ("quorum-store.role.reads", Emphasis::Strong),
             Some(Op::Write(..)) => ("quorum-store.role.writes", Emphasis::Strong),
         };
-        let hints = node.durable.hints.iter().map(|((key, owner), kept)| {
-            data_field(format!("{key} → {}", process_name(world.node_count(), *owner)), values(kept))
+        let hints = node.durable.hints.iter().map(|((key, owner), version_set)| {
+            data_field(format!("{key} → {}", process_name(world.node_count(), *owner)), values(version_set))
         });
-        let newest = node.durable.copies.values().filter_map(|kept| kept.newest()).max();
+        let newest = node.durable.copies.values().filter_map(|version_set| version_set.newest()).max();
         Card {
             tone: newest.map_or(Tone::Neutral, tone),
             badge: badge(node),
@@ -52,28 +52,31 @@ impl Picture for QuorumStore {
             // The responses so far, against the quorum.
             dots: operation.map(|operation| dots(world, operation)),
             strip: Self::stored(&node.durable),
-            fields: replica_table(node).map(|(key, kept)| data_field(key, values(kept))).chain(hints).collect(),
+            fields: replica_table(node)
+                .map(|(key, version_set)| data_field(key, values(version_set)))
+                .chain(hints)
+                .collect(),
             ..plain_card(world, id, role, emphasis)
         }
     }
 
     fn stored(disk: &Durable) -> Option<Strip> {
         let hints: Vec<Cell> =
-            disk.hints.iter().map(|((key, owner), kept)| hint(&key.to_string(), *owner, kept)).collect();
+            disk.hints.iter().map(|((key, owner), version_set)| hint(&key.to_string(), *owner, version_set)).collect();
         (!hints.is_empty()).then(|| Strip::set("quorum-store.says.hints", hints.into_iter()))
     }
 
     fn glyph(message: &Message) -> Glyph {
-        let newest = message.kept().and_then(|(_, kept)| kept.newest());
+        let newest = message.kept().and_then(|(_, version_set)| version_set.newest());
         message.look().glyph(Sign::None, newest.map_or(Tone::Neutral, tone))
     }
 
     fn message_fields(message: &Message) -> Vec<Field> {
         let mut fields = match (message, message.kept()) {
             (Message::Exchange { entries, .. }, _) => {
-                entries.iter().flat_map(|(key, kept)| version_fields(*key, kept)).collect()
+                entries.iter().flat_map(|(key, version_set)| version_fields(*key, version_set)).collect()
             }
-            (_, Some((key, kept))) => version_fields(key, kept),
+            (_, Some((key, version_set))) => version_fields(key, version_set),
             (_, None) => Vec::new(),
         };
         match message {
@@ -93,10 +96,11 @@ impl Picture for QuorumStore {
     }
 
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
-        let mut fields: Vec<Field> = replica_table(node).flat_map(|(key, kept)| version_fields(key, kept)).collect();
-        for ((key, owner), kept) in &node.durable.hints {
+        let mut fields: Vec<Field> =
+            replica_table(node).flat_map(|(key, version_set)| version_fields(key, version_set)).collect();
+        for ((key, owner), version_set) in &node.durable.hints {
             fields.push(text_field("quorum-store.field.for", process_text(*owner)));
-            fields.extend(version_fields(*key, kept));
+            fields.extend(version_fields(*key, version_set));
         }
         for operation in node.running.values() {
             let client = process_name(world.node_count(), operation.asked.client);
@@ -117,12 +121,18 @@ impl Picture for QuorumStore {
     fn board(world: &World<Self>) -> Option<Board> {
         let held = |id| {
             let Some(disk) = world.disk(id) else { return Vec::new() };
-            let own = disk.copies.iter().flat_map(|(key, kept)| {
-                kept.versions
+            let own = disk.copies.iter().flat_map(|(key, version_set)| {
+                version_set
+                    .versions
                     .iter()
                     .map(|(version, _)| (*key, Cell::new(version.value.to_string(), tone(version), written(version))))
             });
-            own.chain(disk.hints.iter().map(|((key, owner), kept)| (*key, hint(&values(kept), *owner, kept)))).collect()
+            own.chain(
+                disk.hints
+                    .iter()
+                    .map(|((key, owner), version_set)| (*key, hint(&values(version_set), *owner, version_set))),
+            )
+            .collect()
         };
         Some(Board {
             exhibits: super::staleness::exhibits(world),
@@ -136,7 +146,7 @@ impl Picture for QuorumStore {
 }
 
 /// Returns the node's most recent operation whose client is still waiting.
-fn present(node: &Node) -> Option<&Operation> {
+fn pending_operation(node: &Node) -> Option<&Operation> {
     node.running.values().rev().find(|operation| !operation.is_answered)
 }
 
@@ -148,23 +158,25 @@ fn dots(world: &World<QuorumStore>, operation: &Operation) -> Dots {
 
 /// Returns the badge, which has room only for the most recently written key.
 fn badge(node: &Node) -> Text {
-    let Some((key, kept)) = replica_table(node).max_by_key(|(_, kept)| kept.newest()) else { return Text::plain("") };
-    let mut values: Vec<String> = kept.versions.iter().map(|(version, _)| version.value.to_string()).collect();
-    if values.len() > VALUES {
-        values.truncate(VALUES - 1);
+    let Some((key, version_set)) = replica_table(node).max_by_key(|(_, version_set)| version_set.newest()) else {
+        return Text::plain("");
+    };
+    let mut values: Vec<String> = version_set.versions.iter().map(|(version, _)| version.value.to_string()).collect();
+    if values.len() > BADGE_VALUES_MAX {
+        values.truncate(BADGE_VALUES_MAX - 1);
         values.push("…".to_owned());
     }
     Text::plain(format!("{key} {}", values.join("|")))
 }
 
 fn timer(world: &World<QuorumStore>, id: ProcessId) -> Option<TimerArc> {
-    let patient = |timer: Timer| matches!(timer, Timer::Patience(_));
-    let armed = world.timers(id).iter().filter(|armed| patient(armed.timer)).min_by_key(|armed| armed.fires_at)?;
+    let is_timeout = |timer: Timer| matches!(timer, Timer::Patience(_));
+    let armed = world.timers(id).iter().filter(|armed| is_timeout(armed.timer)).min_by_key(|armed| armed.fires_at)?;
     Some(arc("quorum-store.timer.patience", armed))
 }
 
-fn replica_table(node: &Node) -> impl Iterator<Item = (Key, &Kept)> {
-    node.durable.copies.iter().map(|(key, kept)| (*key, &**kept))
+fn replica_table(node: &Node) -> impl Iterator<Item = (Key, &VersionSet)> {
+    node.durable.copies.iter().map(|(key, version_set)| (*key, &**version_set))
 }
 
 /// Returns a version's colour. Equal values have equal colours, so a value can be followed across nodes.
@@ -173,9 +185,9 @@ fn tone(version: &Version) -> Tone {
 }
 
 /// Returns the fields for a key's values, and for the timestamp and writer of each.
-fn version_fields(key: Key, kept: &Kept) -> Vec<Field> {
-    let mut fields = vec![data_field(key, values(kept))];
-    for (version, _) in &kept.versions {
+fn version_fields(key: Key, version_set: &VersionSet) -> Vec<Field> {
+    let mut fields = vec![data_field(key, values(version_set))];
+    for (version, _) in &version_set.versions {
         fields.push(text_field("quorum-store.field.written", written(version)));
     }
     fields
@@ -189,9 +201,10 @@ fn written(version: &Version) -> Text {
 }
 
 /// Renders a hint as a dashed cell.
-fn hint(what: &str, owner: ProcessId, kept: &Kept) -> Cell {
-    let title =
-        Text::key("quorum-store.hint_cell").with("values", Arg::Plain(values(kept))).with("node", Arg::Process(owner));
+fn hint(what: &str, owner: ProcessId, version_set: &VersionSet) -> Cell {
+    let title = Text::key("quorum-store.hint_cell")
+        .with("values", Arg::Plain(values(version_set)))
+        .with("node", Arg::Process(owner));
     let label = format!("{what}→{}", process_name(u16::MAX, owner));
-    Cell::new(label, kept.newest().map_or(Tone::Neutral, tone), title).open()
+    Cell::new(label, version_set.newest().map_or(Tone::Neutral, tone), title).open()
 }

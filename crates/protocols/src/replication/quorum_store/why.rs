@@ -17,42 +17,42 @@ const HINTS: &str = "DeCandia et al. 2007, §4.6";
 /// Explains the current state of a subject. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<QuorumStore>, subject: Subject) -> Vec<Why> {
     match subject {
-        Subject::Node(id) => of_node(world, id),
+        Subject::Node(id) => explain_node(world, id),
         // There is no log.
         Subject::Entry(..) => Vec::new(),
-        Subject::Operation(client) => of_operation(world, client),
+        Subject::Operation(client) => explain_operation(world, client),
     }
 }
 
 /// Explains a node's pending operations, its hints and its replicas.
-fn of_node(world: &World<QuorumStore>, id: ProcessId) -> Vec<Why> {
+fn explain_node(world: &World<QuorumStore>, id: ProcessId) -> Vec<Why> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let running = world.node(id).into_iter().flat_map(|node| node.running.values());
-    let mut answers: Vec<Why> = running.map(|operation| waits(world, id, operation)).collect();
-    for ((key, owner), kept) in &disk.hints {
-        let claim = copy(about("quorum-store.why.stands_in", id), *key, &values(kept));
+    let mut explanations: Vec<Why> = running.map(|operation| waits(world, id, operation)).collect();
+    for ((key, owner), version_set) in &disk.hints {
+        let claim = copy(about("quorum-store.why.stands_in", id), *key, &values(version_set));
         let facts = obstacles(world, id, &[*owner]);
         let rule = Text::key("quorum-store.why.rule.stands_in");
-        answers.push(answer(claim.with("owner", Arg::Process(*owner)), rule, HINTS, facts));
+        explanations.push(answer(claim.with("owner", Arg::Process(*owner)), rule, HINTS, facts));
     }
-    let copies = ring::copies(world.config().replicas, world.node_count());
+    let copies = ring::owner_count(world.config().replicas, world.node_count());
     let facts = world.monitor().keys().map(|key| {
-        let owners: Vec<ProcessId> = ring::order(key, world.node_count()).take(copies).collect();
+        let owners: Vec<ProcessId> = ring::preference_list(key, world.node_count()).take(copies).collect();
         let held = if owners.contains(&id) { "quorum-store.why.owns" } else { "quorum-store.why.owns_not" };
-        copy(about(held, id), key, &values(&disk.copy(key))).with("nodes", names(world, &owners))
+        copy(about(held, id), key, &values(&disk.replica(key))).with("nodes", names(world, &owners))
     });
     let claim = about("quorum-store.why.copies", id).with("count", number(disk.copies.len()));
     let rule = Text::key("quorum-store.why.rule.ring").with("replicas", number(copies));
-    answers.push(answer(claim, rule, "DeCandia et al. 2007, §4.3", facts.collect()));
-    answers
+    explanations.push(answer(claim, rule, "DeCandia et al. 2007, §4.3", facts.collect()));
+    explanations
 }
 
 /// Explains which replicas have responded to an operation, and which have not.
 fn waits(world: &World<QuorumStore>, id: ProcessId, operation: &Operation) -> Why {
     let quorum = number(operation.quorum(world.config()));
-    let answered: Vec<ProcessId> = operation.places.iter().filter_map(|place| place.answer).collect();
-    let silent = operation.places.iter().filter(|place| place.answer.is_none());
-    let silent: Vec<ProcessId> = silent.map(|place| place.asked).collect();
+    let answered: Vec<ProcessId> = operation.places.iter().filter_map(|replica| replica.answer).collect();
+    let silent = operation.places.iter().filter(|replica| replica.answer.is_none());
+    let silent: Vec<ProcessId> = silent.map(|replica| replica.asked).collect();
     let mut facts = vec![Text::key("quorum-store.why.answered").with("nodes", names(world, &answered))];
     if !silent.is_empty() {
         facts.push(Text::key("quorum-store.why.silent").with("nodes", names(world, &silent)));
@@ -71,7 +71,7 @@ fn waits(world: &World<QuorumStore>, id: ProcessId, operation: &Operation) -> Wh
 }
 
 /// Explains why a client has no reply. Returns nothing if it has no pending request.
-fn of_operation(world: &World<QuorumStore>, client: ProcessId) -> Vec<Why> {
+fn explain_operation(world: &World<QuorumStore>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let mut facts = waiting.facts.clone();
     facts.extend(obstacles(world, client, &[waiting.state.target]));

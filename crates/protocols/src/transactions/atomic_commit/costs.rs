@@ -10,7 +10,7 @@ use super::{Outcome, TxnId};
 use consistory_kernel::{Chunks, Map, NodeSet, ProcessId};
 
 /// The number of completed transactions that are searched when a late cost is recorded.
-const RECENT: usize = 64;
+const RECENT_MAX: usize = 64;
 
 /// The cost of one transaction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
@@ -56,12 +56,12 @@ impl Costs {
 
 /// The costs of all transactions of a run.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Ledger {
+pub struct CostTracker {
     open: Map<TxnId, Costs>,
     complete: Chunks<(TxnId, Costs)>,
 }
 
-impl Ledger {
+impl CostTracker {
     /// Starts counting for a transaction whose commit begins `delays` message delays after the client's request.
     pub fn begin(&mut self, txn: TxnId, members: NodeSet, delays: u16) {
         self.open.insert(txn, Costs { members, began: delays, ..Costs::default() });
@@ -78,7 +78,7 @@ impl Ledger {
     pub fn message(&mut self, txn: TxnId) {
         match self.open.get_mut(&txn) {
             Some(costs) => costs.messages += 1,
-            None => self.later(txn),
+            None => self.count_late(txn),
         }
     }
 
@@ -86,7 +86,7 @@ impl Ledger {
     pub fn forced(&mut self, txn: TxnId) {
         match self.open.get_mut(&txn) {
             Some(costs) => costs.forced += 1,
-            None => self.later(txn),
+            None => self.count_late(txn),
         }
     }
 
@@ -94,7 +94,7 @@ impl Ledger {
     pub fn acknowledged(&mut self, txn: TxnId) {
         match self.open.get_mut(&txn) {
             Some(costs) => costs.acknowledgements += 1,
-            None => self.recent(txn, |costs| costs.acknowledgements += 1),
+            None => self.update_recent(txn, |costs| costs.acknowledgements += 1),
         }
     }
 
@@ -124,15 +124,15 @@ impl Ledger {
         }
     }
 
-    fn later(&mut self, txn: TxnId) {
-        self.recent(txn, |costs| costs.later += 1);
+    fn count_late(&mut self, txn: TxnId) {
+        self.update_recent(txn, |costs| costs.later += 1);
     }
 
-    fn recent(&mut self, txn: TxnId, change: impl FnOnce(&mut Costs)) {
-        let places = (self.complete.len().saturating_sub(RECENT)..self.complete.len()).rev();
-        for place in places {
-            if self.complete.get(place).is_some_and(|(known, _)| *known == txn) {
-                if let Some((_, costs)) = self.complete.get_mut(place) {
+    fn update_recent(&mut self, txn: TxnId, change: impl FnOnce(&mut Costs)) {
+        let indexes = (self.complete.len().saturating_sub(RECENT_MAX)..self.complete.len()).rev();
+        for index in indexes {
+            if self.complete.get(index).is_some_and(|(other, _)| *other == txn) {
+                if let Some((_, costs)) = self.complete.get_mut(index) {
                     change(costs);
                 }
                 return;
@@ -142,8 +142,8 @@ impl Ledger {
 
     /// Returns a transaction's cost so far, or `None` if its commit never began or completed long ago.
     pub fn costs(&self, txn: TxnId) -> Option<Costs> {
-        let first = self.complete.len().saturating_sub(RECENT);
-        let recent = || self.complete.iter_from(first).find(|(known, _)| *known == txn).map(|(_, costs)| *costs);
+        let first = self.complete.len().saturating_sub(RECENT_MAX);
+        let recent = || self.complete.iter_from(first).find(|(other, _)| *other == txn).map(|(_, costs)| *costs);
         self.open.get(&txn).copied().or_else(recent)
     }
 

@@ -11,12 +11,12 @@ pub struct Execution {
     op: Transaction,
     placement: Placement,
     /// Each participant's response, once it has arrived.
-    answers: Map<ProcessId, Option<Answered>>,
+    responses: Map<ProcessId, Option<Response>>,
 }
 
 /// The response of a participant that has executed its part.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Answered {
+struct Response {
     life: u32,
     reads: Vec<Option<i64>>,
 }
@@ -24,18 +24,18 @@ struct Answered {
 impl Execution {
     /// Creates an execution in which no participant has responded yet.
     pub fn new(op: Transaction, placement: Placement) -> Self {
-        let answers = placement.split(op.actions()).into_keys().map(|holder| (holder, None)).collect();
-        Self { op, placement, answers }
+        let responses = placement.split(op.actions()).into_keys().map(|holder| (holder, None)).collect();
+        Self { op, placement, responses }
     }
 
     /// Records the values that a participant read in incarnation `life`. Returns whether all participants have
     /// responded.
     ///
     /// Only the first response counts: if there are two, a crash undid the first and the participant will vote no.
-    pub fn on_answer(&mut self, from: ProcessId, life: u32, reads: Vec<Option<i64>>) -> bool {
-        let Some(answer) = self.answers.get_mut(&from) else { return false };
-        answer.get_or_insert(Answered { life, reads });
-        self.answers.values().all(Option::is_some)
+    pub fn on_response(&mut self, from: ProcessId, life: u32, reads: Vec<Option<i64>>) -> bool {
+        let Some(response) = self.responses.get_mut(&from) else { return false };
+        response.get_or_insert(Response { life, reads });
+        self.responses.values().all(Option::is_some)
     }
 
     /// Returns the client's transaction.
@@ -50,18 +50,18 @@ impl Execution {
 
     /// Returns all participants, whether or not they have responded.
     pub fn participants(&self) -> impl Iterator<Item = ProcessId> {
-        self.answers.keys().copied()
+        self.responses.keys().copied()
     }
 
     /// Returns the participants that have not responded.
     pub fn missing(&self) -> impl Iterator<Item = ProcessId> {
-        self.answers.iter().filter(|(_, answer)| answer.is_none()).map(|(id, _)| *id)
+        self.responses.iter().filter(|(_, response)| response.is_none()).map(|(id, _)| *id)
     }
 
     /// Returns the participants that have responded, each with its incarnation at the time.
     pub fn members(&self) -> Vec<Member> {
-        let answered = self.answers.iter().filter_map(|(id, answer)| Some((id, answer.as_ref()?)));
-        answered.map(|(id, answer)| Member { id: *id, life: answer.life }).collect()
+        let responded = self.responses.iter().filter_map(|(id, response)| Some((id, response.as_ref()?)));
+        responded.map(|(id, response)| Member { id: *id, life: response.life }).collect()
     }
 
     /// Returns the results of the transaction's reads, in order. A result that is not known yet is `None`.
@@ -69,9 +69,10 @@ impl Execution {
         let mut taken: Map<ProcessId, usize> = Map::new();
         let read = |action: &Action| {
             let holder = self.placement.holder(action.key());
-            let place = taken.entry(holder).or_default();
-            let value = self.answers.get(&holder).and_then(Option::as_ref).and_then(|answer| answer.reads.get(*place));
-            *place += 1;
+            let index = taken.entry(holder).or_default();
+            let value =
+                self.responses.get(&holder).and_then(Option::as_ref).and_then(|response| response.reads.get(*index));
+            *index += 1;
             value.copied().flatten()
         };
         self.op.actions().iter().filter(|action| !action.changes()).map(read).collect()
@@ -119,10 +120,10 @@ impl Sessions {
     /// Records a transaction's reply. Returns whether it is still the client's latest transaction.
     pub fn end(&mut self, txn: TxnId, reply: Reply) -> bool {
         self.begin(txn);
-        let Some((last, known)) = self.last.get_mut(&txn.client) else { return false };
+        let Some((last, entry)) = self.last.get_mut(&txn.client) else { return false };
         let is_last = *last == txn;
         if is_last {
-            *known = Some(reply);
+            *entry = Some(reply);
         }
         is_last
     }
@@ -131,17 +132,17 @@ impl Sessions {
 /// Each client's latest transaction at a participant, from this incarnation or from the log. Prevents a late or
 /// duplicate message from starting a transaction again.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Past<E> {
+pub struct RecentTxns<E> {
     last: Map<ProcessId, (TxnId, Option<E>)>,
 }
 
-impl<E> Default for Past<E> {
+impl<E> Default for RecentTxns<E> {
     fn default() -> Self {
         Self { last: Map::new() }
     }
 }
 
-impl<E: Copy> Past<E> {
+impl<E: Copy> RecentTxns<E> {
     /// Records that a transaction begins. Returns `false` if it, or a later one of the same client, has already begun.
     pub fn begin(&mut self, txn: TxnId) -> bool {
         let is_new = self.last.get(&txn.client).is_none_or(|(last, _)| last.order() < txn.order());
@@ -154,10 +155,10 @@ impl<E: Copy> Past<E> {
     /// Records that a transaction has ended at this node, or must never begin.
     pub fn end(&mut self, txn: TxnId, end: E) {
         self.begin(txn);
-        if let Some((last, known)) = self.last.get_mut(&txn.client)
+        if let Some((last, entry)) = self.last.get_mut(&txn.client)
             && *last == txn
         {
-            *known = Some(end);
+            *entry = Some(end);
         }
     }
 

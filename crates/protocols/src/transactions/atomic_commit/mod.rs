@@ -6,22 +6,22 @@
 //!
 //! - [`op`] defines client transactions, and [`placement`] maps keys to participants.
 //! - [`store`] is a participant's database, with locks and before-images; [`log`] is its write-ahead log.
-//! - [`site`] holds the state common to all nodes, and [`site::Commit`], the trait that each protocol implements.
+//! - [`site`] holds the state common to all nodes, and [`site::CommitProtocol`], which each protocol implements.
 //! - [`work`] runs the execution phase, whose state is in [`execution`].
 //! - [`outbox`] sends a round of messages one at a time.
 //! - [`checker`] checks the common properties: the book's AC1 to AC5, and strictness.
 //! - [`costs`] counts messages, forced writes and message delays, for comparison with the papers' formulas.
 //! - [`spec`], [`view`] and [`why`] provide the shared metadata, rendering and explanations.
 
+pub mod checker;
 pub mod costs;
 pub mod execution;
-pub mod judge;
+#[cfg(test)]
+pub(crate) mod harness;
 pub mod log;
 pub mod op;
 pub mod outbox;
 pub mod placement;
-#[cfg(test)]
-pub(crate) mod rehearsal;
 pub mod site;
 pub mod spec;
 pub mod store;
@@ -75,8 +75,8 @@ impl TxnId {
     /// Returns the name as a note fact, truncated to eight bytes.
     pub fn fact(self) -> Fact {
         let mut name = [0; 8];
-        for (place, byte) in name.iter_mut().zip(self.name().bytes()) {
-            *place = byte;
+        for (index, byte) in name.iter_mut().zip(self.name().bytes()) {
+            *index = byte;
         }
         Fact::Name(name)
     }

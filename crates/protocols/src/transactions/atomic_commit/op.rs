@@ -89,7 +89,7 @@ impl Operation for Transaction {
     /// Generates a transaction on key number `key` and its neighbour, which is at another participant if there are two.
     /// Depending on `kind`, it reads, writes both keys after reading the first, transfers, or adds and reads the sum.
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
-        let (one, other) = (register(key), register(key ^ 1));
+        let (one, other) = (numbered_key(key), numbered_key(key ^ 1));
         let amount = value.rem_euclid(10) + 1;
         let actions = match kind {
             OpKind::Read => vec![Action::Read(one), Action::Read(other)],
@@ -150,7 +150,7 @@ pub enum Reply {
 
 impl Reply {
     /// Returns the reply for an outcome. `reads` is dropped on abort.
-    pub fn of(outcome: Outcome, reads: Vec<Option<i64>>) -> Self {
+    pub fn from_outcome(outcome: Outcome, reads: Vec<Option<i64>>) -> Self {
         match outcome {
             Outcome::Commit => Self::Committed(reads),
             Outcome::Abort => Self::Aborted,
@@ -213,10 +213,10 @@ pub fn values_text(reads: &[Option<i64>]) -> String {
 }
 
 /// Returns the key with the given number.
-fn register(number: u32) -> Key {
+fn numbered_key(number: u32) -> Key {
     const NAMES: [u8; 6] = *b"xyzuvw";
-    let place = usize::try_from(number).unwrap_or(0) % NAMES.len();
+    let index = usize::try_from(number).unwrap_or(0) % NAMES.len();
     let mut padded = [0; 8];
-    padded[0] = NAMES[place];
+    padded[0] = NAMES[index];
     Key(padded)
 }

@@ -19,13 +19,13 @@ impl<M> Default for Outbox<M> {
 
 impl<M> Outbox<M> {
     /// Queues a message. Returns whether the queue was empty, in which case the caller must arm the send timer.
-    pub fn put(&mut self, to: ProcessId, message: M) -> bool {
+    pub fn push(&mut self, to: ProcessId, message: M) -> bool {
         self.waiting.push_back((to, message));
         self.waiting.len() == 1
     }
 
     /// Removes and returns the next message to send.
-    pub fn take(&mut self) -> Option<(ProcessId, M)> {
+    pub fn pop(&mut self) -> Option<(ProcessId, M)> {
         self.waiting.pop_front()
     }
 

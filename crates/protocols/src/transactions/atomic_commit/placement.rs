@@ -21,7 +21,7 @@ impl Placement {
 
     /// Returns the participant that stores a key.
     pub fn holder(self, key: Key) -> ProcessId {
-        ProcessId(self.first + place(key) % self.count)
+        ProcessId(self.first + key_index(key) % self.count)
     }
 
     /// Returns all participants, in order.
@@ -44,10 +44,10 @@ impl Placement {
     }
 }
 
-fn place(key: Key) -> u16 {
+fn key_index(key: Key) -> u16 {
     const NAMES: [u8; 6] = *b"xyzuvw";
     let [first, rest @ ..] = key.0;
     let named = NAMES.iter().position(|name| *name == first).filter(|_| rest[0] == 0);
     let sum = || key.0.iter().map(|byte| u16::from(*byte)).sum::<u16>();
-    named.map_or_else(sum, |place| u16::try_from(place).unwrap_or(0))
+    named.map_or_else(sum, |index| u16::try_from(index).unwrap_or(0))
 }

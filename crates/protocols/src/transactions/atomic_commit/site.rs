@@ -1,7 +1,7 @@
 //! The state common to all nodes of a commit protocol, and the traits through which shared code calls a protocol.
 
-use super::execution::{Execution, Past, Sessions};
-use super::judge::{Happened, Judge, Judged, Standing};
+use super::checker::{CheckedNode, Checker, MonitorEvent, TxnStatus};
+use super::execution::{Execution, RecentTxns, Sessions};
 use super::log::{Durable, Log, LogWrite, Write};
 use super::op::{Action, Reply, Transaction};
 use super::placement::Placement;
@@ -11,11 +11,11 @@ use crate::api::spec::Spec;
 use consistory_kernel::{Answer, Cx, Map, ProcessId, Time, WriteOf};
 
 /// An atomic commit protocol.
-pub trait Commit: Spec<Op = Transaction> {
+pub trait CommitProtocol: Spec<Op = Transaction> {
     /// A record of a node's log.
-    type Record: Logged;
+    type Record: LogRecord;
     /// The state of an undecided transaction at a participant.
-    type Part: Undecided;
+    type Part: UndecidedTxn;
     /// How a transaction ended at a participant.
     type Ended: Copy + From<Outcome>;
 
@@ -24,15 +24,15 @@ pub trait Commit: Spec<Op = Transaction> {
     /// Returns the node's protocol-independent state, mutably.
     fn site_mut(node: &mut Self::Node) -> &mut Site<Self::Record, Self::Part, Self::Ended>;
     /// Returns the monitor's checker of the atomic commit properties.
-    fn judge(monitor: &Self::Monitor) -> &Judge;
+    fn judge(monitor: &Self::Monitor) -> &Checker;
     /// Returns the settings of the execution phase for a cluster of `nodes` nodes.
-    fn terms(config: &Self::Config, nodes: u16) -> Terms;
+    fn terms(config: &Self::Config, nodes: u16) -> ExecutionConfig;
     /// Returns the protocol's timer for a timeout of the execution phase.
     fn timer(wait: Wait, txn: TxnId) -> Self::Timer;
     /// Returns the write that records that a client was sent an abort reply.
     fn refusal(txn: TxnId) -> WriteOf<Self>;
     /// Converts a message of the execution phase to the protocol's message type.
-    fn message(txn: TxnId, errand: Errand) -> Self::Message;
+    fn message(txn: TxnId, message: ExecutionMessage) -> Self::Message;
 
     /// Starts the commit protocol at the home node, after every participant has executed its part.
     fn begin_commit(
@@ -78,7 +78,7 @@ pub trait Commit: Spec<Op = Transaction> {
 }
 
 /// A record of a commit protocol's log.
-pub trait Logged: Clone {
+pub trait LogRecord: Clone {
     /// Returns the record's transaction.
     fn txn(&self) -> TxnId;
     /// Returns the decision, if this is a decision record.
@@ -88,7 +88,7 @@ pub trait Logged: Clone {
 }
 
 /// The state of an undecided transaction at a participant.
-pub trait Undecided {
+pub trait UndecidedTxn {
     /// Creates the state of a transaction that has just begun.
     fn begun(home: ProcessId) -> Self;
     /// Returns the home node: the node that executes the transaction.
@@ -101,7 +101,7 @@ pub trait Undecided {
 
 /// The settings of the execution phase.
 #[derive(Clone, Copy, Debug)]
-pub struct Terms {
+pub struct ExecutionConfig {
     /// The assignment of keys to participants.
     pub placement: Placement,
     /// Whether the home node is the participant that stores the transaction's first key, rather than the manager.
@@ -112,7 +112,7 @@ pub struct Terms {
     pub lock_timeout: Time,
 }
 
-impl Terms {
+impl ExecutionConfig {
     /// Returns the home node: the node that executes the transaction and replies to its client.
     pub fn home(&self, op: &Transaction) -> ProcessId {
         let first = op.actions().first().filter(|_| self.is_executed_by_holder);
@@ -120,7 +120,7 @@ impl Terms {
     }
 
     /// Returns the timeout of a wait, in microseconds.
-    pub fn patience(&self, wait: Wait) -> Time {
+    pub fn timeout(&self, wait: Wait) -> Time {
         match wait {
             Wait::Work | Wait::Request => self.work_timeout,
             Wait::Lock => self.lock_timeout,
@@ -141,7 +141,7 @@ pub enum Wait {
 
 /// A message of the execution phase.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Errand {
+pub enum ExecutionMessage {
     /// Asks a participant to execute these actions.
     Do(Vec<Action>),
     /// A participant's response to `Do`.
@@ -171,14 +171,14 @@ pub struct Site<R, T, E = Outcome> {
     /// The undecided transactions in which the node participates.
     pub parts: Map<TxnId, T>,
     /// The recent transactions in which the node participated, and how they ended.
-    pub past: Past<E>,
+    pub past: RecentTxns<E>,
     /// Whether the node's next vote is no.
     pub is_unwilling: bool,
     /// The events of the last step, for the checker.
-    pub happened: Vec<Happened>,
+    pub happened: Vec<MonitorEvent>,
 }
 
-impl<R: Logged, T: Undecided, E: Copy + From<Outcome>> Site<R, T, E> {
+impl<R: LogRecord, T: UndecidedTxn, E: Copy + From<Outcome>> Site<R, T, E> {
     /// Creates the state of a node that boots from stable storage.
     pub fn boot(durable: &Durable<R>) -> Self {
         let life = durable.life + 1;
@@ -193,7 +193,7 @@ impl<R: Logged, T: Undecided, E: Copy + From<Outcome>> Site<R, T, E> {
             running: Map::new(),
             sessions,
             parts: Map::new(),
-            past: Past::default(),
+            past: RecentTxns::default(),
             is_unwilling: durable.is_unwilling && life == 1,
             happened: Vec::new(),
         }
@@ -202,7 +202,7 @@ impl<R: Logged, T: Undecided, E: Copy + From<Outcome>> Site<R, T, E> {
     /// Appends a record that must be on disk before this step sends anything. Returns the write to persist.
     #[must_use]
     pub fn force(&mut self, record: R) -> Write<R> {
-        self.happened.push(Happened::Forced { txn: record.txn() });
+        self.happened.push(MonitorEvent::Forced { txn: record.txn() });
         Write::Log(LogWrite::Force(self.log.force(record)))
     }
 
@@ -229,13 +229,13 @@ impl<R: Logged, T: Undecided, E: Copy + From<Outcome>> Site<R, T, E> {
 
     /// Returns the logged decision on a transaction, if any.
     pub fn recorded(&self, txn: TxnId) -> Option<Outcome> {
-        let of_txn = self.log.iter().filter(|(record, _)| record.txn() == txn);
-        of_txn.filter_map(|(record, _)| record.outcome()).last()
+        let records = self.log.iter().filter(|(record, _)| record.txn() == txn);
+        records.filter_map(|(record, _)| record.outcome()).last()
     }
 }
 
-impl<R: Logged, T: Undecided, E: Copy + From<Outcome>> Judged for Site<R, T, E> {
-    fn happened(&self) -> &[Happened] {
+impl<R: LogRecord, T: UndecidedTxn, E: Copy + From<Outcome>> CheckedNode for Site<R, T, E> {
+    fn happened(&self) -> &[MonitorEvent] {
         &self.happened
     }
 
@@ -243,11 +243,11 @@ impl<R: Logged, T: Undecided, E: Copy + From<Outcome>> Judged for Site<R, T, E> 
         &self.store
     }
 
-    fn standing(&self, txn: TxnId) -> Standing {
+    fn standing(&self, txn: TxnId) -> TxnStatus {
         match self.parts.get(&txn) {
-            Some(part) if part.is_in_doubt() => Standing::InDoubt,
-            Some(_) => Standing::Nothing,
-            None => self.recorded(txn).map_or(Standing::Nothing, Standing::Decided),
+            Some(part) if part.is_in_doubt() => TxnStatus::InDoubt,
+            Some(_) => TxnStatus::Nothing,
+            None => self.recorded(txn).map_or(TxnStatus::Nothing, TxnStatus::Decided),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Registry metadata shared by the commit protocols: properties, parameter ranges, conditions and metrics.
 
 use super::Outcome;
-use super::site::Commit;
+use super::site::CommitProtocol;
 use crate::api::spec::{Metric, Property, names_of};
 use crate::api::words::{Words, words};
 use crate::blocks::kv::Key;
@@ -15,30 +15,30 @@ pub const WORDS: Words = words!("atomic-commit");
 const BHG: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.3";
 const BHG_STRICT: &str = "Bernstein, Hadzilacos, Goodman 1987, §2.4";
 
-/// Describes [`super::judge::ATOMICITY`].
+/// Describes [`super::checker::ATOMICITY`].
 pub const ATOMICITY: Property =
     Property::always("atomicity", "transaction.atomicity", "transaction.atomicity.says", BHG);
 
-/// Describes [`super::judge::VALIDITY`].
+/// Describes [`super::checker::VALIDITY`].
 pub const VALIDITY: Property = Property::always("validity", "transaction.validity", "transaction.validity.says", BHG);
 
-/// Describes [`super::judge::STABLE_DECISION`].
+/// Describes [`super::checker::STABLE_DECISION`].
 pub const STABLE_DECISION: Property =
     Property::always("stable-decision", "transaction.stable_decision", "transaction.stable_decision.says", BHG);
 
-/// Describes [`super::judge::STRICTNESS`].
+/// Describes [`super::checker::STRICTNESS`].
 pub const STRICTNESS: Property =
     Property::always("strictness", "transaction.strictness", "transaction.strictness.says", BHG_STRICT);
 
-/// Describes [`super::judge::COMMITTED`].
+/// Describes [`super::checker::COMMITTED`].
 pub const COMMITTED: Property =
     Property::sometimes("committed", "transaction.committed", "transaction.committed.says", BHG);
 
-/// Describes [`super::judge::ABORTED`].
+/// Describes [`super::checker::ABORTED`].
 pub const ABORTED: Property =
     Property::sometimes("aborted", "transaction.aborted_once", "transaction.aborted_once.says", BHG);
 
-/// Describes [`super::judge::WAITS_FOR_IN_DOUBT`]. `source` cites the protocol's definition of "in doubt".
+/// Describes [`super::checker::WAITS_FOR_IN_DOUBT`]. `source` cites the protocol's definition of "in doubt".
 pub const fn waits_for_in_doubt(source: &'static str) -> Property {
     Property::sometimes(
         "waits-for-in-doubt",
@@ -49,7 +49,7 @@ pub const fn waits_for_in_doubt(source: &'static str) -> Property {
     .harmful(Harm::Setback)
 }
 
-/// Describes [`super::judge::ABORTED_DESPITE_YES`].
+/// Describes [`super::checker::ABORTED_DESPITE_YES`].
 pub const ABORTED_DESPITE_YES: Property = Property::sometimes(
     "aborted-despite-yes",
     "transaction.aborted_despite_yes",
@@ -70,21 +70,21 @@ pub const TERMINATION: Property =
 macro_rules! commit_properties {
     ($words:literal, doubt from $doubt:expr, atomic unless $beyond:expr; { $($own:tt)* }) => {
         $crate::api::metadata::properties! { $words {
-            /// [`judge::ATOMICITY`](crate::transactions::atomic_commit::judge::ATOMICITY).
+            /// [`checker::ATOMICITY`](crate::transactions::atomic_commit::checker::ATOMICITY).
             ATOMICITY = ($crate::transactions::atomic_commit::spec::ATOMICITY), unless($beyond);
-            /// [`judge::VALIDITY`](crate::transactions::atomic_commit::judge::VALIDITY).
+            /// [`checker::VALIDITY`](crate::transactions::atomic_commit::checker::VALIDITY).
             VALIDITY = ($crate::transactions::atomic_commit::spec::VALIDITY);
-            /// [`judge::STABLE_DECISION`](crate::transactions::atomic_commit::judge::STABLE_DECISION).
+            /// [`checker::STABLE_DECISION`](crate::transactions::atomic_commit::checker::STABLE_DECISION).
             STABLE_DECISION = ($crate::transactions::atomic_commit::spec::STABLE_DECISION);
-            /// [`judge::STRICTNESS`](crate::transactions::atomic_commit::judge::STRICTNESS).
+            /// [`checker::STRICTNESS`](crate::transactions::atomic_commit::checker::STRICTNESS).
             STRICTNESS = ($crate::transactions::atomic_commit::spec::STRICTNESS);
-            /// [`judge::COMMITTED`](crate::transactions::atomic_commit::judge::COMMITTED).
+            /// [`checker::COMMITTED`](crate::transactions::atomic_commit::checker::COMMITTED).
             COMMITTED = ($crate::transactions::atomic_commit::spec::COMMITTED);
-            /// [`judge::ABORTED`](crate::transactions::atomic_commit::judge::ABORTED).
+            /// [`checker::ABORTED`](crate::transactions::atomic_commit::checker::ABORTED).
             ABORTED = ($crate::transactions::atomic_commit::spec::ABORTED);
-            /// [`judge::WAITS_FOR_IN_DOUBT`](crate::transactions::atomic_commit::judge::WAITS_FOR_IN_DOUBT).
+            /// [`checker::WAITS_FOR_IN_DOUBT`](crate::transactions::atomic_commit::checker::WAITS_FOR_IN_DOUBT).
             WAITS_FOR_IN_DOUBT = ($crate::transactions::atomic_commit::spec::waits_for_in_doubt($doubt));
-            /// [`judge::ABORTED_DESPITE_YES`](crate::transactions::atomic_commit::judge::ABORTED_DESPITE_YES).
+            /// [`checker::ABORTED_DESPITE_YES`](crate::transactions::atomic_commit::checker::ABORTED_DESPITE_YES).
             ABORTED_DESPITE_YES = ($crate::transactions::atomic_commit::spec::ABORTED_DESPITE_YES);
             $($own)*
             /// No node that is up has an undecided transaction.
@@ -109,7 +109,7 @@ pub const METRICS: &[Metric] = &[
 ];
 
 /// Returns the samples of the metric at this index of [`METRICS`].
-pub fn metric<P: Commit>(world: &World<P>, metric: usize) -> Vec<u64> {
+pub fn metric<P: CommitProtocol>(world: &World<P>, metric: usize) -> Vec<u64> {
     let judge = P::judge(world.monitor());
     let committed = judge.ledger.committed();
     match metric {
@@ -127,12 +127,12 @@ pub fn metric<P: Commit>(world: &World<P>, metric: usize) -> Vec<u64> {
 /// - `committed 1` and `aborted 1` count decided transactions.
 /// - `cost messages 9`, `cost forced 7` and `cost delays 3` refer to the last transaction whose participants all know
 ///   the outcome.
-pub fn condition<P: Commit>(world: &World<P>, words: &[&str]) -> Option<bool> {
+pub fn condition<P: CommitProtocol>(world: &World<P>, words: &[&str]) -> Option<bool> {
     let judge = P::judge(world.monitor());
-    let so = match words {
-        ["waiting", whom] => some(world, whom, |node| P::site(node).store.waits().next().is_some())?,
-        ["working", whom] => some(world, whom, |node| P::site(node).has_work())?,
-        ["in-doubt", whom] => some(world, whom, |node| P::site(node).has_doubt())?,
+    let holds = match words {
+        ["waiting", selector] => nodes_satisfy(world, selector, |node| P::site(node).store.waits().next().is_some())?,
+        ["working", selector] => nodes_satisfy(world, selector, |node| P::site(node).has_work())?,
+        ["in-doubt", selector] => nodes_satisfy(world, selector, |node| P::site(node).has_doubt())?,
         ["committed", count] => judge.count(Outcome::Commit) >= count.parse::<u32>().ok()?,
         ["aborted", count] => judge.count(Outcome::Abort) >= count.parse::<u32>().ok()?,
         ["value", key, value] => {
@@ -142,33 +142,37 @@ pub fn condition<P: Commit>(world: &World<P>, words: &[&str]) -> Option<bool> {
         }
         ["cost", what, count] => {
             let costs = judge.ledger.last().map(|(_, costs)| costs).unwrap_or_default();
-            let spent = match *what {
+            let measured = match *what {
                 "messages" => costs.messages,
                 "forced" => costs.forced,
                 "delays" => u32::from(costs.delays),
                 _ => return None,
             };
-            spent == count.parse::<u32>().ok()?
+            measured == count.parse::<u32>().ok()?
         }
         ["quiet"] => is_quiet(world),
         _ => return None,
     };
-    Some(so)
+    Some(holds)
 }
 
 /// Returns whether the named node is up and satisfies `predicate`. If `selector` is a number, returns whether at least
 /// that many nodes do.
-pub fn some<P: Commit>(world: &World<P>, whom: &str, is_so: impl Fn(&P::Node) -> bool) -> Option<bool> {
-    if let Some(id) = names_of(world).parse(0, whom) {
-        return Some(world.node(id).is_some_and(is_so));
+pub fn nodes_satisfy<P: CommitProtocol>(
+    world: &World<P>,
+    selector: &str,
+    predicate: impl Fn(&P::Node) -> bool,
+) -> Option<bool> {
+    if let Some(id) = names_of(world).parse(0, selector) {
+        return Some(world.node(id).is_some_and(predicate));
     }
-    let count: usize = whom.parse().ok()?;
-    Some(alive(world).filter(|(_, node)| is_so(node)).count() >= count)
+    let count: usize = selector.parse().ok()?;
+    Some(alive(world).filter(|(_, node)| predicate(node)).count() >= count)
 }
 
 /// Returns whether no node that is up has an undecided transaction. A crashed node is ignored: it resumes its prepared
 /// transactions when it restarts.
-pub fn is_quiet<P: Commit>(world: &World<P>) -> bool {
+pub fn is_quiet<P: CommitProtocol>(world: &World<P>) -> bool {
     alive(world).all(|(_, node)| {
         let (site, coordinated) = (P::site(node), P::coordinated(node));
         let is_collecting = coordinated.iter().any(|(_, is_undecided)| *is_undecided);

@@ -161,7 +161,7 @@ impl Store {
     pub fn begin(&mut self, txn: TxnId, actions: &[Action]) -> bool {
         self.version = self.version.wrapping_add(1);
         self.works.insert(txn, Work { actions: actions.to_vec(), ..Work::default() });
-        self.go_on(txn)
+        self.resume(txn)
     }
 
     /// Makes a transaction's writes final and releases its locks. Returns the waiting transactions that finish
@@ -214,7 +214,7 @@ impl Store {
     }
 
     /// Executes a transaction's remaining actions until one blocks on a lock. Returns whether all were executed.
-    fn go_on(&mut self, txn: TxnId) -> bool {
+    fn resume(&mut self, txn: TxnId) -> bool {
         while let Some(action) = self.works.get(&txn).and_then(Work::next) {
             let (key, mode) = (action.key(), if action.changes() { Mode::Exclusive } else { Mode::Shared });
             let is_granted = self.locks.entry(key).or_default().acquire(txn, mode);
@@ -256,7 +256,7 @@ impl Store {
         let mut granted: Vec<TxnId> = self.locks.values_mut().flat_map(|lock| lock.release(txn)).collect();
         self.locks.retain(|_, lock| !lock.holders.is_empty());
         // Each transaction that acquired or upgraded a lock continues with its next actions.
-        granted.retain(|granted| self.go_on(*granted));
+        granted.retain(|granted| self.resume(*granted));
         granted
     }
 

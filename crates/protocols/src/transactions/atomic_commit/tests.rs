@@ -1,7 +1,7 @@
 //! Unit tests of the shared parts: locks, undo, placement, parsing, logs and costs.
 
-use super::costs::{Ledger, Term};
-use super::execution::{Admission, Execution, Past, Sessions};
+use super::costs::{CostTracker, Term};
+use super::execution::{Admission, Execution, RecentTxns, Sessions};
 use super::log::Log;
 use super::op::{Reply, Transaction};
 use super::outbox::Outbox;
@@ -44,7 +44,7 @@ fn readers_share_and_writers_wait_in_order() {
 }
 
 #[test]
-fn a_reader_that_writes_comes_before_the_queue_and_two_of_them_block_each_other() {
+fn a_lock_upgrade_goes_before_the_queue() {
     let mut store = Store::default();
     assert!(begin(&mut store, 1, "txn read x"));
     assert!(!begin(&mut store, 2, "txn read x, write x 2"));
@@ -75,7 +75,7 @@ fn an_abort_undoes_and_a_transaction_sees_its_own_changes() {
 }
 
 #[test]
-fn what_is_in_doubt_is_locked_again_and_can_still_be_undone() {
+fn a_restored_in_doubt_transaction_holds_its_locks_and_can_abort() {
     let mut store = Store::default();
     store.redo(&[(key("x"), 1)]);
     store.restore(txn(1), &[(key("x"), 2), (key("y"), 7)]);
@@ -86,7 +86,7 @@ fn what_is_in_doubt_is_locked_again_and_can_still_be_undone() {
 }
 
 #[test]
-fn keys_have_their_places() {
+fn keys_map_to_participants() {
     let placement = Placement::new(ProcessId(1), 3);
     let holders = ["x", "y", "z", "u", "v", "w"].map(|name| placement.holder(key(name)).0);
     assert_eq!(holders, [1, 2, 3, 1, 2, 3]);
@@ -101,9 +101,9 @@ fn reads_come_back_in_the_order_of_the_transaction() {
     let placement = Placement::new(ProcessId(1), 2);
     let mut execution = Execution::new(op("txn read y, write x 1, read x, read v, read z"), placement);
     assert_eq!(execution.missing().collect::<Vec<_>>(), [ProcessId(1), ProcessId(2)]);
-    assert!(!execution.on_answer(ProcessId(2), 1, vec![Some(20)]));
-    assert!(!execution.on_answer(ProcessId(2), 2, vec![None]), "only the first answer counts");
-    assert!(execution.on_answer(ProcessId(1), 1, vec![Some(1), Some(50), None]));
+    assert!(!execution.on_response(ProcessId(2), 1, vec![Some(20)]));
+    assert!(!execution.on_response(ProcessId(2), 2, vec![None]), "only the first response counts");
+    assert!(execution.on_response(ProcessId(1), 1, vec![Some(1), Some(50), None]));
     assert_eq!(execution.reads(), [Some(20), Some(1), Some(50), None]);
     assert!(execution.members().iter().all(|member| member.life == 1));
 }
@@ -117,13 +117,13 @@ fn a_request_is_admitted_once() {
     assert!(sessions.end(txn(1), Reply::Aborted));
     assert_eq!(sessions.admit(ProcessId(5), 1), Admission::Answered(Reply::Aborted));
     sessions.begin(txn(3));
-    assert!(!sessions.end(txn(2), Reply::Aborted), "its client has gone on");
+    assert!(!sessions.end(txn(2), Reply::Aborted), "the client has moved on");
     assert_eq!(sessions.admit(ProcessId(5), 2), Admission::Outdated);
 }
 
 #[test]
-fn a_late_message_begins_nothing() {
-    let mut past = Past::default();
+fn a_late_message_does_not_restart_a_transaction() {
+    let mut past = RecentTxns::default();
     assert!(past.begin(txn(2)) && !past.begin(txn(2)) && !past.begin(txn(1)));
     past.end(txn(2), Outcome::Commit);
     assert_eq!(past.ended(txn(2)), Some(Outcome::Commit));
@@ -133,7 +133,7 @@ fn a_late_message_begins_nothing() {
 }
 
 #[test]
-fn a_forced_record_takes_those_before_it_to_disk() {
+fn a_forced_write_flushes_the_buffer() {
     let mut disk = Chunks::default();
     let mut log = Log::recover(&disk);
     log.write(1);
@@ -145,21 +145,21 @@ fn a_forced_record_takes_those_before_it_to_disk() {
     let records: Vec<_> = log.iter().map(|(record, stable)| (*record, stable)).collect();
     assert_eq!(records, [(1, true), (2, true), (3, false)]);
     assert_eq!(log.iter_from(2).count(), 1);
-    assert_eq!(Log::recover(&disk).len(), 2, "a crash loses what waits");
+    assert_eq!(Log::recover(&disk).len(), 2, "a crash loses buffered records");
 }
 
 #[test]
-fn a_round_leaves_one_message_at_a_time() {
+fn the_outbox_is_fifo() {
     let mut outbox = Outbox::default();
-    assert!(outbox.put(ProcessId(1), 'a') && !outbox.put(ProcessId(2), 'b'));
-    assert_eq!((outbox.take(), outbox.len()), (Some((ProcessId(1), 'a')), 1));
-    outbox.take();
-    assert!(outbox.is_empty() && outbox.take().is_none());
+    assert!(outbox.push(ProcessId(1), 'a') && !outbox.push(ProcessId(2), 'b'));
+    assert_eq!((outbox.pop(), outbox.len()), (Some((ProcessId(1), 'a')), 1));
+    outbox.pop();
+    assert!(outbox.is_empty() && outbox.pop().is_none());
 }
 
 #[test]
-fn costs_are_counted_until_everybody_knows() {
-    let mut ledger = Ledger::default();
+fn costs_are_counted_until_all_participants_learn_the_outcome() {
+    let mut ledger = CostTracker::default();
     ledger.begin(txn(1), [ProcessId(1), ProcessId(2)].into_iter().collect(), 2);
     ledger.message(txn(1));
     ledger.forced(txn(1));
@@ -169,7 +169,7 @@ fn costs_are_counted_until_everybody_knows() {
     ledger.learned(txn(1), ProcessId(2), Outcome::Commit, 6);
     ledger.message(txn(1));
     ledger.acknowledged(txn(1));
-    let (_, costs) = ledger.last().expect("everybody knows");
+    let (_, costs) = ledger.last().expect("all participants know the outcome");
     assert_eq!((costs.messages, costs.forced, costs.delays, costs.count()), (1, 1, 4, 2));
     assert_eq!((costs.later, costs.acknowledgements), (1, 1));
     assert_eq!(ledger.committed().count(), 1);
@@ -178,9 +178,9 @@ fn costs_are_counted_until_everybody_knows() {
 #[test]
 fn formulas_read_as_in_the_papers() {
     let terms = [(3, -1), (1, 1), (2, 0), (0, 5)].map(|(per, plus)| Term::linear(per, plus, 4));
-    let told = terms.map(|term| (term.text, term.value));
+    let actual = terms.map(|term| (term.text, term.value));
     let expected = [("3N − 1", 11), ("N + 1", 5), ("2N", 8), ("5", 5)];
-    assert_eq!(told, expected.map(|(text, value)| (text.to_owned(), value)));
+    assert_eq!(actual, expected.map(|(text, value)| (text.to_owned(), value)));
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use super::costs::{Costs, Formula, Term};
 use super::log::{Durable, Log};
 use super::op::{Action, values_text};
-use super::site::{Commit, Logged};
+use super::site::{CommitProtocol, LogRecord};
 use super::store::{Lock, Mode, Store, Wait};
 use super::{Outcome, TxnId};
 use crate::api::spec::names_of;
@@ -16,29 +16,29 @@ use consistory_scene::{
 };
 
 /// The number of log records shown on a card. Older records are only counted.
-const STRIP: usize = 8;
+const STRIP_RECORDS_MAX: usize = 8;
 
 /// The number of columns in the log matrix.
-const COLUMNS: usize = 14;
+const MATRIX_COLUMNS_MAX: usize = 14;
 
 /// The translation key of the outbox timer, which is too short to be shown on a card.
-pub const NEXT: &str = "transaction.timer.next";
+pub const OUTBOX_TIMER_KEY: &str = "transaction.timer.next";
 
 /// The protocol-specific part of rendering nodes, logs and costs.
-pub trait Shown: Commit {
+pub trait CommitView: CommitProtocol {
     /// Returns the protocol-independent part of a node's stable storage.
     fn disk(disk: &Self::Durable) -> &Durable<Self::Record>;
     /// Returns the display style of a log record.
-    fn look(record: &Self::Record) -> Look;
+    fn look(record: &Self::Record) -> RecordStyle;
     /// Returns the translation key of a timer.
     fn timer_key(timer: Self::Timer) -> &'static str;
     /// Returns the expected cost of a transaction whose measured cost is `spent`.
-    fn formula(world: &World<Self>, spent: &Costs) -> Option<Formula>;
+    fn formula(world: &World<Self>, measured: &Costs) -> Option<Formula>;
 }
 
 /// The display style of a log record, and the rule that says whether it is forced.
 #[derive(Clone, Debug)]
-pub struct Look {
+pub struct RecordStyle {
     /// The label of the record's cell.
     pub label: &'static str,
     /// The colour of the cell.
@@ -52,14 +52,14 @@ pub struct Look {
 }
 
 /// A node's current activity: its translation key, and the emphasis and tone of its card.
-pub type Role = (&'static str, Emphasis, Tone);
+pub type RoleStyle = (&'static str, Emphasis, Tone);
 
 /// Builds the card of a running node.
-pub fn card<P: Shown>(
+pub fn card<P: CommitView>(
     world: &World<P>,
     id: ProcessId,
     node: &P::Node,
-    (role, emphasis, tone): Role,
+    (role, emphasis, tone): RoleStyle,
     dots: Option<Dots>,
 ) -> Card {
     let open = open::<P>(node);
@@ -81,7 +81,7 @@ pub fn card<P: Shown>(
 }
 
 /// Returns the transactions that are open at a node, sorted.
-fn open<P: Commit>(node: &P::Node) -> Vec<TxnId> {
+fn open<P: CommitProtocol>(node: &P::Node) -> Vec<TxnId> {
     let site = P::site(node);
     let coordinated = P::coordinated(node).into_iter().map(|(txn, _)| txn);
     let mut open: Vec<TxnId> = site.parts.keys().chain(site.running.keys()).copied().chain(coordinated).collect();
@@ -91,14 +91,14 @@ fn open<P: Commit>(node: &P::Node) -> Vec<TxnId> {
 }
 
 /// Returns the timeout that expires first.
-fn timer<P: Shown>(world: &World<P>, id: ProcessId) -> Option<TimerArc> {
-    let shown = world.timers(id).iter().filter(|armed| P::timer_key(armed.timer) != NEXT);
+fn timer<P: CommitView>(world: &World<P>, id: ProcessId) -> Option<TimerArc> {
+    let shown = world.timers(id).iter().filter(|armed| P::timer_key(armed.timer) != OUTBOX_TIMER_KEY);
     let armed = shown.min_by_key(|armed| armed.fires_at)?;
     Some(arc(P::timer_key(armed.timer), armed))
 }
 
 /// Returns the tone of an idle node: that of its last log record if this is a decision, otherwise neutral.
-pub fn tone_at_rest<P: Commit>(node: &P::Node) -> Tone {
+pub fn idle_tone<P: CommitProtocol>(node: &P::Node) -> Tone {
     let log = &P::site(node).log;
     let last = log.iter_from(log.len().saturating_sub(1)).find_map(|(record, _)| record.outcome());
     last.map_or(Tone::Neutral, outcome_tone)
@@ -113,7 +113,7 @@ pub fn outcome_tone(outcome: Outcome) -> Tone {
 }
 
 /// Returns the label and the translation key of a participant's decision record.
-pub fn learned(outcome: Outcome) -> (&'static str, &'static str) {
+pub fn decision_label(outcome: Outcome) -> (&'static str, &'static str) {
     match outcome {
         Outcome::Commit => ("c", "transaction.record.commit"),
         Outcome::Abort => ("a", "transaction.record.abort"),
@@ -121,27 +121,27 @@ pub fn learned(outcome: Outcome) -> (&'static str, &'static str) {
 }
 
 /// Renders the log on the disk of a crashed node.
-pub fn stored<P: Shown>(disk: &P::Durable) -> Strip {
+pub fn stored<P: CommitView>(disk: &P::Durable) -> Strip {
     strip::<P>(&Log::recover(&P::disk(disk).log))
 }
 
-fn strip<P: Shown>(log: &Log<P::Record>) -> Strip {
-    let hidden = log.len().saturating_sub(STRIP);
+fn strip<P: CommitView>(log: &Log<P::Record>) -> Strip {
+    let hidden = log.len().saturating_sub(STRIP_RECORDS_MAX);
     Strip { holds: Holds::Log, hidden: u32::try_from(hidden).unwrap_or(u32::MAX), cells: cells::<P>(log, hidden) }
 }
 
 /// Renders the records after the first `before`. Records on disk are solid, and buffered ones are dashed.
-fn cells<P: Shown>(log: &Log<P::Record>, before: usize) -> Vec<Cell> {
-    let cell = |(place, (record, is_stable)): (usize, (&P::Record, bool))| {
-        let Look { label, tone, title, .. } = P::look(record);
-        let index = u32::try_from(before + place + 1).unwrap_or(u32::MAX);
+fn cells<P: CommitView>(log: &Log<P::Record>, before: usize) -> Vec<Cell> {
+    let cell = |(offset, (record, is_stable)): (usize, (&P::Record, bool))| {
+        let RecordStyle { label, tone, title, .. } = P::look(record);
+        let index = u32::try_from(before + offset + 1).unwrap_or(u32::MAX);
         Cell { index, label: label.to_owned(), tone, committed: is_stable, applied: false, title }
     };
     log.iter_from(before).enumerate().map(cell).collect()
 }
 
 /// Returns a node's log, or the records on its disk if it is down.
-pub(super) fn log_of<P: Shown>(world: &World<P>, id: ProcessId) -> Option<Log<P::Record>> {
+pub(super) fn log_of<P: CommitView>(world: &World<P>, id: ProcessId) -> Option<Log<P::Record>> {
     match world.node(id) {
         Some(node) => Some(P::site(node).log.clone()),
         None => world.disk(id).map(|disk| Log::recover(&P::disk(disk).log)),
@@ -149,10 +149,10 @@ pub(super) fn log_of<P: Shown>(world: &World<P>, id: ProcessId) -> Option<Log<P:
 }
 
 /// Renders all logs side by side. Unlike in replicated logs, records in the same column are unrelated.
-pub fn matrix<P: Shown>(world: &World<P>) -> Matrix {
+pub fn matrix<P: CommitView>(world: &World<P>) -> Matrix {
     let logs: Vec<(ProcessId, Log<P::Record>)> = nodes(world).filter_map(|id| Some((id, log_of(world, id)?))).collect();
     let longest = logs.iter().map(|(_, log)| log.len()).max().unwrap_or(0);
-    let first = longest.saturating_sub(COLUMNS);
+    let first = longest.saturating_sub(MATRIX_COLUMNS_MAX);
     let row = |(id, log): &(ProcessId, Log<P::Record>)| {
         let name = names_of(world).name(*id);
         MatrixRow { id: *id, name, cells: cells::<P>(log, first), extra: Vec::new() }
@@ -195,22 +195,22 @@ fn lock_text(lock: &Lock) -> String {
 }
 
 /// Returns a field labelled with a transaction's name.
-pub fn of_txn(txn: TxnId, value: Text) -> Field {
+pub fn txn_state_field(txn: TxnId, value: Text) -> Field {
     Field { name: Text::plain(txn.name()), value }
 }
 
 /// Returns the inspector fields for the transactions that a node is executing.
-pub fn running_fields<P: Commit>(world: &World<P>, node: &P::Node) -> Vec<Field> {
+pub fn running_fields<P: CommitProtocol>(world: &World<P>, node: &P::Node) -> Vec<Field> {
     let running = P::site(node).running.iter().map(|(txn, execution)| {
         let missing: Vec<ProcessId> = execution.missing().collect();
         let value = Text::key("transaction.executing").with("missing", names(world, &missing));
-        of_txn(*txn, value)
+        txn_state_field(*txn, value)
     });
     running.collect()
 }
 
 /// Returns the inspector fields that show which transaction waits for which.
-pub fn waits(store: &Store) -> Vec<Field> {
+pub fn wait_fields(store: &Store) -> Vec<Field> {
     let field = |wait: Wait| {
         let on: Vec<String> = wait.on.iter().map(|txn| txn.name()).collect();
         let value = Text::key("transaction.waits").with("txn", wait.txn.arg());
@@ -221,20 +221,20 @@ pub fn waits(store: &Store) -> Vec<Field> {
 }
 
 /// Returns the inspector fields for a node's incarnation and timers.
-pub fn life_fields<P: Shown>(world: &World<P>, id: ProcessId, node: &P::Node) -> Vec<Field> {
+pub fn life_fields<P: CommitView>(world: &World<P>, id: ProcessId, node: &P::Node) -> Vec<Field> {
     let timers = timer_fields(world, id, "transaction.at_time", P::timer_key);
     core::iter::once(life_field(P::site(node).life)).chain(timers).collect()
 }
 
 /// Returns the costs that a node's inspector shows: those of its open transactions, or else of the run's last one.
-pub fn spent<P: Commit>(world: &World<P>, node: &P::Node) -> Vec<(TxnId, Costs)> {
+pub fn displayed_costs<P: CommitProtocol>(world: &World<P>, node: &P::Node) -> Vec<(TxnId, Costs)> {
     let ledger = &P::judge(world.monitor()).ledger;
-    let of_open: Vec<_> = open::<P>(node).into_iter().filter_map(|txn| Some((txn, ledger.costs(txn)?))).collect();
-    if of_open.is_empty() { ledger.last().into_iter().collect() } else { of_open }
+    let open_costs: Vec<_> = open::<P>(node).into_iter().filter_map(|txn| Some((txn, ledger.costs(txn)?))).collect();
+    if open_costs.is_empty() { ledger.last().into_iter().collect() } else { open_costs }
 }
 
 /// Returns the fields for a transaction's cost, with the formulas once all participants know the outcome.
-pub fn costs<P: Shown>(world: &World<P>, txn: TxnId, costs: &Costs) -> Vec<Field> {
+pub fn cost_fields<P: CommitView>(world: &World<P>, txn: TxnId, costs: &Costs) -> Vec<Field> {
     let formula = P::formula(world, costs).filter(|_| costs.is_complete());
     let formula = formula.as_ref();
     let line = |name, count: u32, term: Option<&Term>| text_field(name, cost(count, term));

@@ -1,9 +1,9 @@
 //! Explanations shared by the commit protocols: why a transaction is still executing, waits for a lock or has no reply,
 //! and why a log record is or is not on disk.
 
-use super::judge::{Judged, Standing};
-use super::site::{Commit, Undecided, Wait};
-use super::view::{Shown, log_of};
+use super::checker::{CheckedNode, TxnStatus};
+use super::site::{CommitProtocol, UndecidedTxn, Wait};
+use super::view::{CommitView, log_of};
 use super::{TxnId, store};
 use crate::blocks::why::{about, alive, answer, is_paused, names, number, obstacles, waiting};
 use consistory_kernel::{ArmedTimer, ProcessId, Protocol, World};
@@ -30,7 +30,7 @@ pub struct Rules {
 
 impl Rules {
     /// Returns the default rules, with `source` as the citation.
-    pub const fn of(source: &'static str) -> Self {
+    pub const fn with_source(source: &'static str) -> Self {
         Self {
             source,
             paused: "transaction.why.rule.paused",
@@ -41,7 +41,7 @@ impl Rules {
 }
 
 /// Explains a node's state: that it is down or paused, and then its undecided transactions or that it has none.
-pub fn of_node<P: Shown>(
+pub fn explain_node<P: CommitView>(
     world: &World<P>,
     id: ProcessId,
     rules: &Rules,
@@ -49,49 +49,55 @@ pub fn of_node<P: Shown>(
     undecided: impl FnOnce(&World<P>, ProcessId, &P::Node) -> Vec<Why>,
 ) -> Vec<Why> {
     let Some(node) = world.node(id) else { return world.disk(id).map(|_| down(world, id)).into_iter().collect() };
-    let mut answers = Vec::new();
+    let mut explanations = Vec::new();
     if is_paused(world, id) {
-        answers.push(answer(about("why.is_paused", id), Text::key(rules.paused), "", Vec::new()));
+        explanations.push(answer(about("why.is_paused", id), Text::key(rules.paused), "", Vec::new()));
     }
-    answers.extend(undecided(world, id, node));
-    if answers.is_empty() {
+    explanations.extend(undecided(world, id, node));
+    if explanations.is_empty() {
         let claim = about("transaction.why.idle", id);
-        answers.push(answer(claim, Text::key(rules.idle), rules.source, vec![logged(world, id)]));
+        explanations.push(answer(claim, Text::key(rules.idle), rules.source, vec![log_length_text(world, id)]));
     }
-    answers
+    explanations
 }
 
 /// Explains that a node is down. `rule` describes the consequences.
-pub fn is_down<P: Shown>(world: &World<P>, id: ProcessId, rule: Text, source: &'static str) -> Why {
-    answer(about("transaction.why.is_down", id), rule, source, vec![logged(world, id)])
+pub fn explain_down<P: CommitView>(world: &World<P>, id: ProcessId, rule: Text, source: &'static str) -> Why {
+    answer(about("transaction.why.is_down", id), rule, source, vec![log_length_text(world, id)])
 }
 
 /// Returns a fact that states the length of a node's log.
-fn logged<P: Shown>(world: &World<P>, id: ProcessId) -> Text {
+fn log_length_text<P: CommitView>(world: &World<P>, id: ProcessId) -> Text {
     let records = log_of(world, id).map_or(0, |log| log.len());
     about("transaction.why.logged", id).with("count", number(records))
 }
 
 /// Explains why a transaction is still in its execution phase at its home node.
-pub fn executes<P: Commit>(world: &World<P>, id: ProcessId, node: &P::Node, txn: TxnId) -> Why {
+pub fn explain_executing<P: CommitProtocol>(world: &World<P>, id: ProcessId, node: &P::Node, txn: TxnId) -> Why {
     let execution = P::site(node).running.get(&txn);
     let missing: Vec<ProcessId> = execution.map(|execution| execution.missing().collect()).unwrap_or_default();
     let mut facts = vec![about("transaction.why.have_not_worked", id).with("nodes", names(world, &missing))];
     facts.extend(obstacles(world, id, &missing));
     for other in missing.iter().filter_map(|other| world.node(*other)) {
-        facts.extend(waits(P::site(other)));
+        facts.extend(lock_waits(P::site(other)));
     }
     let timer = armed(world, id, P::timer(Wait::Work, txn));
-    facts.extend(timer.map(|armed| at("transaction.why.aborts_at", id, armed)));
+    facts.extend(timer.map(|armed| timer_text("transaction.why.aborts_at", id, armed)));
     let rule = Text::key("transaction.why.rule.executing");
-    answer(of_txn("transaction.why.executing", id, txn), rule, TWO_PHASE_LOCKING, facts)
+    answer(txn_text("transaction.why.executing", id, txn), rule, TWO_PHASE_LOCKING, facts)
 }
 
 /// Explains why a participant has not voted on a transaction, including any lock waits.
-pub fn works<P: Commit>(world: &World<P>, id: ProcessId, node: &P::Node, txn: TxnId, part: &P::Part) -> Why {
+pub fn explain_unvoted<P: CommitProtocol>(
+    world: &World<P>,
+    id: ProcessId,
+    node: &P::Node,
+    txn: TxnId,
+    part: &P::Part,
+) -> Why {
     let (site, home) = (P::site(node), part.home());
-    let mut facts = waits(site);
-    facts.push(of_txn("transaction.why.executed_by", home, txn));
+    let mut facts = lock_waits(site);
+    facts.push(txn_text("transaction.why.executed_by", home, txn));
     facts.extend(obstacles(world, id, &[home]));
     let (key, rule, source, wait) = if site.store.is_done(txn) {
         ("transaction.why.worked", "transaction.why.rule.unvoted", TWO_PHASE_COMMIT, Wait::Request)
@@ -99,22 +105,22 @@ pub fn works<P: Commit>(world: &World<P>, id: ProcessId, node: &P::Node, txn: Tx
         ("transaction.why.lacks_lock", "transaction.why.rule.locks", TWO_PHASE_LOCKING, Wait::Lock)
     };
     let timer = armed(world, id, P::timer(wait, txn));
-    facts.extend(timer.map(|armed| at("transaction.why.aborts_at", id, armed)));
+    facts.extend(timer.map(|armed| timer_text("transaction.why.aborts_at", id, armed)));
     let since = timer.map(|armed| armed.cause);
-    Why { since, ..answer(of_txn(key, id, txn), Text::key(rule), source, facts) }
+    Why { since, ..answer(txn_text(key, id, txn), Text::key(rule), source, facts) }
 }
 
 /// Calls [`explain_unvoted`] for every transaction on which a participant has not voted yes.
-pub fn all_works<P: Commit>(world: &World<P>, id: ProcessId, node: &P::Node) -> Vec<Why> {
+pub fn explain_all_unvoted<P: CommitProtocol>(world: &World<P>, id: ProcessId, node: &P::Node) -> Vec<Why> {
     let working = P::site(node).parts.iter().filter(|(_, part)| !part.is_in_doubt());
-    working.map(|(txn, part)| works(world, id, node, *txn, part)).collect()
+    working.map(|(txn, part)| explain_unvoted(world, id, node, *txn, part)).collect()
 }
 
 /// Explains why the log record at the one-based `index` is on disk or buffered.
-pub fn entry<P: Shown>(world: &World<P>, id: ProcessId, index: u64) -> Option<Why> {
-    let place = usize::try_from(index.checked_sub(1)?).ok()?;
+pub fn explain_entry<P: CommitView>(world: &World<P>, id: ProcessId, index: u64) -> Option<Why> {
+    let offset = usize::try_from(index.checked_sub(1)?).ok()?;
     let log = log_of(world, id)?;
-    let (record, is_stable) = log.iter_from(place).next()?;
+    let (record, is_stable) = log.iter_from(offset).next()?;
     let look = P::look(record);
     let key = if is_stable { "transaction.why.stable" } else { "transaction.why.buffered" };
     let claim = about(key, id).with("record", Arg::Text(Box::new(look.title)));
@@ -123,7 +129,7 @@ pub fn entry<P: Shown>(world: &World<P>, id: ProcessId, index: u64) -> Option<Wh
 
 /// Explains why a client has no reply: its request, the home node, and the transaction's state at each running node.
 /// Returns nothing if the client has no pending request.
-pub fn of_operation<P: Shown>(
+pub fn explain_operation<P: CommitView>(
     world: &World<P>,
     client: ProcessId,
     rules: &Rules,
@@ -137,20 +143,20 @@ pub fn of_operation<P: Shown>(
     if home != state.target {
         facts.extend(obstacles(world, client, &[home]));
     }
-    let mut answers = vec![Why { since, ..answer(waiting.claim, Text::key(rules.answer), rules.source, facts) }];
-    let is_meant = |txn: &TxnId| txn.client == client && txn.serial == state.serial;
+    let mut explanations = vec![Why { since, ..answer(waiting.claim, Text::key(rules.answer), rules.source, facts) }];
+    let filter = |txn: &TxnId| txn.client == client && txn.serial == state.serial;
     for (id, node) in alive(world) {
-        let running = P::site(node).running.keys().filter(|txn| is_meant(txn));
-        answers.extend(running.map(|txn| executes(world, id, node, *txn)));
-        answers.extend(undecided(world, id, node, &is_meant));
+        let running = P::site(node).running.keys().filter(|txn| filter(txn));
+        explanations.extend(running.map(|txn| explain_executing(world, id, node, *txn)));
+        explanations.extend(undecided(world, id, node, &filter));
     }
-    answers
+    explanations
 }
 
 /// Describes each lock wait at a node, and whether it waits for an in-doubt transaction.
-fn waits(node: &dyn Judged) -> Vec<Text> {
+fn lock_waits(node: &dyn CheckedNode) -> Vec<Text> {
     let text = |wait: store::Wait| {
-        let is_in_doubt = wait.on.iter().any(|txn| node.standing(*txn) == Standing::InDoubt);
+        let is_in_doubt = wait.on.iter().any(|txn| node.standing(*txn) == TxnStatus::InDoubt);
         let key = if is_in_doubt { "transaction.why.waits_in_doubt" } else { "transaction.why.waits" };
         let on: Vec<String> = wait.on.iter().map(|txn| txn.name()).collect();
         let text = Text::key(key).with("txn", wait.txn.arg()).with("key", Arg::Plain(wait.key.to_string()));
@@ -165,11 +171,11 @@ pub fn armed<P: Protocol>(world: &World<P>, id: ProcessId, timer: P::Timer) -> O
 }
 
 /// Returns a text about a node, with the time at which a timer fires.
-pub fn at<T>(key: &'static str, id: ProcessId, armed: &ArmedTimer<T>) -> Text {
+pub fn timer_text<T>(key: &'static str, id: ProcessId, armed: &ArmedTimer<T>) -> Text {
     about(key, id).with("time", Arg::Time(armed.fires_at))
 }
 
 /// Returns a text about a node and a transaction.
-pub fn of_txn(key: &'static str, id: ProcessId, txn: TxnId) -> Text {
+pub fn txn_text(key: &'static str, id: ProcessId, txn: TxnId) -> Text {
     about(key, id).with("txn", txn.arg())
 }

@@ -1,15 +1,15 @@
 //! The execution phase. The home node sends each participant its actions and collects the read results; a participant
 //! locks and executes. No node has voted yet, so any of them may abort on a timeout.
 
+use super::checker::{MonitorEvent, Role};
 use super::execution::{Admission, Execution};
-use super::judge::{Happened, Role};
 use super::op::{Action, Reply, Transaction};
-use super::site::{Commit, Errand, Logged, Undecided, Wait};
+use super::site::{CommitProtocol, ExecutionMessage, LogRecord, UndecidedTxn, Wait};
 use super::{Outcome, TxnId, fact, number};
 use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request};
 
 /// Handles a client request. The home node starts executing it; any other node redirects the client.
-pub fn on_request<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, request: &Request<P>) {
+pub fn on_request<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, request: &Request<P>) {
     let (client, serial) = (request.client, request.serial);
     let home = P::terms(cx.config(), cx.nodes()).home(&request.op);
     if home != cx.me() {
@@ -25,7 +25,13 @@ pub fn on_request<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, request: &R
     }
 }
 
-fn execute<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, client: ProcessId, serial: u32, op: &Transaction) {
+fn execute<P: CommitProtocol>(
+    node: &mut P::Node,
+    cx: &mut Cx<'_, P>,
+    client: ProcessId,
+    serial: u32,
+    op: &Transaction,
+) {
     let site = P::site_mut(node);
     let txn = TxnId::new(cx.nodes(), client, serial, site.life);
     let execution = Execution::new(op.clone(), P::terms(cx.config(), cx.nodes()).placement);
@@ -34,11 +40,11 @@ fn execute<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, client: ProcessId,
     cx.note("transaction.executes", &facts);
     site.sessions.begin(txn);
     site.running.insert(txn, execution);
-    wait_for(cx, Wait::Work, txn);
+    arm_timeout(cx, Wait::Work, txn);
     let me = cx.me();
     let own = parts.remove(&me);
     for (participant, actions) in parts {
-        cx.send(participant, P::message(txn, Errand::Do(actions)));
+        cx.send(participant, P::message(txn, ExecutionMessage::Do(actions)));
     }
     if let Some(actions) = own {
         on_work(node, cx, me, txn, &actions);
@@ -46,13 +52,19 @@ fn execute<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, client: ProcessId,
 }
 
 /// Arms the timeout of a wait.
-pub fn wait_for<P: Commit>(cx: &mut Cx<'_, P>, wait: Wait, txn: TxnId) {
-    let patience = P::terms(cx.config(), cx.nodes()).patience(wait);
-    cx.set_timer(P::timer(wait, txn), patience..=patience);
+pub fn arm_timeout<P: CommitProtocol>(cx: &mut Cx<'_, P>, wait: Wait, txn: TxnId) {
+    let timeout = P::terms(cx.config(), cx.nodes()).timeout(wait);
+    cx.set_timer(P::timer(wait, txn), timeout..=timeout);
 }
 
 /// Executes a participant's actions until one blocks on a lock.
-pub fn on_work<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, home: ProcessId, txn: TxnId, actions: &[Action]) {
+pub fn on_work<P: CommitProtocol>(
+    node: &mut P::Node,
+    cx: &mut Cx<'_, P>,
+    home: ProcessId,
+    txn: TxnId,
+    actions: &[Action],
+) {
     let site = P::site(node);
     if site.parts.contains_key(&txn) {
         // The request is a duplicate, and the response may have been lost.
@@ -77,34 +89,34 @@ pub fn on_work<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, home: ProcessI
         return;
     }
     if let Some(wait) = site.store.waits().find(|wait| wait.txn == txn) {
-        let before = wait.on.first().map_or(Fact::Word("transaction.nobody"), |on| on.fact());
-        cx.note("transaction.queues", &[fact(txn), ("key", wait.key.fact()), ("holder", before)]);
+        let holder = wait.on.first().map_or(Fact::Word("transaction.nobody"), |on| on.fact());
+        cx.note("transaction.queues", &[fact(txn), ("key", wait.key.fact()), ("holder", holder)]);
     }
-    wait_for(cx, Wait::Lock, txn);
+    arm_timeout(cx, Wait::Lock, txn);
 }
 
 /// Reports to the home node that this participant has executed its part.
-fn on_done<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
+fn on_done<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let site = P::site(node);
-    let Some(home) = site.parts.get(&txn).map(Undecided::home) else { return };
+    let Some(home) = site.parts.get(&txn).map(UndecidedTxn::home) else { return };
     let reads = site.store.reads(txn);
     cx.note("transaction.worked", &[fact(txn), ("home", Fact::Process(home))]);
     cx.cancel_timer(P::timer(Wait::Lock, txn));
     if home != cx.me() {
-        wait_for(cx, Wait::Request, txn);
+        arm_timeout(cx, Wait::Request, txn);
     }
     report(node, cx, home, txn, Some(reads));
 }
 
 /// Reports the transactions that finished executing after they acquired a lock.
-pub fn wake<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, done: Vec<TxnId>) {
+pub fn wake<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, done: Vec<TxnId>) {
     for txn in done {
         on_done(node, cx, txn);
     }
 }
 
 /// Sends the read results to the home node, or `None` if this participant aborted.
-fn report<P: Commit>(
+fn report<P: CommitProtocol>(
     node: &mut P::Node,
     cx: &mut Cx<'_, P>,
     home: ProcessId,
@@ -115,12 +127,12 @@ fn report<P: Commit>(
     if home == cx.me() {
         on_worked(node, cx, home, txn, life, reads);
     } else {
-        cx.send(home, P::message(txn, Errand::Done { life, reads }));
+        cx.send(home, P::message(txn, ExecutionMessage::Done { life, reads }));
     }
 }
 
 /// Handles a participant's response at the home node. `reads` is `None` if the participant aborted.
-pub fn on_worked<P: Commit>(
+pub fn on_worked<P: CommitProtocol>(
     node: &mut P::Node,
     cx: &mut Cx<'_, P>,
     from: ProcessId,
@@ -131,55 +143,55 @@ pub fn on_worked<P: Commit>(
     let Some(execution) = P::site_mut(node).running.get_mut(&txn) else { return };
     let Some(reads) = reads else {
         cx.note("transaction.refused", &[fact(txn), ("participant", Fact::Process(from))]);
-        withdraw(node, cx, txn);
+        abort_execution(node, cx, txn);
         P::answer(node, cx, txn, Reply::Aborted);
         return;
     };
-    if execution.on_answer(from, life, reads) {
+    if execution.on_response(from, life, reads) {
         begin_commit(node, cx, txn);
     }
 }
 
 /// Starts the commit protocol, after every participant has executed its part.
-fn begin_commit<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
+fn begin_commit<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let site = P::site_mut(node);
     let Some(execution) = site.running.remove(&txn) else { return };
     cx.cancel_timer(P::timer(Wait::Work, txn));
     let (members, reads) = (execution.members(), execution.reads());
     let ids = members.iter().map(|member| member.id).collect();
-    site.happened.push(Happened::Began { txn, members: ids, delays: cx.delays() });
+    site.happened.push(MonitorEvent::Began { txn, members: ids, delays: cx.delays() });
     P::begin_commit(node, cx, txn, members, reads);
 }
 
 /// Aborts a transaction in its execution phase, and tells its participants to roll back.
-pub fn withdraw<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
+pub fn abort_execution<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let site = P::site_mut(node);
     let Some(execution) = site.running.remove(&txn) else { return };
     cx.cancel_timer(P::timer(Wait::Work, txn));
     let (outcome, me) = (Outcome::Abort, cx.me());
-    site.happened.push(Happened::Decided { txn, outcome, role: Role::Coordinator, delays: cx.delays() });
+    site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Coordinator, delays: cx.delays() });
     for participant in execution.participants() {
         if participant == me {
             abort_work(node, cx, txn);
         } else {
-            cx.send(participant, P::message(txn, Errand::Undo));
+            cx.send(participant, P::message(txn, ExecutionMessage::Undo));
         }
     }
 }
 
 /// Aborts a transaction whose participants did not respond in time.
-pub fn on_work_timeout<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
+pub fn on_work_timeout<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let Some(execution) = P::site(node).running.get(&txn) else { return };
     cx.note("transaction.work_timeout", &[fact(txn), number("missing", execution.missing().count())]);
     let is_certain = P::is_certain(node, txn);
-    withdraw(node, cx, txn);
+    abort_execution(node, cx, txn);
     if is_certain {
         P::answer(node, cx, txn, Reply::Aborted);
     }
 }
 
 /// Aborts a transaction whose lock wait timed out, because it may be deadlocked.
-pub fn on_lock_timeout<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
+pub fn on_lock_timeout<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let site = P::site(node);
     let Some(part) = site.parts.get(&txn).filter(|part| !part.is_in_doubt()) else { return };
     if site.store.is_done(txn) {
@@ -193,7 +205,7 @@ pub fn on_lock_timeout<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: T
 
 /// Aborts a transaction whose prepare request did not arrive in time. A participant that has not voted yes may abort
 /// unilaterally (Bernstein, Hadzilacos and Goodman 1987, §7.4).
-pub fn on_request_timeout<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
+pub fn on_request_timeout<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     if P::site(node).is_working(txn) {
         cx.note("transaction.request_timeout", &[fact(txn)]);
         abort_work(node, cx, txn);
@@ -202,7 +214,7 @@ pub fn on_request_timeout<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn
 
 /// Aborts a transaction at a participant that has not voted yes. The abort record is not forced, because recovery also
 /// aborts a transaction that has no yes record.
-pub fn abort_work<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
+pub fn abort_work<P: CommitProtocol>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId) {
     let outcome = Outcome::Abort;
     let site = P::site_mut(node);
     site.past.end(txn, outcome.into());
@@ -210,7 +222,7 @@ pub fn abort_work<P: Commit>(node: &mut P::Node, cx: &mut Cx<'_, P>, txn: TxnId)
     cx.cancel_timer(P::timer(Wait::Lock, txn));
     cx.cancel_timer(P::timer(Wait::Request, txn));
     site.log.write(P::Record::ended(txn, outcome));
-    site.happened.push(Happened::Decided { txn, outcome, role: Role::Participant, delays: cx.delays() });
+    site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Participant, delays: cx.delays() });
     let done = site.store.abort(txn);
     if part.answers(cx.me()) {
         P::answer(node, cx, txn, Reply::Aborted);

@@ -6,24 +6,24 @@
 
 use super::PaxosCommit;
 use super::ballot::{Accepted, Ballot, Value, Votes};
-use super::message::{Head, Message};
+use super::message::{Message, TxnHeader};
 use super::mutants::Mutant;
 use super::node::Node;
 use super::record::Record;
 use crate::transactions::atomic_commit::log::Log;
-use crate::transactions::atomic_commit::site::Logged;
+use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::{TxnId, fact, number};
 use consistory_kernel::{Cx, Fact, Map, ProcessId, Set};
 use std::rc::Rc;
 
 /// The number of recent transactions per client that stay in memory. Older ones are read from the log.
-const KEPT: u32 = 8;
+const CACHED_TXNS_PER_CLIENT: u32 = 8;
 
 /// An acceptor's state for one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Acceptance {
+pub struct AcceptorState {
     /// The transaction's header.
-    pub head: Rc<Head>,
+    pub head: Rc<TxnHeader>,
     /// The highest ballot promised.
     pub promised: Ballot,
     /// The last value accepted in each instance.
@@ -34,7 +34,7 @@ pub struct Acceptance {
 
 /// An event that an acceptor reports to the checker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Deed {
+pub enum AcceptorEvent {
     /// The acceptor promised a ballot.
     Promised {
         /// The transaction.
@@ -53,15 +53,15 @@ pub enum Deed {
     },
 }
 
-impl Acceptance {
+impl AcceptorState {
     /// Creates the state of a transaction for which nothing is promised or accepted.
-    pub fn new(head: &Rc<Head>) -> Self {
+    pub fn new(head: &Rc<TxnHeader>) -> Self {
         let (accepted, pending) = (Accepted::new(), Votes::new());
         Self { head: Rc::clone(head), promised: Ballot::ZERO, accepted, pending }
     }
 
     /// Rebuilds the state of a transaction from the log.
-    fn of_log(head: &Rc<Head>, log: &Log<Record>) -> Self {
+    fn from_log(head: &Rc<TxnHeader>, log: &Log<Record>) -> Self {
         let mut acceptance = Self::new(head);
         for (record, _) in log.iter().filter(|(record, _)| record.txn() == head.txn) {
             acceptance.redo(record);
@@ -95,31 +95,33 @@ impl Acceptance {
 
     /// Returns the values accepted in ballot 0.
     fn votes(&self) -> Votes {
-        let of_rms = self.accepted.iter().filter(|(_, (ballot, _))| *ballot == Ballot::ZERO);
-        of_rms.map(|(rm, (_, value))| (*rm, *value)).collect()
+        let ballot_zero = self.accepted.iter().filter(|(_, (ballot, _))| *ballot == Ballot::ZERO);
+        ballot_zero.map(|(rm, (_, value))| (*rm, *value)).collect()
     }
 }
 
 /// Removes the entries of the client of `newest` that are too old to keep in memory.
-pub(super) fn forget_old<T>(known: &mut Map<TxnId, T>, newest: TxnId) {
-    known.retain(|txn, _| txn.client != newest.client || txn.serial.saturating_add(KEPT) >= newest.serial);
+pub(super) fn evict_old<T>(entries: &mut Map<TxnId, T>, newest: TxnId) {
+    entries.retain(|txn, _| {
+        txn.client != newest.client || txn.serial.saturating_add(CACHED_TXNS_PER_CLIENT) >= newest.serial
+    });
 }
 
 impl Node {
     /// Returns the acceptor state of a transaction, after creating it or loading it from the log if necessary.
-    pub(super) fn acceptance(&mut self, head: &Rc<Head>) -> &mut Acceptance {
+    pub(super) fn acceptance(&mut self, head: &Rc<TxnHeader>) -> &mut AcceptorState {
         let txn = head.txn;
         if !self.ballots.contains_key(&txn) {
             let is_older = self.ballots.keys().any(|other| other.client == txn.client && other.order() > txn.order());
-            forget_old(&mut self.ballots, txn);
-            let found = if is_older { Acceptance::of_log(head, &self.site.log) } else { Acceptance::new(head) };
+            evict_old(&mut self.ballots, txn);
+            let found = if is_older { AcceptorState::from_log(head, &self.site.log) } else { AcceptorState::new(head) };
             self.ballots.insert(txn, found);
         }
-        self.ballots.entry(txn).or_insert_with(|| Acceptance::new(head))
+        self.ballots.entry(txn).or_insert_with(|| AcceptorState::new(head))
     }
 
     /// Handles an RM's ballot 0 proposal in its own instance.
-    pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>, rm: ProcessId, value: Value) {
+    pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>, rm: ProcessId, value: Value) {
         if !cx.config().roles(cx.nodes()).is_acceptor(cx.me()) || !head.has(rm) {
             return;
         }
@@ -149,18 +151,18 @@ impl Node {
     }
 
     /// Phase 2b of ballot 0: sends the accepted votes in one message to the leader, or to each RM (§5).
-    fn send_bundle(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>) {
+    fn send_bundle(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>) {
         let votes = self.acceptance(head).votes();
         let learners: Set<ProcessId> =
             if cx.config().fast { head.ids().chain([head.home]).collect() } else { Set::from([head.leader]) };
         let learners: Vec<ProcessId> = learners.into_iter().collect();
-        self.tell_all(cx, &learners, &Message::Phase2b { txn: head.txn, ballot: Ballot::ZERO, votes });
+        self.broadcast(cx, &learners, &Message::Phase2b { txn: head.txn, ballot: Ballot::ZERO, votes });
     }
 
     /// Accepts values in memory, and returns the record to log.
-    fn accept(&mut self, head: &Rc<Head>, ballot: Ballot, votes: Votes) -> Record {
+    fn accept(&mut self, head: &Rc<TxnHeader>, ballot: Ballot, votes: Votes) -> Record {
         self.acceptance(head).accept(ballot, &votes);
-        self.deeds.push(Deed::Accepted { txn: head.txn, ballot, votes: votes.clone() });
+        self.events.push(AcceptorEvent::Accepted { txn: head.txn, ballot, votes: votes.clone() });
         Record::Accepted { head: Rc::clone(head), ballot, votes }
     }
 
@@ -178,20 +180,20 @@ impl Node {
         &mut self,
         cx: &mut Cx<'_, PaxosCommit>,
         from: ProcessId,
-        head: &Rc<Head>,
+        head: &Rc<TxnHeader>,
         ballot: Ballot,
     ) {
         let txn = head.txn;
         if !cx.config().roles(cx.nodes()).is_acceptor(cx.me()) {
             return;
         }
-        if let Some(outcome) = self.known(txn) {
-            self.tell(cx, from, Message::Decision { txn, outcome });
+        if let Some(outcome) = self.known_outcome(txn) {
+            self.send(cx, from, Message::Decision { txn, outcome });
             return;
         }
         let promised = self.acceptance(head).promised;
         if ballot < promised {
-            self.refuse(cx, from, txn, ballot, promised);
+            self.send_nack(cx, from, txn, ballot, promised);
             return;
         }
         if ballot > promised {
@@ -200,12 +202,12 @@ impl Node {
         let accepted = self.acceptance(head).accepted.clone();
         let [round, leader] = ballot_facts(ballot);
         cx.note("paxos-commit.promises", &[fact(txn), round, leader, number("count", accepted.len())]);
-        self.tell(cx, from, Message::Phase1b { txn, ballot, accepted });
+        self.send(cx, from, Message::Phase1b { txn, ballot, accepted });
     }
 
     /// Promises a ballot, and forces the promise to disk before any message reports it. Pending RM proposals are
     /// accepted first, in the same write, so that the leader learns of them.
-    fn promise(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>, ballot: Ballot) {
+    fn promise(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>, ballot: Ballot) {
         let forgets = cx.is_off(Mutant::ForgetPromise);
         let pending = core::mem::take(&mut self.acceptance(head).pending);
         if !pending.is_empty() {
@@ -217,7 +219,7 @@ impl Node {
             }
         }
         self.acceptance(head).promised = ballot;
-        self.deeds.push(Deed::Promised { txn: head.txn, ballot });
+        self.events.push(AcceptorEvent::Promised { txn: head.txn, ballot });
         if !forgets {
             self.force(cx, Record::Promised { head: Rc::clone(head), ballot });
         }
@@ -228,7 +230,7 @@ impl Node {
         &mut self,
         cx: &mut Cx<'_, PaxosCommit>,
         from: ProcessId,
-        head: &Rc<Head>,
+        head: &Rc<TxnHeader>,
         ballot: Ballot,
         votes: Votes,
     ) {
@@ -245,7 +247,7 @@ impl Node {
         let acceptance = self.acceptance(head);
         let promised = acceptance.promised;
         if ballot < promised {
-            self.refuse(cx, from, txn, ballot, promised);
+            self.send_nack(cx, from, txn, ballot, promised);
             return;
         }
         if !acceptance.has_accepted_all(ballot) {
@@ -255,14 +257,21 @@ impl Node {
             let record = self.accept(head, ballot, votes.clone());
             self.log_accepted(cx, record);
         }
-        self.tell(cx, from, Message::Phase2b { txn, ballot, votes });
+        self.send(cx, from, Message::Phase2b { txn, ballot, votes });
     }
 
     /// Sends a leader a `Nack` with the higher ballot that is promised.
-    fn refuse(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, txn: TxnId, ballot: Ballot, promised: Ballot) {
+    fn send_nack(
+        &mut self,
+        cx: &mut Cx<'_, PaxosCommit>,
+        from: ProcessId,
+        txn: TxnId,
+        ballot: Ballot,
+        promised: Ballot,
+    ) {
         let [round, leader] = ballot_facts(promised);
         cx.note("paxos-commit.refuses", &[fact(txn), ("from", Fact::Process(from)), round, leader]);
-        self.tell(cx, from, Message::Nack { txn, ballot, promised });
+        self.send(cx, from, Message::Nack { txn, ballot, promised });
     }
 }
 

@@ -66,9 +66,9 @@ pub fn count_of(votes: &Votes, wanted: Value) -> usize {
 
 /// Returns the outcome implied by the acceptors' phase 2b messages for one ballot: commit if every instance has a
 /// quorum for prepared, abort if any has a quorum for aborted.
-pub fn chosen(members: &[Member], told: &Map<ProcessId, Votes>, quorum: u16) -> Option<Outcome> {
+pub fn chosen(members: &[Member], accepted_by: &Map<ProcessId, Votes>, quorum: u16) -> Option<Outcome> {
     let has_quorum = |member: &Member, wanted: Value| {
-        let agreeing = told.values().filter(|votes| votes.get(&member.id) == Some(&wanted)).count();
+        let agreeing = accepted_by.values().filter(|votes| votes.get(&member.id) == Some(&wanted)).count();
         agreeing >= usize::from(quorum)
     };
     if members.iter().any(|member| has_quorum(member, Value::Aborted)) {

@@ -20,7 +20,7 @@ use consistory_kernel::NodeSet;
 /// active acceptor does not participate.
 pub fn formula(config: &Config, nodes: u16, costs: &Costs) -> Option<Formula> {
     let roles = config.roles(nodes);
-    let hosts = roles.used().collect::<NodeSet>();
+    let hosts = roles.active_acceptors().collect::<NodeSet>();
     let is_together = roles.layout() == Layout::Together;
     if costs.outcome == Some(Outcome::Abort) || is_together && costs.members & hosts != hosts {
         return None;

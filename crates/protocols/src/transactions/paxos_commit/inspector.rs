@@ -3,9 +3,9 @@
 use super::PaxosCommit;
 use super::ballot::{Accepted, Ballot, Value, Votes};
 use super::formula::two_phase;
-use super::leader::{Lead, Stage};
-use super::message::{Head, Message};
-use super::node::{Joined, Node, Phase};
+use super::leader::{LeaderState, Stage};
+use super::message::{Message, TxnHeader};
+use super::node::{Node, ParticipantTxn, Phase};
 use super::view::{ballot_text, instances};
 use crate::api::message_style::Looks;
 use crate::api::spec::{Glyph, names_of};
@@ -66,7 +66,7 @@ pub(super) fn message_fields(message: &Message) -> Vec<Field> {
 }
 
 /// Returns the fields for a transaction's number of RMs, home node and leader.
-fn head_fields(head: &Head) -> [Field; 3] {
+fn head_fields(head: &TxnHeader) -> [Field; 3] {
     let process = |name, id| text_field(name, process_text(id));
     [
         field("paxos-commit.field.participants", head.members.len()),
@@ -77,20 +77,20 @@ fn head_fields(head: &Head) -> [Field; 3] {
 
 /// Returns a field for the value in each instance.
 fn vote_fields(votes: &Votes) -> Vec<Field> {
-    let of_instance = |(rm, value): (&ProcessId, &Value)| {
+    let instance_field = |(rm, value): (&ProcessId, &Value)| {
         let name = process_text(*rm);
         Field { name, value: Text::key(value.word()) }
     };
-    votes.iter().map(of_instance).collect()
+    votes.iter().map(instance_field).collect()
 }
 
 /// Returns a field for the accepted value and ballot in each instance.
 fn accepted_fields(accepted: &Accepted) -> Vec<Field> {
-    let of_instance = |(rm, (ballot, value)): (&ProcessId, &(Ballot, Value))| {
+    let instance_field = |(rm, (ballot, value)): (&ProcessId, &(Ballot, Value))| {
         let text = Text::key("paxos-commit.accepted_in").with("value", Arg::Word(value.word()));
         Field { name: process_text(*rm), value: text.with("ballot", Arg::Text(Box::new(ballot_text(*ballot)))) }
     };
-    accepted.iter().map(of_instance).collect()
+    accepted.iter().map(instance_field).collect()
 }
 
 fn ballot_field(ballot: Ballot) -> Field {
@@ -99,31 +99,31 @@ fn ballot_field(ballot: Ballot) -> Field {
 
 pub(super) fn node_fields(world: &World<PaxosCommit>, id: ProcessId, node: &Node) -> Vec<Field> {
     let mut fields = view::running_fields(world, node);
-    let mut add = |txn: &TxnId, value: Text| fields.push(view::of_txn(*txn, value));
+    let mut add = |txn: &TxnId, value: Text| fields.push(view::txn_state_field(*txn, value));
     for (txn, lead) in &node.leading {
         add(txn, lead_text(world, lead));
     }
-    for (txn, joined) in &node.site.parts {
-        add(txn, joined_text(joined));
+    for (txn, part) in &node.site.parts {
+        add(txn, joined_text(part));
     }
-    for (txn, known) in &node.ballots {
-        let text = Text::key("paxos-commit.state.acceptor").with("votes", Arg::Plain(instances(world, known)));
-        add(txn, text.with("ballot", Arg::Text(Box::new(ballot_text(known.promised)))));
+    for (txn, acceptor_state) in &node.ballots {
+        let text = Text::key("paxos-commit.state.acceptor").with("votes", Arg::Plain(instances(world, acceptor_state)));
+        add(txn, text.with("ballot", Arg::Text(Box::new(ballot_text(acceptor_state.promised)))));
     }
-    fields.extend(view::waits(&node.site.store));
+    fields.extend(view::wait_fields(&node.site.store));
     let leader = names_of(world).name(node.leader);
     fields.push(field("paxos-commit.field.leader", leader));
     fields.extend(view::life_fields(world, id, node));
-    for (txn, spent) in view::spent(world, node) {
-        fields.extend(view::costs(world, txn, &spent));
-        fields.push(two_phase_field(world, &spent));
+    for (txn, measured) in view::displayed_costs(world, node) {
+        fields.extend(view::cost_fields(world, txn, &measured));
+        fields.push(two_phase_field(world, &measured));
     }
     fields
 }
 
 /// Returns a field with the cost of the same transaction under two-phase commit.
-fn two_phase_field(world: &World<PaxosCommit>, spent: &Costs) -> Field {
-    let other = two_phase(world.config(), world.node_count(), spent.count());
+fn two_phase_field(world: &World<PaxosCommit>, measured: &Costs) -> Field {
+    let other = two_phase(world.config(), world.node_count(), measured.count());
     let term = |term: &Term| Arg::Plain(format!("{} = {}", term.text, term.value));
     let text = Text::key("paxos-commit.two_phase").with("messages", term(&other.messages));
     let text = text.with("forced", term(&other.forced));
@@ -132,7 +132,7 @@ fn two_phase_field(world: &World<PaxosCommit>, spent: &Costs) -> Field {
 }
 
 /// Describes what a leader is waiting for.
-fn lead_text(world: &World<PaxosCommit>, lead: &Lead) -> Text {
+fn lead_text(world: &World<PaxosCommit>, lead: &LeaderState) -> Text {
     let key = match &lead.stage {
         Stage::Promises { .. } => "paxos-commit.state.promises",
         Stage::Acceptances { .. } => "paxos-commit.state.acceptances",
@@ -141,9 +141,9 @@ fn lead_text(world: &World<PaxosCommit>, lead: &Lead) -> Text {
     text.with("answered", names(world, &lead.answered()))
 }
 
-fn joined_text(joined: &Joined) -> Text {
-    match joined.phase {
-        Phase::Working => Text::key("paxos-commit.state.working").with("home", Arg::Process(joined.home)),
+fn joined_text(part: &ParticipantTxn) -> Text {
+    match part.phase {
+        Phase::Working => Text::key("paxos-commit.state.working").with("home", Arg::Process(part.home)),
         Phase::Prepared { asked } => Text::key("paxos-commit.state.in_doubt").with("asked", number(asked)),
     }
 }

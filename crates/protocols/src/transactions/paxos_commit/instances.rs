@@ -3,7 +3,7 @@
 //! A value is chosen in an instance once F + 1 acceptors have accepted it in one ballot, even if no node knows that.
 
 use super::PaxosCommit;
-use super::acceptor::{Deed, forget_old};
+use super::acceptor::{AcceptorEvent, evict_old};
 use super::ballot::{Ballot, Value, Votes};
 use super::properties::{INSTANCE_AGREEMENT, PROMISE_KEPT};
 use crate::transactions::atomic_commit::TxnId;
@@ -13,7 +13,7 @@ use consistory_kernel::{Map, NodeSet, Observation, ProcessId, Ruling};
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Instances {
     /// The highest ballot promised or accepted, by acceptor and transaction.
-    kept: Vec<Map<TxnId, Ballot>>,
+    highest_ballots: Vec<Map<TxnId, Ballot>>,
     tallies: Map<TxnId, Vec<Tally>>,
 }
 
@@ -29,33 +29,35 @@ struct Tally {
 impl Instances {
     /// Checks the node that has just taken a step.
     pub fn observe(&mut self, world: &Observation<'_, PaxosCommit>, ruling: &mut Ruling) {
-        if self.kept.len() < world.nodes.len() {
-            self.kept.resize(world.nodes.len(), Map::new());
+        if self.highest_ballots.len() < world.nodes.len() {
+            self.highest_ballots.resize(world.nodes.len(), Map::new());
         }
         let me = world.changed;
         let Some(node) = world.node() else { return };
         let nodes = u16::try_from(world.nodes.len()).unwrap_or(u16::MAX);
         let quorum = u32::from(world.config.roles(nodes).quorum());
-        for deed in &node.deeds {
-            let (txn, ballot) = match deed {
-                Deed::Promised { txn, ballot } | Deed::Accepted { txn, ballot, .. } => (*txn, *ballot),
+        for event in &node.events {
+            let (txn, ballot) = match event {
+                AcceptorEvent::Promised { txn, ballot } | AcceptorEvent::Accepted { txn, ballot, .. } => {
+                    (*txn, *ballot)
+                }
             };
-            if self.kept[me.index()].get(&txn).is_some_and(|kept| ballot < *kept) {
+            if self.highest_ballots[me.index()].get(&txn).is_some_and(|highest_ballots| ballot < *highest_ballots) {
                 ruling.violate(PROMISE_KEPT, &[me]);
             }
-            self.keep(me, txn, ballot);
-            if let Deed::Accepted { votes, .. } = deed {
+            self.record_ballot(me, txn, ballot);
+            if let AcceptorEvent::Accepted { votes, .. } = event {
                 self.on_accepted(me, txn, ballot, votes, quorum, ruling);
             }
         }
     }
 
-    fn keep(&mut self, me: ProcessId, txn: TxnId, ballot: Ballot) {
-        let kept = &mut self.kept[me.index()];
-        if !kept.contains_key(&txn) {
-            forget_old(kept, txn);
+    fn record_ballot(&mut self, me: ProcessId, txn: TxnId, ballot: Ballot) {
+        let highest_ballots = &mut self.highest_ballots[me.index()];
+        if !highest_ballots.contains_key(&txn) {
+            evict_old(highest_ballots, txn);
         }
-        let highest = kept.entry(txn).or_default();
+        let highest = highest_ballots.entry(txn).or_default();
         *highest = (*highest).max(ballot);
     }
 
@@ -70,7 +72,7 @@ impl Instances {
         ruling: &mut Ruling,
     ) {
         if !self.tallies.contains_key(&txn) {
-            forget_old(&mut self.tallies, txn);
+            evict_old(&mut self.tallies, txn);
         }
         let tallies = self.tallies.entry(txn).or_default();
         for (rm, value) in votes {

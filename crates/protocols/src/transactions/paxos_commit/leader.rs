@@ -7,21 +7,21 @@
 
 use super::acceptor::ballot_facts;
 use super::ballot::{Accepted, Ballot, Value, Votes, chosen, count_of, proposal};
-use super::message::{Head, Message};
+use super::message::{Message, TxnHeader};
 use super::mutants::Mutant;
 use super::node::Node;
 use super::record::Record;
 use super::{MANAGER, PaxosCommit, Timer};
-use crate::transactions::atomic_commit::judge::{Happened, Role};
+use crate::transactions::atomic_commit::checker::{MonitorEvent, Role};
 use crate::transactions::atomic_commit::{Outcome, TxnId, fact, number};
 use consistory_kernel::{Answer, Cx, Fact, Map, MarkKind, ProcessId, Set};
 use std::rc::Rc;
 
 /// A leader's state for an undecided transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Lead {
+pub struct LeaderState {
     /// The transaction's header.
-    pub head: Rc<Head>,
+    pub head: Rc<TxnHeader>,
     /// The current ballot.
     pub ballot: Ballot,
     /// The highest round seen.
@@ -45,9 +45,9 @@ pub enum Stage {
     },
 }
 
-impl Lead {
+impl LeaderState {
     /// Creates the state for ballot 0, in which the RMs propose for themselves.
-    pub fn new(head: &Rc<Head>) -> Self {
+    pub fn new(head: &Rc<TxnHeader>) -> Self {
         let stage = Stage::Acceptances { told: Map::new() };
         Self { head: Rc::clone(head), ballot: Ballot::ZERO, highest: 0, stage }
     }
@@ -56,7 +56,7 @@ impl Lead {
     pub fn answered(&self) -> Vec<ProcessId> {
         match &self.stage {
             Stage::Promises { reports } => reports.keys().copied().collect(),
-            Stage::Acceptances { told } => told.keys().copied().collect(),
+            Stage::Acceptances { told: accepted_by } => accepted_by.keys().copied().collect(),
         }
     }
 }
@@ -73,7 +73,7 @@ impl Node {
         &mut self,
         cx: &mut Cx<'_, PaxosCommit>,
         from: ProcessId,
-        head: &Rc<Head>,
+        head: &Rc<TxnHeader>,
         vote: Option<Value>,
     ) {
         self.coordinate(cx, head, Some(from));
@@ -84,7 +84,12 @@ impl Node {
 
     /// Starts the commit: sends `Prepare` to every RM except the initiator, which is already prepared. In Faster Paxos
     /// Commit, a leader that is not the home node has nothing more to do.
-    pub(super) fn coordinate(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>, begun_by: Option<ProcessId>) {
+    pub(super) fn coordinate(
+        &mut self,
+        cx: &mut Cx<'_, PaxosCommit>,
+        head: &Rc<TxnHeader>,
+        begun_by: Option<ProcessId>,
+    ) {
         let (me, txn) = (cx.me(), head.txn);
         // A request from another node may be a duplicate. A transaction that this node executed gets here only once,
         // and is led even if a later transaction of the same client has overtaken it.
@@ -93,27 +98,27 @@ impl Node {
         }
         cx.note("paxos-commit.orders", &[fact(txn), number("participants", head.members.len())]);
         if !cx.config().fast || head.home == me {
-            self.leading.insert(txn, Lead::new(head));
-            let patience = cx.config().vote_timeout;
-            cx.set_timer(Timer::Ballot(txn), patience..=patience);
+            self.leading.insert(txn, LeaderState::new(head));
+            let timeout = cx.config().vote_timeout;
+            cx.set_timer(Timer::Ballot(txn), timeout..=timeout);
         }
         for id in head.ids().filter(|id| *id != me && Some(*id) != begun_by) {
-            self.tell_in_turn(cx, id, Message::Prepare { head: Rc::clone(head) });
+            self.send_staggered(cx, id, Message::Prepare { head: Rc::clone(head) });
         }
         if head.has(me) && begun_by != Some(me) {
             let value = self.vote(cx, head);
-            self.cast(cx, head, value);
+            self.propose(cx, head, value);
         }
     }
 
     /// Becomes the leader of a transaction and starts a new ballot, to learn or make the decision.
-    pub(super) fn take_over(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>) {
+    pub(super) fn take_over(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>) {
         let txn = head.txn;
         if self.leading.contains_key(&txn) {
             return;
         }
         self.led.begin(txn);
-        self.leading.insert(txn, Lead::new(head));
+        self.leading.insert(txn, LeaderState::new(head));
         let mark = if cx.me() == MANAGER { MarkKind::Milestone } else { MarkKind::Leader };
         cx.mark(mark, "paxos-commit.takes_over", &[fact(txn)]);
         self.begin_ballot(cx, txn);
@@ -121,12 +126,12 @@ impl Node {
 
     /// Starts a higher ballot after the current one timed out.
     pub(super) fn on_ballot_timeout(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
-        let Some(attempt) = self.leading.get(&txn) else { return };
-        let answered = number("answered", attempt.answered().len());
-        if attempt.ballot == Ballot::ZERO {
+        let Some(lead) = self.leading.get(&txn) else { return };
+        let answered = number("answered", lead.answered().len());
+        if lead.ballot == Ballot::ZERO {
             cx.mark(MarkKind::Milestone, "paxos-commit.silence", &[fact(txn), answered]);
         } else {
-            let [round, _] = ballot_facts(attempt.ballot);
+            let [round, _] = ballot_facts(lead.ballot);
             cx.note("paxos-commit.ballot_fails", &[fact(txn), round, answered]);
         }
         self.begin_ballot(cx, txn);
@@ -136,19 +141,19 @@ impl Node {
     fn begin_ballot(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
         let promised = self.ballots.get(&txn).map_or(0, |acceptance| acceptance.promised.round);
         let life = self.site.life;
-        let Some(attempt) = self.leading.get_mut(&txn) else { return };
-        let round = attempt.highest.max(promised).saturating_add(1);
+        let Some(lead) = self.leading.get_mut(&txn) else { return };
+        let round = lead.highest.max(promised).saturating_add(1);
         let ballot = Ballot { round, leader: cx.me(), life };
-        attempt.highest = round;
-        attempt.ballot = ballot;
-        attempt.stage = Stage::Promises { reports: Map::new() };
-        let head = Rc::clone(&attempt.head);
-        let [number_of_round, _] = ballot_facts(ballot);
-        cx.note("paxos-commit.begins_ballot", &[fact(txn), number_of_round]);
-        let patience = cx.config().ballot_timeout;
-        cx.set_timer(Timer::Ballot(txn), patience..=patience.saturating_mul(2));
+        lead.highest = round;
+        lead.ballot = ballot;
+        lead.stage = Stage::Promises { reports: Map::new() };
+        let head = Rc::clone(&lead.head);
+        let [round_fact, _] = ballot_facts(ballot);
+        cx.note("paxos-commit.begins_ballot", &[fact(txn), round_fact]);
+        let timeout = cx.config().ballot_timeout;
+        cx.set_timer(Timer::Ballot(txn), timeout..=timeout.saturating_mul(2));
         let acceptors: Vec<ProcessId> = cx.config().roles(cx.nodes()).acceptors().collect();
-        self.tell_all(cx, &acceptors, &Message::Phase1a { head, ballot });
+        self.broadcast(cx, &acceptors, &Message::Phase1a { head, ballot });
     }
 
     /// Records a promise. With a majority, starts phase 2a: in each instance, proposes the value that may have been
@@ -163,25 +168,25 @@ impl Node {
     ) {
         let quorum = usize::from(Self::quorum(cx));
         let free = if cx.is_off(Mutant::SilenceIsYes) { Value::Prepared } else { Value::Aborted };
-        let Some(attempt) = self.leading.get_mut(&txn).filter(|attempt| attempt.ballot == ballot) else { return };
-        let Stage::Promises { reports } = &mut attempt.stage else { return };
+        let Some(lead) = self.leading.get_mut(&txn).filter(|lead| lead.ballot == ballot) else { return };
+        let Stage::Promises { reports } = &mut lead.stage else { return };
         reports.insert(from, accepted);
         if reports.len() < quorum {
             return;
         }
         let votes: Votes = if cx.is_off(Mutant::IgnoreAccepted) {
-            attempt.head.ids().map(|id| (id, Value::Aborted)).collect()
+            lead.head.ids().map(|id| (id, Value::Aborted)).collect()
         } else {
-            proposal(&attempt.head.members, &reports.values(), free)
+            proposal(&lead.head.members, &reports.values(), free)
         };
-        attempt.stage = Stage::Acceptances { told: Map::new() };
-        let head = Rc::clone(&attempt.head);
+        lead.stage = Stage::Acceptances { told: Map::new() };
+        let head = Rc::clone(&lead.head);
         let [round, _] = ballot_facts(ballot);
         let prepared = number("prepared", count_of(&votes, Value::Prepared));
         let aborted = number("aborted", count_of(&votes, Value::Aborted));
         cx.note("paxos-commit.proposes", &[fact(txn), round, prepared, aborted]);
         let acceptors: Vec<ProcessId> = cx.config().roles(cx.nodes()).acceptors().collect();
-        self.tell_all(cx, &acceptors, &Message::Phase2a { head, ballot, votes });
+        self.broadcast(cx, &acceptors, &Message::Phase2a { head, ballot, votes });
     }
 
     /// Handles an acceptor's accepted values, as a leader or, in ballot 0, as an RM.
@@ -194,11 +199,11 @@ impl Node {
         votes: &Votes,
     ) {
         let quorum = Self::quorum(cx);
-        if let Some(attempt) = self.leading.get_mut(&txn).filter(|attempt| attempt.ballot == ballot)
-            && let Stage::Acceptances { told } = &mut attempt.stage
+        if let Some(lead) = self.leading.get_mut(&txn).filter(|lead| lead.ballot == ballot)
+            && let Stage::Acceptances { told: accepted_by } = &mut lead.stage
         {
-            told.entry(from).or_default().extend(votes);
-            if let Some(outcome) = chosen(&attempt.head.members, told, quorum) {
+            accepted_by.entry(from).or_default().extend(votes);
+            if let Some(outcome) = chosen(&lead.head.members, accepted_by, quorum) {
                 self.decide(cx, txn, outcome);
             }
         }
@@ -217,9 +222,9 @@ impl Node {
         ballot: Ballot,
         promised: Ballot,
     ) {
-        let Some(attempt) = self.leading.get_mut(&txn) else { return };
-        attempt.highest = attempt.highest.max(promised.round);
-        if attempt.ballot == ballot {
+        let Some(lead) = self.leading.get_mut(&txn) else { return };
+        lead.highest = lead.highest.max(promised.round);
+        if lead.ballot == ballot {
             let [round, leader] = ballot_facts(promised);
             cx.note("paxos-commit.is_refused", &[fact(txn), ("from", Fact::Process(from)), round, leader]);
         }
@@ -231,7 +236,7 @@ impl Node {
     /// client of a committed transaction, whose home node may be down. Only the home node may report an abort to the
     /// client, because it may be executing the operation again.
     fn decide(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: Outcome) {
-        let Some(Lead { head, ballot, .. }) = self.leading.remove(&txn) else { return };
+        let Some(LeaderState { head, ballot, .. }) = self.leading.remove(&txn) else { return };
         let me = cx.me();
         let is_raised = ballot > Ballot::ZERO;
         self.has_raised |= is_raised;
@@ -252,9 +257,9 @@ impl Node {
         }
         targets.remove(&me);
         for target in targets {
-            self.tell_in_turn(cx, target, Message::Decision { txn, outcome });
+            self.send_staggered(cx, target, Message::Decision { txn, outcome });
         }
-        self.settle(cx, txn, outcome);
+        self.end_part(cx, txn, outcome);
         if head.home == me {
             self.answer(cx, txn, head.reply(outcome));
         } else if is_raised && outcome == Outcome::Commit {
@@ -268,22 +273,22 @@ impl Node {
         self.led.end(txn, outcome);
         // The record is not forced, because the decision can be recovered from the acceptors.
         self.site.log.write(Record::Decided { txn, outcome });
-        self.site.happened.push(Happened::Decided { txn, outcome, role: Role::Coordinator, delays: cx.delays() });
+        self.site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Coordinator, delays: cx.delays() });
     }
 
     /// Handles a decision from another leader, or in response to a decision request.
     pub(super) fn on_decision(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, txn: TxnId, outcome: Outcome) {
         self.follow(cx, from);
-        if let Some(attempt) = self.leading.remove(&txn) {
+        if let Some(lead) = self.leading.remove(&txn) {
             let facts = [("from", Fact::Process(from)), ("outcome", Fact::Word(outcome.word()))];
             cx.note("paxos-commit.need_not_lead", &[fact(txn), facts[0], facts[1]]);
             self.finish(cx, txn, outcome);
-            if attempt.head.home == cx.me() {
-                self.answer(cx, txn, attempt.head.reply(outcome));
+            if lead.head.home == cx.me() {
+                self.answer(cx, txn, lead.head.reply(outcome));
             }
         } else if cx.config().roles(cx.nodes()).is_candidate(cx.me()) {
             self.led.end(txn, outcome);
         }
-        self.on_told(cx, from, txn, outcome);
+        self.on_participant_decision(cx, from, txn, outcome);
     }
 }

@@ -9,7 +9,7 @@ use std::rc::Rc;
 /// The description of a transaction that every role needs during the commit. Messages carry it so that any candidate
 /// can lead.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Head {
+pub struct TxnHeader {
     /// The transaction.
     pub txn: TxnId,
     /// The home node, which executed the transaction and replies to its client.
@@ -22,7 +22,7 @@ pub struct Head {
     pub reads: Vec<Option<i64>>,
 }
 
-impl Head {
+impl TxnHeader {
     /// Returns the ids of the RMs.
     pub fn ids(&self) -> impl Iterator<Item = ProcessId> {
         self.members.iter().map(|member| member.id)
@@ -35,7 +35,7 @@ impl Head {
 
     /// Returns the client's reply for an outcome.
     pub fn reply(&self, outcome: Outcome) -> Reply {
-        Reply::of(outcome, self.reads.clone())
+        Reply::from_outcome(outcome, self.reads.clone())
     }
 
     fn size(&self) -> u32 {
@@ -68,26 +68,26 @@ pub enum Message {
         /// The transaction that the RM was asked to execute.
         txn: TxnId,
         /// The header of the earlier transaction.
-        head: Rc<Head>,
+        head: Rc<TxnHeader>,
         /// The decision on the earlier transaction, if the RM knows it.
         outcome: Option<Outcome>,
     },
     /// The home node asks the leader to commit a transaction.
     BeginCommit {
         /// The transaction's header.
-        head: Rc<Head>,
+        head: Rc<TxnHeader>,
         /// The sender's proposal as an RM, if the leader is one of the acceptors.
         vote: Option<Value>,
     },
     /// The leader asks an RM to prepare.
     Prepare {
         /// The transaction's header.
-        head: Rc<Head>,
+        head: Rc<TxnHeader>,
     },
     /// A leader begins a ballot in every instance of a transaction.
     Phase1a {
         /// The transaction's header.
-        head: Rc<Head>,
+        head: Rc<TxnHeader>,
         /// The ballot.
         ballot: Ballot,
     },
@@ -103,7 +103,7 @@ pub enum Message {
     /// A request to accept: from an RM for its own instance in ballot 0, or from a leader for all instances.
     Phase2a {
         /// The transaction's header.
-        head: Rc<Head>,
+        head: Rc<TxnHeader>,
         /// The ballot.
         ballot: Ballot,
         /// The proposed value in each instance.
@@ -137,13 +137,13 @@ pub enum Message {
     /// A prepared RM requests the decision.
     DecisionReq {
         /// The transaction's header.
-        head: Rc<Head>,
+        head: Rc<TxnHeader>,
     },
 }
 
 impl Message {
     /// Creates an RM's ballot 0 proposal.
-    pub fn vote(head: &Rc<Head>, rm: ProcessId, value: Value) -> Self {
+    pub fn vote(head: &Rc<TxnHeader>, rm: ProcessId, value: Value) -> Self {
         Self::Phase2a { head: Rc::clone(head), ballot: Ballot::ZERO, votes: Votes::from([(rm, value)]) }
     }
 

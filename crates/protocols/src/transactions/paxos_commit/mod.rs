@@ -17,6 +17,7 @@
 
 pub mod acceptor;
 pub mod ballot;
+mod execution;
 pub mod formula;
 mod inspector;
 pub mod instances;
@@ -36,7 +37,6 @@ mod view;
 mod why;
 #[cfg(test)]
 mod why_tests;
-mod work;
 
 use crate::transactions::atomic_commit::TxnId;
 use crate::transactions::atomic_commit::op::Transaction;
@@ -164,7 +164,7 @@ impl Protocol for PaxosCommit {
         live stagger in "transaction.parameter.": STAGGER,
     } };
 
-    const DECIDED: Option<u8> = Some(crate::transactions::atomic_commit::judge::COMMITTED);
+    const DECIDED: Option<u8> = Some(crate::transactions::atomic_commit::checker::COMMITTED);
     const HAS_ONE_SERVER: bool = true;
 
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {

@@ -1,16 +1,16 @@
 //! A node's state as manager, RM, acceptor and leader, and event dispatch.
 
-use super::acceptor::{Acceptance, Deed};
+use super::acceptor::{AcceptorEvent, AcceptorState};
 use super::ballot::Votes;
-use super::leader::Lead;
-use super::message::{Head, Message};
+use super::leader::LeaderState;
+use super::message::{Message, TxnHeader};
 use super::record::Record;
 use super::{PaxosCommit, Timer};
-use crate::transactions::atomic_commit::execution::{Admission, Past};
-use crate::transactions::atomic_commit::judge::Happened;
+use crate::transactions::atomic_commit::checker::MonitorEvent;
+use crate::transactions::atomic_commit::execution::{Admission, RecentTxns};
 use crate::transactions::atomic_commit::op::Reply;
 use crate::transactions::atomic_commit::outbox::Outbox;
-use crate::transactions::atomic_commit::site::{Commit, Site, Undecided};
+use crate::transactions::atomic_commit::site::{CommitProtocol, Site, UndecidedTxn};
 use crate::transactions::atomic_commit::{Outcome, TxnId, work};
 use consistory_kernel::{Cx, Event, Map, ProcessId};
 use std::rc::Rc;
@@ -19,15 +19,15 @@ use std::rc::Rc;
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     /// The protocol-independent state.
-    pub site: Site<Record, Joined>,
+    pub site: Site<Record, ParticipantTxn>,
     /// Maps an earlier execution of an operation to the re-execution under whose id the client awaits the reply.
-    pub(super) renamed: Map<TxnId, TxnId>,
+    pub(super) reexecuted_as: Map<TxnId, TxnId>,
     /// The undecided transactions that this node leads.
-    pub leading: Map<TxnId, Lead>,
+    pub leading: Map<TxnId, LeaderState>,
     /// The transactions that this node has led in this incarnation, or whose outcome it learned as a candidate.
-    pub(super) led: Past<Outcome>,
+    pub(super) led: RecentTxns<Outcome>,
     /// The acceptor state of each client's recent transactions.
-    pub ballots: Map<TxnId, Acceptance>,
+    pub ballots: Map<TxnId, AcceptorState>,
     /// The node that this node believes to be the leader.
     pub leader: ProcessId,
     /// The unsent messages of the current rounds.
@@ -35,16 +35,16 @@ pub struct Node {
     /// Whether the last step decided in a ballot above 0.
     pub has_raised: bool,
     /// The promises and acceptances of the last step, for the checker.
-    pub(super) deeds: Vec<Deed>,
+    pub(super) events: Vec<AcceptorEvent>,
 }
 
 /// An RM's state for an undecided transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Joined {
+pub struct ParticipantTxn {
     /// The home node, which executes the transaction.
     pub home: ProcessId,
     /// The transaction's header, once the commit has begun.
-    pub head: Option<Rc<Head>>,
+    pub head: Option<Rc<TxnHeader>>,
     /// The RM's progress.
     pub phase: Phase,
     /// The values that each acceptor has accepted in ballot 0. Used only in Faster Paxos Commit.
@@ -63,7 +63,7 @@ pub enum Phase {
     },
 }
 
-impl Undecided for Joined {
+impl UndecidedTxn for ParticipantTxn {
     fn begun(home: ProcessId) -> Self {
         Self { home, head: None, phase: Phase::Working, told: Map::new() }
     }
@@ -81,7 +81,7 @@ impl Undecided for Joined {
     }
 }
 
-impl Joined {
+impl ParticipantTxn {
     /// Returns whether the RM has requested the decision from all `candidates` possible leaders and timed out.
     pub fn is_blocked(&self, candidates: usize) -> bool {
         match self.phase {
@@ -95,7 +95,7 @@ impl Node {
     /// Handles one event.
     pub(super) fn step(&mut self, cx: &mut Cx<'_, PaxosCommit>, event: Event<PaxosCommit>) {
         self.site.happened.clear();
-        self.deeds.clear();
+        self.events.clear();
         self.has_raised = false;
         match event {
             Event::Message { from, message } => self.on_message(cx, from, message),
@@ -127,8 +127,8 @@ impl Node {
             Timer::Request(txn) => work::on_request_timeout(self, cx, txn),
             Timer::Lock(txn) => work::on_lock_timeout(self, cx, txn),
             Timer::Ballot(txn) => self.on_ballot_timeout(cx, txn),
-            Timer::Doubt(txn) => self.on_doubt(cx, txn),
-            Timer::Outbox => self.post(cx),
+            Timer::Doubt(txn) => self.on_decision_timeout(cx, txn),
+            Timer::Outbox => self.send_next(cx),
         }
     }
 
@@ -139,41 +139,41 @@ impl Node {
     }
 
     /// Sends and counts a message of the commit protocol. A message to this node is handled at once and not counted.
-    pub(super) fn tell(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: ProcessId, message: Message) {
+    pub(super) fn send(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
         } else {
-            self.site.happened.push(Happened::Message { txn: message.txn() });
+            self.site.happened.push(MonitorEvent::Message { txn: message.txn() });
             cx.send(to, message);
         }
     }
 
     /// Sends one message of a round, through the outbox if rounds are staggered.
-    pub(super) fn tell_in_turn(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: ProcessId, message: Message) {
+    pub(super) fn send_staggered(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: ProcessId, message: Message) {
         let stagger = cx.config().stagger;
         let is_at_once = to == cx.me() || stagger == 0 && self.outbox.is_empty();
         if is_at_once {
-            self.tell(cx, to, message);
-        } else if self.outbox.put(to, message) {
+            self.send(cx, to, message);
+        } else if self.outbox.push(to, message) {
             cx.set_timer(Timer::Outbox, stagger..=stagger);
         }
     }
 
     /// Sends a message to several nodes. This node comes last, because handling the message may end the transaction.
-    pub(super) fn tell_all(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: &[ProcessId], message: &Message) {
+    pub(super) fn broadcast(&mut self, cx: &mut Cx<'_, PaxosCommit>, to: &[ProcessId], message: &Message) {
         let me = cx.me();
         for id in to.iter().filter(|id| **id != me) {
-            self.tell_in_turn(cx, *id, message.clone());
+            self.send_staggered(cx, *id, message.clone());
         }
         if to.contains(&me) {
-            self.tell(cx, me, message.clone());
+            self.send(cx, me, message.clone());
         }
     }
 
     /// Sends the next message in the outbox.
-    fn post(&mut self, cx: &mut Cx<'_, PaxosCommit>) {
-        if let Some((to, message)) = self.outbox.take() {
-            self.tell(cx, to, message);
+    fn send_next(&mut self, cx: &mut Cx<'_, PaxosCommit>) {
+        if let Some((to, message)) = self.outbox.pop() {
+            self.send(cx, to, message);
         }
         if !self.outbox.is_empty() {
             let stagger = cx.config().stagger;
@@ -183,7 +183,7 @@ impl Node {
 
     /// Replies to the client of a finished transaction, at most once and only if the client has not moved on.
     pub(super) fn answer(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, reply: Reply) {
-        let name = self.renamed.remove(&txn).unwrap_or(txn);
+        let name = self.reexecuted_as.remove(&txn).unwrap_or(txn);
         let is_answered = matches!(self.site.sessions.admit(name.client, name.serial), Admission::Answered(_));
         if !is_answered && self.site.sessions.end(name, reply.clone()) {
             PaxosCommit::tell_client(self, cx, name, reply);
@@ -191,7 +191,7 @@ impl Node {
     }
 
     /// Returns the decision that this node knows in any of its roles. Having aborted its own part counts as an abort.
-    pub(super) fn known(&self, txn: TxnId) -> Option<Outcome> {
+    pub(super) fn known_outcome(&self, txn: TxnId) -> Option<Outcome> {
         self.site.past.ended(txn).or_else(|| self.led.ended(txn)).or_else(|| self.site.recorded(txn))
     }
 }

@@ -2,13 +2,13 @@
 //! times out requests the decision from the candidate leaders, from one more on each retry.
 
 use super::ballot::{Value, Votes, chosen};
-use super::message::{Head, Message};
+use super::message::{Message, TxnHeader};
 use super::mutants::Mutant;
 use super::node::{Node, Phase};
 use super::record::Record;
 use super::{PaxosCommit, Timer};
-use crate::transactions::atomic_commit::judge::{Happened, Role};
-use crate::transactions::atomic_commit::site::{Logged, Undecided};
+use crate::transactions::atomic_commit::checker::{MonitorEvent, Role};
+use crate::transactions::atomic_commit::site::{LogRecord, UndecidedTxn};
 use crate::transactions::atomic_commit::work::{abort_work, wake};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, fact, number};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
@@ -17,17 +17,17 @@ use std::rc::Rc;
 impl Node {
     /// Asks the leader to commit a transaction that this node executed. If this node is one of its RMs it prepares
     /// first, and aborts the other RMs if it cannot.
-    pub(super) fn ask_to_commit(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>) {
+    pub(super) fn request_commit(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>) {
         let (me, txn) = (cx.me(), head.txn);
         if !head.has(me) {
             cx.note("paxos-commit.begins", &[fact(txn), ("leader", Fact::Process(head.leader))]);
-            self.tell(cx, head.leader, Message::BeginCommit { head: Rc::clone(head), vote: None });
+            self.send(cx, head.leader, Message::BeginCommit { head: Rc::clone(head), vote: None });
             return;
         }
         match self.vote(cx, head) {
             Value::Prepared => {
                 cx.note("paxos-commit.begins", &[fact(txn), ("leader", Fact::Process(head.leader))]);
-                self.begin_and_cast(cx, head);
+                self.begin_and_propose(cx, head);
             }
             Value::Aborted => {
                 for id in head.ids().filter(|id| *id != me) {
@@ -39,11 +39,11 @@ impl Node {
 
     /// Sends `BeginCommit` to the leader and this RM's proposal to the acceptors. If the leader is an acceptor, one
     /// message carries both (§4.3).
-    fn begin_and_cast(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>) {
+    fn begin_and_propose(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>) {
         let me = cx.me();
-        let used: Vec<ProcessId> = cx.config().roles(cx.nodes()).used().collect();
+        let used: Vec<ProcessId> = cx.config().roles(cx.nodes()).active_acceptors().collect();
         if !used.contains(&head.leader) {
-            self.tell_in_turn(cx, head.leader, Message::BeginCommit { head: Rc::clone(head), vote: None });
+            self.send_staggered(cx, head.leader, Message::BeginCommit { head: Rc::clone(head), vote: None });
         }
         // The message to this node comes last, because it may end the transaction.
         let (own, others): (Vec<ProcessId>, Vec<ProcessId>) = used.into_iter().partition(|id| *id == me);
@@ -53,35 +53,35 @@ impl Node {
             } else {
                 Message::vote(head, me, Value::Prepared)
             };
-            self.tell_in_turn(cx, id, message);
+            self.send_staggered(cx, id, message);
         }
     }
 
     /// Phase 2a of ballot 0: proposes `value` in this RM's instance.
-    pub(super) fn cast(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>, value: Value) {
-        let used: Vec<ProcessId> = cx.config().roles(cx.nodes()).used().collect();
+    pub(super) fn propose(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>, value: Value) {
+        let used: Vec<ProcessId> = cx.config().roles(cx.nodes()).active_acceptors().collect();
         let message = Message::vote(head, cx.me(), value);
-        self.tell_all(cx, &used, &message);
+        self.broadcast(cx, &used, &message);
     }
 
     /// Handles a prepare request. An RM proposes only one value in ballot 0; if a crash made it forget the transaction,
     /// it cannot have been prepared.
-    pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, head: &Rc<Head>) {
+    pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, head: &Rc<TxnHeader>) {
         self.follow(cx, from);
         let txn = head.txn;
         let is_lost = !head.members.contains(&Member { id: cx.me(), life: self.site.life });
         let value = match self.site.parts.get(&txn) {
             // Repeat the proposal, which may have been lost.
-            Some(joined) if joined.is_in_doubt() => Value::Prepared,
+            Some(part) if part.is_in_doubt() => Value::Prepared,
             Some(_) if !is_lost && self.site.store.is_done(txn) => self.vote(cx, head),
             Some(_) => {
                 cx.note("paxos-commit.votes.lost", &[fact(txn)]);
                 abort_work(self, cx, txn);
                 Value::Aborted
             }
-            None => match self.known(txn) {
+            None => match self.known_outcome(txn) {
                 Some(outcome) if outcome == Outcome::Commit || self.was_prepared(txn) => {
-                    self.tell(cx, from, Message::Decision { txn, outcome });
+                    self.send(cx, from, Message::Decision { txn, outcome });
                     return;
                 }
                 Some(_) | None => {
@@ -91,7 +91,7 @@ impl Node {
                 }
             },
         };
-        self.cast(cx, head, value);
+        self.propose(cx, head, value);
     }
 
     /// Returns whether this RM proposed prepared for a transaction that has since ended. If so, it must not propose
@@ -102,23 +102,23 @@ impl Node {
 
     /// Prepares or aborts this RM's part, and returns the value to propose. Preparing commits the RM to follow the
     /// decision, so it first forces a record with everything needed to do so.
-    pub(super) fn vote(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<Head>) -> Value {
+    pub(super) fn vote(&mut self, cx: &mut Cx<'_, PaxosCommit>, head: &Rc<TxnHeader>) -> Value {
         let txn = head.txn;
-        let Some(joined) = self.site.parts.get_mut(&txn) else { return Value::Aborted };
-        joined.head = Some(Rc::clone(head));
+        let Some(part) = self.site.parts.get_mut(&txn) else { return Value::Aborted };
+        part.head = Some(Rc::clone(head));
         cx.cancel_timer(Timer::Request(txn));
         if core::mem::take(&mut self.site.is_unwilling) {
-            self.site.happened.push(Happened::Voted { txn, vote: Vote::No });
+            self.site.happened.push(MonitorEvent::Voted { txn, vote: Vote::No });
             cx.note("paxos-commit.votes.aborted", &[fact(txn)]);
             abort_work(self, cx, txn);
             return Value::Aborted;
         }
-        joined.phase = Phase::Prepared { asked: 0 };
-        self.site.happened.push(Happened::Voted { txn, vote: Vote::Yes });
+        part.phase = Phase::Prepared { asked: 0 };
+        self.site.happened.push(MonitorEvent::Voted { txn, vote: Vote::Yes });
         let changes = self.site.store.changes(txn);
         self.log_prepared(cx, Record::Prepared { head: Rc::clone(head), changes });
-        let patience = cx.config().decision_timeout;
-        cx.set_timer(Timer::Doubt(txn), patience..=patience);
+        let timeout = cx.config().decision_timeout;
+        cx.set_timer(Timer::Doubt(txn), timeout..=timeout);
         if cx.is_off(Mutant::UnlockAtVote) {
             let done = self.site.store.unlock(txn);
             wake(self, cx, done);
@@ -141,22 +141,28 @@ impl Node {
     /// would (§5).
     pub(super) fn on_direct_votes(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, txn: TxnId, votes: &Votes) {
         let quorum = Self::quorum(cx);
-        let Some(joined) = self.site.parts.get_mut(&txn) else { return };
-        joined.told.entry(from).or_default().extend(votes);
-        let Some(head) = &joined.head else { return };
-        if let Some(outcome) = chosen(&head.members, &joined.told, quorum) {
-            let told = number("count", joined.told.len());
-            cx.note("paxos-commit.learns_directly", &[fact(txn), told, ("outcome", Fact::Word(outcome.word()))]);
-            self.settle(cx, txn, outcome);
+        let Some(part) = self.site.parts.get_mut(&txn) else { return };
+        part.told.entry(from).or_default().extend(votes);
+        let Some(head) = &part.head else { return };
+        if let Some(outcome) = chosen(&head.members, &part.told, quorum) {
+            let count = number("count", part.told.len());
+            cx.note("paxos-commit.learns_directly", &[fact(txn), count, ("outcome", Fact::Word(outcome.word()))]);
+            self.end_part(cx, txn, outcome);
         }
     }
 
     /// Handles a decision message in the RM role.
-    pub(super) fn on_told(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, txn: TxnId, outcome: Outcome) {
+    pub(super) fn on_participant_decision(
+        &mut self,
+        cx: &mut Cx<'_, PaxosCommit>,
+        from: ProcessId,
+        txn: TxnId,
+        outcome: Outcome,
+    ) {
         if self.site.parts.contains_key(&txn) {
             let facts = [("from", Fact::Process(from)), ("outcome", Fact::Word(outcome.word()))];
             cx.note("transaction.learns", &[fact(txn), facts[0], facts[1]]);
-            self.settle(cx, txn, outcome);
+            self.end_part(cx, txn, outcome);
         } else if self.site.past.begin(txn) {
             // A transaction that has not begun here must not begin later.
             self.site.past.end(txn, outcome);
@@ -164,9 +170,9 @@ impl Node {
     }
 
     /// Ends this RM's part of a transaction whose outcome is known.
-    pub(super) fn settle(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: Outcome) {
+    pub(super) fn end_part(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: Outcome) {
         match self.site.parts.get(&txn) {
-            Some(joined) if !joined.is_in_doubt() && outcome == Outcome::Abort => abort_work(self, cx, txn),
+            Some(part) if !part.is_in_doubt() && outcome == Outcome::Abort => abort_work(self, cx, txn),
             Some(_) => self.learn(cx, txn, outcome),
             None => {}
         }
@@ -175,15 +181,15 @@ impl Node {
     /// Commits or rolls back, and releases the locks. The record is not forced: after a restart the RM requests the
     /// decision again, and it can always be recovered.
     fn learn(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId, outcome: Outcome) {
-        let Some(joined) = self.site.parts.remove(&txn) else { return };
+        let Some(part) = self.site.parts.remove(&txn) else { return };
         cx.cancel_timer(Timer::Doubt(txn));
         cx.cancel_timer(Timer::Request(txn));
         cx.cancel_timer(Timer::Lock(txn));
         self.site.log.write(Record::Learned { txn, outcome });
         self.site.past.end(txn, outcome);
-        self.site.happened.push(Happened::Decided { txn, outcome, role: Role::Participant, delays: cx.delays() });
+        self.site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Participant, delays: cx.delays() });
         let done = self.site.store.end(txn, outcome);
-        if let Some(head) = joined.head.filter(|head| head.home == cx.me()) {
+        if let Some(head) = part.head.filter(|head| head.home == cx.me()) {
             self.answer(cx, txn, head.reply(outcome));
         }
         wake(self, cx, done);
@@ -198,52 +204,52 @@ impl Node {
     }
 
     /// Handles a prepared RM's timeout while it waits for the decision.
-    pub(super) fn on_doubt(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
-        self.ask(cx, txn);
+    pub(super) fn on_decision_timeout(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
+        self.request_decision(cx, txn);
     }
 
     /// Requests the decision from the leader, and from one more candidate on each retry. A candidate that does not know
     /// the decision takes over as leader.
-    pub(super) fn ask(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
+    pub(super) fn request_decision(&mut self, cx: &mut Cx<'_, PaxosCommit>, txn: TxnId) {
         let mut candidates = cx.config().roles(cx.nodes()).candidates();
-        let place = candidates.iter().position(|candidate| *candidate == self.leader).unwrap_or(0);
-        candidates.rotate_left(place);
-        let Some(joined) = self.site.parts.get_mut(&txn) else { return };
-        let Phase::Prepared { asked } = &mut joined.phase else { return };
-        let Some(head) = joined.head.clone() else { return };
+        let index = candidates.iter().position(|candidate| *candidate == self.leader).unwrap_or(0);
+        candidates.rotate_left(index);
+        let Some(part) = self.site.parts.get_mut(&txn) else { return };
+        let Phase::Prepared { asked } = &mut part.phase else { return };
+        let Some(head) = part.head.clone() else { return };
         let before = usize::from(*asked);
         *asked = asked.saturating_add(1);
-        let everybody = candidates.len();
+        let candidate_count = candidates.len();
         candidates.truncate(before + 1);
         let facts = [fact(txn), number("count", candidates.len())];
-        if before == everybody {
+        if before == candidate_count {
             cx.mark(MarkKind::Milestone, "paxos-commit.blocked", &facts);
         } else {
             cx.note("paxos-commit.asks", &facts);
         }
-        self.site.happened.push(Happened::Doubted { txn });
-        let patience = cx.config().decision_timeout;
-        cx.set_timer(Timer::Doubt(txn), patience..=patience);
+        self.site.happened.push(MonitorEvent::Doubted { txn });
+        let timeout = cx.config().decision_timeout;
+        cx.set_timer(Timer::Doubt(txn), timeout..=timeout);
         let me = cx.me();
         let (own, others): (Vec<ProcessId>, Vec<ProcessId>) = candidates.into_iter().partition(|id| *id == me);
         for id in others.into_iter().chain(own) {
-            self.tell(cx, id, Message::DecisionReq { head: Rc::clone(&head) });
+            self.send(cx, id, Message::DecisionReq { head: Rc::clone(&head) });
         }
     }
 
     /// Handles a prepared RM's decision request. An acceptor also treats it as the RM's ballot 0 proposal, which may
     /// have been lost.
-    pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, head: &Rc<Head>) {
+    pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_, PaxosCommit>, from: ProcessId, head: &Rc<TxnHeader>) {
         let txn = head.txn;
-        if self.known(txn).is_none() {
+        if self.known_outcome(txn).is_none() {
             self.on_vote(cx, head, from, Value::Prepared);
         }
-        let Some(outcome) = self.known(txn) else {
+        let Some(outcome) = self.known_outcome(txn) else {
             self.take_over(cx, head);
             return;
         };
         let facts = [("asker", Fact::Process(from)), ("outcome", Fact::Word(outcome.word()))];
         cx.note("transaction.helps", &[fact(txn), facts[0], facts[1]]);
-        self.tell(cx, from, Message::Decision { txn, outcome });
+        self.send(cx, from, Message::Decision { txn, outcome });
     }
 }

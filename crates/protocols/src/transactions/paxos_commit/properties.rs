@@ -2,7 +2,7 @@
 
 use super::instances::Instances;
 use super::{MANAGER, PaxosCommit};
-use crate::transactions::atomic_commit::judge::Judge;
+use crate::transactions::atomic_commit::checker::Checker;
 use crate::transactions::atomic_commit::spec::commit_properties;
 use consistory_kernel::{Observation, Observer, Ruling};
 use consistory_scene::Harm;
@@ -27,7 +27,7 @@ commit_properties! { "paxos-commit.property.", doubt from PAXOS_COMMIT, atomic u
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     /// The checker of the atomic commit properties.
-    pub judge: Judge,
+    pub judge: Checker,
     /// The checker of the Paxos instances.
     pub instances: Instances,
 }
@@ -46,7 +46,7 @@ impl Observer<PaxosCommit> for Monitor {
         }
         let nodes = u16::try_from(world.nodes.len()).unwrap_or(u16::MAX);
         let candidates = world.config.roles(nodes).candidate_count();
-        if node.site.parts.values().any(|joined| joined.is_blocked(candidates)) {
+        if node.site.parts.values().any(|part| part.is_blocked(candidates)) {
             ruling.reach(BLOCKED);
         }
     }

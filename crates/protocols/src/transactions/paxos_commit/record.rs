@@ -1,9 +1,9 @@
 //! Log records and stable storage.
 
 use super::ballot::{Ballot, Votes};
-use super::message::Head;
+use super::message::TxnHeader;
 use crate::blocks::kv::Key;
-use crate::transactions::atomic_commit::site::Logged;
+use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::{Outcome, TxnId, log};
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ pub enum Record {
     /// An RM is prepared.
     Prepared {
         /// The transaction's header.
-        head: Rc<Head>,
+        head: Rc<TxnHeader>,
         /// The keys that the transaction wrote at this node, with their new values.
         changes: Vec<(Key, i64)>,
     },
@@ -27,7 +27,7 @@ pub enum Record {
     /// An acceptor has accepted, in one ballot and in one or more instances.
     Accepted {
         /// The transaction's header.
-        head: Rc<Head>,
+        head: Rc<TxnHeader>,
         /// The ballot.
         ballot: Ballot,
         /// The accepted value in each instance.
@@ -36,7 +36,7 @@ pub enum Record {
     /// An acceptor has promised a ballot, in every instance of a transaction.
     Promised {
         /// The transaction's header.
-        head: Rc<Head>,
+        head: Rc<TxnHeader>,
         /// The ballot.
         ballot: Ballot,
     },
@@ -51,7 +51,7 @@ pub enum Record {
 
 impl Record {
     /// Returns the transaction's header if this is an RM's prepared record.
-    pub fn prepared(&self) -> Option<&Rc<Head>> {
+    pub fn prepared(&self) -> Option<&Rc<TxnHeader>> {
         match self {
             Self::Prepared { head, .. } => Some(head),
             Self::Learned { .. } | Self::Accepted { .. } | Self::Promised { .. } | Self::Decided { .. } => None,
@@ -59,7 +59,7 @@ impl Record {
     }
 }
 
-impl Logged for Record {
+impl LogRecord for Record {
     fn txn(&self) -> TxnId {
         match self {
             Self::Prepared { head, .. } | Self::Accepted { head, .. } | Self::Promised { head, .. } => head.txn,

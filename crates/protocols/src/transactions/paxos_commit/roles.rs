@@ -42,12 +42,12 @@ impl Roles {
             (2, Layout::Apart) => Layout::Leader,
             (_, layout) => layout,
         };
-        let most = match layout {
+        let faults_max = match layout {
             Layout::Apart => nodes.saturating_sub(3) / 2,
             Layout::Leader => nodes.saturating_sub(2) / 2,
             Layout::Together => nodes.saturating_sub(1) / 2,
         };
-        let faults = u16::try_from(faults).unwrap_or(u16::MAX).min(most);
+        let faults = u16::try_from(faults).unwrap_or(u16::MAX).min(faults_max);
         Self { nodes, layout, faults }
     }
 
@@ -90,12 +90,12 @@ impl Roles {
 
     /// Returns the acceptors, in order.
     pub fn acceptors(self) -> impl Iterator<Item = ProcessId> + Clone {
-        (0..self.acceptor_count()).map(move |place| self.acceptor(place))
+        (0..self.acceptor_count()).map(move |index| self.acceptor(index))
     }
 
     /// Returns the first F + 1 acceptors, to which RMs propose in ballot 0. The others are needed only after a failure.
-    pub fn used(self) -> impl Iterator<Item = ProcessId> + Clone {
-        (0..self.quorum()).map(move |place| self.acceptor(place))
+    pub fn active_acceptors(self) -> impl Iterator<Item = ProcessId> + Clone {
+        (0..self.quorum()).map(move |index| self.acceptor(index))
     }
 
     /// Returns whether a node is an acceptor.
@@ -131,12 +131,12 @@ impl Roles {
         }
     }
 
-    fn acceptor(self, place: u16) -> ProcessId {
+    fn acceptor(self, index: u16) -> ProcessId {
         match self.layout {
-            Layout::Apart => ProcessId(1 + self.rm_count() + place),
-            Layout::Leader if place == 0 => MANAGER,
-            Layout::Leader => ProcessId(self.rm_count() + place),
-            Layout::Together => ProcessId(place),
+            Layout::Apart => ProcessId(1 + self.rm_count() + index),
+            Layout::Leader if index == 0 => MANAGER,
+            Layout::Leader => ProcessId(self.rm_count() + index),
+            Layout::Together => ProcessId(index),
         }
     }
 }

@@ -2,12 +2,12 @@
 
 use super::ballot::Ballot;
 use super::mutants::Mutant;
-use super::node::{Joined, Node};
+use super::node::{Node, ParticipantTxn};
 use super::{Config, PaxosCommit, properties};
 use crate::api::metadata::folder;
 use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
 use crate::blocks::why::alive;
-use crate::transactions::atomic_commit::spec::some;
+use crate::transactions::atomic_commit::spec::nodes_satisfy;
 use crate::transactions::atomic_commit::{Directive, spec};
 use consistory_kernel::{Setup, World};
 
@@ -36,20 +36,22 @@ impl Spec for PaxosCommit {
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         match words {
             ["collecting"] => Some(alive(world).any(|(_, node)| leads(node, |ballot| ballot == Ballot::ZERO))),
-            ["leads", whom] => some(world, whom, |node| leads(node, |ballot| ballot > Ballot::ZERO)),
-            ["leader", whom, leader] => {
+            ["leads", selector] => nodes_satisfy(world, selector, |node| leads(node, |ballot| ballot > Ballot::ZERO)),
+            ["leader", selector, leader] => {
                 let leader = names_of(world).parse(0, leader)?;
-                some(world, whom, |node| node.leader == leader)
+                nodes_satisfy(world, selector, |node| node.leader == leader)
             }
-            ["blocked", whom] => {
+            ["blocked", selector] => {
                 let candidates = world.config().roles(world.node_count()).candidate_count();
-                let is_blocked = |joined: &Joined| joined.is_blocked(candidates);
-                some(world, whom, |node| node.site.parts.values().any(is_blocked))
+                let is_blocked = |part: &ParticipantTxn| part.is_blocked(candidates);
+                nodes_satisfy(world, selector, |node| node.site.parts.values().any(is_blocked))
             }
-            ["accepted", whom] => some(world, whom, has_accepted),
-            ["promised", whom, round] => {
+            ["accepted", selector] => nodes_satisfy(world, selector, has_accepted),
+            ["promised", selector, round] => {
                 let round: u32 = round.parse().ok()?;
-                some(world, whom, |node| node.ballots.values().any(|known| known.promised.round >= round))
+                nodes_satisfy(world, selector, |node| {
+                    node.ballots.values().any(|acceptor_state| acceptor_state.promised.round >= round)
+                })
             }
             _ => spec::condition(world, words),
         }
@@ -73,11 +75,13 @@ impl Spec for PaxosCommit {
 }
 
 /// Returns whether a node leads in a ballot that satisfies `predicate`.
-fn leads(node: &Node, is_so: impl Fn(Ballot) -> bool) -> bool {
-    node.leading.values().any(|lead| is_so(lead.ballot))
+fn leads(node: &Node, predicate: impl Fn(Ballot) -> bool) -> bool {
+    node.leading.values().any(|lead| predicate(lead.ballot))
 }
 
 /// Returns whether an acceptor has accepted a value in every instance of some transaction.
 fn has_accepted(node: &Node) -> bool {
-    node.ballots.values().any(|known| known.head.ids().all(|id| known.accepted.contains_key(&id)))
+    node.ballots
+        .values()
+        .any(|acceptor_state| acceptor_state.head.ids().all(|id| acceptor_state.accepted.contains_key(&id)))
 }

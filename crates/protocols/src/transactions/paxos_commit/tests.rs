@@ -7,21 +7,21 @@ use super::{Begin, Config, MANAGER, PaxosCommit};
 use crate::api::scene_builder::scene_of;
 use crate::api::spec::{Names, Picture, Spec};
 use crate::transactions::atomic_commit::Directive;
-use crate::transactions::atomic_commit::rehearsal::{Run, writes};
+use crate::transactions::atomic_commit::harness::{Run, writes};
 use consistory_kernel::{ClientPolicy, Edit, Flight, Latency, MS, MessageAct, Opaque, PPM, ProcessId};
 
 const BEGINS: [Begin; 2] = [Begin::Coordinator, Begin::Participant];
 const LAYOUTS: [Layout; 3] = [Layout::Apart, Layout::Leader, Layout::Together];
 
 /// Creates a run with `rms` RMs, 2F + 1 acceptors and a latency of 10 ms.
-fn run_of(config: Config, rms: u16) -> Run<PaxosCommit> {
+fn new_run(config: Config, rms: u16) -> Run<PaxosCommit> {
     let acceptors = u16::try_from(2 * config.faults + 1).expect("a small number");
     let nodes = match config.layout {
         Layout::Apart => 1 + rms + acceptors,
         Layout::Leader => rms + acceptors,
         Layout::Together => rms,
     };
-    Run::of(nodes, config)
+    Run::with_nodes(nodes, config)
 }
 
 fn roles(run: &Run<PaxosCommit>) -> Roles {
@@ -67,25 +67,25 @@ fn configs() -> Vec<Config> {
 }
 
 #[test]
-fn costs_are_those_of_the_figure() {
+fn costs_match_the_papers_figure() {
     for faults in 0..=2 {
         for config in configs().into_iter().map(|config| Config { faults, ..config }) {
             for rms in 1..=5 {
                 if config.layout == Layout::Together && u32::from(rms) < 2 * faults + 1 {
                     continue;
                 }
-                let mut run = run_of(config.clone(), rms);
+                let mut run = new_run(config.clone(), rms);
                 run.invoke(&writes(rms));
                 run.until(500 * MS);
                 let costs = run.costs();
-                let told = (costs.messages, u32::from(costs.delays), costs.forced);
+                let actual = (costs.messages, u32::from(costs.delays), costs.forced);
                 let (messages, delays) = figure(&config, u32::from(rms));
                 let about = format!("{rms} RMs, {config:?}");
-                assert_eq!(told, (messages, delays, u32::from(rms) + faults + 1), "{about}");
-                let expected = formula(&config, run.world.node_count(), &costs).expect("it is committed");
+                assert_eq!(actual, (messages, delays, u32::from(rms) + faults + 1), "{about}");
+                let expected = formula(&config, run.world.node_count(), &costs).expect("the transaction committed");
                 let expected = (expected.messages.value, expected.delays.value, expected.forced.value);
-                assert_eq!(told, expected, "{about}");
-                assert!(run.is_so("quiet") && run.world.findings().is_empty(), "{about}");
+                assert_eq!(actual, expected, "{about}");
+                assert!(run.holds("quiet") && run.world.findings().is_empty(), "{about}");
             }
         }
     }
@@ -95,7 +95,7 @@ fn costs_are_those_of_the_figure() {
 #[test]
 fn five_resource_managers_cost_what_the_paper_says() {
     for (fast, messages) in [(false, 17), (true, 20)] {
-        let mut run = run_of(Config { layout: Layout::Together, fast, ..Config::usual() }, 5);
+        let mut run = new_run(Config { layout: Layout::Together, fast, ..Config::usual() }, 5);
         run.invoke(&writes(5));
         run.until(500 * MS);
         assert_eq!(run.costs().messages, messages);
@@ -105,27 +105,27 @@ fn five_resource_managers_cost_what_the_paper_says() {
 
 /// With F = 0, the acceptor on the manager's node is the coordinator of two-phase commit.
 #[test]
-fn no_faults_is_two_phase_commit() {
+fn tolerating_zero_faults_is_two_phase_commit() {
     for begin in BEGINS {
         let config = Config { begin, layout: Layout::Leader, faults: 0, ..Config::usual() };
-        let mut run = run_of(config.clone(), 4);
+        let mut run = new_run(config.clone(), 4);
         run.invoke(&writes(4));
         run.until(500 * MS);
         let (costs, expected) = (run.costs(), two_phase(&config, run.world.node_count(), 4));
-        let told = (costs.messages, costs.forced, u32::from(costs.delays));
-        assert_eq!(told, (expected.messages.value, expected.forced.value, expected.delays.value), "{begin:?}");
+        let actual = (costs.messages, costs.forced, u32::from(costs.delays));
+        assert_eq!(actual, (expected.messages.value, expected.forced.value, expected.delays.value), "{begin:?}");
     }
 }
 
 /// One node crashes at any time and restarts. The transaction is atomic and terminates.
 #[test]
-fn a_crash_at_any_time_leaves_all_or_nothing() {
+fn a_crash_at_any_time_preserves_atomicity() {
     for config in configs().into_iter().map(|config| Config { stagger: 3 * MS, ..config }) {
         let rms = if config.layout == Layout::Together { 3 } else { 2 };
-        let nodes = run_of(config.clone(), rms).world.node_count();
+        let nodes = new_run(config.clone(), rms).world.node_count();
         for crashed in (0..nodes).map(ProcessId) {
             for time in (10..150).step_by(5) {
-                let mut run = run_of(config.clone(), rms);
+                let mut run = new_run(config.clone(), rms);
                 run.invoke("txn write x 1, write y 1");
                 run.until(time * MS);
                 run.crash(crashed);
@@ -140,12 +140,12 @@ fn a_crash_at_any_time_leaves_all_or_nothing() {
 
 /// The manager or any acceptor crashes permanently at any time. No RM blocks.
 #[test]
-fn nobody_waits_for_one_that_is_down() {
+fn one_permanent_failure_does_not_block() {
     let mut outcomes = [0, 0];
     for config in configs().into_iter().filter(|config| config.layout != Layout::Together) {
-        for crashed in roles(&run_of(config.clone(), 2)).candidates() {
+        for crashed in roles(&new_run(config.clone(), 2)).candidates() {
             for time in (10..150).step_by(5) {
-                let mut run = run_of(config.clone(), 2);
+                let mut run = new_run(config.clone(), 2);
                 run.invoke("txn write x 1, write y 1");
                 run.until(time * MS);
                 run.crash(crashed);
@@ -160,9 +160,9 @@ fn nobody_waits_for_one_that_is_down() {
 
 /// F acceptors and the manager crash permanently at any time.
 #[test]
-fn nobody_waits_for_two_acceptors_and_the_manager() {
+fn losing_two_acceptors_and_the_manager_does_not_block() {
     for time in (35..120).step_by(5) {
-        let mut run = run_of(Config { faults: 2, ..Config::usual() }, 2);
+        let mut run = new_run(Config { faults: 2, ..Config::usual() }, 2);
         run.invoke("txn write x 1, write y 1");
         run.until(time * MS);
         let acceptors: Vec<ProcessId> = roles(&run).acceptors().take(2).collect();
@@ -177,7 +177,7 @@ fn nobody_waits_for_two_acceptors_and_the_manager() {
 /// With F + 1 acceptors down, the RMs block until one restarts.
 #[test]
 fn a_majority_of_acceptors_is_needed() {
-    let mut run = run_of(Config::usual(), 2);
+    let mut run = new_run(Config::usual(), 2);
     run.invoke("txn write x 1, write y 1");
     run.until(45 * MS);
     let acceptors: Vec<ProcessId> = roles(&run).acceptors().skip(1).collect();
@@ -185,10 +185,10 @@ fn a_majority_of_acceptors_is_needed() {
         run.crash(*id);
     }
     run.until(3_000 * MS);
-    assert!(run.is_so("blocked rm1") && run.is_so("blocked rm2") && !run.is_so("quiet"));
+    assert!(run.holds("blocked rm1") && run.holds("blocked rm2") && !run.holds("quiet"));
     run.apply(&Edit::Restart(acceptors[0]));
     run.until(4_500 * MS);
-    run.assert_settled("one is back");
+    run.assert_settled("one acceptor restarted");
     assert_eq!(run.value("x"), Some(1), "the first acceptor had accepted it");
 }
 
@@ -197,7 +197,7 @@ fn a_majority_of_acceptors_is_needed() {
 fn a_repeated_request_takes_effect_once() {
     for config in configs() {
         for time in (10..130).step_by(3) {
-            let mut run = run_of(config.clone(), 3);
+            let mut run = new_run(config.clone(), 3);
             let client = ProcessId(run.world.node_count());
             let policy = ClientPolicy { retry_after: 60 * MS, give_up_after: 3_000 * MS };
             run.apply(&Edit::Patience(client, policy));
@@ -215,7 +215,7 @@ fn a_repeated_request_takes_effect_once() {
 }
 
 #[test]
-fn a_request_that_arrives_twice_is_executed_once() {
+fn a_duplicate_request_is_executed_once() {
     for config in configs() {
         let mut setup = PaxosCommit::defaults();
         setup.config = config;
@@ -224,16 +224,16 @@ fn a_request_that_arrives_twice_is_executed_once() {
         run.invoke("txn add x 1, add y 1");
         run.until(1_500 * MS);
         assert_eq!((run.value("x"), run.value("y")), (Some(1), Some(1)), "{:?}", setup.config);
-        assert!(run.is_so("quiet") && run.world.findings().is_empty());
+        assert!(run.holds("quiet") && run.world.findings().is_empty());
     }
 }
 
 #[test]
-fn what_a_client_was_told_to_be_aborted_is_never_executed() {
+fn a_transaction_reported_as_aborted_is_never_executed() {
     for config in configs() {
         let rms = if config.layout == Layout::Together { 3 } else { 2 };
         let about = format!("{config:?}");
-        run_of(config, rms).assert_aborted_for_good(&about);
+        new_run(config, rms).assert_abort_is_final(&about);
     }
 }
 
@@ -254,12 +254,12 @@ fn a_resource_manager_proposes_one_value_in_ballot_0() {
     while order(&run).is_none() {
         run.wait(MS);
     }
-    let original = order(&run).expect("it is under way");
+    let original = order(&run).expect("the prepare request is in flight");
     run.apply(&Edit::Message(original, MessageAct::Duplicate));
     let copy = run.world.flights().map(|flight| flight.id).max().expect("the copy");
     run.apply(&Edit::Message(copy, MessageAct::Hold));
     run.wait(1_000 * MS);
-    assert!(run.is_so("aborted 1") && run.is_so("quiet"));
+    assert!(run.holds("aborted 1") && run.holds("quiet"));
     run.apply(&Edit::Message(copy, MessageAct::Release));
     for _ in 0..50 {
         run.wait(MS);
@@ -270,13 +270,13 @@ fn a_resource_manager_proposes_one_value_in_ballot_0() {
 }
 
 #[test]
-fn a_resource_manager_that_must_aborts() {
+fn the_vote_no_directive_aborts_one_transaction() {
     let mut setup = PaxosCommit::defaults();
     setup.directives.push((ProcessId(2), Directive::VoteNo));
     let mut run = Run::new(&setup);
     run.invoke("txn write x 1, write y 1");
     run.until(300 * MS);
-    assert!(run.is_so("aborted 1") && !run.is_so("committed 1"));
+    assert!(run.holds("aborted 1") && !run.holds("committed 1"));
     run.invoke("txn write x 2, write y 2");
     run.until(600 * MS);
     assert_eq!((run.value("x"), run.value("y")), (Some(2), Some(2)));
@@ -285,20 +285,20 @@ fn a_resource_manager_that_must_aborts() {
 /// After the manager crashes, an acceptor becomes leader, and later transactions go directly to it.
 #[test]
 fn the_next_transaction_begins_with_the_new_leader() {
-    let mut run = run_of(Config { begin: Begin::Participant, ..Config::usual() }, 2);
+    let mut run = new_run(Config { begin: Begin::Participant, ..Config::usual() }, 2);
     run.invoke("txn write x 1, write y 1");
     run.until(65 * MS);
     run.crash(MANAGER);
     run.until(1_500 * MS);
-    assert!(run.is_so("leader rm1 a1") && run.is_so("value x 1"));
+    assert!(run.holds("leader rm1 a1") && run.holds("value x 1"));
     run.invoke("txn write x 2, write y 2");
     run.until(1_620 * MS);
     assert_eq!((run.value("x"), run.value("y")), (Some(2), Some(2)));
-    assert!(run.is_so("quiet") && run.world.findings().is_empty());
+    assert!(run.holds("quiet") && run.world.findings().is_empty());
 }
 
 #[test]
-fn every_node_has_a_role_however_few_there_are() {
+fn every_node_has_a_role_at_any_cluster_size() {
     for nodes in 1..=PaxosCommit::NODES_MAX {
         for layout in LAYOUTS {
             for faults in 0..=2 {
@@ -323,14 +323,14 @@ fn every_node_has_a_role_however_few_there_are() {
 
 #[test]
 fn cards_show_instances() {
-    let mut run = run_of(Config::usual(), 2);
+    let mut run = new_run(Config::usual(), 2);
     run.apply(&Edit::LinkLatency(ProcessId(2), ProcessId(3), Latency::Constant(50 * MS)));
     run.invoke("txn write x 1, read y");
     run.until(52 * MS);
     let scene = scene_of(&run.world);
-    let card = |id: u16| scene.card(ProcessId(id)).expect("a card of every node");
+    let card = |id: u16| scene.card(ProcessId(id)).expect("every node has a card");
     let labels = |id: u16| {
-        let strip = card(id).strip.as_ref().expect("a log of every node");
+        let strip = card(id).strip.as_ref().expect("every node has a log");
         strip.cells.iter().map(|cell| (cell.label.clone(), cell.committed)).collect::<Vec<_>>()
     };
     assert_eq!(labels(1), [("P".to_owned(), true)]);

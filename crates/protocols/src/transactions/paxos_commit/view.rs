@@ -1,19 +1,19 @@
 //! Renders node cards and logs. The inspector's fields are in [`super::inspector`].
 
-use super::acceptor::Acceptance;
+use super::acceptor::AcceptorState;
 use super::ballot::{Ballot, Value};
 use super::formula::formula;
-use super::leader::Lead;
+use super::leader::LeaderState;
 use super::message::Message;
-use super::node::{Joined, Node};
+use super::node::{Node, ParticipantTxn};
 use super::record::{Durable, Record};
 use super::roles::{Layout, Roles};
 use super::{MANAGER, PaxosCommit, Timer, inspector, why};
 use crate::api::metadata::messages;
 use crate::api::spec::{Glyph, Picture, names_of};
 use crate::transactions::atomic_commit::costs::{Costs, Formula};
-use crate::transactions::atomic_commit::site::Logged;
-use crate::transactions::atomic_commit::view::{Look, NEXT, Role, Shown, outcome_tone};
+use crate::transactions::atomic_commit::site::LogRecord;
+use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Outcome, view};
 use consistory_kernel::{Map, ProcessId, World};
 use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Matrix, Strip, Subject, Text, Tone, Why};
@@ -37,7 +37,7 @@ impl Picture for PaxosCommit {
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
         let roles = world.config().roles(world.node_count());
         let mut card = view::card(world, id, node, role(roles, id, node), dots(roles, node));
-        card.fields.extend(newest(node).into_iter().map(|known| acceptance_field(world, known)));
+        card.fields.extend(newest(node).into_iter().map(|acceptor_state| acceptance_field(world, acceptor_state)));
         card
     }
 
@@ -66,16 +66,16 @@ impl Picture for PaxosCommit {
     }
 }
 
-impl Shown for PaxosCommit {
+impl CommitView for PaxosCommit {
     fn disk(disk: &Durable) -> &Durable {
         disk
     }
 
-    fn look(record: &Record) -> Look {
+    fn look(record: &Record) -> RecordStyle {
         let (label, tone, key, (rule, source)) = match record {
             Record::Prepared { .. } => ("P", Tone::Warning, "paxos-commit.record.prepared", why::PREPARED),
             Record::Learned { outcome, .. } => {
-                let (label, title) = view::learned(*outcome);
+                let (label, title) = view::decision_label(*outcome);
                 (label, outcome_tone(*outcome), title, why::LEARNED)
             }
             Record::Accepted { ballot, .. } => ("V", ballot.tone(), "paxos-commit.record.accepted", why::ACCEPTED),
@@ -95,7 +95,7 @@ impl Shown for PaxosCommit {
             }
             Record::Prepared { .. } | Record::Learned { .. } | Record::Decided { .. } => title,
         };
-        Look { label, tone, title, rule, source }
+        RecordStyle { label, tone, title, rule, source }
     }
 
     fn timer_key(timer: Timer) -> &'static str {
@@ -105,18 +105,18 @@ impl Shown for PaxosCommit {
             Timer::Lock(_) => "transaction.timer.lock",
             Timer::Ballot(_) => "paxos-commit.timer.ballot",
             Timer::Doubt(_) => "transaction.timer.doubt",
-            Timer::Outbox => NEXT,
+            Timer::Outbox => OUTBOX_TIMER_KEY,
         }
     }
 
-    fn formula(world: &World<Self>, spent: &Costs) -> Option<Formula> {
-        formula(world.config(), world.node_count(), spent)
+    fn formula(world: &World<Self>, measured: &Costs) -> Option<Formula> {
+        formula(world.config(), world.node_count(), measured)
     }
 }
 
 /// Returns a node's most significant activity: being blocked, leading, being in doubt, or executing.
-fn role(roles: Roles, id: ProcessId, node: &Node) -> Role {
-    let is_blocked = |joined: &Joined| joined.is_blocked(roles.candidate_count());
+fn role(roles: Roles, id: ProcessId, node: &Node) -> RoleStyle {
+    let is_blocked = |part: &ParticipantTxn| part.is_blocked(roles.candidate_count());
     if node.site.parts.values().any(is_blocked) {
         return ("transaction.role.blocked", Emphasis::Tentative, Tone::Warning);
     }
@@ -135,12 +135,12 @@ fn role(roles: Roles, id: ProcessId, node: &Node) -> Role {
     if !node.site.running.is_empty() {
         return ("transaction.role.executing", Emphasis::Strong, Tone::Neutral);
     }
-    let tone = view::tone_at_rest::<PaxosCommit>(node);
-    (role_at_rest(roles, id), if id == MANAGER { Emphasis::Strong } else { Emphasis::Plain }, tone)
+    let tone = view::idle_tone::<PaxosCommit>(node);
+    (idle_role(roles, id), if id == MANAGER { Emphasis::Strong } else { Emphasis::Plain }, tone)
 }
 
 /// Returns the translation key of an idle node's role.
-fn role_at_rest(roles: Roles, id: ProcessId) -> &'static str {
+fn idle_role(roles: Roles, id: ProcessId) -> &'static str {
     match (roles.layout(), id == MANAGER, roles.is_acceptor(id)) {
         (Layout::Apart, true, _) => "paxos-commit.role.manager",
         (Layout::Leader, true, _) => "paxos-commit.role.manager_acceptor",
@@ -152,32 +152,32 @@ fn role_at_rest(roles: Roles, id: ProcessId) -> &'static str {
 }
 
 /// Returns the acceptor state of each client's latest transaction.
-fn newest(node: &Node) -> Vec<&Acceptance> {
-    let mut newest: Map<ProcessId, &Acceptance> = Map::new();
-    for (txn, known) in &node.ballots {
-        newest.insert(txn.client, known);
+fn newest(node: &Node) -> Vec<&AcceptorState> {
+    let mut newest: Map<ProcessId, &AcceptorState> = Map::new();
+    for (txn, acceptor_state) in &node.ballots {
+        newest.insert(txn.client, acceptor_state);
     }
     newest.into_values().collect()
 }
 
 /// Formats the instances as `rm1 ✓ rm2 (✓) rm3 ·` (accepted, pending, unknown), with the highest promised ballot.
-fn acceptance_field(world: &World<PaxosCommit>, known: &Acceptance) -> Field {
-    let name = Text::plain(known.head.txn.name());
-    let votes = instances(world, known);
-    let value = if known.promised == Ballot::ZERO {
+fn acceptance_field(world: &World<PaxosCommit>, acceptor_state: &AcceptorState) -> Field {
+    let name = Text::plain(acceptor_state.head.txn.name());
+    let votes = instances(world, acceptor_state);
+    let value = if acceptor_state.promised == Ballot::ZERO {
         Text::plain(votes)
     } else {
         let text = Text::key("paxos-commit.instances").with("votes", Arg::Plain(votes));
-        text.with("ballot", Arg::Text(Box::new(ballot_text(known.promised))))
+        text.with("ballot", Arg::Text(Box::new(ballot_text(acceptor_state.promised))))
     };
     Field { name, value }
 }
 
 /// Formats an acceptor's state in each instance of a transaction.
-pub(super) fn instances(world: &World<PaxosCommit>, known: &Acceptance) -> String {
+pub(super) fn instances(world: &World<PaxosCommit>, acceptor_state: &AcceptorState) -> String {
     let names = names_of(world);
     let instance = |id: ProcessId| {
-        let (accepted, pending) = (known.accepted.get(&id), known.pending.get(&id));
+        let (accepted, pending) = (acceptor_state.accepted.get(&id), acceptor_state.pending.get(&id));
         let state = match (accepted, pending) {
             (Some((_, value)), _) => value_sign(*value).to_owned(),
             (None, Some(value)) => format!("({})", value_sign(*value)),
@@ -185,7 +185,7 @@ pub(super) fn instances(world: &World<PaxosCommit>, known: &Acceptance) -> Strin
         };
         format!("{} {state}", names.name(id))
     };
-    known.head.ids().map(instance).collect::<Vec<_>>().join(", ")
+    acceptor_state.head.ids().map(instance).collect::<Vec<_>>().join(", ")
 }
 
 fn value_sign(value: Value) -> &'static str {
@@ -208,11 +208,11 @@ pub(super) fn ballot_text(ballot: Ballot) -> Text {
 /// acceptor, the RMs that have proposed, of which it needs all.
 fn dots(roles: Roles, node: &Node) -> Option<Dots> {
     let count = |number: usize| u16::try_from(number).unwrap_or(u16::MAX);
-    if let Some(answered) = node.leading.values().max_by_key(|lead| lead.ballot).map(Lead::answered) {
+    if let Some(answered) = node.leading.values().max_by_key(|lead| lead.ballot).map(LeaderState::answered) {
         let (quorum, total) = (roles.quorum(), roles.acceptor_count());
         return Some(Dots { have: count(answered.len()), quorum, total });
     }
-    let waiting = node.ballots.values().find(|known| !known.pending.is_empty())?;
+    let waiting = node.ballots.values().find(|acceptor_state| !acceptor_state.pending.is_empty())?;
     let total = waiting.head.members.len();
     Some(Dots { have: count(total - waiting.missing()), quorum: count(total), total: count(total) })
 }

@@ -4,17 +4,18 @@
 //! Explanations use global state that no node has. A node counts as reachable if it is running and the link works in
 //! both directions; random loss and latency are ignored.
 
-use super::acceptor::Acceptance;
+use super::acceptor::AcceptorState;
 use super::ballot::Ballot;
-use super::leader::{Lead, Stage};
-use super::node::{Joined, Node, Phase};
+use super::leader::{LeaderState, Stage};
+use super::node::{Node, ParticipantTxn, Phase};
 use super::view::{ballot_text, instances};
 use super::{MANAGER, PaxosCommit, Timer};
 use crate::blocks::why::{about, answer, names, number, obstacles};
 use crate::transactions::atomic_commit::TxnId;
-use crate::transactions::atomic_commit::site::Undecided;
+use crate::transactions::atomic_commit::site::UndecidedTxn;
 use crate::transactions::atomic_commit::why::{
-    Rules, all_works, armed, at, entry, executes, is_down, of_node, of_operation, of_txn,
+    Rules, armed, explain_all_unvoted, explain_down, explain_entry, explain_executing, explain_node, explain_operation,
+    timer_text, txn_text,
 };
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
@@ -24,8 +25,11 @@ const PAXOS: &str = "Gray, Lamport 2006, §4.1";
 const PAXOS_COMMIT: &str = "Gray, Lamport 2006, §4.2";
 const COSTS: &str = "Gray, Lamport 2006, §4.3";
 
-const RULES: Rules =
-    Rules { idle: "paxos-commit.why.rule.idle", answer: "paxos-commit.why.rule.answer", ..Rules::of(PAXOS_COMMIT) };
+const RULES: Rules = Rules {
+    idle: "paxos-commit.why.rule.idle",
+    answer: "paxos-commit.why.rule.answer",
+    ..Rules::with_source(PAXOS_COMMIT)
+};
 
 /// The translation key of a logging rule, and its citation.
 type Rule = (&'static str, &'static str);
@@ -39,33 +43,38 @@ pub(super) const DECIDED: Rule = ("paxos-commit.why.rule.decided", COSTS);
 /// Explains the current state of a subject. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<PaxosCommit>, subject: Subject) -> Vec<Why> {
     match subject {
-        Subject::Node(id) => of_node(world, id, &RULES, down, undecided),
-        Subject::Entry(id, index) => entry(world, id, index).into_iter().collect(),
-        Subject::Operation(client) => of_operation(world, client, &RULES, meant),
+        Subject::Node(id) => explain_node(world, id, &RULES, down, undecided),
+        Subject::Entry(id, index) => explain_entry(world, id, index).into_iter().collect(),
+        Subject::Operation(client) => explain_operation(world, client, &RULES, explain_matching),
     }
 }
 
 /// Explains a node's open transactions, most significant first.
 fn undecided(world: &World<PaxosCommit>, id: ProcessId, node: &Node) -> Vec<Why> {
-    let mut answers = doubts(world, id, node, &|_| true);
-    answers.extend(node.leading.iter().map(|(txn, lead)| leads(world, id, *txn, lead)));
-    answers.extend(node.site.running.keys().map(|txn| executes(world, id, node, *txn)));
-    answers.extend(all_works(world, id, node));
-    let collecting = node.ballots.iter().filter(|(_, known)| !known.pending.is_empty());
-    answers.extend(collecting.map(|(txn, known)| collects(world, id, *txn, known)));
-    answers
+    let mut explanations = doubts(world, id, node, &|_| true);
+    explanations.extend(node.leading.iter().map(|(txn, lead)| explain_leader(world, id, *txn, lead)));
+    explanations.extend(node.site.running.keys().map(|txn| explain_executing(world, id, node, *txn)));
+    explanations.extend(explain_all_unvoted(world, id, node));
+    let collecting = node.ballots.iter().filter(|(_, acceptor_state)| !acceptor_state.pending.is_empty());
+    explanations.extend(collecting.map(|(txn, acceptor_state)| explain_pending_votes(world, id, *txn, acceptor_state)));
+    explanations
 }
 
 /// Explains the transactions at a node that are selected by `filter`.
-fn meant(world: &World<PaxosCommit>, id: ProcessId, node: &Node, is_meant: &dyn Fn(&TxnId) -> bool) -> Vec<Why> {
-    let leading = node.leading.iter().filter(|(txn, _)| is_meant(txn));
-    let leading = leading.map(|(txn, lead)| leads(world, id, *txn, lead));
-    leading.chain(doubts(world, id, node, is_meant)).collect()
+fn explain_matching(
+    world: &World<PaxosCommit>,
+    id: ProcessId,
+    node: &Node,
+    filter: &dyn Fn(&TxnId) -> bool,
+) -> Vec<Why> {
+    let leading = node.leading.iter().filter(|(txn, _)| filter(txn));
+    let leading = leading.map(|(txn, lead)| explain_leader(world, id, *txn, lead));
+    leading.chain(doubts(world, id, node, filter)).collect()
 }
 
-fn doubts(world: &World<PaxosCommit>, id: ProcessId, node: &Node, is_meant: &dyn Fn(&TxnId) -> bool) -> Vec<Why> {
-    let doubts = node.site.parts.iter().filter(|(txn, joined)| is_meant(txn) && joined.is_in_doubt());
-    doubts.map(|(txn, joined)| in_doubt(world, id, *txn, joined)).collect()
+fn doubts(world: &World<PaxosCommit>, id: ProcessId, node: &Node, filter: &dyn Fn(&TxnId) -> bool) -> Vec<Why> {
+    let doubts = node.site.parts.iter().filter(|(txn, part)| filter(txn) && part.is_in_doubt());
+    doubts.map(|(txn, part)| explain_in_doubt(world, id, *txn, part)).collect()
 }
 
 fn down(world: &World<PaxosCommit>, id: ProcessId) -> Why {
@@ -75,88 +84,90 @@ fn down(world: &World<PaxosCommit>, id: ProcessId) -> Why {
         (false, true) => ("paxos-commit.why.rule.down_acceptor", PAXOS),
         (false, false) => ("paxos-commit.why.rule.down_rm", PAXOS_COMMIT),
     };
-    let mut why = is_down(world, id, with_majority(world, rule), source);
+    let mut why = explain_down(world, id, quorum_text(world, rule), source);
     why.facts.push(majority(world));
     why
 }
 
 /// Explains why an RM does not know the decision, and which nodes could determine it.
-fn in_doubt(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, joined: &Joined) -> Why {
+fn explain_in_doubt(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, part: &ParticipantTxn) -> Why {
     let roles = world.config().roles(world.node_count());
-    let is_blocked = joined.is_blocked(roles.candidate_count());
+    let is_blocked = part.is_blocked(roles.candidate_count());
     let key = if is_blocked { "paxos-commit.why.blocked" } else { "paxos-commit.why.in_doubt" };
     let candidates = roles.candidates();
-    let mut facts: Vec<Text> = candidates.iter().filter_map(|other| could_tell(world, *other, txn)).collect();
+    let mut facts: Vec<Text> = candidates.iter().filter_map(|other| describe_knowledge(world, *other, txn)).collect();
     facts.extend(obstacles(world, id, &candidates));
     facts.push(majority(world));
-    if let Phase::Prepared { asked } = joined.phase {
+    if let Phase::Prepared { asked } = part.phase {
         facts.push(about("transaction.why.asked", id).with("count", number(asked)));
     }
     let timer = armed(world, id, Timer::Doubt(txn));
-    facts.extend(timer.map(|armed| at("transaction.why.asks_next", id, armed)));
+    facts.extend(timer.map(|armed| timer_text("transaction.why.asks_next", id, armed)));
     let since = timer.map(|armed| armed.cause);
-    let rule = with_majority(world, "paxos-commit.why.rule.in_doubt");
-    Why { since, ..answer(of_txn(key, id, txn), rule, PAXOS_COMMIT, facts) }
+    let rule = quorum_text(world, "paxos-commit.why.rule.in_doubt");
+    Why { since, ..answer(txn_text(key, id, txn), rule, PAXOS_COMMIT, facts) }
 }
 
 /// Describes what a candidate leader knows about a transaction. Returns `None` if it is down or knows nothing.
-fn could_tell(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId) -> Option<Text> {
+fn describe_knowledge(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId) -> Option<Text> {
     let node = world.node(id)?;
-    if let Some(outcome) = node.known(txn) {
-        return Some(of_txn("transaction.why.knows", id, txn).with("outcome", Arg::Word(outcome.word())));
+    if let Some(outcome) = node.known_outcome(txn) {
+        return Some(txn_text("transaction.why.knows", id, txn).with("outcome", Arg::Word(outcome.word())));
     }
     if let Some(lead) = node.leading.get(&txn) {
-        let text = of_txn("paxos-commit.why.is_leading", id, txn);
+        let text = txn_text("paxos-commit.why.is_leading", id, txn);
         return Some(text.with("ballot", Arg::Text(Box::new(ballot_text(lead.ballot)))));
     }
-    let known = node.ballots.get(&txn)?;
-    Some(of_txn("paxos-commit.why.has_accepted", id, txn).with("votes", Arg::Plain(instances(world, known))))
+    let acceptor_state = node.ballots.get(&txn)?;
+    Some(txn_text("paxos-commit.why.has_accepted", id, txn).with("votes", Arg::Plain(instances(world, acceptor_state))))
 }
 
 /// Explains why a leader does not know the outcome.
-fn leads(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, lead: &Lead) -> Why {
+fn explain_leader(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, lead: &LeaderState) -> Why {
     let roles = world.config().roles(world.node_count());
     let have = lead.answered();
-    let is_of_rms = lead.ballot == Ballot::ZERO;
-    let asked: Vec<ProcessId> = if is_of_rms { roles.used().collect() } else { roles.acceptors().collect() };
+    let is_ballot_zero = lead.ballot == Ballot::ZERO;
+    let asked: Vec<ProcessId> =
+        if is_ballot_zero { roles.active_acceptors().collect() } else { roles.acceptors().collect() };
     let missing: Vec<ProcessId> = asked.into_iter().filter(|acceptor| !have.contains(acceptor)).collect();
     let mut facts = vec![
         about("paxos-commit.why.have_answered", id).with("nodes", names(world, &have)),
         about("paxos-commit.why.have_not_answered", id).with("nodes", names(world, &missing)),
     ];
     facts.extend(obstacles(world, id, &missing));
-    if is_of_rms {
+    if is_ballot_zero {
         let acceptors = missing.iter().filter_map(|acceptor| Some((acceptor, world.node(*acceptor)?)));
         let waiting = acceptors.filter_map(|(acceptor, node)| Some((acceptor, node.ballots.get(&txn)?)));
-        facts.extend(waiting.map(|(acceptor, known)| {
-            let votes = Arg::Plain(instances(world, known));
-            of_txn("paxos-commit.why.has_accepted", *acceptor, txn).with("votes", votes)
+        facts.extend(waiting.map(|(acceptor, acceptor_state)| {
+            let votes = Arg::Plain(instances(world, acceptor_state));
+            txn_text("paxos-commit.why.has_accepted", *acceptor, txn).with("votes", votes)
         }));
     }
     let timer = armed(world, id, Timer::Ballot(txn));
-    facts.extend(timer.map(|armed| at("paxos-commit.why.next_ballot", id, armed)));
-    let (key, rule) = match (&lead.stage, is_of_rms) {
+    facts.extend(timer.map(|armed| timer_text("paxos-commit.why.next_ballot", id, armed)));
+    let (key, rule) = match (&lead.stage, is_ballot_zero) {
         (Stage::Promises { .. }, _) => ("paxos-commit.why.promises", "paxos-commit.why.rule.promises"),
         (Stage::Acceptances { .. }, true) => ("paxos-commit.why.collecting", "paxos-commit.why.rule.collecting"),
         (Stage::Acceptances { .. }, false) => ("paxos-commit.why.acceptances", "paxos-commit.why.rule.acceptances"),
     };
-    let claim = of_txn(key, id, txn).with("ballot", Arg::Text(Box::new(ballot_text(lead.ballot))));
+    let claim = txn_text(key, id, txn).with("ballot", Arg::Text(Box::new(ballot_text(lead.ballot))));
     let since = timer.map(|armed| armed.cause);
-    Why { since, ..answer(claim, with_majority(world, rule), PAXOS_COMMIT, facts) }
+    Why { since, ..answer(claim, quorum_text(world, rule), PAXOS_COMMIT, facts) }
 }
 
 /// Explains why an acceptor has not yet reported the RMs' proposals.
-fn collects(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, known: &Acceptance) -> Why {
-    let is_missing = |rm: &ProcessId| !known.accepted.contains_key(rm) && !known.pending.contains_key(rm);
-    let missing: Vec<ProcessId> = known.head.ids().filter(is_missing).collect();
+fn explain_pending_votes(world: &World<PaxosCommit>, id: ProcessId, txn: TxnId, acceptor_state: &AcceptorState) -> Why {
+    let is_missing =
+        |rm: &ProcessId| !acceptor_state.accepted.contains_key(rm) && !acceptor_state.pending.contains_key(rm);
+    let missing: Vec<ProcessId> = acceptor_state.head.ids().filter(is_missing).collect();
     let mut facts = vec![about("paxos-commit.why.have_not_proposed", id).with("nodes", names(world, &missing))];
     facts.extend(obstacles(world, id, &missing));
     let rule = Text::key("paxos-commit.why.rule.bundle");
-    answer(of_txn("paxos-commit.why.bundles", id, txn), rule, COSTS, facts)
+    answer(txn_text("paxos-commit.why.bundles", id, txn), rule, COSTS, facts)
 }
 
 /// Returns a rule's text with the quorum size and the number of acceptors filled in.
-fn with_majority(world: &World<PaxosCommit>, rule: &'static str) -> Text {
+fn quorum_text(world: &World<PaxosCommit>, rule: &'static str) -> Text {
     let roles = world.config().roles(world.node_count());
     Text::key(rule).with("quorum", number(roles.quorum())).with("total", number(roles.acceptor_count()))
 }
@@ -165,5 +176,5 @@ fn with_majority(world: &World<PaxosCommit>, rule: &'static str) -> Text {
 fn majority(world: &World<PaxosCommit>) -> Text {
     let roles = world.config().roles(world.node_count());
     let up = roles.acceptors().filter(|acceptor| world.node(*acceptor).is_some()).count();
-    with_majority(world, "paxos-commit.why.acceptors_up").with("count", number(up))
+    quorum_text(world, "paxos-commit.why.acceptors_up").with("count", number(up))
 }

@@ -1,7 +1,7 @@
 //! Tests of the explanations for leaders, RMs, acceptors and clients.
 
 use super::{Config, MANAGER, PaxosCommit};
-use crate::transactions::atomic_commit::rehearsal::{Run, claims, facts};
+use crate::transactions::atomic_commit::harness::{Run, claims, facts};
 use consistory_kernel::{Edit, MS, ProcessId};
 use consistory_scene::{Arg, Subject};
 
@@ -15,7 +15,7 @@ const C1: ProcessId = ProcessId(6);
 /// Starts a run with two RMs, three acceptors and a latency of 10 ms, in which c1 writes x and y. tm has the request at
 /// 10 ms and the RMs' responses at 30 ms; the acceptors have the votes at 50 ms; tm has the bundles at 60 ms.
 fn begun(config: Config) -> Run<PaxosCommit> {
-    let mut run = Run::<PaxosCommit>::of(6, config);
+    let mut run = Run::<PaxosCommit>::with_nodes(6, config);
     run.invoke("txn write x 1, write y 1");
     run
 }
@@ -36,7 +36,7 @@ fn a_leader_lacks_acceptors_and_an_acceptor_lacks_a_vote() {
 }
 
 #[test]
-fn an_rm_in_doubt_is_told_who_could_find_out() {
+fn an_in_doubt_rm_lists_the_candidate_leaders() {
     let mut run = begun(Config::usual());
     run.until(55 * MS);
     run.crash(MANAGER);
@@ -69,12 +69,15 @@ fn an_rm_is_blocked_without_a_majority() {
     assert_eq!(claims(&answers), ["blocked"]);
     assert!(facts(&answers[0]).contains(&"is_leading") && facts(&answers[0]).contains(&"down"));
     assert_eq!(run.claims(Subject::Node(A3)), ["is_down"]);
-    let of_client = run.claims(Subject::Operation(C1));
-    assert!(of_client.starts_with(&["no_answer"]) && of_client.contains(&"blocked"), "{of_client:?}");
+    let client_explanations = run.claims(Subject::Operation(C1));
+    assert!(
+        client_explanations.starts_with(&["no_answer"]) && client_explanations.contains(&"blocked"),
+        "{client_explanations:?}"
+    );
 }
 
 #[test]
-fn who_waits_for_whom_is_told() {
+fn lock_waits_are_explained() {
     let mut run = begun(Config { lock_timeout: 5_000 * MS, work_timeout: 5_000 * MS, ..Config::usual() });
     run.apply(&Edit::Cut(RM1, MANAGER));
     run.until(15 * MS);
@@ -83,9 +86,9 @@ fn who_waits_for_whom_is_told() {
     let answers = run.ask(Subject::Node(RM2));
     assert_eq!(claims(&answers), ["worked", "lacks_lock"]);
     assert_eq!(facts(&answers[1])[0], "waits");
-    let of_client = run.ask(Subject::Operation(ProcessId(7)));
-    assert_eq!(claims(&of_client), ["no_answer", "executing"]);
-    assert!(facts(&of_client[1]).contains(&"waits"));
+    let client_explanations = run.ask(Subject::Operation(ProcessId(7)));
+    assert_eq!(claims(&client_explanations), ["no_answer", "executing"]);
+    assert!(facts(&client_explanations[1]).contains(&"waits"));
 }
 
 #[test]

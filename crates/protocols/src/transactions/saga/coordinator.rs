@@ -1,6 +1,6 @@
 //! The coordinator: executes the steps in order, and undoes them after a rejection, a timeout or a crash.
 
-use super::node::{Deed, Message, Node, Write};
+use super::node::{Message, Node, StepEvent, Write};
 use super::{COORDINATOR, Mutant, Saga, Style};
 use crate::blocks::applied_log::Aside;
 use crate::transactions::atomic_commit::op::{Action, Reply, Transaction};
@@ -21,7 +21,7 @@ pub(super) enum Phase {
 
 /// A transaction in the coordinator's log.
 #[derive(Clone, Debug, Hash)]
-pub struct Run {
+pub struct SagaTxn {
     pub(super) client: ProcessId,
     pub(super) serial: u32,
     pub(super) op: Transaction,
@@ -31,24 +31,24 @@ pub struct Run {
     pub(super) reads: Vec<Vec<Option<i64>>>,
     pub(super) phase: Phase,
     /// The participants that have yet to confirm or undo their step.
-    pub(super) owing: Vec<ProcessId>,
+    pub(super) pending: Vec<ProcessId>,
 }
 
-impl Run {
+impl SagaTxn {
     /// Returns the participants whose responses are awaited. A saga compensates one step at a time in reverse order;
     /// TCC confirms or cancels all reservations at once.
     pub(super) fn awaited(&self, style: Style) -> Vec<ProcessId> {
         match (self.phase, style) {
             (Phase::Forward, _) => vec![self.steps[self.reads.len()].0],
-            (_, Style::Saga) => self.owing.last().copied().into_iter().collect(),
-            (_, Style::Tcc) => self.owing.clone(),
+            (_, Style::Saga) => self.pending.last().copied().into_iter().collect(),
+            (_, Style::Tcc) => self.pending.clone(),
         }
     }
 
     /// Leaves the forward phase. The first `steps` steps must be confirmed or undone.
-    fn turn(&mut self, phase: Phase, steps: usize) {
+    fn enter_phase(&mut self, phase: Phase, steps: usize) {
         self.phase = phase;
-        self.owing = self.steps.iter().take(steps).map(|(holder, _)| *holder).collect();
+        self.pending = self.steps.iter().take(steps).map(|(holder, _)| *holder).collect();
     }
 
     fn reply(&self) -> Reply {
@@ -66,46 +66,53 @@ impl Node {
         if cx.me() != COORDINATOR {
             return cx.reply(client, serial, Answer::Redirect(Some(COORDINATOR)));
         }
-        match self.durable.asked.get(&client) {
+        match self.durable.sessions.get(&client) {
             Some((last, Some(reply))) if *last == serial => {
                 return cx.reply(client, serial, Answer::Done(reply.clone()));
             }
             Some((last, _)) if *last >= serial => return,
-            _ if self.durable.runs.len() >= OPEN_MAX => return,
+            _ if self.durable.txns.len() >= OPEN_MAX => return,
             _ => {}
         }
         let placement = Placement::new(ProcessId(u16::from(cx.nodes() > 1)), cx.nodes() - 1);
         let mut parts = placement.split(op.actions());
         let holders = op.actions().iter().map(|action| placement.holder(action.key()));
         let steps = holders.filter_map(|holder| Some((holder, parts.remove(&holder)?))).collect();
-        let run =
-            Run { client, serial, op: op.clone(), steps, reads: Vec::new(), phase: Phase::Forward, owing: Vec::new() };
+        let txn = SagaTxn {
+            client,
+            serial,
+            op: op.clone(),
+            steps,
+            reads: Vec::new(),
+            phase: Phase::Forward,
+            pending: Vec::new(),
+        };
         let id = self.durable.begun + 1;
         cx.note("saga.begins", &[("id", Fact::count(id)), ("client", Fact::Process(client))]);
-        self.deed = Aside(Some((id, Deed::Began(Rc::new(run.clone())))));
-        self.log(cx, id, run);
+        self.event = Aside(Some((id, StepEvent::Began(Rc::new(txn.clone())))));
+        self.log(cx, id, txn);
         self.drive(cx, id);
     }
 
     pub(super) fn on_done(&mut self, cx: &mut Cx<'_, Saga>, from: ProcessId, id: u32, reads: Option<Vec<Option<i64>>>) {
-        let Some(mut run) = self.awaiting(cx, id, from).filter(|run| run.phase == Phase::Forward) else { return };
+        let Some(mut txn) = self.awaiting(cx, id, from).filter(|txn| txn.phase == Phase::Forward) else { return };
         match reads {
-            Some(reads) => run.reads.push(reads),
-            None => run.turn(Phase::Backward, run.reads.len()),
+            Some(reads) => txn.reads.push(reads),
+            None => txn.enter_phase(Phase::Backward, txn.reads.len()),
         }
-        if run.reads.len() == run.steps.len() {
-            run.turn(Phase::Confirming, if cx.config().style == Style::Tcc { run.steps.len() } else { 0 });
+        if txn.reads.len() == txn.steps.len() {
+            txn.enter_phase(Phase::Confirming, if cx.config().style == Style::Tcc { txn.steps.len() } else { 0 });
         }
-        self.log(cx, id, run);
+        self.log(cx, id, txn);
         self.drive(cx, id);
     }
 
     pub(super) fn on_settled(&mut self, cx: &mut Cx<'_, Saga>, from: ProcessId, id: u32, is_done: bool) {
-        let Some(mut run) = self.awaiting(cx, id, from).filter(|_| is_done || cx.is_off(Mutant::GiveUp)) else {
+        let Some(mut txn) = self.awaiting(cx, id, from).filter(|_| is_done || cx.is_off(Mutant::GiveUp)) else {
             return;
         };
-        run.owing.retain(|holder| *holder != from);
-        self.log(cx, id, run);
+        txn.pending.retain(|holder| *holder != from);
+        self.log(cx, id, txn);
         if cx.config().style == Style::Saga {
             self.drive(cx, id);
         }
@@ -114,26 +121,26 @@ impl Node {
     /// Starts backward recovery. The unanswered step may have been executed, so it is undone too. A transaction that is
     /// past the forward phase is retried indefinitely.
     pub(super) fn recover(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
-        if let Some(mut run) =
-            self.durable.runs.get(&id).filter(|run| run.phase == Phase::Forward).map(|run| Run::clone(run))
+        if let Some(mut txn) =
+            self.durable.txns.get(&id).filter(|txn| txn.phase == Phase::Forward).map(|txn| SagaTxn::clone(txn))
         {
             cx.note("saga.turns_back", &[("id", Fact::count(id))]);
-            run.turn(Phase::Backward, run.reads.len() + 1);
-            self.log(cx, id, run);
+            txn.enter_phase(Phase::Backward, txn.reads.len() + 1);
+            self.log(cx, id, txn);
         }
         self.drive(cx, id);
     }
 
     /// Sends or resends a transaction's outstanding requests.
     pub(super) fn drive(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
-        let Some(run) = self.durable.runs.get(&id) else { return };
-        for holder in run.awaited(cx.config().style) {
-            let is_here = |(_, other): &(&u32, &Rc<Run>)| other.steps.iter().any(|(at, _)| *at == holder);
-            let floor = self.durable.runs.iter().find(is_here).map_or(id, |(first, _)| *first);
+        let Some(txn) = self.durable.txns.get(&id) else { return };
+        for holder in txn.awaited(cx.config().style) {
+            let is_here = |(_, other): &(&u32, &Rc<SagaTxn>)| other.steps.iter().any(|(at, _)| *at == holder);
+            let floor = self.durable.txns.iter().find(is_here).map_or(id, |(first, _)| *first);
             cx.send(
                 holder,
-                match run.phase {
-                    Phase::Forward => Message::Do(id, run.steps[run.reads.len()].1.clone(), floor),
+                match txn.phase {
+                    Phase::Forward => Message::Do(id, txn.steps[txn.reads.len()].1.clone(), floor),
                     Phase::Confirming => Message::Confirm(id),
                     Phase::Backward => Message::Undo(id),
                 },
@@ -143,27 +150,27 @@ impl Node {
         cx.set_timer(id, cx.config().retry..=cx.config().retry);
     }
 
-    fn awaiting(&self, cx: &Cx<'_, Saga>, id: u32, holder: ProcessId) -> Option<Run> {
+    fn awaiting(&self, cx: &Cx<'_, Saga>, id: u32, holder: ProcessId) -> Option<SagaTxn> {
         self.durable
-            .runs
+            .txns
             .get(&id)
-            .filter(|run| run.awaited(cx.config().style).contains(&holder))
-            .map(|run| Run::clone(run))
+            .filter(|txn| txn.awaited(cx.config().style).contains(&holder))
+            .map(|txn| SagaTxn::clone(txn))
     }
 
     /// Logs a transaction's progress, and replies to the client if it has finished.
-    fn log(&mut self, cx: &mut Cx<'_, Saga>, id: u32, run: Run) {
+    fn log(&mut self, cx: &mut Cx<'_, Saga>, id: u32, txn: SagaTxn) {
         self.attempts.remove(&id);
-        if run.phase == Phase::Forward || !run.owing.is_empty() {
-            return cx.store(&mut self.durable, Write::Log(id, Rc::new(run)));
+        if txn.phase == Phase::Forward || !txn.pending.is_empty() {
+            return cx.store(&mut self.durable, Write::Log(id, Rc::new(txn)));
         }
-        let commits = run.phase == Phase::Confirming;
+        let commits = txn.phase == Phase::Confirming;
         let (mark, word) =
             if commits { (MarkKind::Commit, "saga.completes") } else { (MarkKind::Milestone, "saga.undone") };
         cx.mark(mark, word, &[("id", Fact::count(id))]);
-        cx.store(&mut self.durable, Write::End(id, run.reply()));
-        cx.reply(run.client, run.serial, Answer::Done(run.reply()));
+        cx.store(&mut self.durable, Write::End(id, txn.reply()));
+        cx.reply(txn.client, txn.serial, Answer::Done(txn.reply()));
         cx.cancel_timer(id);
-        self.deed = Aside(Some((id, Deed::Ended { commits })));
+        self.event = Aside(Some((id, StepEvent::Ended { commits })));
     }
 }

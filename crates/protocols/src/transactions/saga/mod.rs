@@ -4,8 +4,8 @@
 //! `coordinator` drives a transaction, and `participant` executes its steps.
 
 mod coordinator;
-mod ledger;
 mod node;
+mod participant;
 pub mod properties;
 mod spec;
 mod view;

@@ -1,8 +1,8 @@
 //! A node's state, its stable storage and the messages.
 
 use super::Saga;
-use super::coordinator::Run;
-use super::ledger::{Ledger, Record};
+use super::coordinator::SagaTxn;
+use super::participant::{ParticipantState, Record};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::kv::Key;
 use crate::transactions::atomic_commit::op::{Action, Reply};
@@ -26,21 +26,21 @@ pub enum Message {
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
     /// The coordinator's log of unfinished transactions.
-    pub(super) runs: Map<u32, Rc<Run>>,
+    pub(super) txns: Map<u32, Rc<SagaTxn>>,
     pub(super) begun: u32,
     /// Each client's last request, and its reply once there is one.
-    pub(super) asked: Map<ProcessId, (u32, Option<Reply>)>,
-    pub(super) ledger: Ledger,
+    pub(super) sessions: Map<ProcessId, (u32, Option<Reply>)>,
+    pub(super) participant: ParticipantState,
 }
 
 /// A forced write.
 #[derive(Clone, Debug, Hash)]
 pub enum Write {
-    Log(u32, Rc<Run>),
+    Log(u32, Rc<SagaTxn>),
     End(u32, Reply),
     /// A local transaction: the id, the step's record, the new values, and the id below which all transactions have
     /// ended.
-    Book(u32, Record, Map<Key, i64>, u32),
+    Step(u32, Record, Map<Key, i64>, u32),
 }
 
 impl Storage for Durable {
@@ -49,24 +49,26 @@ impl Storage for Durable {
 
     fn write(&mut self, write: &Write) {
         match write {
-            Write::Log(id, run) => {
-                if self.runs.insert(*id, Rc::clone(run)).is_none() {
+            Write::Log(id, txn) => {
+                if self.txns.insert(*id, Rc::clone(txn)).is_none() {
                     self.begun = *id;
-                    self.asked.insert(run.client, (run.serial, None));
+                    self.sessions.insert(txn.client, (txn.serial, None));
                 }
             }
             Write::End(id, reply) => {
-                let Some(run) = self.runs.remove(id) else { return };
-                if let Some((_, answer)) = self.asked.get_mut(&run.client).filter(|(serial, _)| *serial == run.serial) {
+                let Some(txn) = self.txns.remove(id) else { return };
+                if let Some((_, answer)) =
+                    self.sessions.get_mut(&txn.client).filter(|(serial, _)| *serial == txn.serial)
+                {
                     *answer = Some(reply.clone());
                 }
             }
-            Write::Book(id, record, values, floor) => {
-                let ledger = &mut self.ledger;
-                ledger.values.clone_from(values);
-                ledger.floor = ledger.floor.max(*floor);
-                ledger.records.retain(|id, _| id >= floor);
-                ledger.records.insert(*id, record.clone());
+            Write::Step(id, record, values, floor) => {
+                let participant = &mut self.participant;
+                participant.values.clone_from(values);
+                participant.floor = participant.floor.max(*floor);
+                participant.records.retain(|id, _| id >= floor);
+                participant.records.insert(*id, record.clone());
             }
         }
     }
@@ -74,10 +76,10 @@ impl Storage for Durable {
 
 /// An event of a transaction that a node reports to the monitor.
 #[derive(Clone, Debug)]
-pub(super) enum Deed {
-    Began(Rc<Run>),
-    Did,
-    Undid,
+pub(super) enum StepEvent {
+    Began(Rc<SagaTxn>),
+    Executed,
+    Compensated,
     Reserved,
     Confirmed,
     Cancelled,
@@ -90,20 +92,20 @@ pub struct Node {
     pub(super) durable: Durable,
     /// How many times the current step of each transaction has been sent.
     pub(super) attempts: Map<u32, u32>,
-    pub(super) deed: Aside<Option<(u32, Deed)>>,
+    pub(super) event: Aside<Option<(u32, StepEvent)>>,
 }
 
 impl Node {
     pub(super) fn start(cx: &mut Cx<'_, Saga>, durable: &Durable) -> Self {
-        let mut node = Self { durable: durable.clone(), attempts: Map::new(), deed: Aside(None) };
-        for id in durable.runs.keys() {
+        let mut node = Self { durable: durable.clone(), attempts: Map::new(), event: Aside(None) };
+        for id in durable.txns.keys() {
             node.recover(cx, *id);
         }
         node
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Saga>, event: Event<Saga>) {
-        self.deed = Aside(None);
+        self.event = Aside(None);
         match event {
             Event::Client(request) => self.on_request(cx, &request),
             Event::Timer(id) if self.attempts.get(&id).is_some_and(|sent| *sent >= cx.config().attempts) => {

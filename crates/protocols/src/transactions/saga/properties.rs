@@ -1,8 +1,8 @@
 //! The guarantees that remain without atomic commit, and the anomalies that appear.
 
 use super::Saga;
-use super::coordinator::Run;
-use super::node::Deed;
+use super::coordinator::SagaTxn;
+use super::node::StepEvent;
 use crate::api::metadata::properties;
 use crate::blocks::kv::Key;
 use crate::transactions::atomic_commit::op::Action;
@@ -27,10 +27,10 @@ properties! { "saga.property." {
 
 /// A transaction that has not ended.
 #[derive(Clone, Debug, Hash)]
-struct Open {
-    run: Rc<Run>,
+struct OpenTxn {
+    txn: Rc<SagaTxn>,
     /// For each participant, how many times the step is in effect and how many times it is reserved.
-    stands: Map<ProcessId, [i32; 2]>,
+    counts: Map<ProcessId, [i32; 2]>,
     /// The transaction's net change to the sum of all values.
     added: i64,
 }
@@ -38,78 +38,86 @@ struct Open {
 /// Checks the properties over a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    open: Map<u32, Open>,
+    open: Map<u32, OpenTxn>,
     values: Map<ProcessId, Map<Key, i64>>,
 }
 
 impl Observer<Saga> for Monitor {
-    fn observe(&mut self, seen: &Observation<'_, Saga>, ruling: &mut Ruling) {
-        let (me, Some(node)) = (seen.changed, seen.node()) else { return };
-        let Some((id, deed)) = &node.deed.0 else { return };
-        let change = match deed {
-            Deed::Began(run) => {
-                let stands = run.steps.iter().map(|(holder, _)| (*holder, [0, 0])).collect();
-                self.open.insert(*id, Open { run: Rc::clone(run), stands, added: 0 });
+    fn observe(&mut self, world: &Observation<'_, Saga>, ruling: &mut Ruling) {
+        let (me, Some(node)) = (world.changed, world.node()) else { return };
+        let Some((id, event)) = &node.event.0 else { return };
+        let change = match event {
+            StepEvent::Began(txn) => {
+                let counts = txn.steps.iter().map(|(holder, _)| (*holder, [0, 0])).collect();
+                self.open.insert(*id, OpenTxn { txn: Rc::clone(txn), counts, added: 0 });
                 return;
             }
-            Deed::Ended { commits } => {
-                if !self.open.remove(id).is_some_and(|open| open.is_whole(*commits)) {
+            StepEvent::Ended { commits } => {
+                if !self.open.remove(id).is_some_and(|open| open.is_all_or_nothing(*commits)) {
                     ruling.violate(ALL_OR_NOTHING, &[me]);
                 }
                 return;
             }
-            Deed::Did => [1, 0],
-            Deed::Undid => [-1, 0],
-            Deed::Reserved => [0, 1],
-            Deed::Confirmed => [1, -1],
-            Deed::Cancelled => [0, -1],
+            StepEvent::Executed => [1, 0],
+            StepEvent::Compensated => [-1, 0],
+            StepEvent::Reserved => [0, 1],
+            StepEvent::Confirmed => [1, -1],
+            StepEvent::Cancelled => [0, -1],
         };
-        let values = &node.durable.ledger.values;
+        let values = &node.durable.participant.values;
         let before = self.values.insert(me, values.clone()).unwrap_or_default();
         let Some(open) = self.open.get_mut(id) else { return ruling.violate(ALL_OR_NOTHING, &[me]) };
-        let stand = open.stands.entry(me).or_default();
-        *stand = [stand[0] + change[0], stand[1] + change[1]];
+        let status = open.counts.entry(me).or_default();
+        *status = [status[0] + change[0], status[1] + change[1]];
         open.added = open.added.wrapping_add(sum(values.values().copied())).wrapping_sub(sum(before.values().copied()));
-        let run = Rc::clone(&open.run);
-        let here = || run.steps.iter().filter(|(holder, _)| *holder == me).flat_map(|(_, actions)| actions);
-        let sinks =
+        let txn = Rc::clone(&open.txn);
+        let here = || txn.steps.iter().filter(|(holder, _)| *holder == me).flat_map(|(_, actions)| actions);
+        let is_overdrawn =
             |key: &Key| values.get(key).is_some_and(|now| *now < before.get(key).map_or(0, |then| (*then).min(0)));
         let is_set = |key: &Key| here().any(|action| matches!(action, Action::Write(set, _) if set == key));
-        if here().any(|action| matches!(action, Action::Add(key, by) if by.signum() * i64::from(change[0]) < 0 && sinks(key) && !is_set(key))) {
-            if change[0] < 0 { ruling.reach(OVERDRAWN); } else { ruling.violate(COVERED, &[me]); }
+        let overdraws = |action: &Action| {
+            matches!(action, Action::Add(key, by)
+                if by.signum() * i64::from(change[0]) < 0 && is_overdrawn(key) && !is_set(key))
+        };
+        if here().any(overdraws) {
+            if change[0] < 0 {
+                ruling.reach(OVERDRAWN);
+            } else {
+                ruling.violate(COVERED, &[me]);
+            }
         }
-        let meets = |other: &Open| {
+        let conflicts = |other: &OpenTxn| {
             other
-                .run
+                .txn
                 .op
                 .actions()
                 .iter()
                 .any(|theirs| theirs.changes() && here().any(|mine| mine.key() == theirs.key()))
         };
-        if matches!(deed, Deed::Did | Deed::Reserved)
-            && self.open.iter().any(|(other, open)| other != id && open.is_half() && meets(open))
+        if matches!(event, StepEvent::Executed | StepEvent::Reserved)
+            && self.open.iter().any(|(other, open)| other != id && open.is_partly_applied() && conflicts(open))
         {
             ruling.reach(HALF_SEEN);
         }
     }
 }
 
-impl Open {
-    fn is_half(&self) -> bool {
-        let changing = || self.run.steps.iter().filter(|(_, actions)| actions.iter().any(|action| action.changes()));
-        [0, 1].iter().all(|times| changing().any(|(holder, _)| self.stands[holder][0] == *times))
+impl OpenTxn {
+    fn is_partly_applied(&self) -> bool {
+        let changing = || self.txn.steps.iter().filter(|(_, actions)| actions.iter().any(|action| action.changes()));
+        [0, 1].iter().all(|times| changing().any(|(holder, _)| self.counts[holder][0] == *times))
     }
 
     /// Returns whether all steps are in effect once if `commits`, and none otherwise. For a transaction without writes,
     /// the sum of the values must confirm this.
-    fn is_whole(&self, commits: bool) -> bool {
+    fn is_all_or_nothing(&self, commits: bool) -> bool {
         let amount = |action: &Action| match action {
             Action::Add(_, by) if commits => Some(*by),
             Action::Add(..) | Action::Read(_) => Some(0),
             Action::Write(..) => None,
         };
-        let amounts: Option<Vec<i64>> = self.run.op.actions().iter().map(amount).collect();
-        self.stands.values().all(|stand| *stand == [i32::from(commits), 0])
+        let amounts: Option<Vec<i64>> = self.txn.op.actions().iter().map(amount).collect();
+        self.counts.values().all(|status| *status == [i32::from(commits), 0])
             && amounts.is_none_or(|amounts| sum(amounts.into_iter()) == self.added)
     }
 }

@@ -27,7 +27,7 @@ impl Spec for Saga {
             ["quiet"] => Self::eventually(world, usize::from(properties::SETTLED)),
             ["value", key, value] => {
                 let key = Key::parse(key)?;
-                nodes(world).find_map(|id| world.disk(id)?.ledger.values.get(&key).copied())
+                nodes(world).find_map(|id| world.disk(id)?.participant.values.get(&key).copied())
                     == Some(value.parse().ok()?)
             }
             _ => return None,
@@ -35,6 +35,6 @@ impl Spec for Saga {
     }
 
     fn eventually(world: &World<Self>, _: usize) -> bool {
-        world.disk(COORDINATOR).is_none_or(|disk| disk.runs.is_empty())
+        world.disk(COORDINATOR).is_none_or(|disk| disk.txns.is_empty())
     }
 }

@@ -1,8 +1,8 @@
 //! Renders the coordinator's open transactions, the participants' values and steps, and the sum of all values.
 
 use super::coordinator::Phase;
-use super::ledger::{Record, Stand};
 use super::node::{Durable, Message, Node};
+use super::participant::{Record, StepStatus};
 use super::properties::sum;
 use super::{COORDINATOR, Saga};
 use crate::ClientOp;
@@ -45,40 +45,40 @@ impl Picture for Saga {
     const HELD: Option<&'static str> = Some("saga.held");
 
     fn card(world: &World<Self>, id: ProcessId, node: &Node) -> Card {
-        let Durable { runs, ledger, .. } = &node.durable;
-        let (role, emphasis) = match runs.values().any(|run| run.phase == Phase::Backward) {
+        let Durable { txns, participant, .. } = &node.durable;
+        let (role, emphasis) = match txns.values().any(|txn| txn.phase == Phase::Backward) {
             _ if id != COORDINATOR => ("saga.role.participant", Emphasis::Plain),
             true => ("saga.role.undoing", Emphasis::Tentative),
             false => ("saga.role.coordinator", Emphasis::Strong),
         };
         Card {
             badge: Text::plain(
-                ledger.values.first_key_value().map(|(key, value)| format!("{key} {value}")).unwrap_or_default(),
+                participant.values.first_key_value().map(|(key, value)| format!("{key} {value}")).unwrap_or_default(),
             ),
             timer: world.timers(id).first().map(|armed| arc("saga.timer", armed)),
             strip: Self::stored(&node.durable),
-            fields: ledger.values.iter().map(|(key, value)| data_field(key, value)).collect(),
+            fields: participant.values.iter().map(|(key, value)| data_field(key, value)).collect(),
             ..plain_card(world, id, role, emphasis)
         }
     }
 
     fn stored(disk: &Durable) -> Option<Strip> {
         let open = disk
-            .runs
+            .txns
             .iter()
-            .map(|(id, run)| Cell::new(format!("T{id}"), Tone::epoch((*id).into()), run.op.label()).open());
-        let step = |(id, Record { stand, actions, .. }): (&u32, &Record)| {
+            .map(|(id, txn)| Cell::new(format!("T{id}"), Tone::epoch((*id).into()), txn.op.label()).open());
+        let step = |(id, Record { status, actions, .. }): (&u32, &Record)| {
             let title = Transaction::new(actions).map_or_else(|| Text::key("saga.void"), |step| step.label());
             let cell = Cell::new(format!("T{id}"), Tone::epoch((*id).into()), title);
-            match stand {
-                Stand::Done => cell,
-                Stand::Reserved => cell.open(),
-                Stand::Void => Cell { label: format!("T{id}✗"), tone: Tone::Muted, ..cell },
+            match status {
+                StepStatus::Done => cell,
+                StepStatus::Reserved => cell.open(),
+                StepStatus::Void => Cell { label: format!("T{id}✗"), tone: Tone::Muted, ..cell },
             }
         };
         Some(Strip::last(
             "saga.cells",
-            open.chain(disk.ledger.records.iter().map(step)).collect::<Vec<_>>().into_iter(),
+            open.chain(disk.participant.records.iter().map(step)).collect::<Vec<_>>().into_iter(),
         ))
     }
 
@@ -107,7 +107,7 @@ impl Picture for Saga {
 
     fn board(world: &World<Self>) -> Option<Board> {
         let held = |id| {
-            let Some(Durable { ledger, .. }) = world.disk(id) else { return Vec::new() };
+            let Some(Durable { participant, .. }) = world.disk(id) else { return Vec::new() };
             let value = |(key, value): (&Key, &i64)| {
                 (
                     *key,
@@ -118,8 +118,8 @@ impl Picture for Saga {
                     ),
                 )
             };
-            let mut cells: Vec<_> = ledger.values.iter().map(value).collect();
-            for (id, record) in ledger.records.iter().filter(|(_, record)| record.stand == Stand::Reserved) {
+            let mut cells: Vec<_> = participant.values.iter().map(value).collect();
+            for (id, record) in participant.records.iter().filter(|(_, record)| record.status == StepStatus::Reserved) {
                 for action in &record.actions {
                     let label = match action {
                         Action::Add(_, by) => format!("{by:+}"),
@@ -134,9 +134,10 @@ impl Picture for Saga {
             }
             cells
         };
-        let total =
-            sum(nodes(world).filter_map(|id| world.disk(id)).flat_map(|disk| disk.ledger.values.values().copied()));
-        let figures = vec![field("saga.says.sum", total), field("saga.says.open", world.disk(COORDINATOR)?.runs.len())];
+        let total = sum(nodes(world)
+            .filter_map(|id| world.disk(id))
+            .flat_map(|disk| disk.participant.values.values().copied()));
+        let figures = vec![field("saga.says.sum", total), field("saga.says.open", world.disk(COORDINATOR)?.txns.len())];
         Some(Board {
             exhibits: vec![Exhibit::Figures(figures)],
             ..replica_table::board("saga.says.board", world.node_count(), &held)
@@ -148,11 +149,11 @@ impl Picture for Saga {
             Subject::Operation(client) => unanswered(world, client, "saga.why.answer"),
             Subject::Entry(..) | Subject::Node(_) => Vec::new(),
         };
-        for (id, run) in world.disk(COORDINATOR).into_iter().flat_map(|disk| &disk.runs) {
-            let takes_part = |node| node == COORDINATOR || run.steps.iter().any(|(holder, _)| *holder == node);
-            if subject == Subject::Operation(run.client) || matches!(subject, Subject::Node(node) if takes_part(node)) {
-                let awaited = run.awaited(world.config().style);
-                let rule = match run.phase {
+        for (id, txn) in world.disk(COORDINATOR).into_iter().flat_map(|disk| &disk.txns) {
+            let takes_part = |node| node == COORDINATOR || txn.steps.iter().any(|(holder, _)| *holder == node);
+            if subject == Subject::Operation(txn.client) || matches!(subject, Subject::Node(node) if takes_part(node)) {
+                let awaited = txn.awaited(world.config().style);
+                let rule = match txn.phase {
                     Phase::Forward => "saga.why.forward",
                     Phase::Confirming => "saga.why.confirming",
                     Phase::Backward => "saga.why.backward",

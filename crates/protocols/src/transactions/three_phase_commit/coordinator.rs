@@ -2,12 +2,12 @@
 
 use super::message::Message;
 use super::mutants::Mutant;
-use super::node::{Lead, Node, Part, Stage, role};
+use super::node::{CoordinatorState, Node, SiteTxn, Stage, role};
 use super::record::Record;
 use super::{MANAGER, ThreePhaseCommit, Timer};
-use crate::transactions::atomic_commit::judge::Happened;
+use crate::transactions::atomic_commit::checker::MonitorEvent;
 use crate::transactions::atomic_commit::op::Reply;
-use crate::transactions::atomic_commit::site::Commit;
+use crate::transactions::atomic_commit::site::CommitProtocol;
 use crate::transactions::atomic_commit::work::wake;
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, fact, number};
 use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId};
@@ -23,13 +23,17 @@ impl Node {
     ) {
         self.site.past.begin(txn);
         self.force(cx, Record::Start { txn, members: members.to_vec() });
-        let mut part =
-            Part { members: members.to_vec(), reads, lead: Some(Lead::Votes(NodeSet::EMPTY)), ..Part::working() };
+        let mut part = SiteTxn {
+            members: members.to_vec(),
+            reads,
+            lead: Some(CoordinatorState::Votes(NodeSet::EMPTY)),
+            ..SiteTxn::working()
+        };
         part.up = part.group();
         self.site.parts.insert(txn, part);
         cx.note("transaction.asks", &[fact(txn), number("participants", members.len())]);
         for id in members.iter().map(|member| member.id) {
-            self.tell_in_turn(cx, id, Message::VoteReq { txn, members: members.to_vec() });
+            self.send_staggered(cx, id, Message::VoteReq { txn, members: members.to_vec() });
         }
         Self::wait_for_round(cx, txn);
     }
@@ -38,7 +42,7 @@ impl Node {
     pub(super) fn commit_alone(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, reads: Vec<Option<i64>>) {
         let members = vec![Member { id: MANAGER, life: self.site.life }];
         let changes = self.site.store.changes(txn);
-        self.site.happened.push(Happened::Voted { txn, vote: Vote::Yes });
+        self.site.happened.push(MonitorEvent::Voted { txn, vote: Vote::Yes });
         self.site.log.write(Record::Yes { txn, members, changes });
         if let Some(part) = self.site.parts.get_mut(&txn) {
             part.reads = reads;
@@ -48,15 +52,15 @@ impl Node {
 
     /// Arms the timeout after which processes that have not responded count as failed.
     pub(super) fn wait_for_round(cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
-        let patience = cx.config().round_timeout;
-        cx.set_timer(Timer::Round(txn), patience..=patience);
+        let timeout = cx.config().round_timeout;
+        cx.set_timer(Timer::Round(txn), timeout..=timeout);
     }
 
     /// Handles a participant's vote.
     pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId, vote: Vote) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let members = part.group().without(MANAGER);
-        let Some(Lead::Votes(yes)) = &mut part.lead else { return };
+        let Some(CoordinatorState::Votes(yes)) = &mut part.lead else { return };
         if vote == Vote::No {
             let facts = [fact(txn), ("participant", Fact::Process(from))];
             cx.mark(MarkKind::Milestone, "three-phase-commit.decides.no", &facts);
@@ -88,7 +92,7 @@ impl Node {
     /// Phase 2: logs that all voted yes, sends PRE-COMMIT to `waiting`, and waits for their acknowledgements.
     pub(super) fn pre_commit(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId, waiting: NodeSet) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
-        part.lead = Some(Lead::Acks { waiting });
+        part.lead = Some(CoordinatorState::Acks { waiting });
         if part.stage != Stage::Committable {
             part.stage = Stage::Committable;
             let reads = part.reads.clone();
@@ -101,7 +105,7 @@ impl Node {
             return;
         }
         for id in waiting.nodes() {
-            self.tell_in_turn(cx, id, Message::PreCommit { txn });
+            self.send_staggered(cx, id, Message::PreCommit { txn });
         }
         Self::wait_for_round(cx, txn);
     }
@@ -109,7 +113,7 @@ impl Node {
     /// Handles the acknowledgement of a PRE-COMMIT.
     pub(super) fn on_ack(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
-        let Some(Lead::Acks { waiting }) = &mut part.lead else { return };
+        let Some(CoordinatorState::Acks { waiting }) = &mut part.lead else { return };
         waiting.remove(from);
         if waiting.is_empty() {
             self.on_all_acknowledged(cx, txn);
@@ -128,7 +132,7 @@ impl Node {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         match part.lead.clone() {
             None => {}
-            Some(Lead::Votes(yes)) => {
+            Some(CoordinatorState::Votes(yes)) => {
                 let missing = part.group().without(MANAGER) - yes;
                 let facts = [fact(txn), number("missing", missing.count())];
                 if cx.is_off(Mutant::SilenceIsYes) {
@@ -139,19 +143,19 @@ impl Node {
                     self.decide(cx, txn, Outcome::Abort);
                 }
             }
-            Some(Lead::Acks { waiting }) => {
+            Some(CoordinatorState::Acks { waiting }) => {
                 part.up = part.up - waiting;
                 let facts = [fact(txn), number("missing", waiting.count())];
                 cx.note("three-phase-commit.ignores_failed", &facts);
                 self.log_view(cx, txn);
                 self.on_all_acknowledged(cx, txn);
             }
-            Some(Lead::States { waiting, .. }) => {
+            Some(CoordinatorState::States { waiting, .. }) => {
                 part.up = part.up - waiting;
                 let facts = [fact(txn), number("missing", waiting.count())];
                 cx.note("three-phase-commit.ignores_failed", &facts);
                 self.log_view(cx, txn);
-                self.conclude(cx, txn);
+                self.apply_termination_rules(cx, txn);
             }
         }
     }
@@ -162,7 +166,7 @@ impl Node {
         let others = part.others(cx.me());
         self.finish(cx, txn, outcome);
         for id in others {
-            self.tell_in_turn(cx, id, Message::Decision { txn, outcome });
+            self.send_staggered(cx, id, Message::Decision { txn, outcome });
         }
     }
 
@@ -179,10 +183,10 @@ impl Node {
             self.force(cx, Record::Decided { txn, outcome, reads: part.reads.clone() });
         }
         self.site.past.end(txn, outcome);
-        self.site.happened.push(Happened::Decided { txn, outcome, role: role(me), delays: cx.delays() });
+        self.site.happened.push(MonitorEvent::Decided { txn, outcome, role: role(me), delays: cx.delays() });
         let done = self.site.store.end(txn, outcome);
         if me == MANAGER {
-            ThreePhaseCommit::answer(self, cx, txn, Reply::of(outcome, part.reads));
+            ThreePhaseCommit::answer(self, cx, txn, Reply::from_outcome(outcome, part.reads));
         }
         wake(self, cx, done);
     }

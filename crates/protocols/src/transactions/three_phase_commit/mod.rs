@@ -15,6 +15,7 @@
 //! - [`view`] renders, [`why`] explains, and [`spec`] describes the protocol to the registry.
 
 mod coordinator;
+mod execution;
 pub mod message;
 pub mod mutants;
 pub mod node;
@@ -30,7 +31,6 @@ mod view;
 mod why;
 #[cfg(test)]
 mod why_tests;
-mod work;
 
 use crate::transactions::atomic_commit::TxnId;
 use crate::transactions::atomic_commit::op::Transaction;
@@ -86,7 +86,7 @@ impl Config {
     ///
     /// A coordinator must wait longer than it takes to send a round and receive the responses. A participant must wait
     /// longer than two of the coordinator's rounds: one for states and one for acknowledgements.
-    pub fn suits(&self, nodes: u16, latency: &Latency) -> bool {
+    pub fn tolerates_latency(&self, nodes: u16, latency: &Latency) -> bool {
         let longest = match latency {
             Latency::Constant(time) | Latency::Uniform(_, time) => *time,
             // No timeout exceeds an unbounded latency.
@@ -141,7 +141,7 @@ impl Protocol for ThreePhaseCommit {
         live stagger in "transaction.parameter.": STAGGER,
     } };
 
-    const DECIDED: Option<u8> = Some(crate::transactions::atomic_commit::judge::COMMITTED);
+    const DECIDED: Option<u8> = Some(crate::transactions::atomic_commit::checker::COMMITTED);
     const HAS_ONE_SERVER: bool = true;
 
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {

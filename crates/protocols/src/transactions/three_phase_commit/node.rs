@@ -3,9 +3,9 @@
 use super::message::{Message, State};
 use super::record::Record;
 use super::{MANAGER, ThreePhaseCommit, Timer};
-use crate::transactions::atomic_commit::judge::{Happened, Role};
+use crate::transactions::atomic_commit::checker::{MonitorEvent, Role};
 use crate::transactions::atomic_commit::outbox::Outbox;
-use crate::transactions::atomic_commit::site::{Site, Undecided};
+use crate::transactions::atomic_commit::site::{Site, UndecidedTxn};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, work};
 use consistory_kernel::{Cx, Event, Map, NodeSet, ProcessId};
 
@@ -13,7 +13,7 @@ use consistory_kernel::{Cx, Event, Map, NodeSet, ProcessId};
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     /// The protocol-independent state. The manager has an entry in `parts` for each transaction that it coordinates.
-    pub site: Site<Record, Part>,
+    pub site: Site<Record, SiteTxn>,
     /// The unsent messages of each transaction's current round.
     pub(super) outboxes: Map<TxnId, Outbox<Message>>,
     /// Whether the node became a new coordinator in its last step.
@@ -24,7 +24,7 @@ pub struct Node {
 
 /// The state of an undecided transaction at the manager or a participant.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Part {
+pub struct SiteTxn {
     /// The participants, once they are known.
     pub members: Vec<Member>,
     /// The results of the transaction's reads. Set only at the manager.
@@ -39,7 +39,7 @@ pub struct Part {
     /// requests the decision instead.
     pub has_failed: bool,
     /// The responses that this process awaits, if it is the coordinator.
-    pub lead: Option<Lead>,
+    pub lead: Option<CoordinatorState>,
     /// The reports of other recovering processes.
     pub reports: Map<ProcessId, Report>,
 }
@@ -57,7 +57,7 @@ pub enum Stage {
 
 /// The responses that a coordinator is waiting for.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Lead {
+pub enum CoordinatorState {
     /// Waits for votes. Holds the participants that have voted yes.
     Votes(NodeSet),
     /// A new coordinator waits for states.
@@ -85,7 +85,7 @@ pub struct Report {
     pub up: NodeSet,
 }
 
-impl Part {
+impl SiteTxn {
     /// Creates the state of a transaction whose participants are not known yet.
     pub(super) fn working() -> Self {
         Self {
@@ -126,7 +126,7 @@ impl Part {
     }
 }
 
-impl Undecided for Part {
+impl UndecidedTxn for SiteTxn {
     fn begun(_: ProcessId) -> Self {
         Self::working()
     }
@@ -151,8 +151,8 @@ impl Undecided for Part {
 
 impl Node {
     /// Returns whether any undecided transaction at this node satisfies `predicate`.
-    pub fn has(&self, is_so: impl Fn(&Part) -> bool) -> bool {
-        self.site.parts.values().any(is_so)
+    pub fn has(&self, predicate: impl Fn(&SiteTxn) -> bool) -> bool {
+        self.site.parts.values().any(predicate)
     }
 
     /// Handles one event.
@@ -190,9 +190,9 @@ impl Node {
             Timer::Request(txn) => work::on_request_timeout(self, cx, txn),
             Timer::Lock(txn) => work::on_lock_timeout(self, cx, txn),
             Timer::Round(txn) => self.on_round_timeout(cx, txn),
-            Timer::Doubt(txn) => self.on_doubt(cx, txn),
-            Timer::Ask(txn) => self.ask(cx, txn),
-            Timer::Next(txn) => self.post(cx, txn),
+            Timer::Doubt(txn) => self.on_decision_timeout(cx, txn),
+            Timer::Ask(txn) => self.request_decision(cx, txn),
+            Timer::Next(txn) => self.send_next(cx, txn),
         }
     }
 
@@ -211,26 +211,26 @@ impl Node {
     }
 
     /// Sends and counts a message of the commit protocol.
-    pub(super) fn tell(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, to: ProcessId, message: Message) {
-        self.site.happened.push(Happened::Message { txn: message.txn() });
+    pub(super) fn send(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, to: ProcessId, message: Message) {
+        self.site.happened.push(MonitorEvent::Message { txn: message.txn() });
         cx.send(to, message);
     }
 
     /// Sends one message of a round, through the outbox if rounds are staggered.
-    pub(super) fn tell_in_turn(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, to: ProcessId, message: Message) {
+    pub(super) fn send_staggered(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, to: ProcessId, message: Message) {
         let (txn, stagger) = (message.txn(), cx.config().stagger);
         let is_idle = self.outboxes.get(&txn).is_none_or(Outbox::is_empty);
         if stagger == 0 && is_idle {
-            self.tell(cx, to, message);
-        } else if self.outboxes.entry(txn).or_default().put(to, message) {
+            self.send(cx, to, message);
+        } else if self.outboxes.entry(txn).or_default().push(to, message) {
             cx.set_timer(Timer::Next(txn), stagger..=stagger);
         }
     }
 
     /// Sends the next message in the outbox.
-    fn post(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+    fn send_next(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let Some(outbox) = self.outboxes.get_mut(&txn) else { return };
-        let next = outbox.take();
+        let next = outbox.pop();
         if outbox.is_empty() {
             self.outboxes.remove(&txn);
         } else {
@@ -238,7 +238,7 @@ impl Node {
             cx.set_timer(Timer::Next(txn), stagger..=stagger);
         }
         if let Some((to, message)) = next {
-            self.tell(cx, to, message);
+            self.send(cx, to, message);
         }
     }
 
@@ -251,7 +251,7 @@ impl Node {
 
     /// Returns the outcome of a transaction that is not open at this process. Without a record the process has not
     /// voted yes and never will, so the outcome is abort.
-    pub(super) fn verdict(&mut self, txn: TxnId) -> Outcome {
+    pub(super) fn outcome_or_abort(&mut self, txn: TxnId) -> Outcome {
         let known = self.site.past.ended(txn).or_else(|| self.site.recorded(txn));
         let outcome = known.unwrap_or(Outcome::Abort);
         if known.is_none() {

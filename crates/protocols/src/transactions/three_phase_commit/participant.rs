@@ -5,7 +5,7 @@ use super::mutants::Mutant;
 use super::node::{Node, Stage};
 use super::record::Record;
 use super::{MANAGER, ThreePhaseCommit, Timer};
-use crate::transactions::atomic_commit::judge::Happened;
+use crate::transactions::atomic_commit::checker::MonitorEvent;
 use crate::transactions::atomic_commit::work::{abort_work, wake};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, fact};
 use consistory_kernel::{Cx, Fact, ProcessId};
@@ -20,13 +20,13 @@ impl Node {
             Some(Stage::Working) => {
                 cx.note("three-phase-commit.votes.lost", &[fact(txn)]);
                 abort_work(self, cx, txn);
-                self.tell(cx, MANAGER, Message::Vote { txn, vote: Vote::No });
+                self.send(cx, MANAGER, Message::Vote { txn, vote: Vote::No });
             }
             // The request is a duplicate.
             Some(Stage::Uncertain | Stage::Committable) => {}
             None => {
-                if self.verdict(txn) == Outcome::Abort {
-                    self.tell(cx, MANAGER, Message::Vote { txn, vote: Vote::No });
+                if self.outcome_or_abort(txn) == Outcome::Abort {
+                    self.send(cx, MANAGER, Message::Vote { txn, vote: Vote::No });
                 }
             }
         }
@@ -37,9 +37,9 @@ impl Node {
         cx.cancel_timer(Timer::Request(txn));
         if core::mem::take(&mut self.site.is_unwilling) {
             cx.note("transaction.votes.no", &[fact(txn)]);
-            self.site.happened.push(Happened::Voted { txn, vote: Vote::No });
+            self.site.happened.push(MonitorEvent::Voted { txn, vote: Vote::No });
             abort_work(self, cx, txn);
-            self.tell(cx, MANAGER, Message::Vote { txn, vote: Vote::No });
+            self.send(cx, MANAGER, Message::Vote { txn, vote: Vote::No });
             return;
         }
         let changes = self.site.store.changes(txn);
@@ -48,9 +48,9 @@ impl Node {
         part.stage = Stage::Uncertain;
         part.up = part.group();
         cx.note("three-phase-commit.votes.yes", &[fact(txn)]);
-        self.site.happened.push(Happened::Voted { txn, vote: Vote::Yes });
+        self.site.happened.push(MonitorEvent::Voted { txn, vote: Vote::Yes });
         self.force(cx, Record::Yes { txn, members, changes });
-        self.tell(cx, MANAGER, Message::Vote { txn, vote: Vote::Yes });
+        self.send(cx, MANAGER, Message::Vote { txn, vote: Vote::Yes });
         Self::wait_for_coordinator(cx, txn);
         if cx.is_off(Mutant::UnlockAtVote) {
             let done = self.site.store.unlock(txn);
@@ -60,8 +60,8 @@ impl Node {
 
     /// Restarts the timeout after which the coordinator counts as failed.
     pub(super) fn wait_for_coordinator(cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
-        let patience = cx.config().decision_timeout;
-        cx.set_timer(Timer::Doubt(txn), patience..=patience);
+        let timeout = cx.config().decision_timeout;
+        cx.set_timer(Timer::Doubt(txn), timeout..=timeout);
     }
 
     /// Handles PRE-COMMIT. It is ignored if this process has failed or the sender is not its current coordinator. The
@@ -80,7 +80,7 @@ impl Node {
             }
             Stage::Committable => {}
         }
-        self.tell(cx, from, Message::Ack { txn });
+        self.send(cx, from, Message::Ack { txn });
         Self::wait_for_coordinator(cx, txn);
     }
 

@@ -1,7 +1,7 @@
 //! The properties checked after every step: those of atomic commit, and those specific to this protocol.
 
 use super::ThreePhaseCommit;
-use crate::transactions::atomic_commit::judge::Judge;
+use crate::transactions::atomic_commit::checker::Checker;
 use crate::transactions::atomic_commit::spec::commit_properties;
 use consistory_kernel::{Observation, Observer, Ruling};
 
@@ -18,7 +18,7 @@ commit_properties! { "three-phase-commit.property.", doubt from BHG_3PC, atomic 
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     /// The checker of the atomic commit properties.
-    pub judge: Judge,
+    pub judge: Checker,
 }
 
 impl Observer<ThreePhaseCommit> for Monitor {

@@ -7,14 +7,14 @@
 //! those that followed the latest coordinator: the others failed before it took over, and may be out of date.
 
 use super::message::Message;
-use super::node::{Node, Part, Report, Stage};
+use super::node::{Node, Report, SiteTxn, Stage};
 use super::record::{Durable, Record, Write};
 use super::{MANAGER, ThreePhaseCommit, Timer};
 use crate::blocks::kv::Key;
-use crate::transactions::atomic_commit::judge::Happened;
+use crate::transactions::atomic_commit::checker::MonitorEvent;
 use crate::transactions::atomic_commit::log::LogWrite;
 use crate::transactions::atomic_commit::op::Reply;
-use crate::transactions::atomic_commit::site::{Logged, Site};
+use crate::transactions::atomic_commit::site::{LogRecord, Site};
 use crate::transactions::atomic_commit::work::abort_work;
 use crate::transactions::atomic_commit::{Outcome, TxnId, fact, number};
 use consistory_kernel::{Cx, Map, MarkKind, NodeSet, ProcessId};
@@ -33,7 +33,7 @@ impl Node {
             cx.mark(MarkKind::Leader, key, &[]);
         }
         let changes = node.replay(durable);
-        node.take_up(cx, &changes);
+        node.restore_in_doubt(cx, &changes);
         node
     }
 
@@ -45,14 +45,14 @@ impl Node {
             match record {
                 Record::Start { members, .. } => {
                     self.site.sessions.begin(txn);
-                    let mut part = Part { members: members.clone(), ..Part::working() };
+                    let mut part = SiteTxn { members: members.clone(), ..SiteTxn::working() };
                     part.up = part.group();
-                    self.promise(txn, part);
+                    self.restore_txn(txn, part);
                 }
                 Record::Yes { members, changes: made, .. } => {
-                    let mut part = Part { members: members.clone(), stage: Stage::Uncertain, ..Part::working() };
+                    let mut part = SiteTxn { members: members.clone(), stage: Stage::Uncertain, ..SiteTxn::working() };
                     part.up = part.group();
-                    self.promise(txn, part);
+                    self.restore_txn(txn, part);
                     changes.insert(txn, made.clone());
                 }
                 Record::PreCommit { reads, .. } => {
@@ -73,21 +73,21 @@ impl Node {
                     if *outcome == Outcome::Commit {
                         self.site.store.redo(&made);
                     }
-                    self.site.sessions.end(txn, Reply::of(*outcome, reads.clone()));
+                    self.site.sessions.end(txn, Reply::from_outcome(*outcome, reads.clone()));
                 }
             }
         }
         changes
     }
 
-    fn promise(&mut self, txn: TxnId, part: Part) {
+    fn restore_txn(&mut self, txn: TxnId, part: SiteTxn) {
         self.site.past.begin(txn);
-        self.site.parts.insert(txn, Part { has_failed: true, ..part });
+        self.site.parts.insert(txn, SiteTxn { has_failed: true, ..part });
     }
 
     /// Reacquires the locks of in-doubt transactions and requests their decisions. The manager aborts a transaction
     /// that it had not pre-committed, because no process can have committed it.
-    fn take_up(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, changes: &Changes) {
+    fn restore_in_doubt(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, changes: &Changes) {
         let found: Vec<(TxnId, Stage)> = self.site.parts.iter().map(|(txn, part)| (*txn, part.stage)).collect();
         for (txn, stage) in found {
             if let Some(changed) = changes.get(&txn) {
@@ -99,22 +99,22 @@ impl Node {
                     cx.mark(MarkKind::Milestone, "three-phase-commit.decides.recovery", &[fact(txn)]);
                     self.decide(cx, txn, Outcome::Abort);
                 }
-                Stage::Uncertain | Stage::Committable => self.ask(cx, txn),
+                Stage::Uncertain | Stage::Committable => self.request_decision(cx, txn),
             }
         }
     }
 
     /// Requests the decision from all other processes after a restart, and arms the retry timer.
-    pub(super) fn ask(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+    pub(super) fn request_decision(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let Some(part) = self.site.parts.get(&txn).filter(|part| part.has_failed) else { return };
         let others = part.others(cx.me());
         cx.note("three-phase-commit.asks_decision", &[fact(txn)]);
-        self.site.happened.push(Happened::Doubted { txn });
+        self.site.happened.push(MonitorEvent::Doubted { txn });
         for id in others {
-            self.tell(cx, id, Message::DecisionReq { txn });
+            self.send(cx, id, Message::DecisionReq { txn });
         }
-        let patience = cx.config().decision_timeout;
-        cx.set_timer(Timer::Ask(txn), patience..=patience);
+        let timeout = cx.config().decision_timeout;
+        cx.set_timer(Timer::Ask(txn), timeout..=timeout);
         self.maybe_terminate(cx, txn);
     }
 
@@ -122,16 +122,16 @@ impl Node {
     /// later.
     pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some(part) = self.site.parts.get(&txn) else {
-            let outcome = self.verdict(txn);
-            self.tell(cx, from, Message::Decision { txn, outcome });
+            let outcome = self.outcome_or_abort(txn);
+            self.send(cx, from, Message::Decision { txn, outcome });
             return;
         };
         if part.has_failed {
             let report = part.report();
-            self.tell(cx, from, Message::Recovering { txn, report });
+            self.send(cx, from, Message::Recovering { txn, report });
         } else if part.stage == Stage::Working && cx.me() != MANAGER {
             abort_work(self, cx, txn);
-            self.tell(cx, from, Message::Decision { txn, outcome: Outcome::Abort });
+            self.send(cx, from, Message::Decision { txn, outcome: Outcome::Abort });
         }
     }
 
@@ -151,7 +151,7 @@ impl Node {
     /// Decides after a total failure, if the last process to fail has recovered.
     fn maybe_terminate(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let Some(part) = self.site.parts.get(&txn) else { return };
-        let Some(outcome) = verdict_of_recovered(cx.me(), part) else { return };
+        let Some(outcome) = total_failure_outcome(cx.me(), part) else { return };
         let recovered = number("recovered", part.reports.len() + 1);
         let key = match outcome {
             Outcome::Commit => "three-phase-commit.total_failure.commit",
@@ -164,7 +164,7 @@ impl Node {
 }
 
 /// Returns the decision of the recovered processes, or `None` while the last process to fail may still be missing.
-pub(super) fn verdict_of_recovered(me: ProcessId, part: &Part) -> Option<Outcome> {
+pub(super) fn total_failure_outcome(me: ProcessId, part: &SiteTxn) -> Option<Outcome> {
     let others = part.reports.iter().map(|(id, report)| (*id, *report));
     let all: Vec<(ProcessId, Report)> = others.chain([(me, part.report())]).collect();
     let recovered = all.iter().fold(NodeSet::EMPTY, |set, (id, _)| set.with(*id));

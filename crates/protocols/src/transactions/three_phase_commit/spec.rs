@@ -6,7 +6,7 @@ use super::{Config, MANAGER, ThreePhaseCommit, properties};
 use crate::api::metadata::folder;
 use crate::api::spec::{Bears, Group, Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of};
 use crate::blocks::why::alive;
-use crate::transactions::atomic_commit::spec::some;
+use crate::transactions::atomic_commit::spec::nodes_satisfy;
 use crate::transactions::atomic_commit::{Directive, spec};
 use consistory_kernel::{Network, ProcessId, Setup, World};
 
@@ -29,7 +29,7 @@ impl Spec for ThreePhaseCommit {
         let is_between_nodes = |(from, to): &(ProcessId, ProcessId)| from.max(to).0 < setup.nodes;
         let own = link_latency.iter().filter(|(link, _)| is_between_nodes(link)).map(|(_, latency)| latency);
         let mut latencies = own.chain([latency]);
-        *loss == 0 && *reorder == 0 && latencies.all(|latency| setup.config.suits(setup.nodes, latency))
+        *loss == 0 && *reorder == 0 && latencies.all(|latency| setup.config.tolerates_latency(setup.nodes, latency))
     }
 
     fn names(nodes: u16, _: &Config) -> Names {
@@ -40,11 +40,11 @@ impl Spec for ThreePhaseCommit {
     /// `failed rm1`, `coordinator rm1`. A number instead of a name means at least that many nodes.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         match words {
-            ["failed", whom] => some(world, whom, |node| node.has(|part| part.has_failed)),
-            ["coordinator", whom] => some(world, whom, |node| node.has(|part| part.lead.is_some())),
-            ["working", whom] => in_stage(world, whom, Stage::Working),
-            ["uncertain", whom] => in_stage(world, whom, Stage::Uncertain),
-            ["committable", whom] => in_stage(world, whom, Stage::Committable),
+            ["failed", selector] => nodes_satisfy(world, selector, |node| node.has(|part| part.has_failed)),
+            ["coordinator", selector] => nodes_satisfy(world, selector, |node| node.has(|part| part.lead.is_some())),
+            ["working", selector] => in_stage(world, selector, Stage::Working),
+            ["uncertain", selector] => in_stage(world, selector, Stage::Uncertain),
+            ["committable", selector] => in_stage(world, selector, Stage::Committable),
             _ => spec::condition(world, words),
         }
     }
@@ -67,11 +67,11 @@ impl Spec for ThreePhaseCommit {
 }
 
 /// Returns whether the named node, or at least the given number of participants, has a transaction in `stage`.
-fn in_stage(world: &World<ThreePhaseCommit>, whom: &str, stage: Stage) -> Option<bool> {
+fn in_stage(world: &World<ThreePhaseCommit>, selector: &str, stage: Stage) -> Option<bool> {
     let is_there = |node: &Node| node.has(|part| part.stage == stage);
-    if names_of(world).parse(0, whom).is_some() {
-        return some(world, whom, is_there);
+    if names_of(world).parse(0, selector).is_some() {
+        return nodes_satisfy(world, selector, is_there);
     }
-    let count: usize = whom.parse().ok()?;
+    let count: usize = selector.parse().ok()?;
     Some(alive(world).filter(|(id, node)| *id != MANAGER && is_there(node)).count() >= count)
 }

@@ -5,10 +5,10 @@
 
 use super::message::{Message, State};
 use super::mutants::Mutant;
-use super::node::{Lead, Node, Stage};
+use super::node::{CoordinatorState, Node, Stage};
 use super::{MANAGER, ThreePhaseCommit, Timer};
-use crate::transactions::atomic_commit::judge::Happened;
-use crate::transactions::atomic_commit::site::Undecided;
+use crate::transactions::atomic_commit::checker::MonitorEvent;
+use crate::transactions::atomic_commit::site::UndecidedTxn;
 use crate::transactions::atomic_commit::work::abort_work;
 use crate::transactions::atomic_commit::{Outcome, TxnId, fact, number};
 use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId};
@@ -16,7 +16,7 @@ use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId};
 impl Node {
     /// Handles the timeout of a participant that voted yes: it suspects its coordinator and elects the first process in
     /// its UP set.
-    pub(super) fn on_doubt(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+    pub(super) fn on_decision_timeout(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
         let Some(part) = self.site.parts.get_mut(&txn).filter(|part| !part.has_failed && part.is_in_doubt()) else {
             return;
         };
@@ -31,29 +31,29 @@ impl Node {
         let first = part.up.to_vec().first().copied().unwrap_or(me);
         let facts = [fact(txn), ("suspected", Fact::Process(suspected)), ("first", Fact::Process(first))];
         cx.mark(MarkKind::Milestone, "three-phase-commit.suspects", &facts);
-        self.site.happened.push(Happened::Doubted { txn });
+        self.site.happened.push(MonitorEvent::Doubted { txn });
         if first == me {
             self.take_over(cx, txn);
             return;
         }
         part.coordinator = first;
         self.log_view(cx, txn);
-        self.tell(cx, first, Message::Elected { txn });
+        self.send(cx, first, Message::Elected { txn });
         Self::wait_for_coordinator(cx, txn);
     }
 
     /// Handles UR-ELECTED: the sender has found that all processes before this one have failed.
     pub(super) fn on_elected(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some(part) = self.site.parts.get(&txn) else {
-            let outcome = self.verdict(txn);
-            self.tell(cx, from, Message::Decision { txn, outcome });
+            let outcome = self.outcome_or_abort(txn);
+            self.send(cx, from, Message::Decision { txn, outcome });
             return;
         };
         if part.has_failed {
-            self.tell(cx, from, Message::State { txn, state: State::Failed });
+            self.send(cx, from, Message::State { txn, state: State::Failed });
         } else if part.stage == Stage::Working {
             self.abort_unvoted(cx, txn);
-            self.tell(cx, from, Message::Decision { txn, outcome: Outcome::Abort });
+            self.send(cx, from, Message::Decision { txn, outcome: Outcome::Abort });
         } else if part.lead.is_none() {
             self.take_over(cx, txn);
         }
@@ -76,17 +76,17 @@ impl Node {
         part.up = (part.up - NodeSet::below(me)).with(me);
         part.coordinator = me;
         let waiting = part.up.without(me);
-        part.lead = Some(Lead::States { told: Map::from([(me, part.state())]), waiting });
+        part.lead = Some(CoordinatorState::States { told: Map::from([(me, part.state())]), waiting });
         self.has_taken_over = true;
         cx.cancel_timer(Timer::Doubt(txn));
         cx.mark(MarkKind::Leader, "three-phase-commit.takes_over", &[fact(txn), number("asked", waiting.count())]);
         self.log_view(cx, txn);
         if waiting.is_empty() {
-            self.conclude(cx, txn);
+            self.apply_termination_rules(cx, txn);
             return;
         }
         for id in waiting.to_vec() {
-            self.tell_in_turn(cx, id, Message::StateReq { txn });
+            self.send_staggered(cx, id, Message::StateReq { txn });
         }
         Self::wait_for_round(cx, txn);
     }
@@ -94,13 +94,13 @@ impl Node {
     /// Handles STATE-REQ. A process that already follows a later coordinator ignores it, because the sender has failed.
     pub(super) fn on_state_req(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, from: ProcessId, txn: TxnId) {
         let Some(part) = self.site.parts.get_mut(&txn) else {
-            let state = State::from(self.verdict(txn));
-            self.tell(cx, from, Message::State { txn, state });
+            let state = State::from(self.outcome_or_abort(txn));
+            self.send(cx, from, Message::State { txn, state });
             return;
         };
         if !part.has_failed && part.stage == Stage::Working {
             self.abort_unvoted(cx, txn);
-            self.tell(cx, from, Message::State { txn, state: State::Aborted });
+            self.send(cx, from, Message::State { txn, state: State::Aborted });
             return;
         }
         let state = part.state();
@@ -119,7 +119,7 @@ impl Node {
         }
         let facts = [fact(txn), ("coordinator", Fact::Process(from)), ("state", Fact::Word(state.word()))];
         cx.note("three-phase-commit.tells_state", &facts);
-        self.tell(cx, from, Message::State { txn, state });
+        self.send(cx, from, Message::State { txn, state });
     }
 
     /// Handles a state report. Outside a round of STATE-REQs, `Failed` is the response to UR-ELECTED.
@@ -127,29 +127,31 @@ impl Node {
         let Some(part) = self.site.parts.get_mut(&txn) else { return };
         let has_failed = state == State::Failed;
         match &mut part.lead {
-            Some(Lead::States { told, waiting }) => {
+            Some(CoordinatorState::States { told: states, waiting }) => {
                 waiting.remove(from);
-                told.insert(from, state);
+                states.insert(from, state);
                 let is_settled = matches!(state, State::Aborted | State::Committed) || waiting.is_empty();
                 if has_failed {
                     part.up.remove(from);
                     self.log_view(cx, txn);
                 }
                 if is_settled {
-                    self.conclude(cx, txn);
+                    self.apply_termination_rules(cx, txn);
                 }
             }
-            None if has_failed && !part.has_failed && part.coordinator == from => self.on_doubt(cx, txn),
-            Some(Lead::Votes(_) | Lead::Acks { .. }) | None => {}
+            None if has_failed && !part.has_failed && part.coordinator == from => self.on_decision_timeout(cx, txn),
+            Some(CoordinatorState::Votes(_) | CoordinatorState::Acks { .. }) | None => {}
         }
     }
 
     /// Applies the termination rules TR1 to TR4 to the states of the operational processes.
-    pub(super) fn conclude(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
-        let Some(Lead::States { told, .. }) = self.site.parts.get(&txn).and_then(|part| part.lead.clone()) else {
+    pub(super) fn apply_termination_rules(&mut self, cx: &mut Cx<'_, ThreePhaseCommit>, txn: TxnId) {
+        let Some(CoordinatorState::States { told: states, .. }) =
+            self.site.parts.get(&txn).and_then(|part| part.lead.clone())
+        else {
             return;
         };
-        let in_state = |state: State| told.iter().filter(move |(_, known)| **known == state).map(|(id, _)| *id);
+        let in_state = |state: State| states.iter().filter(move |(_, known)| **known == state).map(|(id, _)| *id);
         let count = |state: State| in_state(state).count();
         let facts =
             [fact(txn), number("uncertain", count(State::Uncertain)), number("committable", count(State::Committable))];

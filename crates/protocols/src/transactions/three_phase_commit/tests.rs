@@ -1,12 +1,12 @@
 //! Tests of three-phase commit on the kernel. Random crashes and mutants are tested in `crates/lab`.
 
-use super::node::{Part, Report, Stage};
-use super::recovery::verdict_of_recovered;
+use super::node::{Report, SiteTxn, Stage};
+use super::recovery::total_failure_outcome;
 use super::{Config, MANAGER, ThreePhaseCommit};
 use crate::api::scene_builder::scene_of;
 use crate::api::spec::{Names, Picture, Spec};
-use crate::transactions::atomic_commit::rehearsal::{Run, writes};
-use crate::transactions::atomic_commit::view::Shown;
+use crate::transactions::atomic_commit::harness::{Run, writes};
+use crate::transactions::atomic_commit::view::CommitView;
 use crate::transactions::atomic_commit::{Directive, Outcome};
 use consistory_kernel::{Edit, Latency, MS, NodeSet, ProcessId};
 
@@ -14,25 +14,25 @@ const RM1: ProcessId = ProcessId(1);
 const RM2: ProcessId = ProcessId(2);
 
 /// Creates a run with the given number of participants and a latency of 10 ms.
-fn run_of(participants: u16) -> Run<ThreePhaseCommit> {
-    Run::of(participants + 1, Config::textbook())
+fn new_run(participants: u16) -> Run<ThreePhaseCommit> {
+    Run::with_nodes(participants + 1, Config::textbook())
 }
 
 #[test]
-fn what_a_client_was_told_to_be_aborted_is_never_executed() {
-    Run::<ThreePhaseCommit>::of(3, Config::textbook()).assert_aborted_for_good("three-phase commit");
+fn a_transaction_reported_as_aborted_is_never_executed() {
+    Run::<ThreePhaseCommit>::with_nodes(3, Config::textbook()).assert_abort_is_final("three-phase commit");
 }
 
 #[test]
-fn five_rounds_cost_what_they_must() {
+fn costs_match_the_formula() {
     for participants in 2..=5 {
-        let mut run = run_of(participants);
+        let mut run = new_run(participants);
         run.invoke(&writes(participants));
         run.until(500 * MS);
         let costs = run.costs();
         let count = u32::from(participants);
         assert_eq!((costs.messages, costs.forced, costs.delays), (5 * count, 3 * count + 3, 5));
-        let expected = ThreePhaseCommit::formula(&run.world, &costs).expect("it is committed");
+        let expected = ThreePhaseCommit::formula(&run.world, &costs).expect("the transaction committed");
         assert_eq!((expected.messages.value, expected.forced.value), (costs.messages, costs.forced));
         assert!(run.world.findings().is_empty());
     }
@@ -40,10 +40,10 @@ fn five_rounds_cost_what_they_must() {
 
 /// The coordinator crashes at any time and stays down: the participants decide without it.
 #[test]
-fn nobody_waits_for_a_coordinator_that_is_down() {
+fn a_coordinator_crash_does_not_block() {
     let mut outcomes = [0, 0];
     for time in 10..160 {
-        let mut run = run_of(2);
+        let mut run = new_run(2);
         run.invoke("txn write x 1, write y 1");
         run.until(time * MS);
         run.crash(MANAGER);
@@ -59,11 +59,11 @@ fn nobody_waits_for_a_coordinator_that_is_down() {
 }
 
 #[test]
-fn a_process_may_crash_and_come_back_at_any_time() {
+fn a_process_may_crash_and_restart_at_any_time() {
     for crashed in [MANAGER, RM1, RM2] {
         for time in 10..160 {
             for down in [0, 25, 300] {
-                let mut run = run_of(2);
+                let mut run = new_run(2);
                 run.invoke("txn write x 1, write y 1");
                 run.until(time * MS);
                 run.crash(crashed);
@@ -88,12 +88,12 @@ const ORDERS: [[ProcessId; 3]; 6] = [
 
 /// All processes crash and restart, in any order. Each learns any decision that another has made.
 #[test]
-fn a_total_failure_ends_when_the_last_to_fail_is_back() {
+fn a_total_failure_resolves_when_the_last_process_to_fail_recovers() {
     for failing in ORDERS {
         for returning in ORDERS {
             for time in (52..140).step_by(4) {
                 for gap in [0, 6, 450] {
-                    let mut run = run_of(2);
+                    let mut run = new_run(2);
                     run.invoke("txn write x 1, write y 1");
                     run.until(time * MS);
                     for id in failing {
@@ -114,11 +114,11 @@ fn a_total_failure_ends_when_the_last_to_fail_is_back() {
 
 /// Two of three processes crash and the third decides. The two restart after the third has crashed as well.
 #[test]
-fn who_is_left_decides_for_those_who_have_failed() {
+fn the_surviving_process_decides() {
     for [first, second, third] in ORDERS {
         for time in (52..140).step_by(4) {
             for gap in [0, 6, 450] {
-                let mut run = run_of(2);
+                let mut run = new_run(2);
                 run.invoke("txn write x 1, write y 1");
                 run.until(time * MS);
                 run.crash(first);
@@ -126,7 +126,7 @@ fn who_is_left_decides_for_those_who_have_failed() {
                 run.crash(second);
                 run.wait(1_500 * MS);
                 let about = format!("{first} and {second} at {time}, {gap} apart");
-                assert!(run.is_so("quiet"), "{about}: {third} waits");
+                assert!(run.holds("quiet"), "{about}: {third} waits");
                 run.crash(third);
                 run.apply(&Edit::Restart(first));
                 run.apply(&Edit::Restart(second));
@@ -140,49 +140,49 @@ fn who_is_left_decides_for_those_who_have_failed() {
 }
 
 /// Creates the state of a recovered process that has received the given reports.
-fn recovered(own: Report, others: &[(ProcessId, Report)]) -> Part {
-    Part {
+fn recovered(own: Report, others: &[(ProcessId, Report)]) -> SiteTxn {
+    SiteTxn {
         stage: own.stage,
         coordinator: own.coordinator,
         up: own.up,
         has_failed: true,
         reports: others.iter().copied().collect(),
-        ..Part::working()
+        ..SiteTxn::working()
     }
 }
 
 #[test]
-fn the_latest_of_those_who_have_recovered_count() {
+fn total_failure_recovery_uses_the_latest_coordinators_followers() {
     use Stage::{Committable, Uncertain};
     let report = |stage, coordinator, up| Report { stage, coordinator, up };
-    let of_tm = report(Committable, MANAGER, NodeSet::from_iter([MANAGER, RM1, RM2]));
-    let decides = |own, others: &[(ProcessId, Report)]| verdict_of_recovered(RM1, &recovered(own, others));
+    let tm_report = report(Committable, MANAGER, NodeSet::from_iter([MANAGER, RM1, RM2]));
+    let decides = |own, others: &[(ProcessId, Report)]| total_failure_outcome(RM1, &recovered(own, others));
     // rm2 is in rm1's UP set, so it may have continued.
-    assert_eq!(decides(of_tm, &[(MANAGER, of_tm)]), None);
-    assert_eq!(decides(of_tm, &[(MANAGER, of_tm), (RM2, of_tm)]), Some(Outcome::Commit));
+    assert_eq!(decides(tm_report, &[(MANAGER, tm_report)]), None);
+    assert_eq!(decides(tm_report, &[(MANAGER, tm_report), (RM2, tm_report)]), Some(Outcome::Commit));
     // rm2 followed a later coordinator than the others, which failed earlier.
     let later = report(Uncertain, RM1, NodeSet::from_iter([RM1, RM2]));
-    assert_eq!(decides(of_tm, &[(RM2, later)]), Some(Outcome::Abort));
+    assert_eq!(decides(tm_report, &[(RM2, later)]), Some(Outcome::Abort));
     // The last process to fail can decide alone.
     assert_eq!(decides(report(Uncertain, RM1, NodeSet::of(RM1)), &[]), Some(Outcome::Abort));
     assert_eq!(decides(report(Committable, RM1, NodeSet::of(RM1)), &[]), Some(Outcome::Commit));
 }
 
 #[test]
-fn time_outs_must_be_longer_than_what_they_wait_for() {
+fn timeouts_must_exceed_the_latency_bound() {
     let mut setup = ThreePhaseCommit::defaults();
     setup.network.latency = Latency::Constant(10 * MS);
     assert!(ThreePhaseCommit::promises(&setup));
     let config = Config::textbook();
-    assert!(config.suits(8, &Latency::Uniform(10 * MS, 20 * MS)));
-    assert!(!config.suits(8, &Latency::Uniform(10 * MS, 60 * MS)));
-    assert!(!config.suits(4, &Latency::Exponential(MS)));
-    assert!(!Config { decision_timeout: 200 * MS, ..config }.suits(4, &Latency::Constant(10 * MS)));
+    assert!(config.tolerates_latency(8, &Latency::Uniform(10 * MS, 20 * MS)));
+    assert!(!config.tolerates_latency(8, &Latency::Uniform(10 * MS, 60 * MS)));
+    assert!(!config.tolerates_latency(4, &Latency::Exponential(MS)));
+    assert!(!Config { decision_timeout: 200 * MS, ..config }.tolerates_latency(4, &Latency::Constant(10 * MS)));
 }
 
 #[test]
 fn a_single_node_commits_alone() {
-    let mut run = run_of(0);
+    let mut run = new_run(0);
     run.invoke("txn write x 1, read x, write y 1");
     run.until(200 * MS);
     run.assert_settled("alone");
@@ -194,14 +194,14 @@ fn a_single_node_commits_alone() {
 }
 
 #[test]
-fn cards_show_how_far_they_are() {
-    let mut run = run_of(2);
+fn cards_show_each_stage() {
+    let mut run = new_run(2);
     run.invoke("txn write x 1, read y");
     run.until(68 * MS);
     let scene = scene_of(&run.world);
-    let card = |id: u16| scene.card(ProcessId(id)).expect("a card of every node");
+    let card = |id: u16| scene.card(ProcessId(id)).expect("every node has a card");
     let labels = |id: u16| {
-        let strip = card(id).strip.as_ref().expect("a log of every node");
+        let strip = card(id).strip.as_ref().expect("every node has a log");
         strip.cells.iter().map(|cell| cell.label.clone()).collect::<Vec<_>>().concat()
     };
     assert_eq!((labels(0), labels(1)), ("SP".to_owned(), "Y".to_owned()));

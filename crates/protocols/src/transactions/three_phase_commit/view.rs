@@ -1,7 +1,7 @@
 //! Renders node cards, message glyphs, inspector fields and logs.
 
 use super::message::{Message, State};
-use super::node::{Lead, Node, Part, Stage};
+use super::node::{CoordinatorState, Node, SiteTxn, Stage};
 use super::record::{Durable, Record};
 use super::{MANAGER, ThreePhaseCommit, Timer, why};
 use crate::api::message_style::Looks;
@@ -10,8 +10,8 @@ use crate::api::spec::{Glyph, Picture, names_of};
 use crate::blocks::cards::{field, process_text, sign, text_field, word_field};
 use crate::blocks::why::listed;
 use crate::transactions::atomic_commit::costs::{Costs, Formula, Term};
-use crate::transactions::atomic_commit::site::Logged;
-use crate::transactions::atomic_commit::view::{Look, NEXT, Role, Shown, outcome_tone};
+use crate::transactions::atomic_commit::site::LogRecord;
+use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Outcome, Vote, view};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Matrix, Sign, Strip, Subject, Text, Tone, Why};
@@ -86,11 +86,15 @@ impl Picture for ThreePhaseCommit {
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
         let mut fields = view::running_fields(world, node);
         for (txn, part) in &node.site.parts {
-            fields.push(view::of_txn(*txn, part_text(world, part)));
+            fields.push(view::txn_state_field(*txn, part_text(world, part)));
         }
-        fields.extend(view::waits(&node.site.store));
+        fields.extend(view::wait_fields(&node.site.store));
         fields.extend(view::life_fields(world, id, node));
-        fields.extend(view::spent(world, node).iter().flat_map(|(txn, spent)| view::costs(world, *txn, spent)));
+        fields.extend(
+            view::displayed_costs(world, node)
+                .iter()
+                .flat_map(|(txn, measured)| view::cost_fields(world, *txn, measured)),
+        );
         fields
     }
 
@@ -103,12 +107,12 @@ impl Picture for ThreePhaseCommit {
     }
 }
 
-impl Shown for ThreePhaseCommit {
+impl CommitView for ThreePhaseCommit {
     fn disk(disk: &Durable) -> &Durable {
         disk
     }
 
-    fn look(record: &Record) -> Look {
+    fn look(record: &Record) -> RecordStyle {
         let (label, tone, title, rule) = match record {
             Record::Start { .. } => {
                 ("S", Tone::Neutral, "three-phase-commit.record.start", "three-phase-commit.why.rule.start")
@@ -131,7 +135,7 @@ impl Shown for ThreePhaseCommit {
             }
         };
         let title = Text::key(title).with("txn", record.txn().arg());
-        Look { label, tone, title, rule, source: why::THREE_PHASE }
+        RecordStyle { label, tone, title, rule, source: why::THREE_PHASE }
     }
 
     fn timer_key(timer: Timer) -> &'static str {
@@ -142,15 +146,15 @@ impl Shown for ThreePhaseCommit {
             Timer::Round(_) => "three-phase-commit.timer.round",
             Timer::Doubt(_) => "three-phase-commit.timer.doubt",
             Timer::Ask(_) => "three-phase-commit.timer.ask",
-            Timer::Next(_) => NEXT,
+            Timer::Next(_) => OUTBOX_TIMER_KEY,
         }
     }
 
     /// A failure-free commit takes five rounds of N messages. The manager forces start, PRE-COMMIT and decision
     /// records; each participant forces yes, PRE-COMMIT and decision records.
-    fn formula(_: &World<Self>, spent: &Costs) -> Option<Formula> {
-        let count = spent.count();
-        (spent.outcome != Some(Outcome::Abort)).then(|| Formula {
+    fn formula(_: &World<Self>, measured: &Costs) -> Option<Formula> {
+        let count = measured.count();
+        (measured.outcome != Some(Outcome::Abort)).then(|| Formula {
             messages: Term::linear(5, 0, count),
             forced: Term::linear(3, 3, count),
             delays: Term::constant(5),
@@ -159,17 +163,17 @@ impl Shown for ThreePhaseCommit {
 }
 
 /// Returns a node's most significant activity.
-fn role(id: ProcessId, node: &Node) -> Role {
+fn role(id: ProcessId, node: &Node) -> RoleStyle {
     if node.has(|part| part.has_failed) {
         return ("three-phase-commit.role.recovering", Emphasis::Tentative, Tone::Warning);
     }
-    if node.has(|part| matches!(part.lead, Some(Lead::States { .. }))) {
+    if node.has(|part| matches!(part.lead, Some(CoordinatorState::States { .. }))) {
         return ("three-phase-commit.role.new_coordinator", Emphasis::Strong, Tone::Warning);
     }
-    if node.has(|part| matches!(part.lead, Some(Lead::Acks { .. }))) {
+    if node.has(|part| matches!(part.lead, Some(CoordinatorState::Acks { .. }))) {
         return ("three-phase-commit.role.pre_commits", Emphasis::Strong, Tone::Neutral);
     }
-    if node.has(|part| matches!(part.lead, Some(Lead::Votes(_)))) {
+    if node.has(|part| matches!(part.lead, Some(CoordinatorState::Votes(_)))) {
         return ("transaction.role.collecting", Emphasis::Strong, Tone::Neutral);
     }
     if node.has(|part| part.stage == Stage::Uncertain) {
@@ -184,7 +188,7 @@ fn role(id: ProcessId, node: &Node) -> Role {
     if !node.site.running.is_empty() {
         return ("transaction.role.executing", Emphasis::Strong, Tone::Neutral);
     }
-    let tone = view::tone_at_rest::<ThreePhaseCommit>(node);
+    let tone = view::idle_tone::<ThreePhaseCommit>(node);
     if id == MANAGER {
         ("transaction.role.coordinator", Emphasis::Strong, tone)
     } else {
@@ -197,9 +201,11 @@ fn dots(id: ProcessId, node: &Node) -> Option<Dots> {
     let (part, lead) = node.site.parts.values().find_map(|part| Some((part, part.lead.as_ref()?)))?;
     let participants = part.group().without(MANAGER);
     let (have, total) = match lead {
-        Lead::Votes(yes) => (*yes, participants),
-        Lead::Acks { waiting } => ((participants & part.up.without(id)) - *waiting, participants & part.up.without(id)),
-        Lead::States { waiting, .. } => (part.up - *waiting, part.up),
+        CoordinatorState::Votes(yes) => (*yes, participants),
+        CoordinatorState::Acks { waiting } => {
+            ((participants & part.up.without(id)) - *waiting, participants & part.up.without(id))
+        }
+        CoordinatorState::States { waiting, .. } => (part.up - *waiting, part.up),
     };
     Some(Dots { have: have.count(), quorum: total.count(), total: total.count() })
 }
@@ -222,7 +228,7 @@ pub(super) fn stage_key(stage: Stage) -> &'static str {
 }
 
 /// Describes a process's stage, coordinator and UP set.
-fn part_text(world: &World<ThreePhaseCommit>, part: &Part) -> Text {
+fn part_text(world: &World<ThreePhaseCommit>, part: &SiteTxn) -> Text {
     let key = if part.has_failed { "three-phase-commit.part.failed" } else { "three-phase-commit.part" };
     let up: Vec<String> = part.up.nodes().map(|id| names_of(world).name(id)).collect();
     let text = Text::key(key).with("stage", Arg::Word(stage_key(part.stage)));

@@ -3,14 +3,15 @@
 //! Explanations use global state that no node has. A node counts as reachable if it is running and the link works in
 //! both directions; random loss and latency are ignored.
 
-use super::node::{Lead, Node, Part, Stage};
-use super::recovery::verdict_of_recovered;
+use super::node::{CoordinatorState, Node, SiteTxn, Stage};
+use super::recovery::total_failure_outcome;
 use super::view::stage_key;
 use super::{MANAGER, ThreePhaseCommit, Timer};
 use crate::blocks::why::{about, answer, names, obstacles};
 use crate::transactions::atomic_commit::TxnId;
 use crate::transactions::atomic_commit::why::{
-    Rules, armed, at, entry, executes, is_down, of_node, of_operation, of_txn, works,
+    Rules, armed, explain_down, explain_entry, explain_executing, explain_node, explain_operation, explain_unvoted,
+    timer_text, txn_text,
 };
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
@@ -19,56 +20,67 @@ use consistory_scene::{Arg, Subject, Text, Why};
 pub(super) const THREE_PHASE: &str = "Bernstein, Hadzilacos, Goodman 1987, §7.5";
 const LAST_TO_FAIL: &str = "Skeen 1985";
 
-const RULES: Rules = Rules { paused: "three-phase-commit.why.rule.paused", ..Rules::of(THREE_PHASE) };
+const RULES: Rules = Rules { paused: "three-phase-commit.why.rule.paused", ..Rules::with_source(THREE_PHASE) };
 
 /// Explains the current state of a subject. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<ThreePhaseCommit>, subject: Subject) -> Vec<Why> {
     match subject {
-        Subject::Node(id) => of_node(world, id, &RULES, down, undecided),
-        Subject::Entry(id, index) => entry(world, id, index).into_iter().collect(),
-        Subject::Operation(client) => of_operation(world, client, &RULES, meant),
+        Subject::Node(id) => explain_node(world, id, &RULES, down, undecided),
+        Subject::Entry(id, index) => explain_entry(world, id, index).into_iter().collect(),
+        Subject::Operation(client) => explain_operation(world, client, &RULES, explain_matching),
     }
 }
 
 fn down(world: &World<ThreePhaseCommit>, id: ProcessId) -> Why {
-    is_down(world, id, Text::key("three-phase-commit.why.rule.down"), THREE_PHASE)
+    explain_down(world, id, Text::key("three-phase-commit.why.rule.down"), THREE_PHASE)
 }
 
 /// Explains a node's open transactions.
 fn undecided(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node) -> Vec<Why> {
-    let running = node.site.running.keys().map(|txn| executes(world, id, node, *txn));
-    meant(world, id, node, &|_| true).into_iter().chain(running).collect()
+    let running = node.site.running.keys().map(|txn| explain_executing(world, id, node, *txn));
+    explain_matching(world, id, node, &|_| true).into_iter().chain(running).collect()
 }
 
 /// Explains the transactions at a node that are selected by `filter`.
-fn meant(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node, is_meant: &dyn Fn(&TxnId) -> bool) -> Vec<Why> {
-    let parts = node.site.parts.iter().filter(|(txn, _)| is_meant(txn));
-    parts.map(|(txn, part)| of_part(world, id, node, *txn, part)).collect()
+fn explain_matching(
+    world: &World<ThreePhaseCommit>,
+    id: ProcessId,
+    node: &Node,
+    filter: &dyn Fn(&TxnId) -> bool,
+) -> Vec<Why> {
+    let parts = node.site.parts.iter().filter(|(txn, _)| filter(txn));
+    parts.map(|(txn, part)| explain_txn(world, id, node, *txn, part)).collect()
 }
 
 /// Explains why a process does not know the decision.
-fn of_part(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node, txn: TxnId, part: &Part) -> Why {
+fn explain_txn(world: &World<ThreePhaseCommit>, id: ProcessId, node: &Node, txn: TxnId, part: &SiteTxn) -> Why {
     if part.has_failed {
         return recovering(world, id, txn, part);
     }
     match (&part.lead, part.stage) {
-        (Some(lead), _) => leads(world, id, txn, part, lead),
-        (None, Stage::Working) => works(world, id, node, txn, part),
-        (None, Stage::Uncertain | Stage::Committable) => obeys(world, id, txn, part),
+        (Some(lead), _) => explain_leader(world, id, txn, part, lead),
+        (None, Stage::Working) => explain_unvoted(world, id, node, txn, part),
+        (None, Stage::Uncertain | Stage::Committable) => explain_waiting(world, id, txn, part),
     }
 }
 
 /// Explains what a coordinator is waiting for.
-fn leads(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part, lead: &Lead) -> Why {
+fn explain_leader(
+    world: &World<ThreePhaseCommit>,
+    id: ProcessId,
+    txn: TxnId,
+    part: &SiteTxn,
+    lead: &CoordinatorState,
+) -> Why {
     let (key, rule, missing) = match lead {
-        Lead::Votes(yes) => {
+        CoordinatorState::Votes(yes) => {
             let missing = part.group().without(MANAGER) - *yes;
             ("transaction.why.collecting", "three-phase-commit.why.rule.votes", missing)
         }
-        Lead::Acks { waiting } => {
+        CoordinatorState::Acks { waiting } => {
             ("three-phase-commit.why.pre_committing", "three-phase-commit.why.rule.acks", *waiting)
         }
-        Lead::States { waiting, .. } => {
+        CoordinatorState::States { waiting, .. } => {
             ("three-phase-commit.why.asks_states", "three-phase-commit.why.rule.states", *waiting)
         }
     };
@@ -76,20 +88,20 @@ fn leads(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part
     let mut facts = vec![about("three-phase-commit.why.missing", id).with("nodes", names(world, &missing))];
     facts.extend(obstacles(world, id, &missing));
     let timer = armed(world, id, Timer::Round(txn));
-    facts.extend(timer.map(|armed| at("three-phase-commit.why.until", id, armed)));
+    facts.extend(timer.map(|armed| timer_text("three-phase-commit.why.until", id, armed)));
     let since = timer.map(|armed| armed.cause);
-    Why { since, ..answer(of_txn(key, id, txn), Text::key(rule), THREE_PHASE, facts) }
+    Why { since, ..answer(txn_text(key, id, txn), Text::key(rule), THREE_PHASE, facts) }
 }
 
 /// Explains why a participant that voted yes is waiting, and what it will do on a timeout.
-fn obeys(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part) -> Why {
+fn explain_waiting(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &SiteTxn) -> Why {
     let coordinator = Arg::Process(part.coordinator);
-    let claim = of_txn("three-phase-commit.why.obeys", id, txn).with("coordinator", coordinator);
+    let claim = txn_text("three-phase-commit.why.obeys", id, txn).with("coordinator", coordinator);
     let claim = claim.with("stage", Arg::Word(stage_key(part.stage)));
     let mut facts = obstacles(world, id, &[part.coordinator]);
     let timer = armed(world, id, Timer::Doubt(txn));
     facts.extend(timer.map(|armed| {
-        let text = at("three-phase-commit.why.suspects_at", id, armed);
+        let text = timer_text("three-phase-commit.why.suspects_at", id, armed);
         text.with("coordinator", Arg::Process(part.coordinator))
     }));
     let left = part.up.without(part.coordinator);
@@ -107,8 +119,8 @@ fn obeys(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part
 }
 
 /// Explains why a recovered process does not know the decision, and which processes it needs.
-fn recovering(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &Part) -> Why {
-    let claim = of_txn("three-phase-commit.why.recovering", id, txn).with("stage", Arg::Word(stage_key(part.stage)));
+fn recovering(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: &SiteTxn) -> Why {
+    let claim = txn_text("three-phase-commit.why.recovering", id, txn).with("stage", Arg::Word(stage_key(part.stage)));
     let others: Vec<ProcessId> = part.group().without(id).to_vec();
     let mut facts = Vec::new();
     let is_active = |other: &ProcessId| {
@@ -118,16 +130,16 @@ fn recovering(world: &World<ThreePhaseCommit>, id: ProcessId, txn: TxnId, part: 
     if !active.is_empty() {
         facts.push(about("three-phase-commit.why.will_tell", id).with("nodes", names(world, &active)));
     }
-    let told: Vec<ProcessId> = part.reports.keys().copied().collect();
-    facts.push(about("three-phase-commit.why.failed_too", id).with("nodes", names(world, &told)));
+    let reporters: Vec<ProcessId> = part.reports.keys().copied().collect();
+    facts.push(about("three-phase-commit.why.failed_too", id).with("nodes", names(world, &reporters)));
     let last = part.reports.values().fold(part.up, |set, report| set & report.up);
-    let recovered = told.iter().fold(NodeSet::of(id), |set, other| set.with(*other));
+    let recovered = reporters.iter().fold(NodeSet::of(id), |set, other| set.with(*other));
     let needed = (last - recovered).to_vec();
-    if verdict_of_recovered(id, part).is_none() {
+    if total_failure_outcome(id, part).is_none() {
         facts.push(about("three-phase-commit.why.needs", id).with("nodes", names(world, &needed)));
     }
     facts.extend(obstacles(world, id, &others));
     let timer = armed(world, id, Timer::Ask(txn));
-    facts.extend(timer.map(|armed| at("three-phase-commit.why.asks_at", id, armed)));
+    facts.extend(timer.map(|armed| timer_text("three-phase-commit.why.asks_at", id, armed)));
     answer(claim, Text::key("three-phase-commit.why.rule.recovering"), LAST_TO_FAIL, facts)
 }

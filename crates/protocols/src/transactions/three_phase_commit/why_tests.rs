@@ -1,7 +1,7 @@
 //! Tests of the explanations for coordinators, participants and clients.
 
 use super::{Config, MANAGER, ThreePhaseCommit};
-use crate::transactions::atomic_commit::rehearsal::{Run, claims, facts};
+use crate::transactions::atomic_commit::harness::{Run, claims, facts};
 use consistory_kernel::{Edit, MS, ProcessId};
 use consistory_scene::Subject;
 
@@ -12,13 +12,13 @@ const C1: ProcessId = ProcessId(3);
 /// Starts a run with two participants and a latency of 10 ms, in which c1 writes x and y. Vote requests start at 30 ms,
 /// all votes arrive by 60 ms, and all acknowledgements by 90 ms.
 fn begun() -> Run<ThreePhaseCommit> {
-    let mut run = Run::<ThreePhaseCommit>::of(3, Config::textbook());
+    let mut run = Run::<ThreePhaseCommit>::with_nodes(3, Config::textbook());
     run.invoke("txn write x 1, write y 1");
     run
 }
 
 #[test]
-fn each_phase_has_its_reason() {
+fn each_phase_is_explained() {
     let mut run = begun();
     run.until(25 * MS);
     assert_eq!(run.claims(Subject::Node(MANAGER)), ["executing"]);
@@ -50,7 +50,7 @@ fn a_new_coordinator_asks_for_states() {
 }
 
 #[test]
-fn who_has_failed_needs_the_last_to_fail() {
+fn a_recovered_process_waits_for_the_last_to_fail() {
     let mut run = begun();
     run.until(61 * MS);
     for id in [MANAGER, RM1, RM2] {

@@ -2,12 +2,12 @@
 
 use super::message::Message;
 use super::mutants::Mutant;
-use super::node::{Coordination, Node};
+use super::node::{CoordinatorTxn, Node};
 use super::record::Record;
 use super::{Begin, Presume, Timer, TwoPhaseCommit};
-use crate::transactions::atomic_commit::judge::{Happened, Role};
+use crate::transactions::atomic_commit::checker::{MonitorEvent, Role};
 use crate::transactions::atomic_commit::op::Reply;
-use crate::transactions::atomic_commit::site::{Commit, Logged};
+use crate::transactions::atomic_commit::site::{CommitProtocol, LogRecord};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, fact, number};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
 
@@ -25,14 +25,14 @@ impl Node {
         self.log_start(cx, txn, &members);
         cx.note("transaction.asks", &[fact(txn), number("participants", members.len())]);
         let votes = first.into_iter().collect();
-        let coordination = Coordination { members: members.clone(), reads, votes, decided: None };
+        let coordination = CoordinatorTxn { members: members.clone(), reads, votes, decided: None };
         self.coordinated.insert(txn, coordination);
-        let patience = cx.config().vote_timeout;
-        cx.set_timer(Timer::Votes(txn), patience..=patience);
+        let timeout = cx.config().vote_timeout;
+        cx.set_timer(Timer::Votes(txn), timeout..=timeout);
         let me = cx.me();
         let asked = members.iter().map(|member| member.id).filter(|id| *id != me);
         for id in asked.filter(|id| first.is_none_or(|(voted, _)| voted != *id)) {
-            self.tell_in_turn(cx, id, Message::VoteReq { txn, members: members.clone() });
+            self.send_staggered(cx, id, Message::VoteReq { txn, members: members.clone() });
         }
         if members.iter().any(|member| member.id == me) {
             let vote = self.vote(cx, txn, members);
@@ -92,7 +92,7 @@ impl Node {
 
     /// Decides once a participant has voted no, or all have voted.
     fn maybe_decide(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
-        let Some(coordination) = self.coordinated.get(&txn).filter(|known| known.decided.is_none()) else { return };
+        let Some(coordination) = self.coordinated.get(&txn).filter(|state| state.decided.is_none()) else { return };
         let against = coordination.votes.values().any(|vote| *vote == Vote::No);
         let all = coordination.votes.len() == coordination.members.len();
         if against {
@@ -107,7 +107,7 @@ impl Node {
 
     /// Aborts because a vote did not arrive in time (§7.4).
     pub(super) fn on_vote_timeout(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
-        let Some(coordination) = self.coordinated.get(&txn).filter(|known| known.decided.is_none()) else { return };
+        let Some(coordination) = self.coordinated.get(&txn).filter(|state| state.decided.is_none()) else { return };
         let missing = number("missing", coordination.members.len() - coordination.votes.len());
         if cx.is_off(Mutant::SilenceIsYes) {
             cx.mark(MarkKind::Milestone, "two-phase-commit.decides.silence_is_yes", &[fact(txn), missing]);
@@ -125,11 +125,12 @@ impl Node {
         let me = cx.me();
         let reads = coordination.reads.clone();
         // A participant that voted no has aborted, and one that voted read-only does not need the decision.
-        let hears = |id: &ProcessId| match coordination.votes.get(id) {
+        let needs_decision = |id: &ProcessId| match coordination.votes.get(id) {
             Some(Vote::Yes) | None => true,
             Some(Vote::No | Vote::ReadOnly) => false,
         };
-        let mut targets: Vec<ProcessId> = coordination.members.iter().map(|member| member.id).filter(hears).collect();
+        let mut targets: Vec<ProcessId> =
+            coordination.members.iter().map(|member| member.id).filter(needs_decision).collect();
         let is_own = targets.contains(&me);
         targets.retain(|id| *id != me);
         let has_changes = is_own || !targets.is_empty();
@@ -137,16 +138,16 @@ impl Node {
         coordination.decided = Some((outcome, waiting));
         let record = Record::Decided { txn, outcome, targets: targets.clone(), reads: reads.clone() };
         self.log_decision(cx, record, has_changes);
-        self.site.happened.push(Happened::Decided { txn, outcome, role: Role::Coordinator, delays: cx.delays() });
+        self.site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Coordinator, delays: cx.delays() });
         for target in targets {
-            self.tell_in_turn(cx, target, Message::Decision { txn, outcome });
+            self.send_staggered(cx, target, Message::Decision { txn, outcome });
         }
         if is_own {
             // The shared log already has the decision.
             self.learn(cx, txn, outcome);
         }
         if cx.config().begin(cx.nodes()) != Begin::Participant {
-            TwoPhaseCommit::answer(self, cx, txn, Reply::of(outcome, reads));
+            TwoPhaseCommit::answer(self, cx, txn, Reply::from_outcome(outcome, reads));
         }
         self.await_acknowledgements(cx, txn);
     }
@@ -167,31 +168,31 @@ impl Node {
 
     /// Waits for the outstanding acknowledgements, or forgets the transaction if there are none.
     pub(super) fn await_acknowledgements(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
-        let Some((_, waiting)) = self.coordinated.get(&txn).and_then(|known| known.decided.as_ref()) else { return };
+        let Some((_, waiting)) = self.coordinated.get(&txn).and_then(|state| state.decided.as_ref()) else { return };
         if waiting.is_empty() {
             self.forget(cx, txn);
             return;
         }
-        let patience = cx.config().decision_timeout;
-        cx.set_timer(Timer::Resend(txn), patience..=patience);
+        let timeout = cx.config().decision_timeout;
+        cx.set_timer(Timer::Resend(txn), timeout..=timeout);
     }
 
     /// Resends the decision to the participants that have not acknowledged it.
     pub(super) fn resend(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
-        let Some((outcome, waiting)) = self.coordinated.get(&txn).and_then(|known| known.decided.clone()) else {
+        let Some((outcome, waiting)) = self.coordinated.get(&txn).and_then(|state| state.decided.clone()) else {
             return;
         };
         let word = ("outcome", Fact::Word(outcome.word()));
         cx.note("two-phase-commit.resends", &[fact(txn), word, number("waiting", waiting.len())]);
         for target in waiting {
-            self.tell(cx, target, Message::Decision { txn, outcome });
+            self.send(cx, target, Message::Decision { txn, outcome });
         }
         self.await_acknowledgements(cx, txn);
     }
 
     /// Handles a participant's acknowledgement that the decision is on its disk.
     pub(super) fn on_ack(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
-        let Some((_, waiting)) = self.coordinated.get_mut(&txn).and_then(|known| known.decided.as_mut()) else {
+        let Some((_, waiting)) = self.coordinated.get_mut(&txn).and_then(|state| state.decided.as_mut()) else {
             return;
         };
         waiting.retain(|id| *id != from);
@@ -205,15 +206,15 @@ impl Node {
     /// Forgets a transaction: either no participant will request its decision, or the presumption gives the right one.
     fn forget(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
         cx.cancel_timer(Timer::Resend(txn));
-        if let Some((outcome, _)) = self.coordinated.remove(&txn).and_then(|known| known.decided) {
+        if let Some((outcome, _)) = self.coordinated.remove(&txn).and_then(|state| state.decided) {
             self.begun.end(txn, outcome);
         }
     }
 
     /// Handles an in-doubt participant's decision request at the coordinator.
-    pub(super) fn answer_as_coordinator(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
-        match self.coordinated.get(&txn).map(|known| known.decided.clone()) {
-            Some(Some((outcome, _))) => self.tell(cx, from, Message::Decision { txn, outcome }),
+    pub(super) fn on_coordinator_decision_req(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
+        match self.coordinated.get(&txn).map(|state| state.decided.clone()) {
+            Some(Some((outcome, _))) => self.send(cx, from, Message::Decision { txn, outcome }),
             // The participant gets the decision once it is made.
             Some(None) => {}
             None if self.site.running.contains_key(&txn) => {}
@@ -221,10 +222,10 @@ impl Node {
                 let outcome = cx.config().presumed();
                 let word = ("outcome", Fact::Word(outcome.word()));
                 cx.note("two-phase-commit.presumes", &[fact(txn), ("asker", Fact::Process(from)), word]);
-                self.site.happened.push(Happened::Presumed { txn, outcome, asker: from });
+                self.site.happened.push(MonitorEvent::Presumed { txn, outcome, asker: from });
                 // A `BeginCommit` that arrives after this response must be ignored.
                 self.begun.end(txn, outcome);
-                self.tell(cx, from, Message::Decision { txn, outcome });
+                self.send(cx, from, Message::Decision { txn, outcome });
             }
         }
     }

@@ -29,13 +29,13 @@ pub fn formula(config: &Config, nodes: u16, costs: &Costs) -> Option<Formula> {
         Begin::Coordinator | Begin::Together => 0,
     };
     let others = count - u16::from(has_own);
-    let told = others - (read_only - own_read_only);
+    let notified = others - (read_only - own_read_only);
     let delays = match begin {
         Begin::Participant if count == 1 && !is_asked_first => 2,
         Begin::Participant => 4,
         Begin::Together if has_own && others == 0 => 0,
         // The participant on the coordinator's node learns the outcome when the last vote arrives.
-        Begin::Together if has_own && told == 0 => 2,
+        Begin::Together if has_own && notified == 0 => 2,
         Begin::Coordinator | Begin::Together => 3,
     };
     Some(Formula {

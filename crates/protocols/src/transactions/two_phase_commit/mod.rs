@@ -15,6 +15,7 @@
 //! - [`view`] renders, [`why`] explains, and [`spec`] describes the protocol to the registry.
 
 mod coordinator;
+mod execution;
 pub mod formula;
 pub mod message;
 pub mod mutants;
@@ -31,7 +32,6 @@ mod view;
 mod why;
 #[cfg(test)]
 mod why_tests;
-mod work;
 
 use crate::transactions::atomic_commit::op::Transaction;
 use crate::transactions::atomic_commit::placement::Placement;
@@ -215,7 +215,7 @@ impl Protocol for TwoPhaseCommit {
         live stagger in "transaction.parameter.": STAGGER,
     } };
 
-    const DECIDED: Option<u8> = Some(crate::transactions::atomic_commit::judge::COMMITTED);
+    const DECIDED: Option<u8> = Some(crate::transactions::atomic_commit::checker::COMMITTED);
     const HAS_ONE_SERVER: bool = true;
 
     fn start(cx: &mut Cx<'_, Self>, durable: &Durable) -> Node {

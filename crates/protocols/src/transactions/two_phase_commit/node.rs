@@ -3,11 +3,11 @@
 use super::message::Message;
 use super::record::{Record, Write};
 use super::{COORDINATOR, Timer, TwoPhaseCommit};
-use crate::transactions::atomic_commit::execution::Past;
-use crate::transactions::atomic_commit::judge::Happened;
+use crate::transactions::atomic_commit::checker::MonitorEvent;
+use crate::transactions::atomic_commit::execution::RecentTxns;
 use crate::transactions::atomic_commit::log::LogWrite;
 use crate::transactions::atomic_commit::outbox::Outbox;
-use crate::transactions::atomic_commit::site::{Site, Undecided};
+use crate::transactions::atomic_commit::site::{Site, UndecidedTxn};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, work};
 use consistory_kernel::{Cx, Event, Map, ProcessId};
 
@@ -15,13 +15,13 @@ use consistory_kernel::{Cx, Event, Map, ProcessId};
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
     /// The protocol-independent state.
-    pub site: Site<Record, Joined, Ended>,
+    pub site: Site<Record, ParticipantTxn, Ended>,
     /// The transactions that this node coordinates.
-    pub coordinated: Map<TxnId, Coordination>,
+    pub coordinated: Map<TxnId, CoordinatorTxn>,
     /// The transactions whose commit this node has begun in this incarnation.
-    pub(super) begun: Past<Outcome>,
+    pub(super) begun: RecentTxns<Outcome>,
     /// The coordinator's incarnation, as far as this node knows.
-    pub(super) coordinator_life: u32,
+    pub(super) coordinator_incarnation: u32,
     /// The unsent messages of the current rounds.
     pub outbox: Outbox<Message>,
     /// The transactions whose decision is not acknowledged yet, because its record is not on disk.
@@ -32,7 +32,7 @@ pub struct Node {
 
 /// The coordinator's state for one transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Coordination {
+pub struct CoordinatorTxn {
     /// The participants.
     pub members: Vec<Member>,
     /// The results of the reads, if this node replies to the client.
@@ -45,7 +45,7 @@ pub struct Coordination {
 
 /// A participant's state for an undecided transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Joined {
+pub struct ParticipantTxn {
     /// The home node, which executes the transaction.
     pub home: ProcessId,
     /// The participants, once they are known.
@@ -85,7 +85,7 @@ impl From<Outcome> for Ended {
     }
 }
 
-impl Undecided for Joined {
+impl UndecidedTxn for ParticipantTxn {
     fn begun(home: ProcessId) -> Self {
         Self { home, members: Vec::new(), reply: None, phase: Phase::Working }
     }
@@ -103,7 +103,7 @@ impl Undecided for Joined {
     }
 }
 
-impl Joined {
+impl ParticipantTxn {
     /// Returns whether the participant has requested the decision and timed out without getting it.
     pub fn is_blocked(&self) -> bool {
         matches!(self.phase, Phase::Prepared { asked: 2.., .. })
@@ -129,7 +129,7 @@ impl Node {
             Message::BeginCommit { txn, members, vote, life } => {
                 self.on_begin_commit(cx, from, txn, members, vote, life);
             }
-            Message::Hello { life } => self.coordinator_life = life,
+            Message::Hello { life } => self.coordinator_incarnation = life,
             Message::VoteReq { txn, members } => self.on_vote_req(cx, txn, members),
             Message::Vote { txn, vote } => self.on_vote(cx, from, txn, vote),
             Message::Decision { txn, outcome } => self.on_decision(cx, from, txn, outcome),
@@ -145,9 +145,9 @@ impl Node {
             Timer::Request(txn) => work::on_request_timeout(self, cx, txn),
             Timer::Lock(txn) => work::on_lock_timeout(self, cx, txn),
             Timer::Votes(txn) => self.on_vote_timeout(cx, txn),
-            Timer::Doubt(txn) => self.on_doubt(cx, txn),
+            Timer::Doubt(txn) => self.on_decision_timeout(cx, txn),
             Timer::Resend(txn) => self.resend(cx, txn),
-            Timer::Outbox => self.post(cx),
+            Timer::Outbox => self.send_next(cx),
         }
     }
 
@@ -162,7 +162,7 @@ impl Node {
 
     /// Flushes the log and acknowledges the decisions that were buffered.
     pub(super) fn flush(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
-        self.site.happened.push(Happened::Forced { txn });
+        self.site.happened.push(MonitorEvent::Forced { txn });
         let records = self.site.log.flush();
         cx.persist(Write::Log(LogWrite::Force(records)));
         for txn in core::mem::take(&mut self.unacknowledged) {
@@ -171,32 +171,32 @@ impl Node {
     }
 
     pub(super) fn acknowledge(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
-        self.site.happened.push(Happened::Acknowledged { txn });
+        self.site.happened.push(MonitorEvent::Acknowledged { txn });
         cx.send(COORDINATOR, Message::Ack { txn });
     }
 
     /// Sends and counts a message of the commit protocol.
-    pub(super) fn tell(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, to: ProcessId, message: Message) {
+    pub(super) fn send(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, to: ProcessId, message: Message) {
         if let Some(txn) = message.txn() {
-            self.site.happened.push(Happened::Message { txn });
+            self.site.happened.push(MonitorEvent::Message { txn });
         }
         cx.send(to, message);
     }
 
     /// Sends one message of a round, through the outbox if rounds are staggered.
-    pub(super) fn tell_in_turn(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, to: ProcessId, message: Message) {
+    pub(super) fn send_staggered(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, to: ProcessId, message: Message) {
         let stagger = cx.config().stagger;
         if stagger == 0 && self.outbox.is_empty() {
-            self.tell(cx, to, message);
-        } else if self.outbox.put(to, message) {
+            self.send(cx, to, message);
+        } else if self.outbox.push(to, message) {
             cx.set_timer(Timer::Outbox, stagger..=stagger);
         }
     }
 
     /// Sends the next message in the outbox.
-    fn post(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>) {
-        if let Some((to, message)) = self.outbox.take() {
-            self.tell(cx, to, message);
+    fn send_next(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>) {
+        if let Some((to, message)) = self.outbox.pop() {
+            self.send(cx, to, message);
         }
         if !self.outbox.is_empty() {
             let stagger = cx.config().stagger;

@@ -5,10 +5,10 @@ use super::mutants::Mutant;
 use super::node::{Ended, Node, Phase};
 use super::record::Record;
 use super::{COORDINATOR, Presume, Timer, TwoPhaseCommit};
-use crate::transactions::atomic_commit::judge::{Happened, Role};
+use crate::transactions::atomic_commit::checker::{MonitorEvent, Role};
 use crate::transactions::atomic_commit::op::Reply;
-use crate::transactions::atomic_commit::site::{Commit, Logged, Undecided, Wait};
-use crate::transactions::atomic_commit::work::{abort_work, wait_for, wake};
+use crate::transactions::atomic_commit::site::{CommitProtocol, LogRecord, UndecidedTxn, Wait};
+use crate::transactions::atomic_commit::work::{abort_work, arm_timeout, wake};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, Vote, fact};
 use consistory_kernel::{Cx, Fact, ProcessId};
 
@@ -16,21 +16,21 @@ impl Node {
     /// Asks the coordinator to commit a transaction that this participant executed. Under presumed commit no
     /// participant may prepare before the coordinator has logged the participants, so this one waits for the vote
     /// request.
-    pub(super) fn ask_to_commit(
+    pub(super) fn request_commit(
         &mut self,
         cx: &mut Cx<'_, TwoPhaseCommit>,
         txn: TxnId,
         members: Vec<Member>,
         reads: Vec<Option<i64>>,
     ) {
-        let life = self.coordinator_life;
-        if let Some(joined) = self.site.parts.get_mut(&txn) {
-            joined.reply = Some(reads);
+        let life = self.coordinator_incarnation;
+        if let Some(part) = self.site.parts.get_mut(&txn) {
+            part.reply = Some(reads);
         }
         let vote = match cx.config().presume {
             Presume::Nothing | Presume::Abort => Some(self.vote(cx, txn, members.clone())),
             Presume::Commit => {
-                wait_for(cx, Wait::Request, txn);
+                arm_timeout(cx, Wait::Request, txn);
                 None
             }
         };
@@ -42,7 +42,7 @@ impl Node {
             return;
         }
         cx.note("two-phase-commit.begins", &[fact(txn)]);
-        self.tell(cx, COORDINATOR, Message::BeginCommit { txn, members, vote, life });
+        self.send(cx, COORDINATOR, Message::BeginCommit { txn, members, vote, life });
     }
 
     /// Handles the coordinator's vote request.
@@ -51,7 +51,7 @@ impl Node {
         let is_lost = !members.contains(&me);
         let vote = match self.site.parts.get(&txn) {
             // Repeat the vote, which may have been lost.
-            Some(joined) if joined.is_in_doubt() => Some(Vote::Yes),
+            Some(part) if part.is_in_doubt() => Some(Vote::Yes),
             Some(_) if !is_lost && self.site.store.is_done(txn) => Some(self.vote(cx, txn, members)),
             Some(_) => {
                 cx.note("two-phase-commit.votes.lost", &[fact(txn)]);
@@ -61,7 +61,7 @@ impl Node {
             None => self.vote_again(txn),
         };
         if let Some(vote) = vote {
-            self.tell(cx, COORDINATOR, Message::Vote { txn, vote });
+            self.send(cx, COORDINATOR, Message::Vote { txn, vote });
         }
     }
 
@@ -79,17 +79,17 @@ impl Node {
     /// Votes on the executed part. A yes commits the participant to follow the decision, so it first forces a record
     /// with everything needed to do so.
     pub(super) fn vote(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, members: Vec<Member>) -> Vote {
-        let Some(joined) = self.site.parts.get_mut(&txn) else { return Vote::No };
+        let Some(part) = self.site.parts.get_mut(&txn) else { return Vote::No };
         let changes = self.site.store.changes(txn);
         let vote = if core::mem::take(&mut self.site.is_unwilling) {
             Vote::No
-        } else if cx.config().read_only && changes.is_empty() && joined.reply.is_none() {
+        } else if cx.config().read_only && changes.is_empty() && part.reply.is_none() {
             Vote::ReadOnly
         } else {
             Vote::Yes
         };
         cx.cancel_timer(Timer::Request(txn));
-        self.site.happened.push(Happened::Voted { txn, vote });
+        self.site.happened.push(MonitorEvent::Voted { txn, vote });
         match vote {
             Vote::No => {
                 cx.note("transaction.votes.no", &[fact(txn)]);
@@ -103,12 +103,12 @@ impl Node {
                 wake(self, cx, done);
             }
             Vote::Yes => {
-                joined.members.clone_from(&members);
-                joined.phase = Phase::Prepared { asked: 0, helpless: Vec::new() };
-                let reply = joined.reply.clone();
+                part.members.clone_from(&members);
+                part.phase = Phase::Prepared { asked: 0, helpless: Vec::new() };
+                let reply = part.reply.clone();
                 self.log_yes(cx, Record::Yes { txn, members, changes, reply });
-                let patience = cx.config().decision_timeout;
-                cx.set_timer(Timer::Doubt(txn), patience..=patience);
+                let timeout = cx.config().decision_timeout;
+                cx.set_timer(Timer::Doubt(txn), timeout..=timeout);
                 if cx.is_off(Mutant::UnlockAtVote) {
                     let done = self.site.store.unlock(txn);
                     wake(self, cx, done);
@@ -137,15 +137,15 @@ impl Node {
         txn: TxnId,
         outcome: Outcome,
     ) {
-        let Some(joined) = self.site.parts.get(&txn) else {
+        let Some(part) = self.site.parts.get(&txn) else {
             self.on_repeated_decision(cx, from, txn, outcome);
             return;
         };
-        let is_from_peer = joined.is_in_doubt() && from != COORDINATOR;
+        let is_from_peer = part.is_in_doubt() && from != COORDINATOR;
         let facts = [("from", Fact::Process(from)), ("outcome", Fact::Word(outcome.word()))];
         let key = if is_from_peer { "two-phase-commit.learns.peer" } else { "transaction.learns" };
         cx.note(key, &[fact(txn), facts[0], facts[1]]);
-        let is_stable = if !joined.is_in_doubt() && outcome == Outcome::Abort {
+        let is_stable = if !part.is_in_doubt() && outcome == Outcome::Abort {
             abort_work(self, cx, txn);
             true
         } else {
@@ -183,23 +183,23 @@ impl Node {
     /// Commits or rolls back, and releases the locks. Returns `true` if the participant would not request the decision
     /// again after a restart.
     pub(super) fn learn(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, outcome: Outcome) -> bool {
-        let Some(joined) = self.site.parts.remove(&txn) else { return true };
+        let Some(part) = self.site.parts.remove(&txn) else { return true };
         cx.cancel_timer(Timer::Doubt(txn));
         cx.cancel_timer(Timer::Request(txn));
         cx.cancel_timer(Timer::Lock(txn));
         let record = Record::Learned { txn, outcome };
-        let is_forced = joined.is_in_doubt() && cx.config().forces_learned(cx.nodes(), outcome);
+        let is_forced = part.is_in_doubt() && cx.config().forces_learned(cx.nodes(), outcome);
         if is_forced {
             self.force(cx, record);
         } else {
             self.site.log.write(record);
         }
-        let is_stable = is_forced || !joined.is_in_doubt();
+        let is_stable = is_forced || !part.is_in_doubt();
         self.site.past.end(txn, Ended::Decided(outcome));
-        self.site.happened.push(Happened::Decided { txn, outcome, role: Role::Participant, delays: cx.delays() });
+        self.site.happened.push(MonitorEvent::Decided { txn, outcome, role: Role::Participant, delays: cx.delays() });
         let done = self.site.store.end(txn, outcome);
-        if let Some(reads) = joined.reply {
-            TwoPhaseCommit::answer(self, cx, txn, Reply::of(outcome, reads));
+        if let Some(reads) = part.reply {
+            TwoPhaseCommit::answer(self, cx, txn, Reply::from_outcome(outcome, reads));
         }
         wake(self, cx, done);
         is_stable

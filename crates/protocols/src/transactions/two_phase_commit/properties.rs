@@ -1,8 +1,8 @@
 //! The properties checked after every step: those of atomic commit, and those specific to this protocol.
 
 use super::TwoPhaseCommit;
-use super::node::Joined;
-use crate::transactions::atomic_commit::judge::Judge;
+use super::node::ParticipantTxn;
+use crate::transactions::atomic_commit::checker::Checker;
 use crate::transactions::atomic_commit::spec::commit_properties;
 use consistory_kernel::{Observation, Observer, Ruling};
 use consistory_scene::Harm;
@@ -20,7 +20,7 @@ commit_properties! { "two-phase-commit.property.", doubt from BHG_2PC, atomic un
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     /// The checker of the atomic commit properties.
-    pub judge: Judge,
+    pub judge: Checker,
 }
 
 impl Observer<TwoPhaseCommit> for Monitor {
@@ -28,7 +28,7 @@ impl Observer<TwoPhaseCommit> for Monitor {
     fn observe(&mut self, world: &Observation<'_, TwoPhaseCommit>, ruling: &mut Ruling) {
         self.judge.observe(world, ruling);
         let Some(node) = world.node() else { return };
-        if node.site.parts.values().any(Joined::is_blocked) {
+        if node.site.parts.values().any(ParticipantTxn::is_blocked) {
             ruling.reach(BLOCKED);
         }
         if node.is_helped {

@@ -1,7 +1,7 @@
 //! Log records and stable storage.
 
 use crate::blocks::kv::Key;
-use crate::transactions::atomic_commit::site::Logged;
+use crate::transactions::atomic_commit::site::LogRecord;
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, log};
 use consistory_kernel::ProcessId;
 
@@ -51,7 +51,7 @@ pub enum Record {
     },
 }
 
-impl Logged for Record {
+impl LogRecord for Record {
     fn txn(&self) -> TxnId {
         match self {
             Self::Start { txn, .. }

@@ -5,20 +5,20 @@
 //! resends unacknowledged decisions. For a transaction that is not in its log, it responds with the presumed outcome.
 
 use super::message::Message;
-use super::node::{Coordination, Ended, Joined, Node, Phase};
+use super::node::{CoordinatorTxn, Ended, Node, ParticipantTxn, Phase};
 use super::record::{Durable, Record, Write};
 use super::{Begin, COORDINATOR, TwoPhaseCommit};
 use crate::blocks::kv::Key;
-use crate::transactions::atomic_commit::execution::Past;
+use crate::transactions::atomic_commit::execution::RecentTxns;
 use crate::transactions::atomic_commit::log::LogWrite;
 use crate::transactions::atomic_commit::op::Reply;
 use crate::transactions::atomic_commit::outbox::Outbox;
-use crate::transactions::atomic_commit::site::{Logged, Site};
+use crate::transactions::atomic_commit::site::{LogRecord, Site};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, fact, number};
 use consistory_kernel::{Cx, Map, MarkKind, ProcessId};
 
 /// The prepared transactions found in the log, each with its state and writes.
-type Promises = Map<TxnId, (Joined, Vec<(Key, i64)>)>;
+type PreparedTxns = Map<TxnId, (ParticipantTxn, Vec<(Key, i64)>)>;
 
 impl Node {
     /// Boots from stable storage.
@@ -27,8 +27,8 @@ impl Node {
         let mut node = Self {
             site: Site::boot(durable),
             coordinated: Map::new(),
-            begun: Past::default(),
-            coordinator_life: 1,
+            begun: RecentTxns::default(),
+            coordinator_incarnation: 1,
             outbox: Outbox::default(),
             unacknowledged: Vec::new(),
             is_helped: false,
@@ -36,16 +36,16 @@ impl Node {
         if cx.me() == COORDINATOR {
             let key = if node.site.life == 1 { "transaction.boots" } else { "transaction.recovers" };
             cx.mark(MarkKind::Leader, key, &[]);
-            node.tell_life(cx);
+            node.announce_incarnation(cx);
         }
-        let promises = node.replay(cx, durable);
-        node.take_up_promises(cx, promises);
-        node.take_up_coordination(cx);
+        let prepared = node.replay(cx, durable);
+        node.restore_prepared(cx, prepared);
+        node.recover_coordinator(cx);
         node
     }
 
     /// Announces a new incarnation to participants that initiate commits. They assume the first one by default.
-    fn tell_life(&self, cx: &mut Cx<'_, TwoPhaseCommit>) {
+    fn announce_incarnation(&self, cx: &mut Cx<'_, TwoPhaseCommit>) {
         if self.site.life > 1 && cx.config().begin(cx.nodes()) == Begin::Participant {
             for peer in cx.peers() {
                 cx.send(peer, Message::Hello { life: self.site.life });
@@ -54,37 +54,38 @@ impl Node {
     }
 
     /// Replays the log: redoes committed writes and collects the unfinished transactions.
-    fn replay(&mut self, cx: &Cx<'_, TwoPhaseCommit>, durable: &Durable) -> Promises {
-        let mut promises = Promises::new();
+    fn replay(&mut self, cx: &Cx<'_, TwoPhaseCommit>, durable: &Durable) -> PreparedTxns {
+        let mut prepared = PreparedTxns::new();
         for record in durable.log.iter() {
             let txn = record.txn();
             match record {
                 Record::Start { members, .. } => {
-                    self.coordinated.insert(txn, Coordination::of(members.clone()));
+                    self.coordinated.insert(txn, CoordinatorTxn::new(members.clone()));
                 }
                 Record::Decided { outcome, targets, reads, .. } => {
                     self.replay_decision(cx, txn, *outcome, targets, reads);
-                    self.replay_learned(&mut promises, txn, *outcome);
+                    self.replay_learned(&mut prepared, txn, *outcome);
                 }
                 Record::End { .. } => {
                     self.coordinated.remove(&txn);
                 }
                 Record::Yes { members, changes, reply, .. } => {
                     let phase = Phase::Prepared { asked: 0, helpless: Vec::new() };
-                    let joined = Joined { home: COORDINATOR, members: members.clone(), reply: reply.clone(), phase };
+                    let part =
+                        ParticipantTxn { home: COORDINATOR, members: members.clone(), reply: reply.clone(), phase };
                     self.site.past.begin(txn);
                     if reply.is_some() {
                         self.site.sessions.begin(txn);
                     }
-                    promises.insert(txn, (joined, changes.clone()));
+                    prepared.insert(txn, (part, changes.clone()));
                 }
                 Record::Learned { outcome, .. } => {
                     self.site.past.end(txn, Ended::Decided(*outcome));
-                    self.replay_learned(&mut promises, txn, *outcome);
+                    self.replay_learned(&mut prepared, txn, *outcome);
                 }
             }
         }
-        promises
+        prepared
     }
 
     /// Replays the coordinator's decision record.
@@ -97,45 +98,45 @@ impl Node {
         reads: &[Option<i64>],
     ) {
         if cx.config().begin(cx.nodes()) != Begin::Participant {
-            self.site.sessions.end(txn, Reply::of(outcome, reads.to_vec()));
+            self.site.sessions.end(txn, Reply::from_outcome(outcome, reads.to_vec()));
         }
         let waiting = if cx.config().is_acknowledged(outcome) { targets.to_vec() } else { Vec::new() };
         if waiting.is_empty() {
             self.coordinated.remove(&txn);
         } else {
-            let coordination = self.coordinated.entry(txn).or_insert_with(|| Coordination::of(Vec::new()));
+            let coordination = self.coordinated.entry(txn).or_insert_with(|| CoordinatorTxn::new(Vec::new()));
             coordination.decided = Some((outcome, waiting));
         }
     }
 
     /// Replays a decision at a participant, and redoes the writes if it is a commit.
-    fn replay_learned(&mut self, promises: &mut Promises, txn: TxnId, outcome: Outcome) {
-        let Some((joined, changes)) = promises.remove(&txn) else { return };
+    fn replay_learned(&mut self, prepared: &mut PreparedTxns, txn: TxnId, outcome: Outcome) {
+        let Some((part, changes)) = prepared.remove(&txn) else { return };
         if outcome == Outcome::Commit {
             self.site.store.redo(&changes);
         }
-        if let Some(reads) = joined.reply {
-            self.site.sessions.end(txn, Reply::of(outcome, reads));
+        if let Some(reads) = part.reply {
+            self.site.sessions.end(txn, Reply::from_outcome(outcome, reads));
         }
     }
 
     /// Reacquires the locks of in-doubt transactions, and requests their decisions at once.
-    fn take_up_promises(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, promises: Promises) {
-        for (txn, (joined, changes)) in promises {
+    fn restore_prepared(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, prepared: PreparedTxns) {
+        for (txn, (part, changes)) in prepared {
             cx.note("two-phase-commit.relocks", &[fact(txn), number("changes", changes.len())]);
             self.site.store.restore(txn, &changes);
-            self.site.parts.insert(txn, joined);
+            self.site.parts.insert(txn, part);
             if cx.me() != COORDINATOR {
-                self.ask(cx, txn);
+                self.request_decision(cx, txn);
             }
         }
     }
 
     /// Aborts the coordinator's undecided transactions, also at the participant on its own node, and resends
     /// unacknowledged decisions.
-    fn take_up_coordination(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>) {
+    fn recover_coordinator(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>) {
         let found: Vec<(TxnId, bool)> =
-            self.coordinated.iter().map(|(txn, known)| (*txn, known.decided.is_some())).collect();
+            self.coordinated.iter().map(|(txn, state)| (*txn, state.decided.is_some())).collect();
         for (txn, is_decided) in found {
             if is_decided {
                 self.resend(cx, txn);
@@ -154,9 +155,9 @@ impl Node {
     }
 }
 
-impl Coordination {
+impl CoordinatorTxn {
     /// Creates the state of a transaction found in the log, with no votes.
-    fn of(members: Vec<Member>) -> Self {
+    fn new(members: Vec<Member>) -> Self {
         Self { members, reads: Vec::new(), votes: Map::new(), decided: None }
     }
 }

@@ -1,12 +1,12 @@
 //! Describes two-phase commit to the registry: defaults, conditions, directives and metrics.
 
 use super::mutants::Mutant;
-use super::node::{Joined, Node};
+use super::node::{Node, ParticipantTxn};
 use super::{Begin, Config, TwoPhaseCommit, properties};
 use crate::api::metadata::folder;
 use crate::api::spec::{Group, Metric, MutantInfo, Names, Property, Spec, calm_setup};
 use crate::blocks::why::alive;
-use crate::transactions::atomic_commit::spec::some;
+use crate::transactions::atomic_commit::spec::nodes_satisfy;
 use crate::transactions::atomic_commit::{Directive, spec};
 use consistory_kernel::{Setup, World};
 
@@ -36,13 +36,13 @@ impl Spec for TwoPhaseCommit {
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         match words {
             ["collecting"] => Some(alive(world).any(|(_, node)| node.is_collecting())),
-            ["blocked", whom] => {
-                let is_blocked = |node: &Node| node.site.parts.values().any(Joined::is_blocked);
-                some(world, whom, is_blocked)
+            ["blocked", selector] => {
+                let is_blocked = |node: &Node| node.site.parts.values().any(ParticipantTxn::is_blocked);
+                nodes_satisfy(world, selector, is_blocked)
             }
             ["voted", count] => {
                 let count: usize = count.parse().ok()?;
-                let has_votes = |node: &Node| node.coordinated.values().any(|known| known.votes.len() >= count);
+                let has_votes = |node: &Node| node.coordinated.values().any(|state| state.votes.len() >= count);
                 Some(alive(world).any(|(_, node)| has_votes(node)))
             }
             _ => spec::condition(world, words),

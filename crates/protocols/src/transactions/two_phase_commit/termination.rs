@@ -6,16 +6,16 @@ use super::message::Message;
 use super::mutants::Mutant;
 use super::node::{Ended, Node, Phase};
 use super::{COORDINATOR, Timer, TwoPhaseCommit};
-use crate::transactions::atomic_commit::judge::Happened;
-use crate::transactions::atomic_commit::site::Undecided;
+use crate::transactions::atomic_commit::checker::MonitorEvent;
+use crate::transactions::atomic_commit::site::UndecidedTxn;
 use crate::transactions::atomic_commit::work::abort_work;
 use crate::transactions::atomic_commit::{Outcome, TxnId, fact, number};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
 
 impl Node {
     /// Handles an in-doubt participant's timeout while it waits for the decision.
-    pub(super) fn on_doubt(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
-        if !self.site.parts.get(&txn).is_some_and(Undecided::is_in_doubt) {
+    pub(super) fn on_decision_timeout(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
+        if !self.site.parts.get(&txn).is_some_and(UndecidedTxn::is_in_doubt) {
             return;
         }
         if cx.is_off(Mutant::AbortInDoubt) {
@@ -23,13 +23,13 @@ impl Node {
             self.learn(cx, txn, Outcome::Abort);
             return;
         }
-        self.ask(cx, txn);
+        self.request_decision(cx, txn);
     }
 
     /// Sends the decision requests and arms the retry timer.
-    pub(super) fn ask(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
-        let Some(joined) = self.site.parts.get_mut(&txn) else { return };
-        let Phase::Prepared { asked, helpless } = &mut joined.phase else { return };
+    pub(super) fn request_decision(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId) {
+        let Some(part) = self.site.parts.get_mut(&txn) else { return };
+        let Phase::Prepared { asked, helpless } = &mut part.phase else { return };
         let key = match *asked {
             0 => "two-phase-commit.asks_decision",
             _ => "two-phase-commit.blocked",
@@ -42,42 +42,42 @@ impl Node {
         }
         *asked = asked.saturating_add(1);
         helpless.clear();
-        let mut questions = vec![(COORDINATOR, 0)];
+        let mut requests = vec![(COORDINATOR, 0)];
         if cx.config().cooperative {
-            let peers = joined.members.iter().filter(|member| member.id != COORDINATOR);
-            questions.extend(peers.map(|member| (member.id, member.life)));
+            let peers = part.members.iter().filter(|member| member.id != COORDINATOR);
+            requests.extend(peers.map(|member| (member.id, member.life)));
         }
-        self.site.happened.push(Happened::Doubted { txn });
+        self.site.happened.push(MonitorEvent::Doubted { txn });
         let me = cx.me();
-        for (id, life) in questions.into_iter().filter(|(id, _)| *id != me) {
-            self.tell(cx, id, Message::DecisionReq { txn, life });
+        for (id, life) in requests.into_iter().filter(|(id, _)| *id != me) {
+            self.send(cx, id, Message::DecisionReq { txn, life });
         }
-        let patience = cx.config().decision_timeout;
-        cx.set_timer(Timer::Doubt(txn), patience..=patience);
+        let timeout = cx.config().decision_timeout;
+        cx.set_timer(Timer::Doubt(txn), timeout..=timeout);
     }
 
     /// Handles an in-doubt participant's decision request.
     pub(super) fn on_decision_req(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId, life: u32) {
         if cx.me() == COORDINATOR {
-            self.answer_as_coordinator(cx, from, txn);
+            self.on_coordinator_decision_req(cx, from, txn);
             return;
         }
         let asker = ("asker", Fact::Process(from));
         if let Some(outcome) = self.known_outcome(cx, txn, life) {
             let word = ("outcome", Fact::Word(outcome.word()));
             cx.note("transaction.helps", &[fact(txn), asker, word]);
-            self.tell(cx, from, Message::Decision { txn, outcome });
+            self.send(cx, from, Message::Decision { txn, outcome });
         } else {
             cx.note("two-phase-commit.cannot_help", &[fact(txn), asker]);
-            self.tell(cx, from, Message::Uncertain { txn });
+            self.send(cx, from, Message::Uncertain { txn });
         }
     }
 
     /// Returns the outcome that this participant can report: the decision if it knows it, or abort if it has not voted
     /// yes and never will. Returns `None` if it is in doubt or may have voted read-only.
     fn known_outcome(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, txn: TxnId, life: u32) -> Option<Outcome> {
-        if let Some(joined) = self.site.parts.get(&txn) {
-            if joined.is_in_doubt() {
+        if let Some(part) = self.site.parts.get(&txn) {
+            if part.is_in_doubt() {
                 return None;
             }
             // If it executed its part in an earlier incarnation, it may have voted read-only then.
@@ -103,8 +103,8 @@ impl Node {
 
     /// Records that another participant does not know the decision either.
     pub(super) fn on_uncertain(&mut self, cx: &mut Cx<'_, TwoPhaseCommit>, from: ProcessId, txn: TxnId) {
-        let Some(joined) = self.site.parts.get_mut(&txn) else { return };
-        let Phase::Prepared { helpless, .. } = &mut joined.phase else { return };
+        let Some(part) = self.site.parts.get_mut(&txn) else { return };
+        let Phase::Prepared { helpless, .. } = &mut part.phase else { return };
         if !helpless.contains(&from) {
             helpless.push(from);
         }

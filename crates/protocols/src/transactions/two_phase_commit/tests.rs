@@ -6,25 +6,25 @@ use super::{Begin, COORDINATOR, Config, Presume, TwoPhaseCommit};
 use crate::api::scene_builder::scene_of;
 use crate::api::spec::{Names, Picture, Spec};
 use crate::transactions::atomic_commit::Directive;
-use crate::transactions::atomic_commit::judge::ABORTED_DESPITE_YES;
-use crate::transactions::atomic_commit::rehearsal::{Run, writes};
+use crate::transactions::atomic_commit::checker::ABORTED_DESPITE_YES;
+use crate::transactions::atomic_commit::harness::{Run, writes};
 use consistory_kernel::{Edit, MS, PPM, ProcessId};
 
 const BEGINS: [Begin; 3] = [Begin::Coordinator, Begin::Participant, Begin::Together];
 const PRESUMPTIONS: [Presume; 3] = [Presume::Nothing, Presume::Abort, Presume::Commit];
 
 /// Creates a run with the given number of participants and a latency of 10 ms.
-fn run_of(config: Config, participants: u16) -> Run<TwoPhaseCommit> {
-    Run::of(if config.begin == Begin::Together { participants } else { participants + 1 }, config)
+fn new_run(config: Config, participants: u16) -> Run<TwoPhaseCommit> {
+    Run::with_nodes(if config.begin == Begin::Together { participants } else { participants + 1 }, config)
 }
 
 #[test]
-fn costs_are_those_of_the_formulas() {
+fn costs_match_the_formulas() {
     for participants in 2..=5 {
         let count = u32::from(participants);
         for begin in BEGINS {
             for presume in PRESUMPTIONS {
-                let mut run = run_of(Config { begin, presume, ..Config::textbook() }, participants);
+                let mut run = new_run(Config { begin, presume, ..Config::textbook() }, participants);
                 run.invoke(&writes(participants));
                 run.until(300 * MS);
                 let is_collecting = u32::from(presume == Presume::Commit);
@@ -38,9 +38,10 @@ fn costs_are_those_of_the_formulas() {
                 let forced = count + 1 + is_collecting + learned;
                 let delays = if begin == Begin::Participant { 4 } else { 3 };
                 let costs = run.costs();
-                let told = (costs.messages, costs.forced, costs.delays);
-                assert_eq!(told, (messages, forced, delays), "{participants} {begin:?} {presume:?}");
-                let expected = formula(run.world.config(), run.world.node_count(), &costs).expect("it is committed");
+                let actual = (costs.messages, costs.forced, costs.delays);
+                assert_eq!(actual, (messages, forced, delays), "{participants} {begin:?} {presume:?}");
+                let expected =
+                    formula(run.world.config(), run.world.node_count(), &costs).expect("the transaction committed");
                 let expected = (expected.messages.value, expected.forced.value, expected.delays.value);
                 assert_eq!(expected, (messages, forced, u32::from(delays)), "{participants} {begin:?} {presume:?}");
                 assert!(run.world.findings().is_empty());
@@ -55,15 +56,16 @@ fn read_only_participants_cost_what_the_formulas_say() {
     for op in ops {
         for begin in BEGINS {
             for presume in PRESUMPTIONS {
-                let mut run = run_of(Config { begin, presume, read_only: true, ..Config::textbook() }, 3);
+                let mut run = new_run(Config { begin, presume, read_only: true, ..Config::textbook() }, 3);
                 run.invoke(op);
                 run.until(300 * MS);
                 let costs = run.costs();
-                let expected = formula(run.world.config(), run.world.node_count(), &costs).expect("it is committed");
-                let told = (costs.messages, costs.forced, u32::from(costs.delays));
+                let expected =
+                    formula(run.world.config(), run.world.node_count(), &costs).expect("the transaction committed");
+                let actual = (costs.messages, costs.forced, u32::from(costs.delays));
                 let expected = (expected.messages.value, expected.forced.value, expected.delays.value);
-                assert_eq!(told, expected, "{op} {begin:?} {presume:?}");
-                assert!(run.is_so("quiet") && run.world.findings().is_empty());
+                assert_eq!(actual, expected, "{op} {begin:?} {presume:?}");
+                assert!(run.holds("quiet") && run.world.findings().is_empty());
             }
         }
     }
@@ -71,20 +73,20 @@ fn read_only_participants_cost_what_the_formulas_say() {
 
 /// One node crashes at any time and restarts. The transaction is atomic and terminates.
 #[test]
-fn a_crash_at_any_time_leaves_all_or_nothing() {
+fn a_crash_at_any_time_preserves_atomicity() {
     let configs = BEGINS.iter().flat_map(|begin| PRESUMPTIONS.iter().map(move |presume| (*begin, *presume)));
-    for (place, (begin, presume)) in configs.enumerate() {
+    for (index, (begin, presume)) in configs.enumerate() {
         let config = Config {
             begin,
             presume,
-            read_only: place % 2 == 0,
-            cooperative: place % 3 == 0,
+            read_only: index % 2 == 0,
+            cooperative: index % 3 == 0,
             stagger: 3 * MS,
             ..Config::textbook()
         };
         for crashed in (0..3).map(ProcessId) {
             for time in (10..130).step_by(3) {
-                let mut run = run_of(config.clone(), if begin == Begin::Together { 3 } else { 2 });
+                let mut run = new_run(config.clone(), if begin == Begin::Together { 3 } else { 2 });
                 run.invoke("txn write x 1, write y 1, read w");
                 run.until(time * MS);
                 run.crash(crashed);
@@ -99,7 +101,7 @@ fn a_crash_at_any_time_leaves_all_or_nothing() {
 }
 
 #[test]
-fn a_request_that_arrives_twice_is_executed_once() {
+fn a_duplicate_request_is_executed_once() {
     for begin in BEGINS {
         let mut setup = TwoPhaseCommit::defaults();
         setup.config.begin = begin;
@@ -108,40 +110,40 @@ fn a_request_that_arrives_twice_is_executed_once() {
         run.invoke("txn add x 1, add y 1");
         run.until(1_500 * MS);
         assert_eq!((run.value("x"), run.value("y")), (Some(1), Some(1)), "{begin:?}");
-        assert!(run.is_so("quiet") && run.world.findings().is_empty());
+        assert!(run.holds("quiet") && run.world.findings().is_empty());
     }
 }
 
 #[test]
-fn what_a_client_was_told_to_be_aborted_is_never_executed() {
+fn a_transaction_reported_as_aborted_is_never_executed() {
     for begin in [Begin::Coordinator, Begin::Participant, Begin::Together] {
         for presume in [Presume::Nothing, Presume::Abort, Presume::Commit] {
             let config = Config { begin, presume, ..Config::textbook() };
-            run_of(config, 2).assert_aborted_for_good(&format!("{begin:?} {presume:?}"));
+            new_run(config, 2).assert_abort_is_final(&format!("{begin:?} {presume:?}"));
         }
     }
 }
 
 /// AC4: if nothing fails and all vote yes, the decision is commit, provided that the vote timeout is long enough.
 #[test]
-fn a_coordinator_without_patience_aborts_what_all_have_voted_for() {
-    for (patience, is_aborted) in [(15 * MS, true), (150 * MS, false)] {
-        let mut run = run_of(Config { vote_timeout: patience, ..Config::textbook() }, 2);
+fn a_short_vote_timeout_aborts_despite_unanimous_yes() {
+    for (timeout, is_aborted) in [(15 * MS, true), (150 * MS, false)] {
+        let mut run = new_run(Config { vote_timeout: timeout, ..Config::textbook() }, 2);
         run.invoke("txn write x 1, write y 1");
         run.until(1_000 * MS);
-        assert_eq!(run.world.reached() >> ABORTED_DESPITE_YES & 1 == 1, is_aborted, "{patience}");
-        assert_eq!(run.is_so("committed 1"), !is_aborted, "{patience}");
+        assert_eq!(run.world.reached() >> ABORTED_DESPITE_YES & 1 == 1, is_aborted, "{timeout}");
+        assert_eq!(run.holds("committed 1"), !is_aborted, "{timeout}");
     }
 }
 
 #[test]
-fn a_participant_that_must_votes_no() {
+fn the_vote_no_directive_aborts_one_transaction() {
     let mut setup = TwoPhaseCommit::defaults();
     setup.directives.push((ProcessId(2), Directive::VoteNo));
     let mut run = Run::new(&setup);
     run.invoke("txn write x 1, write y 1");
     run.until(300 * MS);
-    assert!(run.is_so("aborted 1") && !run.is_so("committed 1"));
+    assert!(run.holds("aborted 1") && !run.holds("committed 1"));
     run.invoke("txn write x 2, write y 2");
     run.until(600 * MS);
     assert_eq!((run.value("x"), run.value("y")), (Some(2), Some(2)));
@@ -149,42 +151,42 @@ fn a_participant_that_must_votes_no() {
 
 /// rm1 is in doubt and restarts with its log intact. Another transaction on the same key must wait.
 #[test]
-fn what_is_in_doubt_is_locked_after_a_restart() {
-    let mut run = run_of(Config { lock_timeout: 2_000 * MS, ..Config::textbook() }, 2);
+fn an_in_doubt_transaction_is_relocked_after_a_restart() {
+    let mut run = new_run(Config { lock_timeout: 2_000 * MS, ..Config::textbook() }, 2);
     run.invoke("txn write x 1, write y 1");
     run.until(42 * MS);
     let rm1 = ProcessId(1);
-    assert!(run.is_so("in-doubt 2"));
+    assert!(run.holds("in-doubt 2"));
     run.apply(&Edit::Partition(vec![vec![rm1], vec![COORDINATOR, ProcessId(2)]]));
     run.crash(rm1);
     run.apply(&Edit::Restart(rm1));
-    assert!(run.is_so("in-doubt rm1") && run.is_so("value x 1"));
-    let node: &Node = run.world.node(rm1).expect("it is up");
+    assert!(run.holds("in-doubt rm1") && run.holds("value x 1"));
+    let node: &Node = run.world.node(rm1).expect("the node is up");
     assert_eq!(node.site.store.entries().filter(|(_, _, lock)| lock.is_some()).count(), 1);
     run.apply(&Edit::Heal);
     run.until(1_000 * MS);
-    assert!(run.is_so("quiet") && run.is_so("value x 1") && run.is_so("value y 1"));
+    assert!(run.holds("quiet") && run.holds("value x 1") && run.holds("value y 1"));
     assert!(run.world.findings().is_empty());
 }
 
 #[test]
-fn a_single_node_is_everything() {
-    let mut run = run_of(Config { begin: Begin::Participant, ..Config::textbook() }, 0);
+fn a_single_node_has_every_role() {
+    let mut run = new_run(Config { begin: Begin::Participant, ..Config::textbook() }, 0);
     run.invoke("txn write x 1, write y 1, read x");
     run.until(200 * MS);
     assert_eq!((run.value("x"), run.value("y")), (Some(1), Some(1)));
-    assert!(run.is_so("cost messages 0") && run.is_so("cost delays 0") && run.is_so("quiet"));
+    assert!(run.holds("cost messages 0") && run.holds("cost delays 0") && run.holds("quiet"));
 }
 
 #[test]
 fn cards_show_logs_and_locks() {
-    let mut run = run_of(Config::textbook(), 2);
+    let mut run = new_run(Config::textbook(), 2);
     run.invoke("txn write x 1, read y");
     run.until(42 * MS);
     let scene = scene_of(&run.world);
-    let card = |id: u16| scene.card(ProcessId(id)).expect("a card of every node");
+    let card = |id: u16| scene.card(ProcessId(id)).expect("every node has a card");
     let labels = |id: u16| {
-        let strip = card(id).strip.as_ref().expect("a log of every node");
+        let strip = card(id).strip.as_ref().expect("every node has a log");
         strip.cells.iter().map(|cell| (cell.label.clone(), cell.committed)).collect::<Vec<_>>()
     };
     assert_eq!(labels(0), [("S".to_owned(), false)]);

@@ -2,7 +2,7 @@
 
 use super::formula::formula;
 use super::message::Message;
-use super::node::{Coordination, Joined, Node, Phase};
+use super::node::{CoordinatorTxn, Node, ParticipantTxn, Phase};
 use super::record::{Durable, Record};
 use super::{COORDINATOR, Timer, TwoPhaseCommit, why};
 use crate::api::message_style::Looks;
@@ -11,8 +11,8 @@ use crate::api::spec::{Glyph, Picture};
 use crate::blocks::cards::{field, sign, word_field};
 use crate::blocks::why::{names, number};
 use crate::transactions::atomic_commit::costs::{Costs, Formula};
-use crate::transactions::atomic_commit::site::Logged;
-use crate::transactions::atomic_commit::view::{Look, NEXT, Role, Shown, outcome_tone};
+use crate::transactions::atomic_commit::site::LogRecord;
+use crate::transactions::atomic_commit::view::{CommitView, OUTBOX_TIMER_KEY, RecordStyle, RoleStyle, outcome_tone};
 use crate::transactions::atomic_commit::{Member, Outcome, Vote, view};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Card, Dots, Emphasis, Field, Matrix, Sign, Strip, Subject, Text, Tone, Why};
@@ -74,15 +74,19 @@ impl Picture for TwoPhaseCommit {
 
     fn node_fields(world: &World<Self>, id: ProcessId, node: &Node) -> Vec<Field> {
         let mut fields = view::running_fields(world, node);
-        for (txn, known) in &node.coordinated {
-            fields.push(view::of_txn(*txn, coordination_text(world, known)));
+        for (txn, state) in &node.coordinated {
+            fields.push(view::txn_state_field(*txn, coordination_text(world, state)));
         }
-        for (txn, joined) in &node.site.parts {
-            fields.push(view::of_txn(*txn, joined_text(joined)));
+        for (txn, part) in &node.site.parts {
+            fields.push(view::txn_state_field(*txn, joined_text(part)));
         }
-        fields.extend(view::waits(&node.site.store));
+        fields.extend(view::wait_fields(&node.site.store));
         fields.extend(view::life_fields(world, id, node));
-        fields.extend(view::spent(world, node).iter().flat_map(|(txn, spent)| view::costs(world, *txn, spent)));
+        fields.extend(
+            view::displayed_costs(world, node)
+                .iter()
+                .flat_map(|(txn, measured)| view::cost_fields(world, *txn, measured)),
+        );
         fields
     }
 
@@ -95,12 +99,12 @@ impl Picture for TwoPhaseCommit {
     }
 }
 
-impl Shown for TwoPhaseCommit {
+impl CommitView for TwoPhaseCommit {
     fn disk(disk: &Durable) -> &Durable {
         disk
     }
 
-    fn look(record: &Record) -> Look {
+    fn look(record: &Record) -> RecordStyle {
         let (label, tone, title, rule) = match record {
             Record::Start { .. } => {
                 ("S", Tone::Neutral, "two-phase-commit.record.start", "two-phase-commit.why.rule.start")
@@ -115,12 +119,12 @@ impl Shown for TwoPhaseCommit {
             Record::End { .. } => ("E", Tone::Muted, "two-phase-commit.record.end", "two-phase-commit.why.rule.end"),
             Record::Yes { .. } => ("Y", Tone::Warning, "two-phase-commit.record.yes", "two-phase-commit.why.rule.yes"),
             Record::Learned { outcome, .. } => {
-                let (label, title) = view::learned(*outcome);
+                let (label, title) = view::decision_label(*outcome);
                 (label, outcome_tone(*outcome), title, "two-phase-commit.why.rule.learned")
             }
         };
         let title = Text::key(title).with("txn", record.txn().arg());
-        Look { label, tone, title, rule, source: why::PRESUMPTIONS }
+        RecordStyle { label, tone, title, rule, source: why::PRESUMPTIONS }
     }
 
     fn timer_key(timer: Timer) -> &'static str {
@@ -131,20 +135,20 @@ impl Shown for TwoPhaseCommit {
             Timer::Votes(_) => "two-phase-commit.timer.votes",
             Timer::Doubt(_) => "transaction.timer.doubt",
             Timer::Resend(_) => "two-phase-commit.timer.resend",
-            Timer::Outbox => NEXT,
+            Timer::Outbox => OUTBOX_TIMER_KEY,
         }
     }
 
-    fn formula(world: &World<Self>, spent: &Costs) -> Option<Formula> {
-        formula(world.config(), world.node_count(), spent)
+    fn formula(world: &World<Self>, measured: &Costs) -> Option<Formula> {
+        formula(world.config(), world.node_count(), measured)
     }
 }
 
 /// Returns a node's most significant activity: being in doubt, collecting votes, executing, or awaiting
 /// acknowledgements.
-fn role(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node) -> Role {
+fn role(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node) -> RoleStyle {
     let is_coordinator = id == COORDINATOR;
-    if node.site.parts.values().any(Joined::is_blocked) {
+    if node.site.parts.values().any(ParticipantTxn::is_blocked) {
         return ("transaction.role.blocked", Emphasis::Tentative, Tone::Warning);
     }
     if node.site.has_doubt() {
@@ -159,10 +163,10 @@ fn role(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node) -> Role {
     if !node.site.running.is_empty() {
         return ("transaction.role.executing", Emphasis::Strong, Tone::Neutral);
     }
-    if let Some((outcome, _)) = node.coordinated.values().find_map(|known| known.decided.as_ref()) {
+    if let Some((outcome, _)) = node.coordinated.values().find_map(|state| state.decided.as_ref()) {
         return ("two-phase-commit.role.telling", Emphasis::Strong, outcome_tone(*outcome));
     }
-    let tone = view::tone_at_rest::<TwoPhaseCommit>(node);
+    let tone = view::idle_tone::<TwoPhaseCommit>(node);
     match (is_coordinator, world.config().placement(world.node_count()).has(id)) {
         (true, true) => ("two-phase-commit.role.both", Emphasis::Strong, tone),
         (true, false) => ("transaction.role.coordinator", Emphasis::Strong, tone),
@@ -172,7 +176,7 @@ fn role(world: &World<TwoPhaseCommit>, id: ProcessId, node: &Node) -> Role {
 
 /// Returns the progress dots for a coordinator's votes, of which it needs all.
 fn dots(node: &Node) -> Option<Dots> {
-    let open = node.coordinated.values().find(|known| known.decided.is_none())?;
+    let open = node.coordinated.values().find(|state| state.decided.is_none())?;
     let total = u16::try_from(open.members.len()).unwrap_or(u16::MAX);
     let have = open.votes.values().filter(|vote| **vote != Vote::No).count();
     Some(Dots { have: u16::try_from(have).unwrap_or(u16::MAX), quorum: total, total })
@@ -183,12 +187,12 @@ fn members_field(members: &[Member]) -> Field {
     field("transaction.field.participants", members.len())
 }
 
-fn coordination_text(world: &World<TwoPhaseCommit>, known: &Coordination) -> Text {
-    match &known.decided {
+fn coordination_text(world: &World<TwoPhaseCommit>, state: &CoordinatorTxn) -> Text {
+    match &state.decided {
         None => {
-            let voted = |id: &ProcessId| known.votes.contains_key(id);
+            let voted = |id: &ProcessId| state.votes.contains_key(id);
             let missing: Vec<ProcessId> =
-                known.members.iter().map(|member| member.id).filter(|id| !voted(id)).collect();
+                state.members.iter().map(|member| member.id).filter(|id| !voted(id)).collect();
             Text::key("two-phase-commit.state.collecting").with("missing", names(world, &missing))
         }
         Some((outcome, waiting)) => {
@@ -198,9 +202,9 @@ fn coordination_text(world: &World<TwoPhaseCommit>, known: &Coordination) -> Tex
     }
 }
 
-fn joined_text(joined: &Joined) -> Text {
-    match &joined.phase {
-        Phase::Working => Text::key("two-phase-commit.state.working").with("home", Arg::Process(joined.home)),
+fn joined_text(part: &ParticipantTxn) -> Text {
+    match &part.phase {
+        Phase::Working => Text::key("two-phase-commit.state.working").with("home", Arg::Process(part.home)),
         Phase::Prepared { asked, .. } => Text::key("two-phase-commit.state.in_doubt").with("asked", number(*asked)),
     }
 }

@@ -1,7 +1,7 @@
 //! Tests of the explanations for coordinators, participants and clients.
 
 use super::{COORDINATOR, Config, TwoPhaseCommit};
-use crate::transactions::atomic_commit::rehearsal::{Run, claims, facts};
+use crate::transactions::atomic_commit::harness::{Run, claims, facts};
 use consistory_kernel::{Edit, MS, ProcessId};
 use consistory_scene::{Arg, Subject};
 
@@ -12,7 +12,7 @@ const C1: ProcessId = ProcessId(3);
 /// Starts a run with two participants and a latency of 10 ms, in which c1 writes x and y. tm has the request at 10 ms,
 /// the participants' responses at 30 ms, and the votes at 50 ms.
 fn begun(config: Config) -> Run<TwoPhaseCommit> {
-    let mut run = Run::<TwoPhaseCommit>::of(3, config);
+    let mut run = Run::<TwoPhaseCommit>::with_nodes(3, config);
     run.invoke("txn write x 1, write y 1");
     run
 }
@@ -43,7 +43,7 @@ fn a_participant_is_blocked_while_the_coordinator_is_down() {
 }
 
 #[test]
-fn who_could_help_is_named() {
+fn cooperative_termination_lists_the_other_participants() {
     let mut run = begun(Config { cooperative: true, ..Config::textbook() });
     run.until(45 * MS);
     run.crash(COORDINATOR);
@@ -53,7 +53,7 @@ fn who_could_help_is_named() {
 }
 
 #[test]
-fn who_waits_for_whom_is_told() {
+fn lock_waits_are_explained() {
     let mut run = begun(Config { lock_timeout: 5_000 * MS, work_timeout: 5_000 * MS, ..Config::textbook() });
     run.apply(&Edit::Cut(RM1, COORDINATOR));
     run.until(15 * MS);
@@ -62,9 +62,9 @@ fn who_waits_for_whom_is_told() {
     let answers = run.ask(Subject::Node(RM2));
     assert_eq!(claims(&answers), ["worked", "lacks_lock"]);
     assert_eq!(facts(&answers[1])[0], "waits");
-    let of_client = run.ask(Subject::Operation(ProcessId(4)));
-    assert_eq!(claims(&of_client), ["no_answer", "executing"]);
-    assert!(facts(&of_client[1]).contains(&"waits"));
+    let client_explanations = run.ask(Subject::Operation(ProcessId(4)));
+    assert_eq!(claims(&client_explanations), ["no_answer", "executing"]);
+    assert!(facts(&client_explanations[1]).contains(&"waits"));
 }
 
 #[test]
@@ -77,7 +77,7 @@ fn a_record_says_whether_it_is_on_disk() {
 }
 
 #[test]
-fn a_coordinator_remembers_until_everybody_has_acknowledged() {
+fn a_coordinator_keeps_its_decision_until_all_acknowledge() {
     let mut run = begun(Config::textbook());
     run.until(55 * MS);
     assert_eq!(run.claims(Subject::Node(COORDINATOR)), ["telling"]);

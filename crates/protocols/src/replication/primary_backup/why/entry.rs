@@ -1,6 +1,8 @@
 //! Explains whether a log entry is acknowledged, and whether it will be kept.
 
-use super::seen::{ALSBERG_DAY, APPROACH, in_epoch, log_ends, log_of, refusal, sized, takes, tally, vacancy};
+use super::facts::{
+    ALSBERG_DAY, APPROACH, accepts, count_text, in_epoch, log_ends, log_of, no_primary_facts, quorum_text, refusal,
+};
 use crate::blocks::replicated_log;
 use crate::blocks::why::{about, alive, answer, names, nodes, number, obstacle, obstacles};
 use crate::replication::primary_backup::PrimaryBackup;
@@ -23,12 +25,12 @@ pub(super) struct Stored<'a> {
 impl<'a> Stored<'a> {
     pub(super) fn find(world: &'a World<PrimaryBackup>, at: ProcessId, index: u32) -> Option<Self> {
         let log = log_of(world, at)?;
-        Some(Self { world, at, index, epoch: log.entry(index)?.epoch, chain: log.chain(index) })
+        Some(Self { world, at, index, epoch: log.entry(index)?.epoch, chain: log.prefix_digest(index) })
     }
 
     /// Returns whether a log has this entry, with the same prefix.
     fn is_in(&self, log: &Log) -> bool {
-        self.index <= log.last_index() && log.chain(self.index) == self.chain
+        self.index <= log.last_index() && log.prefix_digest(self.index) == self.chain
     }
 
     /// Returns whether a node knows that this entry is acknowledged.
@@ -49,14 +51,14 @@ impl<'a> Stored<'a> {
     fn copies(&self) -> Text {
         let has_it = |id: &ProcessId| log_of(self.world, *id).is_some_and(|log| self.is_in(log));
         let holders: Vec<ProcessId> = nodes(self.world).filter(has_it).collect();
-        let text = tally(self.world, "primary-backup.why.copies", holders.len());
+        let text = count_text(self.world, "primary-backup.why.copies", holders.len());
         let text = text.with("nodes", names(self.world, &holders));
         text.with("index", number(self.index)).with("epoch", number(self.epoch.round))
     }
 }
 
 /// Explains the entry at `index` in a node's log, or its absence.
-pub(super) fn answers(world: &World<PrimaryBackup>, id: ProcessId, index: u32) -> Vec<Why> {
+pub(super) fn explain(world: &World<PrimaryBackup>, id: ProcessId, index: u32) -> Vec<Why> {
     let Some(log) = log_of(world, id).filter(|_| index > 0) else { return Vec::new() };
     match Stored::find(world, id, index) {
         Some(entry) => vec![acknowledgement(&entry)],
@@ -67,7 +69,7 @@ pub(super) fn answers(world: &World<PrimaryBackup>, id: ProcessId, index: u32) -
 fn absent(world: &World<PrimaryBackup>, id: ProcessId, index: u32, last: Position) -> Why {
     let mut facts = vec![log_ends(id, last)];
     match replicated_log::leader(world) {
-        None => facts.extend(vacancy(world)),
+        None => facts.extend(no_primary_facts(world)),
         Some((primary, node)) if primary != id => {
             facts.push(log_ends(primary, node.durable.log.last()));
             facts.extend(obstacles(world, primary, &[id]));
@@ -85,21 +87,21 @@ pub(super) fn acknowledgement(entry: &Stored<'_>) -> Why {
         && primary != entry.at
         && !entry.is_in(&node.durable.log)
     {
-        return gives_way(entry, primary, node);
+        return overwritten(entry, primary, node);
     }
     if entry.is_known_here() {
         let claim = entry.text("primary-backup.why.acknowledged");
-        let rule = sized(world, "primary-backup.why.rule.acknowledge");
+        let rule = quorum_text(world, "primary-backup.why.rule.acknowledge");
         return answer(claim, rule, ALSBERG_DAY, vec![entry.copies()]);
     }
     match alive(world).find(|(_, node)| entry.is_known_to(node)) {
-        Some((other, node)) => unheard(entry, other, node),
+        Some((other, node)) => acknowledged_elsewhere(entry, other, node),
         None => unacknowledged(entry),
     }
 }
 
 /// Explains an entry where the primary's log has a different one, or none.
-fn gives_way(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Why {
+fn overwritten(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Why {
     let log = &node.durable.log;
     let mut facts = vec![entry.copies()];
     // An entry that was acknowledged asynchronously or without fencing can still be lost.
@@ -117,12 +119,12 @@ fn gives_way(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Why {
 }
 
 /// Explains an entry that only another node knows to be acknowledged.
-fn unheard(entry: &Stored<'_>, other: ProcessId, informed: &Node) -> Why {
+fn acknowledged_elsewhere(entry: &Stored<'_>, other: ProcessId, informed: &Node) -> Why {
     let world = entry.world;
     let mut facts = vec![acknowledged_to(other, informed)];
     facts.extend(world.node(entry.at).map(|node| acknowledged_to(entry.at, node)));
     match replicated_log::leader(world) {
-        None => facts.extend(vacancy(world)),
+        None => facts.extend(no_primary_facts(world)),
         Some((primary, node)) if primary == entry.at => facts.extend(missing(entry, primary, node)),
         Some((primary, _)) => facts.extend(obstacles(world, primary, &[entry.at])),
     }
@@ -138,11 +140,11 @@ fn unacknowledged(entry: &Stored<'_>) -> Why {
     let world = entry.world;
     let mut facts = vec![entry.copies()];
     match replicated_log::leader(world) {
-        None => facts.extend(vacancy(world)),
+        None => facts.extend(no_primary_facts(world)),
         Some((primary, node)) => facts.extend(missing(entry, primary, node)),
     }
     let claim = entry.text("primary-backup.why.unacknowledged");
-    answer(claim, sized(world, "primary-backup.why.rule.acknowledge"), ALSBERG_DAY, facts)
+    answer(claim, quorum_text(world, "primary-backup.why.rule.acknowledge"), ALSBERG_DAY, facts)
 }
 
 /// Describes what the primary needs to acknowledge an entry: more backups for it or, if it is from an earlier epoch,
@@ -165,7 +167,7 @@ fn missing(entry: &Stored<'_>, primary: ProcessId, node: &Node) -> Vec<Text> {
     facts.extend(obstacles(world, primary, &once(primary).chain(behind.iter().copied()).collect::<Vec<_>>()));
     facts.extend(behind.iter().filter_map(|id| refusal(world, primary, epoch, *id)));
     let is_due = |id: &ProcessId| {
-        obstacle(world, primary, *id).is_none() && world.node(*id).is_some_and(|other| takes(world, epoch, other))
+        obstacle(world, primary, *id).is_none() && world.node(*id).is_some_and(|other| accepts(world, epoch, other))
     };
     let due: Vec<ProcessId> = behind.into_iter().filter(is_due).collect();
     if !due.is_empty() {

@@ -1,11 +1,11 @@
 //! Checks the properties of atomic commit after every step.
 //!
 //! The properties are AC1 to AC3 of Bernstein, Hadzilacos and Goodman 1987 (§7.3), and strictness (§2.4). Each node
-//! reports the events of its step ([`Happened`]). The checker keeps all votes and decisions across crashes, so a step
-//! costs only a few comparisons. Strictness is checked on the keys that transactions access, not on their locks.
+//! reports the events of its step ([`MonitorEvent`]). The checker keeps all votes and decisions across crashes, so a
+//! step costs only a few comparisons. Strictness is checked on the keys that transactions access, not on their locks.
 
-use super::costs::Ledger;
-use super::site::Commit;
+use super::costs::CostTracker;
+use super::site::CommitProtocol;
 use super::store::Store;
 use super::{Outcome, TxnId, Vote};
 use crate::blocks::kv::Key;
@@ -40,7 +40,7 @@ pub enum Role {
 
 /// An event that a node reports to the checker.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Happened {
+pub enum MonitorEvent {
     /// The commit protocol began: all participants have executed their parts.
     Began {
         /// The transaction.
@@ -101,7 +101,7 @@ pub enum Happened {
 
 /// The status of a transaction at a node, according to the node's memory and log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Standing {
+pub enum TxnStatus {
     /// The node voted yes and does not know the decision.
     InDoubt,
     /// The node has made or learned the decision.
@@ -111,18 +111,18 @@ pub enum Standing {
 }
 
 /// The checker's view of a node.
-pub trait Judged {
+pub trait CheckedNode {
     /// Returns the events of the node's last step, in order.
-    fn happened(&self) -> &[Happened];
+    fn happened(&self) -> &[MonitorEvent];
     /// Returns the node's database.
     fn store(&self) -> &Store;
     /// Returns the status of a transaction at this node.
-    fn standing(&self, txn: TxnId) -> Standing;
+    fn standing(&self, txn: TxnId) -> TxnStatus;
 }
 
 /// A transaction's participants, and the nodes that cast each vote and reached each decision.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-struct Facts {
+struct TxnState {
     members: NodeSet,
     yes: NodeSet,
     read_only: NodeSet,
@@ -132,36 +132,36 @@ struct Facts {
 
 /// A snapshot of a node after its last step.
 #[derive(Clone, Debug, Default, Hash)]
-struct Seen {
+struct NodeSnapshot {
     is_up: bool,
     version: u32,
-    works: Map<TxnId, Touched>,
+    works: Map<TxnId, Accesses>,
 }
 
 /// A transaction's accesses at one node.
 #[derive(Clone, Debug, Default, Hash)]
-struct Touched {
+struct Accesses {
     count: u32,
     changed: Vec<Key>,
 }
 
 /// Checks the atomic commit properties over a run.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Judge {
-    facts: Map<TxnId, Facts>,
-    seen: Vec<Seen>,
+pub struct Checker {
+    state: Map<TxnId, TxnState>,
+    seen: Vec<NodeSnapshot>,
     /// The costs of the transactions.
-    pub ledger: Ledger,
+    pub ledger: CostTracker,
     /// When each in-doubt participant first requested the decision.
-    doubts: Map<(ProcessId, TxnId), Time>,
-    doubted: Time,
+    in_doubt_since: Map<(ProcessId, TxnId), Time>,
+    blocked_time: Time,
 }
 
-impl Judge {
+impl Checker {
     /// Checks the node that has just taken a step.
-    pub fn observe<P: Commit>(&mut self, world: &Observation<'_, P>, ruling: &mut Ruling) {
+    pub fn observe<P: CommitProtocol>(&mut self, world: &Observation<'_, P>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
-            self.seen.resize(world.nodes.len(), Seen::default());
+            self.seen.resize(world.nodes.len(), NodeSnapshot::default());
         }
         match world.node() {
             Some(node) => self.on_step(world.changed, world.time, P::site(node), ruling),
@@ -171,130 +171,134 @@ impl Judge {
 
     /// Returns the total time that participants have been in doubt after their decision timeout, in microseconds.
     pub fn blocked(&self, now: Time) -> Time {
-        let open: Time = self.doubts.values().map(|since| now.saturating_sub(*since)).sum();
-        self.doubted + open
+        let open: Time = self.in_doubt_since.values().map(|since| now.saturating_sub(*since)).sum();
+        self.blocked_time + open
     }
 
     /// Returns the number of transactions for which some node has decided `outcome`.
     pub fn count(&self, outcome: Outcome) -> u32 {
-        let is_so = |facts: &&Facts| match outcome {
-            Outcome::Commit => !facts.committed.is_empty(),
-            Outcome::Abort => !facts.aborted.is_empty(),
+        let has_outcome = |state: &&TxnState| match outcome {
+            Outcome::Commit => !state.committed.is_empty(),
+            Outcome::Abort => !state.aborted.is_empty(),
         };
-        u32::try_from(self.facts.values().filter(is_so).count()).unwrap_or(u32::MAX)
+        u32::try_from(self.state.values().filter(has_outcome).count()).unwrap_or(u32::MAX)
     }
 
     /// Returns the decision on a transaction, if any node has decided.
     pub fn outcome(&self, txn: TxnId) -> Option<Outcome> {
-        let facts = self.facts.get(&txn)?;
-        let known = [(facts.committed, Outcome::Commit), (facts.aborted, Outcome::Abort)];
+        let state = self.state.get(&txn)?;
+        let known = [(state.committed, Outcome::Commit), (state.aborted, Outcome::Abort)];
         known.into_iter().find(|(nodes, _)| !nodes.is_empty()).map(|(_, outcome)| outcome)
     }
 
     fn on_crash(&mut self, me: ProcessId, now: Time) {
-        let ended: Time =
-            self.doubts.iter().filter(|((id, _), _)| *id == me).map(|(_, since)| now.saturating_sub(*since)).sum();
-        self.doubted += ended;
-        self.doubts.retain(|(id, _), _| *id != me);
+        let ended: Time = self
+            .in_doubt_since
+            .iter()
+            .filter(|((id, _), _)| *id == me)
+            .map(|(_, since)| now.saturating_sub(*since))
+            .sum();
+        self.blocked_time += ended;
+        self.in_doubt_since.retain(|(id, _), _| *id != me);
         let seen = &mut self.seen[me.index()];
         seen.is_up = false;
         seen.works.clear();
     }
 
-    fn on_step(&mut self, me: ProcessId, now: Time, node: &dyn Judged, ruling: &mut Ruling) {
+    fn on_step(&mut self, me: ProcessId, now: Time, node: &dyn CheckedNode, ruling: &mut Ruling) {
         let was_up = core::mem::replace(&mut self.seen[me.index()].is_up, true);
         if !was_up {
             self.on_boot(me, node, ruling);
         }
-        for happened in node.happened() {
-            self.on_happened(me, now, happened, ruling);
+        for event in node.happened() {
+            self.on_event(me, now, event, ruling);
         }
-        self.on_store(me, node, ruling);
+        self.check_strictness(me, node, ruling);
     }
 
     /// Handles a restart. If the node voted yes on a transaction that is missing from its log, it counts as having
     /// aborted (§7.4: a process that recovers without a yes record aborts).
-    fn on_boot(&mut self, me: ProcessId, node: &dyn Judged, ruling: &mut Ruling) {
-        let is_open = |facts: &Facts| facts.yes.contains(me) && !(facts.committed | facts.aborted).contains(me);
-        let open = self.facts.iter().filter(|&(_, facts)| is_open(facts)).map(|(txn, _)| *txn);
+    fn on_boot(&mut self, me: ProcessId, node: &dyn CheckedNode, ruling: &mut Ruling) {
+        let is_open = |state: &TxnState| state.yes.contains(me) && !(state.committed | state.aborted).contains(me);
+        let open = self.state.iter().filter(|&(_, state)| is_open(state)).map(|(txn, _)| *txn);
         for txn in open.collect::<Vec<_>>() {
             match node.standing(txn) {
-                Standing::InDoubt => {}
-                Standing::Decided(outcome) => self.decide(me, txn, outcome, ruling),
-                Standing::Nothing => self.decide(me, txn, Outcome::Abort, ruling),
+                TxnStatus::InDoubt => {}
+                TxnStatus::Decided(outcome) => self.decide(me, txn, outcome, ruling),
+                TxnStatus::Nothing => self.decide(me, txn, Outcome::Abort, ruling),
             }
         }
     }
 
-    fn on_happened(&mut self, me: ProcessId, now: Time, happened: &Happened, ruling: &mut Ruling) {
-        match happened {
-            Happened::Began { txn, members, delays } => {
+    fn on_event(&mut self, me: ProcessId, now: Time, event: &MonitorEvent, ruling: &mut Ruling) {
+        match event {
+            MonitorEvent::Began { txn, members, delays } => {
                 let members = members.iter().copied().collect();
-                self.facts.entry(*txn).or_default().members = members;
+                self.state.entry(*txn).or_default().members = members;
                 self.ledger.begin(*txn, members, *delays);
             }
-            Happened::Voted { txn, vote } => {
-                let facts = self.facts.entry(*txn).or_default();
+            MonitorEvent::Voted { txn, vote } => {
+                let state = self.state.entry(*txn).or_default();
                 match vote {
                     Vote::Yes => {
-                        facts.yes.insert(me);
-                        self.on_unanimous(*txn, ruling);
+                        state.yes.insert(me);
+                        self.check_abort_despite_yes(*txn, ruling);
                     }
                     Vote::No => {}
                     Vote::ReadOnly => {
-                        facts.read_only.insert(me);
+                        state.read_only.insert(me);
                         self.ledger.read_only(*txn, me);
                     }
                 }
             }
-            Happened::Decided { txn, outcome, role, delays } => {
+            MonitorEvent::Decided { txn, outcome, role, delays } => {
                 match role {
                     // A read-only participant does not decide, so any outcome that it assumes later is irrelevant.
                     Role::Participant if self.has_voted_read_only(me, *txn) => return,
                     Role::Participant => self.ledger.learned(*txn, me, *outcome, *delays),
                     Role::Coordinator => self.ledger.decided(*txn, *outcome),
                 }
-                if let Some(since) = self.doubts.remove(&(me, *txn)) {
-                    self.doubted += now.saturating_sub(since);
+                if let Some(since) = self.in_doubt_since.remove(&(me, *txn)) {
+                    self.blocked_time += now.saturating_sub(since);
                 }
                 self.decide(me, *txn, *outcome, ruling);
-                self.on_unanimous(*txn, ruling);
+                self.check_abort_despite_yes(*txn, ruling);
             }
-            Happened::Presumed { txn, outcome, asker } => self.on_presumed(me, *txn, *outcome, *asker, ruling),
-            Happened::Doubted { txn } => {
-                self.doubts.entry((me, *txn)).or_insert(now);
+            MonitorEvent::Presumed { txn, outcome, asker } => self.on_presumed(me, *txn, *outcome, *asker, ruling),
+            MonitorEvent::Doubted { txn } => {
+                self.in_doubt_since.entry((me, *txn)).or_insert(now);
             }
-            Happened::Message { txn } => self.ledger.message(*txn),
-            Happened::Acknowledged { txn } => self.ledger.acknowledged(*txn),
-            Happened::Forced { txn } => self.ledger.forced(*txn),
+            MonitorEvent::Message { txn } => self.ledger.message(*txn),
+            MonitorEvent::Acknowledged { txn } => self.ledger.acknowledged(*txn),
+            MonitorEvent::Forced { txn } => self.ledger.forced(*txn),
         }
     }
 
     /// Reports an abort after a unanimous yes, whether the abort or the last vote came first.
-    fn on_unanimous(&self, txn: TxnId, ruling: &mut Ruling) {
-        let Some(facts) = self.facts.get(&txn) else { return };
-        let is_unanimous = !facts.yes.is_empty()
-            && !facts.members.is_empty()
-            && (facts.members - (facts.yes | facts.read_only)).is_empty();
-        if is_unanimous && !facts.aborted.is_empty() {
+    fn check_abort_despite_yes(&self, txn: TxnId, ruling: &mut Ruling) {
+        let Some(state) = self.state.get(&txn) else { return };
+        let is_unanimous = !state.yes.is_empty()
+            && !state.members.is_empty()
+            && (state.members - (state.yes | state.read_only)).is_empty();
+        if is_unanimous && !state.aborted.is_empty() {
             ruling.reach(ABORTED_DESPITE_YES);
         }
     }
 
     fn has_voted_read_only(&self, me: ProcessId, txn: TxnId) -> bool {
-        self.facts.get(&txn).is_some_and(|facts| facts.read_only.contains(me))
+        self.state.get(&txn).is_some_and(|state| state.read_only.contains(me))
     }
 
     fn decide(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, ruling: &mut Ruling) {
-        let facts = self.facts.entry(txn).or_default();
-        if !facts.members.is_empty() && (facts.members - facts.read_only).is_empty() {
+        let state = self.state.entry(txn).or_default();
+        if !state.members.is_empty() && (state.members - state.read_only).is_empty() {
             // With nothing to commit or undo, no decision is logged, and it may differ after a crash.
             ruling.reach(if outcome == Outcome::Commit { COMMITTED } else { ABORTED });
             return;
         }
         let (same, other) = match outcome {
-            Outcome::Commit => (&mut facts.committed, facts.aborted),
-            Outcome::Abort => (&mut facts.aborted, facts.committed),
+            Outcome::Commit => (&mut state.committed, state.aborted),
+            Outcome::Abort => (&mut state.aborted, state.committed),
         };
         same.insert(me);
         if other.contains(me) {
@@ -307,7 +311,7 @@ impl Judge {
             Outcome::Abort => ruling.reach(ABORTED),
             Outcome::Commit => {
                 ruling.reach(COMMITTED);
-                let missing = facts.members - (facts.yes | facts.read_only);
+                let missing = state.members - (state.yes | state.read_only);
                 if !missing.is_empty() {
                     ruling.violate(VALIDITY, &missing.with(me).to_vec());
                 }
@@ -318,19 +322,19 @@ impl Judge {
     /// Checks a presumed outcome. It counts as a decision only if the requester does not know the outcome yet;
     /// otherwise the request was late and the requester ignores the response.
     fn on_presumed(&mut self, me: ProcessId, txn: TxnId, outcome: Outcome, asker: ProcessId, ruling: &mut Ruling) {
-        let Some(facts) = self.facts.get(&txn) else { return };
+        let Some(state) = self.state.get(&txn) else { return };
         let other = match outcome {
-            Outcome::Commit => facts.aborted,
-            Outcome::Abort => facts.committed,
+            Outcome::Commit => state.aborted,
+            Outcome::Abort => state.committed,
         };
-        let is_known = (facts.committed | facts.aborted).contains(asker);
+        let is_known = (state.committed | state.aborted).contains(asker);
         if !is_known && other.contains(me) {
             ruling.violate(STABLE_DECISION, &[me]);
         }
     }
 
     /// Checks strictness: no key accessed in this step was written by another transaction that is still undecided.
-    fn on_store(&mut self, me: ProcessId, node: &dyn Judged, ruling: &mut Ruling) {
+    fn check_strictness(&mut self, me: ProcessId, node: &dyn CheckedNode, ruling: &mut Ruling) {
         let store = node.store();
         let seen = &mut self.seen[me.index()];
         let is_new = seen.version != store.version() || seen.works.len() != store.works().len();
@@ -349,12 +353,12 @@ impl Judge {
             }
             let works = store.works().iter().map(|(txn, work)| {
                 let count = u32::try_from(work.touched().len()).unwrap_or(u32::MAX);
-                (*txn, Touched { count, changed: work.changed().collect() })
+                (*txn, Accesses { count, changed: work.changed().collect() })
             });
             seen.works = works.collect();
             seen.version = store.version();
         }
-        let is_in_doubt = |txn: &TxnId| node.standing(*txn) == Standing::InDoubt;
+        let is_in_doubt = |txn: &TxnId| node.standing(*txn) == TxnStatus::InDoubt;
         if store.waits().any(|wait| wait.on.iter().any(is_in_doubt)) {
             ruling.reach(WAITS_FOR_IN_DOUBT);
         }

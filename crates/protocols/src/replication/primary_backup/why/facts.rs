@@ -17,23 +17,23 @@ pub(super) const VIEWSTAMPS: &str = "Oki, Liskov 1988";
 pub(super) const LEASES: &str = "Gray, Cheriton 1989";
 
 /// Describes the primary or, if there is none, the node most likely to become it.
-pub(super) fn office(world: &World<PrimaryBackup>) -> Vec<Text> {
+pub(super) fn primary_facts(world: &World<PrimaryBackup>) -> Vec<Text> {
     match replicated_log::leader(world) {
         Some((id, node)) => vec![in_epoch("primary-backup.why.primary", id, node.epoch())],
-        None => vacancy(world),
+        None => no_primary_facts(world),
     }
 }
 
 /// States that there is no primary, and describes the candidate or the first backup that will become one.
-pub(super) fn vacancy(world: &World<PrimaryBackup>) -> Vec<Text> {
+pub(super) fn no_primary_facts(world: &World<PrimaryBackup>) -> Vec<Text> {
     let is_up = |id: &ProcessId| world.process(*id).is_some_and(|process| process.status == ProcessStatus::Up);
-    let vacant = tally(world, "primary-backup.why.no_primary", nodes(world).filter(is_up).count());
+    let vacant = count_text(world, "primary-backup.why.no_primary", nodes(world).filter(is_up).count());
     let standing = alive(world).filter(|(_, node)| matches!(node.role, Role::Candidate { .. }));
     let next = if let Some((id, node)) = standing.max_by_key(|(_, node)| node.epoch()) {
         Some(fences(world, id, node))
     } else {
         let acting = nodes(world).filter(|id| !is_paused(world, *id));
-        let first = acting.filter_map(|id| Some((suspicion(world, id)?.fires_at, id))).min();
+        let first = acting.filter_map(|id| Some((suspect_timer(world, id)?.fires_at, id))).min();
         first.and_then(|(_, id)| suspects(world, id))
     };
     once(vacant).chain(next).collect()
@@ -44,13 +44,13 @@ pub(super) fn suspects(world: &World<PrimaryBackup>, id: ProcessId) -> Option<Te
     if !world.config().automatic {
         return Some(Text::key("primary-backup.why.by_hand"));
     }
-    let armed = suspicion(world, id)?;
+    let armed = suspect_timer(world, id)?;
     let text = about("primary-backup.why.suspects", id).with("since", Arg::Time(armed.armed_at));
     Some(text.with("time", Arg::Time(armed.fires_at)))
 }
 
 /// Returns a node's failure detection timer, if it is armed.
-pub(super) fn suspicion(world: &World<PrimaryBackup>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
+pub(super) fn suspect_timer(world: &World<PrimaryBackup>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
     armed(world, id, Timer::Suspect)
 }
 
@@ -67,7 +67,7 @@ pub(super) fn fences(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -
     let own = node.durable.log.last();
     let counts = |peer: &ProcessId| *peer == id || fenced_at(node, *peer).is_some_and(|last| last <= own);
     let fenced: Vec<ProcessId> = nodes(world).filter(counts).collect();
-    let text = tally(world, "primary-backup.why.fences", fenced.len()).with("node", Arg::Process(id));
+    let text = count_text(world, "primary-backup.why.fences", fenced.len()).with("node", Arg::Process(id));
     text.with("nodes", names(world, &fenced))
 }
 
@@ -80,24 +80,24 @@ pub(super) fn higher(world: &World<PrimaryBackup>, epoch: Epoch) -> Option<(Proc
 }
 
 /// Returns whether a node accepts entries from a primary of `epoch`. Mirrors `Node::on_replicate`.
-pub(super) fn takes(world: &World<PrimaryBackup>, epoch: Epoch, peer: &Node) -> bool {
-    let is_credulous = !world.config().fencing || is_off(world, Mutant::AcceptOldEpoch);
-    epoch >= peer.epoch() || peer.is_backup() && is_credulous
+pub(super) fn accepts(world: &World<PrimaryBackup>, epoch: Epoch, peer: &Node) -> bool {
+    let accepts_stale_epochs = !world.config().fencing || is_off(world, Mutant::AcceptOldEpoch);
+    epoch >= peer.epoch() || peer.is_backup() && accepts_stale_epochs
 }
 
 /// Returns a text if the peer is reachable and rejects entries from a primary of `epoch`.
 pub(super) fn refusal(world: &World<PrimaryBackup>, primary: ProcessId, epoch: Epoch, peer: ProcessId) -> Option<Text> {
     let node = world.node(peer).filter(|_| obstacle(world, primary, peer).is_none())?;
-    (!takes(world, epoch, node)).then(|| in_epoch("primary-backup.why.in_higher", peer, node.epoch()))
+    (!accepts(world, epoch, node)).then(|| in_epoch("primary-backup.why.in_higher", peer, node.epoch()))
 }
 
 /// Returns whether a lease that the node granted is still valid.
-pub(super) fn is_bound(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> bool {
+pub(super) fn has_granted_lease(world: &World<PrimaryBackup>, id: ProcessId, node: &Node) -> bool {
     clock(world, id) < node.promised_until
 }
 
 /// Returns the index of a primary's initial no-op entry, if it is not acknowledged yet.
-pub(super) fn open_mark(node: &Node) -> Option<u32> {
+pub(super) fn pending_no_op(node: &Node) -> Option<u32> {
     match node.role {
         Role::Primary { since, .. } => Some(since).filter(|since| node.acknowledged < *since),
         Role::Backup | Role::Candidate { .. } => None,
@@ -151,11 +151,11 @@ pub(super) fn log_ends(id: ProcessId, last: Position) -> Text {
 }
 
 /// Returns a text with the cluster size, the fence quorum, and the number of backups that a primary waits for.
-pub(super) fn sized(world: &World<PrimaryBackup>, key: &'static str) -> Text {
+pub(super) fn quorum_text(world: &World<PrimaryBackup>, key: &'static str) -> Text {
     let text = Text::key(key).with("total", number(world.node_count()));
     text.with("needed", number(fences_needed(world))).with("acks", number(backups_needed(world)))
 }
 
-pub(super) fn tally(world: &World<PrimaryBackup>, key: &'static str, count: usize) -> Text {
-    sized(world, key).with("count", number(count))
+pub(super) fn count_text(world: &World<PrimaryBackup>, key: &'static str, count: usize) -> Text {
+    quorum_text(world, key).with("count", number(count))
 }

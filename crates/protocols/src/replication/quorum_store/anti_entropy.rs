@@ -5,7 +5,7 @@
 
 use super::message::Message;
 use super::node::Node;
-use super::version::Kept;
+use super::version::VersionSet;
 use super::{QuorumStore, Timer, ring};
 use crate::blocks::kv::Key;
 use consistory_kernel::{Cx, Digest, Fact, ProcessId};
@@ -16,13 +16,13 @@ use std::rc::Rc;
 const LEAVES: core::ops::Range<u32> = 16..32;
 
 /// A key and its versions.
-pub type Entry = (Key, Rc<Kept>);
+pub type Entry = (Key, Rc<VersionSet>);
 
 impl Node {
     /// Arms the timer of the next anti-entropy round.
-    pub(super) fn plan_comparison(cx: &mut Cx<'_, QuorumStore>) {
+    pub(super) fn schedule_anti_entropy(cx: &mut Cx<'_, QuorumStore>) {
         let every = cx.config().anti_entropy;
-        if ring::copies(cx.config().replicas, cx.nodes()) > 1 {
+        if ring::owner_count(cx.config().replicas, cx.nodes()) > 1 {
             cx.set_timer(Timer::Compare, every..=every);
         }
     }
@@ -30,11 +30,11 @@ impl Node {
     /// Starts an anti-entropy round with the next peer, in round-robin order.
     pub(super) fn compare(&mut self, cx: &mut Cx<'_, QuorumStore>) {
         let peers = cx.nodes() - 1;
-        let peer = ProcessId((cx.me().0 + 1 + self.compared % peers) % cx.nodes());
-        self.compared = self.compared.wrapping_add(1);
+        let peer = ProcessId((cx.me().0 + 1 + self.anti_entropy_rounds % peers) % cx.nodes());
+        self.anti_entropy_rounds = self.anti_entropy_rounds.wrapping_add(1);
         let root = self.branch_hash(cx, peer, 1);
         cx.send(peer, Message::Compare { hashes: vec![(1, root)] });
-        Self::plan_comparison(cx);
+        Self::schedule_anti_entropy(cx);
     }
 
     /// Compares a peer's hashes with the local ones, and descends into the subtrees that differ.
@@ -63,8 +63,8 @@ impl Node {
         entries: &[Entry],
         is_answer: bool,
     ) {
-        for (key, kept) in entries {
-            self.store(cx, *key, kept, ("quorum-store.compared", from));
+        for (key, version_set) in entries {
+            self.store(cx, *key, version_set, ("quorum-store.compared", from));
         }
         if !is_answer {
             let entries = self.entries_in(cx, from, &leaves);
@@ -78,9 +78,9 @@ impl Node {
 
     /// Returns the local replicas of the keys that `peer` also owns.
     fn shared(&self, cx: &Cx<'_, QuorumStore>, peer: ProcessId) -> impl Iterator<Item = Entry> {
-        let (nodes, copies) = (cx.nodes(), ring::copies(cx.config().replicas, cx.nodes()));
-        let owned = move |key: Key| ring::order(key, nodes).take(copies).any(|owner| owner == peer);
-        let entries = self.durable.copies.iter().map(|(key, kept)| (*key, Rc::clone(kept)));
+        let (nodes, copies) = (cx.nodes(), ring::owner_count(cx.config().replicas, cx.nodes()));
+        let owned = move |key: Key| ring::preference_list(key, nodes).take(copies).any(|owner| owner == peer);
+        let entries = self.durable.copies.iter().map(|(key, version_set)| (*key, Rc::clone(version_set)));
         entries.filter(move |(key, _)| owned(*key))
     }
 
@@ -100,5 +100,5 @@ impl Node {
 
 /// Returns the leaf that contains a key.
 fn leaf(key: Key) -> u32 {
-    LEAVES.start + u32::from(ring::place(key, 16))
+    LEAVES.start + u32::from(ring::segment(key, 16))
 }

@@ -4,42 +4,44 @@
 //! re-execute an operation whose first execution is committing or has ended. An RM that prepared the first execution
 //! reports it, and that execution counts. An RM that has begun the second never prepares the first.
 
-use super::message::{Head, Message};
-use super::node::{Joined, Node};
+use super::message::{Message, TxnHeader};
+use super::node::{Node, ParticipantTxn};
 use super::properties::Monitor;
 use super::record::{Record, Write};
 use super::roles::Layout;
 use super::{Begin, Config, PaxosCommit, Timer};
+use crate::transactions::atomic_commit::checker::Checker;
 use crate::transactions::atomic_commit::execution::Execution;
-use crate::transactions::atomic_commit::judge::Judge;
 use crate::transactions::atomic_commit::op::Reply;
-use crate::transactions::atomic_commit::site::{Commit, Errand, Site, Terms, Undecided, Wait};
-use crate::transactions::atomic_commit::work::{abort_work, withdraw};
+use crate::transactions::atomic_commit::site::{
+    CommitProtocol, ExecutionConfig, ExecutionMessage, Site, UndecidedTxn, Wait,
+};
+use crate::transactions::atomic_commit::work::{abort_execution, abort_work};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId, fact};
 use consistory_kernel::{Cx, Fact, ProcessId};
 use std::rc::Rc;
 
-impl Commit for PaxosCommit {
+impl CommitProtocol for PaxosCommit {
     type Record = Record;
-    type Part = Joined;
+    type Part = ParticipantTxn;
     type Ended = Outcome;
 
-    fn site(node: &Node) -> &Site<Record, Joined> {
+    fn site(node: &Node) -> &Site<Record, ParticipantTxn> {
         &node.site
     }
 
-    fn site_mut(node: &mut Node) -> &mut Site<Record, Joined> {
+    fn site_mut(node: &mut Node) -> &mut Site<Record, ParticipantTxn> {
         &mut node.site
     }
 
-    fn judge(monitor: &Monitor) -> &Judge {
+    fn judge(monitor: &Monitor) -> &Checker {
         &monitor.judge
     }
 
     /// If the manager shares a node with an RM, that node executes all transactions regardless of `begin`.
-    fn terms(config: &Config, nodes: u16) -> Terms {
+    fn terms(config: &Config, nodes: u16) -> ExecutionConfig {
         let roles = config.roles(nodes);
-        Terms {
+        ExecutionConfig {
             placement: roles.placement(),
             is_executed_by_holder: config.begin == Begin::Participant && roles.layout() != Layout::Together,
             work_timeout: config.work_timeout,
@@ -59,11 +61,11 @@ impl Commit for PaxosCommit {
         Write::Refused(txn)
     }
 
-    fn message(txn: TxnId, errand: Errand) -> Message {
-        match errand {
-            Errand::Do(actions) => Message::Work { txn, actions },
-            Errand::Done { life, reads } => Message::Worked { txn, life, reads },
-            Errand::Undo => Message::Decision { txn, outcome: Outcome::Abort },
+    fn message(txn: TxnId, message: ExecutionMessage) -> Message {
+        match message {
+            ExecutionMessage::Do(actions) => Message::Work { txn, actions },
+            ExecutionMessage::Done { life, reads } => Message::Worked { txn, life, reads },
+            ExecutionMessage::Undo => Message::Decision { txn, outcome: Outcome::Abort },
         }
     }
 
@@ -73,16 +75,16 @@ impl Commit for PaxosCommit {
             Begin::Coordinator => home,
             Begin::Participant => node.leader,
         };
-        let head = Rc::new(Head { txn, home, leader, members, reads });
+        let head = Rc::new(TxnHeader { txn, home, leader, members, reads });
         if leader == home {
             node.coordinate(cx, &head, None);
         } else {
-            node.ask_to_commit(cx, &head);
+            node.request_commit(cx, &head);
         }
     }
 
     fn tells_of_earlier(node: &mut Node, cx: &mut Cx<'_, Self>, home: ProcessId, txn: TxnId) -> bool {
-        node.tell_of_earlier(cx, home, txn)
+        node.report_earlier_execution(cx, home, txn)
     }
 
     /// An RM that has begun this execution never prepares an earlier one, and a first incarnation has no earlier ones.
@@ -105,20 +107,20 @@ impl Node {
     /// Reports an earlier execution of the same operation to the home node, if this RM prepared one. That execution
     /// counts whatever its outcome, and `txn` is not begun. Earlier executions that are not prepared are aborted.
     /// Returns whether an earlier execution was reported.
-    fn tell_of_earlier(&mut self, cx: &mut Cx<'_, PaxosCommit>, home: ProcessId, txn: TxnId) -> bool {
+    fn report_earlier_execution(&mut self, cx: &mut Cx<'_, PaxosCommit>, home: ProcessId, txn: TxnId) -> bool {
         let is_earlier =
             |other: TxnId| other.client == txn.client && other.serial == txn.serial && other.attempt < txn.attempt;
         if txn.attempt < 2 {
             return false;
         }
-        let working = self.site.parts.iter().filter(|(_, joined)| !joined.is_in_doubt()).map(|(other, _)| *other);
+        let working = self.site.parts.iter().filter(|(_, part)| !part.is_in_doubt()).map(|(other, _)| *other);
         for other in working.filter(|other| is_earlier(*other)).collect::<Vec<_>>() {
             abort_work(self, cx, other);
         }
         let prepared = self.site.log.iter().filter_map(|(record, _)| record.prepared());
         let earlier = prepared.filter(|head| is_earlier(head.txn)).last().cloned();
         let Some(head) = earlier else { return false };
-        let outcome = self.known(head.txn);
+        let outcome = self.known_outcome(head.txn);
         let facts = [fact(txn), ("earlier", head.txn.fact()), ("home", Fact::Process(home))];
         cx.note("paxos-commit.tells_earlier", &facts);
         if home == cx.me() {
@@ -135,7 +137,7 @@ impl Node {
         cx: &mut Cx<'_, PaxosCommit>,
         from: ProcessId,
         txn: TxnId,
-        head: &Rc<Head>,
+        head: &Rc<TxnHeader>,
         outcome: Option<Outcome>,
     ) {
         if !self.site.running.contains_key(&txn) {
@@ -143,9 +145,9 @@ impl Node {
         }
         let facts = [fact(txn), ("earlier", head.txn.fact()), ("participant", Fact::Process(from))];
         cx.note("paxos-commit.hears_earlier", &facts);
-        withdraw(self, cx, txn);
-        self.renamed.insert(head.txn, txn);
-        match outcome.or_else(|| self.known(head.txn)) {
+        abort_execution(self, cx, txn);
+        self.reexecuted_as.insert(head.txn, txn);
+        match outcome.or_else(|| self.known_outcome(head.txn)) {
             Some(outcome) => self.answer(cx, head.txn, head.reply(outcome)),
             None => self.take_over(cx, head),
         }

@@ -1,34 +1,34 @@
 //! Connects three-phase commit to the shared execution phase. The manager executes all transactions.
 
 use super::message::Message;
-use super::node::{Node, Part};
+use super::node::{Node, SiteTxn};
 use super::properties::Monitor;
 use super::record::{Record, Write};
 use super::{Config, ThreePhaseCommit, Timer, placement};
-use crate::transactions::atomic_commit::judge::Judge;
-use crate::transactions::atomic_commit::site::{Commit, Errand, Site, Terms, Wait};
+use crate::transactions::atomic_commit::checker::Checker;
+use crate::transactions::atomic_commit::site::{CommitProtocol, ExecutionConfig, ExecutionMessage, Site, Wait};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId};
 use consistory_kernel::Cx;
 
-impl Commit for ThreePhaseCommit {
+impl CommitProtocol for ThreePhaseCommit {
     type Record = Record;
-    type Part = Part;
+    type Part = SiteTxn;
     type Ended = Outcome;
 
-    fn site(node: &Node) -> &Site<Record, Part> {
+    fn site(node: &Node) -> &Site<Record, SiteTxn> {
         &node.site
     }
 
-    fn site_mut(node: &mut Node) -> &mut Site<Record, Part> {
+    fn site_mut(node: &mut Node) -> &mut Site<Record, SiteTxn> {
         &mut node.site
     }
 
-    fn judge(monitor: &Monitor) -> &Judge {
+    fn judge(monitor: &Monitor) -> &Checker {
         &monitor.judge
     }
 
-    fn terms(config: &Config, nodes: u16) -> Terms {
-        Terms {
+    fn terms(config: &Config, nodes: u16) -> ExecutionConfig {
+        ExecutionConfig {
             placement: placement(nodes),
             is_executed_by_holder: false,
             work_timeout: config.work_timeout,
@@ -48,11 +48,11 @@ impl Commit for ThreePhaseCommit {
         Write::Refused(txn)
     }
 
-    fn message(txn: TxnId, errand: Errand) -> Message {
-        match errand {
-            Errand::Do(actions) => Message::Work { txn, actions },
-            Errand::Done { life, reads } => Message::Worked { txn, life, reads },
-            Errand::Undo => Message::Decision { txn, outcome: Outcome::Abort },
+    fn message(txn: TxnId, message: ExecutionMessage) -> Message {
+        match message {
+            ExecutionMessage::Do(actions) => Message::Work { txn, actions },
+            ExecutionMessage::Done { life, reads } => Message::Worked { txn, life, reads },
+            ExecutionMessage::Undo => Message::Decision { txn, outcome: Outcome::Abort },
         }
     }
 

@@ -10,18 +10,18 @@ use consistory_kernel::{Chunks, Map, ProcessId};
 
 /// The writes of a run.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Places {
+pub(super) struct WriteOrder {
     /// Each client's writes, sorted by sequence number, with the first tag of each.
     writes: Map<ProcessId, Chunks<(u32, Tag)>>,
     /// Maps each tag of a duplicated write to its index in `first_seen`.
-    twice: Map<(Key, Tag), usize>,
+    duplicates: Map<(Key, Tag), usize>,
     /// The first tag that a client observed for each duplicated write, if any.
     first_seen: Vec<Option<Tag>>,
 }
 
-impl Places {
+impl WriteOrder {
     /// Records the tag of a write. `is_seen` returns whether a client has observed a tag.
-    pub(super) fn tagged(
+    pub(super) fn record_tag(
         &mut self,
         (client, serial): (ProcessId, u32),
         key: Key,
@@ -34,26 +34,26 @@ impl Places {
             return;
         }
         let Some(first) = find(writes, serial).filter(|first| *first != tag) else { return };
-        if self.twice.contains_key(&(key, tag)) {
+        if self.duplicates.contains_key(&(key, tag)) {
             return;
         }
-        let place = *self.twice.entry((key, first)).or_insert_with(|| {
+        let index = *self.duplicates.entry((key, first)).or_insert_with(|| {
             self.first_seen.push(Some(first).filter(|first| is_seen(*first)));
             self.first_seen.len() - 1
         });
-        self.twice.insert((key, tag), place);
+        self.duplicates.insert((key, tag), index);
     }
 
     /// Returns the position of the write with this tag.
-    pub(super) fn of(&self, key: Key, tag: Tag) -> Tag {
-        let place = self.twice.get(&(key, tag)).and_then(|place| self.first_seen[*place]);
-        place.unwrap_or(tag)
+    pub(super) fn position(&self, key: Key, tag: Tag) -> Tag {
+        let index = self.duplicates.get(&(key, tag)).and_then(|index| self.first_seen[*index]);
+        index.unwrap_or(tag)
     }
 
     /// Records that a client observed a tag, which fixes the position of its write. Returns that position.
-    pub(super) fn see(&mut self, key: Key, tag: Tag) -> Tag {
-        match self.twice.get(&(key, tag)) {
-            Some(place) => *self.first_seen[*place].get_or_insert(tag),
+    pub(super) fn mark_observed(&mut self, key: Key, tag: Tag) -> Tag {
+        match self.duplicates.get(&(key, tag)) {
+            Some(index) => *self.first_seen[*index].get_or_insert(tag),
             None => tag,
         }
     }

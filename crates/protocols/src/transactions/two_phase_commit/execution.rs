@@ -1,34 +1,34 @@
 //! Connects two-phase commit to the shared execution phase.
 
 use super::message::Message;
-use super::node::{Ended, Joined, Node};
+use super::node::{Ended, Node, ParticipantTxn};
 use super::properties::Monitor;
 use super::record::{Record, Write};
 use super::{Begin, COORDINATOR, Config, Timer, TwoPhaseCommit};
-use crate::transactions::atomic_commit::judge::Judge;
-use crate::transactions::atomic_commit::site::{Commit, Errand, Site, Terms, Wait};
+use crate::transactions::atomic_commit::checker::Checker;
+use crate::transactions::atomic_commit::site::{CommitProtocol, ExecutionConfig, ExecutionMessage, Site, Wait};
 use crate::transactions::atomic_commit::{Member, Outcome, TxnId};
 use consistory_kernel::Cx;
 
-impl Commit for TwoPhaseCommit {
+impl CommitProtocol for TwoPhaseCommit {
     type Record = Record;
-    type Part = Joined;
+    type Part = ParticipantTxn;
     type Ended = Ended;
 
-    fn site(node: &Node) -> &Site<Record, Joined, Ended> {
+    fn site(node: &Node) -> &Site<Record, ParticipantTxn, Ended> {
         &node.site
     }
 
-    fn site_mut(node: &mut Node) -> &mut Site<Record, Joined, Ended> {
+    fn site_mut(node: &mut Node) -> &mut Site<Record, ParticipantTxn, Ended> {
         &mut node.site
     }
 
-    fn judge(monitor: &Monitor) -> &Judge {
+    fn judge(monitor: &Monitor) -> &Checker {
         &monitor.judge
     }
 
-    fn terms(config: &Config, nodes: u16) -> Terms {
-        Terms {
+    fn terms(config: &Config, nodes: u16) -> ExecutionConfig {
+        ExecutionConfig {
             placement: config.placement(nodes),
             is_executed_by_holder: config.begin(nodes) == Begin::Participant,
             work_timeout: config.work_timeout,
@@ -48,11 +48,11 @@ impl Commit for TwoPhaseCommit {
         Write::Refused(txn)
     }
 
-    fn message(txn: TxnId, errand: Errand) -> Message {
-        match errand {
-            Errand::Do(actions) => Message::Work { txn, actions },
-            Errand::Done { life, reads } => Message::Worked { txn, life, reads },
-            Errand::Undo => Message::Decision { txn, outcome: Outcome::Abort },
+    fn message(txn: TxnId, message: ExecutionMessage) -> Message {
+        match message {
+            ExecutionMessage::Do(actions) => Message::Work { txn, actions },
+            ExecutionMessage::Done { life, reads } => Message::Worked { txn, life, reads },
+            ExecutionMessage::Undo => Message::Decision { txn, outcome: Outcome::Abort },
         }
     }
 
@@ -60,11 +60,11 @@ impl Commit for TwoPhaseCommit {
         if cx.me() == COORDINATOR {
             node.coordinate(cx, txn, members, reads, None);
         } else {
-            node.ask_to_commit(cx, txn, members, reads);
+            node.request_commit(cx, txn, members, reads);
         }
     }
 
     fn coordinated(node: &Node) -> Vec<(TxnId, bool)> {
-        node.coordinated.iter().map(|(txn, known)| (*txn, known.decided.is_none())).collect()
+        node.coordinated.iter().map(|(txn, state)| (*txn, state.decided.is_none())).collect()
     }
 }

@@ -2,7 +2,7 @@
 
 use super::costs::Costs;
 use super::op::Transaction;
-use super::site::Commit;
+use super::site::CommitProtocol;
 use crate::api::spec::ClientOp;
 use crate::api::words;
 use crate::blocks::kv::Key;
@@ -12,20 +12,20 @@ use consistory_kernel::{
 use consistory_scene::{Subject, Text, Why};
 
 /// A run, with its journal.
-pub(crate) struct Run<P: Commit> {
+pub(crate) struct Run<P: CommitProtocol> {
     pub(crate) world: World<P>,
     journal: Journal,
 }
 
-impl<P: Commit> Run<P> {
+impl<P: CommitProtocol> Run<P> {
     pub(crate) fn new(setup: &Setup<P>) -> Self {
         let mut journal = Journal::from_step(StepId(0));
-        let world = World::new(setup, &mut journal).expect("a setup that can run");
+        let world = World::new(setup, &mut journal).expect("a valid setup");
         Self { world, journal }
     }
 
     /// Creates a run of `nodes` nodes with a constant latency of 10 ms.
-    pub(crate) fn of(nodes: u16, config: P::Config) -> Self {
+    pub(crate) fn with_nodes(nodes: u16, config: P::Config) -> Self {
         let mut setup = P::defaults();
         setup.nodes = nodes;
         setup.network.latency = Latency::Constant(10 * MS);
@@ -34,7 +34,7 @@ impl<P: Commit> Run<P> {
     }
 
     pub(crate) fn apply(&mut self, edit: &Edit) {
-        self.world.apply(edit, &mut self.journal).expect("it can be done now");
+        self.world.apply(edit, &mut self.journal).expect("a valid edit");
     }
 
     pub(crate) fn until(&mut self, time: Time) {
@@ -62,8 +62,8 @@ impl<P: Commit> Run<P> {
     }
 
     /// Duplicates the most recent message in flight, and holds the duplicate.
-    pub(crate) fn hold_copy(&mut self) -> MessageId {
-        let last = |run: &Self| run.world.flights().map(|flight| flight.id).max().expect("something is under way");
+    pub(crate) fn hold_duplicate(&mut self) -> MessageId {
+        let last = |run: &Self| run.world.flights().map(|flight| flight.id).max().expect("a message in flight");
         self.apply(&Edit::Message(last(self), MessageAct::Duplicate));
         let copy = last(self);
         self.apply(&Edit::Message(copy, MessageAct::Hold));
@@ -72,28 +72,28 @@ impl<P: Commit> Run<P> {
 
     /// Asserts that an abort reply is final. A transaction aborts because a participant is down; after the participant
     /// and the home node have restarted, a duplicate of the request arrives.
-    pub(crate) fn assert_aborted_for_good(mut self, about: &str) {
+    pub(crate) fn assert_abort_is_final(mut self, about: &str) {
         let op = "txn write x 1, write y 1";
         let terms = P::terms(self.world.config(), self.world.node_count());
         let home = terms.home(&Transaction::parse(op).expect(op));
         let other = terms.placement.holder(Key::parse("y").expect("a key"));
         self.crash(other);
         self.invoke(op);
-        let copy = self.hold_copy();
+        let copy = self.hold_duplicate();
         self.wait(2_000 * MS);
-        assert_eq!(self.world.counters().operations_ok, 1, "{about}: its client is answered");
+        assert_eq!(self.world.counters().operations_ok, 1, "{about}: the client has its reply");
         self.apply(&Edit::Restart(other));
         self.crash(home);
         self.apply(&Edit::Restart(home));
         self.wait(500 * MS);
         self.apply(&Edit::Message(copy, MessageAct::Release));
         self.wait(2_000 * MS);
-        assert!(!self.is_so("committed 1"), "{about}");
+        assert!(!self.holds("committed 1"), "{about}");
         self.assert_settled(about);
         assert_eq!(self.value("x"), None, "{about}");
     }
 
-    pub(crate) fn is_so(&self, condition: &str) -> bool {
+    pub(crate) fn holds(&self, condition: &str) -> bool {
         let words: Vec<&str> = condition.split(' ').collect();
         P::condition(&self.world, &words).expect("a condition")
     }
@@ -102,17 +102,17 @@ impl<P: Commit> Run<P> {
     pub(crate) fn value(&self, key: &str) -> Option<i64> {
         let key = Key::parse(key).expect("a key");
         let holder = P::terms(self.world.config(), self.world.node_count()).placement.holder(key);
-        P::site(self.world.node(holder).expect("it is up")).store.value(key)
+        P::site(self.world.node(holder).expect("the node is up")).store.value(key)
     }
 
     pub(crate) fn costs(&self) -> Costs {
         let last = P::judge(self.world.monitor()).ledger.last();
-        last.expect("a transaction that everybody knows the outcome of").1
+        last.expect("a completed transaction").1
     }
 
     /// Asserts that no transaction is undecided, the first two participants agree, and no property is violated.
     pub(crate) fn assert_settled(&self, about: &str) {
-        assert!(self.is_so("quiet"), "{about}");
+        assert!(self.holds("quiet"), "{about}");
         assert_eq!(self.value("x"), self.value("y"), "{about}");
         assert!(self.world.findings().is_empty(), "{about}: {:?}", self.world.findings());
     }
@@ -122,12 +122,11 @@ impl<P: Commit> Run<P> {
         let answers = P::why(&self.world, subject);
         for answer in &answers {
             for text in answer.facts.iter().chain([&answer.claim, &answer.rule]) {
-                let is_known = text
-                    .key
-                    .split_once("why.")
-                    .is_some_and(|(of, _)| of == format!("{}.", P::ID) || of == "transaction." || of.is_empty());
-                assert!(is_known, "{} is no word of {}", text.key, P::ID);
-                is_filled(text);
+                let is_known = text.key.split_once("why.").is_some_and(|(prefix, _)| {
+                    prefix == format!("{}.", P::ID) || prefix == "transaction." || prefix.is_empty()
+                });
+                assert!(is_known, "{} is not a translation key of {}", text.key, P::ID);
+                assert_placeholders_filled(text);
             }
         }
         answers
@@ -157,16 +156,16 @@ pub(crate) fn facts(why: &Why) -> Vec<&'static str> {
 }
 
 fn short(key: &'static str) -> &'static str {
-    key.split_once("why.").expect("a key of answers").1
+    key.split_once("why.").expect("an explanation key").1
 }
 
 /// Asserts that every placeholder of a text has an argument.
-fn is_filled(text: &Text) {
+fn assert_placeholders_filled(text: &Text) {
     for language in ["en", "zh"] {
         let template = words::template(language, text.key).unwrap_or_else(|| panic!("no word {}", text.key));
-        for hole in template.split("%{").skip(1).filter_map(|rest| rest.split_once('}')) {
-            let is_there = text.args.iter().any(|(name, _)| *name == hole.0);
-            assert!(is_there, "{} lacks {}", text.key, hole.0);
+        for placeholder in template.split("%{").skip(1).filter_map(|rest| rest.split_once('}')) {
+            let is_there = text.args.iter().any(|(name, _)| *name == placeholder.0);
+            assert!(is_there, "{} lacks {}", text.key, placeholder.0);
         }
     }
 }

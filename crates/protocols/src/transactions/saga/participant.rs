@@ -1,0 +1,146 @@
+//! A participant: executes each step as a local transaction, and holds no locks between steps.
+
+use super::node::{Message, Node, StepEvent, Write};
+use super::{COORDINATOR, Mutant, Saga, Style};
+use crate::blocks::applied_log::Aside;
+use crate::blocks::kv::Key;
+use crate::transactions::atomic_commit::op::Action;
+use consistory_kernel::{Cx, Fact, Map};
+
+/// The status of a step at its participant.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(super) enum StepStatus {
+    Reserved,
+    Done,
+    /// Rejected, undone, or undone before it arrived.
+    #[default]
+    Void,
+}
+
+/// A participant's record of a step, used to detect duplicates and to undo the step.
+#[derive(Clone, Debug, Default, Hash)]
+pub struct Record {
+    pub(super) status: StepStatus,
+    pub(super) actions: Vec<Action>,
+    /// The value of each action's key before the action.
+    previous: Vec<Option<i64>>,
+}
+
+/// A participant's durable state.
+#[derive(Clone, Debug, Default, Hash)]
+pub(super) struct ParticipantState {
+    pub(super) values: Map<Key, i64>,
+    pub(super) records: Map<u32, Record>,
+    /// All of this participant's transactions with a lower id have ended, and their records are discarded.
+    pub(super) floor: u32,
+}
+
+impl ParticipantState {
+    /// Returns whether an action on the value `found` respects all reservations and causes no overdraft.
+    fn permits(&self, action: Action, previous: Option<i64>, counts_reserved: bool) -> bool {
+        let reserved = self.records.values().filter(|record| counts_reserved && record.status == StepStatus::Reserved);
+        let mut free = i128::from(previous.unwrap_or(0));
+        for other in reserved.flat_map(|record| &record.actions).filter(|other| other.key() == action.key()) {
+            match (action, *other) {
+                (Action::Read(_), _) | (_, Action::Read(_)) => {}
+                (Action::Write(..), _) | (_, Action::Write(..)) => return false,
+                (_, Action::Add(_, by)) => free += i128::from(by.min(0)),
+            }
+        }
+        let Action::Add(_, by) = action else { return true };
+        if by < 0 { free + i128::from(by) >= 0 } else { previous.unwrap_or(0).checked_add(by).is_some() }
+    }
+}
+
+/// Performs an action and returns the key's previous value.
+fn perform(values: &mut Map<Key, i64>, action: Action) -> Option<i64> {
+    let previous = values.get(&action.key()).copied();
+    match action {
+        Action::Read(_) => previous,
+        Action::Write(key, value) => values.insert(key, value),
+        Action::Add(key, by) => values.insert(key, previous.unwrap_or(0).wrapping_add(by)),
+    }
+}
+
+impl Node {
+    pub(super) fn on_do(&mut self, cx: &mut Cx<'_, Saga>, id: u32, actions: Vec<Action>, floor: u32) {
+        let participant = &self.durable.participant;
+        if id < participant.floor {
+            return;
+        }
+        if participant
+            .records
+            .get(&id)
+            .is_none_or(|record| record.status == StepStatus::Done && cx.is_off(Mutant::RepeatSteps))
+        {
+            let mut values = participant.values.clone();
+            let previous: Vec<_> = actions.iter().map(|action| perform(&mut values, *action)).collect();
+            let is_permitted = actions.iter().zip(&previous).all(|(action, previous)| {
+                participant.permits(*action, *previous, !cx.is_off(Mutant::IgnoreReservations))
+            });
+            let (status, event, word) = match cx.config().style {
+                _ if !is_permitted => (StepStatus::Void, None, "saga.refuses"),
+                Style::Saga => (StepStatus::Done, Some(StepEvent::Executed), "saga.does"),
+                Style::Tcc => (StepStatus::Reserved, Some(StepEvent::Reserved), "saga.reserves"),
+            };
+            if status != StepStatus::Done {
+                values.clone_from(&participant.values);
+            }
+            cx.note(word, &[("id", Fact::count(id))]);
+            cx.store(&mut self.durable, Write::Step(id, Record { status, actions, previous }, values, floor));
+            self.event = Aside(event.map(|event| (id, event)));
+        }
+        let Record { status, actions, previous } = &self.durable.participant.records[&id];
+        let reads = actions.iter().zip(previous).filter(|(action, _)| !action.changes()).map(|(_, previous)| *previous);
+        cx.send(COORDINATOR, Message::Done(id, (*status != StepStatus::Void).then(|| reads.collect())));
+    }
+
+    pub(super) fn on_confirm(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
+        let participant = &self.durable.participant;
+        if let Some(record) =
+            participant.records.get(&id).filter(|record| record.status == StepStatus::Reserved).cloned()
+        {
+            let mut values = participant.values.clone();
+            for action in &record.actions {
+                perform(&mut values, *action);
+            }
+            cx.note("saga.confirms", &[("id", Fact::count(id))]);
+            cx.store(&mut self.durable, Write::Step(id, Record { status: StepStatus::Done, ..record }, values, 0));
+            self.event = Aside(Some((id, StepEvent::Confirmed)));
+        }
+        cx.send(COORDINATOR, Message::Settled(id, true));
+    }
+
+    /// Compensates or cancels a step. A compensation is a semantic undo, applied whatever has happened since. It may
+    /// fail, but it cannot be rejected.
+    pub(super) fn on_undo(&mut self, cx: &mut Cx<'_, Saga>, id: u32) {
+        let (participant, facts) = (&self.durable.participant, [("id", Fact::count(id))]);
+        let (record, mut values) = (participant.records.get(&id), participant.values.clone());
+        let fails =
+            record.is_some_and(|record| record.status != StepStatus::Void) && cx.happens(cx.config().undo_fails);
+        cx.send(COORDINATOR, Message::Settled(id, !fails));
+        let (event, word) = match record {
+            _ if fails => return cx.note("saga.fails", &facts),
+            None if id < participant.floor || cx.is_off(Mutant::ForgetEarlyUndo) => return,
+            None => (None, "saga.bars"),
+            Some(Record { status: StepStatus::Void, .. }) => return,
+            Some(Record { status: StepStatus::Reserved, .. }) => (Some(StepEvent::Cancelled), "saga.cancels"),
+            Some(Record { status: StepStatus::Done, actions, previous }) => {
+                for (action, previous) in actions.iter().zip(previous).rev() {
+                    match (*action, *previous) {
+                        (Action::Add(key, by), _) => perform(&mut values, Action::Add(key, by.wrapping_neg())),
+                        // Keep a value that another transaction has written since.
+                        (Action::Write(key, value), _) if values.get(&key) != Some(&value) => None,
+                        (Action::Write(key, _), Some(old)) => values.insert(key, old),
+                        (Action::Write(key, _), None) => values.remove(&key),
+                        (Action::Read(_), _) => None,
+                    };
+                }
+                (Some(StepEvent::Compensated), "saga.compensates")
+            }
+        };
+        cx.note(word, &facts);
+        cx.store(&mut self.durable, Write::Step(id, Record::default(), values, 0));
+        self.event = Aside(event.map(|event| (id, event)));
+    }
+}

@@ -143,7 +143,7 @@ impl Master {
                 orders.entry(spare).or_default().push(*chunk);
             }
         }
-        while let Some((server, chunks)) = orders.pop_first() {
+        for (server, chunks) in orders {
             cx.send(server, Message::Delete(chunks));
         }
     }

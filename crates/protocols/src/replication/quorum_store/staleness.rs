@@ -2,7 +2,7 @@
 
 use super::{Config, Fanout, QuorumStore, ring};
 use crate::blocks::why::number;
-use consistory_kernel::{Chooser, Latency, MS, Map, Purpose, Set, Time, World};
+use consistory_kernel::{Chooser, Latency, MS, Map, Purpose, Time, World};
 use consistory_scene::{Arg, Exhibit, Field, Pen, Plot, Text, Tone};
 
 /// The number of Monte Carlo trials, each a write and a read.
@@ -54,8 +54,9 @@ fn predicted(config: &Config, network: &Latency, copies: usize, trials: u64) -> 
             .map(|_| ways.map(|way| chooser.latency(Purpose::Network, way.as_ref().unwrap_or(network))))
             .collect();
         let first = |quorum: u32, way: usize| {
-            let order: Set<(Time, usize)> =
+            let mut order: Vec<(Time, usize)> =
                 times.iter().map(|latencies| latencies[way] + latencies[way + 1]).zip(0..).collect();
+            order.sort_unstable();
             order.into_iter().take(quorum as usize)
         };
         let acknowledged = first(config.write_quorum, 0).next_back().map_or(0, |(time, _)| time);

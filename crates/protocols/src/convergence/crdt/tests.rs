@@ -113,7 +113,8 @@ proptest! {
     ) {
         let (mut text, mut copy, mut list) = (Rga::default(), Rga::default(), Vec::new());
         for (position, count, string) in edits {
-            for element in [text.prepare_delete(position, count), text.prepare_insert(ProcessId(1), position, &string)].concat() {
+            let deleted = text.prepare_delete(position, count);
+            for element in [deleted, text.prepare_insert(ProcessId(1), position, &string)].concat() {
                 prop_assert!(text.integrate(element) && copy.integrate(element));
             }
             list.splice(position.min(list.len())..(position + count).min(list.len()), string.chars());

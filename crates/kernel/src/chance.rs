@@ -1,4 +1,4 @@
-//! The only source of nondeterminism: a [`Chooser`] decides everything that a protocol or the network leaves open.
+//! [`Chooser`], the only source of nondeterminism for protocols and the network.
 
 use crate::latency::multiply_high;
 use crate::{Latency, PPM, Ppm, ProcessId};
@@ -6,7 +6,8 @@ use rand_pcg::Pcg32;
 use rand_pcg::rand_core::Rng;
 use std::rc::Rc;
 
-/// What a random number is for. Each purpose has a stream of its own, so that one more draw in one does not shift the others.
+/// What a random number is used for. Each purpose has its own stream, so an extra draw from one does not shift the
+/// others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Purpose {
     /// Latency, loss and duplication.
@@ -15,31 +16,31 @@ pub enum Purpose {
     Timers,
     /// Random faults.
     Faults,
-    /// Choices of the protocol itself.
+    /// Choices made by the protocol.
     Protocol,
-    /// What clients do by themselves.
+    /// Client workloads.
     Clients,
 }
 
-/// An answer that was prepared for a protocol's choice.
+/// A predetermined result for a call to [`Cx::choose`](crate::Cx::choose).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ScriptedChoice {
-    /// Who asks.
+    /// The node that makes the choice.
     pub process: ProcessId,
-    /// The key of the question.
+    /// The key that identifies the choice.
     pub key: &'static str,
-    /// The option to take, from 0.
+    /// The zero-based option to take.
     pub option: u32,
 }
 
-/// A choice that waits for a person.
+/// A protocol choice that is waiting for the user's input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// Who asks.
+    /// The node that makes the choice.
     pub process: ProcessId,
-    /// The key of the question.
+    /// The key that identifies the choice.
     pub key: &'static str,
-    /// How many options there are.
+    /// The number of options.
     pub options: u32,
 }
 
@@ -51,56 +52,59 @@ enum Mode {
     Human { asked: Option<Question> },
 }
 
-/// Decides. Seeded, from a tape, from a script, or by asking a person.
+/// Makes every nondeterministic decision of a run: from a seed, a recorded tape, a script, or the user's input.
 #[derive(Clone, Debug)]
 pub struct Chooser {
     streams: [Pcg32; 5],
-    /// Answers that come before any other decision, in order for each process and key.
+    /// Scripted choices. They take precedence over the mode and are consumed in order for each process and key.
     prepared: Vec<ScriptedChoice>,
     mode: Mode,
 }
 
 impl Chooser {
-    /// Everything from the seed's streams.
+    /// Creates a chooser that draws every decision from the seed's streams.
     pub fn seeded(seed: u64) -> Self {
         let stream = |number: u64| Pcg32::new(seed ^ (number << 56), number);
         Self {
-            // In the order of the purposes. Every recorded run depends on these numbers.
+            // In the order of `Purpose`. Every recorded run depends on these numbers.
             streams: [stream(1), stream(2), stream(4), stream(5), stream(3)],
             prepared: Vec::new(),
             mode: Mode::Seeded,
         }
     }
 
-    /// As [`Chooser::seeded`], and keeps every decision for [`Chooser::into_tape`].
+    /// Creates a seeded chooser that records every draw for [`Chooser::into_tape`].
     pub fn recording(seed: u64) -> Self {
         Self { mode: Mode::Recording(Vec::new()), ..Self::seeded(seed) }
     }
 
-    /// Repeats the decisions of a tape; past its end it decides from the seed.
+    /// Creates a chooser that replays a tape, and falls back to the seed when the tape runs out.
     pub fn tape(seed: u64, values: Rc<[u64]>) -> Self {
         Self { mode: Mode::Tape { values, next: 0, diverged: false }, ..Self::seeded(seed) }
     }
 
-    /// Protocol choices as prepared, in order for each process and key; everything else from the seed.
+    /// Creates a chooser that takes protocol choices from `choices`, in order for each process and key, and everything
+    /// else from the seed.
     pub fn scripted(seed: u64, choices: Vec<ScriptedChoice>) -> Self {
         Self { prepared: choices, ..Self::seeded(seed) }
     }
 
-    /// Protocol choices by a person: without a prepared answer the first option is taken for the moment
-    /// and [`Chooser::asked`] says what to ask before the step may stand.
+    /// Creates a chooser that leaves protocol choices to the user.
+    ///
+    /// A choice that is not in `answers` provisionally takes the first option. [`Chooser::pending_choice`] then returns
+    /// it, and the step is not final until it has been answered.
     pub fn human(seed: u64, answers: Vec<ScriptedChoice>) -> Self {
         Self { prepared: answers, mode: Mode::Human { asked: None }, ..Self::seeded(seed) }
     }
 
-    /// A number from `low` to `high`, both included.
+    /// Returns a uniformly distributed number in `low..=high`.
     #[inline]
     pub fn range(&mut self, purpose: Purpose, low: u64, high: u64) -> u64 {
         let drawn = self.fresh(purpose, |stream| low + below(stream, high.saturating_sub(low).saturating_add(1)));
         if (low..=high).contains(&drawn) { drawn } else { self.out_of_range(low) }
     }
 
-    /// Whether an event of that probability happens. Certain and impossible events draw nothing.
+    /// Returns `true` with the given probability, in parts per million. 0 and [`PPM`] consume no random number.
     #[inline]
     pub fn chance(&mut self, purpose: Purpose, probability: Ppm) -> bool {
         match probability {
@@ -110,7 +114,7 @@ impl Chooser {
         }
     }
 
-    /// A travel time.
+    /// Samples a latency distribution. The result is in microseconds.
     #[inline]
     pub fn latency(&mut self, purpose: Purpose, latency: &Latency) -> u64 {
         if let Latency::Uniform(low, high) = latency {
@@ -120,14 +124,14 @@ impl Chooser {
         if latency.allows(travel) { travel } else { self.out_of_range(travel) }
     }
 
-    /// One of `options` ways, numbered from 0, for a protocol that asks under `key`.
+    /// Returns an option in `0..options` for the protocol choice identified by `process` and `key`.
     pub fn option(&mut self, process: ProcessId, key: &'static str, options: u32) -> u32 {
         let position = self.prepared.iter().position(|choice| choice.process == process && choice.key == key);
         if let Some(position) = position {
             return self.prepared.remove(position).option.min(options.saturating_sub(1));
         }
         if let Mode::Human { asked } = &mut self.mode {
-            // What a step asks later may depend on what it asked first.
+            // Keep only the step's first choice: its later choices may depend on the answer.
             asked.get_or_insert(Question { process, key, options });
             return 0;
         }
@@ -135,25 +139,25 @@ impl Chooser {
         u32::try_from(drawn).unwrap_or(0)
     }
 
-    /// Prepares the answer to a question, whoever decides otherwise.
+    /// Adds a scripted choice, which takes precedence in every mode.
     pub fn answer(&mut self, choice: ScriptedChoice) {
         self.prepared.push(choice);
         self.begin_step();
     }
 
-    /// What an earlier step asked is settled.
+    /// Clears the pending choice of the previous step.
     pub(crate) fn begin_step(&mut self) {
         if let Mode::Human { asked } = &mut self.mode {
             *asked = None;
         }
     }
 
-    /// Whether a person decides.
+    /// Returns whether the user makes the protocol's choices.
     pub(crate) fn is_human(&self) -> bool {
         matches!(self.mode, Mode::Human { .. })
     }
 
-    /// The question that a person must answer before the last step may stand.
+    /// Returns the choice that the user must make before the last step is final.
     pub fn asked(&self) -> Option<Question> {
         match self.mode {
             Mode::Human { asked } => asked,
@@ -161,7 +165,7 @@ impl Chooser {
         }
     }
 
-    /// Every decision so far, if they were recorded.
+    /// Returns every draw so far, or `None` unless the chooser was created by [`Chooser::recording`].
     pub fn into_tape(self) -> Option<Rc<[u64]>> {
         match self.mode {
             Mode::Recording(values) => Some(values.into()),
@@ -169,7 +173,7 @@ impl Chooser {
         }
     }
 
-    /// Whether a tape held a value that the run could not use: the tape belongs to another run.
+    /// Returns whether the tape held an out-of-range value, which means that it was recorded from a different run.
     pub fn diverged(&self) -> bool {
         matches!(self.mode, Mode::Tape { diverged: true, .. })
     }
@@ -201,7 +205,7 @@ impl Chooser {
     }
 }
 
-/// A number in `0..bound` without bias: Lemire's multiplication with rejection.
+/// Returns an unbiased number in `0..bound`, using Lemire's multiply-and-reject method.
 #[inline]
 fn below(stream: &mut Pcg32, bound: u64) -> u64 {
     if let Ok(bound) = u32::try_from(bound) {
@@ -215,7 +219,7 @@ fn below(stream: &mut Pcg32, bound: u64) -> u64 {
             }
         }
     }
-    // Ranges beyond 71 minutes of microseconds: the bias of plain scaling is below 2^-32.
+    // Ranges above 2^32 (71 minutes in microseconds) use plain scaling, whose bias is below 2^-32.
     multiply_high(stream.next_u64(), bound)
 }
 
@@ -263,7 +267,7 @@ mod tests {
         let asker = ProcessId(2);
         let mut chooser = Chooser::human(1, Vec::new());
         assert_eq!(chooser.option(asker, "target", 3), 0);
-        let question = chooser.asked().expect("nothing was prepared");
+        let question = chooser.asked().expect("no choice was scripted");
         assert_eq!((question.process, question.key, question.options), (asker, "target", 3));
         chooser.answer(ScriptedChoice { process: asker, key: "target", option: 2 });
         assert!(chooser.asked().is_none());

@@ -1,15 +1,15 @@
-//! A growing sequence that is cheap to clone: chunks are shared until somebody writes to them.
+//! A copy-on-write chunked vector that is cheap to clone.
 
 use core::hash::{Hash, Hasher};
 use std::rc::Rc;
 
-/// Elements per chunk: large enough that a clone touches few counters, small enough that the first
-/// write after a clone copies little.
+/// Elements per chunk: large enough that a clone touches few reference counts, small enough that the first write after
+/// a clone copies little.
 const CHUNK: usize = 64;
 
-/// A vector of shared chunks: push, truncate and index as of a `Vec`, clone in `len / 64`.
+/// A vector of shared chunks. It pushes, truncates and indexes like a `Vec`, and clones in `len / 64` steps.
 ///
-/// Logs and their registries use it, because every keyframe of a timeline clones them.
+/// Logs and their registries use it because every keyframe of a timeline clones them.
 #[derive(Clone, Debug)]
 pub struct Chunks<T> {
     full: Vec<Rc<Vec<T>>>,
@@ -33,7 +33,7 @@ impl<T: Clone> Chunks<T> {
     /// Appends an element.
     pub fn push(&mut self, value: T) {
         if self.len.is_multiple_of(CHUNK) {
-            // Doubled after each clone, half of every keyframe's list would be empty.
+            // Grow slowly: doubling after each clone would leave half of every keyframe's chunk list unused.
             if self.full.len() == self.full.capacity() {
                 self.full.reserve_exact(4 + self.full.len() / 16);
             }
@@ -59,42 +59,42 @@ impl<T: Clone> Chunks<T> {
         }
     }
 
-    /// The element at `index`, for writing.
+    /// Returns a mutable reference to the element at `index`, copying its chunk if that is shared.
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
         let chunk = self.full.get_mut(index / CHUNK)?;
         Rc::make_mut(chunk).get_mut(index % CHUNK)
     }
 
-    /// How many elements there are.
+    /// Returns the number of elements.
     #[inline]
     pub fn len(&self) -> usize {
         self.len
     }
 
-    /// Whether there is none.
+    /// Returns whether there are no elements.
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
 
-    /// The element at `index`.
+    /// Returns the element at `index`.
     #[inline]
     pub fn get(&self, index: usize) -> Option<&T> {
         self.full.get(index / CHUNK)?.get(index % CHUNK)
     }
 
-    /// The last element.
+    /// Returns the last element.
     pub fn last(&self) -> Option<&T> {
         self.get(self.len.checked_sub(1)?)
     }
 
-    /// The elements from `start` on.
+    /// Iterates over the elements from index `start`.
     pub fn iter_from(&self, start: usize) -> impl Iterator<Item = &T> {
         let first = (start / CHUNK).min(self.full.len());
         let skip = start - first * CHUNK;
         self.full[first..].iter().flat_map(|chunk| chunk.iter()).skip(skip)
     }
 
-    /// All elements.
+    /// Iterates over all elements.
     pub fn iter(&self) -> impl Iterator<Item = &T> {
         self.iter_from(0)
     }

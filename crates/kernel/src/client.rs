@@ -1,15 +1,16 @@
-//! Clients: each asks one operation at a time, retries, follows redirects, and gives up.
+//! Client state. A client runs one operation at a time, retries it, follows redirects, and eventually times out.
 
 use crate::{MS, Opaque, ProcessId, StepId, Time, Workload};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// How patient clients are.
+/// A client's timeouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ClientPolicy {
-    /// Without an answer for so long, the client asks another node with the same serial number. Microseconds.
+    /// How long the client waits for a response before it retries at another node with the same serial number, in
+    /// microseconds.
     pub retry_after: Time,
-    /// Without an answer for so long since the invocation, the outcome is unknown and the client goes on. Microseconds.
+    /// How long after the invocation the client records an unknown outcome and moves on, in microseconds.
     pub give_up_after: Time,
 }
 
@@ -19,72 +20,76 @@ impl Default for ClientPolicy {
     }
 }
 
-/// A client.
+/// The state of a client.
 #[derive(Clone, Debug)]
 pub struct ClientState {
-    /// The node that it asks next.
+    /// The node that receives its next request.
     pub target: ProcessId,
     /// The serial number of its last operation; 0 before the first.
     pub serial: u32,
-    /// The serial number of the last operation that it knows to be done; 0 before the first.
+    /// The serial number of its last acknowledged operation; 0 before the first.
     pub answered: u32,
-    /// The operation it waits for.
+    /// The operation in progress.
     pub pending: Option<Pending>,
-    /// The node that it turned to last by itself, rather than by a redirect.
+    /// The last node that it selected itself, as opposed to being redirected there.
     pub(crate) chosen: ProcessId,
-    /// The nodes that gave no answer in time since somebody did, once for each time; more than twice makes no difference.
+    /// The nodes that have timed out since an operation last ended with a known outcome, once per timeout and at most
+    /// twice each.
     pub(crate) silent: Vec<ProcessId>,
-    /// Operations that it will invoke afterwards, with the node to ask first.
+    /// Operations waiting to be invoked, each with the node to contact first.
     pub queue: VecDeque<(Opaque, Option<ProcessId>)>,
-    /// How patient it is.
+    /// Its timeouts.
     pub policy: ClientPolicy,
-    /// What it does by itself.
+    /// The workload that generates its operations, if any.
     pub workload: Option<Rc<Workload>>,
-    /// Operations that its workload has still to invoke; none for no end.
+    /// The number of operations that its workload has yet to invoke; `None` if unlimited.
     pub left: Option<u32>,
-    /// The queue entry of its workload's next operation.
+    /// The sequence number of the queue entry for its workload's next operation.
     pub(crate) arrival: u32,
 }
 
 impl ClientState {
-    /// How often a node gave no answer in time since somebody did.
+    /// Returns how often `node` has timed out since an operation last ended with a known outcome.
     pub(crate) fn silences(&self, node: ProcessId) -> usize {
         self.silent.iter().filter(|silent| **silent == node).count()
     }
 }
 
-/// An operation that waits for its answer.
+/// An operation that is waiting for its response.
 #[derive(Clone, Debug)]
 pub struct Pending {
     /// The operation.
     pub op: Opaque,
     /// When it was invoked.
     pub invoked_at: Time,
-    /// How often it was sent.
+    /// The number of times that the request has been sent.
     pub attempts: u32,
-    /// Redirects since the last retry timer.
+    /// Redirects followed since the retry timer last fired.
     pub(crate) redirects: u32,
-    /// The node that it asked last.
+    /// The node that the request was last sent to.
     pub asked: ProcessId,
-    /// The step that sent it last.
+    /// The step that last sent the request.
     pub(crate) cause: StepId,
     pub(crate) retry: u32,
     pub(crate) give_up: u32,
 }
 
-/// How an operation ended, as its client knows it.
+/// The outcome of an operation, as observed by its client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome<R> {
     /// It took effect.
     Ok(R),
     /// It never took effect.
     Failed,
-    /// It may have taken effect, or may yet.
+    /// It may have taken effect, or may still do so.
     Unknown,
 }
 
 impl Outcome<Opaque> {
-    /// The same with the reply as the protocol has it.
+    /// Returns this outcome with the reply downcast to the protocol's reply type.
+    ///
+    /// # Panics
+    /// If the reply is not an `R`.
     pub fn typed<R: Clone + 'static>(&self) -> Outcome<R> {
         match self {
             Self::Ok(reply) => Outcome::Ok(reply.get::<R>().clone()),

@@ -1,4 +1,4 @@
-//! The part of a world that no protocol type touches: time, queue, network, processes, counters, digest, findings.
+//! The protocol-independent state of a world: time, queue, network, processes, counters, digest and violations.
 
 use crate::process::{Process, Processes};
 use crate::queue::Queue;
@@ -6,16 +6,16 @@ use crate::storm::Raging;
 use crate::{Chooser, Digest, Fate, Latency, Network, ProcessId, Purpose, StepId, Time};
 use std::rc::Rc;
 
-/// What a run may grow to. Reaching a [`Limit`] ends the run with a visible finding.
+/// Resource limits of a run. Reaching a [`Limit`] halts the run and marks the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Steps on a branch.
+    /// The maximum number of steps on a branch.
     pub steps: u32,
-    /// Messages in flight and timers armed, together.
+    /// The maximum number of messages in flight and armed timers combined.
     pub scheduled: u32,
-    /// Effects of a single step.
+    /// The maximum number of effects of a single step.
     pub effects: u32,
-    /// Operations that one client has waiting; one more is refused, and the run goes on.
+    /// The maximum number of queued operations per client. Further ones are rejected, and the run continues.
     pub waiting: u32,
 }
 
@@ -36,48 +36,48 @@ pub enum Limit {
     Effects,
 }
 
-/// What kinds of faults a run has had.
+/// The kinds of faults that have occurred in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Suffered {
     /// A node has crashed.
     pub crashes: bool,
-    /// A message between nodes was lost or put off, or a node, a disk, a clock or a timer was not on time.
+    /// A message between nodes was lost or delayed, or a node, disk, clock or timer broke its timing assumptions.
     pub delays: bool,
-    /// A disk has lost writes that were done.
+    /// A disk has lost completed writes.
     pub amnesia: bool,
 }
 
-/// A property that was broken.
+/// A violation of a safety property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
-    /// The property's number in its protocol.
+    /// The property's index in its protocol.
     pub property: u8,
-    /// The step that broke it first.
+    /// The step that first violated it.
     pub step: StepId,
-    /// When.
+    /// The time of that step.
     pub time: Time,
-    /// The nodes that break it.
+    /// The nodes involved.
     pub nodes: Vec<ProcessId>,
-    /// The faults that the run had had by then.
+    /// The faults that had occurred by then.
     pub suffered: Suffered,
 }
 
-/// What was counted since the start.
+/// Totals since the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Counters {
-    /// Messages sent between nodes; copies that the network made are not counted.
+    /// Messages sent between nodes, excluding duplicates made by the network.
     pub messages: u64,
-    /// Their bytes.
+    /// The total size of those messages, in bytes.
     pub bytes: u64,
-    /// Messages sent, those of clients included; copies that the network made are not counted.
+    /// Messages sent, including client traffic and excluding duplicates made by the network.
     pub sent: u64,
-    /// Messages delivered, those of clients included.
+    /// Messages delivered, including client traffic.
     pub delivered: u64,
-    /// Messages lost, those of clients included.
+    /// Messages lost, including client traffic.
     pub dropped: u64,
     /// Forced writes to stable storage.
     pub forced_writes: u64,
-    /// Operations that ended well.
+    /// Operations that succeeded.
     pub operations_ok: u64,
     /// Operations that never took effect.
     pub operations_failed: u64,
@@ -85,24 +85,24 @@ pub struct Counters {
     pub operations_unknown: u64,
 }
 
-/// How a message travels.
+/// The network's decision about one message: its timing, and whether it is lost or duplicated.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Transit {
     /// When it leaves its sender.
     pub(crate) departs: Time,
     pub(crate) arrives: Time,
     pub(crate) fate: Fate,
-    /// When a second copy arrives.
+    /// When its duplicate arrives, if there is one.
     pub(crate) copy: Option<Time>,
 }
 
-/// The type-free part of a world.
+/// The protocol-independent state of a world.
 #[derive(Clone, Debug)]
 pub(crate) struct Core {
     pub(crate) time: Time,
     /// The time of the last step, and how many steps happened at exactly that time.
     pub(crate) last: (Time, u32),
-    /// Steps so far; the number of the next step.
+    /// The number of steps so far, which is also the id of the next step.
     pub(crate) steps: u32,
     pub(crate) edits: u32,
     pub(crate) queue: Queue,
@@ -117,14 +117,14 @@ pub(crate) struct Core {
     pub(crate) reached: u64,
     pub(crate) epoch: u64,
     pub(crate) next_message: u32,
-    /// The value of the last operation that a workload invoked.
+    /// The value of the last operation generated by a workload.
     pub(crate) last_value: i64,
     pub(crate) storm: Raging,
-    /// Whether messages that would decide are put off.
+    /// Whether the FLP adversary is delaying messages that would lead to a decision.
     pub(crate) adversary: bool,
-    /// How often a node has changed.
+    /// The number of node state changes so far.
     pub(crate) changes: u64,
-    /// Message delays on the chain of causes that led to the present step.
+    /// Message delays on the causal chain that led to the current step.
     pub(crate) delays: u16,
     pub(crate) suffered: Suffered,
     pub(crate) limits: Limits,
@@ -168,18 +168,18 @@ impl Core {
         }
     }
 
-    /// A process, to be changed.
+    /// Returns a mutable reference to a process.
     pub(crate) fn process_mut(&mut self, id: ProcessId) -> &mut Process {
         self.processes.change(id)
     }
 
-    /// The number of the step that is being processed.
+    /// Returns the id of the step being processed.
     #[inline]
     pub(crate) fn current(&self) -> StepId {
         StepId(self.steps - 1)
     }
 
-    /// Counts a step at the present time and folds it into the digest.
+    /// Counts a step at the current time and folds it into the digest.
     #[inline]
     pub(crate) fn count_step(&mut self, kind: u8, actor: ProcessId, item: u32) {
         self.chooser.begin_step();
@@ -189,7 +189,7 @@ impl Core {
         self.count();
     }
 
-    /// Counts a step that neither chooses nor does anything, and looks after the limits.
+    /// Counts a step without folding it into the digest, and checks the limits.
     #[inline]
     pub(crate) fn count(&mut self) {
         self.steps += 1;
@@ -201,7 +201,7 @@ impl Core {
         }
     }
 
-    /// When the writes will be done that a node forces now.
+    /// Starts a node's forced writes and returns the time at which they complete.
     pub(crate) fn begin_writing(&mut self, id: ProcessId) -> Time {
         let now = self.time;
         if self.processes[id].disk_delay > 0 {
@@ -211,7 +211,8 @@ impl Core {
         now.max(self.processes[id].writes_until)
     }
 
-    /// Decides how a message travels; `own` is how long such messages do.
+    /// Draws a message's timing, loss and duplication. `message_latency` is the protocol's latency for this message; a
+    /// link's own latency takes precedence.
     #[inline]
     pub(crate) fn transit(&mut self, from: ProcessId, to: ProcessId, bytes: u32, own: Option<&Latency>) -> Transit {
         let network = &self.network;
@@ -239,7 +240,7 @@ impl Core {
         Transit { departs, arrives, fate, copy: copy.filter(|_| !wall) }
     }
 
-    /// Records the first violation of each property; `true` when this is the first.
+    /// Records a violation unless the property has been violated before. Returns whether it was recorded.
     pub(crate) fn find(&mut self, property: u8, nodes: Vec<ProcessId>) -> bool {
         if self.findings.iter().any(|finding| finding.property == property) {
             return false;

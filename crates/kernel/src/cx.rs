@@ -6,19 +6,21 @@ use crate::journal::{Journal, MarkKind};
 use crate::{Answer, Body, Opaque, ProcessId, ProcessStatus, Protocol, Purpose, ReplyOf, Time, WriteOf};
 use core::ops::RangeInclusive;
 
-/// The context of one step at one node. Effects are collected here and applied when the step returns.
+/// The context of one step at one node.
+///
+/// Effects are collected here and applied when the step returns: first writes, then timers, then messages.
 pub struct Cx<'a, P: Protocol> {
     pub(crate) me: ProcessId,
     pub(crate) config: &'a P::Config,
     pub(crate) core: &'a mut Core,
     pub(crate) writes: &'a mut Vec<WriteOf<P>>,
-    /// A timer and when it fires; `None` cancels it.
+    /// Timers to arm, each with its deadline; `None` cancels the timer.
     pub(crate) timers: &'a mut Vec<(P::Timer, Option<Time>)>,
     pub(crate) outbox: &'a mut Outbox,
     pub(crate) journal: &'a mut Journal,
 }
 
-/// What a step sends, and to whom; the buffers are reused from step to step.
+/// The messages that a step sends, with their recipients. The buffers are reused across steps.
 #[derive(Default)]
 pub(crate) struct Outbox {
     pub(crate) sends: Vec<(ProcessId, Body)>,
@@ -26,14 +28,20 @@ pub(crate) struct Outbox {
 }
 
 impl<P: Protocol> Cx<'_, P> {
-    /// Sends a message to a node; one that does not exist is a mistake of the protocol.
+    /// Queues `message` for node `to`. It is sent after this step's writes are durable.
+    ///
+    /// # Panics
+    /// If `to` is not a node id. Use [`Cx::reply`] for a client.
     #[inline]
     pub fn send(&mut self, to: ProcessId, message: P::Message) {
         assert!(to.0 < self.core.nodes, "{} sends to {to}, which is no node", self.me);
         self.outbox.sends.push((to, Body::of(message)));
     }
 
-    /// Answers a client's request; a client that does not exist is a mistake of the protocol.
+    /// Queues the response to request `serial` of `client`. It is sent after this step's writes are durable.
+    ///
+    /// # Panics
+    /// If `client` is not a client id.
     pub fn reply(&mut self, client: ProcessId, serial: u32, answer: Answer<ReplyOf<P>>) {
         let is_client = client.0 >= self.core.nodes && client.index() < self.core.processes.len();
         assert!(is_client, "{} answers {client}, which is no client", self.me);
@@ -45,79 +53,89 @@ impl<P: Protocol> Cx<'_, P> {
         self.outbox.replies.push((client, Body::Response { serial, answer }));
     }
 
-    /// Arms a timer to fire after a duration of this node's own clock that somebody else draws from the range.
-    /// A timer of the same name that is armed is replaced.
+    /// Arms `timer` with a timeout drawn uniformly from `after`, in microseconds on this node's local clock.
+    ///
+    /// If the timer is already armed, it is reset.
     pub fn set_timer(&mut self, timer: P::Timer, after: RangeInclusive<Time>) {
         let local = self.core.chooser.range(Purpose::Timers, *after.start(), *after.end());
         let real = self.core.processes[self.me].real_duration(local);
         self.timers.push((timer, Some(self.core.time.saturating_add(real))));
     }
 
-    /// Disarms a timer.
+    /// Cancels `timer`. Does nothing if it is not armed.
     pub fn cancel_timer(&mut self, timer: P::Timer) {
         self.timers.push((timer, None));
     }
 
-    /// Forces a write to stable storage. It is done before anything that this step sends leaves the node.
+    /// Forces a write to stable storage. The write is durable before any message of this step leaves the node.
     pub fn persist(&mut self, write: WriteOf<P>) {
         self.writes.push(write);
     }
 
-    /// One of `options` ways to go on, numbered from 0; somebody else decides.
+    /// Makes a nondeterministic choice and returns an option in `0..options`.
+    ///
+    /// The choice is random unless a script or the user supplies it; they identify it by `key`.
     pub fn choose(&mut self, key: &'static str, options: u32) -> u32 {
         self.core.chooser.option(self.me, key, options)
     }
 
-    /// Whether something happens that has this probability; somebody else decides.
+    /// Returns `true` with the given probability, in parts per million.
+    ///
+    /// The run's [`Chooser`](crate::Chooser) makes the draw, so a replay gets the same result. 0 and
+    /// [`PPM`](crate::PPM) consume no random number.
     pub fn happens(&mut self, probability: crate::Ppm) -> bool {
         self.core.chooser.chance(Purpose::Network, probability)
     }
 
-    /// A place among so many, each as likely as the others; nobody is asked.
+    /// Returns a uniformly random index in `0..len`, or 0 if `len` is 0.
+    ///
+    /// Unlike [`Cx::choose`], it is never scripted or put to the user.
     pub fn pick(&mut self, among: usize) -> usize {
         usize::try_from(self.core.chooser.range(Purpose::Protocol, 0, among.max(1) as u64 - 1)).unwrap_or(0)
     }
 
-    /// A duration from a distribution; somebody else decides.
+    /// Samples a duration from `distribution`, in microseconds.
     pub fn draw(&mut self, duration: &crate::Latency) -> Time {
         self.core.chooser.latency(Purpose::Clients, duration)
     }
 
-    /// Arms a timer to fire after exactly so long on this node's own clock.
+    /// Arms `timer` to fire after exactly `after` microseconds on this node's local clock.
     pub fn wake_in(&mut self, timer: P::Timer, after: Time) {
         self.set_timer(timer, after..=after);
     }
 
-    /// Whether a node that boots does so as the run begins.
+    /// Returns whether no edit has been applied yet. In [`Protocol::start`], this distinguishes the boot at the start
+    /// of the run from a later join or restart.
     pub fn is_founding(&self) -> bool {
         self.core.edits == 0
     }
 
-    /// Performs a write on the node's own copy of its disk, and forces it.
+    /// Applies `write` to `cached`, the node's in-memory copy of its durable state, and [persists](Cx::persist) it.
     pub fn store(&mut self, copy: &mut P::Durable, write: WriteOf<P>) {
         crate::Storage::write(copy, &write);
         self.persist(write);
     }
 
-    /// The node after that one in a circle, this one left out; none where it is alone.
+    /// Returns the peer that follows `last` in id order, wrapping around and skipping this node, or `None` if there are
+    /// no peers.
     pub fn peer_after(&self, last: ProcessId) -> Option<ProcessId> {
         self.peers().find(|peer| *peer > last).or_else(|| self.peers().next())
     }
 
-    /// Records a fact with its reason: a word key, and facts that fill its sentence.
+    /// Adds a note to the journal. `key` is the word key of its sentence, and `facts` fill the placeholders.
     #[inline]
     pub fn note(&mut self, key: &'static str, facts: &[(&'static str, Fact)]) {
         let step = self.core.current();
         self.journal.note(step, self.me, None, key, facts);
     }
 
-    /// Records a fact that is marked on the timeline.
+    /// Adds a [note](Cx::note) to the journal and marks it on the timeline.
     pub fn mark(&mut self, mark: MarkKind, key: &'static str, facts: &[(&'static str, Fact)]) {
         let step = self.core.current();
         self.journal.note(step, self.me, Some(mark), key, facts);
     }
 
-    /// Tells the term, ballot or epoch that this node is in; the highest so far is the band of the timeline.
+    /// Reports this node's term, ballot or epoch. The timeline shows the highest one so far as a band.
     pub fn epoch(&mut self, epoch: u64) {
         if epoch > self.core.epoch {
             self.core.epoch = epoch;
@@ -126,50 +144,51 @@ impl<P: Protocol> Cx<'_, P> {
         }
     }
 
-    /// This node.
+    /// Returns this node's id.
     #[inline]
     pub fn me(&self) -> ProcessId {
         self.me
     }
 
-    /// How many nodes there are.
+    /// Returns the number of nodes, including crashed and absent ones.
     #[inline]
     pub fn nodes(&self) -> u16 {
         self.core.nodes
     }
 
-    /// Whether a node takes part: see [`Protocol::IS_OPEN`].
+    /// Returns whether `node` is currently a cluster member. See [`Protocol::IS_OPEN`].
     #[inline]
     pub fn is_member(&self, node: ProcessId) -> bool {
         self.core.processes.absent == 0 || self.core.processes[node].status != ProcessStatus::Absent
     }
 
-    /// The other nodes, in order.
+    /// Iterates over the ids of all other nodes in ascending order.
     #[inline]
     pub fn peers(&self) -> impl Iterator<Item = ProcessId> + use<P> {
         let me = self.me;
         (0..self.core.nodes).map(ProcessId).filter(move |peer| *peer != me)
     }
 
-    /// What this node's own clock shows, in microseconds.
+    /// Returns the time on this node's local clock, in microseconds. It is subject to skew and jumps.
     pub fn now(&self) -> Time {
         self.core.processes[self.me].local(self.core.time)
     }
 
-    /// How many messages between nodes lie on the chain of causes that led to this step, since a client's request: 0 where
-    /// a request arrives, one more than at the sender where a message does, and the same as when it was armed where a
-    /// timer fires.
+    /// Returns the number of node-to-node messages on the causal chain from a client's request to this step.
+    ///
+    /// It is 0 when a request arrives, one more than at the sender when a message arrives, and the same as in the
+    /// arming step when a timer fires.
     pub fn delays(&self) -> u16 {
         self.core.delays
     }
 
-    /// Parameters.
+    /// Returns the protocol's parameters.
     #[inline]
     pub fn config(&self) -> &P::Config {
         self.config
     }
 
-    /// Whether a rule is switched off.
+    /// Returns whether `mutant` is active, that is, whether the rule that it names is disabled.
     #[inline]
     pub fn is_off(&self, mutant: P::Mutant) -> bool {
         let bit: u8 = mutant.into();

@@ -2,10 +2,10 @@
 
 use core::hash::Hasher;
 
-/// Folds words into 64 bits: multiply, then fold the high half down.
+/// A 64-bit hash that folds in one word at a time, by multiplication and xor-shift.
 ///
-/// It implements [`Hasher`] so that `derive(Hash)` types can be folded. Unlike the standard hashers it
-/// widens `usize` to 64 bits, so that a run has the same digest natively and in wasm.
+/// It implements [`Hasher`], so it works with `derive(Hash)`. Unlike the standard hashers it widens `usize` to 64 bits,
+/// so a run has the same digest natively and in wasm.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Digest(u64);
 
@@ -23,7 +23,7 @@ impl Digest {
         self.0 = mixed ^ (mixed >> 32);
     }
 
-    /// The digest so far.
+    /// Returns the digest so far.
     pub fn value(self) -> u64 {
         self.0
     }

@@ -1,17 +1,17 @@
-//! A node's stable storage, and what a crash can still take from it.
+//! A node's stable storage, and the writes that a crash can undo.
 
 use crate::{DiskFate, Protocol, Storage, Time, WriteOf};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-/// Stable storage with its last writes kept apart, so that a crash can undo them.
+/// Stable storage that tracks its most recent writes separately, so that a crash can undo them.
 #[derive(Clone)]
 pub(crate) struct Disk<P: Protocol> {
-    /// As it is with every write performed: what the node believes.
+    /// The state with every write applied, as the node sees it.
     written: Rc<P::Durable>,
-    /// As it was before the writes of `tail`.
+    /// The state before the writes in `tail`.
     base: Rc<P::Durable>,
-    /// The last writes, each with the time by which it is done.
+    /// The most recent writes, each with its completion time.
     tail: VecDeque<(Time, WriteOf<P>)>,
 }
 
@@ -25,11 +25,11 @@ impl<P: Protocol> Disk<P> {
         &self.written
     }
 
-    /// Performs a write that is done by `done`; what was done by `now` and is older than any crash can tear becomes final.
+    /// Applies a write that completes at `done`. Writes that are complete at `now` and too old to be torn become final.
     pub(crate) fn write(&mut self, write: WriteOf<P>, now: Time, done: Time) {
         P::Durable::write(Rc::make_mut(&mut self.written), &write);
         self.tail.push_back((done, write));
-        // By halves, so that the copy that sharing costs is paid seldom.
+        // Compact in batches, because `base` may be shared and must then be copied.
         if self.tail.len() >= 4 * usize::from(DiskFate::TORN_MAX) {
             let most = self.tail.len() - usize::from(DiskFate::TORN_MAX);
             let done = self.tail.iter().take(most).take_while(|(done, _)| *done <= now).count();
@@ -40,7 +40,7 @@ impl<P: Protocol> Disk<P> {
         }
     }
 
-    /// What a crash leaves of it. Writes that are not done are gone in any case.
+    /// Applies a crash. Incomplete writes are always lost.
     pub(crate) fn crash(&mut self, fate: DiskFate, now: Time) {
         let undone = self.tail.iter().rev().take_while(|(done, _)| *done > now).count();
         let gone = match fate {

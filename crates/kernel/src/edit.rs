@@ -1,4 +1,4 @@
-//! What somebody does to a run.
+//! [`Edit`]: external inputs to a run, such as faults, client operations and parameter changes.
 
 use core::hash::Hash;
 use core::mem::discriminant;
@@ -6,141 +6,147 @@ use core::mem::discriminant;
 use crate::{ClientPolicy, Digest, Latency, MessageId, Opaque, Ppm, ProcessId, ScriptedChoice, Storm, Time, Workload};
 use std::rc::Rc;
 
-/// Something that is done to a world from outside, at a moment of its run.
+/// An external input that is applied to a world at some moment of its run. Durations are in microseconds.
 #[derive(Clone, Debug)]
 pub enum Edit {
-    /// Stops a node: what it had not persisted is gone.
+    /// Crashes a node. It loses all state that it has not persisted.
     Crash(ProcessId, DiskFate),
     /// Boots a crashed node from its disk.
     Restart(ProcessId),
-    /// Freezes a node: what reaches it waits.
+    /// Pauses a node. Its messages and timers are queued until it resumes.
     Pause(ProcessId),
-    /// Ends a pause.
+    /// Resumes a paused node.
     Resume(ProcessId),
-    /// Sets a node's clock rate to real time plus that many parts per million.
+    /// Sets a node's clock drift, in parts per million relative to real time.
     Skew(ProcessId, i32),
-    /// Makes the timer that matters most to a node fire that long from now: see [`crate::Protocol::times_out`].
+    /// Resets a node's next timeout to fire after the given duration. See [`crate::Protocol::times_out`].
     Rearm(ProcessId, Time),
     /// Cuts one direction of a link.
     Cut(ProcessId, ProcessId),
-    /// Mends one direction of a link.
+    /// Restores one direction of a link.
     Mend(ProcessId, ProcessId),
-    /// Divides the processes into groups that do not hear each other.
+    /// Partitions the processes into groups that cannot reach each other.
     Partition(Vec<Vec<ProcessId>>),
-    /// Ends the partition and mends every link.
+    /// Heals the partition and restores every link.
     Heal,
-    /// Sets the travel time of every link that has none of its own.
+    /// Sets the latency of every link that has none of its own.
     Latency(Latency),
-    /// Sets the travel time of one direction of a link.
+    /// Sets the latency of one direction of a link.
     LinkLatency(ProcessId, ProcessId, Latency),
     /// Sets the probability of loss.
     Loss(Ppm),
     /// Sets the probability of duplication.
     Duplication(Ppm),
-    /// Sets a parameter of the protocol, by its number.
+    /// Sets a protocol parameter, identified by its index.
     Tune(u8, Setting),
-    /// Does something to one message in flight.
+    /// Applies an action to one message in flight.
     Message(MessageId, MessageAct),
-    /// Does something to the oldest such message in flight, or, if there is none, to the next one sent.
-    /// [`MessageAct::Release`] means the oldest that is held, and does nothing if there is none.
+    /// Applies an action to the oldest matching message in flight or, if there is none, to the next one sent.
+    /// [`MessageAct::Release`] applies to the oldest held message, and does nothing if there is none.
     NextMessage {
         /// Sender.
         from: ProcessId,
         /// Receiver.
         to: ProcessId,
-        /// The kind, as [`crate::Payload::kind`] numbers it; `None` for any.
+        /// The [`crate::Payload::kind`] to match; `None` matches any.
         kind: Option<u8>,
-        /// What to do.
+        /// The action to apply.
         act: MessageAct,
     },
-    /// A client invokes an operation; if it waits for another one, it does so afterwards.
+    /// Makes a client invoke an operation. It is queued if the client has one in progress.
     Invoke {
-        /// Which client.
+        /// The client.
         client: ProcessId,
         /// The operation.
         op: Opaque,
-        /// The node it asks first; `None` for the one it asked last.
+        /// The node to contact first; `None` for the one contacted last.
         target: Option<ProcessId>,
     },
-    /// Prepares the answer to a choice of the protocol.
+    /// Scripts the result of a protocol choice.
     Answer(ScriptedChoice),
-    /// Makes everything that reaches a node wait its turn and take that long there; 0 ends it.
+    /// Makes a node slow: its messages and timers queue up, and each takes the given service time. 0 ends the fault.
     Slow(ProcessId, Time),
-    /// Makes a node's forced writes take that long; what a step that writes sends leaves afterwards. 0 ends it.
+    /// Sets the latency of a node's forced writes, which delays the messages of each step that writes. 0 ends the
+    /// fault.
     SlowDisk(ProcessId, Time),
-    /// Sets a node's clock forward or back by that many microseconds. Armed timers count durations and do not notice.
+    /// Moves a node's clock forward or back. Armed timers measure durations and are unaffected.
     Jump(ProcessId, i64),
-    /// Makes one direction of a link come and go: cut now for `down`, then open for `up`, until it is mended.
+    /// Makes one direction of a link flap: it is cut now for `down`, then open for `up`, and so on until it is
+    /// restored.
     Flap {
         /// Sender.
         from: ProcessId,
         /// Receiver.
         to: ProcessId,
-        /// How long it works.
+        /// How long the link stays up.
         up: Time,
-        /// How long it does not.
+        /// How long the link stays down.
         down: Time,
     },
-    /// Sets the probability that a message is overtaken: it takes the way of another draw of the latency longer.
+    /// Sets the probability of reordering. An affected message is delayed by a second latency sample.
     Reordering(Ppm),
-    /// Ends every fault: the storm, partitions, cut and flapping links, crashes, pauses, slowness, wrong clocks.
+    /// Clears every fault: random fault injection, partitions, cut and flapping links, crashes, pauses, slow nodes and
+    /// disks, and clock drift.
     Calm,
-    /// Begins a storm of random faults, or ends it.
+    /// Starts random fault injection, or stops it with `None`.
     Storm(Option<Storm>),
-    /// Makes a client work by itself, or ends that.
+    /// Starts a client's workload, or stops it with `None`.
     Workload(ProcessId, Option<Rc<Workload>>),
-    /// Sets how patient a client is.
+    /// Sets a client's timeouts.
     Patience(ProcessId, ClientPolicy),
-    /// Puts off every message between nodes whose arrival would decide, or ends that: see [`crate::Protocol::DECIDED`].
+    /// Enables or disables the FLP adversary, which delays every node-to-node message whose delivery would lead to a
+    /// decision. See [`crate::Protocol::DECIDED`].
     Adversary(bool),
-    /// Switches a rule of the protocol off, or on again, by the number of its mutant.
+    /// Disables or re-enables a protocol rule, identified by the index of its mutant.
     Rule(u8, RuleState),
-    /// A node takes part no longer; what it knew goes with it. See [`crate::Protocol::IS_OPEN`]. A client may leave any protocol.
+    /// Removes a node and its state from the cluster (see [`crate::Protocol::IS_OPEN`]). Clients can leave in any
+    /// protocol.
     Leave(ProcessId),
-    /// A new node takes the place of one that has left; a client comes back, or comes late.
+    /// Starts a new node under an absent node's id, or lets an absent client join.
     Join(ProcessId),
-    /// A statement of the protocol's own.
+    /// Sends a protocol-specific command to nodes.
     Order(Rc<Order>),
 }
 
-/// What somebody tells nodes to do. It reaches them at once, as a message from themselves that nobody counts.
+/// A protocol-specific command. Each recipient gets it immediately, as a message from itself that is not counted as
+/// sent.
 #[derive(Clone, Debug)]
 pub struct Order {
-    /// The statement, as it was said.
+    /// The scenario statement that it was parsed from.
     pub text: String,
-    /// Who is told.
+    /// The nodes that receive it.
     pub whom: Whom,
     /// The message.
     pub body: crate::Body,
 }
 
-/// Whom an [`Order`] reaches.
+/// The recipients of a [`NodeCommand`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Whom {
-    /// That node, which must not be down.
+    /// One node, which must not be down.
     Node(ProcessId),
-    /// So many times one of those that are not down, drawn anew.
+    /// This many random picks, with replacement, among the nodes that are not down.
     Any(u32),
-    /// All that are not down.
+    /// Every node that is not down.
     All,
 }
 
-/// Whether the nodes keep a rule of the protocol.
+/// Whether the nodes follow a protocol rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum RuleState {
-    /// They do.
+    /// The rule is followed.
     On,
-    /// They do not: the protocol is its mutant.
+    /// The rule is disabled: its mutant is active.
     Off,
 }
 
 impl Edit {
-    /// A client invokes an operation of the protocol: see [`Edit::Invoke`].
+    /// Creates an [`Edit::Invoke`] from a typed operation.
     pub fn invoke<Op: Hash + 'static>(client: ProcessId, op: Op, target: Option<ProcessId>) -> Self {
         Self::Invoke { client, op: Opaque::new(op), target }
     }
 
-    /// Folds it into the digest of a run.
+    /// Folds this edit into the run's digest.
     pub(crate) fn fold(&self, state: &mut Digest) {
         discriminant(self).hash(state);
         match self {
@@ -186,46 +192,46 @@ impl Edit {
 pub enum DiskFate {
     /// Everything that was persisted survives.
     Kept,
-    /// The node comes back empty.
+    /// The node restarts with an empty disk.
     Lost,
-    /// So many of the last writes are gone, although the disk had said that they were done; at most
-    /// [`DiskFate::TORN_MAX`]. Protocols that rely on forced writes do not promise to survive it.
+    /// This many of the most recent writes are lost although the disk acknowledged them; at most
+    /// [`DiskFate::TORN_MAX`]. Protocols that rely on forced writes do not tolerate this.
     Torn(u8),
 }
 
 impl DiskFate {
-    /// The most writes that a crash can tear from a disk.
+    /// The maximum number of writes that a crash can tear.
     pub const TORN_MAX: u8 = 16;
 }
 
-/// What is done to one message.
+/// An action on one message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum MessageAct {
-    /// It is lost where it is.
+    /// Drops it immediately.
     Drop,
-    /// It stops where it is until released. One that would have been lost on its way is saved by it.
+    /// Holds it until it is released. This also rescues a message that would have been lost.
     Hold,
-    /// It goes on.
+    /// Lets a held message continue.
     Release,
-    /// It arrives that much later.
+    /// Delays it by this many microseconds.
     Delay(Time),
-    /// It arrives now, unless a cut link or a partition stands in its way. One that chance would have lost is saved by it.
+    /// Delivers it now, unless a cut link or a partition blocks it. This also rescues it from random loss.
     Deliver,
-    /// A copy of it sets out.
+    /// Sends a duplicate.
     Duplicate,
 }
 
-/// The value of a protocol's parameter.
+/// The value of a protocol parameter.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Setting {
-    /// A whole number.
+    /// An integer.
     Number(u32),
     /// A duration in microseconds.
     Duration(Time),
-    /// A range of durations in microseconds, both ends included.
+    /// An inclusive range of durations, in microseconds.
     Range(Time, Time),
     /// A probability in parts per million.
     Ratio(Ppm),
-    /// A distribution of travel times; none for that of the network.
+    /// A latency distribution; `None` uses the network's.
     Latency(Option<Latency>),
 }

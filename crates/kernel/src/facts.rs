@@ -1,8 +1,8 @@
-//! The details of notes, packed: a long run has millions, nearly all of them small numbers under a few names.
+//! Compact storage for the arguments of notes. A long run has millions, nearly all small numbers under a few names.
 
 use crate::{ProcessId, Time};
 
-/// A detail of a note.
+/// An argument of a note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fact {
     /// A number.
@@ -18,26 +18,26 @@ pub enum Fact {
 }
 
 impl Fact {
-    /// A number, whatever its type.
+    /// Creates a number from any integer type. A value that does not fit becomes `i64::MAX`.
     pub fn count(count: impl TryInto<i64>) -> Self {
         Self::Number(count.try_into().unwrap_or(i64::MAX))
     }
 }
 
-/// Words whose numbers are found at a glance.
+/// The number of slots in the word lookup cache.
 const RECENT: usize = 251;
 
-/// Facts by name. Each is two numbers of seven bits a byte: its name with its kind, and its value.
+/// Named facts, each encoded as two LEB128 varints: the interned name with the kind, then the value.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Facts {
     bytes: Vec<u8>,
     words: Vec<&'static str>,
-    /// By the address of a word, where it probably stands in `words`.
+    /// A cache from a word's address to its probable index in `words`.
     recent: Vec<usize>,
 }
 
 impl Facts {
-    /// Where the next fact will begin.
+    /// Returns the offset of the next fact.
     pub(crate) fn end(&self) -> u32 {
         u32::try_from(self.bytes.len()).unwrap_or(u32::MAX)
     }
@@ -74,7 +74,7 @@ impl Facts {
         *place as u64
     }
 
-    /// So many facts from a beginning on.
+    /// Decodes `count` facts starting at offset `start`.
     pub(crate) fn read(&self, start: u32, count: u8) -> Vec<(&'static str, Fact)> {
         let mut bytes = self.bytes.iter().skip(start as usize);
         let mut number = || {
@@ -109,7 +109,7 @@ mod tests {
 
     #[test]
     fn facts_come_back_as_they_were() {
-        // Words that begin at one address, and more of them than one byte can number.
+        // Includes words that share a start address, and more words than a one-byte varint can index.
         let text = "abcdefghijklmnopqrstuvwxyz";
         let numbers = [0, 127, 128, -1, i64::MIN, i64::MAX].map(Fact::Number);
         let others = [Fact::Process(ProcessId(u16::MAX)), Fact::Time(u64::MAX), Fact::Name(*b"key\0\0\0\0z")];

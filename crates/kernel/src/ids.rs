@@ -1,4 +1,4 @@
-//! Identifiers and time: sized integers, so that a run is the same value on every target.
+//! Identifiers and time. All are fixed-width integers, so a run is identical on every target.
 
 use core::fmt;
 
@@ -11,7 +11,7 @@ pub const MS: Time = 1_000;
 /// A probability as an integer number of parts per million, 0 to [`PPM`].
 pub type Ppm = u32;
 
-/// Certainty, as [`Ppm`].
+/// Probability 1, in parts per million.
 pub const PPM: Ppm = 1_000_000;
 
 /// A process of the run: a node or a client. Nodes are numbered first, from 0, then clients.
@@ -19,7 +19,7 @@ pub const PPM: Ppm = 1_000_000;
 pub struct ProcessId(pub u16);
 
 impl ProcessId {
-    /// The position in any vector that is indexed by process.
+    /// Returns the id as an index into per-process vectors.
     #[inline]
     pub fn index(self) -> usize {
         usize::from(self.0)
@@ -32,19 +32,19 @@ impl fmt::Display for ProcessId {
     }
 }
 
-/// The number of a step on its branch, counted from 0 at the start of the run.
+/// The zero-based index of a step on its branch, counted from the start of the run.
 ///
-/// A step is one event that the kernel processed: a delivery, a timer, a client's
-/// time-out, a loss, or an edit. It is also the cause that later events name.
+/// A step is one event that the kernel processed: a delivery, a timer, a client timeout, a message loss, or an edit.
+/// Later events refer to their cause by this id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct StepId(pub u32);
 
 impl StepId {
-    /// Stands for "no step": the cause of what nobody caused.
+    /// No step. Used as the cause of events that have none.
     pub const NONE: Self = Self(u32::MAX);
 }
 
-/// A message, numbered in the order of sending within the run.
+/// The id of a message. Ids are assigned in send order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct MessageId(pub u32);
 
@@ -54,7 +54,7 @@ impl fmt::Display for MessageId {
     }
 }
 
-/// A position in a run between two steps: a time, and how many of the events of exactly that time have happened.
+/// A position between two steps of a run: a time, and how many events at exactly that time have been processed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Moment {
     /// Virtual time in microseconds.
@@ -64,10 +64,10 @@ pub struct Moment {
 }
 
 impl Moment {
-    /// Every event of that time has happened.
+    /// The value of `ties` when every event at that time has been processed.
     pub const ALL: u32 = u32::MAX;
 
-    /// The moment after everything that happens at `time`.
+    /// Returns the moment after all events at `time`.
     pub fn after(time: Time) -> Self {
         Self { time, ties: Self::ALL }
     }

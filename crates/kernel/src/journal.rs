@@ -1,9 +1,9 @@
-//! What is recorded of a run: steps, facts with their reasons, operations. Flat vectors, no allocation per step.
+//! The record of a run: steps, notes and client operations. It uses flat vectors and does not allocate per step.
 
 use crate::facts::{Fact, Facts};
 use crate::{Opaque, Outcome, ProcessId, StepId, Time};
 
-/// What kind of step it was.
+/// The kind of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepKind {
     /// A node booted at the start of the run.
@@ -14,102 +14,102 @@ pub enum StepKind {
     Lose,
     /// A timer fired.
     Timer,
-    /// A client lost patience.
+    /// A client retried, timed out, or started a workload operation.
     Client,
-    /// Somebody did something.
+    /// An edit was applied.
     Edit,
-    /// A storm or a flapping link did something.
+    /// Random fault injection, a flapping link or the adversary acted.
     Fault,
-    /// A slow disk has done the writes of a step, which now counts as done.
+    /// A slow disk completed the writes of an earlier step, which now takes effect.
     Disk,
 }
 
-/// One step.
+/// The record of one step.
 #[derive(Clone, Copy, Debug)]
 pub struct StepRecord {
-    /// When.
+    /// When it happened.
     pub time: Time,
     /// The step that sent the message or armed the timer.
     pub cause: StepId,
-    /// What kind.
+    /// Its kind.
     pub kind: StepKind,
     /// The kind of the message, or [`crate::Body::CLIENT_KIND`].
     pub detail: u8,
     /// The process that it happened to.
     pub actor: ProcessId,
-    /// The sender of the message; else the actor.
+    /// The sender of the message, if there is one; otherwise the actor.
     pub peer: ProcessId,
-    /// The number of the message, or of the edit on its branch.
+    /// The id of the message, or the index of the edit on its branch.
     pub item: u32,
     has_notes: bool,
 }
 
-/// A fact with its reason: a word key, and facts by name.
+/// A note: the word key of a sentence, and the facts that fill its placeholders.
 #[derive(Clone, Copy, Debug)]
 pub struct NoteRecord {
     /// The word key.
     pub key: &'static str,
-    /// The step that noted it.
+    /// The step that recorded it.
     pub step: StepId,
-    /// The process that noted it.
+    /// The process that recorded it.
     pub actor: ProcessId,
-    /// How it is marked on the timeline, if it is notable.
+    /// Its timeline mark, if it has one.
     pub mark: Option<MarkKind>,
     facts_start: u32,
     facts_count: u8,
 }
 
-/// How a notable note is marked on the timeline.
+/// The kind of a mark on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// A leader or coordinator came to be.
+    /// A node became leader or coordinator.
     Leader,
     /// A crash, restart, pause or skew.
     Fault,
     /// A partition or a cut link, or its healing.
     Network,
-    /// A client's operation that somebody ordered.
+    /// A client operation started by an edit.
     Client,
     /// A property was violated, or a limit reached.
     Finding,
-    /// Another turning point of the protocol.
+    /// Any other protocol milestone.
     Milestone,
-    /// Something was committed or decided, which is not to be undone.
+    /// A value was irrevocably committed or decided.
     Commit,
     /// Acknowledged writes were lost.
     Loss,
 }
 
-/// A turn in the life of an operation.
+/// The invocation or completion of a client operation.
 #[derive(Clone, Debug)]
 pub struct OperationEvent {
-    /// In which step.
+    /// The step in which it happened.
     pub step: StepId,
-    /// When.
+    /// When it happened.
     pub time: Time,
-    /// Whose.
+    /// The client.
     pub client: ProcessId,
-    /// Which of its operations.
+    /// The operation's serial number at that client.
     pub serial: u32,
-    /// Message delays between nodes on the way from the request to the answer; 0 where it begins.
+    /// Node-to-node message delays between request and response; 0 for an invocation.
     pub delays: u16,
-    /// What happened.
+    /// Whether the operation was invoked or completed.
     pub stage: OperationStage,
 }
 
-/// What happened to an operation.
+/// The kind of an [`OperationEvent`].
 #[derive(Clone, Debug)]
 pub enum OperationStage {
     /// It was invoked.
     Invoked(Opaque),
-    /// It ended.
+    /// It completed with this outcome.
     Ended(Outcome<Opaque>),
 }
 
-/// Steps from which on a run is expected to reach its limit: an eighth of that.
+/// The step count at which a run is assumed to continue to the default step limit: about an eighth of that limit.
 const LONG: usize = 1 << 18;
 
-/// The record of a stretch of a run.
+/// The record of a contiguous range of steps.
 #[derive(Clone, Debug)]
 pub struct Journal {
     on: bool,
@@ -119,15 +119,15 @@ pub struct Journal {
     facts: Facts,
     /// Indices of the notes that carry a mark.
     marks: Vec<u32>,
-    /// Places in `marks` of those that are no commits.
+    /// Indices into `marks` of the marks that are not commits.
     turns: Vec<usize>,
     operations: Vec<OperationEvent>,
-    /// Where a new highest epoch was reached.
+    /// The steps at which a new highest epoch was reached.
     epochs: Vec<(Time, StepId, u64)>,
 }
 
 impl Journal {
-    /// A journal whose first step will have that number.
+    /// Creates an empty journal whose first step will be `first`.
     pub fn from_step(first: StepId) -> Self {
         Self {
             on: true,
@@ -142,7 +142,7 @@ impl Journal {
         }
     }
 
-    /// A journal that records nothing, for replays.
+    /// Creates a journal that records nothing, for replays.
     pub fn off() -> Self {
         Self { on: false, ..Self::from_step(StepId(0)) }
     }
@@ -157,11 +157,11 @@ impl Journal {
         }
     }
 
-    /// WebAssembly never gives memory back, so that each doubling would leave its old list behind; room that is not written
-    /// to costs nothing.
+    /// Reserves space for a run of maximum length. WebAssembly never releases memory, so each doubling would leave the
+    /// old buffer behind, whereas pages that are never written cost nothing.
     #[cold]
     fn make_room(&mut self) {
-        // Where there is no such room, the lists grow as they must.
+        // If a reservation fails, the vector grows on demand as usual.
         let _ = self.steps.try_reserve_exact(7 * LONG);
         let _ = self.notes.try_reserve_exact(8 * self.notes.len());
         let _ = self.operations.try_reserve_exact(8 * self.operations.len());
@@ -206,28 +206,29 @@ impl Journal {
         }
     }
 
-    /// The number of the first step.
+    /// Returns the id of the first step.
     pub fn first(&self) -> StepId {
         StepId(self.first)
     }
 
-    /// The number after the last step.
+    /// Returns the id one past the last step.
     pub fn end_step(&self) -> StepId {
         StepId(self.first + u32::try_from(self.steps.len()).unwrap_or(0))
     }
 
-    /// A step of this stretch.
+    /// Returns the record of a step, or `None` if it is not in this journal.
     pub fn step(&self, step: StepId) -> Option<&StepRecord> {
         self.steps.get(step.0.checked_sub(self.first)? as usize)
     }
 
-    /// The steps of this stretch, in order.
+    /// Returns all steps, in order.
     pub fn steps(&self) -> &[StepRecord] {
         &self.steps
     }
 
-    /// The last step of this stretch before that one of which there is something to tell: not a delivery to one of so many
-    /// nodes, a timer or a start that nobody noted anything of.
+    /// Returns the last notable step before `before`.
+    ///
+    /// A delivery, timer, boot or disk completion at a node (an id below `nodes`) is notable only if it has notes.
     pub fn last_telling(&self, before: StepId, nodes: u16) -> Option<StepId> {
         let known = before.0.saturating_sub(self.first).min(u32::try_from(self.steps.len()).unwrap_or(u32::MAX));
         (0..known as usize).rev().find_map(|place| {
@@ -239,7 +240,7 @@ impl Journal {
         })
     }
 
-    /// The notes of a step.
+    /// Returns the notes of a step.
     pub fn notes_of(&self, step: StepId) -> &[NoteRecord] {
         if !self.step(step).is_some_and(|record| record.has_notes) {
             return &[];
@@ -248,27 +249,28 @@ impl Journal {
         &later[..later.iter().take_while(|note| note.step == step).count()]
     }
 
-    /// The facts of a note of this journal.
+    /// Returns the facts of one of this journal's notes.
     pub fn facts_of(&self, note: &NoteRecord) -> Vec<(&'static str, Fact)> {
         self.facts.read(note.facts_start, note.facts_count)
     }
 
-    /// Every note, in order.
+    /// Returns all notes, in order.
     pub fn notes(&self) -> &[NoteRecord] {
         &self.notes
     }
 
-    /// The notes that carry a mark, in order.
+    /// Iterates over the marked notes, in order.
     pub fn marked(&self) -> impl DoubleEndedIterator<Item = &NoteRecord> {
         self.marks.iter().map(|index| &self.notes[*index as usize])
     }
 
-    /// The note at a place among those that carry a mark.
+    /// Returns the marked note at `index`, counting only marked notes.
     pub fn mark(&self, place: usize) -> Option<&NoteRecord> {
         self.notes.get(*self.marks.get(place)? as usize)
     }
 
-    /// How many marks in a row, from a place on, are commits before both a step and a time. It does not look at each.
+    /// Returns how many consecutive marks, starting at `index`, are commits before both `step` and `time`. Uses binary
+    /// search.
     pub fn commits_from(&self, place: usize, step: StepId, time: Time) -> usize {
         let end = self.turns.get(self.turns.partition_point(|turn| *turn < place)).map_or(self.marks.len(), |end| *end);
         self.marks.get(place..end).unwrap_or_default().partition_point(|index| {
@@ -277,23 +279,23 @@ impl Journal {
         })
     }
 
-    /// How many notes carry a mark.
+    /// Returns the number of marked notes.
     pub fn mark_count(&self) -> usize {
         self.marks.len()
     }
 
-    /// The operations' turns, in order.
+    /// Returns the invocations and completions of client operations, in order.
     pub fn operations(&self) -> &[OperationEvent] {
         &self.operations
     }
 
-    /// Where a new highest epoch was reached: time, step, epoch.
+    /// Returns `(time, step, epoch)` for each new highest epoch.
     pub fn epochs(&self) -> &[(Time, StepId, u64)] {
         &self.epochs
     }
 }
 
-/// What is known of a step when it begins.
+/// The fields of a [`StepRecord`] that are known when the step begins.
 #[derive(Clone, Copy)]
 pub(crate) struct Begin {
     pub(crate) time: Time,

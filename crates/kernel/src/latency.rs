@@ -1,37 +1,38 @@
-//! Latency distributions: integers in, integers out.
+//! Latency distributions, with integer parameters and samples.
 
 use crate::{PPM, Ppm, Time};
 use std::rc::Rc;
 
-/// How long a message travels one way.
+/// A distribution of one-way message latency, in microseconds.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Latency {
-    /// Always the same.
+    /// A fixed value.
     Constant(Time),
-    /// Every microsecond from the first to the second, both included, equally likely.
+    /// Uniform over the inclusive range.
     Uniform(Time, Time),
-    /// Exponential with that mean.
+    /// Exponential with the given mean.
     Exponential(Time),
-    /// Pareto with that scale (the least value) and shape α in thousandths.
+    /// Pareto.
     Pareto {
-        /// The least value.
+        /// The minimum value.
         scale: Time,
         /// The shape α, in thousandths.
         shape_milli: u32,
     },
-    /// One of several, with the given weights; the weights sum to [`PPM`].
+    /// A weighted mixture of distributions. The weights sum to [`PPM`].
     Mixture(Rc<[(Ppm, Latency)]>),
 }
 
-/// No message travels longer than this: an hour. Heavy tails are cut here.
+/// Samples of heavy-tailed distributions are capped at one hour.
 const LONGEST: f64 = 3_600_000_000.0;
 const LONGEST_TIME: Time = 3_600_000_000;
 
 impl Latency {
-    /// No distribution is about more than a day of virtual time.
+    /// The maximum duration in a distribution's parameters: one day of virtual time.
     pub const FAR: Time = 86_400_000_000;
 
-    /// Whether messages can travel so: no time is beyond a day, no shape is flat, and weights sum to one.
+    /// Returns whether the parameters are valid: no duration exceeds [`Latency::MAX`], ranges are ordered, Pareto
+    /// shapes are from 0.001 to 1000, and mixture weights sum to [`PPM`].
     pub fn is_possible(&self) -> bool {
         match self {
             Self::Constant(time) | Self::Exponential(time) => *time <= Self::FAR,
@@ -44,12 +45,12 @@ impl Latency {
         }
     }
 
-    /// The value at a quantile: `uniform` is a uniformly distributed 64-bit number; `pick` gives one more for a mixture.
+    /// Draws a sample. `random` returns uniformly distributed 64-bit numbers; a mixture uses an extra one.
     pub(crate) fn sample(&self, mut pick: impl FnMut() -> u64) -> Time {
         self.sample_with(&mut pick)
     }
 
-    /// Whether it can give that value; a mixture is not looked into.
+    /// Returns whether the distribution can produce `sample`. Always `true` for a mixture.
     pub(crate) fn allows(&self, travel: Time) -> bool {
         match self {
             Self::Constant(time) => travel == *time,
@@ -80,7 +81,7 @@ impl Latency {
     }
 }
 
-/// The high half of the product: scales a uniform 64-bit number to `0..bound`.
+/// Scales a uniform 64-bit number to `0..bound` by taking the high half of their product.
 #[inline]
 pub(crate) fn multiply_high(uniform: u64, bound: u64) -> u64 {
     let product = u128::from(uniform) * u128::from(bound);
@@ -98,7 +99,7 @@ mod tails {
     use super::LONGEST;
     use crate::Time;
 
-    /// A uniform number in (0, 1] with 53 bits.
+    /// Converts to a uniform number in (0, 1] with 53 bits of precision.
     fn unit(uniform: u64) -> f64 {
         ((uniform >> 11) + 1) as f64 / 9_007_199_254_740_992.0
     }

@@ -1,10 +1,76 @@
-//! The simulator: a deterministic, sans-I/O world in which protocols run.
+//! A deterministic, sans-I/O simulator for distributed protocols.
 //!
-//! A [`Protocol`] is a state machine that asks for everything it needs through [`Cx`]. A [`World`] holds
-//! the nodes, the network, the clocks and the clients of one run and processes one event per
-//! [`AnyWorld::step`]. A [`Timeline`] records a world so that it can be scrubbed, and grows a branch when
-//! somebody acts in the past. There is no wall clock, no global state and no randomness outside
-//! [`Chooser`]: the same [`Setup`] and the same edits give the same run on every target.
+//! A [`Protocol`] is a state machine whose effects all go through [`Cx`]. A [`World`] holds the nodes, network, clocks
+//! and clients of one run and processes one event per [`AnyWorld::step`]. A [`Timeline`] records a world so that it can
+//! be rewound, and forks a branch when an [`Edit`] is applied in the past. There is no wall clock, no global state and
+//! no randomness outside [`Chooser`]: the same [`Setup`] and the same edits produce the same run on every target.
+//!
+//! # Example
+//!
+//! Node 0 broadcasts a message, which reaches every node that has not crashed.
+//!
+//! ```
+//! use consistory_kernel::{
+//!     ClientPolicy, Cx, DiskOutcome, Edit, Event, Limits, MS, Never, Network, Payload, ProcessId, Protocol, Setup,
+//!     Timeline,
+//! };
+//!
+//! #[derive(Clone, Debug, Hash)]
+//! struct Hello;
+//!
+//! impl Payload for Hello {
+//!     fn kind(&self) -> u8 { 0 }
+//!     fn bytes(&self) -> u32 { 8 }
+//! }
+//!
+//! #[derive(Clone, Copy, Debug)]
+//! struct Broadcast;
+//!
+//! impl Protocol for Broadcast {
+//!     type Config = ();
+//!     type Node = bool; // Whether the node has the message.
+//!     type Durable = ();
+//!     type Message = Hello;
+//!     type Timer = Never;
+//!     type Op = Never;
+//!     type Mutant = Never;
+//!     type Monitor = ();
+//!
+//!     fn start(cx: &mut Cx<'_, Self>, _durable: &()) -> bool {
+//!         let is_sender = cx.me() == ProcessId(0);
+//!         if is_sender {
+//!             for peer in cx.peers() {
+//!                 cx.send(peer, Hello);
+//!             }
+//!         }
+//!         is_sender
+//!     }
+//!
+//!     fn step(_cx: &mut Cx<'_, Self>, has_message: &mut bool, event: Event<Self>) {
+//!         *has_message |= matches!(event, Event::Message { .. });
+//!     }
+//! }
+//!
+//! let mut timeline = Timeline::new(&Setup::<Broadcast> {
+//!     nodes: 3,
+//!     clients: 0,
+//!     config: (),
+//!     network: Network::default(),
+//!     mutants: 0,
+//!     seed: 1,
+//!     directives: Vec::new(),
+//!     policy: ClientPolicy::default(),
+//!     limits: Limits::default(),
+//! })?;
+//! timeline.edit(Edit::Crash(ProcessId(2), DiskOutcome::Kept))?;
+//! timeline.advance(100 * MS);
+//!
+//! let world = timeline.world().typed::<Broadcast>();
+//! assert_eq!(world.node(ProcessId(1)), Some(&true));
+//! assert_eq!(world.node(ProcessId(2)), None);
+//! assert_eq!(world.counters().dropped, 1);
+//! # Ok::<(), Box<dyn std::error::Error>>(())
+//! ```
 
 #![forbid(unsafe_code)]
 

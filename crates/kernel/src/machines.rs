@@ -1,6 +1,6 @@
-//! The part of a world that has a protocol's types: nodes, disks, timers, the monitor.
+//! The protocol-specific state of a world: nodes, disks, timers and the monitor.
 //!
-//! It is all that the kernel compiles anew for each protocol. Everything else knows it as [`Machines`].
+//! This is the only part of the kernel that is monomorphised per protocol. The rest uses it through [`Machines`].
 
 use crate::core::{Core, Limit};
 use crate::cx::Outbox;
@@ -17,7 +17,7 @@ use core::hash::Hash;
 use smallvec::SmallVec;
 use std::rc::Rc;
 
-/// A timer that is armed.
+/// An armed timer.
 #[derive(Clone, Copy, Debug)]
 pub struct ArmedTimer<T: ?Sized> {
     /// When it was armed.
@@ -27,21 +27,22 @@ pub struct ArmedTimer<T: ?Sized> {
     /// The step that armed it.
     pub cause: StepId,
     pub(crate) sequence: u32,
-    /// Message delays that led to that step: see [`crate::Flight::delays`].
+    /// The message delays that led to that step. See [`crate::Flight::delays`].
     pub delays: u16,
-    /// Whether it is a time-out: see [`Protocol::times_out`].
+    /// Whether it is a timeout rather than a routine timer. See [`Protocol::times_out`].
     pub times_out: bool,
-    /// Which.
+    /// The protocol's timer value.
     pub timer: T,
 }
 
 /// An armed timer of any protocol.
 pub type Alarm = ArmedTimer<dyn Any>;
 
-/// The timers of a node, which seldom has more than two: those lie in the world itself, so that copies of it are quick.
+/// A node's timers. It rarely has more than two, which are stored inline so that cloning a world does not allocate for
+/// them.
 type Timers<T> = SmallVec<[ArmedTimer<T>; 2]>;
 
-/// What makes a node take a step.
+/// The trigger of a node's step.
 pub(crate) enum Input {
     Boot,
     Farewell,
@@ -54,60 +55,60 @@ pub(crate) enum Input {
         serial: u32,
         op: Opaque,
     },
-    /// The timer of that queue entry.
+    /// The timer with this queue sequence number.
     Timer(u32),
 }
 
-/// What a step works on besides its node.
+/// The world state that a step uses besides its node.
 pub(crate) struct Around<'a> {
     pub(crate) core: &'a mut Core,
     pub(crate) outbox: &'a mut Outbox,
     pub(crate) journal: &'a mut Journal,
 }
 
-/// A step that waits for its disk.
+/// A step whose writes have not completed yet.
 #[derive(Clone)]
 pub(crate) struct Writing {
     pub(crate) node: ProcessId,
-    /// When its writes are done.
+    /// When its writes complete.
     pub(crate) done: Time,
     /// The step.
     pub(crate) cause: StepId,
-    /// When it was made, and with which parameters.
+    /// When the step ran. `config` holds the parameters at that time.
     pub(crate) made_at: Time,
     pub(crate) config: Rc<dyn Any>,
-    /// The node before it; none where it had just booted.
+    /// The node's state before the step; `None` if the step was a boot.
     pub(crate) before: Option<Rc<dyn Any>>,
 }
 
-/// What the properties see besides the nodes.
+/// The inputs of the monitor besides the nodes.
 pub(crate) struct Seen<'a> {
     pub(crate) core: &'a Core,
     pub(crate) clients: &'a [ClientState],
-    /// The steps that nobody knows of yet.
+    /// The steps that are not yet visible because their writes are incomplete.
     pub(crate) writing: &'a [Writing],
     pub(crate) changed: ProcessId,
-    /// The step that is judged, where it was made earlier.
+    /// The step being checked, if it ran earlier and has been waiting for its disk.
     pub(crate) late: Option<&'a Writing>,
 }
 
-/// The nodes of a world, whatever the protocol.
+/// The type-erased state machines of a world's nodes.
 pub(crate) trait Machines: Any {
-    /// A copy that shares node states, disks and the monitor.
+    /// Returns a clone that shares node states, disks and the monitor.
     fn copy(&self) -> Box<dyn Machines>;
-    /// Makes a step, performs its writes and arms its timers; what it sends is left in the outbox.
+    /// Runs a step, applies its writes and arms its timers. Its messages are left in the outbox.
     fn run(&mut self, around: Around<'_>, id: ProcessId, input: Input);
-    /// Judges the properties.
+    /// Runs the monitor to check the properties.
     fn observe(&mut self, seen: &Seen<'_>, ruling: &mut Ruling);
-    /// Drops a node and its timers; the disk as ordered.
+    /// Drops a node's state and timers, and applies the crash to its disk.
     fn stop(&mut self, id: ProcessId, disk: DiskFate, now: Time);
-    /// A node's state, unless it is down.
+    /// Returns a node's state, or `None` if it is down.
     fn node(&self, id: ProcessId) -> Option<Rc<dyn Any>>;
 
-    /// A node's timer, by its place among those that are armed.
+    /// Returns a node's armed timer by index.
     fn alarm(&self, id: ProcessId, place: usize) -> Option<&Alarm>;
     fn alarm_mut(&mut self, id: ProcessId, place: usize) -> Option<&mut Alarm>;
-    /// The same by its queue entry.
+    /// Returns a node's armed timer by queue sequence number.
     fn scheduled(&self, id: ProcessId, sequence: u32) -> Option<&Alarm>;
 
     fn config(&self) -> Rc<dyn Any>;
@@ -116,30 +117,30 @@ pub(crate) trait Machines: Any {
     fn latency(&self, message: &Opaque) -> Option<&Latency>;
 
     fn operation(&self, kind: OpKind, key: u32, value: i64) -> Option<Opaque>;
-    /// What a client, by its place, makes of an operation with what it has kept.
+    /// Applies [`Operation::recall`] to `op` with the memory of the client at index `client`.
     fn recall(&self, client: usize, op: Opaque) -> Opaque;
     fn remember(&mut self, client: usize, op: &Opaque, reply: &Opaque);
 
-    /// A rough size in bytes, with so many messages in flight.
+    /// Estimates the size in bytes, given the number of messages in flight.
     fn weight(&self, messages: usize) -> usize;
 }
 
-/// The nodes of a world of one protocol.
+/// The implementation of [`Machines`] for one protocol.
 pub(crate) struct Typed<P: Protocol> {
     pub(crate) config: Rc<P::Config>,
     pub(crate) nodes: Vec<Option<Rc<P::Node>>>,
-    /// Shared by copies of the world until somebody writes.
+    /// Shared between clones of the world, copy-on-write.
     pub(crate) disks: Rc<Vec<Disk<P>>>,
     pub(crate) timers: Vec<Timers<P::Timer>>,
     pub(crate) monitor: Rc<P::Monitor>,
     memories: Vec<MemoryOf<P>>,
-    /// The effects of the present step; the buffers are reused.
+    /// The effects of the current step. The buffers are reused.
     writes: Vec<WriteOf<P>>,
     armings: Vec<(P::Timer, Option<Time>)>,
 }
 
 impl<P: Protocol> Typed<P> {
-    /// Nodes that are prepared, and not booted yet.
+    /// Creates the nodes' disks from the setup's directives. No node is booted yet.
     pub(crate) fn new(setup: &Setup<P>) -> Self {
         let count = usize::from(setup.nodes);
         let disk = |id: u16| {
@@ -163,7 +164,7 @@ impl<P: Protocol> Typed<P> {
         }
     }
 
-    /// The event that a node is handed; none where it boots.
+    /// Converts an input to the protocol's event; `None` for a boot.
     #[inline]
     fn event(&mut self, core: &mut Core, id: ProcessId, input: Input) -> Option<Event<P>> {
         Some(match input {
@@ -181,7 +182,7 @@ impl<P: Protocol> Typed<P> {
         })
     }
 
-    /// Performs the writes of a step. What the step sends leaves when they are done.
+    /// Applies the step's writes. Its messages leave when they complete.
     fn persist(&mut self, core: &mut Core, id: ProcessId) {
         let done = core.begin_writing(id);
         let disk = &mut Rc::make_mut(&mut self.disks)[id.index()];
@@ -215,7 +216,7 @@ impl<P: Protocol> Typed<P> {
         self.armings.clear();
     }
 
-    /// The nodes as others know them.
+    /// Returns the externally visible node states, in which steps with incomplete writes have not happened.
     fn known_nodes(&self, writing: &[Writing]) -> Vec<Option<Rc<P::Node>>> {
         let mut nodes = self.nodes.clone();
         for writing in writing {
@@ -245,7 +246,7 @@ impl<P: Protocol> Machines for Typed<P> {
         let mut cx = Cx { me: id, config, core, writes, timers, outbox, journal };
         let node = &mut self.nodes[id.index()];
         match event {
-            Some(event) => P::step(&mut cx, Rc::make_mut(node.as_mut().expect("only who is up takes a step")), event),
+            Some(event) => P::step(&mut cx, Rc::make_mut(node.as_mut().expect("only a running node takes a step")), event),
             None => *node = Some(Rc::new(P::start(&mut cx, self.disks[id.index()].contents()))),
         }
         let effects = self.writes.len() + self.armings.len() + outbox.sends.len() + outbox.replies.len();
@@ -335,7 +336,8 @@ impl<P: Protocol> Machines for Typed<P> {
 }
 
 impl<P: Protocol> Typed<P> {
-    /// Folds in all that decides how they go on, but for time. No part of [`Machines`], whose functions every page loads.
+    /// Hashes all state that determines future behaviour, except time. This is not part of [`Machines`], so it is
+    /// compiled only for protocols that are model-checked.
     pub(crate) fn fingerprint(&self, digest: &mut Digest) {
         for (place, node) in self.nodes.iter().enumerate() {
             node.as_deref().hash(digest);

@@ -1,46 +1,46 @@
-//! The network's rules: latency, loss, duplication, bandwidth, cut links, partitions and traps for chosen messages.
+//! The network model: latency, loss, duplication, bandwidth, cut links, partitions and message interception.
 
 use crate::{Latency, MS, MessageAct, Ppm, ProcessId, Time};
 use crate::{Map, Set};
 
-/// How messages travel, and which ones do not.
+/// The configuration and fault state of the network.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Network {
-    /// Travel time one way, of links without their own.
+    /// The one-way latency of links that have none of their own.
     pub latency: Latency,
-    /// Travel time of single links, by (from, to).
+    /// The latency of individual links, keyed by `(from, to)`.
     pub link_latency: Map<(ProcessId, ProcessId), Latency>,
     /// The probability that a message is lost.
     pub loss: Ppm,
-    /// The probability that a second copy of a message arrives.
+    /// The probability that a message is duplicated.
     pub duplicate: Ppm,
-    /// The probability that a message takes the way of a second draw of the latency longer.
+    /// The probability that a message is delayed by a second latency sample.
     pub reorder: Ppm,
-    /// Bytes a second that a process can send; 0 means no limit.
+    /// Each process's outgoing bandwidth in bytes per second; 0 means unlimited.
     pub bandwidth: u64,
     cut: Set<(ProcessId, ProcessId)>,
     groups: Vec<Vec<ProcessId>>,
-    /// For each process the groups it belongs to, as bits; empty without a partition.
+    /// For each process, a bit mask of its groups; empty without a partition.
     masks: Vec<u32>,
     traps: Vec<Trap>,
     flaps: Vec<Flap>,
 }
 
-/// A direction of a link that comes and goes.
+/// One direction of a flapping link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Flap {
     pub(crate) from: ProcessId,
     pub(crate) to: ProcessId,
     pub(crate) up: Time,
     pub(crate) down: Time,
-    /// The queue entry of its next turn; one that is over has none.
+    /// The queue sequence number of its next toggle, or `UNSCHEDULED` once it has stopped flapping.
     pub(crate) sequence: u32,
 }
 
-/// No queue entry has this number.
+/// A sequence number that no queue entry has.
 pub(crate) const OVER: u32 = u32::MAX;
 
-/// Waits for the next message of a kind on a link.
+/// An action to apply to the next matching message on a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Trap {
     from: ProcessId,
@@ -49,7 +49,7 @@ struct Trap {
     act: MessageAct,
 }
 
-/// At most this many groups in a partition, one bit each.
+/// The maximum number of groups in a partition. Each takes one bit.
 pub(crate) const GROUPS_MAX: usize = 31;
 
 impl Default for Network {
@@ -86,7 +86,7 @@ impl Network {
         }
     }
 
-    /// Makes a link come and go; the first turn is up to the caller. Returns its place in the list.
+    /// Cuts a link and registers it as flapping. Returns its index; the caller schedules the first toggle.
     pub(crate) fn flap(&mut self, from: ProcessId, to: ProcessId, up: Time, down: Time) -> u32 {
         self.end_flap(from, to);
         self.cut.insert((from, to));
@@ -109,7 +109,7 @@ impl Network {
         }
     }
 
-    /// Cuts an open link and opens a cut one; returns whether it is cut now.
+    /// Cuts an open link or restores a cut one. Returns whether it is now cut.
     pub(crate) fn toggle(&mut self, from: ProcessId, to: ProcessId) -> bool {
         let cut = !self.cut.remove(&(from, to));
         if cut {
@@ -118,13 +118,13 @@ impl Network {
         cut
     }
 
-    /// Links that come and go, as (from, to).
+    /// Iterates over the flapping links as `(from, to)`.
     pub fn flapping(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
         self.flaps.iter().filter(|flap| flap.sequence != OVER).map(|flap| (flap.from, flap.to))
     }
 
-    /// Divides the processes. Nodes that no group names form one more group; clients that no group names
-    /// reach everyone. A process may be in several groups and then bridges them.
+    /// Partitions the network. Unlisted nodes form one extra group, and unlisted clients can reach every process. A
+    /// process in several groups bridges them.
     pub(crate) fn divide(&mut self, groups: &[Vec<ProcessId>], nodes: u16, processes: usize) {
         let mut masks = vec![0_u32; processes];
         for (number, group) in groups.iter().take(GROUPS_MAX).enumerate() {
@@ -147,7 +147,7 @@ impl Network {
         self.masks = masks;
     }
 
-    /// Ends the partition and mends every link.
+    /// Heals the partition and restores every link.
     pub(crate) fn heal(&mut self) {
         self.cut.clear();
         for flap in &mut self.flaps {
@@ -156,7 +156,7 @@ impl Network {
         self.unite();
     }
 
-    /// Ends the partition.
+    /// Heals the partition, but leaves cut links cut.
     pub(crate) fn unite(&mut self) {
         self.groups.clear();
         self.masks.clear();
@@ -166,7 +166,7 @@ impl Network {
         self.traps.push(Trap { from, to, kind, act });
     }
 
-    /// What was ordered for the next message of that kind on that link; the order is used up.
+    /// Removes the first interceptor that matches a message, and returns its action.
     pub(crate) fn spring(&mut self, from: ProcessId, to: ProcessId, kind: u8) -> Option<MessageAct> {
         let position = self.find_trap(from, to, kind)?;
         Some(self.traps.remove(position).act)
@@ -179,7 +179,7 @@ impl Network {
             .position(|trap| trap.from == from && trap.to == to && trap.kind.is_none_or(|wanted| wanted == kind))
     }
 
-    /// Whether a message from the one to the other passes.
+    /// Returns whether `from` can reach `to`: the link is not cut and no partition separates them.
     #[inline]
     pub fn passes(&self, from: ProcessId, to: ProcessId) -> bool {
         let divided = match (self.masks.get(from.index()), self.masks.get(to.index())) {
@@ -189,17 +189,17 @@ impl Network {
         !divided && (self.cut.is_empty() || !self.cut.contains(&(from, to)))
     }
 
-    /// Links that are cut one by one, as (from, to).
+    /// Iterates over the individually cut links as `(from, to)`.
     pub fn cuts(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
         self.cut.iter().copied()
     }
 
-    /// The groups of the partition in force; empty without one.
+    /// Returns the groups of the current partition; empty if there is none.
     pub fn groups(&self) -> &[Vec<ProcessId>] {
         &self.groups
     }
 
-    /// The travel-time distribution of a link.
+    /// Returns the latency distribution of a link.
     #[inline]
     pub fn latency_of(&self, from: ProcessId, to: ProcessId) -> &Latency {
         if self.link_latency.is_empty() {
@@ -208,7 +208,7 @@ impl Network {
         self.link_latency.get(&(from, to)).unwrap_or(&self.latency)
     }
 
-    /// How long the sender's interface is busy with that many bytes.
+    /// Returns how long the sender's interface takes to transmit `bytes`, in microseconds.
     #[inline]
     pub(crate) fn transmission(&self, bytes: u32) -> Time {
         (u64::from(bytes) * 1_000_000).checked_div(self.bandwidth).unwrap_or(0)

@@ -1,29 +1,34 @@
-//! [`NodeSet`]: who has voted, answered or accepted.
+//! [`NodeSet`]: a bit set of nodes, for tracking votes and acknowledgements.
 
 use crate::ProcessId;
 use core::ops::{BitAnd, BitOr, BitOrAssign, Sub};
 
-/// A set of nodes of a cluster, which has at most [`NodeSet::MOST`]; more are a crowd. It is one word, so that messages
-/// and states that hold one are copied, and it is hashed as that word.
+/// A set of node ids below [`NodeSet::CAPACITY`].
+///
+/// It is a single word, so it is `Copy` and hashes as that word. Methods that add or remove a node panic if its id is
+/// too large.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct NodeSet(u64);
 
 impl NodeSet {
-    /// How many nodes a cluster may have.
+    /// The maximum number of nodes in a set.
     pub const MOST: u16 = 64;
-    /// Nobody.
+    /// The empty set.
     pub const EMPTY: Self = Self(0);
-    /// Everybody that there can be.
+    /// The set of all possible ids.
     pub const ALL: Self = Self(u64::MAX);
 
-    /// One node; one of a crowd is a mistake of the protocol.
+    /// Returns the set that contains only `node`.
+    ///
+    /// # Panics
+    /// If the id is not below [`NodeSet::CAPACITY`].
     #[inline]
     pub fn of(node: ProcessId) -> Self {
-        assert!(node.0 < Self::MOST, "a set of nodes is for a cluster, not for a crowd");
+        assert!(node.0 < Self::MOST, "node id exceeds the capacity of a NodeSet");
         Self(1 << node.0)
     }
 
-    /// The nodes with lower numbers than that one.
+    /// Returns the set of all ids lower than `node`.
     pub fn below(node: ProcessId) -> Self {
         Self(Self::of(node).0 - 1)
     }
@@ -34,40 +39,40 @@ impl NodeSet {
         *self = self.with(node);
     }
 
-    /// Takes a node out.
+    /// Removes a node.
     pub fn remove(&mut self, node: ProcessId) {
         *self = self.without(node);
     }
 
-    /// The same with a node.
+    /// Returns this set with `node` added.
     #[must_use]
     pub fn with(self, node: ProcessId) -> Self {
         self | Self::of(node)
     }
 
-    /// The same without a node.
+    /// Returns this set with `node` removed.
     #[must_use]
     pub fn without(self, node: ProcessId) -> Self {
         self - Self::of(node)
     }
 
-    /// Whether a process is in it.
+    /// Returns whether the set contains `process`.
     #[inline]
     pub fn contains(self, process: ProcessId) -> bool {
         process.0 < Self::MOST && self.0 >> process.0 & 1 == 1
     }
 
-    /// How many are in it.
+    /// Returns the number of nodes in the set.
     pub fn count(self) -> u16 {
         u16::try_from(self.0.count_ones()).unwrap_or(Self::MOST)
     }
 
-    /// Whether nobody is.
+    /// Returns whether the set is empty.
     pub fn is_empty(self) -> bool {
         self == Self::EMPTY
     }
 
-    /// Its nodes, in order.
+    /// Iterates over the nodes in ascending order.
     pub fn nodes(self) -> impl Iterator<Item = ProcessId> {
         (0..Self::MOST)
             .take_while(move |node| self.0 >> node != 0)
@@ -75,7 +80,7 @@ impl NodeSet {
             .filter(move |node| self.contains(*node))
     }
 
-    /// The same as a list.
+    /// Returns the nodes in ascending order.
     pub fn to_vec(self) -> Vec<ProcessId> {
         self.nodes().collect()
     }

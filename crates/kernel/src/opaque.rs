@@ -1,4 +1,4 @@
-//! [`Opaque`]: a message, an operation or a reply for those who only carry it.
+//! [`Opaque`]: a type-erased message, operation or reply.
 
 use crate::Digest;
 use core::any::Any;
@@ -6,10 +6,10 @@ use core::fmt;
 use core::hash::Hash;
 use std::rc::Rc;
 
-/// What is said of a value that is taken for one of another type.
-pub(crate) const FOREIGN: &str = "a value is read only by the protocol that it belongs to";
+/// The panic message for a downcast to the wrong type.
+pub(crate) const FOREIGN: &str = "value downcast to a type that is not its protocol's";
 
-/// A value of one of a protocol's types. Clones share it.
+/// A type-erased value of one of a protocol's types. Clones share the value.
 #[derive(Clone)]
 pub struct Opaque(Rc<dyn Value>);
 
@@ -24,25 +24,28 @@ impl<T: Hash + 'static> Value for T {
 }
 
 impl Opaque {
-    /// Forgets the type of a value.
+    /// Erases the type of `value`.
     #[inline]
     pub fn new<T: Hash + 'static>(value: T) -> Self {
         Self(Rc::new(value))
     }
 
-    /// The value; to ask for another type than it has is a mistake of the caller.
+    /// Returns a reference to the value.
+    ///
+    /// # Panics
+    /// If the value is not a `T`.
     #[inline]
     pub fn get<T: 'static>(&self) -> &T {
         (&*self.0 as &dyn Any).downcast_ref().expect(FOREIGN)
     }
 
-    /// The same to be kept; it is copied only where somebody else has it too.
+    /// Unwraps the value, cloning it only if it is shared.
     #[inline]
     pub(crate) fn take<T: Clone + 'static>(self) -> T {
         Rc::unwrap_or_clone((self.0 as Rc<dyn Any>).downcast().expect(FOREIGN))
     }
 
-    /// Folds it into a digest, as hashing the value itself would.
+    /// Hashes the value into `digest`.
     #[inline]
     pub(crate) fn fold(&self, digest: &mut Digest) {
         (*self.0).fold(digest);
@@ -50,7 +53,7 @@ impl Opaque {
 }
 
 impl fmt::Debug for Opaque {
-    /// Without the value: every download would carry the code that prints it.
+    /// Prints a placeholder, because the value need not implement `Debug`.
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         out.write_str("..")
     }

@@ -1,37 +1,37 @@
-//! Parameters of a protocol: a row for each, which says all that is known of it.
+//! Declarative descriptions of a protocol's parameters.
 
 use crate::{Latency, Ppm, Setting, Time};
 
-/// A parameter that a scenario can set. Its number is the place of its row; links carry the numbers.
+/// A parameter that a scenario can set. Links identify it by its index in the protocol's list.
 #[derive(Clone, Copy, Debug)]
 pub struct Parameter<C: 'static> {
     /// Its name in the scenario language.
     pub name: &'static str,
     /// The word key of its visible name.
     pub label: &'static str,
-    /// The kind of its value, with the limits.
+    /// Its type and valid range.
     pub kind: ParameterKind,
-    /// Whether it can be turned while the run goes on.
+    /// Whether it can be changed during a run.
     pub live: bool,
-    /// Where its value is kept.
+    /// The config field that stores it.
     field: Field<C>,
 }
 
-/// Where the parameters of a run keep a value.
+/// An accessor for the field of config `C` that stores a parameter.
 pub type Field<C> = fn(&mut C) -> &mut dyn Slot;
 
 impl<C: Clone> Parameter<C> {
-    /// One that can be turned while the run goes on.
+    /// Creates a parameter that can be changed during a run.
     pub const fn live(name: &'static str, label: &'static str, kind: ParameterKind, field: Field<C>) -> Self {
         Self { name, label, kind, live: true, field }
     }
 
-    /// One that is set before the run starts.
+    /// Creates a parameter that can only be set before the run starts.
     pub const fn fixed(name: &'static str, label: &'static str, kind: ParameterKind, field: Field<C>) -> Self {
         Self { name, label, kind, live: false, field }
     }
 
-    /// Its value.
+    /// Returns its value in `config`.
     pub fn get(&self, config: &C) -> Setting {
         let mut config = config.clone();
         let slot = (self.field)(&mut config);
@@ -46,7 +46,8 @@ impl<C: Clone> Parameter<C> {
         }
     }
 
-    /// Gives it a value; `false`, and nothing changes, when that is of another kind or beyond the limits.
+    /// Sets its value in `config`. Returns `false` and changes nothing if `setting` has the wrong type or is out of
+    /// range.
     pub fn set(&self, config: &mut C, setting: &Setting) -> bool {
         let accepts = self.kind.accepts(setting);
         if accepts {
@@ -66,24 +67,24 @@ impl<C: Clone> Parameter<C> {
     }
 }
 
-/// The kind of a parameter's value.
+/// The type and valid range of a parameter.
 #[derive(Clone, Copy, Debug)]
 pub enum ParameterKind {
-    /// A whole number from the first to the second.
+    /// An integer in the inclusive range.
     Number(u32, u32),
-    /// A duration in microseconds from the first to the second.
+    /// A duration in the inclusive range, in microseconds.
     Duration(Time, Time),
-    /// A range whose ends both lie between the first and the second, in microseconds.
+    /// A range of durations with both ends in the inclusive range, in microseconds.
     Range(Time, Time),
-    /// A probability up to that.
+    /// A probability up to this maximum.
     Ratio(Ppm),
-    /// One of these, as the number of its place.
+    /// One of these options, stored as its index.
     Choice(&'static [Choice]),
-    /// A distribution of travel times, or none of its own.
+    /// An optional latency distribution.
     Latency,
 }
 
-/// One of the values that a parameter can have.
+/// One option of a [`ParameterKind::Choice`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Choice {
     /// Its name in the scenario language.
@@ -93,7 +94,7 @@ pub struct Choice {
 }
 
 impl Choice {
-    /// A value by its name and the key of its visible name.
+    /// Creates an option from its name and the word key of its label.
     pub const fn new(name: &'static str, label: &'static str) -> Self {
         Self { name, label }
     }
@@ -104,7 +105,7 @@ impl ParameterKind {
     pub const SWITCH: Self =
         Self::Choice(&[Choice::new("off", "parameter.switch.off"), Choice::new("on", "parameter.switch.on")]);
 
-    /// Whether a setting is of this kind and within the limits.
+    /// Returns whether `setting` has this type and is in range.
     pub fn accepts(self, setting: &Setting) -> bool {
         match (self, setting) {
             (Self::Number(low, high), Setting::Number(value)) => (low..=high).contains(value),
@@ -118,13 +119,13 @@ impl ParameterKind {
     }
 }
 
-/// A value of a parameter, where it is kept: a number, or the two ends of a range.
+/// A config field that can store a parameter: a number, the two ends of a range, or a distribution.
 pub trait Slot {
-    /// The value; 0 in the second place where there is one number.
+    /// Returns the value. The second element is 0 for a single number.
     fn get(&self) -> [u64; 2];
-    /// Replaces it.
+    /// Sets the value.
     fn set(&mut self, value: [u64; 2]);
-    /// The distribution that is kept here instead of numbers.
+    /// Returns the distribution, if this field stores one instead of numbers.
     fn latency(&mut self) -> Option<&mut Option<Latency>> {
         None
     }
@@ -182,14 +183,14 @@ impl Slot for bool {
     }
 }
 
-/// An enum of which a parameter chooses a value; [`choices!`](crate::choices) says how they are called.
+/// An enum that can be the value of a parameter. Implement it with [`choices!`](crate::choices).
 pub trait Chosen: Copy + PartialEq + 'static {
-    /// Its values.
+    /// All variants.
     const VALUES: &'static [Self];
-    /// What they are called, in the same order.
+    /// Their names and labels, in the same order.
     const CHOICES: &'static [Choice];
 
-    /// What this one is called.
+    /// Returns this variant's name and label.
     fn choice(&self) -> Choice {
         let place = Self::VALUES.iter().position(|value| value == self);
         Self::CHOICES[place.unwrap_or_default()]
@@ -208,7 +209,8 @@ impl<T: Chosen> Slot for T {
     }
 }
 
-/// The rows of [`Protocol::PARAMETERS`](crate::Protocol::PARAMETERS), after the words that the keys of their names begin with:
+/// Builds [`Protocol::PARAMETERS`](crate::Protocol::PARAMETERS). The leading literal is the prefix of the labels' word
+/// keys.
 ///
 /// ```
 /// # use consistory_kernel::{MS, Parameter, ParameterKind, Time, parameters};
@@ -219,9 +221,9 @@ impl<T: Chosen> Slot for T {
 /// }
 ///
 /// const PARAMETERS: &[Parameter<Config>] = parameters! { "bully.parameter." {
-///     // Can be turned while the run goes on; the key of its name is `bully.parameter.heartbeat`.
+///     // Can be changed during a run. Its label is `bully.parameter.heartbeat`.
 ///     live heartbeat: ParameterKind::Duration(MS, 1_000 * MS),
-///     // Kept in a field with another name; its own name is among other words.
+///     // Stored in a field with a different name, and labelled with a different prefix.
 ///     fixed fencing = is_fenced in "locks.parameter.": ParameterKind::SWITCH,
 /// } };
 /// # assert_eq!(PARAMETERS[1].label, "locks.parameter.fencing");
@@ -242,8 +244,8 @@ macro_rules! parameters {
     (@field $of:ident $name:ident $field:ident) => { &mut $of.$field };
 }
 
-/// Lets a parameter choose among the values of an enum: a row for each, with its name in the scenario language and the word
-/// key of its visible name. Links carry the numbers of the rows.
+/// Implements [`ChoiceEnum`] for an enum. Each row gives a variant's name in the scenario language and the word key of
+/// its label. Links store row indices.
 #[macro_export]
 macro_rules! choices {
     ($kind:ident { $($value:ident = $name:literal, $label:literal;)+ }) => {
@@ -252,7 +254,7 @@ macro_rules! choices {
             const CHOICES: &'static [$crate::Choice] = &[$($crate::Choice::new($name, $label)),+];
         }
 
-        // A value without a row does not compile.
+        // Fails to compile if a variant has no row.
         const _: fn($kind) = |value| match value {
             $($kind::$value => {})+
         };

@@ -1,11 +1,11 @@
-//! What the types of a [`Protocol`] say of themselves, and what stands for those that it does not have: `()` keeps nothing
-//! and judges nothing, [`Never`] is never asked and never switched off.
+//! The traits of a [`Protocol`]'s associated types, and placeholders for unused ones: `()` for no storage or monitor,
+//! and [`Never`] for no operations, timers or mutants.
 
 use crate::{Observation, OpKind, Protocol, Ruling};
 use core::fmt::Debug;
 use core::hash::Hash;
 
-/// What there is none of: no operation, no rule to switch off, no timer, no directive.
+/// An uninhabited type, for a protocol that has no operations, mutants, timers or directives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Never {}
 
@@ -15,17 +15,17 @@ impl From<Never> for u8 {
     }
 }
 
-/// What survives a crash; a fresh disk is the default.
+/// The state that survives a crash. `Default` gives an empty disk.
 pub trait Storage: Clone + Default + Hash + 'static {
     /// One forced write, such as a log record.
     type Write: Clone + Hash;
-    /// How a run prepares a node before its first boot, for example with an initial log.
+    /// An instruction that initialises a disk before the first boot, for example with a log.
     type Directive: Clone + Debug;
 
-    /// Performs a write.
+    /// Applies a write.
     fn write(&mut self, write: &Self::Write);
 
-    /// Obeys a directive, if there are any.
+    /// Applies a directive. The default does nothing.
     fn prepare(&mut self, _directive: &Self::Directive) {}
 }
 
@@ -36,7 +36,7 @@ impl Storage for () {
     fn write(&mut self, _: &Never) {}
 }
 
-/// A small state that is written whole.
+/// A small state that each write replaces entirely.
 impl<T: Default + Hash + 'static> Storage for std::rc::Rc<T> {
     type Write = Self;
     type Directive = Never;
@@ -46,32 +46,32 @@ impl<T: Default + Hash + 'static> Storage for std::rc::Rc<T> {
     }
 }
 
-/// What nodes send each other.
+/// A message between nodes.
 pub trait Payload: Clone + Debug + Hash + 'static {
-    /// Its kind, numbered from 0 to 254.
+    /// Returns its kind, from 0 to 254.
     fn kind(&self) -> u8;
 
-    /// Its size on the wire, in bytes.
+    /// Returns its size on the wire, in bytes.
     fn bytes(&self) -> u32;
 }
 
-/// What clients ask.
+/// A client operation.
 pub trait Operation: Clone + Debug + Hash + PartialEq + 'static {
-    /// What they are told.
+    /// The result of a successful operation.
     type Reply: Clone + Debug + Hash + PartialEq;
-    /// What a client keeps from one operation to the next.
+    /// The session state that a client keeps between operations.
     type Memory: Clone + Default + Hash;
 
-    /// An operation of that kind, on one of the objects, numbered from 0, with a value that no other operation has; none
-    /// if clients cannot ask that.
+    /// Creates a workload operation, or returns `None` if the protocol does not support that kind. The key is a
+    /// zero-based object index, and the value is unique in the run.
     fn of_kind(_kind: OpKind, _key: u32, _value: i64) -> Option<Self> {
         None
     }
 
-    /// A client keeps something of what it was told.
+    /// Updates the client's session state from a reply.
     fn remember(&self, _reply: &Self::Reply, _memory: &mut Self::Memory) {}
 
-    /// A client adds to what it is about to ask what it has kept.
+    /// Adds the client's session state to this operation before it is sent.
     fn recall(&mut self, _memory: &Self::Memory) {}
 }
 
@@ -80,9 +80,9 @@ impl Operation for Never {
     type Memory = ();
 }
 
-/// What judges the properties along a run.
+/// A monitor that checks the protocol's properties during a run.
 pub trait Observer<P: Protocol>: Clone + Default + Hash {
-    /// Judges the world after a step.
+    /// Checks the world after a step, and records the results in `report`.
     fn observe(&mut self, seen: &Observation<'_, P>, ruling: &mut Ruling);
 }
 
@@ -90,11 +90,11 @@ impl<P: Protocol> Observer<P> for () {
     fn observe(&mut self, _: &Observation<'_, P>, _: &mut Ruling) {}
 }
 
-/// One forced write of a protocol.
+/// The type of a protocol's forced writes.
 pub type WriteOf<P> = <<P as Protocol>::Durable as Storage>::Write;
-/// How a node of a protocol is prepared.
+/// The type of a protocol's disk directives.
 pub type DirectiveOf<P> = <<P as Protocol>::Durable as Storage>::Directive;
-/// What the clients of a protocol are told.
+/// The type of a protocol's replies to clients.
 pub type ReplyOf<P> = <<P as Protocol>::Op as Operation>::Reply;
-/// What they keep.
+/// The type of a protocol's client session state.
 pub(crate) type MemoryOf<P> = <<P as Protocol>::Op as Operation>::Memory;

@@ -1,46 +1,46 @@
-//! Processes as the simulator keeps them: whether they run, what their clocks show, how slow they are.
+//! The simulator's per-process state: status, local clock and slowness.
 
 use crate::queue::Scheduled;
 use crate::{PPM, ProcessId, Time};
 use core::ops::Index;
 use std::rc::Rc;
 
-/// Whether a process runs.
+/// Whether a process is running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ProcessStatus {
-    /// It runs.
+    /// It is running.
     Up,
     /// It is down.
     Crashed,
     /// It is alive but does not execute.
     Paused,
-    /// It does not take part: it has left, and may join as a new node.
+    /// It is not a member: it has left or not yet joined. A new node may join under its id.
     Absent,
 }
 
-/// A process as the simulator keeps it.
+/// The simulator's state for one process. Times are in microseconds.
 #[derive(Clone, Debug)]
 pub struct Process {
-    /// Whether it runs.
+    /// Whether it is running.
     pub status: ProcessStatus,
-    /// Its clock's rate: real time plus that many parts per million.
+    /// Its clock drift, in parts per million relative to real time.
     pub skew_ppm: i32,
-    /// By how much its clock was set forward or back in all, in microseconds.
+    /// The sum of all jumps of its clock.
     pub jumped: i64,
     /// Its clock showed `local_base` at `real_base`.
     real_base: Time,
     local_base: Time,
-    /// What reached it while it was paused.
+    /// The events that became due while it was paused.
     pub(crate) backlog: Vec<Scheduled>,
-    /// Its interface is busy until then.
+    /// When its network interface becomes idle.
     pub(crate) sends_until: Time,
-    /// How long it takes over whatever reaches it.
+    /// Its service time per message or timer; 0 unless it is slow.
     pub slow: Time,
-    /// What has reached it so far has had its turn by then.
+    /// When it finishes serving the events queued so far.
     pub(crate) serves_until: Time,
     /// How long a forced write takes.
     pub disk_delay: Time,
-    /// It waits for its disk until then.
+    /// When its pending writes complete.
     pub(crate) writes_until: Time,
 }
 
@@ -49,7 +49,7 @@ impl Process {
         u64::try_from(i64::from(PPM) + i64::from(self.skew_ppm)).unwrap_or(1).max(1)
     }
 
-    /// What its own clock shows at a time.
+    /// Returns the time on its local clock at real time `now`.
     pub fn local(&self, now: Time) -> Time {
         if self.skew_ppm == 0 {
             return self.local_base + (now - self.real_base);
@@ -57,7 +57,7 @@ impl Process {
         self.local_base + self.local_duration(now - self.real_base)
     }
 
-    /// How much real time passes until its clock has advanced by at least that much.
+    /// Returns the real time that its clock takes to advance by at least `local`.
     #[inline]
     pub(crate) fn real_duration(&self, local: Time) -> Time {
         if self.skew_ppm == 0 {
@@ -66,12 +66,12 @@ impl Process {
         local.saturating_mul(u64::from(PPM)).div_ceil(self.rate())
     }
 
-    /// How far its clock advances in that much real time.
+    /// Returns how far its clock advances in `real` microseconds of real time.
     pub(crate) fn local_duration(&self, real: Time) -> Time {
         real.saturating_mul(self.rate()) / u64::from(PPM)
     }
 
-    /// Sets its clock forward or back; it does not go below 0.
+    /// Moves its clock forward or back, saturating at 0.
     pub(crate) fn jump(&mut self, now: Time, by: i64) {
         self.jumped += by;
         self.local_base = self.local(now).saturating_add_signed(by);
@@ -85,7 +85,7 @@ impl Process {
     }
 }
 
-/// A process that nothing has happened to.
+/// The initial state of every process.
 static USUAL: Process = Process {
     status: ProcessStatus::Up,
     skew_ppm: 0,
@@ -100,12 +100,12 @@ static USUAL: Process = Process {
     writes_until: 0,
 };
 
-/// Every process. As long as nothing has happened to any of them, thousands need no memory, and copies share what they have.
+/// All processes. Nothing is allocated until one is modified, and clones share the allocation.
 #[derive(Clone, Debug)]
 pub(crate) struct Processes {
     count: usize,
     each: Option<Rc<Vec<Process>>>,
-    /// How many do not take part.
+    /// The number of absent nodes.
     pub(crate) absent: u16,
 }
 
@@ -126,13 +126,13 @@ impl Processes {
         (0..self.count).map(|place| self.each.as_ref().map_or(&USUAL, |each| &each[place]))
     }
 
-    /// A place that nobody has: whoever takes it gets nothing of what befell the one before.
+    /// Marks a node as absent and resets its state, so that a node that joins under its id inherits no faults.
     pub(crate) fn vacate(&mut self, id: ProcessId) {
         *self.change(id) = Process { status: ProcessStatus::Absent, ..USUAL.clone() };
         self.absent += 1;
     }
 
-    /// A process, to be changed.
+    /// Returns a mutable reference to a process, allocating or unsharing the list if necessary.
     pub(crate) fn change(&mut self, id: ProcessId) -> &mut Process {
         let each = self.each.get_or_insert_with(|| Rc::new(vec![USUAL.clone(); self.count]));
         &mut Rc::make_mut(each)[id.index()]

@@ -1,4 +1,4 @@
-//! What a protocol is to the simulator.
+//! The [`Protocol`] trait and the types in its signatures.
 
 use crate::process::Processes;
 use crate::{
@@ -8,108 +8,111 @@ use core::fmt::Debug;
 use core::hash::Hash;
 use std::rc::Rc;
 
-/// A protocol: a state machine per node, driven by [`Event`]s, that acts through [`Cx`].
+/// A protocol: one state machine per node, driven by [`Event`]s and acting through [`Cx`].
 ///
-/// It draws no random number and reads no clock of its own. A step that returns is complete.
+/// It must take all randomness and time from the context. Each step runs to completion.
 pub trait Protocol: Copy + Debug + 'static {
     /// Parameters, the same for every node.
     type Config: Clone + Debug + 'static;
-    /// The state of a running node. A crash drops it.
+    /// The volatile state of a node. It is lost in a crash.
     type Node: Clone + Hash;
-    /// What survives a crash; `()` for nothing.
+    /// The state that survives a crash; `()` for none.
     type Durable: Storage;
-    /// What nodes send each other.
+    /// The messages between nodes.
     type Message: Payload;
-    /// The timers of a node. Setting one that is armed replaces it.
+    /// The timers of a node. Setting an armed timer resets it.
     type Timer: Copy + Debug + Hash + Ord;
-    /// What clients ask; [`crate::Never`] without clients.
+    /// The client operations; [`crate::Never`] if there are no clients.
     type Op: Operation;
-    /// Rules that can be switched off, numbered from 0 to 31; [`crate::Never`] for none.
+    /// The rules that can be disabled, numbered from 0 to 31; [`crate::Never`] for none.
     type Mutant: Copy + Into<u8>;
-    /// What judges the properties along a run; `()` judges nothing.
+    /// The monitor that checks the properties; `()` for none.
     type Monitor: Observer<Self>;
 
-    /// Its own parameters, by their numbers. The network's are the same for every protocol.
+    /// The protocol-specific parameters. Network parameters are common to all protocols and are not listed.
     const PARAMETERS: &'static [Parameter<Self::Config>] = &[];
 
-    /// The `Sometimes` property that says that something is decided, by its number; the adversary keeps it from coming true.
+    /// The index of the reachability (`Sometimes`) property that means "a value is decided". The FLP adversary prevents
+    /// it from being reached.
     const DECIDED: Option<u8> = None;
 
-    /// Whether redirects always lead to the one node that can answer, so that a client which is led back there waits for it
-    /// rather than look for another.
+    /// Whether redirects always lead to the only node that can respond. If so, a client that is redirected back to that
+    /// node keeps waiting for it instead of trying others.
     const HAS_ONE_SERVER: bool = false;
 
-    /// Whether nodes may leave and others join while it runs; the others go on with those that take part.
+    /// Whether membership is dynamic: nodes may leave and join during a run.
     const IS_OPEN: bool = false;
 
-    /// The timer that fires as the last step of a running node that leaves.
+    /// The timer that fires as the final step of a running node that leaves, for a graceful shutdown.
     const FAREWELL: Option<Self::Timer> = None;
 
-    /// Works out once what follows from the parameters, the number of nodes and the seed, such as the hashes of all names.
+    /// Precomputes the config values that depend on the parameters, node count and seed, such as the hashes of node
+    /// names.
     fn derive(_config: &mut Self::Config, _nodes: u16, _seed: u64) {}
 
-    /// How many of so many nodes take part from the start, at least one. The others are absent until they join.
+    /// Returns how many of the `nodes` are initial members; at least one. The others are absent until they join.
     fn founders(_config: &Self::Config, nodes: u16) -> u16 {
         nodes
     }
 
-    /// Boots a node: for the first time, or again after a crash.
+    /// Boots a node, either for the first time or after a crash.
     fn start(cx: &mut Cx<'_, Self>, durable: &Self::Durable) -> Self::Node;
 
     /// Handles one event.
     fn step(cx: &mut Cx<'_, Self>, node: &mut Self::Node, event: Event<Self>);
 
-    /// How long a message travels, where that depends on what it says; a link with a travel time of its own has that.
+    /// Returns the latency of a message, if it depends on the content. A link's own latency takes precedence.
     #[inline]
     fn latency<'a>(_config: &'a Self::Config, _message: &Self::Message) -> Option<&'a Latency> {
         None
     }
 
-    /// Whether "this node times out" means this timer, rather than a routine one such as a heartbeat.
+    /// Returns whether `timer` is a timeout, as opposed to a routine timer such as a heartbeat. [`crate::Edit::Rearm`]
+    /// prefers timeouts.
     fn times_out(_timer: Self::Timer) -> bool {
         true
     }
 }
 
-/// What happens to a node.
+/// An input to a node.
 #[derive(Clone, Debug)]
 pub enum Event<P: Protocol> {
     /// A message arrives.
     Message {
-        /// Who sent it.
+        /// The sender.
         from: ProcessId,
         /// The message.
         message: P::Message,
     },
     /// A timer fires.
     Timer(P::Timer),
-    /// A client asks.
+    /// A client request arrives.
     Client(Request<P>),
 }
 
 /// A client's request. A retry carries the same client and serial number.
 #[derive(Clone, Debug, Hash)]
 pub struct Request<P: Protocol> {
-    /// Who asks.
+    /// The client that sent it.
     pub client: ProcessId,
-    /// The number of the operation at its client, from 1.
+    /// The operation's serial number at that client, from 1.
     pub serial: u32,
     /// The operation.
     pub op: P::Op,
 }
 
-/// What a node answers to a request.
+/// A node's response to a client request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Answer<R> {
-    /// Done, with the result.
+    /// The operation succeeded with this result.
     Done(R),
-    /// Ask another node; this one if it is known.
+    /// The client should contact another node: the given one, if known.
     Redirect(Option<ProcessId>),
-    /// It did not take effect and never will.
+    /// The operation did not take effect and never will.
     Failed,
 }
 
-/// The world as the properties see it, after a step.
+/// The monitor's view of the world after a step.
 pub struct Observation<'a, P: Protocol> {
     /// The nodes; `None` for those that are down.
     pub nodes: &'a [Option<Rc<P::Node>>],
@@ -120,46 +123,46 @@ pub struct Observation<'a, P: Protocol> {
     pub changed: ProcessId,
     /// Virtual time.
     pub time: Time,
-    /// When the step was made: earlier than `time` where a slow disk had to do its writes first.
+    /// When the step ran. This is earlier than `time` if its writes waited for a slow disk.
     pub made_at: Time,
-    /// Parameters, as they were when the step was made.
+    /// The parameters at the time when the step ran.
     pub config: &'a P::Config,
 }
 
 impl<P: Protocol> Observation<'_, P> {
-    /// The node that the step changed, if it is up.
+    /// Returns the node that the step changed, unless it is down.
     pub fn node(&self) -> Option<&P::Node> {
         self.nodes[self.changed.index()].as_deref()
     }
 
-    /// The disk of that node, also after a crash.
+    /// Returns the disk of the node that the step changed, even after a crash.
     pub fn disk(&self) -> &P::Durable {
         self.disks[self.changed.index()].contents()
     }
 
-    /// The serial number of the last operation that a client knows to be done; 0 before the first.
+    /// Returns the serial number of the client's last acknowledged operation; 0 before the first.
     pub fn answered(&self, client: ProcessId) -> u32 {
         let place = client.index().checked_sub(self.nodes.len());
         place.and_then(|place| self.clients.get(place)).map_or(0, |client| client.answered)
     }
 
-    /// Whether a node takes part, up or down: see [`Protocol::IS_OPEN`].
+    /// Returns whether `node` is a cluster member, whether up or down. See [`Protocol::IS_OPEN`].
     pub fn is_member(&self, node: ProcessId) -> bool {
         self.processes.absent == 0 || self.processes[node].status != ProcessStatus::Absent
     }
 
-    /// How many nodes take part.
+    /// Returns the number of cluster members.
     pub fn members(&self) -> usize {
         self.nodes.len() - usize::from(self.processes.absent)
     }
 
-    /// The nodes that are up.
+    /// Iterates over the nodes that are not down.
     pub fn up(&self) -> impl Iterator<Item = (ProcessId, &P::Node)> {
         (0..).map(ProcessId).zip(self.nodes).filter_map(|(id, node)| Some((id, node.as_deref()?)))
     }
 }
 
-/// What an observation concludes. Properties are numbered by their protocol, from 0 to 63.
+/// The results that a monitor reports after a step. Properties are identified by their index, from 0 to 63.
 #[derive(Clone, Debug, Default)]
 pub struct Ruling {
     pub(crate) violated: Vec<(u8, Vec<ProcessId>)>,
@@ -168,17 +171,17 @@ pub struct Ruling {
 }
 
 impl Ruling {
-    /// These nodes break an `Always` property.
+    /// Reports that `nodes` violate a safety (`Always`) property.
     pub fn violate(&mut self, property: u8, nodes: &[ProcessId]) {
         self.violated.push((property, nodes.to_vec()));
     }
 
-    /// So many acknowledged writes are lost: the latest leader does not have them.
+    /// Reports that this many acknowledged writes are lost: the latest leader does not have them.
     pub fn lose(&mut self, writes: u32) {
         self.lost += writes;
     }
 
-    /// A `Sometimes` property has come true.
+    /// Reports that a reachability (`Sometimes`) property has been reached.
     #[inline]
     pub fn reach(&mut self, property: u8) {
         self.reached |= 1 << property;

@@ -1,22 +1,22 @@
-//! What is scheduled: a priority queue ordered by (time, sequence number), free of protocol types.
+//! The event queue: a protocol-independent priority queue ordered by time, then sequence number.
 
 use crate::{ProcessId, Time};
 use std::cmp::{Ordering, Reverse};
 use std::collections::{BinaryHeap, VecDeque};
 
-/// A scheduled happening. Cancelled ones stay in the queue and are recognised by their owner when they come up.
+/// A scheduled event. Cancelled events stay in the queue and are discarded as stale when they reach its head.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Scheduled {
     pub(crate) time: Time,
     /// Unique in the run; breaks ties in the order of scheduling.
     pub(crate) sequence: u32,
     pub(crate) what: What,
-    /// Whether it has had its turn at a slow node.
+    /// Whether it has already waited for its service time at a slow node.
     pub(crate) served: bool,
 }
 
 impl Scheduled {
-    /// Its place in the order as one number, which is compared without a branch: a heap's cannot be foreseen.
+    /// Returns the sort key as one integer. That compares without a branch, which in a heap would be unpredictable.
     #[inline]
     fn rank(&self) -> u128 {
         u128::from(self.time) << 64 | u128::from(self.sequence)
@@ -42,39 +42,40 @@ impl PartialOrd for Scheduled {
     }
 }
 
-/// What happens then.
+/// The kind of a scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum What {
-    /// The message in that slot reaches its end: its receiver, or the place where it is lost.
+    /// The message in this slot arrives or is lost.
     Flight(u32),
-    /// A timer of that node.
+    /// A timer of this node fires.
     Timer(ProcessId),
-    /// A client's patience with one server ends.
+    /// A client's retry timer fires.
     Retry(ProcessId),
-    /// A client's patience with an operation ends.
+    /// A client's operation times out.
     GiveUp(ProcessId),
     /// The next operation of a client's workload.
     Arrival(ProcessId),
-    /// A flapping link comes or goes, by its place in the network's list.
+    /// The flapping link with this index goes up or down.
     Flap(u32),
-    /// A slow disk of that node has done the writes of a step.
+    /// This node's slow disk completes the writes of a step.
     Written(ProcessId),
-    /// The next fault of a storm.
+    /// The next random fault begins.
     Fault,
-    /// A fault of a storm ends.
+    /// A random fault ends.
     Relief,
 }
 
-/// The queue.
+/// The event queue.
 #[derive(Clone, Debug)]
 pub(crate) struct Queue {
     heap: BinaryHeap<Reverse<Scheduled>>,
-    /// Timers that were armed in the order in which they fire, as those of one period are: they need no sorting.
+    /// Timers that were armed in deadline order, as timers with a common period are. They bypass the heap.
     in_order: VecDeque<Scheduled>,
     next_sequence: u32,
 }
 
-/// The first sequence number. Those below are the disks' own, one a node: what a disk has done comes first at its time.
+/// The first ordinary sequence number. Lower ones are reserved for disks, one per node, so that a disk completion
+/// precedes other events at the same time.
 const FIRST: u32 = 1 << 16;
 
 impl Default for Queue {
@@ -84,7 +85,7 @@ impl Default for Queue {
 }
 
 impl Queue {
-    /// Schedules and returns the sequence number.
+    /// Schedules an event and returns its sequence number.
     #[inline]
     pub(crate) fn push(&mut self, time: Time, what: What) -> u32 {
         let sequence = self.next_sequence;
@@ -98,19 +99,19 @@ impl Queue {
         sequence
     }
 
-    /// Schedules the end of a slow disk's writes.
+    /// Schedules the completion of a slow disk's writes.
     pub(crate) fn push_disk(&mut self, time: Time, node: ProcessId) {
         let sequence = u32::from(node.0);
         self.heap.push(Reverse(Scheduled { time, sequence, what: What::Written(node), served: false }));
     }
 
-    /// A number that no entry has: what has it is not scheduled.
+    /// Returns a fresh sequence number without scheduling an event.
     pub(crate) fn unused(&mut self) -> u32 {
         self.next_sequence += 1;
         self.next_sequence - 1
     }
 
-    /// Takes out what is meant, in no order.
+    /// Removes and returns the entries that match `predicate`, in no particular order.
     pub(crate) fn take(&mut self, is_meant: impl Fn(Scheduled) -> bool) -> Vec<Scheduled> {
         while let Some(entry) = self.in_order.pop_front() {
             self.put_back(entry);
@@ -121,7 +122,7 @@ impl Queue {
         meant.into_iter().map(|entry| entry.0).collect()
     }
 
-    /// Puts back something that was popped, unchanged: it comes before everything that was due later.
+    /// Reinserts a popped entry with its original sequence number, so that it precedes everything that was due later.
     pub(crate) fn put_back(&mut self, scheduled: Scheduled) {
         self.heap.push(Reverse(scheduled));
     }
@@ -140,7 +141,7 @@ impl Queue {
         self.heap.len() + self.in_order.len()
     }
 
-    /// The first of the timers that are in order, if nothing comes before it.
+    /// Returns the first in-order timer, unless the heap has an earlier event.
     #[inline]
     fn leading_timer(&self) -> Option<Scheduled> {
         self.in_order.front().copied().filter(|first| self.heap.peek().is_none_or(|top| *first <= top.0))

@@ -4,12 +4,12 @@ use crate::{Answer, Digest, MessageId, Opaque, ProcessId, StepId, Time};
 use core::hash::Hash;
 use core::mem::discriminant;
 
-/// A message on its way.
+/// A message in flight.
 #[derive(Clone, Debug)]
 pub struct Flight {
-    /// Its number.
+    /// Its id.
     pub id: MessageId,
-    /// The message that it is a copy of, if the network or somebody duplicated it.
+    /// The original message, if this is a duplicate made by the network or an edit.
     pub copy_of: Option<MessageId>,
     /// Sender.
     pub from: ProcessId,
@@ -17,44 +17,45 @@ pub struct Flight {
     pub to: ProcessId,
     /// When it was sent.
     pub sent_at: Time,
-    /// Where the drawn way starts; differs from `sent_at` after somebody held or delayed it.
+    /// The start time for interpolating its position. Differs from `sent_at` if it was held or delayed, or waited for
+    /// the sender's disk or interface.
     pub departed_at: Time,
-    /// When it arrives, or would have.
+    /// When it arrives, or would arrive if it were not lost.
     pub arrives_at: Time,
     /// The step that sent it.
     pub cause: StepId,
-    /// How many messages between nodes lie on the chain of causes that led to that step, since a client's request.
+    /// The number of node-to-node messages on the causal chain from a client's request to that step.
     pub delays: u16,
-    /// What becomes of it.
+    /// Whether it is travelling, held, or going to be lost.
     pub fate: Fate,
-    /// What it carries.
+    /// Its content.
     pub body: Body,
-    /// The queue entry that is about it; older entries are stale.
+    /// The sequence number of its current queue entry. Older entries are stale.
     pub(crate) sequence: u32,
-    /// Whether the adversary has put it off.
+    /// Whether the adversary has delayed it.
     pub(crate) is_put_off: bool,
 }
 
-/// What becomes of a message in flight.
+/// The status of a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It travels.
+    /// It is travelling normally.
     Travelling,
-    /// It will be lost at that time: by chance, or at a wall.
+    /// It will be lost.
     Doomed {
-        /// When.
+        /// When it is lost.
         at: Time,
-        /// Whether a cut link stops it, rather than chance.
+        /// Whether a partition or cut link drops it, as opposed to random loss.
         wall: bool,
     },
-    /// It stands still since that time until somebody releases it.
+    /// It is held until an edit releases it.
     Held {
-        /// Since when.
+        /// When it was stopped.
         since: Time,
     },
 }
 
-/// What a message carries.
+/// The content of a message.
 #[derive(Clone, Debug)]
 pub enum Body {
     /// From node to node.
@@ -68,31 +69,31 @@ pub enum Body {
     },
     /// From client to node.
     Request {
-        /// The number of the operation at its client.
+        /// The operation's serial number at its client.
         serial: u32,
         /// The operation.
         op: Opaque,
     },
     /// From node to client.
     Response {
-        /// Which operation of the client it answers.
+        /// The serial number of the request.
         serial: u32,
-        /// The answer.
+        /// The response.
         answer: Answer<Opaque>,
     },
 }
 
 impl Body {
-    /// The kind of a request or response in journals; peers' kinds are the protocol's.
+    /// The kind recorded in journals for requests and responses. Other kinds are defined by the protocol.
     pub const CLIENT_KIND: u8 = 255;
 
-    /// What a node says to another.
+    /// Wraps a node-to-node message.
     #[inline]
     pub fn of(message: impl crate::Payload) -> Self {
         Self::Peer { kind: message.kind(), size: message.bytes(), message: Opaque::new(message) }
     }
 
-    /// The kind, as [`crate::Payload::kind`] numbers it, or [`Body::CLIENT_KIND`].
+    /// Returns the message's [`crate::Payload::kind`], or [`Body::CLIENT_KIND`].
     pub fn kind(&self) -> u8 {
         match self {
             Self::Peer { kind, .. } => *kind,
@@ -100,7 +101,7 @@ impl Body {
         }
     }
 
-    /// Bytes on the wire; requests and responses count as a small fixed frame.
+    /// Returns the size on the wire, in bytes. Requests and responses have a small fixed size.
     pub fn size(&self) -> u32 {
         match self {
             Self::Peer { size, .. } => *size,
@@ -108,7 +109,7 @@ impl Body {
         }
     }
 
-    /// What a node says to another; nothing of clients.
+    /// Returns the node-to-node message, or `None` for a request or response.
     #[inline]
     pub fn message(&self) -> Option<&Opaque> {
         match self {
@@ -117,7 +118,7 @@ impl Body {
         }
     }
 
-    /// Folds the message, the operation or the answer into a digest.
+    /// Hashes the message, operation or response into `digest`.
     #[inline]
     pub(crate) fn fold(&self, digest: &mut Digest) {
         match self {
@@ -134,7 +135,7 @@ impl Body {
     }
 }
 
-/// The flights, in slots that are reused.
+/// The messages in flight, in reusable slots.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Slab {
     slots: Vec<Option<Flight>>,
@@ -142,7 +143,7 @@ pub(crate) struct Slab {
 }
 
 impl Slab {
-    /// The slot that the next insertion takes.
+    /// Reserves a free slot, which the caller must fill.
     #[inline]
     pub(crate) fn vacancy(&mut self) -> u32 {
         self.free.pop().unwrap_or_else(|| {
@@ -176,7 +177,7 @@ impl Slab {
         self.slots.iter().flatten()
     }
 
-    /// The slot of a message.
+    /// Returns the slot of the oldest message that matches `predicate`.
     pub(crate) fn find(&self, wanted: impl Fn(&Flight) -> bool) -> Option<u32> {
         let best = (0_u32..)
             .zip(&self.slots)

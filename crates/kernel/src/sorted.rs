@@ -1,19 +1,19 @@
-//! Maps and sets as sorted lists.
+//! Maps and sets backed by sorted vectors.
 //!
-//! What a node or a monitor keeps has few entries, or new ones come last; and every state is copied and hashed, which walks
-//! over all of them. A list does that as quickly as a tree, in a third of the code: each type of entry costs a page kilobytes.
-//! Hashes and debug forms are those of the standard library's trees.
+//! Node and monitor states are cloned for keyframes and hashed into digests, so their collections must be cheap to
+//! clone and iterate in a deterministic order. A sorted vector is one contiguous allocation. Insertion is linear, which
+//! suits maps that are small or that grow at the end. `Hash` and `Debug` match those of `BTreeMap` and `BTreeSet`.
 
 use core::borrow::Borrow;
 use core::fmt;
 use core::hash::{Hash, Hasher};
 use core::ops::{Bound, Index, RangeBounds};
 
-/// A map, in the order of its keys.
+/// A map ordered by key.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Map<K, V>(Vec<(K, V)>);
 
-/// A set, in order.
+/// An ordered set.
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Set<T>(Map<T, ()>);
 
@@ -40,96 +40,96 @@ impl<K: fmt::Debug, V: fmt::Debug> fmt::Debug for Map<K, V> {
 }
 
 impl<K, V> Map<K, V> {
-    /// An empty one.
+    /// Creates an empty map.
     pub const fn new() -> Self {
         Self(Vec::new())
     }
 
-    /// How many entries there are.
+    /// Returns the number of entries.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is none.
+    /// Returns whether the map is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Forgets all.
+    /// Removes all entries.
     pub fn clear(&mut self) {
         self.0.clear();
     }
 
-    /// The entries, in the order of their keys.
+    /// Iterates over the entries in key order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = (&K, &V)> + ExactSizeIterator + Clone {
         self.0.iter().map(|(key, value)| (key, value))
     }
 
-    /// The same, to change the values.
+    /// Iterates over the entries in key order, with mutable values.
     pub fn iter_mut(&mut self) -> impl DoubleEndedIterator<Item = (&K, &mut V)> + ExactSizeIterator {
         self.0.iter_mut().map(|(key, value)| (&*key, value))
     }
 
-    /// The keys, in order.
+    /// Iterates over the keys in order.
     pub fn keys(&self) -> impl DoubleEndedIterator<Item = &K> + ExactSizeIterator + Clone {
         self.0.iter().map(|(key, _)| key)
     }
 
-    /// The values, in the order of their keys.
+    /// Iterates over the values in key order.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = &V> + ExactSizeIterator + Clone {
         self.0.iter().map(|(_, value)| value)
     }
 
-    /// The same, to change them.
+    /// Iterates mutably over the values in key order.
     pub fn values_mut(&mut self) -> impl DoubleEndedIterator<Item = &mut V> + ExactSizeIterator {
         self.0.iter_mut().map(|(_, value)| value)
     }
 
-    /// The keys alone.
+    /// Consumes the map and yields its keys in order.
     pub fn into_keys(self) -> impl DoubleEndedIterator<Item = K> + ExactSizeIterator {
         self.0.into_iter().map(|(key, _)| key)
     }
 
-    /// The values alone.
+    /// Consumes the map and yields its values in key order.
     pub fn into_values(self) -> impl DoubleEndedIterator<Item = V> + ExactSizeIterator {
         self.0.into_iter().map(|(_, value)| value)
     }
 
-    /// The entry with the least key.
+    /// Returns the entry with the smallest key.
     pub fn first_key_value(&self) -> Option<(&K, &V)> {
         self.0.first().map(|(key, value)| (key, value))
     }
 
-    /// The entry with the greatest key.
+    /// Returns the entry with the largest key.
     pub fn last_key_value(&self) -> Option<(&K, &V)> {
         self.0.last().map(|(key, value)| (key, value))
     }
 
-    /// Takes the entry with the least key.
+    /// Removes and returns the entry with the smallest key.
     pub fn pop_first(&mut self) -> Option<(K, V)> {
         (!self.0.is_empty()).then(|| self.0.remove(0))
     }
 
-    /// Keeps only those entries.
+    /// Keeps only the entries that match `predicate`.
     pub fn retain(&mut self, mut wanted: impl FnMut(&K, &mut V) -> bool) {
         self.0.retain_mut(|(key, value)| wanted(key, value));
     }
 }
 
 impl<K: Ord, V> Map<K, V> {
-    /// Where a key is, or would be.
+    /// Returns the index of `key`, or the index at which it would be inserted.
     fn place<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
-        // The newest comes last.
+        // Fast path: new keys are usually the largest.
         if self.0.last().is_none_or(|(last, _)| last.borrow() < key) {
             return Err(self.0.len());
         }
         self.0.binary_search_by(|(known, _)| known.borrow().cmp(key))
     }
 
-    /// The value of a key.
+    /// Returns the value of `key`.
     pub fn get<Q: Ord + ?Sized>(&self, key: &Q) -> Option<&V>
     where
         K: Borrow<Q>,
@@ -137,7 +137,7 @@ impl<K: Ord, V> Map<K, V> {
         self.place(key).ok().map(|place| &self.0[place].1)
     }
 
-    /// The same, to change it.
+    /// Returns a mutable reference to the value of `key`.
     pub fn get_mut<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<&mut V>
     where
         K: Borrow<Q>,
@@ -145,7 +145,7 @@ impl<K: Ord, V> Map<K, V> {
         self.place(key).ok().map(|place| &mut self.0[place].1)
     }
 
-    /// Whether there is such a key.
+    /// Returns whether the map contains `key`.
     pub fn contains_key<Q: Ord + ?Sized>(&self, key: &Q) -> bool
     where
         K: Borrow<Q>,
@@ -153,7 +153,7 @@ impl<K: Ord, V> Map<K, V> {
         self.place(key).is_ok()
     }
 
-    /// Gives a key a value, and answers with the one that it had.
+    /// Inserts an entry and returns the key's previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
         match self.place(&key) {
             Ok(place) => Some(core::mem::replace(&mut self.0[place].1, value)),
@@ -164,7 +164,7 @@ impl<K: Ord, V> Map<K, V> {
         }
     }
 
-    /// Takes a key with its value away.
+    /// Removes `key` and returns its value.
     pub fn remove<Q: Ord + ?Sized>(&mut self, key: &Q) -> Option<V>
     where
         K: Borrow<Q>,
@@ -172,12 +172,12 @@ impl<K: Ord, V> Map<K, V> {
         self.place(key).ok().map(|place| self.0.remove(place).1)
     }
 
-    /// The value of a key, which may have none yet.
+    /// Returns the entry of `key`, which may be vacant.
     pub fn entry(&mut self, key: K) -> Entry<'_, K, V> {
         Entry { map: self, key }
     }
 
-    /// The entries whose keys lie in a range, in order.
+    /// Iterates in order over the entries whose keys are in `range`.
     pub fn range(&self, range: impl RangeBounds<K>) -> impl DoubleEndedIterator<Item = (&K, &V)> + ExactSizeIterator {
         let begin = self.0.partition_point(|(key, _)| match range.start_bound() {
             Bound::Included(start) => key < start,
@@ -193,14 +193,14 @@ impl<K: Ord, V> Map<K, V> {
     }
 }
 
-/// A place for a value.
+/// An occupied or vacant entry of a [`Map`].
 pub struct Entry<'a, K, V> {
     map: &'a mut Map<K, V>,
     key: K,
 }
 
 impl<'a, K: Ord, V> Entry<'a, K, V> {
-    /// The value; where there was none, that one.
+    /// Returns the value, first inserting the result of `value` if the entry is vacant.
     pub fn or_insert_with(self, value: impl FnOnce() -> V) -> &'a mut V {
         let place = self.map.place(&self.key).unwrap_or_else(|place| {
             self.map.0.insert(place, (self.key, value()));
@@ -209,12 +209,12 @@ impl<'a, K: Ord, V> Entry<'a, K, V> {
         &mut self.map.0[place].1
     }
 
-    /// The value; where there was none, that one.
+    /// Returns the value, first inserting `value` if the entry is vacant.
     pub fn or_insert(self, value: V) -> &'a mut V {
         self.or_insert_with(|| value)
     }
 
-    /// The value; where there was none, the usual one.
+    /// Returns the value, first inserting the default if the entry is vacant.
     pub fn or_default(self) -> &'a mut V
     where
         V: Default,
@@ -255,7 +255,7 @@ impl<K: Ord, V> Index<&K> for Map<K, V> {
     type Output = V;
 
     fn index(&self, key: &K) -> &V {
-        self.get(key).expect("the key has a value")
+        self.get(key).expect("no entry found for key")
     }
 }
 
@@ -296,49 +296,49 @@ impl<T: fmt::Debug> fmt::Debug for Set<T> {
 }
 
 impl<T> Set<T> {
-    /// An empty one.
+    /// Creates an empty set.
     pub const fn new() -> Self {
         Self(Map::new())
     }
 
-    /// How many there are.
+    /// Returns the number of elements.
     pub fn len(&self) -> usize {
         self.0.len()
     }
 
-    /// Whether there is none.
+    /// Returns whether the set is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// Forgets all.
+    /// Removes all elements.
     pub fn clear(&mut self) {
         self.0.clear();
     }
 
-    /// All, in order.
+    /// Iterates over the elements in order.
     pub fn iter(&self) -> impl DoubleEndedIterator<Item = &T> + ExactSizeIterator + Clone {
         self.0.keys()
     }
 
-    /// The least.
+    /// Returns the smallest element.
     pub fn first(&self) -> Option<&T> {
         self.0.first_key_value().map(|(first, ())| first)
     }
 }
 
 impl<T: Ord> Set<T> {
-    /// Whether it is in there.
+    /// Returns whether the set contains `value`.
     pub fn contains(&self, value: &T) -> bool {
         self.0.contains_key(value)
     }
 
-    /// Adds one; false where it was there.
+    /// Adds `value`. Returns whether it was new.
     pub fn insert(&mut self, value: T) -> bool {
         self.0.insert(value, ()).is_none()
     }
 
-    /// Takes one away; false where it was not there.
+    /// Removes `value`. Returns whether it was present.
     pub fn remove(&mut self, value: &T) -> bool {
         self.0.remove(value).is_some()
     }
@@ -417,7 +417,7 @@ mod tests {
     }
 
     proptest! {
-        /// Whatever is done to it, it is what the standard library's tree would be, in print and in hashes too.
+        /// After any sequence of operations, a `Map` matches a `BTreeMap`, including its `Debug` output and hash.
         #[test]
         fn a_map_is_a_tree(acts in prop::collection::vec(act(), 0..40), low in 0..12_u8, high in 0..12_u8) {
             let (mut map, mut tree) = (Map::new(), BTreeMap::new());

@@ -1,17 +1,18 @@
-//! Storms: random faults from the seed, within a budget.
+//! The configuration and state of seeded random fault injection.
 
 use crate::{Ppm, ProcessId, StepId, Time};
 
-/// A storm of random faults. Each begins at a time drawn from `every` after the one before, and ends by itself.
+/// The configuration of random fault injection. Faults start at random intervals, and each clears after a random
+/// duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Storm {
-    /// How many faults in all.
+    /// The total number of faults to inject.
     pub faults: u32,
-    /// The time between the beginnings of two, in microseconds, both ends included.
+    /// The inclusive range of the interval between the starts of two faults, in microseconds.
     pub every: (Time, Time),
-    /// How long one lasts, in microseconds, both ends included.
+    /// The inclusive range of a fault's duration, in microseconds.
     pub lasting: (Time, Time),
-    /// Whether it leaves a majority of the nodes running, undivided among themselves.
+    /// Whether a majority of the nodes always stays running and connected.
     pub spares_majority: bool,
 }
 
@@ -22,35 +23,35 @@ impl Default for Storm {
     }
 }
 
-/// A fault of a storm, with what ends it.
+/// An injected fault that has not been cleared yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Trouble {
-    /// The node restarts.
+    /// The node is down. It restarts when the fault ends.
     Crash(ProcessId),
-    /// It resumes.
+    /// The node is paused.
     Pause(ProcessId),
-    /// It takes its time no more.
+    /// The node is slow.
     Slow(ProcessId),
-    /// Its clock runs right again.
+    /// The node's clock drifts.
     Skew(ProcessId),
-    /// The link is mended.
+    /// The link is cut in one direction.
     Cut(ProcessId, ProcessId),
-    /// The network is whole again.
+    /// The network is partitioned.
     Divide,
-    /// The probability of loss is again what it was.
+    /// The loss rate is overridden. Holds the previous rate, which is restored when the fault ends.
     Loss(Ppm),
 }
 
-/// A storm that rages, or what is left of one.
+/// The state of random fault injection.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Raging {
     pub(crate) storm: Storm,
-    /// The step that began it.
+    /// The step that started it.
     pub(crate) since: Option<StepId>,
-    /// Faults that are still to come.
+    /// The number of faults still to inject.
     pub(crate) left: u32,
-    /// The queue entry of the next fault.
+    /// The queue sequence number of the next fault.
     pub(crate) next: u32,
-    /// Faults that have not ended, each with the queue entry that ends it.
+    /// The active faults, each with the sequence number of the queue entry that clears it.
     pub(crate) troubles: Vec<(u32, Trouble)>,
 }

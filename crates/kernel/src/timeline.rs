@@ -1,7 +1,7 @@
-//! [`Timeline`]: a recorded run that can be scrubbed, and that grows a branch when somebody acts in the past.
+//! [`Timeline`]: a recorded run that can be rewound, and that forks a branch when an edit is applied in the past.
 //!
-//! Nothing is ever removed. Seeking clones the nearest keyframe and replays from there, which is exact,
-//! because a world is deterministic.
+//! Nothing is ever removed. Seeking clones the nearest keyframe and replays from there, which is exact because a world
+//! is deterministic.
 
 mod recorded;
 
@@ -10,21 +10,22 @@ pub use recorded::{BranchInfo, Segment};
 use crate::journal::{Journal, StepKind};
 use crate::{AnyWorld, Chooser, Edit, EditError, Moment, Protocol, Question, Setup, SetupError, StepId, Time, World};
 
-/// The number of a branch; 0 is the run as it was first.
+/// The id of a branch; 0 is the original run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BranchId(pub u32);
 
-/// Steps between keyframes at first, and for each node that there is: a copy of a crowd takes its time. Doubled when the
-/// keyframes outgrow their budget.
+/// The initial number of steps between keyframes, with a minimum per node because large clusters are slow to clone. The
+/// interval doubles when the keyframes exceed their budget.
 const INTERVAL: u32 = 2_048;
 const INTERVAL_OF_NODE: u32 = 4;
-/// At least so many for each message in flight.
+/// The minimum number of steps between keyframes per message in flight.
 const INTERVAL_OF_FLIGHT: usize = 4;
 
-/// Bytes that keyframes may weigh, by a rough measure that ignores sharing.
+/// The memory budget for keyframes, in bytes, by an estimate that ignores sharing.
 const BUDGET: usize = 192 << 20;
 
-/// Keyframes of one branch, whatever they weigh: the measure does not see logs, which grow with the run.
+/// The maximum number of keyframes per branch. It is needed because the size estimate ignores logs, which grow with the
+/// run.
 const KEYFRAMES: usize = 128;
 
 /// A recorded run.
@@ -36,12 +37,12 @@ pub struct Timeline {
     interval: u32,
     budget: usize,
     weight: usize,
-    /// What a person must answer before the tip can go on.
+    /// The choice that the user must make before the tip can advance.
     asked: Option<Question>,
 }
 
 struct Branch {
-    /// The branch that it left, and the number of its own first step.
+    /// The parent branch, and the id of this branch's first step.
     parent: Option<(BranchId, StepId)>,
     forked_at: Time,
     journal: Journal,
@@ -58,26 +59,26 @@ struct Recorded {
 }
 
 impl Timeline {
-    /// A run at its start.
+    /// Starts a run with a chooser seeded from the setup.
     pub fn new<P: Protocol>(setup: &Setup<P>) -> Result<Self, SetupError> {
         Self::with_chooser(setup, Chooser::seeded(setup.seed))
     }
 
-    /// As [`Timeline::new`], with keyframes every `interval` steps at first, and fewer once they weigh more than
-    /// `budget` bytes by a rough measure. Seeks give the same worlds with any of them; only their speed differs.
+    /// Starts a run that initially takes a keyframe every `interval` steps, and thins them out once their estimated
+    /// size exceeds `budget` bytes. These settings affect only the speed of seeking.
     pub fn with_budget<P: Protocol>(setup: &Setup<P>, interval: u32, budget: usize) -> Result<Self, SetupError> {
         Ok(Self { interval: interval.max(1), budget, ..Self::new(setup)? })
     }
 
-    /// A run at its start, with another source of decisions. If a person decides, the run stands still before a step
-    /// that asks, until [`Timeline::asked`] is answered by [`Edit::Answer`].
+    /// Starts a run with the given chooser. With [`Chooser::human`], the run stops before each step that makes a
+    /// choice, until an [`Edit::Answer`] resolves [`Timeline::pending_choice`].
     pub fn with_chooser<P: Protocol>(setup: &Setup<P>, chooser: Chooser) -> Result<Self, SetupError> {
         let mut journal = Journal::from_step(StepId(0));
         let tip = World::with_chooser(setup, chooser, &mut journal)?;
         Ok(Self::of(tip.into_any(), journal))
     }
 
-    /// A run whose nodes have just booted, with the journal of that.
+    /// Starts a run from a world whose nodes have just booted, and the journal of those boots.
     pub fn of(tip: AnyWorld, journal: Journal) -> Self {
         let interval = INTERVAL.max(INTERVAL_OF_NODE * u32::from(tip.node_count()));
         let keyframes = vec![tip.clone()];
@@ -86,12 +87,13 @@ impl Timeline {
         Self { branches: vec![root], current: BranchId(0), here: None, interval, budget: BUDGET, weight, asked: None }
     }
 
-    /// Moves the cursor forward to a time, simulating what is not known yet.
+    /// Moves the cursor forward to time `to`, simulating past the tip if necessary.
     pub fn advance(&mut self, to: Time) {
         self.go_to(Moment::after(to.max(self.world().time())));
     }
 
-    /// The same, but past at most so many events: who has little time goes on later. Whether the cursor has arrived.
+    /// Moves the cursor toward time `to` by at most `events` events, so that the caller can work in slices. Returns
+    /// whether it has arrived.
     pub fn advance_some(&mut self, to: Time, events: u32) -> bool {
         self.go_some(Moment::after(to.max(self.world().time())), events)
     }
@@ -106,8 +108,8 @@ impl Timeline {
         self.go_to(moment);
     }
 
-    /// Moves the cursor to just after a step of the current branch; past the last one, to the tip. The boots at the
-    /// start of the run are not taken apart.
+    /// Moves the cursor to just after a step of the current branch, or to the tip if the step has not happened. The
+    /// cursor never stops between the initial boots.
     pub fn seek_step(&mut self, step: StepId) {
         match self.record(step).map(|record| record.time) {
             Some(time) => self.place(StepId(step.0 + 1), time),
@@ -115,7 +117,7 @@ impl Timeline {
         }
     }
 
-    /// Moves the cursor past the next event; `false` when nothing more happens.
+    /// Moves the cursor past the next event. Returns `false` if there is none.
     pub fn step_forward(&mut self) -> bool {
         let next = self.world().steps();
         if next < self.tip().steps() {
@@ -129,7 +131,7 @@ impl Timeline {
         extended
     }
 
-    /// Moves the cursor before the last event; `false` at the start.
+    /// Moves the cursor back by one event. Returns `false` at the start of the run.
     pub fn step_back(&mut self) -> bool {
         let steps = self.world().steps().0;
         if steps <= self.boots() {
@@ -139,7 +141,8 @@ impl Timeline {
         true
     }
 
-    /// Puts the cursor on another branch, at the same time or at that branch's end where it is earlier.
+    /// Moves the cursor to another branch, at the same time or at that branch's end, whichever is earlier. Returns
+    /// `false` if there is no such branch.
     pub fn switch(&mut self, branch: BranchId) -> bool {
         let Some(target) = self.branches.get(branch.0 as usize) else { return false };
         let time = self.world().time().min(target.tip.time());
@@ -151,7 +154,7 @@ impl Timeline {
         true
     }
 
-    /// Does something at the cursor. If the branch goes on after it, a new branch begins here.
+    /// Applies an edit at the cursor. If the branch has later steps, this forks a new branch.
     pub fn edit(&mut self, edit: Edit) -> Result<(), EditError> {
         self.world().check(&edit)?;
         if let Some(here) = self.here.take() {
@@ -171,7 +174,7 @@ impl Timeline {
 
     fn fork(&mut self, here: AnyWorld) {
         let first = here.steps();
-        // The cursor may stand before the first step of the current branch.
+        // The cursor may be before the first step of the current branch.
         let parent = BranchId(count(self.owner(self.current, StepId(first.0.saturating_sub(1)))));
         self.weight += here.weight();
         let branch = Branch {
@@ -186,8 +189,8 @@ impl Timeline {
         self.branches.push(branch);
     }
 
-    /// Moves the cursor so that so many steps of the current branch lie before it, and its clock shows that time.
-    /// The last of these steps must not be later, and the next one not earlier.
+    /// Moves the cursor to `time`, after the first `steps` steps of the current branch. `time` must lie between the
+    /// last of those steps and the next one.
     fn place(&mut self, steps: StepId, time: Time) {
         let steps = steps.max(StepId(self.boots()));
         if steps >= self.tip().steps() && time >= self.tip().time() {
@@ -208,17 +211,17 @@ impl Timeline {
         self.here = Some(world);
     }
 
-    /// How many steps the start of the run takes.
+    /// Returns the number of initial boot steps.
     fn boots(&self) -> u32 {
         u32::from(self.tip().founders())
     }
 
-    /// Moves the cursor forward to a moment at or after it.
+    /// Moves the cursor forward to `moment`, which must not be in its past.
     fn go_to(&mut self, moment: Moment) {
         self.go_some(moment, u32::MAX);
     }
 
-    /// The same past at most so many events; whether it has arrived.
+    /// Moves the cursor toward `moment` by at most `events` events. Returns whether it has arrived.
     fn go_some(&mut self, moment: Moment, events: u32) -> bool {
         let mut left = events;
         if let Some(mut here) = self.here.take() {
@@ -254,7 +257,7 @@ impl Timeline {
         true
     }
 
-    /// Simulates one more event at the tip, with a keyframe now and then.
+    /// Simulates one more event at the tip, and takes a keyframe if one is due.
     fn extend_one(&mut self) -> bool {
         if self.tip().decided_by_person() {
             let mut trial = self.tip().clone();
@@ -296,7 +299,7 @@ impl Timeline {
         self.weight = self.branches.iter().flat_map(|branch| &branch.keyframes).map(AnyWorld::weight).sum();
     }
 
-    /// Performs the next step of a branch's path on a world of that path.
+    /// Replays the next step of a branch's path on `world`, which must be on that path.
     fn replay_one(&self, branch: BranchId, world: &mut AnyWorld) -> bool {
         let mut journal = Journal::off();
         match self.edit_at(branch, world.steps()) {
@@ -325,7 +328,7 @@ impl Timeline {
         edits.get(position).filter(|recorded| recorded.step == step)
     }
 
-    /// The index of the branch on the path of another one that records a step.
+    /// Returns the index of the branch that recorded `step`: `branch` or one of its ancestors.
     fn owner(&self, branch: BranchId, step: StepId) -> usize {
         let mut index = branch.0 as usize;
         while let Some((parent, first)) = self.branches[index].parent
@@ -336,7 +339,7 @@ impl Timeline {
         index
     }
 
-    /// The last keyframe of a branch's path that is not past a position.
+    /// Returns the last keyframe on a branch's path at or before the given position.
     fn keyframe_before(&self, branch: BranchId, steps: StepId, time: Time) -> Option<&AnyWorld> {
         let mut index = branch.0 as usize;
         let mut limit = steps;
@@ -353,7 +356,7 @@ impl Timeline {
         }
     }
 
-    /// How many steps of a branch's path lie before a moment.
+    /// Returns how many steps of a branch's path precede `moment`.
     fn steps_before(&self, branch: BranchId, moment: Moment) -> StepId {
         let mut before = 0;
         for segment in self.path_of(branch) {
@@ -370,29 +373,29 @@ impl Timeline {
             let records = (before..known.0).map_while(|step| at_time(StepId(step)));
             records.take_while(|record| record.time == moment.time)
         };
-        // What slow disks have done comes first, and is no tie.
+        // Disk completions come first and do not count as ties.
         let disks = count(same_time().take_while(|record| record.kind == StepKind::Disk).count());
         let ties = count(same_time().count()) - disks;
         StepId(before + disks + ties.min(moment.ties))
     }
 
-    /// The world at the cursor.
+    /// Returns the world at the cursor.
     pub fn world(&self) -> &AnyWorld {
         self.here.as_ref().unwrap_or_else(|| self.tip())
     }
 
-    /// The end of the current branch, as far as it is known.
+    /// Returns the latest simulated world of the current branch.
     pub fn tip(&self) -> &AnyWorld {
         &self.branches[self.current.0 as usize].tip
     }
 
-    /// The end of a branch, as far as it is known; `None` where there is no such branch.
+    /// Returns the latest simulated world of a branch, or `None` if there is no such branch.
     pub fn tip_of(&self, branch: BranchId) -> Option<&AnyWorld> {
         self.branches.get(branch.0 as usize).map(|branch| &branch.tip)
     }
 
-    /// The world as it was at a moment of a branch; `None` where there is no such branch or the moment is past its end.
-    /// The cursor stays where it is, and nothing is recorded.
+    /// Returns the world at a moment of a branch, or `None` if there is no such branch or the moment is past its tip.
+    /// Does not move the cursor or record anything.
     pub fn world_at(&self, branch: BranchId, moment: Moment) -> Option<AnyWorld> {
         let tip = self.tip_of(branch).filter(|tip| moment.time <= tip.time())?;
         let steps = self.steps_before(branch, moment).max(StepId(self.boots()));
@@ -404,14 +407,14 @@ impl Timeline {
         Some(world)
     }
 
-    /// The world just after a step of the current branch; `None` where there is no such step. The cursor stays where it
-    /// is, and nothing is recorded.
+    /// Returns the world just after a step of the current branch, or `None` if there is no such step. Does not move the
+    /// cursor or record anything.
     pub fn world_after(&self, step: StepId) -> Option<AnyWorld> {
         let time = self.record(step)?.time;
         self.replayed(self.current, StepId(step.0 + 1), time)
     }
 
-    /// Shows the world after each step of the current branch, from the last boot up to that step.
+    /// Calls `visit` with the world after each step of the current branch, from the final initial boot through `last`.
     pub fn replay(&self, last: StepId, visit: &mut dyn FnMut(&AnyWorld)) {
         let mut world = self.branches[0].keyframes[0].clone();
         visit(&world);
@@ -430,7 +433,7 @@ impl Timeline {
         &mut self.branches[self.current.0 as usize]
     }
 
-    /// When the next thing happens on the current branch: an event, or an edit that was made before.
+    /// Returns the time of the next event or recorded edit on the current branch.
     pub fn next_time(&self) -> Option<Time> {
         let world = self.world();
         match self.edit_at(self.current, world.steps()) {
@@ -439,7 +442,8 @@ impl Timeline {
         }
     }
 
-    /// What a person must answer, by [`Edit::Answer`] at the tip, before the current branch can go on.
+    /// Returns the choice that the user must make, with an [`Edit::Answer`] at the tip, before the current branch can
+    /// advance.
     pub fn asked(&self) -> Option<Question> {
         self.asked
     }

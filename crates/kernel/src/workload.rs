@@ -1,15 +1,15 @@
-//! What a client does by itself: operations drawn from a mix, at a pace.
+//! Client workloads: an operation mix and an arrival process.
 
 use crate::{Latency, ProcessId};
 
-/// The kinds of operations that a workload is mixed of.
+/// The kinds of operations in a workload.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum OpKind {
     /// Reads a register.
     Read,
     /// Writes a register.
     Write,
-    /// Writes a register if it holds what was written just before.
+    /// Writes a register if it holds the previously written value.
     CompareAndSet,
     /// Appends to a list.
     Append,
@@ -18,41 +18,41 @@ pub enum OpKind {
 }
 
 impl OpKind {
-    /// The kinds that a mix has weights for, in the order of [`Workload::weights`].
+    /// The weighted kinds, in the order of [`Workload::weights`].
     pub const MIXED: [Self; 4] = [Self::Read, Self::Write, Self::CompareAndSet, Self::Append];
 }
 
-/// What a client does by itself.
+/// The operations that a client generates automatically.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Workload {
-    /// How often each of [`OpKind::MIXED`] is drawn, relative to the others; not all 0.
+    /// The relative weight of each kind in [`OpKind::MIXED`]. At least one must be nonzero.
     pub weights: [u8; 4],
-    /// How many registers, and how many lists, from 1 to [`Workload::KEYS_MAX`].
+    /// The number of registers, and of lists, from 1 to [`Workload::KEYS_MAX`].
     pub keys: u8,
-    /// When it invokes its next operation.
+    /// When the client invokes its next operation.
     pub pace: Pace,
-    /// Which node it asks first.
+    /// Which node the client contacts first.
     pub target: Target,
-    /// How many operations it invokes; none for no end.
+    /// The number of operations to invoke; `None` if unlimited.
     pub operations: Option<u32>,
 }
 
 impl Workload {
-    /// The most registers or lists.
+    /// The maximum value of `keys`.
     pub const KEYS_MAX: u8 = 6;
 }
 
 /// When a client invokes its next operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Pace {
-    /// So long after the last one ended: a closed loop.
+    /// Closed loop: the client waits for this think time after each operation completes.
     Think(Latency),
-    /// So long after the last one was due, whether it has ended or not: an open loop, in which operations queue.
+    /// Open loop: operations arrive at this interval, and queue if the previous one has not completed.
     Every(Latency),
 }
 
 impl Pace {
-    /// The distribution of the time between.
+    /// Returns the distribution of the think time or arrival interval.
     pub fn gap(&self) -> &Latency {
         match self {
             Self::Think(gap) | Self::Every(gap) => gap,
@@ -60,13 +60,13 @@ impl Pace {
     }
 }
 
-/// Which node a client asks first.
+/// Which node a client contacts first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Target {
-    /// The one that it asked last, which is the one that answered.
+    /// The node that it contacted last, which is the one that responded.
     Last,
-    /// Any, drawn anew for each operation.
+    /// A random node for each operation.
     Any,
-    /// Always that one.
+    /// Always this node.
     Node(ProcessId),
 }

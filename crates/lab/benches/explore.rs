@@ -1,4 +1,4 @@
-//! Exhaustive exploration beside Stateright, each with one thread, on the very same packed states of two-phase commit:
+//! Compares the model checker with Stateright, each on one thread and on the same packed two-phase commit states:
 //! `cargo bench --package consistory-lab --bench explore`.
 
 use consistory_lab::explore::models::two_phase::{State, TwoPhase};
@@ -6,10 +6,10 @@ use consistory_lab::explore::{STATES_MAX, Space, explore};
 use stateright::{Checker, Model, Property};
 use std::time::Instant;
 
-/// Rounds of which the median counts.
+/// The number of rounds. The median is reported.
 const ROUNDS: usize = 5;
 
-/// The model as Stateright asks for it. An action is the state after it, so that nothing is computed twice.
+/// Adapts the model to Stateright. An action is its target state, so that nothing is computed twice.
 struct Same(TwoPhase);
 
 impl Model for Same {
@@ -46,14 +46,14 @@ fn main() {
         });
         let (unique, theirs) = median(|| {
             let checker = Same(model).checker().threads(1).spawn_bfs().join();
-            u32::try_from(checker.unique_state_count()).expect("as many as here")
+            u32::try_from(checker.unique_state_count()).expect("the count fits in u32")
         });
         assert_eq!(distinct, unique, "both explore the same states");
         println!("{managers:>17}  {distinct:>15}  {ours:>19.0}  {theirs:>19.0}  {:>5.2}", ours / theirs);
     }
 }
 
-/// Distinct states, and how many of them a second.
+/// Returns the number of distinct states and the median rate in states per second.
 fn median(search: impl Fn() -> u32) -> (u32, f64) {
     let mut rounds: Vec<(u32, f64)> = (0..ROUNDS)
         .map(|_| {

@@ -1,8 +1,8 @@
-//! Random draws for plans of faults: the kernel's generator, its stream for faults.
+//! Random draws for fault plans, taken from the kernel's fault stream.
 
 use consistory_kernel::{Chooser, Purpose};
 
-/// Draws from the faults' stream of a seed, which no run of that seed draws from.
+/// A random number generator over a seed's fault stream, which the run with that seed does not use.
 #[derive(Clone, Debug)]
 pub(crate) struct Dice(Chooser);
 
@@ -11,39 +11,39 @@ impl Dice {
         Self(Chooser::seeded(seed))
     }
 
-    /// A number from `low` to `high`, both included.
+    /// Returns a number in `low..=high`.
     pub(crate) fn between(&mut self, low: u64, high: u64) -> u64 {
         self.0.range(Purpose::Faults, low, high)
     }
 
-    /// A place in something of that length, which must not be 0.
+    /// Returns an index in `0..length`. `length` must not be 0.
     pub(crate) fn place(&mut self, length: usize) -> usize {
         let place = self.between(0, (length as u64).saturating_sub(1));
         usize::try_from(place).unwrap_or(0)
     }
 
-    /// One of several.
+    /// Returns a random element of `options`, which must not be empty.
     pub(crate) fn pick<T: Clone>(&mut self, options: &[T]) -> T {
         options[self.place(options.len())].clone()
     }
 
-    /// One of several, if there is any.
+    /// Returns a random element of `options`, or `None` if it is empty.
     pub(crate) fn pick_any<T: Clone>(&mut self, options: &[T]) -> Option<T> {
         (!options.is_empty()).then(|| self.pick(options))
     }
 
-    /// Whether an event of that probability happens.
+    /// Returns `true` with the given probability, in percent.
     pub(crate) fn percent(&mut self, percent: u64) -> bool {
         self.between(0, 99) < percent
     }
 
-    /// A number from `low` to `high`, every order of magnitude equally likely. `low` is at least 1.
+    /// Returns a number in `low..=high` with every binary order of magnitude equally likely. `low` must be at least 1.
     pub(crate) fn magnitude(&mut self, low: u64, high: u64) -> u64 {
         let bits = self.between(u64::from(low.ilog2()), u64::from(high.max(low).ilog2()));
         self.between(1 << bits, (2 << bits) - 1).clamp(low, high.max(low))
     }
 
-    /// A place in a list of weights, in proportion to them; the last if all are 0.
+    /// Returns an index with probability proportional to its weight; the last one if all weights are 0.
     pub(crate) fn weighted(&mut self, weights: &[u64]) -> usize {
         let total: u64 = weights.iter().sum();
         let mut left = self.between(0, total.saturating_sub(1));

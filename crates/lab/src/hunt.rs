@@ -1,4 +1,4 @@
-//! Searches for a run that breaks a property, and makes it small.
+//! Searches for a run that violates a property, and shrinks it.
 
 use crate::shrink::{Shrinking, is_broken};
 use crate::{Disks, Run, Storm};
@@ -6,19 +6,20 @@ use consistory_kernel::AnyWorld;
 use consistory_protocols::AnySpec;
 use consistory_scene::Expectation;
 
-/// What is hunted.
+/// What a search looks for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Quarry {
-    /// Rules that are switched off, one bit a mutant.
+    /// A bit mask of the active mutants, that is, of the disabled rules.
     pub mutants: u32,
-    /// The property that is to be broken, by its number; any if not given.
+    /// The index of the property to violate; `None` for any safety property.
     pub property: Option<u8>,
     /// What crashes do to disks.
     pub disks: Disks,
 }
 
 impl Quarry {
-    /// What goes wrong without these rules: what one prevents is known, and of several any may matter.
+    /// Creates a target for a set of mutants. For a single mutant it is the property that the mutant is known to break;
+    /// otherwise it is any safety property.
     pub fn without(spec: &'static AnySpec, mutants: u32, disks: Disks) -> Self {
         let off = spec.mutants.iter().enumerate().filter(|(number, _)| mutants >> number & 1 == 1);
         let breaks = off.map(|(_, mutant)| mutant.breaks).next().filter(|_| mutants.is_power_of_two());
@@ -27,39 +28,41 @@ impl Quarry {
     }
 }
 
-/// What a hunt came to.
+/// The result of a search.
 #[derive(Clone)]
 pub struct Hunted {
-    /// The violation, if one was found.
+    /// The counterexample, if one was found.
     pub catch: Option<Catch>,
-    /// Runs that were tried.
+    /// The number of seeds tried.
     pub runs: u64,
 }
 
-/// A violation that was found.
+/// A run that violates a property.
 #[derive(Clone)]
 pub struct Catch {
-    /// The number of the property.
+    /// The index of the property.
     pub property: u8,
-    /// The seed whose storm broke it.
+    /// The seed whose faults violated it.
     pub seed: u64,
-    /// The run, as small as could be found. It ends when the property breaks.
+    /// The shrunk run. It ends at the violation.
     pub run: Run,
-    /// Events of that run.
+    /// The number of steps of that run.
     pub steps: u32,
-    /// Edits of the run before it was made small.
+    /// The number of edits before shrinking.
     pub edits_before: usize,
 }
 
 impl Catch {
-    /// The run in the scenario language, with what it is to show.
+    /// Returns the run as a scenario that expects the violation.
     pub fn text(&self) -> String {
         let property = self.run.setup.spec.properties[usize::from(self.property)].id;
         format!("# Found by a hunt, seed {}.\n{}expect {property} violated\n", self.seed, self.run.text())
     }
 }
 
-/// Tries the storms of the seeds 1, 2, …, as long as `go_on` agrees; it is told how many runs there were.
+/// Injects random faults with seeds 1, 2, … until a property is violated, then shrinks the run.
+///
+/// `should_continue` is called before each seed with the number of seeds tried. The search ends if it returns `false`.
 pub fn hunt(spec: &'static AnySpec, quarry: Quarry, mut go_on: impl FnMut(u64) -> bool) -> Hunted {
     let mut hunting = Hunting::new(spec, quarry);
     loop {
@@ -72,7 +75,7 @@ pub fn hunt(spec: &'static AnySpec, quarry: Quarry, mut go_on: impl FnMut(u64) -
     }
 }
 
-/// A hunt, one run after the other.
+/// A counterexample search that executes one run per step.
 pub struct Hunting {
     spec: &'static AnySpec,
     quarry: Quarry,
@@ -80,7 +83,7 @@ pub struct Hunting {
     found: Option<Found>,
 }
 
-/// A violation that is being made small.
+/// A violation that is being shrunk.
 struct Found {
     property: u8,
     edits: usize,
@@ -88,22 +91,22 @@ struct Found {
 }
 
 impl Hunting {
-    /// Nothing was tried yet.
+    /// Creates a search that has not tried any seed.
     pub fn new(spec: &'static AnySpec, quarry: Quarry) -> Self {
         Self { spec, quarry, runs: 0, found: None }
     }
 
-    /// Storms that were tried.
+    /// Returns the number of seeds tried.
     pub fn runs(&self) -> u64 {
         self.runs
     }
 
-    /// How many edits the smallest violating run has so far; none as long as nothing was violated.
+    /// Returns the number of edits of the smallest violating run so far, or `None` before the first violation.
     pub fn edits(&self) -> Option<usize> {
         self.found.as_ref().map(|found| found.shrinking.best.edits.len())
     }
 
-    /// Tries one run; the violation, once there is one that cannot be made smaller.
+    /// Executes one run. Returns the counterexample once one has been found and fully shrunk.
     pub fn go_on(&mut self) -> Option<Catch> {
         let Some(mut found) = self.found.take() else {
             self.runs += 1;

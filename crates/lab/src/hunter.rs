@@ -1,31 +1,31 @@
-//! A hunt for those who cannot wait for its end.
+//! An incremental counterexample search for interactive callers.
 
 use crate::{Disks, Hunting, Quarry};
 use consistory_protocols::AnySpec;
 
-/// A hunt that goes on a run at a time.
+/// A counterexample search that reports its progress after each run.
 pub struct Hunter(Hunting);
 
-/// How far a hunt is.
+/// The progress of an [`IncrementalSearch`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Progress {
-    /// So many runs under random faults were tried, and nothing was violated.
+    /// This many seeds have been tried without a violation.
     Searching(u64),
-    /// Something was violated; the run that shows it has so many edits by now.
+    /// A violation was found and is being shrunk. Its run currently has this many edits.
     Shrinking(usize),
-    /// The smallest run that was found, as a scenario whose cursor is where the violation is.
+    /// The shrunk counterexample, as a scenario with its cursor at the violation.
     Caught(String),
 }
 
 impl Hunter {
-    /// Begins a hunt in a protocol without these rules, by the ids of their mutants.
+    /// Starts a search with the mutants whose ids are in `mutant_ids`.
     pub fn new(spec: &'static AnySpec, off: &[&str]) -> Self {
         let off = spec.mutants.iter().enumerate().filter(|(_, mutant)| off.contains(&mutant.id));
         let mutants = off.fold(0, |mutants, (number, _)| mutants | 1 << number);
         Self(Hunting::new(spec, Quarry::without(spec, mutants, Disks::Kept)))
     }
 
-    /// Tries one more run: about a millisecond.
+    /// Executes one more run, which takes about a millisecond.
     pub fn go_on(&mut self) -> Progress {
         match self.0.go_on() {
             Some(catch) => Progress::Caught(catch.text()),

@@ -1,8 +1,25 @@
-//! Many runs: soaks under random faults, hunts for violations with shrinking, sweeps over seeds, exhaustive exploration.
+//! Experiments over many runs: soak tests under random faults, counterexample search with shrinking, seed sweeps, and
+//! model checking.
 //!
-//! Everything works with any protocol and is the same source natively and in a page: no clock, no thread, no file. A
-//! caller that wants a time budget passes a closure that says when to stop; one that wants threads gives each thread
-//! seeds of its own.
+//! Everything works with any protocol and runs both natively and in a browser, because it uses no clock, thread or
+//! file. For a time budget, pass a closure that says when to stop. For parallelism, give each thread its own seeds.
+//!
+//! # Example
+//!
+//! Let Raft nodes vote twice in a term, and search for a run that elects two leaders.
+//!
+//! ```
+//! use consistory_lab::{DiskFaults, SearchTarget, find_counterexample};
+//! use consistory_protocols::spec_of;
+//!
+//! let raft = spec_of("raft").expect("Raft is registered");
+//! let mutant = raft.mutants.iter().position(|mutant| mutant.id == "vote-twice").expect("Raft has this mutant");
+//! let target = SearchTarget::for_mutants(raft, 1 << mutant, DiskFaults::Kept);
+//!
+//! let outcome = find_counterexample(raft, target, |runs| runs < 10_000);
+//! let counterexample = outcome.catch.expect("the mutant is unsafe");
+//! assert!(counterexample.text().contains("expect election-safety violated"));
+//! ```
 
 #![forbid(unsafe_code)]
 

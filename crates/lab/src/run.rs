@@ -1,31 +1,33 @@
-//! A run as a value: what it starts from, what is done to it, and when it ends.
+//! A run as a value: its setup, its edits and its end time.
 
 use consistory_kernel::{AnyWorld, Chooser, Edit, Journal, Moment, Time};
 use consistory_protocols::{AnySetup, Recording};
 use consistory_session::{Problem, ViewState, codec, open_scenario, scenario};
 
-/// Setups come from storms and from opened scenarios.
-const CAN_RUN: &str = "a run has a setup that can run";
+/// Setups come from the fault injector or from parsed scenarios, so they are valid.
+const CAN_RUN: &str = "a run has a valid setup";
 
-/// A run. Everything else about it is a function of this value.
+/// A complete description of a run. Everything else about the run is a function of this value.
 #[derive(Clone)]
 pub struct Run {
-    /// What it starts from.
+    /// The initial configuration.
     pub setup: AnySetup,
-    /// What is done to it, in order.
+    /// The edits, in order.
     pub edits: Vec<(Moment, Edit)>,
-    /// When it ends, in microseconds; what happens at that very time happens.
+    /// The end time in microseconds. Events at exactly this time are included.
     pub until: Time,
 }
 
 impl Run {
-    /// Performs the run to its end, or until `stop` is so after a step. Returns the world, and the run as it was
-    /// performed: edits that cannot be applied are left out, and its end is where it stopped.
+    /// Executes the run to its end, or until `stop` returns `true` after a step.
+    ///
+    /// Returns the final world and the run as executed: without the edits that were rejected, and ending where it
+    /// stopped.
     pub fn perform(&self, stop: impl Fn(&AnyWorld) -> bool) -> (AnyWorld, Self) {
         self.perform_with(Chooser::seeded(self.setup.seed), stop)
     }
 
-    /// As [`Run::perform`], with another source of decisions.
+    /// Executes the run like [`Run::execute`], with the given chooser instead of a seeded one.
     pub fn perform_with(&self, chooser: Chooser, stop: impl Fn(&AnyWorld) -> bool) -> (AnyWorld, Self) {
         let mut journal = Journal::off();
         let mut world = self.setup.spec.boot(&self.setup, chooser, &mut journal).expect(CAN_RUN);
@@ -38,7 +40,7 @@ impl Run {
                     break 'run;
                 }
             }
-            // Nothing is due: only the clock moves.
+            // No event is due, so this only advances the clock.
             world.run_to(moment, &mut journal);
             let Some(edit) = edit else { break };
             let moment = world.moment();
@@ -53,25 +55,25 @@ impl Run {
         (world, Self { setup: self.setup.clone(), edits, until })
     }
 
-    /// The run, recorded, with its cursor at the end.
+    /// Records the run, and leaves the cursor at its end.
     pub fn timeline(&self) -> Recording {
         let mut timeline = self.setup.record().expect(CAN_RUN);
         for (moment, edit) in &self.edits {
             timeline.seek(*moment);
-            // One that cannot be applied changes nothing, here as in `perform`.
+            // A rejected edit changes nothing, as in `execute`.
             let _ = timeline.edit(edit.clone());
         }
         timeline.seek(Moment::after(self.until));
         timeline
     }
 
-    /// The run in the scenario language.
+    /// Returns the run in the scenario language.
     pub fn text(&self) -> String {
         scenario::print(&self.setup, &self.timeline(), None, &[])
     }
 }
 
-/// The share link of a scenario text. Its cursor is the text's: that of a [`Run`] is at the end.
+/// Returns the share link of a scenario. The link keeps the scenario's cursor, which for a [`Run`] is at the end.
 pub fn link_of(text: &str) -> Result<String, Problem> {
     Ok(open_scenario(text)?.session.link(ViewState::default(), codec()))
 }

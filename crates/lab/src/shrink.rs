@@ -1,69 +1,69 @@
-//! Makes a violating run small: fewer edits, a plainer setup, an earlier end.
+//! Shrinks a violating run to fewer edits, a simpler setup and an earlier end.
 
 use crate::Run;
 use consistory_kernel::{AnyWorld, Latency, MS, Moment, Time};
 
-/// At most so many runs are tried; a run of a storm takes about a millisecond.
+/// The maximum number of candidate runs. Each takes about a millisecond.
 const ATTEMPTS: u32 = 3_000;
 
-/// An edit that is left out shifts every random draw after it, so that the violation may be missed by chance; with
-/// another seed it may be there again. So many seeds are tried.
+/// The number of seeds to try per candidate. Removing an edit shifts every later random draw, so the violation may
+/// vanish by chance and reappear with another seed.
 const SEEDS: u64 = 4;
 
-/// Gaps between edits are not made shorter than this, so that a reader can tell them apart. Microseconds.
+/// The minimum gap between edits in microseconds, which keeps them distinguishable to a reader.
 const GAP_MIN: Time = MS;
 
-/// Whether a property was broken.
+/// Returns whether `property` has been violated.
 pub(crate) fn is_broken(world: &AnyWorld, property: u8) -> bool {
     world.findings().iter().any(|finding| finding.property == property)
 }
 
-/// The smallest run found that still breaks the property; it ends when the property breaks.
+/// Returns the smallest run found that still violates `property`. It ends at the violation.
 pub fn shrink(run: &Run, property: u8) -> Run {
     let mut shrinking = Shrinking::new(run, property);
     while shrinking.go_on() {}
     shrinking.best
 }
 
-/// Whether a run is better than another one.
+/// Returns whether the first run is an improvement over the second.
 type Better = fn(&Run, &Run) -> bool;
 
-/// The making small of a run, one attempt after the other.
+/// An incremental shrinker that tries one candidate per step.
 pub(crate) struct Shrinking {
-    /// The smallest so far.
+    /// The smallest violating run so far.
     pub(crate) best: Run,
     property: u8,
     left: u32,
     place: Place,
-    /// How many seeds were tried at this place.
+    /// The number of seeds tried for the current reduction.
     seeds: u64,
-    /// How small the run was when the present pass began.
+    /// The best run's edit count and end time at the start of the current pass.
     before: (usize, Time),
 }
 
-/// What is left out or made plainer next.
+/// The next reduction to try.
 #[derive(Clone, Copy)]
 enum Place {
-    /// A part of the setup, by its number.
+    /// Simplify the part of the setup with this index.
     Setup(usize),
-    /// So many edits, from one on: halves first, then quarters, down to single ones.
+    /// Remove `size` edits starting at `from`: first halves, then quarters, down to single edits.
     Edits { size: usize, from: usize },
-    /// The time before an edit.
+    /// Halve the gap before the edit with this index.
     Gap(usize),
 }
 
-/// The parts of the setup that every protocol has; its parameters come after them.
+/// The number of setup parts that are common to all protocols. The protocol's parameters follow them.
 const PARTS: usize = 5;
 
 impl Shrinking {
-    /// Begins with a run that breaks the property; it ends there.
+    /// Starts from a run that violates `property`, truncated at the violation.
     pub(crate) fn new(run: &Run, property: u8) -> Self {
         let (_, best) = run.perform(|world| is_broken(world, property));
         let before = (best.edits.len(), best.until);
         Self { best, property, left: ATTEMPTS - 1, place: Place::Setup(0), seeds: 0, before }
     }
 
-    /// Makes one attempt; `false` when there is nothing more to try.
+    /// Tries one candidate. Returns `false` when there is nothing left to try.
     pub(crate) fn go_on(&mut self) -> bool {
         let (mut run, is_better) = loop {
             match self.candidate() {
@@ -83,7 +83,7 @@ impl Shrinking {
         (!is_taken && self.seeds < SEEDS || self.go_to_next(is_taken)) && self.left > 0
     }
 
-    /// What could be better at this place.
+    /// Applies the current reduction to the best run, if it is applicable.
     fn candidate(&self) -> Option<(Run, Better)> {
         let mut run = self.best.clone();
         match self.place {
@@ -97,7 +97,7 @@ impl Shrinking {
                 let (moment, _) = run.edits.get(place)?;
                 let before = place.checked_sub(1).map_or(0, |before| run.edits[before].0.time);
                 let closer = moment.time.saturating_sub(before) / 2;
-                // With all that follow.
+                // Shift all later edits too.
                 for (moment, _) in &mut run.edits[place..] {
                     *moment = Moment::after(moment.time.saturating_sub(closer));
                 }
@@ -106,7 +106,8 @@ impl Shrinking {
         }
     }
 
-    /// Goes on behind a place, or stays where something was taken away and more may follow; `false` at the end.
+    /// Moves to the next reduction, or repeats the current one if it succeeded and may do so again. Returns `false`
+    /// when shrinking is finished.
     fn go_to_next(&mut self, is_taken: bool) -> bool {
         self.seeds = 0;
         let edits = self.best.edits.len();
@@ -126,15 +127,15 @@ impl Shrinking {
         if !matches!(self.place, Place::Gap(place) if place >= edits) {
             return true;
         }
-        // Another pass, as long as the last one has done something.
+        // Start another pass if this one made progress.
         let before = std::mem::replace(&mut self.before, (edits, self.best.until));
         self.place = Place::Setup(0);
         before != self.before
     }
 }
 
-/// Sets a part of the setup to what the protocol starts with by default; or, better, to a network that draws nothing
-/// at random. `false` where it is so already.
+/// Resets one part of the setup to the protocol's default or, better, to a network without randomness. Returns `false`
+/// if it is already that simple.
 fn make_plainer(run: &mut Run, part: usize) -> bool {
     let defaults = run.setup.spec.defaults();
     let steady = Latency::Constant(10 * MS);

@@ -1,4 +1,4 @@
-//! One storm, then calm: nothing may break, and everything must come to an end.
+//! Soak tests: inject faults and check safety, then heal and check liveness.
 
 use crate::{Disks, Run, Storm};
 use consistory_kernel::{AnyWorld, Counters, Limit, MS, Time};
@@ -6,48 +6,48 @@ use consistory_protocols::{AnySpec, Property};
 use consistory_scene::Expectation;
 use core::fmt;
 
-/// After the faults have stopped, everything must be well within this virtual time, in microseconds. A client's
-/// operation may take its two seconds of patience before the next one begins.
+/// The virtual time allowed for recovery after the faults are cleared, in microseconds. Each client operation may take
+/// its two-second timeout before the next one starts.
 const CALM: Time = 20_000 * MS;
 
-/// What a storm that did no harm was like.
+/// Statistics of a soak run that passed.
 #[derive(Clone, Copy, Debug)]
 pub struct Soaked {
-    /// Events of the run.
+    /// The number of events.
     pub events: u32,
-    /// Edits of the run.
+    /// The number of edits.
     pub edits: usize,
-    /// What was counted.
+    /// The run's counters.
     pub counters: Counters,
-    /// The `Sometimes` properties that came true, one bit each.
+    /// A bit mask of the reachability (`Sometimes`) properties that were reached.
     pub reached: u64,
 }
 
-/// A storm that did harm.
+/// A soak run that failed.
 #[derive(Clone)]
 pub struct Failure {
     /// Its seed.
     pub seed: u64,
     /// What went wrong.
     pub trouble: Trouble,
-    /// Its run.
+    /// The run that reproduces it.
     pub run: Box<Run>,
 }
 
-/// What can go wrong.
+/// The ways in which a soak run can fail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Trouble {
-    /// An `Always` property was broken.
+    /// A safety (`Always`) property was violated.
     Violated(&'static str),
-    /// A limit ended the run.
+    /// The run halted at a limit.
     Halted(Limit),
-    /// An `Eventually` property did not come true although all faults had stopped.
+    /// A liveness (`Eventually`) property did not hold after all faults were cleared.
     NeverReached(&'static str),
-    /// A client waits, although it must have given up.
+    /// This client is still waiting although it should have timed out.
     Waits(String),
-    /// A write after all faults had stopped did not succeed.
+    /// No write succeeded after all faults were cleared.
     WriteFailed,
-    /// A client that reached a working majority got no answer, because some servers were cut off.
+    /// A client that could reach a working majority got no response while a minority was isolated.
     Unanswered,
 }
 
@@ -66,7 +66,7 @@ impl fmt::Display for Trouble {
     }
 }
 
-/// The storm of a seed on the protocol, with rules switched off as their bits say.
+/// Runs one soak test with the given seed and bit mask of mutants.
 pub fn soak(spec: &'static AnySpec, seed: u64, mutants: u32) -> Result<Soaked, Failure> {
     let mut storm = Storm::new(spec, seed, mutants, Disks::Kept);
     match weather(&mut storm) {
@@ -89,7 +89,7 @@ fn weather(storm: &mut Storm) -> Result<(), Trouble> {
     }
     let is_live = spec.properties.iter().all(|property| !is_eventual(property) || property.beyond.is_none());
     if is_live && spec.has_clients() {
-        // What was asked before may be lost with those who heard it, and then nothing is decided.
+        // Earlier requests may have been lost with the nodes that received them, leaving nothing to decide.
         write(storm)?;
     }
     eventually(storm)?;
@@ -97,7 +97,8 @@ fn weather(storm: &mut Storm) -> Result<(), Trouble> {
     unbroken(spec, storm.world())
 }
 
-/// Cuts off the leader with as many others as can be missed: a client that reaches them all is answered by the rest.
+/// Isolates the leader and as many other nodes as the protocol tolerates, and checks that the rest still serve a
+/// client.
 fn do_without(storm: &mut Storm) -> Result<(), Trouble> {
     let spec = storm.spec();
     let missed = spec.instruments().dispensable(storm.world());
@@ -108,7 +109,8 @@ fn do_without(storm: &mut Storm) -> Result<(), Trouble> {
     write(storm).map_err(|trouble| if trouble == Trouble::WriteFailed { Trouble::Unanswered } else { trouble })
 }
 
-/// Writes until a write succeeds. One may fail: a timer that was armed under the storm's parameters may yet end a term.
+/// Retries a write until it succeeds. One may fail because a timer armed under the earlier parameters can still end a
+/// term.
 fn write(storm: &mut Storm) -> Result<(), Trouble> {
     let spec = storm.spec();
     let deadline = storm.world().time() + CALM;
@@ -123,7 +125,7 @@ fn write(storm: &mut Storm) -> Result<(), Trouble> {
     Ok(())
 }
 
-/// Waits for each `Eventually` property.
+/// Waits for each liveness (`Eventually`) property.
 fn eventually(storm: &mut Storm) -> Result<(), Trouble> {
     let spec = storm.spec();
     for (number, property) in spec.properties.iter().enumerate() {
@@ -151,7 +153,7 @@ fn broken(spec: &'static AnySpec, world: &AnyWorld) -> Option<Trouble> {
     property.map(Trouble::Violated).or_else(|| world.halted().map(Trouble::Halted))
 }
 
-/// The first client that waits for an answer.
+/// Returns the name of the first client that has a pending operation.
 fn waiting(spec: &'static AnySpec, world: &AnyWorld) -> Option<String> {
     let waits = |id: &_| world.client(*id).is_some_and(|client| client.pending.is_some());
     world.process_ids().find(waits).map(|id| spec.names_of(world).name(id))

@@ -1,19 +1,19 @@
-//! Exact statistics of a sample: sorted, nearest rank.
+//! Exact summary statistics, with percentiles by the nearest-rank method.
 
-/// What a sample is like.
+/// Summary statistics of a sample.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Summary {
     /// The arithmetic mean.
     pub mean: f64,
-    /// The least value.
+    /// The minimum.
     pub min: f64,
-    /// The median: the least value that at least half of the sample do not exceed.
+    /// The median: the smallest value that at least half of the sample does not exceed.
     pub p50: f64,
-    /// As the median, for 90 %.
+    /// The 90th percentile.
     pub p90: f64,
-    /// As the median, for 99 %.
+    /// The 99th percentile.
     pub p99: f64,
-    /// The greatest value.
+    /// The maximum.
     pub max: f64,
 }
 
@@ -22,23 +22,24 @@ pub struct Summary {
 pub struct Pool {
     /// The values.
     pub values: Vec<f64>,
-    /// Runs that do not define the metric.
+    /// The number of runs in which the metric is undefined.
     pub undefined: u64,
 }
 
 impl Pool {
-    /// Adds what one run measured.
+    /// Adds the values of one run.
     pub fn add(&mut self, values: &[f64]) {
         self.undefined += u64::from(values.is_empty());
         self.values.extend_from_slice(values);
     }
 
-    /// Statistics of all values; `None` without any. They do not depend on the order in which the values came.
+    /// Returns the statistics of all values, or `None` if there are none. The result does not depend on insertion
+    /// order.
     pub fn summary(&self) -> Option<Summary> {
         let mut sorted = self.values.clone();
         sorted.sort_by(f64::total_cmp);
         let (min, max) = (*sorted.first()?, *sorted.last()?);
-        // Of sorted values, so that shards that are merged give the same sum to the last bit.
+        // Sum in sorted order, so that merged shards give a bit-identical result.
         let mean = sorted.iter().sum::<f64>() / count(sorted.len());
         let rank = |percent: usize| sorted[(sorted.len() * percent).div_ceil(100).saturating_sub(1)];
         Some(Summary { mean, min, p50: rank(50), p90: rank(90), p99: rank(99), max })

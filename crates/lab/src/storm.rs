@@ -1,8 +1,8 @@
-//! Random faults and clients, drawn from a seed while the run goes on, and the calm after them.
+//! Seeded random fault injection with client load, and the healing that follows it.
 //!
-//! A storm sees what anybody sees of a run, whatever the protocol: which nodes are up, what is in flight, which node
-//! was marked as a leader last. It uses that to hit where it hurts. What it does is recorded as edits, so that its run
-//! is a value like any other.
+//! The injector is protocol-independent. It aims its faults using only generic state: which nodes are up, which
+//! messages are in flight, and which node was last marked as leader. It records its actions as edits, so the result is
+//! an ordinary [`Run`].
 
 use crate::Run;
 use crate::dice::Dice;
@@ -17,16 +17,16 @@ use consistory_session::scenario::edits_of_statement;
 /// What crashes do to disks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Disks {
-    /// What was persisted survives every crash.
+    /// Persisted state survives every crash.
     Kept,
-    /// Some crashes lose the disk: beyond what most protocols promise to survive.
+    /// Some crashes erase the disk, which is outside most protocols' failure model.
     SometimesLost,
 }
 
-/// How long a storm waits for a new leader before it hits anyway, in microseconds.
+/// How long the injector waits for a new leader before it acts anyway, in microseconds.
 const LEADER_WAIT: Time = 400 * MS;
 
-/// A run under random faults.
+/// Drives a run with random faults and client operations.
 pub struct Storm {
     setup: AnySetup,
     world: AnyWorld,
@@ -35,24 +35,24 @@ pub struct Storm {
     dice: Dice,
     temper: Temper,
     disks: Disks,
-    /// The value of the last write; every write has its own.
+    /// The value of the last write. Each write has a unique value.
     value: i64,
-    /// The nodes that timed out together last.
+    /// The last two nodes that were made to time out together.
     rivals: [ProcessId; 2],
 }
 
 impl Storm {
-    /// The storm of a seed, before it begins.
+    /// Creates the injector for a seed, which determines both the cluster and the fault profile.
     pub fn new(spec: &'static AnySpec, seed: u64, mutants: u32, disks: Disks) -> Self {
         let mut dice = Dice::new(seed);
         let temper = Temper::draw(&mut dice);
         let setup = temper::cluster(spec, seed, mutants, temper.style, &mut dice);
         let mut journal = Journal::from_step(StepId(0));
-        let world = setup.world(&mut journal).expect("storms hit clusters that can run");
+        let world = setup.world(&mut journal).expect("the generated setup is valid");
         Self { setup, world, journal, edits: Vec::new(), dice, temper, disks, value: 0, rivals: [ProcessId(0); 2] }
     }
 
-    /// Lets it rage, until its faults are spent or `stop` is so after a step.
+    /// Injects faults until all are spent or `stop` returns `true` after a step.
     pub fn rage(&mut self, stop: &impl Fn(&AnyWorld) -> bool) {
         for _ in 0..self.temper.acts {
             if !self.wait(stop) {
@@ -66,8 +66,7 @@ impl Storm {
         }
     }
 
-    /// Ends every fault: links and partitions, nodes and clocks, the network and the parameters as the protocol's
-    /// defaults have them.
+    /// Clears every fault, and resets the network and the live parameters to the protocol's defaults.
     pub fn calm(&mut self) {
         let defaults = self.setup.spec.defaults();
         self.apply(Edit::Calm);
@@ -96,7 +95,7 @@ impl Storm {
         }
     }
 
-    /// Runs until `so` after a step; `false` if it is not so within that time.
+    /// Runs until `condition` holds after a step. Returns `false` if it does not hold within `within` microseconds.
     pub fn run_until(&mut self, within: Time, so: impl Fn(&AnyWorld) -> bool) -> bool {
         let deadline = self.world.time() + within;
         loop {
@@ -111,35 +110,35 @@ impl Storm {
         }
     }
 
-    /// The first client invokes an operation that changes the state.
+    /// Makes the first client invoke a write. Returns whether the invocation was accepted.
     pub fn write(&mut self) -> bool {
         self.value += 1;
         let Some(op) = self.world.operation(OpKind::Write, 0, self.value) else { return false };
         self.apply(Edit::Invoke { client: ProcessId(self.setup.nodes), op, target: None })
     }
 
-    /// Cuts these nodes off from the others; clients reach everybody.
+    /// Partitions `nodes` from the other nodes. Clients can still reach every node.
     pub fn cut_off(&mut self, nodes: Vec<ProcessId>) {
         let others = self.all_nodes().into_iter().filter(|node| !nodes.contains(node)).collect();
         self.apply(Edit::Partition(vec![nodes, others]));
     }
 
-    /// Its protocol.
+    /// Returns the protocol.
     pub fn spec(&self) -> &'static AnySpec {
         self.setup.spec
     }
 
-    /// The run as it is now.
+    /// Returns the current world.
     pub fn world(&self) -> &AnyWorld {
         &self.world
     }
 
-    /// What was done so far, as a run that ends now.
+    /// Returns the edits so far as a run that ends now.
     pub fn into_run(self) -> Run {
         Run { until: self.world.time(), setup: self.setup, edits: self.edits }
     }
 
-    /// Lets time pass until the next act; `false` when `stop` was so.
+    /// Advances time to the next action. Returns `false` if `stop` ended the run.
     fn wait(&mut self, stop: &impl Fn(&AnyWorld) -> bool) -> bool {
         if self.dice.percent(self.temper.patience) {
             let before = self.last_leader().map(|(step, _)| step);
@@ -148,7 +147,7 @@ impl Storm {
             if !self.pass(deadline, stop, is_new) {
                 return false;
             }
-            // How far a new leader gets decides what becomes of its term.
+            // How far a new leader gets before the next fault decides the outcome of its term.
             let gap =
                 if self.dice.percent(50) { self.dice.magnitude(100, 60 * MS) } else { self.dice.between(0, 120 * MS) };
             return self.pass(self.world.time() + gap, stop, |_| false);
@@ -157,7 +156,7 @@ impl Storm {
         self.pass(self.world.time() + gap, stop, |_| false)
     }
 
-    /// Lets time pass up to a moment, or until `enough`; `false` when `stop` was so.
+    /// Advances to time `to`, or until `is_done` holds. Returns `false` if `stop` ended the run.
     fn pass(&mut self, to: Time, stop: &impl Fn(&AnyWorld) -> bool, enough: impl Fn(&Self) -> bool) -> bool {
         while self.world.next_time().is_some_and(|next| next <= to) && self.world.step(&mut self.journal) {
             if stop(&self.world) {
@@ -249,7 +248,7 @@ impl Storm {
         }
     }
 
-    /// A client that does not wait for an answer invokes something at some node.
+    /// Makes an idle client invoke a random operation.
     fn invoke(&mut self) {
         let clients = (self.setup.nodes..self.setup.nodes + self.setup.clients).map(ProcessId);
         let idle = |id: &ProcessId| self.world.client(*id).is_some_and(|client| client.pending.is_none());
@@ -258,13 +257,13 @@ impl Storm {
         self.value += 1;
         let (kind, key) = (self.dice.between(0, 3), self.dice.between(0, 3));
         let Some(op) = some_operation(&self.world, kind, key, self.value) else { return };
-        // The leader, or anybody.
+        // Target the leader or a random node.
         let target =
             if self.dice.percent(60) { self.last_leader().map(|(_, node)| node) } else { Some(self.any_node()) };
         self.apply(Edit::Invoke { client, op, target });
     }
 
-    /// One of the statements that the protocol wants to have tried.
+    /// Runs one of the scenario statements that the protocol lists for fault injection.
     fn say(&mut self) {
         let mut text = self.dice.pick(self.setup.spec.tried).to_owned();
         while text.contains('?') {
@@ -291,7 +290,7 @@ impl Storm {
         }
     }
 
-    /// Cuts a link, one way or both.
+    /// Cuts a link in one or both directions.
     fn cut(&mut self) {
         let (from, to) = (self.victim(), self.any_node());
         self.apply(Edit::Cut(from, to));
@@ -300,7 +299,7 @@ impl Storm {
         }
     }
 
-    /// One node comes back, or all.
+    /// Restarts one crashed node, or all of them.
     fn restart(&mut self) {
         let crashed = self.nodes(ProcessStatus::Crashed);
         if self.dice.percent(25) {
@@ -312,7 +311,7 @@ impl Storm {
         }
     }
 
-    /// Rather a voter than a candidate.
+    /// Crashes and immediately restarts a node. In contested elections it prefers a voter to a candidate.
     fn bounce(&mut self) {
         let voters: Vec<_> = self.all_nodes().into_iter().filter(|node| !self.rivals.contains(node)).collect();
         let voter = self.dice.pick_any(&voters).filter(|_| self.temper.style == Style::Rivalry);
@@ -344,8 +343,8 @@ impl Storm {
         self.apply(Edit::Rearm(other, 0));
     }
 
-    /// The leader crashes or is cut off, and those before it come back: a succession of short reigns leaves the logs as
-    /// different as in the Raft paper's Figure 8.
+    /// Crashes or isolates the leader and restarts earlier leaders. A series of short terms makes the logs diverge as
+    /// in Figure 8 of the Raft paper.
     fn depose(&mut self) {
         let Some((_, leader)) = self.last_leader() else { return };
         for node in self.nodes(ProcessStatus::Crashed) {
@@ -355,7 +354,7 @@ impl Storm {
             self.apply(Edit::Heal);
             self.apply(Edit::Crash(leader, DiskFate::Kept));
         } else {
-            // What it has just sent is lost too, other than after a crash.
+            // Unlike a crash, this also loses the messages that the leader has just sent.
             let others = self.all_nodes().into_iter().filter(|node| *node != leader).collect();
             self.apply(Edit::Partition(vec![vec![leader], others]));
         }
@@ -365,7 +364,8 @@ impl Storm {
         self.apply_any(next.map(|node| Edit::Rearm(node, soon)));
     }
 
-    /// Divides nodes and some clients: one against the rest, or at random; at times with a bridge.
+    /// Partitions the nodes and some clients, either one node against the rest or at random, sometimes with a bridge
+    /// node.
     fn divide(&mut self) {
         let mut groups = [Vec::new(), Vec::new()];
         let alone = self.victim();
@@ -389,7 +389,7 @@ impl Storm {
         self.apply(Edit::Partition(groups));
     }
 
-    /// Does something to a message in flight.
+    /// Applies a random action to a message in flight.
     fn meddle(&mut self) {
         let flights: Vec<_> = self.world.flights().map(|flight| flight.id).collect();
         let Some(message) = self.dice.pick_any(&flights) else { return };
@@ -406,7 +406,7 @@ impl Storm {
         self.apply(Edit::Message(message, act));
     }
 
-    /// Applies an edit and records it; one that is not possible now is left out.
+    /// Applies and records an edit. Returns `false` and skips it if it is rejected.
     fn apply(&mut self, edit: Edit) -> bool {
         let moment = self.world.moment();
         let applied = self.world.apply(&edit, &mut self.journal).is_ok();
@@ -429,14 +429,14 @@ impl Storm {
         }
     }
 
-    /// Whether one more node may stop.
+    /// Returns whether `node` is up and may be stopped, given the profile's majority rule.
     fn may_stop(&self, node: ProcessId) -> bool {
         let down = self.all_nodes().len() - self.nodes(ProcessStatus::Up).len();
         let is_up = self.world.process(node).is_some_and(|process| process.status == ProcessStatus::Up);
         is_up && (!self.temper.spares_majority || 2 * (down + 1) < self.all_nodes().len())
     }
 
-    /// The node that came to lead last, if the storm aims; else any.
+    /// Returns the last leader with the profile's targeting probability, and otherwise a random node.
     fn victim(&mut self) -> ProcessId {
         let aimed = self.dice.percent(self.temper.aim);
         let leader = self.last_leader().map(|(_, node)| node).filter(|_| aimed);
@@ -457,14 +457,14 @@ impl Storm {
         self.all_nodes().into_iter().filter(is).collect()
     }
 
-    /// The node that was marked as a leader last, and in which step.
+    /// Returns the node that was last marked as leader, with the step of that mark.
     fn last_leader(&self) -> Option<(StepId, ProcessId)> {
         let mut marked = self.journal.marked().rev();
         marked.find(|note| note.mark == Some(MarkKind::Leader)).map(|note| (note.step, note.actor))
     }
 }
 
-/// The act, or what comes nearest to it among those that the protocol bears.
+/// Returns `action`, or its closest substitute within the protocol's failure model.
 fn borne(spec: &'static AnySpec, act: Act) -> Act {
     match (spec.bears, act) {
         (Bears::Everything, _)
@@ -476,7 +476,8 @@ fn borne(spec: &'static AnySpec, act: Act) -> Act {
     }
 }
 
-/// An operation of one of four kinds on one of two objects; where the protocol has no such kind, a read or a write.
+/// Creates an operation of one of four kinds on one of two objects. Falls back to a read or write if the protocol lacks
+/// that kind.
 fn some_operation(world: &AnyWorld, kind: u64, key: u64, value: i64) -> Option<Opaque> {
     let wanted = match kind {
         0 => OpKind::Write,

@@ -1,34 +1,34 @@
-//! A scenario over a range of seeds, and what its metrics come to.
+//! Runs a scenario over a range of seeds and pools its metrics.
 
 use crate::Pool;
 use consistory_session::metrics::measure;
 use consistory_session::{Overrides, Problem, Source, open_run};
 
-/// What one run measured: the values of each metric that was asked for, in that order.
+/// The values of the requested metrics in one run, in request order.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sample {
     /// The seed.
     pub seed: u64,
-    /// Values by metric; none where the run does not define it.
+    /// The values of each metric; empty if it is undefined in this run.
     pub values: Vec<Vec<f64>>,
 }
 
-/// What all runs measured.
+/// The pooled metrics of many runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sweep {
-    /// Runs.
+    /// The number of runs.
     pub runs: u64,
     /// The metrics with their values.
     pub pools: Vec<(String, Pool)>,
 }
 
 impl Sweep {
-    /// Nothing measured yet of these metrics.
+    /// Creates an empty sweep of the given metrics.
     pub fn of(metrics: &[String]) -> Self {
         Self { runs: 0, pools: metrics.iter().map(|name| (name.clone(), Pool::default())).collect() }
     }
 
-    /// Adds what one run measured.
+    /// Adds the sample of one run.
     pub fn add(&mut self, sample: &Sample) {
         self.runs += 1;
         for ((_, pool), values) in self.pools.iter_mut().zip(&sample.values) {
@@ -37,7 +37,7 @@ impl Sweep {
     }
 }
 
-/// Performs a run with a seed of one's own, and measures it.
+/// Runs a scenario with the given seed and measures it.
 pub fn sample(source: Source<'_>, overrides: &Overrides, seed: u64, metrics: &[String]) -> Result<Sample, Problem> {
     let mut overrides = overrides.clone();
     overrides.settings.push(("seed".to_owned(), seed.to_string()));
@@ -49,7 +49,7 @@ pub fn sample(source: Source<'_>, overrides: &Overrides, seed: u64, metrics: &[S
     Ok(Sample { seed, values: metrics.iter().map(values).collect() })
 }
 
-/// The names of the metrics that a run can be measured by.
+/// Returns the names of the metrics that are available for a scenario.
 pub fn metrics_of(source: Source<'_>, overrides: &Overrides) -> Result<Vec<&'static str>, Problem> {
     let measured = measure(open_run(source, overrides)?.session.timeline());
     Ok(measured.into_iter().map(|measured| measured.name).collect())

@@ -1,28 +1,28 @@
-//! What a storm is like: the cluster that it hits, which faults it is made of, how dense and how well aimed they are.
+//! Fault profiles: the cluster under test, the mix of faults, their frequency and their targeting.
 //!
-//! Every storm leaves most kinds of faults out (swarm testing): a few kinds in large numbers reach states that a little
-//! of everything does not.
+//! Each profile omits most kinds of faults (swarm testing), because many faults of a few kinds reach states that a
+//! uniform mix does not.
 
 use crate::dice::Dice;
 use consistory_kernel::{ClientPolicy, Latency, MS, ParameterKind, Setting, Time};
 use consistory_protocols::{AnySetup, AnySpec, Bears};
 
-/// A kind of thing that a storm does.
+/// An action of the fault injector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Act {
     Invoke,
     Crash,
     Restart,
-    /// A crash, and a restart at the same instant.
+    /// A crash and a restart at the same instant.
     Bounce,
-    /// Every node loses power, and all come back but perhaps one.
+    /// Every node crashes, and all but at most one restart.
     Blackout,
     Pause,
     Resume,
     TimeOut,
     /// Two nodes time out at the same instant.
     Rivals,
-    /// The leader crashes, and the leaders before it come back.
+    /// The leader crashes or is isolated, and earlier leaders restart.
     Depose,
     Cut,
     Mend,
@@ -69,33 +69,33 @@ const ACTS: [Act; 25] = [
     Act::Reordering,
 ];
 
-/// A way in which storms do harm.
+/// The strategy of a fault profile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Style {
-    /// A few kinds of faults, whichever they are.
+    /// A random subset of the kinds of faults.
     Swarm,
-    /// Leaders fall soon after they rise.
+    /// Leaders fail soon after they are elected.
     Succession,
-    /// Elections collide with each other and with restarts.
+    /// Elections overlap with each other and with restarts.
     Rivalry,
-    /// Messages overtake each other while clients write.
+    /// Messages are reordered while clients write.
     Disorder,
 }
 
-/// What a storm is like.
+/// The randomly drawn settings of one fault injection run.
 #[derive(Clone, Debug)]
 pub(crate) struct Temper {
     pub(crate) style: Style,
     weights: [u64; ACTS.len()],
-    /// How many things it does.
+    /// The number of actions.
     pub(crate) acts: u64,
-    /// The longest time between two of them, in microseconds.
+    /// The maximum time between two actions, in microseconds.
     pub(crate) gap: Time,
-    /// How often it hits the node that came to lead last, in percent.
+    /// The probability of targeting the last leader, in percent.
     pub(crate) aim: u64,
-    /// How often it waits for a new leader before it hits, in percent.
+    /// The probability of waiting for a new leader before an action, in percent.
     pub(crate) patience: u64,
-    /// Whether it leaves a majority standing.
+    /// Whether a majority of the nodes stays up.
     pub(crate) spares_majority: bool,
 }
 
@@ -131,12 +131,12 @@ impl Temper {
         temper
     }
 
-    /// Swarm testing leaves out about half of the kinds.
+    /// Draws swarm-testing weights, which omit about half of the actions.
     fn swarm(&mut self, dice: &mut Dice) {
         for weight in &mut self.weights {
             *weight = dice.pick(&[0, 0, 0, 1, 2, 5]);
         }
-        // What begins also ends, now and then; or else nothing moves any more after a while.
+        // Faults must also end sometimes, or the run soon stops making progress.
         let (invoke, restart, resume) = (dice.pick(&[1, 3, 8]), dice.pick(&[1, 3, 6]), dice.pick(&[1, 3]));
         let (mend, heal) = (dice.pick(&[0, 1]), dice.pick(&[1, 2]));
         self.weigh(&[
@@ -161,7 +161,7 @@ impl Temper {
     }
 }
 
-/// The cluster that a storm hits.
+/// Draws the setup of the cluster under test.
 pub(crate) fn cluster(spec: &'static AnySpec, seed: u64, mutants: u32, style: Style, dice: &mut Dice) -> AnySetup {
     let mut setup = spec.defaults();
     setup.seed = seed;
@@ -183,7 +183,7 @@ pub(crate) fn cluster(spec: &'static AnySpec, seed: u64, mutants: u32, style: St
     if spec.bears != Bears::Everything {
         setup.network = spec.defaults().network;
         setup.policy = spec.defaults().policy;
-        // One that names statements to try is tried with other parameters too, as far as it promises them.
+        // A protocol that lists statements to try is also tested with other parameters, within those that it supports.
         if spec.tried.is_empty() {
             return setup;
         }
@@ -203,14 +203,14 @@ pub(crate) fn cluster(spec: &'static AnySpec, seed: u64, mutants: u32, style: St
     setup
 }
 
-/// A value near the default: durations at that percentage of it, small numbers rather than large ones.
+/// Draws a value near the default. Durations are scaled to `percent` of it, and numbers tend to be small.
 fn drawn_setting(dice: &mut Dice, kind: ParameterKind, default: &Setting, percent: u64) -> Setting {
     match (kind, default) {
         (ParameterKind::Number(least, _), Setting::Number(number)) => {
             Setting::Number(dice.pick(&[*number, *number, least, least + 1]))
         }
         (ParameterKind::Choice(choices), Setting::Number(place)) => {
-            // As often the default as any of them.
+            // Keep the default half of the time, and otherwise pick any option.
             let all = 0..u32::try_from(choices.len()).unwrap_or(0);
             let options: Vec<u32> = all.clone().map(|_| *place).chain(all).collect();
             Setting::Number(dice.pick(&options))
@@ -224,7 +224,7 @@ fn drawn_setting(dice: &mut Dice, kind: ParameterKind, default: &Setting, percen
     }
 }
 
-/// A distribution of travel times: fast, slow, or with a long tail that reorders.
+/// Draws a latency distribution: fast, slow, or long-tailed enough to reorder messages.
 pub(crate) fn latency(dice: &mut Dice) -> Latency {
     dice.pick(&[
         Latency::Constant(10 * MS),

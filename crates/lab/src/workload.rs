@@ -1,4 +1,4 @@
-//! The runs that are measured, natively and in a page.
+//! Benchmark workloads, used natively and in the browser.
 
 use consistory_kernel::{Edit, MS, OpKind, ProcessId, Timeline};
 use consistory_protocols::epidemics::{Direction, Epidemics, Rounds, Spread};
@@ -6,14 +6,13 @@ use consistory_protocols::raft::Raft;
 use consistory_protocols::{Spec, kits};
 use consistory_session::{Overrides, Source, open_run};
 
-/// Operations that each client is given at a time.
+/// The number of operations queued per client at a time.
 const LOAD: i64 = 2_000;
 
-/// Five servers under the load of two clients that never pause, for so many events at least, recorded as the page records
-/// them.
+/// Records at least `events` events of five-node Raft under continuous load from two clients, as the page would.
 pub fn recorded(events: u32) -> Timeline {
     let setup = Raft::defaults();
-    let mut timeline = Timeline::new(&setup).expect("a protocol can run with its defaults");
+    let mut timeline = Timeline::new(&setup).expect("a protocol's default setup is valid");
     let mut value = 0;
     while timeline.tip().steps().0 < events {
         for client in (setup.nodes..setup.nodes + setup.clients).map(ProcessId) {
@@ -33,13 +32,13 @@ pub fn recorded(events: u32) -> Timeline {
     timeline
 }
 
-/// Ten thousand nodes that compare what they have, each at times of its own, for so many events at least.
+/// Records at least `events` events of anti-entropy among ten thousand nodes with unsynchronised rounds.
 pub fn crowd(events: u32) -> Timeline {
     let mut setup = Epidemics::defaults();
     (setup.nodes, setup.clients) = (Epidemics::NODES_MAX, 1);
     (setup.config.spread, setup.config.direction) = (Spread::AntiEntropy, Direction::Pull);
     setup.config.rounds = Rounds::Continuous;
-    let mut timeline = Timeline::new(&setup).expect("a protocol can run with its defaults");
+    let mut timeline = Timeline::new(&setup).expect("a protocol's default setup is valid");
     if let Some(op) = kits::epidemics::SPEC.parse_op("write x 1") {
         // The client exists, and is idle.
         let _ = timeline.edit(Edit::Invoke { client: ProcessId(setup.nodes), op, target: None });
@@ -51,9 +50,9 @@ pub fn crowd(events: u32) -> Timeline {
     timeline
 }
 
-/// A thousand nodes of Chord that look up a hundred thousand keys; how many events that takes.
+/// Runs 100,000 lookups on a Chord ring of 1,000 nodes, and returns the number of events.
 pub fn lookup_storm() -> u32 {
     let text = "protocol chord\nset nodes=1000 stable=on\nlookups 100000\nrun 1s";
-    let opened = open_run(Source::Text(text), &Overrides::default()).expect("a good scenario");
+    let opened = open_run(Source::Text(text), &Overrides::default()).expect("valid scenario");
     opened.session.timeline().tip().steps().0
 }

@@ -1,4 +1,4 @@
-//! How fast the core is inside a browser: `cargo xtask bench kernel_events_per_second_wasm` runs it in the page's profile.
+//! Kernel throughput in a browser. `cargo xtask bench kernel_events_per_second_wasm` runs it with the page's profile.
 #![cfg(target_family = "wasm")]
 
 use consistory_lab::workload::recorded;
@@ -6,13 +6,13 @@ use wasm_bindgen_test::{console_log, wasm_bindgen_test, wasm_bindgen_test_config
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-/// Events of the run that is recorded.
+/// The number of events to record.
 const EVENTS: u32 = 200_000;
 
-/// Rounds of which the median counts.
+/// The number of rounds. The median is reported.
 const ROUNDS: usize = 7;
 
-/// The aim is 700,000 on two cores.
+/// The target is 700,000 events per second on two cores.
 #[wasm_bindgen_test]
 #[ignore = "a measurement; `cargo xtask bench` runs it"]
 fn kernel_events_per_second_wasm() {

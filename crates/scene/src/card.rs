@@ -3,62 +3,62 @@
 use crate::{Text, Tone};
 use consistory_kernel::{ProcessId, Time};
 
-/// A node as the stage shows it.
+/// A node as shown in the cluster view.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Card {
-    /// Which node.
+    /// The node.
     pub id: ProcessId,
-    /// Its name in scripts, picture and words alike, for example `n1`.
+    /// Its name in scenarios, on screen and in text, for example `n1`.
     pub name: String,
-    /// Whether it runs.
+    /// Whether it is running.
     pub status: Status,
     /// Its role, for example "Leader".
     pub role: Text,
-    /// How the border says the role.
+    /// The border style that indicates the role.
     pub emphasis: Emphasis,
     /// The tint of the card: its term.
     pub tone: Tone,
     /// The badge in the corner, for example "term 2".
     pub badge: Text,
-    /// The timer that the user sees emptying, if one is armed.
+    /// The timer shown as a countdown, if one is armed.
     pub timer: Option<TimerArc>,
-    /// Votes or acknowledgements that fill toward a quorum.
+    /// Progress of votes or acknowledgements toward a quorum.
     pub dots: Option<Dots>,
-    /// How full or how busy it is.
+    /// Its load or utilisation.
     pub gauge: Option<Gauge>,
     /// Its log, its queue or its set.
     pub strip: Option<Strip>,
     /// Short facts below the log, for example the key-value state.
     pub fields: Vec<Field>,
-    /// Work that waits, drawn as blocks above it: how long each takes, in tenths of the usual.
+    /// Queued work, drawn as blocks above the card. Each value is a duration in tenths of the normal one.
     pub pile: Vec<u32>,
-    /// Whom it knows; lines lead to them while it is selected.
+    /// The peers that it knows. Lines are drawn to them while it is selected.
     pub ties: Vec<ProcessId>,
-    /// What is wrong with its clock, its processor and its disk.
+    /// Faults of its clock, processor and disk.
     pub health: Health,
 }
 
 impl Card {
-    /// Its log, if its cells are one.
+    /// Returns its strip of cells, if that is a log.
     pub fn log(&self) -> Option<&Strip> {
         self.strip.as_ref().filter(|strip| strip.holds == Holds::Log)
     }
 }
 
-/// Whether a node runs.
+/// Whether a node is running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
     /// Running.
     Up,
-    /// Stopped; what was not persisted is gone.
+    /// Crashed; it has lost all state that was not persisted.
     Crashed,
-    /// Not executing, but alive: everything waits for it.
+    /// Alive but not executing; its events are queued.
     Paused,
-    /// Not taking part: it has left, and another may join in its place.
+    /// Not a member. A new node may join under its id.
     Absent,
 }
 
-/// How a border says a role.
+/// The border style that indicates a node's role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Emphasis {
     /// Thin: a follower.
@@ -69,7 +69,7 @@ pub enum Emphasis {
     Strong,
 }
 
-/// A timer as an arc that empties; what it shows at a time is `(fires_at - time) / (fires_at - armed_at)`.
+/// A timer drawn as a shrinking arc. The fraction shown is `(fires_at - time) / (fires_at - armed_at)`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TimerArc {
     /// What happens when it fires.
@@ -81,7 +81,7 @@ pub struct TimerArc {
 }
 
 impl TimerArc {
-    /// The part that is left at `time`, from 1 down to 0.
+    /// Returns the fraction that remains at `time`, from 1 down to 0.
     pub fn remaining(&self, time: Time) -> f64 {
         let total = self.fires_at.saturating_sub(self.armed_at).max(1);
         let left = self.fires_at.saturating_sub(time).min(total);
@@ -91,52 +91,52 @@ impl TimerArc {
     }
 }
 
-/// Dots that fill toward a quorum.
+/// Progress toward a quorum, drawn as dots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Dots {
-    /// How many there are.
+    /// The number of votes received.
     pub have: u16,
-    /// How many make a quorum.
+    /// The quorum size.
     pub quorum: u16,
-    /// How many there could be.
+    /// The maximum number of votes.
     pub total: u16,
 }
 
-/// How full or how busy something is, as a bar.
+/// Load or utilisation, drawn as a bar.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Gauge {
-    /// The same in words, with the numbers.
+    /// A description that includes the numbers.
     pub says: Text,
-    /// How much there is.
+    /// The current value.
     pub have: u32,
-    /// The limit, where the bar has a tick; beyond it the bar warns.
+    /// The threshold, drawn as a tick. The bar shows a warning above it.
     pub mark: u32,
-    /// What the whole bar stands for.
+    /// The value of a full bar.
     pub of: u32,
 }
 
 impl Gauge {
-    /// How far it is filled and where its tick is, in percent.
+    /// Returns the fill level and the position of the tick, in percent.
     pub fn percents(&self) -> [u32; 2] {
         let percent = |part: u32| u64::from(part.min(self.of)) * 100 / u64::from(self.of.max(1));
         [self.have, self.mark].map(|part| u32::try_from(percent(part)).unwrap_or(100))
     }
 }
 
-/// What a row of cells is. Others than logs have the word key of what their cells say.
+/// The kind of collection that a [`Strip`] shows. Queues and sets carry the word key of their description.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Holds {
     /// A log, whose newest entry is the last.
     #[default]
     Log,
-    /// A queue, of which the last is served next.
+    /// A queue, whose last cell is served next.
     Queue(&'static str),
-    /// A set, in no order.
+    /// An unordered set.
     Set(&'static str),
 }
 
 impl Holds {
-    /// The word key of what the cells say; none of a log, whose cells are the same everywhere.
+    /// Returns the word key of the description; `None` for a log, whose cells always mean the same.
     pub fn says(self) -> Option<&'static str> {
         match self {
             Self::Log => None,
@@ -145,34 +145,34 @@ impl Holds {
     }
 }
 
-/// A row of cells. Where room is short, the last ones show and the others are counted.
+/// A row of cells. If space is short, the last cells are shown and the others are counted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Strip {
-    /// What they are.
+    /// The kind of collection.
     pub holds: Holds,
-    /// How many before them are not listed.
+    /// The number of earlier cells that are omitted.
     pub hidden: u32,
     /// The last cells.
     pub cells: Vec<Cell>,
 }
 
 impl Strip {
-    /// So many cells are listed at most.
+    /// The maximum number of listed cells.
     pub const MOST: u32 = 8;
 
-    /// A queue, from what is served next on.
+    /// Creates a queue from cells in service order.
     pub fn queue(says: &'static str, cells: impl ExactSizeIterator<Item = Cell>) -> Self {
         let mut strip = Self::set(says, cells);
         strip.cells.reverse();
         Self { holds: Holds::Queue(says), ..strip }
     }
 
-    /// A set in some order, of which the last ones matter most.
+    /// Creates a set that lists the last of `cells` if there are too many.
     pub fn last(says: &'static str, cells: impl ExactSizeIterator<Item = Cell> + DoubleEndedIterator) -> Self {
         Self { holds: Holds::Set(says), ..Self::queue(says, cells.rev()) }
     }
 
-    /// A set.
+    /// Creates a set that lists the first of `cells` if there are too many.
     pub fn set(says: &'static str, cells: impl ExactSizeIterator<Item = Cell>) -> Self {
         let hidden = u32::try_from(cells.len()).unwrap_or(u32::MAX).saturating_sub(Self::MOST);
         let cells = (1..=Self::MOST).zip(cells).map(|(index, cell)| Cell { index, ..cell }).collect();
@@ -180,7 +180,7 @@ impl Strip {
     }
 }
 
-/// One thing that a node holds: an entry of a log, a request that waits, a version.
+/// One item held by a node, such as a log entry, a queued request or a version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// Its index in its row, from 1.
@@ -198,12 +198,12 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// A solid cell of a queue or a set, which numbers it.
+    /// Creates a solid cell. The [`Strip`] constructors assign its index.
     pub fn new(label: String, tone: Tone, title: Text) -> Self {
         Self { index: 0, label, tone, committed: true, applied: false, title }
     }
 
-    /// The same, dashed: not settled.
+    /// Returns this cell drawn dashed, as not yet committed.
     #[must_use]
     pub fn open(self) -> Self {
         Self { committed: false, ..self }
@@ -219,16 +219,16 @@ pub struct Field {
     pub value: Text,
 }
 
-/// A client, and what it waits for.
+/// A client and its recent operations.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Client {
-    /// Which process.
+    /// The client's id.
     pub id: ProcessId,
     /// Its name, for example `c1`.
     pub name: String,
-    /// Whether it has left, or has not come so far.
+    /// Whether it has left or not yet joined.
     pub is_absent: bool,
-    /// The node that it asks first.
+    /// The node that it contacts first.
     pub target: ProcessId,
     /// Its operations, oldest first; the last few only, and none while it is absent.
     pub operations: Vec<ClientOperation>,
@@ -237,39 +237,39 @@ pub struct Client {
 /// One operation of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientOperation {
-    /// What was asked, and where it is known what came back: `x ← 1`, `x → 2`.
+    /// The operation and, if known, its result: `x ← 1`, `x → 2`.
     pub label: Text,
     /// When it was invoked.
     pub invoked_at: Time,
     /// When it ended, unless it is pending.
     pub ended_at: Option<Time>,
-    /// Where it stands.
+    /// Its state.
     pub state: OperationState,
-    /// The node that gave the answer, or that is asked now; none once the client has given up.
+    /// The node that responded or is being contacted; `None` once the client has timed out.
     pub server: Option<ProcessId>,
 }
 
-/// Where an operation stands, as its client knows it.
+/// The state of an operation, as observed by its client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OperationState {
-    /// No answer yet.
+    /// No response yet.
     Pending,
     /// It took effect.
     Ok,
     /// It never took effect.
     Failed,
-    /// It may have taken effect, or may yet.
+    /// It may have taken effect, or may still do so.
     Unknown,
 }
 
-/// What is wrong with a process that runs; nothing by default.
+/// The faults of a running process. The default is healthy.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Health {
-    /// Its clock's rate: real time plus that many parts per million.
+    /// Its clock drift, in parts per million relative to real time.
     pub skew_ppm: i32,
-    /// By how much its clock was set forward, or back, in microseconds.
+    /// The sum of all jumps of its clock, in microseconds.
     pub jumped: i64,
-    /// How long it takes over whatever reaches it, in microseconds.
+    /// Its service time per event, in microseconds.
     pub slow: Time,
     /// How long a forced write takes, in microseconds.
     pub slow_disk: Time,

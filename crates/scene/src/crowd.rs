@@ -1,65 +1,65 @@
-//! More nodes than cards have room for: each is a sign, and signs of one look are counted.
+//! Clusters that are too large for cards. Each node is drawn as a glyph, and nodes are counted by style.
 
 use crate::{Text, Tone};
 use consistory_kernel::{ProcessId, Time};
 
-/// From so many nodes on they are a crowd.
+/// The smallest node count that is drawn as a large cluster.
 pub const CROWD_FROM: u16 = 65;
 
-/// How many of so many nodes stand in a row: they fill the smallest square that has room for them, row by row.
+/// Returns the side length of the smallest square grid that holds `nodes`. The grid is filled row by row.
 pub fn crowd_row(nodes: u16) -> u16 {
     let root = nodes.isqrt();
     if root * root < nodes { root + 1 } else { root.max(1) }
 }
 
-/// How some nodes of a crowd look, and what that says of them.
+/// How a class of nodes is drawn in a large cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NodeLook {
-    /// The word key of what they are: "has not heard".
+    /// The word key of the legend label, for example "susceptible".
     pub says: &'static str,
     /// Their tone.
     pub tone: Tone,
-    /// Their sign.
+    /// Their glyph.
     pub sign: NodeSign,
 }
 
-/// The sign of a node in a crowd.
+/// The glyph of a node in a large cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NodeSign {
-    /// A small point: nothing has happened to it yet.
+    /// A small dot: not affected yet.
     Point,
-    /// A hollow square: it is happening.
+    /// A hollow square: in progress.
     Hollow,
-    /// A full square: it has happened.
+    /// A filled square: done.
     Full,
-    /// A small full square: it has happened, and goes no further.
+    /// A small filled square: done, and no longer propagating.
     Small,
     /// A cross: it is down.
     Cross,
-    /// Nothing but its place: it does not take part.
+    /// An empty position: it is not a member.
     Gap,
 }
 
-/// Something else that the signs of a crowd can tell of its nodes.
+/// An alternative colouring of a large cluster that shows another attribute of its nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Aspect {
-    /// The word key of what it is: "when it heard".
+    /// The word key of the attribute's name, for example "time of infection".
     pub says: &'static str,
-    /// The looks, a row for each.
+    /// The styles, one per legend row.
     pub looks: &'static [NodeLook],
 }
 
-/// The nodes of a crowd, in the order of their ids.
+/// The nodes of a large cluster, in id order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Crowd {
-    /// The looks that there are, in the order of the legend.
+    /// The available styles, in legend order.
     pub looks: Vec<NodeLook>,
-    /// Of each node, the place of its look.
+    /// For each node, the index of its style.
     pub nodes: Vec<u8>,
 }
 
 impl Crowd {
-    /// How many nodes have each look.
+    /// Returns the number of nodes with each style.
     pub fn counts(&self) -> Vec<u32> {
         let mut counts = vec![0; self.looks.len()];
         for look in &self.nodes {
@@ -71,37 +71,37 @@ impl Crowd {
     }
 }
 
-/// The messages between the nodes of a crowd, which are counted because nobody could tell them apart.
+/// Aggregate counts of the messages in flight in a large cluster, which has too many to draw individually.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Traffic {
-    /// How many there are of each kind, by its name.
+    /// The number of messages of each kind, by name.
     pub kinds: Vec<(&'static str, u32)>,
-    /// How many go from each region to each: see [`Traffic::region`].
+    /// The number of messages from each region to each region. See [`Traffic::region`].
     pub flows: [[u32; 9]; 9],
 }
 
 impl Traffic {
-    /// In which ninth of the square a node stands, row by row, where so many stand in a row.
+    /// Returns which of the 3 × 3 regions, in row-major order, contains a node of a grid with `row` nodes per row.
     pub fn region(ProcessId(node): ProcessId, row: u16) -> usize {
         usize::from(node / row * 3 / row * 3 + node % row * 3 / row)
     }
 
-    /// How many there are in all.
+    /// Returns the total number of messages.
     pub fn total(&self) -> u32 {
         self.kinds.iter().map(|(_, count)| count).sum()
     }
 }
 
-/// A number over time, beside what theory says of it.
+/// A measured time series and its theoretical prediction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Curve {
     /// What is counted.
     pub says: Text,
-    /// How many there can be, if there is a limit.
+    /// The maximum value, if there is one.
     pub of: Option<u32>,
-    /// How many there were, from each of these times on.
+    /// The measured values. Each holds from its time until the next.
     pub measured: Vec<(Time, u32)>,
-    /// How many there should be on the average; empty where nobody knows.
+    /// The expected values; empty if there is no prediction.
     pub theory: Vec<(Time, u32)>,
 }
 

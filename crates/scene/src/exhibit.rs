@@ -1,110 +1,110 @@
-//! What a board shows besides its table.
+//! Widgets that a board shows in addition to its table.
 
 use crate::{Field, Text, Tone};
 use consistory_kernel::ProcessId;
 
-/// A picture or a tool that belongs to one protocol.
+/// A protocol-specific visualisation or control.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Exhibit {
     /// Lines and labels: a tree, a chart, a cut.
     Plot(Plot),
-    /// Two states, and below them what they became together.
+    /// Two states and, below them, the result of merging them.
     Join(Box<[Field; 3]>),
-    /// Figures by their names.
+    /// Named metrics.
     Figures(Vec<Field>),
-    /// Things to try: the word key of each, and the statement of the scenario language that does it.
+    /// Suggested actions: the word key of each label, and the scenario statement that it runs.
     Offers(Vec<(&'static str, String)>),
-    /// Copies of a text to type in.
+    /// Editable replicas of a text.
     Editors(Vec<Editor>),
-    /// Figures in rows and columns.
+    /// A table of metrics.
     Table(Table),
-    /// A field for a text of the reader's own.
+    /// An input field for the user's own text.
     Paste {
-        /// The word key of what is done with it.
+        /// The word key of its label.
         says: &'static str,
-        /// The statement that does it, before the quoted text.
+        /// The keyword of the statement to run, which precedes the quoted text.
         keyword: &'static str,
-        /// How many characters it may have.
+        /// The maximum number of characters.
         most: usize,
     },
 }
 
-/// Figures in rows and columns.
+/// A table of metrics.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
-    /// What it shows.
+    /// Its caption.
     pub says: Text,
     /// The word keys of the headings.
     pub columns: &'static [&'static str],
     /// The rows; the first text of each is its name.
     pub rows: Vec<Vec<Text>>,
-    /// The row that is on the stage.
+    /// The row that corresponds to the current run.
     pub present: Option<usize>,
 }
 
-/// One node's copy of a text.
+/// One node's replica of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Editor {
-    /// Whose copy it is.
+    /// The node that holds the replica.
     pub node: ProcessId,
     /// The client that types into it.
     pub client: ProcessId,
-    /// Whether the node would take an edit of that client at once.
+    /// Whether the node would accept an edit from that client immediately.
     pub is_ready: bool,
-    /// Whether it reaches no other node.
+    /// Whether the node is cut off from all other nodes.
     pub is_offline: bool,
-    /// All that it keeps, in stretches: letters, their writer's tone, and whether they are removed.
+    /// The stored text as spans: the characters, their author's tone, and whether they are deleted.
     pub stretches: Vec<(String, Tone, bool)>,
 }
 
 impl Editor {
-    /// The text as it is read.
+    /// Returns the visible text, without the deleted spans.
     pub fn text(&self) -> String {
         self.stretches.iter().filter(|(.., is_removed)| !is_removed).map(|(letters, ..)| letters.as_str()).collect()
     }
 }
 
-/// A place in a [`Plot`], in thousandths of its width and its height from the top left.
+/// A point in a [`Plot`], in thousandths of its width and height from the top left.
 pub type Share = (u64, u64);
 
-/// How a line is drawn.
+/// The style of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Pen {
-    /// Axes and what does not matter.
+    /// Axes and other secondary lines.
     Thin,
-    /// What this run did.
+    /// Data from this run.
     Thick,
-    /// What theory says, or what nobody sees.
+    /// Theoretical or unobserved values.
     Dashed,
-    /// The points alone.
+    /// Points without connecting lines.
     Dots,
 }
 
 /// Lines and labels.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plot {
-    /// What it shows, with its numbers: its caption, and all that a screen reader is told.
+    /// Its caption, including the numbers. This is also its only text for screen readers.
     pub says: Text,
-    /// Whether it is as high as wide.
+    /// Whether its height equals its width.
     pub is_square: bool,
     /// The lines, the topmost last.
     pub lines: Vec<(Pen, Tone, Vec<Share>)>,
-    /// Labels at the left, each with its height.
+    /// Labels on the left, each with its y coordinate.
     pub rows: Vec<(u64, Text)>,
-    /// Labels below, each with its distance from the left.
+    /// Labels at the bottom, each with its x coordinate.
     pub columns: Vec<(u64, Text)>,
 }
 
 impl Plot {
-    /// Its width, and its height.
+    /// The width and height of the coordinate space.
     pub const SIDE: u64 = 1_000;
 
-    /// One with nothing in it.
+    /// Creates an empty plot with a caption.
     pub fn new(says: Text) -> Self {
         Self { says, is_square: false, lines: Vec::new(), rows: Vec::new(), columns: Vec::new() }
     }
 
-    /// Draws a line.
+    /// Adds a line.
     pub fn line(&mut self, pen: Pen, tone: Tone, points: &[Share]) {
         self.lines.push((pen, tone, points.to_vec()));
     }

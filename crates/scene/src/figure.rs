@@ -1,24 +1,24 @@
-//! A number that a protocol counts.
+//! Metrics that a protocol reports.
 
 use crate::{Arg, Text};
 
-/// A number with its name.
+/// A named metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Figure {
-    /// The word key of its name. The last part is its id, which ends in its unit: `_ms` for a time, kept in microseconds,
-    /// `_permille` for a share, `_milli` for thousandths of something else.
+    /// The word key of its name. The last segment is its id, which ends in its unit: `_ms` for a time (stored in
+    /// microseconds), `_permille` for a ratio, or `_milli` for thousandths of another unit.
     pub name: &'static str,
-    /// None where the run does not define it.
+    /// The value; `None` if it is undefined for this run.
     pub value: Option<u64>,
 }
 
 impl Figure {
-    /// Its name in scripts.
+    /// Returns its id, as used in scripts.
     pub fn id(&self) -> &'static str {
         self.name.rsplit('.').next().unwrap_or_default()
     }
 
-    /// Its value, as readers see it.
+    /// Returns its value formatted for display.
     pub fn shown(&self) -> Text {
         let Some(value) = self.value else { return Text::plain("–") };
         match self.name.rsplit('_').next() {

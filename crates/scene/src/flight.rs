@@ -3,10 +3,10 @@
 use crate::{Text, Tone};
 use consistory_kernel::{MessageId, ProcessId, StepId, Time};
 
-/// A message on its way. Its place is a pure function of virtual time: see [`Flight::progress`].
+/// A message in flight. Its position is a pure function of virtual time; see [`Flight::progress`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flight {
-    /// Its number in the run.
+    /// Its id.
     pub id: MessageId,
     /// Sender.
     pub from: ProcessId,
@@ -16,9 +16,9 @@ pub struct Flight {
     pub cause: StepId,
     /// When it was sent.
     pub sent_at: Time,
-    /// When it arrives (or would have, if it is doomed).
+    /// When it arrives, or would arrive if it were not lost.
     pub arrives_at: Time,
-    /// What becomes of it.
+    /// Whether it is travelling, held, or going to be lost.
     pub fate: Fate,
     /// The kind's letter, for example `A`.
     pub letter: char,
@@ -34,7 +34,7 @@ pub struct Flight {
     pub name: Text,
 }
 
-/// What messages of one look mean.
+/// A legend entry for one kind of message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageSign {
     /// Their letter.
@@ -43,25 +43,25 @@ pub struct MessageSign {
     pub shape: Shape,
     /// Filled for a request, hollow for a reply.
     pub filled: bool,
-    /// Their tint, where it does not differ from message to message.
+    /// Their tint, unless it varies between messages.
     pub tone: Tone,
     /// The kind's name in the paper.
     pub name: Text,
-    /// What such a message says.
+    /// A description of the kind.
     pub says: Text,
 }
 
-/// What becomes of a message.
+/// The status of a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// It travels.
+    /// It is travelling normally.
     Travelling,
-    /// It will be lost at that time, before it arrives.
+    /// It will be lost before it arrives.
     Doomed {
-        /// When it bursts.
+        /// When it is lost.
         at: Time,
     },
-    /// Somebody holds it until released; it stays where it was at that time.
+    /// It is held in place until it is released.
     Held {
         /// When it was stopped.
         since: Time,
@@ -79,12 +79,12 @@ pub enum Shape {
     Diamond,
     /// A triangle that points up.
     Triangle,
-    /// A six-sided figure.
+    /// A hexagon.
     Hexagon,
 }
 
 impl Shape {
-    /// The corners of a shape around its middle, in radii; a circle has none.
+    /// Returns the vertices relative to the centre, in units of the radius. A circle has none.
     pub fn corners(self) -> &'static [(f64, f64)] {
         match self {
             Self::Circle => &[],
@@ -110,7 +110,7 @@ pub enum Sign {
 }
 
 impl Flight {
-    /// The part of the way that is behind it at `time`, from 0 at the sender to 1 at the receiver.
+    /// Returns the fraction of its route covered at `time`, from 0 at the sender to 1 at the receiver.
     pub fn progress(&self, time: Time) -> f64 {
         let now = match self.fate {
             Fate::Travelling => time,

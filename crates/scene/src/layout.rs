@@ -1,8 +1,8 @@
-//! Places on the stage, in units of the ring: x and y from -1 to 1, y downward.
+//! Node layouts in normalised coordinates: x and y range from -1 to 1, and y points down.
 
 use core::f64::consts::TAU;
 
-/// A place on the stage.
+/// A position in the cluster view.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
     /// From -1 (left) to 1 (right).
@@ -12,15 +12,15 @@ pub struct Point {
 }
 
 impl Point {
-    /// The point a `fraction` of the way to `other`.
+    /// Interpolates linearly between this point (`fraction` 0) and `other` (`fraction` 1).
     #[must_use]
     pub fn toward(self, other: Self, fraction: f64) -> Self {
         Self { x: self.x + (other.x - self.x) * fraction, y: self.y + (other.y - self.y) * fraction }
     }
 }
 
-/// The place of card `index` of `count` on a ring: the first at 12 o'clock, the others clockwise. Two stand
-/// side by side, as their clients do.
+/// Returns the position of card `index` of `count` on a ring, clockwise from 12 o'clock. Two cards are placed side by
+/// side, like their clients.
 pub fn ring(index: usize, count: usize) -> Point {
     if count <= 1 {
         return Point::default();
@@ -33,18 +33,18 @@ pub fn ring(index: usize, count: usize) -> Point {
     around(turn)
 }
 
-/// The place on the ring after a part of a whole turn, clockwise from 12 o'clock.
+/// Returns the point on the unit circle at a fraction of a full turn, clockwise from 12 o'clock.
 pub fn around(turn: f64) -> Point {
     Point { x: sine(turn), y: -sine(turn + 0.25) }
 }
 
-/// The places of a binary tree that is filled level by level: everybody stands below its parent.
+/// Returns the positions of a binary tree that is filled level by level, with each node below its parent.
 pub fn tree(nodes: u16) -> Vec<Point> {
     let levels: Vec<u16> = (0..u16::BITS - nodes.leading_zeros()).map(|level| 1 << level).collect();
     rows(&levels).into_iter().take(usize::from(nodes)).collect()
 }
 
-/// The places of cards in rows of so many, from the top and from the left.
+/// Returns the positions of cards in rows of the given lengths, top to bottom and left to right.
 pub fn rows(counts: &[u16]) -> Vec<Point> {
     let last = counts.len().saturating_sub(1).max(1);
     let middle = |place: usize, of: usize| {
@@ -59,8 +59,7 @@ pub fn rows(counts: &[u16]) -> Vec<Point> {
     counts.iter().enumerate().flat_map(row).collect()
 }
 
-/// The sine of a part of a whole turn, to seven decimals. The standard library's is exact for arguments of any size, and
-/// what that takes weighs more in a page than the rest of the geometry.
+/// Returns the sine of a fraction of a full turn. Unlike `f64::sin`, `libm` gives the same bits on every target.
 fn sine(turn: f64) -> f64 {
     // As a part of the turn from -1/4 to 1/4, where the series is short: the sine is symmetric about both.
     let turn = turn - (turn + 0.5).floor();

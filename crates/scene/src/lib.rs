@@ -1,7 +1,26 @@
-//! What the page draws, as plain data: cards, flights, walls, bands, lines of text as word keys.
+//! The view model: plain data that describes what to draw, such as node cards, messages, partitions and text.
 //!
-//! A scene is built once per step from a world. It knows no protocol type, no colour, no pixel and no
-//! visible word: tones are meanings, texts are keys with arguments.
+//! A [`Scene`] is built from a world once per step. It contains no protocol types, colours, pixels or translated
+//! strings: a [`Tone`] is a semantic colour, and a [`Text`] is a word key with arguments.
+//!
+//! # Example
+//!
+//! Lay out four nodes on a ring, and route a message from the top one to the bottom one.
+//!
+//! ```
+//! use consistory_kernel::ProcessId;
+//! use consistory_scene::{Rect, Route, layout};
+//!
+//! let stage = Rect::from_top_left(0.0, 0.0, 800.0, 600.0);
+//! let cards = [0, 1, 2, 3].map(|id| {
+//!     let centre = stage.on_ring(layout::ring(usize::from(id), 4), 0.7);
+//!     (ProcessId(id), Rect { centre, width: 120.0, height: 80.0 })
+//! });
+//!
+//! let route = Route::between(stage, &cards.iter(), (ProcessId(0), ProcessId(2)), 6.0).expect("both cards exist");
+//! let halfway = route.at(0.5);
+//! assert!(cards.iter().all(|(_, card)| !card.contains(halfway)));
+//! ```
 
 #![forbid(unsafe_code)]
 
@@ -36,51 +55,51 @@ pub use views::{
 
 use consistory_kernel::{ProcessId, Time};
 
-/// Everything on the stage between two steps.
+/// The contents of the cluster view between two steps.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Scene {
     /// Virtual time of the step after which the scene was built, in microseconds.
     pub built_at: Time,
     /// Node cards in the order of [`Scene::places`].
     pub cards: Vec<Card>,
-    /// How many nodes stand in each row, from the top; a single row is a ring.
+    /// The number of nodes in each row, from the top. A single row is drawn as a ring.
     pub rows: Vec<u16>,
-    /// Where each stands, if not at equal distances in these rows.
+    /// Explicit node positions; empty if the nodes are evenly spaced in their rows.
     pub points: Vec<layout::Point>,
-    /// What places on the ring mean, if they mean something.
+    /// The hash ring, if positions on the ring are hash values.
     pub key_ring: Option<KeyRing>,
-    /// The nodes, where there are too many for cards: then [`Scene::cards`] has only those that something is special about,
-    /// and [`Scene::flights`] only what clients send and are sent.
+    /// The nodes of a cluster that is too large for cards. If set, [`Scene::cards`] holds only noteworthy nodes and
+    /// [`Scene::flights`] only client traffic.
     pub crowd: Option<Crowd>,
-    /// The messages of a crowd that are not among the flights.
+    /// The counts of a large cluster's messages that are not in [`Scene::flights`].
     pub traffic: Traffic,
     /// Clients, drawn outside the ring.
     pub clients: Vec<Client>,
-    /// Messages on their way, oldest first.
+    /// Messages in flight, oldest first.
     pub flights: Vec<Flight>,
-    /// Who is whose neighbour, each pair once; empty where everybody is everybody's, and of a crowd.
+    /// The edges of the topology, each pair once; empty for a full mesh or a large cluster.
     pub links: Vec<(ProcessId, ProcessId)>,
-    /// Links that come and go, whether they are cut now or not, as (from, to).
+    /// Flapping links as `(from, to)`, whether currently up or down.
     pub flapping: Vec<(ProcessId, ProcessId)>,
-    /// Links that have a latency of their own, with it in the notation of scenarios.
+    /// Links with their own latency, which is given in scenario notation.
     pub late: Vec<(ProcessId, ProcessId, String)>,
     /// Links that are cut one way: `(from, to)`. A link cut both ways appears twice.
     pub cuts: Vec<(ProcessId, ProcessId)>,
-    /// The groups of the partition in force; empty when there is none. A process of no group reaches nobody.
+    /// The groups of the current partition; empty if there is none. A process in no group is isolated.
     pub groups: Vec<Vec<ProcessId>>,
-    /// How many rules of the protocol are switched off.
+    /// The number of disabled protocol rules.
     pub rules_off: usize,
-    /// Whether nodes may leave, and others join.
+    /// Whether nodes may leave and join.
     pub is_open: bool,
 }
 
 impl Scene {
-    /// Whether the nodes stand in a ring: they all have one role.
+    /// Returns whether the nodes are laid out on a ring, as they are when all have the same role.
     pub fn is_ring(&self) -> bool {
         self.rows.len() <= 1 && self.points.is_empty()
     }
 
-    /// Where the cards stand: on a ring, the first at 12 o'clock and then clockwise; or in rows, from the left.
+    /// Returns the card positions: clockwise from 12 o'clock on a ring, or left to right in rows.
     pub fn places(&self) -> Vec<layout::Point> {
         if self.is_ring() {
             let count = self.cards.len();
@@ -89,7 +108,7 @@ impl Scene {
         if self.points.is_empty() { layout::rows(&self.rows) } else { self.points.clone() }
     }
 
-    /// Has the cards stand as a protocol wants them to.
+    /// Applies a protocol's layout.
     pub fn arrange(&mut self, place: Place) {
         match place {
             Place::Rows(rows) => self.rows = rows,
@@ -108,12 +127,13 @@ impl Scene {
         }
     }
 
-    /// The card of a node.
+    /// Returns the card of a node.
     pub fn card(&self, id: ProcessId) -> Option<&Card> {
         self.cards.iter().find(|card| card.id == id)
     }
 
-    /// Whether a node runs; `None` of a client. Of a crowd it is not known who is paused, unless they have cards.
+    /// Returns a node's status, or `None` for a client. In a large cluster, a paused node without a card is reported as
+    /// up.
     pub fn status(&self, id: ProcessId) -> Option<Status> {
         let in_crowd = || {
             let crowd = self.crowd.as_ref()?;
@@ -127,7 +147,7 @@ impl Scene {
         self.card(id).map(|card| card.status).or_else(in_crowd)
     }
 
-    /// The message with that number, if it is still under way.
+    /// Returns the message with this id, if it is still in flight.
     pub fn flight(&self, id: consistory_kernel::MessageId) -> Option<&Flight> {
         self.flights.iter().find(|flight| flight.id == id)
     }

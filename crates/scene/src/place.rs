@@ -1,50 +1,53 @@
-//! Where a protocol wants its nodes to stand.
+//! The node layouts that a protocol can request.
 
 use crate::layout::{Point, around};
 use crate::{Rect, length};
 use consistory_kernel::ProcessId;
 
-/// Where nodes stand.
+/// How nodes are laid out.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Place {
-    /// In rows of so many, from the top; a single row is a ring.
+    /// In rows of these lengths, from the top. A single row is drawn as a ring.
     Rows(Vec<u16>),
-    /// On a ring on which places mean something.
+    /// On a hash ring.
     Ring(KeyRing),
-    /// Each at a point of its own, as [`crate::layout::tree`] gives them.
+    /// At explicit positions, such as those from [`crate::layout::tree`].
     At(Vec<Point>),
 }
 
-/// A ring of hashes: 2³² places, clockwise from 12 o'clock. Marks stand at their very places, on a circle in the middle of the
-/// stage; cards stand around it in the same order and at equal distances, so that none covers another.
+/// A hash ring with 2³² positions, clockwise from 12 o'clock.
+///
+/// Markers are drawn at their exact positions on a circle in the centre of the view. Cards surround it in the same
+/// order, evenly spaced so that they do not overlap.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct KeyRing {
-    /// The place of each node, in the order of their ids.
+    /// The position of each node, in id order.
     pub nodes: Vec<u32>,
-    /// Keys with their places.
+    /// The positions and names of the keys.
     pub keys: Vec<(u32, String)>,
 }
 
-/// A [`KeyRing`] as it is drawn.
+/// The geometry of a drawn [`KeyRing`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct KeyFigure<'a> {
-    /// The box of the circle.
+    /// The bounding box of the circle.
     pub circle: Rect,
-    /// The mark of each node.
+    /// The marker of each node.
     pub nodes: Vec<(ProcessId, Point)>,
-    /// The mark of each key.
+    /// The marker of each key.
     pub keys: Vec<Point>,
-    /// The names of those that have room, each with its middle.
+    /// The key labels that fit, each with its centre.
     pub names: Vec<(Point, &'a str)>,
 }
 
-/// A smaller circle could not be read.
+/// The smallest legible diameter.
 const ACROSS_LEAST: f64 = 64.0;
-/// How far inside the circle names stand, and how far from each other at least.
+/// The inset of labels from the circle, and the minimum distance between them.
 const NAME: f64 = 14.0;
 
 impl KeyRing {
-    /// The figure inside a ring of cards like that one; none where they leave no room.
+    /// Lays out the hash ring inside `ring`, a ring of cards the size of `card`. Returns `None` if there is not enough
+    /// room.
     pub fn figure(&self, ring: Rect, card: Rect) -> Option<KeyFigure<'_>> {
         let across = 0.6 * (ring.width - card.width).min(ring.height - card.height);
         if across < ACROSS_LEAST {

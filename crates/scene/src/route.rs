@@ -1,22 +1,22 @@
-//! The way of a message: a curve from the edge of one card to the edge of another, around all others.
+//! Message routes: curves from the edge of one card to the edge of another that avoid all other cards.
 
 use crate::layout::Point;
 use crate::{Rect, length};
 use consistory_kernel::ProcessId;
 
-/// Half the distance between the two lanes of a link: traffic keeps to one side.
+/// Half the distance between the two lanes of a link. Each direction keeps to one side.
 const LANE: f64 = 8.0;
-/// Room that a way keeps from cards that it passes.
+/// The clearance between a route and the cards that it passes.
 const CLEARANCE: f64 = 5.0;
-/// How far a way may bend sideways, nearest first.
+/// The sideways offsets to try, smallest first.
 const BENDS: [f64; 23] = [
     0.0, 20.0, -20.0, 40.0, -40.0, 60.0, -60.0, 80.0, -80.0, 105.0, -105.0, 130.0, -130.0, 160.0, -160.0, 190.0,
     -190.0, 260.0, -260.0, 340.0, -340.0, 430.0, -430.0,
 ];
-/// Points at which a way is tried against the cards.
+/// The number of intervals at which a route is tested for collisions.
 const SAMPLES: u32 = 32;
 
-/// A quadratic curve, cut off at the cards' edges.
+/// A quadratic Bézier curve, clipped at the cards' edges.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Route {
     start: Point,
@@ -27,7 +27,8 @@ pub struct Route {
 }
 
 impl Route {
-    /// The way from one of the boxes to another for a glyph of that radius, inside the stage; none where one is missing.
+    /// Finds a route inside `stage` between two of the `boxes`, for a message glyph of radius `glyph`. Returns `None`
+    /// if either box is missing.
     pub fn between<'a>(
         stage: Rect,
         boxes: &(impl Iterator<Item = &'a (ProcessId, Rect)> + Clone),
@@ -43,7 +44,8 @@ impl Route {
             let mut others = boxes.clone().filter(|(id, _)| *id != from && *id != to);
             !stage.grown(-glyph).contains(*point) || others.any(|(_, rect)| rect.distance(*point) <= glyph + CLEARANCE)
         };
-        // The first of the least hidden ways, which is the straightest: on a crowded stage there may be no free one.
+        // There may be no free route in a dense layout. Keep the first of the least obstructed ones, which is the
+        // straightest.
         let (mut best, mut least) = (None, usize::MAX);
         for bend in BENDS {
             let route = curve(sender, receiver, bend, glyph);
@@ -58,17 +60,17 @@ impl Route {
         best
     }
 
-    /// Start, control point and end of the whole curve, whose ends the boxes hide.
+    /// Returns the start, control and end points of the unclipped curve.
     pub fn whole(&self) -> [Point; 3] {
         [self.start, self.control, self.end]
     }
 
-    /// The place of a message that has that part of its way behind it, from 0 to 1.
+    /// Returns the position at `progress`, from 0 to 1.
     pub fn at(&self, progress: f64) -> Point {
         self.on_curve(self.first + (self.last - self.first) * progress)
     }
 
-    /// A curve's middle control point for the part between two progresses; with both ends it draws that part.
+    /// Returns the control point of the sub-curve between two progress values.
     pub fn control_between(&self, from: f64, to: f64) -> Point {
         let span = self.last - self.first;
         let (from, to) = (self.first + span * from, self.first + span * to);
@@ -95,13 +97,13 @@ fn curve(sender: Rect, receiver: Rect, bend: f64, glyph: f64) -> Route {
     route.first = edge(&route, sender.grown(glyph), 0.0, 1.0);
     route.last = edge(&route, receiver.grown(glyph), 1.0, 0.0);
     if route.first >= route.last {
-        // The cards touch; the message shows in the middle between them.
+        // The cards touch, so the message is shown midway between them.
         (route.first, route.last) = (0.5, 0.5);
     }
     route
 }
 
-/// The part of the curve at which it leaves a box, seen from the end that lies inside.
+/// Finds by bisection the curve parameter at which the route leaves `rect`.
 fn edge(route: &Route, rect: Rect, inside: f64, outside: f64) -> f64 {
     let (mut inside, mut outside) = (inside, outside);
     for _ in 0..20 {
@@ -115,7 +117,7 @@ fn edge(route: &Route, rect: Rect, inside: f64, outside: f64) -> f64 {
     outside
 }
 
-/// A process that sends to itself: a small arch over its card.
+/// Returns the route of a message from a process to itself: a small arch over its card.
 fn loop_above(rect: Rect, glyph: f64) -> Route {
     let top = rect.top() - glyph;
     let reach = rect.width / 4.0;

@@ -1,17 +1,17 @@
-//! Texts as word keys with arguments, and tones as meanings.
+//! Translatable text and semantic colours.
 
 use consistory_kernel::{ProcessId, Time};
 
-/// A sentence or a label: a key of a `words.yml`, and what fills its `%{name}` holes.
+/// A sentence or label: a key from a `words.yml`, and the arguments for its `%{name}` placeholders.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Text {
     /// The word key, for example `raft.role.leader`.
     pub key: &'static str,
-    /// Arguments by the name of the hole.
+    /// Arguments by placeholder name.
     pub args: Vec<(&'static str, Arg)>,
 }
 
-/// What fills a hole of a [`Text`].
+/// The value of a placeholder in a [`Text`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Arg {
     /// A plain number.
@@ -20,7 +20,7 @@ pub enum Arg {
     Process(ProcessId),
     /// A virtual time or duration in microseconds, shown in milliseconds.
     Time(Time),
-    /// What a user or a protocol wrote itself, such as a key, a value or a file position; shown as it is.
+    /// Untranslated text from a user or protocol, such as a key, a value or a file position.
     Plain(String),
     /// Another word key without arguments.
     Word(&'static str),
@@ -29,28 +29,28 @@ pub enum Arg {
 }
 
 impl Text {
-    /// A text without arguments.
+    /// Creates a text without arguments.
     pub fn key(key: &'static str) -> Self {
         Self { key, args: Vec::new() }
     }
 
-    /// The same text with one more argument.
+    /// Adds an argument.
     #[must_use]
     pub fn with(mut self, name: &'static str, arg: Arg) -> Self {
         self.args.push((name, arg));
         self
     }
 
-    /// A text that is shown as it is, for data that has no translation.
+    /// Creates a text that is shown verbatim, for data that has no translation.
     pub fn plain(text: impl Into<String>) -> Self {
         Self { key: "plain", args: vec![("text", Arg::Plain(text.into()))] }
     }
 }
 
-/// A meaning that a colour, a pattern and a weight express; the page decides how.
+/// A semantic colour. The page maps it to a colour, a pattern and a weight.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub enum Tone {
-    /// No meaning of its own.
+    /// No particular meaning.
     #[default]
     Neutral,
     /// Less important than its surroundings.
@@ -63,18 +63,18 @@ pub enum Tone {
     Bad,
     /// Worth attention.
     Warning,
-    /// What clients do.
+    /// Client activity.
     Client,
 }
 
 impl Tone {
-    /// What style sheets call the tones.
+    /// The names of the tones in stylesheets.
     pub const NAMES: [&str; 12] = [
         "epoch-0", "epoch-1", "epoch-2", "epoch-3", "epoch-4", "epoch-5", "neutral", "muted", "good", "bad", "warning",
         "client",
     ];
 
-    /// Its place among [`Tone::NAMES`].
+    /// Returns its index in [`Tone::NAMES`].
     pub fn place(self) -> usize {
         match self {
             Self::Epoch(epoch) => usize::from(epoch % 6),
@@ -87,7 +87,7 @@ impl Tone {
         }
     }
 
-    /// The tone of a term, ballot or epoch; 0 is the one before the first.
+    /// Returns the tone of a term, ballot or epoch. 0 precedes the first one and is neutral.
     pub fn epoch(number: u64) -> Self {
         if number == 0 { Self::Neutral } else { Self::Epoch(u8::try_from(number % 6).unwrap_or(0)) }
     }

@@ -1,4 +1,4 @@
-//! The panels around the stage: feed, timeline, checks, inspector, log matrix.
+//! View models of the panels: event feed, timeline, checks, inspector and log matrix.
 
 use crate::{Cell, Field, Strip, Text, Tone};
 use consistory_kernel::{ProcessId, StepId, Time};
@@ -6,9 +6,9 @@ use consistory_kernel::{ProcessId, StepId, Time};
 /// One line of the event feed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FeedLine {
-    /// The step that it tells of.
+    /// The step that it describes.
     pub step: StepId,
-    /// When.
+    /// When it happened.
     pub time: Time,
     /// What happened, with the reason.
     pub text: Text,
@@ -16,22 +16,22 @@ pub struct FeedLine {
     pub notable: bool,
 }
 
-/// Marks above the timeline.
+/// The kind of a mark above the timeline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// A leader or coordinator came to be.
+    /// A node became leader or coordinator.
     Leader,
     /// A crash, restart, pause or skew.
     Fault,
     /// A partition or a cut link, or its healing.
     Network,
-    /// A client's operation that somebody ordered.
+    /// A client operation started by an edit.
     Client,
     /// A property was violated, or a limit reached.
     Finding,
-    /// Another turning point of the protocol.
+    /// Any other protocol milestone.
     Milestone,
-    /// Something was committed or decided.
+    /// A value was committed or decided.
     Commit,
     /// Acknowledged writes were lost.
     Loss,
@@ -42,48 +42,48 @@ pub enum MarkKind {
 pub struct TimelineMark {
     /// The step.
     pub step: StepId,
-    /// When.
+    /// When it happened.
     pub time: Time,
-    /// Which kind.
+    /// Its kind.
     pub kind: MarkKind,
     /// A short label, for example `n3`.
     pub label: Text,
-    /// What happened, as the feed says it.
+    /// What happened, in the words of the feed.
     pub says: Text,
-    /// How many more of its kind follow so closely that they share its place.
+    /// The number of further marks of this kind that are close enough to be merged into it.
     pub more: u32,
 }
 
-/// A stretch of the timeline in one term, ballot or epoch.
+/// An interval of the timeline that belongs to one term, ballot or epoch.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Band {
     /// Where it starts; it ends where the next begins.
     pub from: Time,
     /// Its tint.
     pub tone: Tone,
-    /// For example "term 2"; none of the one band of a protocol without epochs.
+    /// For example "term 2"; `None` for the single band of a protocol without epochs.
     pub label: Option<Text>,
 }
 
 /// A branch of the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchLine {
-    /// Its number, from 0.
+    /// Its id, from 0.
     pub id: u32,
-    /// Where it left its parent.
+    /// When it forked from its parent.
     pub from: Time,
-    /// How far it is known.
+    /// How far it has been simulated.
     pub until: Time,
     /// Whether the cursor is on it.
     pub current: bool,
-    /// What was done differently at its start.
+    /// A description of the edit that started it.
     pub label: Text,
 }
 
 /// The timeline at the foot of the page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TimelineView {
-    /// How far the current branch is known.
+    /// How far the current branch has been simulated.
     pub until: Time,
     /// Steps on the current branch.
     pub steps: u32,
@@ -95,43 +95,43 @@ pub struct TimelineView {
     pub branches: Vec<BranchLine>,
 }
 
-/// What a property promises.
+/// The kind of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Expectation {
-    /// It holds at every step.
+    /// Safety: it holds at every step.
     Always,
-    /// It is reached in some runs.
+    /// Reachability: it is reached in some runs.
     Sometimes,
-    /// It is reached once faults stop and a majority is connected.
+    /// Liveness: it is reached once faults stop and a majority is connected.
     Eventually,
 }
 
-/// How bad it is that a `Sometimes` property has come true; most of them are no harm.
+/// The severity of reaching a `Sometimes` property. Most such properties are harmless and have none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Harm {
-    /// It costs time: somebody waits, or has to begin again.
+    /// It costs time: a process has to wait or retry.
     Setback,
-    /// Somebody was told what is not so.
+    /// An incorrect result was observed.
     Damage,
 }
 
-/// Where a property stands at the cursor.
+/// The state of a property at the cursor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CheckState {
     /// `Always`: no violation so far.
     Holds,
-    /// `Always`: broken.
+    /// `Always`: violated.
     Violated {
-        /// The step that broke it first.
+        /// The step that first violated it.
         step: StepId,
-        /// When.
+        /// The time of that step.
         time: Time,
-        /// The nodes that break it.
+        /// The nodes involved.
         nodes: Vec<ProcessId>,
     },
-    /// `Sometimes` and `Eventually`: it has happened, or is so now.
+    /// `Sometimes` and `Eventually`: it has been reached, or currently holds.
     Reached,
-    /// `Sometimes` and `Eventually`: not so far, or not now.
+    /// `Sometimes` and `Eventually`: it has not been reached, or does not currently hold.
     NotYet,
 }
 
@@ -142,19 +142,19 @@ pub struct Check {
     pub id: &'static str,
     /// Its name in the paper.
     pub name: Text,
-    /// What it says, in a sentence.
+    /// A one-sentence description.
     pub explanation: Text,
     /// The source, for example `§5.2`.
     pub source: &'static str,
-    /// What it promises.
+    /// Its kind.
     pub expectation: Expectation,
-    /// When the protocol does not keep it, by design; nothing if it always does.
+    /// The conditions under which the protocol violates it by design; `None` if it is always guaranteed.
     pub beyond: Option<Text>,
-    /// Which part of consensus it is, for protocols that solve that.
+    /// Which consensus requirement it expresses, for consensus protocols.
     pub part: Option<Text>,
-    /// What harm it is once it has come true.
+    /// The severity of reaching it.
     pub harm: Option<Harm>,
-    /// Where it stands.
+    /// Its current state.
     pub state: CheckState,
 }
 
@@ -165,28 +165,28 @@ pub struct Inspection {
     pub title: Text,
     /// Names and values.
     pub fields: Vec<Field>,
-    /// Why it is as it is: the chain of causes, nearest first.
+    /// The causal chain that led to it, most recent first.
     pub causes: Vec<FeedLine>,
 }
 
-/// What stands in a log, and so what its cells say.
+/// The kind of a log, which determines what its cells mean.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum LogKind {
-    /// Entries of a log that all nodes have in common: a label is a term, and entries are committed and applied.
+    /// Entries of a replicated log. Labels are terms, and entries are committed and applied.
     #[default]
     Entries,
-    /// What a node notes for itself: a committed record is on its disk.
+    /// A node's local records. A committed record is on its disk.
     Records,
 }
 
 /// The logs of all nodes, aligned by index.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Matrix {
-    /// What stands in the logs.
+    /// The kind of the logs.
     pub kind: LogKind,
     /// The index of the first column, from 1.
     pub first: u32,
-    /// How many columns there are.
+    /// The number of columns.
     pub columns: u32,
     /// When the entry of each column was committed, where that is known; empty for records.
     pub committed_at: Vec<Option<Time>>,
@@ -197,7 +197,8 @@ pub struct Matrix {
 }
 
 impl Matrix {
-    /// When that very entry was committed, and whether its own node knows it: another node may.
+    /// Returns when this entry was committed and whether its own node knows that, or `None` if no node has it as
+    /// committed.
     pub fn commit_of(&self, cell: &Cell) -> Option<(Time, bool)> {
         let column = cell.index.checked_sub(self.first)?;
         let time = self.committed_at.get(column as usize).copied().flatten()?;
@@ -211,7 +212,7 @@ impl Matrix {
 /// One node's row of the [`Matrix`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MatrixRow {
-    /// Which node.
+    /// The node.
     pub id: ProcessId,
     /// Its name.
     pub name: String,
@@ -221,43 +222,43 @@ pub struct MatrixRow {
     pub extra: Vec<String>,
 }
 
-/// A table with a row for each node and cells in its columns: who holds what.
+/// A table of what each node holds, with one row per node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Board {
-    /// The word key of what it shows, and how.
+    /// The word key of its caption.
     pub says: &'static str,
     /// The headings.
     pub columns: Vec<Text>,
-    /// A node, and what it has in each column.
+    /// Each node, with its contents for each column.
     pub rows: Vec<(ProcessId, Vec<Strip>)>,
-    /// How many rows and how many columns are left out.
+    /// The numbers of omitted rows and columns.
     pub left_out: [usize; 2],
-    /// What stands above the table.
+    /// The widgets above the table.
     pub exhibits: Vec<crate::Exhibit>,
 }
 
-/// An answer to "why?" or "why not?".
+/// An explanation of why something is or is not the case.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Why {
-    /// What is so: "n3 is not the leader".
+    /// The claim to explain, for example "n3 is not the leader".
     pub claim: Text,
     /// The rule of the protocol that decides it.
     pub rule: Text,
-    /// The numbers, and what is missing.
+    /// The relevant values, and what is missing.
     pub facts: Vec<Text>,
     /// Where the source states the rule: "§5.2".
     pub source: &'static str,
-    /// The step that made it so, where there is one.
+    /// The step since which the claim has held, if there is one.
     pub since: Option<StepId>,
 }
 
-/// What a question is about.
+/// The subject of an [`Explanation`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
     /// A node.
     Node(ProcessId),
     /// An entry of a node's log, counted from 1.
     Entry(ProcessId, u64),
-    /// The operation that a client waits for.
+    /// A client's pending operation.
     Operation(ProcessId),
 }

@@ -1,4 +1,4 @@
-//! `words.yml` files to the source of tables, for build scripts.
+//! Compiles `words.yml` files to Rust source, for use in build scripts.
 
 use crate::{AFTER_ENTRY, AFTER_KEY};
 use serde::Deserialize;
@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 use std::path::{Path, PathBuf};
 
-/// What one key has in a `words.yml`.
+/// The translations of one key in a `words.yml`.
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Templates {
@@ -14,7 +14,7 @@ struct Templates {
     zh: String,
 }
 
-/// A file that cannot be compiled.
+/// A words file could not be read or parsed, or the output could not be written.
 #[derive(Debug)]
 pub struct CompileError {
     file: PathBuf,
@@ -35,7 +35,8 @@ pub fn compile(files: &[&str], out: &Path) -> Result<(), CompileError> {
     compile_where(files, out, &|_| true)
 }
 
-/// The same for the keys that `wanted` is true of: tables that a page loads at different times.
+/// Compiles like [`compile`], but only the keys that `filter` accepts. This splits words into tables that load
+/// separately.
 pub fn compile_where(files: &[&str], out: &Path, wanted: &dyn Fn(&str) -> bool) -> Result<(), CompileError> {
     let mut words: BTreeMap<String, Templates> = BTreeMap::new();
     for file in files {

@@ -1,8 +1,24 @@
-//! Every visible word in every language.
+//! Translation tables that are compiled at build time.
 //!
-//! A crate with words has `words.yml` files and a build script that calls [`compile`](compile()); it includes the tables that come
-//! out and looks keys up by binary search. A table is plain data: a library that builds a map at start-up costs the page
-//! more code than all its words have text.
+//! A crate with user-visible text has `words.yml` files and a build script that calls [`compile`](compile()). It
+//! includes the generated tables and looks keys up by binary search. A table is static data, so nothing is built at
+//! start-up.
+//!
+//! # Example
+//!
+//! ```
+//! use consistory_words::{Table, Words};
+//!
+//! // A build script normally generates this value.
+//! const WORDS: Words = Words {
+//!     en: Table("raft.leader\x01Leader\0raft.term\x01term %{term}\0"),
+//!     zh: Table("raft.leader\x01领导者\0raft.term\x01任期 %{term}\0"),
+//! };
+//!
+//! assert_eq!(WORDS.template("en", "raft.term"), Some("term %{term}"));
+//! assert_eq!(WORDS.template("zh", "raft.leader"), Some("领导者"));
+//! assert_eq!(WORDS.template("en", "raft.unknown"), None);
+//! ```
 
 #![forbid(unsafe_code)]
 
@@ -14,8 +30,8 @@ mod compile;
 #[cfg(feature = "compile")]
 pub use compile::{CompileError, compile, compile_where};
 
-/// The words of one crate in every language. A table that nobody reads is not in the binary, so that a page can leave the
-/// languages that its reader does not know to be loaded later.
+/// One crate's strings in every language. The linker drops unreferenced tables, so a page can load other languages
+/// lazily.
 #[derive(Clone, Copy, Debug)]
 pub struct Words {
     /// English.
@@ -25,35 +41,35 @@ pub struct Words {
 }
 
 impl Words {
-    /// The template of a key in a language (`en` or `zh`), with its `%{name}` holes; `None` when there is no such key.
+    /// Returns the template of `key` in a language (`en` or `zh`), with its `%{name}` placeholders, or `None` if there
+    /// is no such key.
     pub fn template(self, language: &str, key: &str) -> Option<&'static str> {
         if language == "zh" { self.zh.template(key) } else { self.en.template(key) }
     }
 }
 
-/// Keys, for example `raft.role.leader`, with their templates in one language.
+/// The keys, such as `raft.role.leader`, and their templates in one language.
 ///
-/// It is one text, sorted by keys: `KEY\x01TEMPLATE\0` and so on. A list of them would take a page more for its addresses than
-/// for the keys.
+/// It is a single string of `KEY\x01TEMPLATE\0` entries sorted by key, so it needs no pointer or length per entry.
 #[derive(Clone, Copy, Debug)]
 pub struct Table(pub &'static str);
 
-/// What stands between a key and its template.
+/// The separator between a key and its template.
 pub const AFTER_KEY: char = '\x01';
-/// What ends an entry.
+/// The terminator of an entry.
 pub const AFTER_ENTRY: char = '\0';
 
 impl Table {
-    /// Every key with its template, in order.
+    /// Iterates over the keys and templates in key order.
     pub fn entries(self) -> impl Iterator<Item = (&'static str, &'static str)> {
         self.0.split_terminator(AFTER_ENTRY).filter_map(|entry| entry.split_once(AFTER_KEY))
     }
 
-    /// The template of a key, with its `%{name}` holes; `None` when the table has no such key.
+    /// Returns the template of `key`, with its `%{name}` placeholders, or `None` if there is no such key.
     pub fn template(self, key: &str) -> Option<&'static str> {
         let bytes = self.0.as_bytes();
         let is_end = |byte: &u8| *byte == AFTER_ENTRY as u8;
-        // Both lie at the beginning of an entry, or behind the last one.
+        // Invariant: both are at the start of an entry or at the end of the table.
         let (mut low, mut high) = (0, bytes.len());
         while low < high {
             let middle = low + (high - low) / 2;

@@ -1,39 +1,39 @@
-//! What a [`Timeline`] has recorded: its branches, the path that leads to each, steps and edits.
+//! Read access to a [`Timeline`]'s branches, paths, steps and edits.
 
 use super::{BranchId, Timeline};
 use crate::journal::{Journal, StepRecord};
 use crate::{Edit, Moment, StepId, Time};
 
-/// A stretch of the path from the start of the run to the end of a branch.
+/// One branch's part of the path from the start of the run to a tip.
 pub struct Segment<'a> {
-    /// Where it is recorded.
+    /// The journal that recorded it.
     pub journal: &'a Journal,
-    /// The step after its last.
+    /// The id one past its last step.
     pub until: StepId,
 }
 
-/// A branch, as a list shows it.
+/// A summary of a branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BranchInfo {
-    /// Its number.
+    /// Its id.
     pub id: BranchId,
-    /// The branch that it left.
+    /// The branch that it forked from.
     pub parent: Option<BranchId>,
-    /// Where it left.
+    /// When it forked.
     pub forked_at: Time,
-    /// Its own first step.
+    /// Its first step after the fork.
     pub first: StepId,
-    /// How far it is known.
+    /// How far it has been simulated.
     pub until: Time,
 }
 
 impl Timeline {
-    /// The branch that the cursor is on.
+    /// Returns the branch that the cursor is on.
     pub fn current(&self) -> BranchId {
         self.current
     }
 
-    /// Every branch.
+    /// Iterates over all branches.
     pub fn branches(&self) -> impl Iterator<Item = BranchInfo> {
         (0..).zip(&self.branches).map(|(number, branch)| BranchInfo {
             id: BranchId(number),
@@ -44,23 +44,23 @@ impl Timeline {
         })
     }
 
-    /// The edit with which a branch begins.
+    /// Returns the first edit of a branch.
     pub fn first_edit_of(&self, branch: BranchId) -> Option<&Edit> {
         self.branches.get(branch.0 as usize)?.edits.first().map(|recorded| &recorded.edit)
     }
 
-    /// The edits that a branch has of its own, in order, with their moments; none where there is no such branch.
+    /// Iterates over a branch's own edits and their moments, in order. Empty if there is no such branch.
     pub fn own_edits(&self, branch: BranchId) -> impl Iterator<Item = (Moment, &Edit)> {
         let edits = self.branches.get(branch.0 as usize).map_or(&[][..], |branch| &branch.edits);
         edits.iter().map(|recorded| (recorded.moment, &recorded.edit))
     }
 
-    /// The path from the start of the run to the end of the current branch.
+    /// Returns the path from the start of the run to the tip of the current branch.
     pub fn path(&self) -> Vec<Segment<'_>> {
         self.path_of(self.current)
     }
 
-    /// The path from the start of the run to the end of a branch; empty where there is no such branch.
+    /// Returns the path from the start of the run to the tip of a branch. Empty if there is no such branch.
     pub fn path_of(&self, branch: BranchId) -> Vec<Segment<'_>> {
         let mut segments = Vec::new();
         let mut next = self.tip_of(branch).map(|tip| (branch, tip.steps()));
@@ -73,29 +73,29 @@ impl Timeline {
         segments
     }
 
-    /// A step of the current path.
+    /// Returns the record of a step on the current path.
     pub fn record(&self, step: StepId) -> Option<&StepRecord> {
         self.journal_of(step).step(step)
     }
 
-    /// Where a step of the current path is recorded.
+    /// Returns the journal that holds a step of the current path.
     pub fn journal_of(&self, step: StepId) -> &Journal {
         &self.branches[self.owner(self.current, step)].journal
     }
 
-    /// Where a step of a branch's path is recorded; `None` where there is no such branch.
+    /// Returns the journal that holds a step of a branch's path, or `None` if there is no such branch.
     pub fn journal_on(&self, branch: BranchId, step: StepId) -> Option<&Journal> {
         self.tip_of(branch)?;
         Some(&self.branches[self.owner(branch, step)].journal)
     }
 
-    /// The edit that a step of a branch's path is, if it is one.
+    /// Returns the edit applied at a step of a branch's path, if that step is an edit.
     pub fn edit_on(&self, branch: BranchId, step: StepId) -> Option<&Edit> {
         self.tip_of(branch)?;
         self.edit_at(branch, step).map(|recorded| &recorded.edit)
     }
 
-    /// The edits of the current path, in order, with their moments and steps.
+    /// Iterates in order over the edits on the current path, with their steps and moments.
     pub fn edits(&self) -> impl Iterator<Item = (StepId, Moment, &Edit)> {
         let mut chain = Vec::new();
         let mut index = self.current.0 as usize;

@@ -1,11 +1,11 @@
-//! The adversary of Fischer, Lynch and Paterson: it delays the one message whose arrival would decide.
+//! The FLP adversary: it delays any message whose delivery would lead to a decision.
 //!
-//! Every message still arrives: one that would decide now is put off and tried again, and is let through as soon as it
-//! decides nothing any more. No node fails, and yet nothing need ever be decided ("Impossibility of Distributed Consensus
-//! with One Faulty Process", 1985).
+//! No message is lost. One that would decide is postponed and retried, and is delivered as soon as it no longer
+//! decides. No node fails, yet the protocol may never terminate (Fischer, Lynch and Paterson, "Impossibility of
+//! Distributed Consensus with One Faulty Process", 1985).
 //!
-//! What a message would do depends on nothing but the nodes. So one that was put off is tried again only after some node
-//! has changed, and of several that are alike only the first: what waits costs nothing, however long it waits.
+//! A message's effect depends only on the node states. A withheld message is therefore retried only after a node has
+//! changed, and only the first of several identical messages is retried, so waiting costs nothing.
 
 use super::AnyWorld;
 use crate::journal::{Journal, StepKind};
@@ -13,27 +13,27 @@ use crate::queue::{Scheduled, What};
 use crate::slab::Slab;
 use crate::{Body, Fact, Fate, Flight, MS, StepId, Time};
 
-/// How long a message that would decide is put off at a time.
+/// The delay that is added each time a message is postponed.
 const PUT_OFF: Time = 20 * MS;
 
-/// Messages that are put off and that nobody could tell apart.
+/// A group of identical withheld messages.
 #[derive(Clone, Debug)]
 pub(super) struct Withheld {
-    /// Where they are, in the order in which they came.
+    /// Their slots, in arrival order.
     slots: Vec<u32>,
-    /// How often nodes had changed when the first was tried last.
+    /// The node change count when the first message was last tried.
     tried: u64,
-    /// Whether the first is to be tried again.
+    /// Whether a retry of the first message is scheduled.
     is_due: bool,
 }
 
 impl AnyWorld {
-    /// Whether the adversary is at work.
+    /// Returns whether the FLP adversary is enabled.
     pub fn has_adversary(&self) -> bool {
         self.core.adversary
     }
 
-    /// Puts off a message that has just come if it would decide; whether it did.
+    /// Postpones an arriving message if it would lead to a decision. Returns whether it was postponed.
     pub(super) fn put_off(&mut self, slot: u32, journal: &mut Journal) -> bool {
         let now = self.core.time;
         if !self.withhold(slot, now) {
@@ -48,15 +48,15 @@ impl AnyWorld {
         true
     }
 
-    /// Whether the next entry of the queue is a message that was put off before, and still has to wait: it waits aside.
-    /// As nothing else comes before it, it can be tried now.
+    /// Withholds the entry at the head of the queue again if it is a postponed message that would still decide, and
+    /// returns whether it did. No event precedes the entry, so it can be tried now.
     pub(super) fn still_waits(&mut self, entry: Scheduled) -> bool {
         let What::Flight(slot) = entry.what else { return false };
         let was_put_off = self.flights.get(slot).is_some_and(|flight| flight.is_put_off);
         was_put_off && self.core.adversary && self.withhold(slot, entry.time.max(self.core.time))
     }
 
-    /// Sets a message aside that would decide at that time; whether it would.
+    /// Withholds a message if delivering it at time `at` would lead to a decision. Returns whether it was withheld.
     fn withhold(&mut self, slot: u32, at: Time) -> bool {
         let Some(flight) = self.flights.get(slot) else { return false };
         let alike = flight.fingerprint();
@@ -82,7 +82,7 @@ impl AnyWorld {
         true
     }
 
-    /// After nodes have changed, one of each kind of messages that wait is tried again.
+    /// Retries the first message of each withheld group if a node has changed since its last try.
     pub(super) fn reconsider(&mut self) {
         let changes = self.core.changes;
         let mut due = Vec::new();
@@ -95,14 +95,14 @@ impl AnyWorld {
         }
     }
 
-    /// Whatever waits comes again in its time, each by itself: somebody is about to interfere.
+    /// Reschedules every withheld message individually, before an edit or a crash changes the world.
     pub(super) fn free_withheld(&mut self) {
         for withheld in core::mem::take(&mut self.withheld).into_values() {
             withheld.slots.into_iter().for_each(|slot| self.try_again(slot));
         }
     }
 
-    /// A message that was put off comes again, a whole number of delays after it came first.
+    /// Reschedules a withheld message for a whole number of postponements after its first arrival.
     fn try_again(&mut self, slot: u32) {
         let now = self.core.time;
         let Some(flight) = self.flights.get_mut(slot) else { return };
@@ -110,7 +110,8 @@ impl AnyWorld {
         flight.sequence = self.core.queue.push(flight.arrives_at, What::Flight(slot));
     }
 
-    /// Tries what the delivery of a message leads to, in a copy of the world in which nothing else travels.
+    /// Returns whether delivering a message leads to a decision, by trying it in a clone with no other message in
+    /// flight.
     fn would_decide(&self, flight: &Flight, at: Time) -> bool {
         let Some(decided) = self.manners.decided else { return false };
         let is_decided = |world: &Self| world.core.reached >> decided & 1 == 1;

@@ -1,4 +1,4 @@
-//! Edits: checked first, then applied whole.
+//! Validation and application of edits. An edit is applied entirely or not at all.
 
 use super::AnyWorld;
 use crate::journal::{Journal, MarkKind, StepKind};
@@ -9,62 +9,62 @@ use crate::{
 };
 use std::rc::Rc;
 
-/// Why an edit cannot be applied. Nothing has changed then.
+/// Why an edit was rejected. The world is unchanged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EditError {
     /// There is no such process.
     NoSuchProcess(ProcessId),
-    /// A node is needed, and this is a client.
+    /// Expected a node, but this is a client.
     NotANode(ProcessId),
-    /// A client is needed, and this is a node.
+    /// Expected a client, but this is a node.
     NotAClient(ProcessId),
     /// The node is down.
     IsDown(ProcessId),
     /// The node is not down.
     IsUp(ProcessId),
-    /// The node does not take part.
+    /// The process is not a member.
     IsAbsent(ProcessId),
-    /// The node takes part already.
+    /// The process is already a member.
     IsMember(ProcessId),
-    /// The protocol has the same nodes from the beginning to the end.
+    /// The protocol has static membership.
     IsClosed,
     /// The node is not paused.
     NotPaused(ProcessId),
     /// The node has no timer armed.
     NoTimer(ProcessId),
-    /// The message is not in flight (any more).
+    /// The message is not in flight.
     NoSuchMessage(MessageId),
-    /// The message is held already, or is not.
+    /// The message to hold is already held, or the message to release is not.
     WrongHold(MessageId),
-    /// A value is out of its range.
+    /// A value is out of range.
     OutOfRange,
-    /// The protocol has no parameter of that number and kind.
+    /// The protocol has no parameter with this index that accepts the value.
     NoSuchParameter(u8),
-    /// The client has too many operations waiting.
+    /// The client has too many queued operations.
     TooManyWaiting(ProcessId),
-    /// Clients of the protocol cannot ask that.
+    /// The protocol does not support this kind of operation.
     NoSuchOperation(OpKind),
-    /// A limit ended the run.
+    /// The run has halted at a limit.
     Halted,
 }
 
-/// A clock may run at half to double speed.
+/// The maximum clock drift in parts per million: a clock runs at 0.5 to 1.5 times real time.
 const SKEW_MAX: i32 = 500_000;
 
-/// Nothing takes longer than ten seconds at a slow node or disk.
+/// The maximum service time of a slow node or disk: ten seconds.
 const SLOW_MAX: i64 = 10_000_000;
 
-/// A clock jumps by at most an hour.
+/// The maximum clock jump: one hour.
 const JUMP_MAX: i64 = 3_600_000_000;
 
-/// Nothing is delayed or re-armed by more than that.
+/// The maximum delay or timeout.
 const FAR: Time = Latency::FAR;
 
-/// A storm has at most so many faults.
+/// The maximum number of faults in one random fault injection.
 const FAULTS_MAX: u32 = 10_000;
 
 impl AnyWorld {
-    /// Does something to the run at this instant; the edit is a step of its own.
+    /// Applies an edit at the current instant, as a step of its own.
     pub fn apply(&mut self, edit: &Edit, journal: &mut Journal) -> Result<(), EditError> {
         self.check(edit)?;
         self.free_withheld();
@@ -78,7 +78,7 @@ impl AnyWorld {
         Ok(())
     }
 
-    /// Whether an edit could be applied now.
+    /// Checks whether an edit can be applied now.
     pub fn check(&self, edit: &Edit) -> Result<(), EditError> {
         if self.core.halted.is_some() {
             return Err(EditError::Halted);
@@ -203,14 +203,14 @@ impl AnyWorld {
         }
     }
 
-    /// Whether somebody who may leave and join takes part: clients may always, nodes where the protocol permits it.
+    /// Returns whether a process is present. Fails for a node if the protocol has static membership.
     fn takes_part(&self, id: ProcessId) -> Result<bool, EditError> {
         let process = self.process(id).ok_or(EditError::NoSuchProcess(id))?;
         let may = self.is_open() || id.0 >= self.core.nodes;
         may.then_some(process.status != ProcessStatus::Absent).ok_or(EditError::IsClosed)
     }
 
-    /// A client that has not left.
+    /// Returns the state of a client that is present.
     fn present(&self, id: ProcessId) -> Result<&ClientState, EditError> {
         let client = self.client(id).ok_or(EditError::NotAClient(id))?;
         let is_there = self.core.processes[id].status != ProcessStatus::Absent;
@@ -226,7 +226,7 @@ impl AnyWorld {
         if node.0 >= self.core.nodes { Err(EditError::NotANode(node)) } else { Ok(process.status) }
     }
 
-    /// A node that is not down; a pause does not matter.
+    /// Checks that `node` is up or paused.
     pub(super) fn alive(&self, node: ProcessId) -> Result<(), EditError> {
         match self.status_of(node)? {
             ProcessStatus::Crashed => Err(EditError::IsDown(node)),

@@ -1,4 +1,4 @@
-//! What clients do when they ask: invoke, follow redirects, retry with the same serial number, give up.
+//! Client behaviour: invoke, follow redirects, retry with the same serial number, and time out.
 
 use super::AnyWorld;
 use crate::client::Pending;
@@ -6,7 +6,7 @@ use crate::journal::{Journal, MarkKind, OperationEvent, OperationStage, StepKind
 use crate::queue::What;
 use crate::{Answer, Body, Opaque, Outcome, ProcessId, ProcessStatus, StepId};
 
-/// The queue entry of a timer that is not armed.
+/// The queue sequence number of a timer that is not armed.
 pub(super) const UNARMED: u32 = u32::MAX;
 
 impl AnyWorld {
@@ -18,7 +18,7 @@ impl AnyWorld {
         client.index() - usize::from(self.core.nodes)
     }
 
-    /// Invokes an operation, or queues it behind the one that the client waits for.
+    /// Invokes an operation, or queues it behind the client's pending one.
     pub(super) fn invoke(&mut self, client: ProcessId, op: Opaque, target: Option<ProcessId>, journal: &mut Journal) {
         let slot = self.slot(client);
         op.fold(&mut self.core.digest);
@@ -28,7 +28,7 @@ impl AnyWorld {
         }
     }
 
-    /// A client leaves: it asks nothing more, and never learns what became of what it asked last.
+    /// Removes a client. Its queue is discarded, and its pending operation ends with an unknown outcome.
     pub(super) fn dismiss(&mut self, client: ProcessId, journal: &mut Journal) {
         self.set_workload(client, None);
         let slot = self.slot(client);
@@ -40,7 +40,7 @@ impl AnyWorld {
         }
     }
 
-    /// A client comes, or comes back.
+    /// Lets a client join or rejoin.
     pub(super) fn welcome(&mut self, client: ProcessId, journal: &mut Journal) {
         self.core.process_mut(client).status = ProcessStatus::Up;
         self.tell(journal, MarkKind::Client, "kernel.client_joined", client);
@@ -53,7 +53,7 @@ impl AnyWorld {
         let Some((op, target)) = state.queue.pop_front() else { return };
         let op = self.machines.recall(slot, op);
         state.target = target.unwrap_or(state.target);
-        // As long as nobody answers, the search for somebody who does goes on from one operation to the next.
+        // While no node responds, the search for a live one continues across operations.
         if target.is_some() || state.silent.is_empty() {
             state.chosen = state.target;
         }
@@ -93,7 +93,7 @@ impl AnyWorld {
         self.send(client, target, request);
     }
 
-    /// The step that a client's patience is counted from.
+    /// Returns the step that last sent the client's request, which is the cause of its timeout.
     fn cause_of(&self, client: ProcessId) -> StepId {
         self.pending_of(client).map_or(StepId::NONE, |pending| pending.cause)
     }
@@ -106,9 +106,11 @@ impl AnyWorld {
         ProcessId((node.0 + 1) % self.core.nodes)
     }
 
-    /// Whom a client asks when its patience with one node has ended: the next. Where redirects lead it back again and again
-    /// to a node that does not answer, as the followers of a leader do that is cut off with them, it goes on from the node
-    /// that it had chosen itself, so that it comes to every node in the end.
+    /// Returns the node to try after a retry timeout, which is normally the next one.
+    ///
+    /// Redirects can keep leading back to an unresponsive node, for example when followers are partitioned together
+    /// with their leader. The client then continues from the node that it last selected itself, so it eventually tries
+    /// every node.
     fn next_choice(&self, client: ProcessId) -> ProcessId {
         let next = self.next_target(client);
         let state = &self.clients[self.slot(client)];
@@ -137,7 +139,7 @@ impl AnyWorld {
             Answer::Failed => self.end_operation(client, Outcome::Failed, journal),
             Answer::Redirect(hint) => {
                 state.target = hint.filter(|node| node.0 < nodes).unwrap_or(next);
-                // Without a hint, or when servers point at each other in circles, the retry timer sets the pace.
+                // Without a hint, or in a redirect loop, wait for the retry timer.
                 if hint.is_some() && pending.redirects < u32::from(nodes) {
                     pending.redirects += 1;
                     self.ask(client);
@@ -157,7 +159,7 @@ impl AnyWorld {
         let silences = state.silences(asked);
         if let Some(pending) = &mut state.pending {
             pending.redirects = 0;
-            // One that has answered that it knows no leader was not silent.
+            // A node that responded with a redirect has not timed out.
             if pending.asked == asked && silences < 2 {
                 state.silent.push(asked);
             }

@@ -1,4 +1,4 @@
-//! What befalls nodes: crashes, pauses, slowness, wrong clocks, and the end of all that.
+//! Node faults and recovery: crashes, pauses, slow nodes and disks, and clock errors.
 
 use super::AnyWorld;
 use crate::journal::{Journal, MarkKind};
@@ -8,7 +8,7 @@ use crate::{DiskFate, Fact, Fate, ProcessId, ProcessStatus, Time};
 use std::rc::Rc;
 
 impl AnyWorld {
-    /// Drops the node, its timers, and what waited for it; the disk as ordered.
+    /// Crashes a node: drops its state, timers and backlog, and applies `disk` to its storage.
     pub(super) fn crash(&mut self, node: ProcessId, disk: DiskFate, journal: &mut Journal) {
         self.stop(node, ProcessStatus::Crashed, disk);
         self.core.suffered.crashes = true;
@@ -22,7 +22,7 @@ impl AnyWorld {
         self.judge(node, journal);
     }
 
-    /// A node takes part no longer, and takes its disk with it.
+    /// Removes a node from the cluster and erases its disk.
     pub(super) fn leave(&mut self, node: ProcessId, journal: &mut Journal) {
         let process = &self.core.processes[node];
         if self.manners.bids_farewell && process.status == ProcessStatus::Up && process.writes_until <= self.core.time {
@@ -34,7 +34,7 @@ impl AnyWorld {
         self.judge(node, journal);
     }
 
-    /// A new node takes part from now on.
+    /// Boots a new node under an absent id.
     pub(super) fn join(&mut self, node: ProcessId, journal: &mut Journal) {
         self.core.processes.absent -= 1;
         self.core.process_mut(node).status = ProcessStatus::Up;
@@ -65,7 +65,7 @@ impl AnyWorld {
         self.machines.stop(node, disk, now);
     }
 
-    /// Ends a pause: what waited happens now, in the order in which it came; what is not due yet happens in its time.
+    /// Resumes a paused node. Overdue events happen now, in their original order; the others keep their times.
     pub(super) fn resume(&mut self, node: ProcessId, journal: &mut Journal) {
         let process = self.core.process_mut(node);
         process.status = ProcessStatus::Up;
@@ -75,7 +75,7 @@ impl AnyWorld {
         self.tell(journal, MarkKind::Fault, "kernel.resumed", node);
     }
 
-    /// Sets a clock's rate. Timers that are armed fire when the clock has advanced by what is left of them.
+    /// Sets a node's clock drift, and reschedules its armed timers so that they keep their remaining local durations.
     pub(super) fn skew(&mut self, node: ProcessId, ppm: i32, journal: &mut Journal) {
         self.core.suffered.delays |= ppm != 0;
         let now = self.core.time;
@@ -95,7 +95,7 @@ impl AnyWorld {
         journal.note(self.core.current(), node, Some(MarkKind::Fault), "kernel.skewed", &facts);
     }
 
-    /// The armed timer that "time out" means: the first to fire of those that count, or the first of all.
+    /// Returns the index of the node's earliest timeout or, if it has none, of its earliest timer.
     pub(super) fn leading_timer(&self, node: ProcessId) -> Option<usize> {
         let armed = self.alarms(node).enumerate();
         armed.min_by_key(|(_, armed)| (!armed.times_out, armed.fires_at, armed.sequence)).map(|(place, _)| place)
@@ -114,7 +114,7 @@ impl AnyWorld {
         self.tell(journal, MarkKind::Fault, "kernel.rearmed", node);
     }
 
-    /// What a crash takes from the network: messages that wait at the node, and those that wait for its disk.
+    /// Drops the messages that a crash destroys: those queued at the node, and those that have not left it yet.
     fn drop_unfinished(&mut self, node: ProcessId) {
         let now = self.core.time;
         while let Some(slot) = self.flights.find(|flight| {
@@ -144,7 +144,7 @@ impl AnyWorld {
         self.tell_time(journal, if time == 0 { "kernel.slow.ended" } else { "kernel.slow" }, node, time);
     }
 
-    /// What waits for its turn at a node that was slow waits no longer: it happens now, in the order in which it came.
+    /// Flushes the service queue of a node that was slow. The events happen now, in arrival order.
     fn end_waiting(&mut self, node: ProcessId) {
         let now = self.core.time;
         let mut queue = core::mem::take(&mut self.core.queue);
@@ -195,7 +195,7 @@ impl AnyWorld {
         journal.note(self.core.current(), node, Some(MarkKind::Fault), key, &facts);
     }
 
-    /// Ends every fault. What the dials set, such as loss, stays.
+    /// Clears every fault. Network parameters, such as the loss rate, are unchanged.
     pub(super) fn calm(&mut self, journal: &mut Journal) {
         self.set_storm(None, journal);
         self.core.adversary = false;
@@ -217,7 +217,7 @@ impl AnyWorld {
                 ProcessStatus::Up | ProcessStatus::Absent => {}
                 ProcessStatus::Paused => {
                     self.resume(node, journal);
-                    // What the pause had put aside still has its turn of before.
+                    // Events from the pause backlog still carry their old service times.
                     self.end_waiting(node);
                 }
                 ProcessStatus::Crashed => self.restart(node, journal),

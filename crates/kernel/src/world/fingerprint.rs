@@ -1,13 +1,14 @@
-//! [`World::fingerprint`]: what decides how a run can go on, but for time, in 64 bits.
+//! [`World::fingerprint`]: a 64-bit hash of the state that determines a run's future, ignoring time.
 
 use super::{AnyWorld, World};
 use crate::{Body, Digest, Fate, Flight, Protocol};
 use core::hash::{Hash, Hasher};
 
 impl<P: Protocol> World<P> {
-    /// A hash of the nodes, their disks and armed timers, the messages in flight in no order, the clients, and what the
-    /// properties remember. Times, counters and random streams are left out: two worlds with the same fingerprint go on
-    /// alike under somebody who decides what happens next, and who lets no time pass.
+    /// Hashes the nodes, their disks and armed timers, the unordered messages in flight, the clients and the monitor.
+    ///
+    /// Times, counters and random streams are excluded. Two worlds with the same fingerprint behave identically under a
+    /// scheduler that picks every event and lets no time pass, such as a model checker.
     pub fn fingerprint(&self) -> u64 {
         let mut digest = Digest::default();
         self.machines().fingerprint(&mut digest);
@@ -16,7 +17,7 @@ impl<P: Protocol> World<P> {
 }
 
 impl AnyWorld {
-    /// The fingerprint, from that of the nodes.
+    /// Completes a fingerprint, given the digest of the nodes.
     fn fingerprint_after(&self, mut digest: Digest) -> u64 {
         for writing in &self.writing {
             digest.word(u64::from(writing.node.0));
@@ -44,7 +45,7 @@ impl AnyWorld {
     }
 }
 
-/// A hash of a message in flight: the same for two that nobody could tell apart.
+/// Hashes a message in flight. Indistinguishable messages have the same hash.
 fn fingerprint_of(flight: &Flight) -> u64 {
     let mut digest = Digest::default();
     let is_doomed = matches!(flight.fate, Fate::Doomed { .. });
@@ -59,7 +60,7 @@ fn fingerprint_of(flight: &Flight) -> u64 {
 }
 
 impl Flight {
-    /// The same for two messages that nobody could tell apart.
+    /// Returns a hash that is equal for indistinguishable messages.
     pub fn fingerprint(&self) -> u64 {
         fingerprint_of(self)
     }

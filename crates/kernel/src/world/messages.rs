@@ -1,4 +1,4 @@
-//! What somebody does to one message in flight, and the messages that somebody orders.
+//! Edits of individual messages, and delivery of protocol-specific commands.
 
 use super::AnyWorld;
 use crate::core::Transit;
@@ -7,7 +7,7 @@ use crate::{Fate, MessageAct, Order, ProcessId, Purpose, Time, Whom};
 use std::rc::Rc;
 
 impl AnyWorld {
-    /// Puts an order before its nodes. It waits its turn there as any message does.
+    /// Sends a command to its recipients. It queues there like any other message.
     pub(super) fn order(&mut self, order: &Order) {
         let mut nodes: Vec<ProcessId> = self.process_ids().filter(|id| self.alive(*id).is_ok()).collect();
         if let Whom::Node(node) = order.whom {
@@ -24,7 +24,8 @@ impl AnyWorld {
         }
     }
 
-    /// Acts on the oldest such message, or on the next one sent; only one that is held can be released.
+    /// Applies an action to the oldest matching message, or else to the next one sent. A release applies only to held
+    /// messages.
     pub(super) fn act_on_next(&mut self, from: ProcessId, to: ProcessId, kind: Option<u8>, act: MessageAct) {
         let releases = act == MessageAct::Release;
         let oldest = self.flights.find(|flight| {
@@ -43,7 +44,7 @@ impl AnyWorld {
         }
     }
 
-    /// Does something to one message; a held one that is delayed stays held.
+    /// Applies an action to one message. A held message that is delayed stays held.
     pub(super) fn act_on(&mut self, slot: u32, act: MessageAct) {
         let now = self.core.time;
         let Some(flight) = self.flights.get_mut(slot) else { return };
@@ -68,7 +69,7 @@ impl AnyWorld {
             }
             MessageAct::Delay(by) => self.delay(slot, by),
             MessageAct::Deliver => {
-                // One that waits for its sender's disk cannot arrive before it has left.
+                // A message that is waiting for its sender's disk cannot arrive before it departs.
                 let soonest = now.max(flight.departed_at);
                 flight.fate = Fate::Travelling;
                 flight.arrives_at = soonest;
@@ -82,7 +83,8 @@ impl AnyWorld {
         }
     }
 
-    /// Slows a message down from where it is: its drawn place does not jump, and a lost one is lost at the same place.
+    /// Delays a message by slowing it down, so that its drawn position does not jump and any loss happens at the same
+    /// position.
     fn delay(&mut self, slot: u32, by: Time) {
         let now = self.core.time;
         let Some(flight) = self.flights.get_mut(slot) else { return };

@@ -1,4 +1,4 @@
-//! [`AnyWorld`]: one run at one instant, and how it goes on.
+//! [`AnyWorld`]: the state of a run at one instant, and how it advances.
 
 mod adversary;
 mod apply;
@@ -32,16 +32,16 @@ use crate::{
 use core::any::Any;
 use std::rc::Rc;
 
-/// One run at one instant, whatever its protocol.
+/// The state of a run at one instant, with the protocol's types erased.
 pub struct AnyWorld {
     core: Core,
     machines: Box<dyn Machines>,
     manners: Manners,
     flights: Slab,
-    /// What the adversary has put off, by fingerprint.
+    /// The messages that the adversary is withholding, by fingerprint.
     withheld: Map<u64, adversary::Withheld>,
     clients: Vec<ClientState>,
-    /// The steps that wait for a slow disk, in order.
+    /// The steps that are waiting for a slow disk, in order.
     writing: Vec<Writing>,
     outbox: Outbox,
     ruling: Ruling,
@@ -65,7 +65,7 @@ impl Clone for AnyWorld {
 }
 
 impl AnyWorld {
-    /// A copy in which other messages are in flight.
+    /// Returns a clone with a different set of messages in flight.
     fn with_flights(&self, flights: Slab) -> Self {
         Self {
             core: self.core.clone(),
@@ -80,7 +80,7 @@ impl AnyWorld {
         }
     }
 
-    /// The start of a run, with every node booted; the boots are its first steps.
+    /// Creates a world and boots its initial members. The boots are the run's first steps.
     fn new(
         core: Core,
         machines: Box<dyn Machines>,
@@ -123,31 +123,34 @@ impl AnyWorld {
         world
     }
 
-    /// Processes everything up to a moment; the clock then stands at its time.
+    /// Processes all events up to `moment` and advances the clock to its time.
     pub fn run_to(&mut self, moment: Moment, journal: &mut Journal) {
         while self.is_due(moment) && self.step(journal) {}
         self.core.time = self.core.time.max(moment.time);
     }
 
-    /// Whether the next event belongs before that moment.
+    /// Returns whether the next event precedes `moment`.
     pub fn is_due(&self, moment: Moment) -> bool {
         let Some(next) = self.next_time() else { return false };
         let is_counted_in = || moment.ties == Moment::ALL || self.ties_at(next) < moment.ties || self.is_disk_next();
         next < moment.time || next == moment.time && is_counted_in()
     }
 
-    /// Moves the clock forward without an event; no event may be due before `time`.
+    /// Advances the clock to `time` without processing an event.
+    ///
+    /// # Panics
+    /// If an event is due before `time`.
     pub fn idle_until(&mut self, time: Time) {
         assert!(self.next_time().is_none_or(|next| next >= time), "an event is due before the clock's new time");
         self.core.time = self.core.time.max(time);
     }
 
-    /// Steps that have happened at exactly that time; those of slow disks come first and are not counted.
+    /// Returns the number of steps processed at exactly `time`. Disk completions come first and are not counted.
     pub fn ties_at(&self, time: Time) -> u32 {
         if self.core.last.0 == time { self.core.last.1 } else { 0 }
     }
 
-    /// The position of this instant: what [`AnyWorld::run_to`] needs to come here again.
+    /// Returns the current position. Passing it to [`AnyWorld::run_to`] in a replay leads back to this state.
     pub fn moment(&self) -> Moment {
         let ties = match self.next_time() {
             Some(next) if next == self.core.time => self.ties_at(next),
@@ -156,143 +159,143 @@ impl AnyWorld {
         Moment { time: self.core.time, ties }
     }
 
-    /// When the next event happens.
+    /// Returns the time of the next event, or `None` if there is none or the run has halted.
     #[inline]
     pub fn next_time(&self) -> Option<Time> {
         if self.core.halted.is_some() {
             return None;
         }
-        // After a pause, what is overdue happens now.
+        // Events that became overdue during a pause happen now.
         self.core.queue.peek().map(|next| next.time.max(self.core.time))
     }
 
-    /// Virtual time.
+    /// Returns the virtual time.
     pub fn time(&self) -> Time {
         self.core.time
     }
 
-    /// Steps so far.
+    /// Returns the number of steps so far, which is the id of the next step.
     pub fn steps(&self) -> StepId {
         StepId(self.core.steps)
     }
 
-    /// Edits so far.
+    /// Returns the number of edits so far.
     pub fn edits(&self) -> u32 {
         self.core.edits
     }
 
-    /// The digest of the run so far. Equal digests mean equal runs, event for event.
+    /// Returns the digest of the run so far. Equal digests mean equal runs, event for event.
     pub fn digest(&self) -> u64 {
         self.core.digest.value()
     }
 
-    /// What was counted.
+    /// Returns the run's counters.
     pub fn counters(&self) -> Counters {
         self.core.counters
     }
 
-    /// The first violation of each property so far.
+    /// Returns the first violation of each property so far.
     pub fn findings(&self) -> &[Finding] {
         &self.core.findings
     }
 
-    /// The `Sometimes` properties that came true so far, one bit each.
+    /// Returns a bit mask of the reachability (`Sometimes`) properties reached so far.
     pub fn reached(&self) -> u64 {
         self.core.reached
     }
 
-    /// What kinds of faults it has had so far.
+    /// Returns the kinds of faults that have occurred so far.
     pub fn suffered(&self) -> Suffered {
         self.core.suffered
     }
 
-    /// The limit that ended the run, if one did.
+    /// Returns the limit that halted the run, if any.
     pub fn halted(&self) -> Option<Limit> {
         self.core.halted
     }
 
-    /// Parameters as they are now, as the protocol's [`crate::Protocol::Config`].
+    /// Returns the current parameters as a type-erased [`crate::Protocol::Config`].
     pub fn any_config(&self) -> Rc<dyn Any> {
         self.machines.config()
     }
 
-    /// An operation of a workload; none if the protocol's clients cannot ask that.
+    /// Creates a workload operation, or returns `None` if the protocol does not support that kind.
     pub fn operation(&self, kind: OpKind, key: u32, value: i64) -> Option<Opaque> {
         self.machines.operation(kind, key, value)
     }
 
-    /// Whether nodes may leave and join: see [`crate::Protocol::IS_OPEN`].
+    /// Returns whether nodes may leave and join. See [`crate::Protocol::IS_OPEN`].
     pub fn is_open(&self) -> bool {
         self.manners.is_open
     }
 
-    /// The network as it is now.
+    /// Returns the current state of the network.
     pub fn network(&self) -> &Network {
         &self.core.network
     }
 
-    /// How many nodes there are; their ids come first.
+    /// Returns the number of nodes. Their ids precede those of the clients.
     pub fn node_count(&self) -> u16 {
         self.core.nodes
     }
 
-    /// How many nodes take part: see [`crate::Protocol::IS_OPEN`].
+    /// Returns the number of cluster members. See [`crate::Protocol::IS_OPEN`].
     pub fn members(&self) -> u16 {
         self.core.nodes - self.core.processes.absent
     }
 
-    /// How many nodes booted as the run began.
+    /// Returns the number of nodes that booted at the start of the run.
     pub(crate) fn founders(&self) -> u16 {
         self.manners.founders
     }
 
-    /// Every process.
+    /// Iterates over the ids of all nodes and clients.
     pub fn process_ids(&self) -> impl Iterator<Item = ProcessId> + use<> {
         let count = u16::try_from(self.core.processes.len()).unwrap_or(u16::MAX);
         (0..count).map(ProcessId)
     }
 
-    /// A process's status and clock.
+    /// Returns a process's status and clock.
     pub fn process(&self, id: ProcessId) -> Option<&Process> {
         self.core.processes.get(id)
     }
 
-    /// A node's armed timers.
+    /// Iterates over a node's armed timers.
     pub fn alarms(&self, id: ProcessId) -> impl Iterator<Item = &Alarm> {
         (0..).map_while(move |place| self.machines.alarm(id, place))
     }
 
-    /// The messages in flight.
+    /// Iterates over the messages in flight.
     pub fn flights(&self) -> impl Iterator<Item = &Flight> {
         self.flights.iter()
     }
 
-    /// A client's state.
+    /// Returns a client's state, or `None` if `id` is not a client.
     pub fn client(&self, id: ProcessId) -> Option<&ClientState> {
         self.clients.get(id.index().checked_sub(usize::from(self.core.nodes))?)
     }
 
-    /// Whether a rule is switched off, by its number.
+    /// Returns whether the mutant with this index is active, that is, whether its rule is disabled.
     pub fn is_off(&self, mutant: u8) -> bool {
         self.core.mutants >> mutant & 1 == 1
     }
 
-    /// The choice that a person must make before the last step may stand.
+    /// Returns the choice that the user must make before the last step is final.
     pub fn asked(&self) -> Option<Question> {
         self.core.chooser.asked()
     }
 
-    /// Whether a person makes the protocol's choices.
+    /// Returns whether the user makes the protocol's choices.
     pub(crate) fn decided_by_person(&self) -> bool {
         self.core.chooser.is_human()
     }
 
-    /// The source of decisions, with its tape if it keeps one.
+    /// Consumes the world and returns its chooser, including any recorded tape.
     pub fn into_chooser(self) -> Chooser {
         self.core.chooser
     }
 
-    /// A rough size in memory, in bytes, of a copy that shares nothing.
+    /// Estimates the size in bytes of a clone that shares nothing.
     pub(crate) fn weight(&self) -> usize {
         let nodes = self.machines.weight(self.flights.len());
         nodes + self.flights.len() * size_of::<Flight>() + self.core.queue.len() * size_of::<Scheduled>() + 512
@@ -302,7 +305,8 @@ impl AnyWorld {
         self.flights.len()
     }
 
-    /// Whether a queue entry is no longer meant: its message was moved, its timer re-armed.
+    /// Returns whether a queue entry is obsolete, for example because its message was rescheduled or its timer was
+    /// reset.
     fn is_stale(&self, entry: Scheduled) -> bool {
         match entry.what {
             What::Flight(slot) => self.flights.get(slot).is_none_or(|flight| flight.sequence != entry.sequence),
@@ -319,7 +323,7 @@ impl AnyWorld {
         }
     }
 
-    /// The node that an entry happens to, if it is one that may have to wait there.
+    /// Returns the process at which an event may have to wait: a message's receiver or a timer's node.
     fn waits_at(&self, entry: Scheduled) -> Option<ProcessId> {
         match entry.what {
             What::Flight(slot) => {
@@ -337,7 +341,7 @@ impl AnyWorld {
         }
     }
 
-    /// Whether an entry must wait: its process is paused, is slow, or waits for its disk.
+    /// Returns whether an event must wait because its process is paused, slow, or waiting for its disk.
     #[inline]
     fn must_wait(&self, entry: Scheduled) -> bool {
         let Some(at) = self.waits_at(entry) else { return false };
@@ -347,7 +351,7 @@ impl AnyWorld {
         is_paused || process.slow > 0 && !entry.served || process.writes_until > due
     }
 
-    /// Puts an entry that must wait where it waits.
+    /// Moves an event that must wait to its process's backlog, or reschedules it.
     fn defer(&mut self, entry: Scheduled) {
         let Some(at) = self.waits_at(entry) else { return };
         let due = entry.time.max(self.core.time);
@@ -365,7 +369,8 @@ impl AnyWorld {
         }
     }
 
-    /// Ends a step: the next event comes to the head of the queue, and a limit that was reached is told.
+    /// Finishes a step: brings the next runnable event to the head of the queue, and records any limit that was
+    /// reached.
     fn close(&mut self, journal: &mut Journal) {
         if !self.withheld.is_empty() {
             self.reconsider();
@@ -382,7 +387,7 @@ impl AnyWorld {
         }
     }
 
-    /// Leaves the next event at the head of the queue: stale entries go, those that must wait go where they wait.
+    /// Discards stale entries and defers blocked ones until the head of the queue is runnable.
     fn prune(&mut self) {
         while let Some(entry) = self.core.queue.peek() {
             if self.is_stale(entry) || self.still_waits(entry) {

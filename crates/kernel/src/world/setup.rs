@@ -1,28 +1,28 @@
-//! [`Setup`]: what a run starts from, and what is wrong with one that cannot start.
+//! [`Setup`]: the initial configuration of a run, and its validation.
 
 use super::apply::{duration, latency_range, probability};
 use crate::{ClientPolicy, DirectiveOf, EditError, Limits, Network, ProcessId, Protocol};
 
-/// What a run starts from. Together with the edits it determines everything.
+/// The initial configuration of a run. Together with the edits, it determines the whole run.
 #[derive(Clone, Debug)]
 pub struct Setup<P: Protocol> {
-    /// Nodes, at least one; with the clients at most 65,535.
+    /// The number of nodes: at least one, and at most 65,535 together with the clients.
     pub nodes: u16,
-    /// Clients.
+    /// The number of clients.
     pub clients: u16,
     /// Parameters of the protocol.
     pub config: P::Config,
     /// The network at the start.
     pub network: Network,
-    /// Rules that are switched off, one bit per mutant.
+    /// A bit mask of the active mutants, that is, of the disabled rules.
     pub mutants: u32,
     /// The seed of every random stream.
     pub seed: u64,
-    /// How nodes are prepared before their first boot.
+    /// Directives that initialise nodes' disks before the first boot.
     pub directives: Vec<(ProcessId, DirectiveOf<P>)>,
-    /// How patient clients are.
+    /// The clients' timeouts.
     pub policy: ClientPolicy,
-    /// What the run may grow to.
+    /// The run's resource limits.
     pub limits: Limits,
 }
 
@@ -31,16 +31,16 @@ pub struct Setup<P: Protocol> {
 pub enum SetupError {
     /// There is no node.
     NoNodes,
-    /// There are more nodes and clients than ids for them.
+    /// There are more nodes and clients than process ids.
     TooManyProcesses,
-    /// A node is to be prepared that does not exist.
+    /// A directive names a node that does not exist.
     NoSuchNode(ProcessId),
-    /// A value of the network or of the clients' patience is out of its range.
+    /// A network setting or client timeout is out of range.
     OutOfRange,
 }
 
 impl<P: Protocol> Setup<P> {
-    /// Whether a run can start from it.
+    /// Checks that a run can start from this setup.
     pub fn check(&self) -> Result<(), SetupError> {
         if self.nodes == 0 {
             return Err(SetupError::NoNodes);
@@ -52,7 +52,7 @@ impl<P: Protocol> Setup<P> {
         self.check_values().map_err(|_| SetupError::OutOfRange)
     }
 
-    /// The limits are those of the edits that change the same values.
+    /// Checks the values against the same ranges as the edits that change them.
     fn check_values(&self) -> Result<(), EditError> {
         latency_range(&self.network.latency)?;
         self.network.link_latency.values().try_for_each(latency_range)?;

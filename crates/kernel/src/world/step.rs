@@ -1,4 +1,4 @@
-//! One event: taken from the queue, handled by its process, its effects applied, its properties judged.
+//! Processing of one event: pop it, run its handler, apply the effects, and check the properties.
 
 use super::AnyWorld;
 use crate::core::Transit;
@@ -9,7 +9,7 @@ use crate::{ArmedTimer, Body, Fact, Fate, Flight, MessageId, ProcessId, ProcessS
 use std::rc::Rc;
 
 impl AnyWorld {
-    /// Processes the next event; `false` when there is none, or a limit ended the run.
+    /// Processes the next event. Returns `false` if there is none or the run has halted.
     pub fn step(&mut self, journal: &mut Journal) -> bool {
         if self.core.halted.is_some() {
             return false;
@@ -38,7 +38,7 @@ impl AnyWorld {
         self.start(node, journal);
     }
 
-    /// Runs the protocol's start on a node that is down.
+    /// Runs [`Protocol::start`](crate::Protocol::start) on a node that is down.
     pub(super) fn start(&mut self, id: ProcessId, journal: &mut Journal) {
         self.handle(id, Input::Boot, journal);
     }
@@ -86,7 +86,7 @@ impl AnyWorld {
         }
     }
 
-    /// Why a message cannot be delivered now, although nothing stopped it when it was sent.
+    /// Returns the word key of the reason why an arriving message cannot be delivered, if there is one.
     fn obstacle(&self, flight: &Flight) -> Option<&'static str> {
         if !self.core.network.passes(flight.from, flight.to) {
             return Some("kernel.lost.wall");
@@ -115,8 +115,8 @@ impl AnyWorld {
         self.handle(node, Input::Timer(sequence), journal);
     }
 
-    /// A node takes a step. Its effects are applied in the order writes, timers, messages; the properties are judged once
-    /// the writes are done.
+    /// Runs one step of a node and applies its writes, timers and messages, in that order. The properties are checked
+    /// once the writes are complete.
     pub(super) fn handle(&mut self, id: ProcessId, input: Input, journal: &mut Journal) {
         let before = self.before_writing(id);
         self.machines.run(Around { core: &mut self.core, outbox: &mut self.outbox, journal }, id, input);
@@ -142,12 +142,12 @@ impl AnyWorld {
         }
     }
 
-    /// Judges the properties after a change of that node.
+    /// Checks the properties after node `changed` has changed.
     pub(super) fn judge(&mut self, changed: ProcessId, journal: &mut Journal) {
         self.judge_step(changed, None, journal);
     }
 
-    /// The same after a step that may have waited for its disk.
+    /// Runs the monitor and records its report. `late` is the step being checked, if it had to wait for its disk.
     pub(super) fn judge_step(&mut self, changed: ProcessId, late: Option<&Writing>, journal: &mut Journal) {
         self.core.changes += 1;
         let seen = Seen { core: &self.core, clients: &self.clients, writing: &self.writing, changed, late };
@@ -188,7 +188,7 @@ impl AnyWorld {
         }
     }
 
-    /// Decides how a message of so many bytes travels.
+    /// Draws the timing, loss and duplication of a message of size `bytes`.
     #[inline]
     pub(super) fn transit(&mut self, from: ProcessId, to: ProcessId, bytes: u32, body: &Body) -> Transit {
         self.core.transit(from, to, bytes, body.message().and_then(|message| self.machines.latency(message)))

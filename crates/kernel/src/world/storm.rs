@@ -1,4 +1,4 @@
-//! Faults that come by themselves: storms, and links that come and go.
+//! Faults that the kernel schedules itself: random fault injection and flapping links.
 
 use super::AnyWorld;
 use crate::journal::{Journal, MarkKind, StepKind};
@@ -8,20 +8,20 @@ use crate::storm::{Raging, Trouble};
 use crate::{DiskFate, Fact, MS, ProcessId, ProcessStatus, Purpose, StepId, Storm, Time};
 use std::rc::Rc;
 
-/// How many kinds of faults a storm has.
+/// The number of kinds of random faults.
 const KINDS: u64 = 7;
 
-/// How long a slow node of a storm takes over whatever reaches it.
+/// The range of an injected slow node's service time.
 const SLOWNESS: (Time, Time) = (5 * MS, 40 * MS);
 
-/// How much too fast a clock of a storm runs, in parts per million; or, as often, too slow.
+/// The range of injected clock drift, in parts per million. Either sign is equally likely.
 const SKEW: (u64, u64) = (20_000, 200_000);
 
-/// The probability of loss while a storm's rain lasts, in parts per million.
+/// The range of an injected loss rate, in parts per million.
 const RAIN: (u64, u64) = (100_000, 500_000);
 
 impl AnyWorld {
-    /// Makes a link come and go, beginning with its being gone.
+    /// Makes a link flap, starting with its down phase.
     pub(super) fn flap(&mut self, from: ProcessId, to: ProcessId, up: Time, down: Time, journal: &mut Journal) {
         let network = Rc::make_mut(&mut self.core.network);
         let place = network.flap(from, to, up, down);
@@ -30,7 +30,7 @@ impl AnyWorld {
         self.tell_link(journal, "kernel.cut", from, to);
     }
 
-    /// A flapping link comes or goes.
+    /// Toggles a flapping link.
     pub(super) fn turn_flap(&mut self, place: u32, journal: &mut Journal) {
         let Some(flap) = self.core.network.flap_at(place).copied() else { return };
         let cause = StepId::NONE;
@@ -40,7 +40,7 @@ impl AnyWorld {
         let next = self.core.time + if cut { flap.down } else { flap.up };
         let sequence = self.core.queue.push(next, What::Flap(place));
         network.set_flap(place, sequence);
-        // Not marked: a link that comes and goes would fill the timeline.
+        // Not marked, because a flapping link would flood the timeline.
         let key = if cut { "kernel.cut" } else { "kernel.mended" };
         let facts = [("from", Fact::Process(flap.from)), ("to", Fact::Process(flap.to))];
         journal.note(self.core.current(), flap.from, None, key, &facts);
@@ -51,7 +51,7 @@ impl AnyWorld {
         journal.note(self.core.current(), from, Some(MarkKind::Network), key, &facts);
     }
 
-    /// Begins a storm, or ends it at once: what it had broken is then mended, too.
+    /// Starts or stops random fault injection. Either clears the faults that are still active.
     pub(super) fn set_storm(&mut self, storm: Option<Storm>, journal: &mut Journal) {
         for (_, trouble) in core::mem::take(&mut self.core.storm.troubles) {
             self.end_trouble(trouble, journal);
@@ -76,7 +76,7 @@ impl AnyWorld {
         self.core.queue.push(self.core.time + gap, What::Fault)
     }
 
-    /// The next fault of a storm begins. Each takes the same draws, whether it is possible or not.
+    /// Injects the next random fault. It consumes the same draws whether or not the fault is possible.
     pub(super) fn next_fault(&mut self, journal: &mut Journal) {
         let Raging { storm, since, left, .. } = self.core.storm;
         let nodes = u64::from(self.core.nodes);
@@ -86,7 +86,7 @@ impl AnyWorld {
         let id = |number: u64| ProcessId(u16::try_from(number).unwrap_or(0));
         let (one, other) = (id(one), id(other));
         self.begin(journal, StepKind::Fault, since.unwrap_or(StepId::NONE), one, other, storm.faults - left, 0);
-        // What is impossible or too much now gives way to the next kind.
+        // If a kind is impossible now or would break the majority, try the next one.
         let trouble =
             (kind..kind + KINDS).find_map(|kind| self.begin_trouble(kind % KINDS, (one, other), much, journal));
         if let Some(trouble) = trouble {
@@ -97,7 +97,7 @@ impl AnyWorld {
         self.core.storm.next = if left > 1 { self.schedule_fault(storm) } else { OVER };
     }
 
-    /// Begins a fault of that kind; none if it is not possible now.
+    /// Injects a fault of the given kind, or returns `None` if that is not possible now. `severity` is from 0 to 1,000.
     fn begin_trouble(
         &mut self,
         kind: u64,
@@ -148,7 +148,7 @@ impl AnyWorld {
         journal.note(self.core.current(), ProcessId(0), Some(MarkKind::Network), "kernel.rain", &facts);
     }
 
-    /// Sets one node apart, or with it as many others as leave a majority together.
+    /// Isolates one node, or a minority that starts with it.
     fn divide_at_random(&mut self, one: ProcessId, much: u64, journal: &mut Journal) -> Option<Trouble> {
         let nodes = u64::from(self.core.nodes);
         let most = (nodes - 1) / 2;
@@ -169,7 +169,8 @@ impl AnyWorld {
         Some(Trouble::Divide)
     }
 
-    /// Whether a majority stays sound without that node: of those that run and that no fault of the network sets apart.
+    /// Returns whether `node` may fail: no majority is required, or a majority of the nodes stays running and connected
+    /// without it.
     fn can_spare(&self, node: ProcessId) -> bool {
         if !self.core.storm.storm.spares_majority {
             return true;
@@ -185,7 +186,7 @@ impl AnyWorld {
         2 * (0..self.core.nodes).map(ProcessId).filter(|id| is_sound(*id)).count() > nodes
     }
 
-    /// A fault of a storm ends.
+    /// Handles the scheduled end of an injected fault.
     pub(super) fn relieve(&mut self, sequence: u32, journal: &mut Journal) {
         let troubles = &mut self.core.storm.troubles;
         let Some(place) = troubles.iter().position(|(entry, _)| *entry == sequence) else { return };
@@ -200,7 +201,7 @@ impl AnyWorld {
         self.end_trouble(trouble, journal);
     }
 
-    /// Ends a fault of a storm, unless somebody has ended it already.
+    /// Clears an injected fault, unless an edit has already done so.
     fn end_trouble(&mut self, trouble: Trouble, journal: &mut Journal) {
         let status = |world: &Self, node: ProcessId| world.core.processes[node].status;
         match trouble {

@@ -1,4 +1,4 @@
-//! [`World`]: a run for those who know its protocol, and look into its nodes.
+//! [`World`]: typed access to a run's nodes, disks and timers.
 
 use super::{AnyWorld, Manners, Setup, SetupError};
 use crate::core::Core;
@@ -10,18 +10,19 @@ use core::marker::PhantomData;
 use core::ops::{Deref, DerefMut};
 use ref_cast::RefCast;
 
-/// One run of a protocol at one instant. What needs none of its types is asked of the [`AnyWorld`] that it is.
+/// The state of a run of protocol `P` at one instant. It dereferences to [`AnyWorld`] for everything that is
+/// protocol-independent.
 #[derive(Clone, RefCast)]
 #[repr(transparent)]
 pub struct World<P: Protocol>(AnyWorld, PhantomData<P>);
 
 impl<P: Protocol> World<P> {
-    /// The start of a run, with every node booted; the boots are its first steps.
+    /// Creates a world and boots its initial members. The boots are the run's first steps.
     pub fn new(setup: &Setup<P>, journal: &mut Journal) -> Result<Self, SetupError> {
         Self::with_chooser(setup, Chooser::seeded(setup.seed), journal)
     }
 
-    /// As [`World::new`], with another source of decisions.
+    /// Creates a world like [`World::new`], with the given chooser instead of a seeded one.
     pub fn with_chooser(setup: &Setup<P>, chooser: Chooser, journal: &mut Journal) -> Result<Self, SetupError> {
         setup.check()?;
         let core = Core::new(setup.nodes, setup.clients, setup.network.clone(), chooser, setup.mutants, setup.limits);
@@ -35,37 +36,37 @@ impl<P: Protocol> World<P> {
         Ok(Self(AnyWorld::new(core, Box::new(Typed::new(setup)), manners, setup.policy, journal), PhantomData))
     }
 
-    /// Forgets the protocol.
+    /// Erases the protocol type.
     pub fn into_any(self) -> AnyWorld {
         self.0
     }
 
-    /// Parameters as they are now.
+    /// Returns the current parameters.
     pub fn config(&self) -> &P::Config {
         &self.machines().config
     }
 
-    /// A node's state, unless it is down.
+    /// Returns a node's state, or `None` if it is down.
     pub fn node(&self, id: ProcessId) -> Option<&P::Node> {
         self.machines().nodes.get(id.index())?.as_deref()
     }
 
-    /// A node's stable storage.
+    /// Returns a node's stable storage.
     pub fn disk(&self, id: ProcessId) -> Option<&P::Durable> {
         self.machines().disks.get(id.index()).map(|disk| &**disk.contents())
     }
 
-    /// A node's armed timers.
+    /// Returns a node's armed timers.
     pub fn timers(&self, id: ProcessId) -> &[ArmedTimer<P::Timer>] {
         self.machines().timers.get(id.index()).map_or(&[], |armed| armed)
     }
 
-    /// What judges the properties.
+    /// Returns the monitor that checks the properties.
     pub fn monitor(&self) -> &P::Monitor {
         &self.machines().monitor
     }
 
-    /// The world as properties see it, as if `changed` had just made a step.
+    /// Returns the monitor's view of the world, as if node `changed` had just taken a step.
     pub fn observation(&self, changed: ProcessId) -> Observation<'_, P> {
         let Typed { nodes, disks, config, .. } = self.machines();
         let (processes, clients, time) = (&self.core.processes, &self.clients[..], self.core.time);
@@ -78,7 +79,7 @@ impl<P: Protocol> World<P> {
 }
 
 impl AnyWorld {
-    /// The same with the types of its protocol; to name another one is a mistake of the caller.
+    /// Returns a typed view of this world. Its typed methods panic if `P` is not the world's protocol.
     pub fn typed<P: Protocol>(&self) -> &World<P> {
         World::ref_cast(self)
     }

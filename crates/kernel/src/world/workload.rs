@@ -1,4 +1,4 @@
-//! What clients do by themselves: the operations of their workloads, one after the other.
+//! Generation of workload operations.
 
 use super::AnyWorld;
 use super::clients::UNARMED;
@@ -32,7 +32,7 @@ impl AnyWorld {
         state.arrival = self.core.queue.push(self.core.time + gap, What::Arrival(client));
     }
 
-    /// After an operation: a client that works in a closed loop thinks about its next one.
+    /// Starts the think time of a closed-loop client after an operation completes.
     pub(super) fn think(&mut self, client: ProcessId) {
         let state = &self.clients[self.slot(client)];
         let closed = state.workload.as_ref().is_some_and(|workload| matches!(workload.pace, Pace::Think(_)));
@@ -41,7 +41,7 @@ impl AnyWorld {
         }
     }
 
-    /// The next operation of a workload is due.
+    /// Invokes the workload operation that is due.
     pub(super) fn arrive(&mut self, client: ProcessId, journal: &mut Journal) {
         let slot = self.slot(client);
         self.clients[slot].arrival = UNARMED;
@@ -53,7 +53,7 @@ impl AnyWorld {
         if matches!(workload.pace, Pace::Every(_)) {
             self.schedule(client);
         }
-        // A queue that is full loses what arrives, as a client that is overwhelmed does.
+        // An overloaded client drops the operations that do not fit in its queue.
         if self.clients[slot].queue.len() >= self.core.limits.waiting as usize {
             return;
         }
@@ -75,7 +75,7 @@ impl AnyWorld {
         self.core.chooser.range(Purpose::Clients, 0, options.max(1) - 1)
     }
 
-    /// One of the kinds by their weights; lists are read as often as they are appended to, of all that changes something.
+    /// Draws an operation kind by weight. Reads target lists in the proportion that appends have among all updates.
     fn draw_kind(&mut self, workload: &Workload) -> OpKind {
         let [_, write, cas, append] = workload.weights.map(u64::from);
         let total: u64 = workload.weights.iter().map(|weight| u64::from(*weight)).sum();

@@ -1,8 +1,8 @@
-//! Steps whose slow disk has not done their writes yet: nobody else knows of them, and a crash undoes them.
+//! Steps that are waiting for a slow disk. They are invisible to other processes, and a crash undoes them.
 //!
-//! A node that waits for its disk does nothing else, and what its step sends leaves when the writes are done. So that
-//! step has happened for others only then: the properties see the node as it was before, and judge what it has become in
-//! a step of its own, [`StepKind::Disk`], which comes before everything else of its time.
+//! A node does nothing else while it waits for its disk, and the step's messages leave only when the writes complete.
+//! Until then the monitor sees the node's previous state. It checks the new state in a separate step,
+//! [`StepKind::Disk`], which precedes all other events at that time.
 
 use super::AnyWorld;
 use crate::ProcessId;
@@ -13,14 +13,14 @@ use core::any::Any;
 use std::rc::Rc;
 
 impl AnyWorld {
-    /// A node's state before a step, to be kept if its disk is slow.
+    /// Returns a snapshot of a node's state before a step, if its disk is slow.
     #[inline]
     pub(super) fn before_writing(&self, id: ProcessId) -> Option<Rc<dyn Any>> {
         let is_slow = self.core.processes[id].disk_delay > 0;
         if is_slow { self.machines.node(id) } else { None }
     }
 
-    /// Judges a step once its writes are done: now, unless the disk is slow.
+    /// Checks the properties once a step's writes are complete, which is now unless the disk is slow.
     pub(super) fn judge_when_written(&mut self, id: ProcessId, before: Option<Rc<dyn Any>>, journal: &mut Journal) {
         let done = self.core.processes[id].writes_until;
         if done <= self.core.time {
@@ -32,25 +32,25 @@ impl AnyWorld {
         self.writing.push(Writing { node: id, done, cause, made_at, config, before });
     }
 
-    /// A slow disk has done the writes of a step.
+    /// Completes the writes of a step on a slow disk.
     pub(super) fn end_writing(&mut self, id: ProcessId, journal: &mut Journal) {
         let Some(position) = self.writing.iter().position(|writing| writing.node == id) else { return };
         let late = self.writing.remove(position);
-        // Neither a choice nor an effect: the digest and the ties of a moment do not count it.
+        // This is neither a choice nor an effect, so the digest and a moment's ties do not count it.
         self.core.count();
         let (time, cause) = (self.core.time, late.cause);
         journal.begin(Begin { time, cause, kind: StepKind::Disk, detail: 0, actor: id, peer: id, item: 0 });
         self.judge_step(id, Some(&late), journal);
     }
 
-    /// Judges what is being written as if it were done.
+    /// Checks all waiting steps as if their writes were complete.
     pub(super) fn end_all_writing(&mut self, journal: &mut Journal) {
         while let Some(writing) = self.writing.first() {
             self.end_writing(writing.node, journal);
         }
     }
 
-    /// Whether the next event is a disk's: it comes before whatever else happens at that time.
+    /// Returns whether the next event is a disk completion, which precedes all other events at its time.
     pub(super) fn is_disk_next(&self) -> bool {
         self.core.queue.peek().is_some_and(|next| matches!(next.what, What::Written(_)))
     }

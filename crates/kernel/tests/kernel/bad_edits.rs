@@ -1,10 +1,11 @@
-//! An edit that is not possible says why, and changes nothing.
+//! An invalid edit returns an error and changes nothing.
 
 use crate::bench::{Bench, NO_MESSAGE, id, letter};
 use crate::sketch::probe::{self, Order};
 use consistory_kernel::{DiskFate, Edit, EditError, Latency, MS, MessageAct, PPM, ScriptedChoice, Setting, Timeline};
 
-/// Node 1 is down, node 2 is paused, letter 1 is held, letter 2 travels; process 4 is the client.
+/// In the harness, node 1 is down, node 2 is paused, packet 1 is held and packet 2 is in flight. Process 4 is the
+/// client.
 fn edits() -> Vec<Edit> {
     vec![
         Edit::invoke(id(4), Order::Several(vec![letter(3, 1), letter(3, 2)]), Some(id(0))),
@@ -36,7 +37,7 @@ fn check(edit: &Edit, error: EditError) {
     assert_eq!(bench.world.digest(), untouched.world.digest(), "{edit:?}");
 }
 
-/// A protocol that has the same nodes for ever says so.
+/// A protocol with static membership rejects joins and leaves.
 #[test]
 fn nobody_joins_or_leaves_a_closed_protocol() {
     for edit in [Edit::Leave(id(0)), Edit::Join(id(0))] {
@@ -158,9 +159,9 @@ fn parameters_that_do_not_exist() {
 
 #[test]
 fn a_bad_edit_in_the_past_starts_no_branch() {
-    let mut timeline = Timeline::new(&probe::setup(4, 1)).expect("a setup that can run");
+    let mut timeline = Timeline::new(&probe::setup(4, 1)).expect("valid setup");
     for edit in edits() {
-        timeline.edit(edit).expect("the edit is possible");
+        timeline.edit(edit).expect("valid edit");
     }
     timeline.advance(100 * MS);
     timeline.seek(consistory_kernel::Moment::after(5 * MS));

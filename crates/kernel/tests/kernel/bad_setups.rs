@@ -1,4 +1,4 @@
-//! A run that cannot start says why; a protocol that speaks to processes that do not exist is stopped where it does.
+//! An invalid setup returns an error, and a protocol that addresses a nonexistent process panics at the call.
 
 use crate::bench::{Bench, id, letter};
 use crate::sketch::probe::{self, Order, Probe};
@@ -21,7 +21,7 @@ fn a_run_has_nodes_and_not_too_many_processes() {
     check(Ok(()), |setup| (setup.nodes, setup.clients) = (1, 0));
     check(Err(SetupError::TooManyProcesses), |setup| (setup.nodes, setup.clients) = (u16::MAX, 1));
     check(Err(SetupError::TooManyProcesses), |setup| (setup.nodes, setup.clients) = (1, u16::MAX));
-    // Not run, because that takes a while.
+    // Only checked, because running it is slow.
     let most = Setup { nodes: u16::MAX - 2, ..probe::setup(3, 2) };
     assert_eq!(most.check(), Ok(()));
 }

@@ -1,4 +1,4 @@
-//! A world of probes on a bench: orders are obeyed at once, letters are read off the notebooks.
+//! A test harness that sends commands to probe nodes and reads their event logs.
 
 use crate::sketch::probe::{Heard, Order, Probe};
 use consistory_kernel::{Chooser, Edit, Flight, Journal, MessageAct, MessageId, Moment, ProcessId, Setup, Time, World};
@@ -23,21 +23,21 @@ impl Bench {
 
     pub(crate) fn with_chooser(setup: &Setup<Probe>, chooser: Chooser) -> Self {
         let mut journal = Journal::from_step(consistory_kernel::StepId(0));
-        let world = World::with_chooser(setup, chooser, &mut journal).expect("a setup that can run");
+        let world = World::with_chooser(setup, chooser, &mut journal).expect("valid setup");
         Self { world, journal }
     }
 
     pub(crate) fn apply(&mut self, edit: &Edit) {
-        self.world.apply(edit, &mut self.journal).expect("the edit is possible");
+        self.world.apply(edit, &mut self.journal).expect("valid edit");
     }
 
-    /// The first client invokes an order at a node.
+    /// Makes the first client invoke a command at `node`.
     pub(crate) fn invoke(&mut self, node: u16, op: Order) {
         let client = id(self.world.node_count());
         self.apply(&Edit::invoke(client, op, Some(id(node))));
     }
 
-    /// As `invoke`, and what happens at this very instant happens.
+    /// Invokes a command and processes all events at the current instant.
     pub(crate) fn order(&mut self, node: u16, op: Order) {
         self.invoke(node, op);
         self.run_to(self.world.time());
@@ -56,19 +56,19 @@ impl Bench {
         self.world.step(&mut self.journal)
     }
 
-    /// The oldest letter with that tag that is in flight.
+    /// Returns the oldest packet in flight with this tag.
     pub(crate) fn flight(&self, tag: u8) -> &Flight {
         let mut letters: Vec<_> = self.world.flights().filter(|flight| tag_of(flight) == Some(tag)).collect();
         letters.sort_by_key(|flight| flight.id);
-        letters.first().expect("such a letter is in flight")
+        letters.first().expect("such a packet is in flight")
     }
 
-    /// What happened to a node since its boot, with the time on its clock.
+    /// Returns a node's events since its boot, with their local times.
     pub(crate) fn heard(&self, node: u16) -> Vec<(Time, Heard)> {
         self.world.node(id(node)).expect("the node is up").heard[1..].to_vec()
     }
 
-    /// The letters that a node read: when, and their tags.
+    /// Returns the times and tags of the packets that a node received.
     pub(crate) fn letters(&self, node: u16) -> Vec<(Time, u8)> {
         let letters = self.heard(node).into_iter().filter_map(|(time, heard)| match heard {
             Heard::Message { tag, .. } => Some((time, tag)),
@@ -77,7 +77,7 @@ impl Bench {
         letters.collect()
     }
 
-    /// The timers that fired: when, and which.
+    /// Returns the times and ids of a node's timers that fired.
     pub(crate) fn timers(&self, node: u16) -> Vec<(Time, u8)> {
         let timers = self.heard(node).into_iter().filter_map(|(time, heard)| match heard {
             Heard::Timer(timer) => Some((time, timer)),
@@ -86,7 +86,7 @@ impl Bench {
         timers.collect()
     }
 
-    /// The keys of the notes of the last step.
+    /// Returns the keys of the last step's notes.
     pub(crate) fn last_notes(&self) -> Vec<&'static str> {
         let last = consistory_kernel::StepId(self.world.steps().0 - 1);
         self.journal.notes_of(last).iter().map(|note| note.key).collect()
@@ -97,5 +97,5 @@ pub(crate) fn tag_of(flight: &Flight) -> Option<u8> {
     flight.body.message().map(|letter| letter.get::<crate::sketch::probe::Letter>().tag)
 }
 
-/// No such message: one that is never sent in a test.
+/// A message id that no test reaches.
 pub(crate) const NO_MESSAGE: MessageId = MessageId(1_000_000);

@@ -1,4 +1,4 @@
-//! The timeline by example: where the cursor stands, when a branch begins, and what stays as it was.
+//! Timeline examples: cursor positions, forking, and the preservation of existing branches.
 
 use crate::bench::{id, letter};
 use crate::sketch::probe::{self, Order, Probe};
@@ -14,16 +14,16 @@ fn invoke(op: Order) -> Edit {
     Edit::invoke(id(3), op, Some(id(0)))
 }
 
-/// Five letters reach node 1 at 10 ms exactly; then nothing happens any more.
+/// Returns a timeline in which five packets reach node 1 at exactly 10 ms, and nothing happens afterwards.
 fn ties() -> Timeline {
-    let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("a setup that can run");
-    timeline.edit(invoke(Order::Several((1..=5).map(|tag| letter(1, tag)).collect()))).expect("it is possible");
+    let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("valid setup");
+    timeline.edit(invoke(Order::Several((1..=5).map(|tag| letter(1, tag)).collect()))).expect("valid edit");
     timeline.advance(40 * MS);
     timeline
 }
 
 fn read(timeline: &Timeline) -> usize {
-    timeline.world().typed::<Probe>().node(id(1)).expect("it is up").heard.len() - 1
+    timeline.world().typed::<Probe>().node(id(1)).expect("the node is up").heard.len() - 1
 }
 
 #[test]
@@ -40,8 +40,8 @@ fn a_moment_counts_the_events_of_its_time() {
 
 #[test]
 fn a_moment_at_the_tip_can_be_taken_back() {
-    let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("a setup that can run");
-    timeline.edit(invoke(Order::Several((1..=5).map(|tag| letter(1, tag)).collect()))).expect("it is possible");
+    let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("valid setup");
+    timeline.edit(invoke(Order::Several((1..=5).map(|tag| letter(1, tag)).collect()))).expect("valid edit");
     timeline.advance(10 * MS);
     assert_eq!(read(&timeline), 5);
     timeline.seek(Moment { time: 10 * MS, ties: 2 });
@@ -50,32 +50,32 @@ fn a_moment_at_the_tip_can_be_taken_back() {
 
 #[test]
 fn a_moment_between_ties_that_are_not_simulated_yet_can_be_reached() {
-    let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("a setup that can run");
-    timeline.edit(invoke(Order::Several((1..=5).map(|tag| letter(1, tag)).collect()))).expect("it is possible");
+    let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("valid setup");
+    timeline.edit(invoke(Order::Several((1..=5).map(|tag| letter(1, tag)).collect()))).expect("valid edit");
     timeline.seek(Moment { time: 10 * MS, ties: 2 });
     assert_eq!((read(&timeline), timeline.world().moment()), (2, Moment { time: 10 * MS, ties: 2 }));
-    timeline.edit(crash(1)).expect("it is up");
+    timeline.edit(crash(1)).expect("the node is up");
     timeline.advance(20 * MS);
     assert_eq!(timeline.branches().count(), 1);
-    assert_eq!(timeline.world().counters().delivered, 4, "request, response, and two letters");
+    assert_eq!(timeline.world().counters().delivered, 4, "request, response, and two packets");
 }
 
 #[test]
 fn an_edit_between_ties_replays_between_them() {
     let mut timeline = ties();
     timeline.seek(Moment { time: 10 * MS, ties: 2 });
-    timeline.edit(crash(1)).expect("it is up");
-    timeline.edit(Edit::Restart(id(1))).expect("it is down");
+    timeline.edit(crash(1)).expect("the node is up");
+    timeline.edit(Edit::Restart(id(1))).expect("the node is down");
     timeline.advance(50 * MS);
     assert_eq!(read(&timeline), 3);
     let edits: Vec<_> = timeline.edits().map(|(_, moment, edit)| (moment, edit.clone())).collect();
     assert_eq!(edits[1].0, Moment { time: 10 * MS, ties: 2 });
     assert_eq!(edits[2].0, Moment { time: 10 * MS, ties: 3 });
     let mut journal = Journal::off();
-    let mut fresh = World::new(&probe::setup(3, 1), &mut journal).expect("a setup that can run");
+    let mut fresh = World::new(&probe::setup(3, 1), &mut journal).expect("valid setup");
     for (moment, edit) in edits {
         fresh.run_to(moment, &mut journal);
-        fresh.apply(&edit, &mut journal).expect("it is possible");
+        fresh.apply(&edit, &mut journal).expect("valid edit");
     }
     fresh.run_to(Moment::after(50 * MS), &mut journal);
     assert_eq!(fresh.digest(), timeline.world().digest());
@@ -90,8 +90,8 @@ fn the_clock_can_stand_anywhere_between_events_and_after_the_last() {
         assert_eq!(timeline.world().time(), time * MS);
     }
     assert_eq!(timeline.world().steps(), steps);
-    assert_eq!(timeline.tip().time(), 40 * MS, "looking back forgets nothing");
-    timeline.edit(crash(2)).expect("it is up");
+    assert_eq!(timeline.tip().time(), 40 * MS, "seeking back keeps the tip");
+    timeline.edit(crash(2)).expect("the node is up");
     assert_eq!((timeline.branches().count(), timeline.world().time()), (1, 25 * MS), "nothing happened after it");
 }
 
@@ -100,7 +100,7 @@ fn the_start_of_the_run_can_be_reached() {
     let mut timeline = ties();
     for seek in [Moment { time: 0, ties: 0 }, Moment { time: 0, ties: 2 }] {
         timeline.seek(seek);
-        assert_eq!((timeline.world().steps(), timeline.world().time()), (StepId(3), 0), "boots are not taken apart");
+        assert_eq!((timeline.world().steps(), timeline.world().time()), (StepId(3), 0), "the cursor never stops between boots");
     }
     timeline.advance(20 * MS);
     timeline.seek_step(StepId(0));
@@ -113,9 +113,9 @@ fn stepping_shows_the_time_of_each_step() {
     let mut timeline = ties();
     let last = StepId(timeline.tip().steps().0 - 1);
     timeline.seek_step(last);
-    assert_eq!(timeline.world().time(), 10 * MS, "not the time up to which the run is known");
+    assert_eq!(timeline.world().time(), 10 * MS, "the step's time, not the tip's");
     assert_eq!(timeline.world().steps(), timeline.tip().steps());
-    assert!(!timeline.step_forward() || timeline.world().time() > 40 * MS, "the next events are the client's patience");
+    assert!(!timeline.step_forward() || timeline.world().time() > 40 * MS, "the next events are the client's timeouts");
     timeline.seek_step(last);
     let mut seen = Vec::new();
     while timeline.step_back() {
@@ -133,12 +133,12 @@ fn stepping_shows_the_time_of_each_step() {
 #[test]
 fn acting_in_the_past_grows_a_branch_and_leaves_the_old_one_as_it_was() {
     let setup = Setup { config: 10 * MS, ..probe::setup(3, 1) };
-    let mut timeline = Timeline::new(&setup).expect("a setup that can run");
+    let mut timeline = Timeline::new(&setup).expect("valid setup");
     timeline.advance(300 * MS);
     let old = (timeline.world().digest(), timeline.world().steps());
     timeline.seek(Moment::after(100 * MS));
     let forked = timeline.world().steps();
-    timeline.edit(crash(1)).expect("it is up");
+    timeline.edit(crash(1)).expect("the node is up");
     timeline.advance(200 * MS);
     let new = timeline.world().digest();
     let branches: Vec<_> = timeline.branches().collect();
@@ -159,13 +159,13 @@ fn acting_in_the_past_grows_a_branch_and_leaves_the_old_one_as_it_was() {
 #[test]
 fn a_branch_can_leave_before_the_branch_that_the_cursor_is_on_began() {
     let setup = Setup { config: 10 * MS, ..probe::setup(3, 1) };
-    let mut timeline = Timeline::new(&setup).expect("a setup that can run");
+    let mut timeline = Timeline::new(&setup).expect("valid setup");
     timeline.advance(300 * MS);
     timeline.seek(Moment::after(200 * MS));
-    timeline.edit(crash(1)).expect("it is up");
+    timeline.edit(crash(1)).expect("the node is up");
     timeline.advance(300 * MS);
     timeline.seek(Moment::after(100 * MS));
-    timeline.edit(crash(2)).expect("it is up");
+    timeline.edit(crash(2)).expect("the node is up");
     timeline.advance(300 * MS);
     let branches: Vec<_> = timeline.branches().collect();
     assert_eq!(branches[2].parent, Some(BranchId(0)), "the step before it belongs to the first branch");
@@ -182,11 +182,11 @@ fn a_branch_can_leave_before_the_branch_that_the_cursor_is_on_began() {
 fn seeking_before_a_branch_shows_the_clock_of_the_past() {
     let mut timeline = ties();
     timeline.advance(100 * MS);
-    timeline.edit(invoke(letter(1, 9))).expect("it is possible");
+    timeline.edit(invoke(letter(1, 9))).expect("valid edit");
     timeline.advance(200 * MS);
     timeline.seek(Moment::after(60 * MS));
-    timeline.edit(crash(2)).expect("it is up");
-    // The branch's first keyframe stands at 60 ms; 30 ms has as many steps before it.
+    timeline.edit(crash(2)).expect("the node is up");
+    // The branch's first keyframe is at 60 ms, and the same number of steps precedes 30 ms.
     timeline.seek(Moment::after(30 * MS));
     assert_eq!(timeline.world().time(), 30 * MS);
     assert!(timeline.world().typed::<Probe>().node(id(2)).is_some());
@@ -197,7 +197,7 @@ fn seeking_before_a_branch_shows_the_clock_of_the_past() {
 fn the_next_time_sees_an_edit_that_was_made_before() {
     let mut timeline = ties();
     timeline.advance(60 * MS);
-    timeline.edit(crash(2)).expect("it is up");
+    timeline.edit(crash(2)).expect("the node is up");
     timeline.advance(90 * MS);
     timeline.seek(Moment::after(50 * MS));
     assert_eq!(timeline.next_time(), Some(60 * MS));
@@ -211,13 +211,13 @@ fn the_next_time_sees_an_edit_that_was_made_before() {
 
 #[test]
 fn an_edit_at_the_time_of_an_event_that_it_makes_happen() {
-    let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("a setup that can run");
-    timeline.edit(invoke(letter(1, 1))).expect("it is possible");
+    let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("valid setup");
+    timeline.edit(invoke(letter(1, 1))).expect("valid edit");
     timeline.advance(5 * MS);
     let act = |act| Edit::NextMessage { from: id(0), to: id(1), kind: None, act };
-    timeline.edit(act(MessageAct::Deliver)).expect("it is possible");
-    timeline.edit(Edit::Latency(Latency::Constant(0))).expect("it is possible");
-    timeline.edit(invoke(letter(1, 2))).expect("it is possible");
+    timeline.edit(act(MessageAct::Deliver)).expect("valid edit");
+    timeline.edit(Edit::Latency(Latency::Constant(0))).expect("valid edit");
+    timeline.edit(invoke(letter(1, 2))).expect("valid edit");
     let ties: Vec<_> = timeline.edits().map(|(_, moment, _)| moment.ties).collect();
     assert_eq!(ties, [Moment::ALL, Moment::ALL, 1, 2]);
     timeline.advance(20 * MS);
@@ -242,11 +242,11 @@ fn a_cut_budget_changes_no_seek() {
         };
         times.map(digest).collect::<Vec<_>>()
     };
-    let expected = digests(Timeline::new(&setup).expect("a setup that can run"));
+    let expected = digests(Timeline::new(&setup).expect("valid setup"));
     assert!(expected.iter().max().expect("there are some").0.0 > 1_500);
     for (interval, budget) in [(1, 0), (1, 20_000), (3, 100_000), (0, usize::MAX), (u32::MAX, 0)] {
         assert_eq!(
-            digests(Timeline::with_budget(&setup, interval, budget).expect("a setup that can run")),
+            digests(Timeline::with_budget(&setup, interval, budget).expect("valid setup")),
             expected,
             "{interval} {budget}"
         );

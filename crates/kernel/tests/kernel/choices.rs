@@ -1,4 +1,4 @@
-//! Who decides: a tape repeats a run, a script prepares the protocol's choices.
+//! Choosers: a tape replays a run, and a script supplies the protocol's choices.
 
 use crate::bench::{Bench, id};
 use crate::sketch::probe::{self, Heard, Order};
@@ -50,10 +50,10 @@ fn a_tape_repeats_its_run_under_another_seed() {
 fn a_tape_of_another_run_is_noticed() {
     let (_, _, tape) = record(&lively(5));
     let other = Setup { config: 45 * MS, ..lively(5) };
-    assert!(run(&other, Chooser::tape(5, Rc::clone(&tape))).2.diverged(), "another beat");
+    assert!(run(&other, Chooser::tape(5, Rc::clone(&tape))).2.diverged(), "a different heartbeat interval");
     let mut other = lively(5);
     other.network.latency = Latency::Constant(10 * MS);
-    assert!(run(&other, Chooser::tape(5, tape)).2.diverged(), "another latency, that needs no draw");
+    assert!(run(&other, Chooser::tape(5, tape)).2.diverged(), "a constant latency, which draws nothing");
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Clients ask one thing at a time, follow redirects, retry, and give up.
+//! Clients run one operation at a time, follow redirects, retry, and time out.
 
 use crate::bench::{Bench, id};
 use crate::sketch::probe::{self, Heard, Order};
@@ -10,7 +10,7 @@ fn invoke(client: u16, op: Order, target: Option<u16>) -> Edit {
     Edit::invoke(id(client), op, target.map(id))
 }
 
-/// The orders that a node saw: when, from whom, with which serial number.
+/// Returns the time, client and serial number of each request that a node received.
 fn orders(bench: &Bench, node: u16) -> Vec<(u64, u16, u32)> {
     let orders = bench.heard(node).into_iter().filter_map(|(time, heard)| match heard {
         Heard::Order { client, serial } => Some((time, client, serial)),
@@ -19,7 +19,7 @@ fn orders(bench: &Bench, node: u16) -> Vec<(u64, u16, u32)> {
     orders.collect()
 }
 
-/// When operations ended, of which client, with which serial number, and how.
+/// Returns the time, client, serial number and outcome of each completed operation.
 fn ends(bench: &Bench) -> Vec<(u64, u16, u32, Outcome<u32>)> {
     let ends = bench.journal.operations().iter().filter_map(|event| match &event.stage {
         OperationStage::Ended(outcome) => Some((event.time, event.client.0, event.serial, outcome.typed())),
@@ -39,11 +39,11 @@ fn a_client_may_come_late_and_leave_early() {
     assert_eq!(bench.world.check(&Edit::Join(id(3))), Err(EditError::IsMember(id(3))));
     bench.apply(&ask);
     assert_eq!(ends(&bench), []);
-    // The answer is on its way.
+    // The operation is still in flight.
     bench.apply(&Edit::Leave(id(3)));
     assert_eq!(ends(&bench), [(0, 3, 1, Outcome::Unknown)]);
     bench.run_to(1_000 * MS);
-    assert_eq!(ends(&bench).len(), 1, "nobody is there to hear it");
+    assert_eq!(ends(&bench).len(), 1, "the absent client receives no response");
     assert_eq!(bench.world.members(), 3, "no node has left");
 }
 
@@ -56,7 +56,7 @@ fn a_redirect_with_a_hint_is_followed_at_once() {
     assert_eq!(ends(&bench), [(0, 3, 1, Outcome::Ok(2))]);
     bench.apply(&invoke(3, Order::Persist(1), None));
     bench.run_to(1);
-    assert_eq!(orders(&bench, 2).len(), 2, "the client remembers whom it asked last");
+    assert_eq!(orders(&bench, 2).len(), 2, "the client remembers the node it contacted last");
 }
 
 #[test]
@@ -125,7 +125,7 @@ fn a_late_answer_is_ignored() {
     bench.run_to(390 * MS);
     bench.order(0, Order::Ignore);
     bench.run_to(510 * MS);
-    assert_eq!(ends(&bench), [(150 * MS, 2, 1, Outcome::Unknown)], "the answers to the first came after 400 ms");
+    assert_eq!(ends(&bench), [(150 * MS, 2, 1, Outcome::Unknown)], "the responses to the first operation arrived after 400 ms");
     assert_eq!(bench.world.client(id(2)).map(|client| client.serial), Some(2));
     bench.run_to(2_000 * MS);
     assert_eq!(ends(&bench)[1..], [(540 * MS, 2, 2, Outcome::Unknown)]);
@@ -178,7 +178,7 @@ fn a_client_survives_a_server_that_is_down() {
 fn a_client_that_is_led_back_to_a_silent_node_goes_on_to_the_others() {
     let mut bench = Bench::new(&Setup { policy: policy(100, 10_000), ..probe::setup(4, 1) });
     bench.apply(&Edit::Crash(id(0), DiskFate::Kept));
-    // Whoever is up sends the client to the one that is down.
+    // Every live node redirects the client to the crashed one.
     bench.order(0, Order::Redirect(Some(0)));
     bench.run_to(499 * MS);
     let asked = |node| orders(&bench, node).into_iter().map(|(time, ..)| time / MS).collect::<Vec<_>>();

@@ -1,4 +1,4 @@
-//! The same setup and edits are the same run; the algorithms behind it are pinned.
+//! The same setup and edits produce the same run, and the underlying algorithms are pinned.
 
 use crate::bench::{Bench, id, letter};
 use crate::sketch::{coordinator, gossip, probe};
@@ -6,17 +6,17 @@ use consistory_kernel::{
     Chooser, Digest, DiskFate, Edit, Journal, Latency, MS, Moment, Protocol, Purpose, Setup, StepId, World,
 };
 
-/// Runs and returns what every step looked like, and the digest after it.
+/// Runs a setup, and returns a description of each step with the digest after it.
 fn trace<P: Protocol>(setup: &Setup<P>, edits: &[(u64, Edit)], until: u64) -> Vec<(String, u64)> {
     let mut journal = Journal::from_step(StepId(0));
-    let mut world = World::new(setup, &mut journal).expect("a setup that can run");
+    let mut world = World::new(setup, &mut journal).expect("valid setup");
     let mut trace = Vec::new();
     for (time, edit) in edits {
         while world.is_due(Moment::after(*time)) && world.step(&mut journal) {
             trace.push((format!("{:?}", journal.steps().last()), world.digest()));
         }
         world.run_to(Moment::after(*time), &mut journal);
-        world.apply(edit, &mut journal).expect("the edit is possible");
+        world.apply(edit, &mut journal).expect("valid edit");
         trace.push((format!("{edit:?}"), world.digest()));
     }
     while world.is_due(Moment::after(until)) && world.step(&mut journal) {
@@ -91,7 +91,7 @@ fn every_edit_is_in_the_digest_even_before_it_has_consequences() {
 
 #[test]
 fn one_more_draw_in_one_stream_does_not_shift_the_others() {
-    // A timer with a range draws from its own stream: the travel times of what follows stay the same.
+    // A timer range draws from its own stream, so later latencies are unchanged.
     let arrivals = |draws: u8| {
         let mut setup = probe::setup(2, 1);
         setup.network.latency = Latency::Uniform(1, 1_000_000);
@@ -153,9 +153,9 @@ fn the_digest_of_a_small_run_is_pinned() {
 fn a_rumour_reaches_a_thousand_nodes_in_the_same_way_each_time() {
     let run = |seed| {
         let mut journal = Journal::off();
-        let mut world = World::new(&gossip::setup(1_000, seed), &mut journal).expect("a setup that can run");
+        let mut world = World::new(&gossip::setup(1_000, seed), &mut journal).expect("valid setup");
         let edit = Edit::invoke(id(1_000), crate::sketch::gossip::Rumour(7), None);
-        world.apply(&edit, &mut journal).expect("the client is there");
+        world.apply(&edit, &mut journal).expect("the client exists");
         world.run_to(Moment::after(3_000 * MS), &mut journal);
         assert_eq!(world.reached(), 1 << gossip::EVERYBODY_KNOWS, "{} know", world.monitor().count);
         assert!(world.findings().is_empty() && world.halted().is_none());

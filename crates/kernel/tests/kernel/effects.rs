@@ -1,4 +1,4 @@
-//! What a step does, and in which order.
+//! The effects of a step, and their order.
 
 use crate::bench::{Bench, id, letter};
 use crate::sketch::probe::{self, Heard, Order};
@@ -31,7 +31,7 @@ fn effects_are_applied_as_writes_timers_messages_answers() {
     let letter = |tag| Heard::Message { from: 0, tag };
     assert_eq!(kinds, [Heard::Timer(7), letter(1), letter(2)]);
     let last = bench.journal.steps().last().expect("something happened");
-    assert_eq!((last.kind, last.actor), (StepKind::Deliver, id(1)), "the answer reaches the client last");
+    assert_eq!((last.kind, last.actor), (StepKind::Deliver, id(1)), "the response reaches the client last");
     assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![1, 2]));
     assert_eq!(bench.world.counters().forced_writes, 2);
 }
@@ -108,7 +108,7 @@ fn properties_are_judged_after_every_step_of_a_node() {
     assert_eq!(bench.world.monitor().steps, 2, "the boots");
     bench.order(0, letter(1, 1));
     bench.run_to(20 * MS);
-    assert_eq!(bench.world.monitor().steps, 4, "the order and the letter; the answer concerns only the client");
+    assert_eq!(bench.world.monitor().steps, 4, "the request and the packet; the response involves only the client");
     bench.apply(&Edit::Crash(id(0), DiskFate::Kept));
     assert_eq!(bench.world.monitor().steps, 5);
 }
@@ -120,6 +120,6 @@ fn counters_count() {
     bench.run_to(20 * MS);
     let counters = bench.world.counters();
     assert_eq!((counters.messages, counters.bytes), (2, 123));
-    assert_eq!(counters.delivered, 4, "request and response, and two letters");
+    assert_eq!(counters.delivered, 4, "request and response, and two packets");
     assert_eq!((counters.dropped, counters.operations_ok), (0, 1));
 }

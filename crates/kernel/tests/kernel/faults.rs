@@ -1,4 +1,4 @@
-//! Crashes, pauses and wrong clocks.
+//! Crashes, pauses and clock skew.
 
 use crate::bench::{Bench, id, letter};
 use crate::sketch::probe::{self, Heard, Order};
@@ -13,7 +13,7 @@ fn arm(timer: u8, after: u64) -> Order {
 }
 
 fn booted(bench: &Bench, node: u16) -> (u64, Heard) {
-    bench.world.node(id(node)).expect("it is up").heard[0]
+    bench.world.node(id(node)).expect("the node is up").heard[0]
 }
 
 #[test]
@@ -26,12 +26,12 @@ fn a_crash_drops_what_is_volatile_and_keeps_what_is_durable() {
     bench.apply(&Edit::Crash(id(0), DiskFate::Kept));
     assert!(bench.world.node(id(0)).is_none());
     assert!(bench.world.timers(id(0)).is_empty());
-    assert_eq!(bench.world.process(id(0)).expect("it is a process").status, ProcessStatus::Crashed);
+    assert_eq!(bench.world.process(id(0)).expect("the process exists").status, ProcessStatus::Crashed);
     assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![4, 5]));
     bench.run_to(10 * MS);
-    assert_eq!(bench.letters(1), [(10 * MS, 2)], "what it had sent goes on");
+    assert_eq!(bench.letters(1), [(10 * MS, 2)], "messages that it sent are still delivered");
     let last = bench.journal.steps().iter().rfind(|step| step.actor == id(0)).expect("something reached it");
-    assert_eq!((last.kind, last.time), (StepKind::Lose, 10 * MS), "what reaches a node that is down is lost");
+    assert_eq!((last.kind, last.time), (StepKind::Lose, 10 * MS), "a message to a crashed node is lost");
     bench.run_to(30 * MS);
     bench.apply(&Edit::Restart(id(0)));
     assert_eq!(booted(&bench, 0), (30 * MS, Heard::Booted(2)));
@@ -49,7 +49,7 @@ fn a_crash_can_take_the_disk() {
     assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![9, 4]));
     bench.apply(&Edit::Crash(id(0), DiskFate::Lost));
     assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![]));
-    assert_eq!(bench.world.disk(id(1)).map(|disk| &disk.0), Some(&vec![8]), "the others' disks are whole");
+    assert_eq!(bench.world.disk(id(1)).map(|disk| &disk.0), Some(&vec![8]), "other disks are intact");
     bench.apply(&Edit::Restart(id(0)));
     assert_eq!(booted(&bench, 0), (0, Heard::Booted(0)));
 }
@@ -65,7 +65,7 @@ fn a_message_to_a_node_that_is_back_in_time_arrives() {
     assert_eq!(bench.letters(1), [(10 * MS, 1)]);
 }
 
-/// Letters 1 and 2 reach node 1 in the order 2, 1; its timers 3 and 4 fire in between and after.
+/// Packets reach paused node 1 in the order 2, 1. Its timer 3 fires between them, and timer 4 afterwards.
 fn paused() -> Bench {
     let mut bench = bench(2);
     bench.order(0, letter(1, 1));
@@ -80,9 +80,9 @@ fn paused() -> Bench {
 fn a_pause_buffers_and_resume_delivers_in_the_order_of_arrival() {
     let mut bench = paused();
     bench.run_to(50 * MS);
-    assert_eq!(bench.heard(1).len(), 1, "only the order that armed the timers");
+    assert_eq!(bench.heard(1).len(), 1, "only the command that armed the timers");
     bench.apply(&Edit::Resume(id(1)));
-    assert_eq!(bench.heard(1).len(), 1, "resuming is one step, what waited are others");
+    assert_eq!(bench.heard(1).len(), 1, "the backlog runs in steps after the resume");
     assert_eq!(bench.world.next_time(), Some(50 * MS));
     bench.run_to(100 * MS);
     let letter = |tag| Heard::Message { from: 0, tag };
@@ -119,7 +119,7 @@ fn a_crash_ends_a_pause_and_loses_only_what_has_arrived() {
     bench.run_to(5 * MS);
     let dropped = bench.world.counters().dropped;
     bench.apply(&Edit::Crash(id(1), DiskFate::Kept));
-    assert_eq!(bench.world.counters().dropped - dropped, 1, "letter 2 waited at the node");
+    assert_eq!(bench.world.counters().dropped - dropped, 1, "packet 2 waited at the node");
     bench.apply(&Edit::Restart(id(1)));
     bench.run_to(100 * MS);
     assert_eq!(bench.heard(1), [(10 * MS, Heard::Message { from: 0, tag: 1 })]);
@@ -161,7 +161,7 @@ fn a_stale_place_in_a_backlog_does_not_touch_the_message_that_took_it_over() {
         bench.run_to(20 * MS);
         bench.act(1, MessageAct::Drop);
         bench.run_to(20 * MS);
-        // The slot of the dropped letter is free again, and this one takes it.
+        // One of these packets reuses the dropped packet's slot.
         bench.order(0, Order::Several((0..5).map(|tag| letter(2, tag)).collect()));
         bench.apply(&if crash { Edit::Crash(id(1), DiskFate::Kept) } else { Edit::Resume(id(1)) });
         bench.run_to(29 * MS);
@@ -239,9 +239,9 @@ fn a_fast_clock_fires_early_and_shows_its_own_time() {
     bench.run_to(400 * MS);
     let (shown, _) = bench.timers(0)[0];
     assert_eq!(shown, 100 * MS + 150 * MS, "its own clock has advanced by what the timer was set to");
-    let clock = bench.world.process(id(0)).expect("it is a process");
+    let clock = bench.world.process(id(0)).expect("the process exists");
     assert_eq!(clock.local(400 * MS), 100 * MS + 345 * MS);
-    assert_eq!(bench.world.process(id(1)).expect("it is a process").local(400 * MS), 400 * MS);
+    assert_eq!(bench.world.process(id(1)).expect("the process exists").local(400 * MS), 400 * MS);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Reaching a limit ends the run with a finding that can be seen, and never hangs.
+//! Reaching a limit halts the run with a visible mark, and never hangs.
 
 use crate::bench::{Bench, id, letter};
 use crate::sketch::probe::{self, Order, Probe};
@@ -11,7 +11,7 @@ fn limited(limits: Limits) -> Setup<Probe> {
     Setup { limits, ..probe::setup(3, 1) }
 }
 
-/// The run has ended, says so once, and only time goes on.
+/// Checks that the run has halted, has recorded that once, and now only advances its clock.
 fn check_ended(bench: &mut Bench, limit: Limit, word: &'static str) {
     assert_eq!(bench.world.halted(), Some(limit));
     let (digest, steps) = (bench.world.digest(), bench.world.steps());
@@ -73,7 +73,7 @@ fn scheduled_at_a_node_that_does_not_wake_up() {
 fn effects() {
     let mut bench = Bench::new(&limited(Limits { effects: 10, ..Limits::default() }));
     bench.order(0, Order::Several(vec![letter(1, 1); 9]));
-    assert_eq!(bench.world.halted(), None, "with the answer these are ten");
+    assert_eq!(bench.world.halted(), None, "ten effects, including the response");
     bench.order(0, Order::Several(vec![letter(1, 1); 10]));
     check_ended(&mut bench, Limit::Effects, "kernel.limit.effects");
 }
@@ -85,13 +85,13 @@ fn waiting_operations_are_refused() {
     (0..3).for_each(|_| bench.apply(&invoke));
     let digest = bench.world.digest();
     assert_eq!(bench.world.apply(&invoke, &mut bench.journal), Err(EditError::TooManyWaiting(id(3))));
-    assert_eq!((bench.world.digest(), bench.world.halted()), (digest, None), "the run goes on");
+    assert_eq!((bench.world.digest(), bench.world.halted()), (digest, None), "the run continues");
 }
 
 #[test]
 fn a_timeline_ends_at_a_limit_and_can_be_scrubbed() {
     let setup = Setup { config: MS, ..limited(Limits { steps: 500, ..Limits::default() }) };
-    let mut timeline = Timeline::new(&setup).expect("a setup that can run");
+    let mut timeline = Timeline::new(&setup).expect("valid setup");
     timeline.advance(1_000_000 * MS);
     assert_eq!(timeline.world().halted(), Some(Limit::Steps));
     assert_eq!(timeline.world().time(), 1_000_000 * MS);

@@ -1,4 +1,4 @@
-//! The kernel's integration tests: what a run does, told by protocols that were made for asking.
+//! The kernel's integration tests, which use small purpose-built protocols.
 
 #[path = "../sketch/mod.rs"]
 mod sketch;

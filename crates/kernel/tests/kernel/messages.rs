@@ -1,10 +1,10 @@
-//! What somebody does to a chosen message, and what comes of it to the microsecond.
+//! Actions on individual messages, and their exact timing.
 
 use crate::bench::{Bench, id, letter, tag_of};
 use crate::sketch::probe::{self, Order};
 use consistory_kernel::{Edit, Fate, MS, MessageAct};
 
-/// Letter 1 left node 0 for node 1 at time 0 and arrives at 10 ms; it is 4 ms on its way now.
+/// Packet 1 left node 0 for node 1 at time 0 and arrives at 10 ms. The time is now 4 ms.
 fn under_way() -> Bench {
     let mut bench = Bench::new(&probe::setup(2, 1));
     bench.order(0, letter(1, 1));
@@ -76,7 +76,7 @@ fn a_message_that_will_be_lost_is_lost_at_the_same_place_when_delayed() {
     bench.run_to(52 * MS);
     assert_eq!(bench.flight(1).fate, Fate::Doomed { at: 55 * MS, wall: true });
     bench.act(1, MessageAct::Delay(8 * MS));
-    // Of 8 ms to go it has 16 now; the wall was 3 ms ahead, and is 6 now.
+    // The remaining 8 ms become 16, so the cut that was 3 ms ahead is now 6 ms ahead.
     let flight = bench.flight(1);
     assert_eq!(flight.fate, Fate::Doomed { at: 58 * MS, wall: true });
     assert_eq!((flight.departed_at, flight.arrives_at), (48 * MS, 68 * MS));
@@ -129,7 +129,7 @@ fn next_message_waits_for_one_that_is_not_sent_yet() {
     bench.order(0, letter(1, 2));
     bench.run_to(100 * MS);
     assert_eq!(bench.letters(0).len() + bench.letters(2).len(), 2, "other links are left alone");
-    assert_eq!(bench.letters(1), [(30 * MS, 2), (35 * MS, 1)], "each order is used up by one message");
+    assert_eq!(bench.letters(1), [(30 * MS, 2), (35 * MS, 1)], "each interceptor applies to one message");
     assert_eq!(bench.flight(2).fate, Fate::Held { since: 20 * MS });
 }
 
@@ -159,7 +159,7 @@ fn releasing_the_next_message_means_the_oldest_that_is_held() {
     bench.apply(&next(MessageAct::Release, Some(9)));
     bench.apply(&next(MessageAct::Hold, Some(9)));
     bench.order(0, letter(1, 9));
-    assert_eq!(bench.flight(9).fate, Fate::Held { since: 100 * MS }, "a release of nothing is not kept for later");
+    assert_eq!(bench.flight(9).fate, Fate::Held { since: 100 * MS }, "a release without a match sets no interceptor");
 }
 
 #[test]
@@ -191,7 +191,7 @@ fn the_oldest_message_is_the_one_sent_first_wherever_it_is_kept() {
         bench.act(tag, MessageAct::Deliver);
     }
     bench.run_to(MS);
-    // Letters 0 to 4 have left their slots to these.
+    // These reuse the slots of packets 0 to 4.
     for tag in 10..16 {
         bench.order(0, letter(1, tag));
     }

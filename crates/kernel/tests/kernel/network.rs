@@ -1,4 +1,4 @@
-//! How messages travel: latency, loss, duplication, bandwidth, cut links, partitions.
+//! The network model: latency, loss, duplication, bandwidth, cut links and partitions.
 
 use crate::bench::{Bench, id, letter};
 use crate::sketch::probe::{self, Order};
@@ -8,7 +8,7 @@ fn bench(nodes: u16) -> Bench {
     Bench::new(&probe::setup(nodes, 1))
 }
 
-/// Sends that many letters at once.
+/// Returns a command that sends `count` packets at once.
 fn flood(count: usize) -> Order {
     Order::Several(vec![letter(1, 1); count])
 }
@@ -111,7 +111,7 @@ fn a_partition_stops_what_is_sent_and_what_is_in_flight() {
     bench.order(2, letter(0, 5));
     bench.run_to(30 * MS);
     assert_eq!(bench.letters(1), [(10 * MS, 1), (14 * MS, 3)], "within a group everything passes");
-    assert_eq!(bench.letters(2), [], "the one in flight met the wall, the later one too");
+    assert_eq!(bench.letters(2), [], "the partition drops both the in-flight and the later message");
     assert_eq!(bench.letters(0), []);
     let lost: Vec<_> = bench.journal.steps().iter().filter(|step| step.kind == StepKind::Lose).collect();
     assert_eq!(lost.iter().map(|step| step.time).collect::<Vec<_>>(), [9 * MS, 9 * MS, 10 * MS]);
@@ -132,7 +132,7 @@ fn a_wall_that_comes_and_goes_while_a_message_travels_does_not_stop_it() {
     bench.run_to(4 * MS);
     bench.apply(&Edit::Heal);
     bench.run_to(50 * MS);
-    assert_eq!(bench.letters(1), [(10 * MS, 1)], "what was sent into the wall is lost all the same");
+    assert_eq!(bench.letters(1), [(10 * MS, 1)], "a message sent during the partition is still lost");
 }
 
 #[test]
@@ -158,7 +158,7 @@ fn bandwidth_makes_messages_wait_for_each_other_at_their_sender() {
     let frame = 64;
     assert_eq!(bench.letters(1), [(frame + 12 * MS, 1), (frame + 16 * MS, 3)]);
     assert_eq!(bench.letters(2), [(frame + 14 * MS, 2)]);
-    // The answer to the client left last; only then the client gave its second order.
+    // The response left last, and only then did the client send its second command.
     assert_eq!(bench.letters(0), [(frame + 6 * MS + frame + frame + 12 * MS, 4)]);
     bench.run_to(200 * MS);
     bench.order(0, big(1, 5));

@@ -1,4 +1,4 @@
-//! Random edits at random moments: wherever the cursor goes, the world is the one that a fresh replay gives.
+//! After random edits at random moments, every cursor position gives the same world as a fresh replay.
 
 use crate::bench::{id, letter};
 use crate::sketch::probe::{self, Notebook, Order, Probe};
@@ -7,7 +7,7 @@ use consistory_kernel::{
 };
 use proptest::prelude::*;
 
-/// What is compared: the digest, the nodes' states, and the time of the step with its place among those of that time.
+/// The compared state: digest, node states, network, and the step's time and tie index.
 #[derive(Debug, PartialEq)]
 struct Snapshot {
     digest: u64,
@@ -24,10 +24,10 @@ fn snapshot(world: &World<Probe>, time: Time) -> Snapshot {
 
 type Edits = Vec<(StepId, Moment, Edit)>;
 
-/// A fresh replay: the world after every step, by how many steps lie before it.
+/// Replays from scratch and returns the world after every step, indexed by step count.
 fn replay(setup: &Setup<Probe>, edits: &Edits, until: Time) -> Vec<Snapshot> {
     let mut journal = Journal::off();
-    let mut world = World::new(setup, &mut journal).expect("a setup that can run");
+    let mut world = World::new(setup, &mut journal).expect("valid setup");
     let boots = usize::from(world.node_count());
     let mut snapshots: Vec<_> = (0..=boots).map(|_| snapshot(&world, 0)).collect();
     for (step, moment, edit) in edits {
@@ -36,7 +36,7 @@ fn replay(setup: &Setup<Probe>, edits: &Edits, until: Time) -> Vec<Snapshot> {
         }
         world.run_to(*moment, &mut journal);
         assert_eq!(world.steps(), *step, "the moment of an edit is its step");
-        world.apply(edit, &mut journal).expect("it was possible before");
+        world.apply(edit, &mut journal).expect("the edit was valid in the original run");
         snapshots.push(snapshot(&world, world.time()));
     }
     while world.is_due(Moment::after(until)) && world.step(&mut journal) {
@@ -45,7 +45,7 @@ fn replay(setup: &Setup<Probe>, edits: &Edits, until: Time) -> Vec<Snapshot> {
     snapshots
 }
 
-/// How many steps of a replay lie before a moment.
+/// Returns how many steps of a replay precede `moment`.
 fn steps_before(snapshots: &[Snapshot], moment: Moment, boots: usize) -> usize {
     let made = &snapshots[1..];
     let earlier = made.iter().take_while(|snapshot| snapshot.time < moment.time).count();
@@ -67,7 +67,7 @@ enum Action {
 const END: Time = 200 * MS;
 
 fn action() -> impl Strategy<Value = Action> {
-    // Half of the times are round, where letters of constant latency meet.
+    // Half of the times are whole milliseconds, where packets with constant latency tie.
     let time = || prop_oneof![0..END, (0..END / MS).prop_map(|ms| ms * MS)];
     let ties = prop_oneof![Just(Moment::ALL), 0..6_u32];
     prop_oneof![
@@ -108,7 +108,7 @@ fn edit(what: u8, node: u16) -> Edit {
     }
 }
 
-/// A timeline and what is expected of it.
+/// A timeline and its expected state.
 struct Model {
     setup: Setup<Probe>,
     timeline: Timeline,
@@ -121,7 +121,7 @@ impl Model {
     fn new(seed: u64, interval: u32, budget: usize) -> Self {
         let mut setup = Setup { seed, config: 8 * MS, ..probe::setup(4, 1) };
         setup.network.duplicate = 100_000;
-        let timeline = Timeline::with_budget(&setup, interval, budget).expect("a setup that can run");
+        let timeline = Timeline::with_budget(&setup, interval, budget).expect("valid setup");
         let expected = replay(&setup, &Vec::new(), 2 * END);
         Self { setup, timeline, edits: vec![Vec::new()], expected }
     }
@@ -130,7 +130,7 @@ impl Model {
         self.timeline.current().0 as usize
     }
 
-    /// The cursor is where it should be, and the world there is the right one.
+    /// Checks the cursor's position and the world there.
     fn check(&self, moment: Option<Moment>) {
         let world = self.timeline.world();
         let steps = world.steps().0 as usize;
@@ -230,7 +230,7 @@ impl Model {
         self.check(None);
     }
 
-    /// The worlds of a branch are those of a fresh replay, also where the cursor is not; and the cursor stays there.
+    /// Checks that a branch's worlds match a fresh replay, and that reading them does not move the cursor.
     fn check_worlds(&self, branch: BranchId, edits: &Edits) {
         let cursor = || (self.timeline.current(), self.timeline.world().moment(), self.timeline.world().digest());
         let before = cursor();
@@ -240,32 +240,32 @@ impl Model {
         for time in (0..=tip.time()).step_by(47_000) {
             for ties in [0, 2, Moment::ALL] {
                 let moment = Moment { time, ties };
-                let world = self.timeline.world_at(branch, moment).expect("it is known");
+                let world = self.timeline.world_at(branch, moment).expect("already simulated");
                 let expected = &expected[steps_before(&expected, moment, 4).min(known)];
                 assert_eq!(&snapshot(world.typed(), expected.time), expected, "{branch:?} {moment:?}");
                 assert_eq!(world.time(), time);
             }
         }
-        assert!(self.timeline.world_at(branch, Moment::after(tip.time() + 1)).is_none(), "nobody knows that yet");
+        assert!(self.timeline.world_at(branch, Moment::after(tip.time() + 1)).is_none(), "past the tip");
         assert_eq!(cursor(), before);
     }
 
-    /// Every branch is still what it was, step by step, and its journal tells of the same steps.
+    /// Checks that every branch and its journal still match a fresh replay, step by step.
     fn check_branches(&mut self) {
         for (number, edits) in (0..).zip(&self.edits) {
             self.check_worlds(BranchId(number), edits);
         }
-        let after_the_last = BranchId(u32::try_from(self.edits.len()).expect("few"));
+        let after_the_last = BranchId(u32::try_from(self.edits.len()).expect("fits in u32"));
         assert!(self.timeline.world_at(after_the_last, Moment::after(0)).is_none());
         for branch in 0..self.edits.len() {
-            assert!(self.timeline.switch(BranchId(u32::try_from(branch).expect("few"))));
+            assert!(self.timeline.switch(BranchId(u32::try_from(branch).expect("fits in u32"))));
             let path = &self.edits[branch];
             assert!(self.timeline.edits().map(|(step, moment, _)| (step, moment)).eq(path.iter().map(|e| (e.0, e.1))));
             self.expected = replay(&self.setup, path, 2 * END);
             let known = self.timeline.tip().steps();
-            // The boots are not taken apart.
+            // The cursor never stops between the initial boots.
             for step in (4..known.0).step_by(37) {
-                let world = self.timeline.world_after(StepId(step)).expect("it is known");
+                let world = self.timeline.world_after(StepId(step)).expect("already simulated");
                 let expected = &self.expected[step as usize + 1];
                 assert_eq!(&snapshot(world.typed(), expected.time), expected, "after step {step} of {branch}");
             }
@@ -274,14 +274,14 @@ impl Model {
                 self.timeline.seek_step(StepId(steps - 1));
                 assert_eq!(self.timeline.world().steps(), StepId(steps));
                 self.check(None);
-                let record = self.timeline.record(StepId(steps - 1)).expect("it is known");
+                let record = self.timeline.record(StepId(steps - 1)).expect("already simulated");
                 assert_eq!(record.time, self.expected[steps as usize].time);
             }
             self.check_path();
         }
     }
 
-    /// The path's segments follow each other without a gap.
+    /// Checks that the path's segments are contiguous.
     fn check_path(&self) {
         let mut next = StepId(0);
         for segment in self.timeline.path() {

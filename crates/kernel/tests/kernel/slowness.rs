@@ -1,4 +1,4 @@
-//! Slow nodes, slow disks, torn disks, wrong clocks, links that come and go, messages that are overtaken.
+//! Slow nodes, slow disks, torn writes, clock jumps, flapping links and reordering.
 
 use crate::bench::{Bench, id, letter};
 use crate::sketch::probe::{self, Heard, Order};
@@ -37,7 +37,7 @@ fn what_waits_at_a_slow_node_happens_once_every_fault_has_ended() {
         }
         bench.apply(&Edit::Calm);
         bench.run_to(20 * MS);
-        assert_eq!(bench.letters(1), [(20 * MS, 1), (20 * MS, 2), (20 * MS, 3)], "in the order in which it came");
+        assert_eq!(bench.letters(1), [(20 * MS, 1), (20 * MS, 2), (20 * MS, 3)], "in arrival order");
     }
 }
 
@@ -87,7 +87,7 @@ fn a_crash_undoes_a_write_that_is_not_done() {
     bench.apply(&Edit::Crash(id(0), DiskFate::Kept));
     assert_eq!(bench.world.disk(id(0)).map(|disk| &disk.0), Some(&vec![3]));
     bench.run_to(200 * MS);
-    assert_eq!(bench.letters(1), [], "and what was to follow it");
+    assert_eq!(bench.letters(1), [], "the step's message is lost too");
 }
 
 #[test]
@@ -98,7 +98,7 @@ fn a_step_is_judged_once_its_slow_disk_has_it() {
     bench.order(0, Order::Persist(4));
     bench.run_to(50 * MS - 1);
     let observed = |bench: &Bench| (bench.world.monitor().steps, bench.world.monitor().read);
-    assert_eq!(observed(&bench), (4, 1), "the other's step does not show what is being written");
+    assert_eq!(observed(&bench), (4, 1), "the other node's step does not expose the incomplete write");
     let known = bench.world.digest();
     assert!(bench.step());
     assert_eq!((bench.world.time(), observed(&bench)), (50 * MS, (5, 2)));
@@ -168,7 +168,7 @@ fn a_clock_that_jumps_does_not_move_timers() {
     assert_eq!(bench.heard(0).last().map(|(time, _)| *time), Some(0), "no clock goes below 0");
 }
 
-/// The letters that pass a link, one sent every 10 ms.
+/// Sends one packet every 10 ms and returns the tags of those that arrive.
 fn passing(bench: &mut Bench, letters: u8) -> Vec<u8> {
     for tag in 0..letters {
         bench.run_to(Time::from(tag) * 10 * MS + MS);
@@ -183,7 +183,7 @@ fn a_flapping_link_comes_and_goes_until_it_is_mended() {
     let mut bench = bench(2);
     bench.apply(&Edit::Flap { from: id(0), to: id(1), up: 40 * MS, down: 60 * MS });
     assert_eq!(bench.world.network().flapping().collect::<Vec<_>>(), [(id(0), id(1))]);
-    // Sent at 1, 11, 21, …; a letter passes if the link is open when it is sent and when it arrives, 10 ms later.
+    // Sent at 1, 11, 21, … ms. A packet arrives if the link is up both when it is sent and 10 ms later.
     assert_eq!(passing(&mut bench, 20), [6, 7, 8, 16, 17, 18]);
     bench.apply(&Edit::Mend(id(0), id(1)));
     assert_eq!(bench.world.network().flapping().count(), 0);
@@ -227,7 +227,7 @@ fn calm_ends_every_fault() {
         let whole = (process.slow, process.disk_delay, process.skew_ppm);
         assert_eq!((process.status, whole), (consistory_kernel::ProcessStatus::Up, (0, 0, 0)));
     }
-    let booted = bench.world.node(id(0)).expect("it is up").heard[0];
+    let booted = bench.world.node(id(0)).expect("the node is up").heard[0];
     assert_eq!(booted, (5 * MS, Heard::Booted(0)));
 }
 
@@ -239,9 +239,9 @@ fn a_crash_undoes_a_message_whatever_was_done_to_it_while_it_waited() {
         let mut bench = bench(2);
         bench.apply(&Edit::SlowDisk(id(0), 50 * MS));
         bench.order(0, Order::Several(vec![Order::Persist(4), letter(1, 1)]));
-        let message = bench.world.flights().find(|flight| flight.to == id(1)).expect("the letter").id;
+        let message = bench.world.flights().find(|flight| flight.to == id(1)).expect("the packet is in flight").id;
         for act in [first, second] {
-            // What is not held cannot be released.
+            // Releasing a message that is not held fails.
             let _ = bench.world.apply(&Edit::Message(message, act), &mut bench.journal);
             bench.run_to(bench.world.time() + 5 * MS);
         }

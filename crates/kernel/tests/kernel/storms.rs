@@ -1,4 +1,4 @@
-//! Storms of random faults: within their budget, the same for the same seed, and over when they are over.
+//! Random fault injection stays within its budget, is deterministic, and clears all of its faults.
 
 use crate::bench::Bench;
 use crate::sketch::probe;
@@ -20,7 +20,7 @@ fn faults(bench: &Bench) -> Vec<(Time, u8)> {
     faults.map(|step| (step.time, step.detail)).collect()
 }
 
-/// Whether nothing is wrong any more.
+/// Returns whether no fault is active.
 fn is_whole(bench: &Bench) -> bool {
     let network = bench.world.network();
     let whole = |node| {
@@ -58,7 +58,7 @@ fn the_seed_decides() {
     assert_ne!(run(1), run(2));
 }
 
-/// The most nodes that were down, paused or apart at once.
+/// Returns the largest number of nodes that were down, paused or disconnected at once.
 fn worst(seed: u64, storm: Storm) -> usize {
     let mut bench = raging(seed, storm);
     let mut worst = 0;

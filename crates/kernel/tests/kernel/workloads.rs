@@ -1,4 +1,4 @@
-//! Clients that work by themselves: pace, mix, whom they ask, and how patient each is.
+//! Client workloads: pacing, operation mix, target selection and timeouts.
 
 use crate::bench::{Bench, id};
 use crate::sketch::probe::{self, Heard, Order};
@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 const CLIENT: u16 = 2;
 
-/// Half reads, half writes; answered at once, because clients are near.
+/// Returns a workload of half reads and half writes. Client latency is zero, so responses are immediate.
 fn workload(pace: Pace) -> Workload {
     Workload { weights: [1, 1, 0, 0], keys: 2, pace, target: Target::Last, operations: None }
 }

@@ -1,4 +1,4 @@
-//! Two-phase commit: node 0 coordinates, the others vote and obey; votes and decisions are forced to disk.
+//! Two-phase commit. Node 0 coordinates and the others participate. Votes and decisions are forced to disk.
 
 use consistory_kernel::{
     Answer, ClientPolicy, Cx, Event, Fact, Limits, MS, MarkKind, Network, Observation, Observer, Operation, Parameter,
@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 #[derive(Clone, Copy, Debug, Hash)]
 pub(crate) struct Commit;
 
-/// The transaction is the client's operation, so that a retry is the same transaction.
+/// A transaction id: the client and serial number, so that a retry is the same transaction.
 pub(crate) type Tx = (ProcessId, u32);
 
 const COORDINATOR: ProcessId = ProcessId(0);
@@ -22,7 +22,7 @@ pub(crate) const COMMITTED: u8 = 1;
 /// `Sometimes`: a transaction is aborted.
 pub(crate) const ABORTED: u8 = 2;
 
-/// What a node has on disk about a transaction.
+/// A node's log record for a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Entry {
     /// A participant voted yes and may not change its mind.
@@ -42,15 +42,15 @@ pub(crate) enum Message {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) enum Timer {
-    /// The coordinator has waited long enough for votes.
+    /// The coordinator's timeout for votes.
     Votes(Tx),
-    /// The coordinator tells its decision again.
+    /// The coordinator retransmits its decision.
     Repeat(Tx),
-    /// A participant in doubt asks.
+    /// An in-doubt participant queries the coordinator.
     InDoubt(Tx),
 }
 
-/// The state of a node: its log, and what the coordinator waits for.
+/// A node's log and, at the coordinator, the votes and outstanding acknowledgements.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub(crate) struct Node {
     pub(crate) log: BTreeMap<Tx, Entry>,
@@ -61,13 +61,13 @@ pub(crate) struct Node {
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Config {
     pub(crate) patience: Time,
-    /// A participant votes no once in so many times; 0 for never.
+    /// A participant votes no with probability 1 in this number; 0 means never.
     pub(crate) refuses: u32,
 }
 
 #[derive(Clone, Copy, Hash)]
 pub(crate) enum Mutant {
-    /// A participant forgets its yes in a crash.
+    /// A participant does not persist its yes vote.
     VoteNotForced,
 }
 
@@ -146,7 +146,7 @@ fn on_vote(cx: &mut Cx<'_, Commit>, node: &mut Node, from: ProcessId, tx: Tx, ye
 fn on_ask(cx: &mut Cx<'_, Commit>, node: &mut Node, from: ProcessId, tx: Tx) {
     match node.log.get(&tx) {
         Some(entry) => cx.send(from, Message::Decide(tx, *entry == Entry::Committed)),
-        // Nobody can have committed what a restarted coordinator has no record of.
+        // No participant can have committed a transaction that the restarted coordinator has no record of.
         None if !node.votes.contains_key(&tx) => decide(cx, node, tx, false),
         None => {}
     }
@@ -169,14 +169,14 @@ fn on_client(cx: &mut Cx<'_, Commit>, node: &mut Node, tx: Tx) {
     }
 }
 
-/// What a client asks.
+/// The only client operation.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub(crate) struct Begin;
 
 #[derive(Clone, Default, Hash)]
 pub(crate) struct Atomicity;
 
-/// What is on a disk.
+/// A node's durable log.
 #[derive(Clone, Debug, Default, PartialEq, Hash)]
 pub(crate) struct Log(pub(crate) BTreeMap<Tx, Entry>);
 
@@ -288,7 +288,7 @@ impl Protocol for Commit {
     }
 }
 
-/// A cluster with one client, patience of 100 ms and the default network.
+/// Returns a setup with one client, a 100 ms timeout and the default network.
 pub(crate) fn setup(nodes: u16, seed: u64) -> Setup<Commit> {
     Setup {
         nodes,

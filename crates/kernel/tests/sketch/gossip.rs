@@ -1,4 +1,4 @@
-//! Push gossip: in every round, a node that knows the rumour tells it to one peer that somebody else chooses.
+//! Push gossip: in each round, every informed node sends the rumour to one random peer.
 
 use consistory_kernel::{
     Answer, ClientPolicy, Cx, Event, Limits, MS, Network, Never, Observation, Observer, Operation, Parameter,
@@ -16,7 +16,7 @@ pub(crate) const EVERYBODY_KNOWS: u8 = 0;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub(crate) struct Round;
 
-/// Which nodes know, as far as was observed.
+/// The monitor, which tracks the informed nodes.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Informed {
     known: Vec<bool>,
@@ -37,7 +37,7 @@ fn learn(cx: &mut Cx<'_, Gossip>, node: &mut u32, rumour: u32) {
     }
 }
 
-/// What nodes and clients tell.
+/// A rumour, used both as message and as client operation.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub(crate) struct Rumour(pub(crate) u32);
 
@@ -74,7 +74,7 @@ impl Observer<Gossip> for Informed {
 }
 
 impl Protocol for Gossip {
-    /// A round.
+    /// The duration of a round.
     type Config = Time;
     /// The newest rumour; 0 for none.
     type Node = u32;
@@ -111,7 +111,7 @@ impl Protocol for Gossip {
     }
 }
 
-/// Rounds of 100 ms on the network as it is by default.
+/// Returns a setup with 100 ms rounds and the default network.
 pub(crate) fn setup(nodes: u16, seed: u64) -> Setup<Gossip> {
     Setup {
         nodes,

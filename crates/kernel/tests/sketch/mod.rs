@@ -1,4 +1,4 @@
-//! Sketches of protocols that exercise the kernel's trait; none of them is shipped.
+//! Minimal protocols that exercise the kernel's trait. None of them is shipped.
 
 pub(crate) mod coordinator;
 pub(crate) mod gossip;

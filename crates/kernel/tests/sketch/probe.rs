@@ -1,4 +1,4 @@
-//! A node that does what its client orders and writes down what happens to it, with its own clock's time.
+//! A probe node, which executes its client's commands and logs every event with its local time.
 
 use consistory_kernel::{
     Answer, ClientPolicy, Cx, Event, Latency, Limits, MS, Network, Observation, Observer, OpKind, Operation, Parameter,
@@ -9,7 +9,7 @@ use consistory_kernel::{
 #[derive(Clone, Copy, Debug, Hash)]
 pub(crate) struct Probe;
 
-/// What a client can order; unless the order is about the answer, it is answered at once.
+/// A client's command. The node responds immediately, unless the command says otherwise.
 #[derive(Clone, Debug, Hash, PartialEq)]
 pub(crate) enum Order {
     Send { to: u16, tag: u8, bytes: u32 },
@@ -24,7 +24,7 @@ pub(crate) enum Order {
     Ignore,
 }
 
-/// What happened to a node.
+/// An event in a node's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(crate) enum Heard {
     Booted(usize),
@@ -34,20 +34,20 @@ pub(crate) enum Heard {
     Chosen(u32),
 }
 
-/// A letter on the wire.
+/// A message between probes.
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Letter {
     pub(crate) tag: u8,
     pub(crate) bytes: u32,
 }
 
-/// What a node knows: each happening with the time on its own clock.
+/// A node's state: its events with their local times.
 #[derive(Clone, Debug, PartialEq, Hash)]
 pub(crate) struct Notebook {
     pub(crate) heard: Vec<(Time, Heard)>,
 }
 
-/// Counts the steps that were observed, and how much of the first node's notebook.
+/// The monitor, which counts observed steps and the longest observed log of the first node.
 #[derive(Clone, Debug, Default, Hash)]
 pub(crate) struct Observed {
     pub(crate) steps: u32,
@@ -94,7 +94,7 @@ fn obey(cx: &mut Cx<'_, Probe>, node: &mut Notebook, order: &Order) -> Option<An
     Some(Answer::Done(u32::from(cx.me().0)))
 }
 
-/// What is on a disk.
+/// A node's durable log.
 #[derive(Clone, Debug, Default, PartialEq, Hash)]
 pub(crate) struct Log(pub(crate) Vec<u32>);
 
@@ -127,7 +127,7 @@ impl Operation for Order {
 
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
         match kind {
-            // An order that changes nothing, and tells which object was meant.
+            // A command that changes nothing and identifies the key.
             OpKind::Read => Some(Order::Disarm(u8::try_from(key).ok()?)),
             OpKind::Write => Some(Order::Persist(u32::try_from(value).ok()?)),
             OpKind::CompareAndSet | OpKind::Append | OpKind::ReadList => None,
@@ -144,7 +144,7 @@ impl Observer<Probe> for Observed {
 }
 
 impl Protocol for Probe {
-    /// Whether nodes talk by themselves: each sends a letter to its neighbour at each beat of a timer, if not 0.
+    /// The heartbeat interval. If it is nonzero, each node periodically sends a packet to its neighbour.
     type Config = Time;
     type Node = Notebook;
     type Durable = Log;
@@ -194,10 +194,10 @@ impl Protocol for Probe {
     }
 }
 
-/// The timer of nodes that talk by themselves.
+/// The heartbeat timer.
 pub(crate) const BEAT: u8 = 200;
 
-/// Letters take 10 ms, and clients talk to nodes without delay, so that an order is obeyed when it is given.
+/// Returns a setup with 10 ms between nodes and no client latency, so that commands execute immediately.
 pub(crate) fn setup(nodes: u16, clients: u16) -> Setup<Probe> {
     let mut network = Network::default();
     network.latency = Latency::Constant(10 * MS);

@@ -1,68 +1,70 @@
-//! The search: breadth first, on one thread, with nothing kept of a state that was expanded but its fingerprint.
+//! The single-threaded breadth-first search. It keeps only the fingerprint of an expanded state.
 
 use super::space::{Kind, Space};
 use super::table::{Insert, ROOT, Table, key};
 use std::collections::VecDeque;
 
-/// More distinct states than this are never kept.
+/// The maximum number of distinct states in a search.
 pub const STATES_MAX: u32 = u32::MAX - 1;
 
-/// Progress is told whenever so many states have been expanded.
+/// The number of state expansions between progress reports.
 const EXPANSIONS_BETWEEN_REPORTS: u32 = 1 << 16;
 
-/// What a space promises so that a counterexample can be found again.
-const AGAIN: &str = "a space gives the same states each time";
+/// The requirement that lets a counterexample be reconstructed.
+const AGAIN: &str = "a space must be deterministic";
 
-/// How far a search has come.
+/// The progress of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// Distinct states that were found.
+    /// The number of distinct states found.
     pub distinct: u32,
-    /// States that wait to be expanded.
+    /// The number of states waiting to be expanded.
     pub queue: u64,
-    /// The level that is being expanded; the initial states are level 1.
+    /// The level being expanded; the initial states are level 1.
     pub depth: u32,
 }
 
-/// What a search came to.
+/// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explored {
-    /// Distinct states; with symmetry, states that do not differ by a permutation only.
+    /// The number of distinct states. With symmetry reduction, states that are permutations of each other count once.
     pub distinct: u32,
-    /// The initial states and every step's successor, with duplicates.
+    /// The number of initial states and successors generated, including duplicates.
     pub generated: u64,
-    /// Levels of the breadth-first search, the initial states being the first: TLC's depth of the state graph.
+    /// The number of search levels, counting the initial states as the first. This is TLC's depth of the state graph.
     pub depth: u32,
     /// Whether every reachable state was expanded.
     pub complete: bool,
-    /// States outside the space's bounds, which were not expanded.
+    /// The number of states that were outside the space's bounds and therefore not expanded.
     pub outside: u64,
-    /// The `Always` properties that do not hold in the first state that was found to break any. The search ends there.
+    /// The `Always` properties that fail in the first violating state. The search ends there.
     pub findings: Vec<Finding>,
-    /// The `Reachable` properties that some state has, by their ids.
+    /// The ids of the `Reachable` properties that hold in some state.
     pub reached: Vec<&'static str>,
-    /// The others. They cannot be reached at all if the search is complete.
+    /// The ids of the other `Reachable` properties. If the search is complete, they are unreachable.
     pub unreached: Vec<&'static str>,
 }
 
-/// A violated property, with a shortest run that breaks it.
+/// A violated property with a shortest counterexample.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Finding {
     /// The property's id.
     pub property: &'static str,
-    /// What was claimed of it.
+    /// The property's kind.
     pub kind: Kind,
-    /// Steps from an initial state to the one that breaks it. None break any `Always` property in fewer.
+    /// The number of steps from an initial state to the violating one. No `Always` property can be violated in fewer.
     pub length: u32,
     /// The initial state, then each step.
     pub trace: Vec<String>,
-    /// The state that breaks it.
+    /// The violating state.
     pub state: String,
 }
 
-/// Explores a space until everything is known, an `Always` property is violated, `max_states` distinct states are kept
-/// and there is yet another, or `go_on` declines. It is asked from time to time and told how far the search has come.
-/// A state without successors is nothing special.
+/// Explores a state space breadth first.
+///
+/// The search ends when every state has been expanded, an `Always` property is violated, a state beyond `max_states` is
+/// found, or `should_continue` returns `false`. That callback periodically receives the progress. A state without
+/// successors is not reported as a deadlock.
 pub fn explore<S: Space>(space: &S, max_states: u32, go_on: &mut dyn FnMut(Progress) -> bool) -> Explored {
     let mut search = Search::new(space, max_states.min(STATES_MAX));
     space.initial(&mut |state| search.find(state, ROOT));
@@ -73,16 +75,16 @@ pub fn explore<S: Space>(space: &S, max_states: u32, go_on: &mut dyn FnMut(Progr
 struct Search<'a, S: Space> {
     space: &'a S,
     table: Table,
-    /// The states that wait to be expanded, in the order of discovery, which is that of their numbers.
+    /// The states waiting to be expanded, in discovery order, which is also the order of their numbers.
     queue: VecDeque<S::State>,
     generated: u64,
     outside: u64,
     depth: u32,
-    /// The properties that have to be looked at: neither violated nor reached so far.
+    /// The properties still to be checked: those neither violated nor reached so far.
     open: Vec<usize>,
-    /// Violated properties, each with the number of the state that breaks it.
+    /// The violated properties, each with the number of the violating state.
     broken: Vec<(usize, u32)>,
-    /// Whether the search ended before everything was known.
+    /// Whether the search ended early.
     has_ended: bool,
 }
 
@@ -132,7 +134,7 @@ impl<'a, S: Space> Search<'a, S> {
         }
     }
 
-    /// A state was found from another. Once the search has ended, the rest of a state's successors is passed over.
+    /// Records a successor of state `parent`. Does nothing once the search has ended.
     fn find(&mut self, state: S::State, parent: u32) {
         if self.has_ended {
             return;
@@ -183,7 +185,7 @@ impl<'a, S: Space> Search<'a, S> {
         }
     }
 
-    /// Walks from an initial state along the fingerprints that led to the state of that number.
+    /// Reconstructs the trace to state `number` by following its ancestors' fingerprints from an initial state.
     fn finding(&self, property: usize, number: u32) -> Finding {
         let space = self.space;
         let mut keys = self.table.ancestry(number).into_iter().rev();

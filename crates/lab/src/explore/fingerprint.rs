@@ -1,13 +1,13 @@
-//! The hash by which states are remembered.
+//! The hash that identifies visited states.
 
 /// The increment of `SplitMix64`: 2⁶⁴ divided by the golden ratio, made odd.
 const START: u64 = 0x9e37_79b9_7f4a_7c15;
 
-/// A fingerprint of words, the same on every target.
+/// Hashes `words` to a fingerprint that is the same on every target.
 ///
-/// Each word passes the finaliser of `SplitMix64` (Steele, Lea and Flood, "Fast Splittable Pseudorandom Number
-/// Generators", OOPSLA 2014; Stafford's variant 13), a bijection in which every bit of the output depends on every
-/// bit of the input. Of two sequences that differ only in one word, the fingerprints therefore always differ.
+/// Each word passes through the finaliser of `SplitMix64` (Steele, Lea and Flood, "Fast Splittable Pseudorandom Number
+/// Generators", OOPSLA 2014; Stafford's variant 13), a bijection in which every output bit depends on every input bit.
+/// Two sequences that differ in exactly one word therefore always have different fingerprints.
 pub fn fingerprint(words: &[u64]) -> u64 {
     words.iter().fold(START, |hash, word| mix(hash ^ word))
 }

@@ -1,6 +1,6 @@
-//! What can be explored: states, the steps between them, and what is claimed of them.
+//! [`Space`]: the states, transitions and properties of a model.
 
-/// What is claimed of a property.
+/// The kind of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// It holds in every reachable state.
@@ -10,7 +10,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// Its name in machine-readable output.
+    /// Returns its name in machine-readable output.
     pub const fn id(self) -> &'static str {
         match self {
             Self::Always => "always",
@@ -24,48 +24,49 @@ impl Kind {
 pub struct Property {
     /// Its id.
     pub id: &'static str,
-    /// What is claimed of it.
+    /// Its kind.
     pub kind: Kind,
 }
 
-/// A finite space of states.
+/// A finite state space.
 ///
-/// It is a value: asked twice, it gives the same states in the same order. A counterexample is found again that way,
-/// since no state is kept.
+/// It must be deterministic: repeated calls yield the same states in the same order. The search stores no visited
+/// states and relies on this to reconstruct counterexamples.
 pub trait Space {
-    /// One state. Small ones that own no memory make a search fast: it allocates nothing per state of its own.
+    /// A state. Small states without heap data are fastest, because the search itself does not allocate per state.
     type State;
-    /// What led from one state to the next.
+    /// The label of a transition.
     type Label;
 
-    /// What is claimed.
+    /// Returns the properties to check.
     fn properties(&self) -> &[Property];
 
     /// Visits every initial state.
     fn initial(&self, visit: &mut impl FnMut(Self::State));
 
-    /// Visits every step that is possible in a state, with the state after it. Steps that change nothing and several
-    /// steps to the same state count as they are visited, so that a specification's counts are TLC's.
+    /// Visits every enabled transition of `state` with its target state. Stuttering and duplicate transitions are
+    /// counted as visited, so that a specification's counts match TLC's.
     fn successors(&self, state: &Self::State, visit: &mut impl FnMut(Self::Label, Self::State));
 
-    /// A good hash of the state, such as [`fingerprint`](super::fingerprint()) gives: every bit depends on all of the
-    /// state. A space that is reduced by symmetry gives all states that differ by a permutation the same one. Then
-    /// the same steps, up to the permutation, must be possible in them, and the same properties hold.
+    /// Returns a well-mixed hash of `state`, such as one from [`fingerprint`](super::fingerprint()).
+    ///
+    /// For symmetry reduction, return the same hash for all permutations of a state. They must then have the same
+    /// transitions, up to the permutation, and satisfy the same properties.
     fn fingerprint(&self, state: &Self::State) -> u64;
 
-    /// Whether a state has a property, by its number among [`properties`](Self::properties).
+    /// Returns whether `state` satisfies the property at this index of [`properties`](Self::properties).
     fn holds(&self, state: &Self::State, property: usize) -> bool;
 
-    /// Whether a state lies within the bounds of the search. One outside counts and is judged, but what follows it is
-    /// not explored.
+    /// Returns whether `state` is within the bounds of the search. A state outside them is counted and checked, but not
+    /// expanded.
     fn within(&self, state: &Self::State) -> bool {
         let _ = state;
         true
     }
 
-    /// A state as a line of text.
+    /// Formats a state as one line.
     fn text(&self, state: &Self::State) -> String;
 
-    /// A step as a line of text.
+    /// Formats a transition as one line.
     fn describe(&self, label: &Self::Label) -> String;
 }

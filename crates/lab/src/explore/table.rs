@@ -1,51 +1,51 @@
-//! The fingerprints of all states that were found, and from which state each was found first.
+//! The fingerprints of all visited states, and the parent of each.
 
-/// An empty slot. No fingerprint is kept as this number.
+/// Marks an empty slot. No fingerprint is stored as this value.
 const EMPTY: u64 = 0;
 
-/// Slots of a new table; a power of two, as it stays.
+/// The initial number of slots. The size is always a power of two.
 const SLOTS: usize = 1 << 12;
 
-/// Stands for the parent of an initial state.
+/// The parent of an initial state.
 pub(super) const ROOT: u32 = u32::MAX;
 
-/// What came of an insertion.
+/// The result of an insertion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Insert {
-    /// It is new, and this is its number.
+    /// The state is new and has this number.
     New(u32),
-    /// It has been found before.
+    /// The state was already visited.
     Known,
-    /// It is new, and the table holds as many as it may.
+    /// The state is new, but the table is at its limit.
     Full,
 }
 
-/// A set of fingerprints with open addressing and linear probing: one cache line settles most questions.
+/// A set of fingerprints with open addressing and linear probing, so most lookups touch one cache line.
 ///
-/// The fingerprints are hashes already, so that their lowest bits are the slot. What is needed only for a
-/// counterexample stands in the order of discovery beside the slots, where it never gets in the way.
+/// Fingerprints are already hashes, so their low bits select the slot. The data that only counterexamples need is
+/// stored separately, in discovery order.
 pub(super) struct Table {
     slots: Vec<u64>,
-    /// In the order of discovery.
+    /// The fingerprints in discovery order.
     fingerprints: Vec<u64>,
-    /// The number of the state from which each was found first.
+    /// For each state, the number of the state from which it was first reached.
     parents: Vec<u32>,
     len: u32,
     max: u32,
 }
 
-/// How a fingerprint is kept.
+/// Maps a fingerprint to its stored form, which is never `EMPTY`.
 pub(super) const fn key(fingerprint: u64) -> u64 {
     if fingerprint == EMPTY { 1 } else { fingerprint }
 }
 
 impl Table {
-    /// A table for so many states at most.
+    /// Creates a table for at most `max` states.
     pub(super) fn new(max: u32) -> Self {
         Self { slots: vec![EMPTY; SLOTS], fingerprints: Vec::new(), parents: Vec::new(), len: 0, max }
     }
 
-    /// Adds a state that was found from another.
+    /// Inserts a state that was reached from `parent`.
     pub(super) fn insert(&mut self, fingerprint: u64, parent: u32) -> Insert {
         let key = key(fingerprint);
         let mut place = self.home(key);
@@ -69,12 +69,12 @@ impl Table {
         Insert::New(number)
     }
 
-    /// How many states there are.
+    /// Returns the number of states.
     pub(super) fn len(&self) -> u32 {
         self.len
     }
 
-    /// The keys from a state back to the initial state from which it was found.
+    /// Returns the keys on the path from a state back to its initial state.
     pub(super) fn ancestry(&self, number: u32) -> Vec<u64> {
         let mut keys = Vec::new();
         let mut at = number;
@@ -117,7 +117,7 @@ mod tests {
         let mut table = Table::new(u32::MAX - 1);
         let mut set = BTreeSet::new();
         for word in 0..100_000_u64 {
-            // Every number twice, not in a row.
+            // Each number occurs twice, but not consecutively.
             let fingerprint = fingerprint(&[word * 7 % 50_000]);
             let expected = if set.insert(fingerprint) { Insert::New(table.len()) } else { Insert::Known };
             assert_eq!(table.insert(fingerprint, ROOT), expected, "{word}");
@@ -125,7 +125,7 @@ mod tests {
         assert_eq!(table.len(), 50_000);
     }
 
-    /// All of these would like the same slot, and the last ones wrap around.
+    /// All these fingerprints map to the same slot, and probing wraps around.
     #[test]
     fn fingerprints_with_the_same_low_bits_are_told_apart() {
         let mut table = Table::new(u32::MAX - 1);

@@ -1,8 +1,9 @@
-//! Exploration of a protocol as it runs: every order of deliveries, time-outs, crashes and requests, within bounds.
+//! Bounded model checking of a protocol's implementation: every interleaving of deliveries, timeouts, crashes and
+//! requests.
 //!
-//! No time passes. Messages wait in flight until one of them is delivered, so that one that never is stands for one that
-//! is lost; clocks stand still, and what a protocol concludes from its clock, such as that a lease has ended, happens only
-//! as a time-out. A step is an edit of the scenario language, so that a counterexample is a scenario.
+//! No time passes. Messages stay in flight until they are picked for delivery, so one that is never picked models a
+//! loss. Clocks stand still, so anything that a protocol infers from its clock, such as lease expiry, happens only as a
+//! timeout. Each transition is an edit in the scenario language, which makes a counterexample a scenario.
 
 use super::{Explored, Finding, Kind, Progress, Property, Space, explore};
 use crate::Run;
@@ -16,25 +17,26 @@ use consistory_session::scenario;
 use std::cell::Cell;
 use std::fmt::Write;
 
-/// A message takes this long by itself: longer than any counterexample is played.
+/// The message latency during exploration. It is longer than the playback of any counterexample.
 const FOR_EVER: Time = 600_000 * MS;
 
-/// In the scenario of a counterexample the steps are so far apart.
+/// The interval between the steps of a counterexample's scenario.
 const STEP: Time = 10 * MS;
 
-/// Timers that are due at once fire with the step that armed them; more in a row are a mistake of the protocol.
+/// The maximum number of immediately due events that run with the step that caused them. More indicate a bug in the
+/// protocol.
 const AT_ONCE_MAX: u32 = 10_000;
 
-/// How far exploration goes.
+/// The bounds of an exploration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// How many time-outs there are in all.
+    /// The maximum number of timeouts in a run.
     pub timeouts: u8,
-    /// How many crashes there are in all; who has crashed may restart at any time.
+    /// The maximum number of crashes in a run. A crashed node may restart at any time.
     pub crashes: u8,
-    /// How many operations clients invoke in all.
+    /// The maximum number of client operations in a run.
     pub operations: u8,
-    /// What follows a state with more messages in flight is not explored.
+    /// States with more messages in flight than this are not expanded.
     pub messages: u16,
 }
 
@@ -44,15 +46,15 @@ impl Default for Bounds {
     }
 }
 
-/// What exploration came to, and the shortest counterexample as a scenario.
+/// The result of exploring a protocol.
 pub struct Worlds {
-    /// The figures; the traces are statements of the scenario language.
+    /// The statistics and violations. Trace steps are statements of the scenario language.
     pub explored: Explored,
-    /// A scenario that breaks what is violated.
+    /// A scenario that reproduces the first violation, if there is one.
     pub scenario: Option<String>,
 }
 
-/// Explores a protocol from a setup; otherwise as [`explore()`].
+/// Explores a protocol from `setup` within `bounds`. The other arguments are those of [`explore()`].
 pub fn explore_worlds(
     mut setup: AnySetup,
     bounds: Bounds,
@@ -83,8 +85,8 @@ pub fn explore_worlds(
     Worlds { explored, scenario }
 }
 
-/// Makes every timer of the protocol as much longer as its parameters allow, all by the same factor, so that none fires by
-/// itself while a counterexample is played.
+/// Scales all of the protocol's durations by the largest common factor that their ranges allow, so that no timer fires
+/// on its own during the playback of a counterexample.
 fn slow_timers(setup: &mut AnySetup) {
     use consistory_kernel::ParameterKind;
     let room = setup.spec.parameters().into_iter().filter_map(|parameter| {
@@ -110,13 +112,14 @@ struct Interleavings {
     instruments: &'static dyn Instruments,
     bounds: Bounds,
     properties: Vec<Property>,
-    /// For each of them its number in the protocol.
+    /// The protocol's index of each of those properties.
     numbers: Vec<u8>,
-    /// `Sometimes` properties that came true on any way: a state is judged only where it is found first.
+    /// The `Sometimes` properties reached on any path. The engine checks a state only on the first path that reaches
+    /// it.
     reached: Cell<u64>,
 }
 
-/// A world, and what of the bounds is used up.
+/// A world, and how much of each bound it has used.
 struct State {
     world: AnyWorld,
     timeouts: u8,
@@ -131,7 +134,7 @@ impl State {
 }
 
 impl Interleavings {
-    /// What becomes of a state when somebody does that, and everything that is due at once; nothing if it cannot be done.
+    /// Applies an edit and runs all immediately due events. Returns `None` if the edit is rejected.
     fn after(&self, mut state: State, edit: &Edit) -> Option<State> {
         let mut journal = Journal::off();
         state.world.apply(edit, &mut journal).ok()?;
@@ -145,7 +148,7 @@ impl Interleavings {
         Some(state)
     }
 
-    /// One delivery of each message that can be told from the others; of several that cannot, the oldest.
+    /// Returns one delivery for each distinguishable message in flight. Among identical messages it picks the oldest.
     fn deliveries(world: &AnyWorld) -> Vec<Edit> {
         let mut flights: Vec<_> = world.flights().collect();
         flights.sort_by_key(|flight| flight.id);
@@ -161,7 +164,7 @@ impl Interleavings {
             let mut alike =
                 flights.iter().filter(|other| (other.from, other.to, other.body.kind()) == (from, to, kind));
             let is_oldest = alike.next().is_some_and(|oldest| oldest.id == flight.id);
-            // By its kind where that is enough: a counterexample is read.
+            // Identify the message by kind if possible, which makes counterexamples easier to read.
             deliveries.push(if is_oldest {
                 Edit::NextMessage { from, to, kind: Some(kind), act: MessageAct::Deliver }
             } else {
@@ -171,7 +174,7 @@ impl Interleavings {
         deliveries
     }
 
-    /// The next operation: reads and writes in turn, of the clients in turn.
+    /// Returns the next operation. Clients take turns, and every third operation is a read.
     fn operation(&self, state: &State) -> Option<Edit> {
         let clients = self.setup.clients;
         if state.operations == self.bounds.operations || clients == 0 {
@@ -186,7 +189,7 @@ impl Interleavings {
         Some(Edit::Invoke { client: ProcessId(self.setup.nodes + u16::from(number) % clients), op, target: None })
     }
 
-    /// What was reached anywhere counts, and not only where a state was found first.
+    /// Replaces the engine's reachability results with those collected on all paths.
     fn correct(&self, explored: &mut Explored) {
         let is_reached = |place: usize| self.reached.get() >> self.numbers[place] & 1 == 1;
         let goals = self.properties.iter().enumerate().filter(|(_, property)| property.kind == Kind::Reachable);
@@ -195,7 +198,7 @@ impl Interleavings {
         (explored.reached, explored.unreached) = (ids(reached), ids(unreached));
     }
 
-    /// The steps as a scenario, each some time after the one before.
+    /// Formats a counterexample as a scenario with evenly spaced steps.
     fn scenario(&self, finding: &Finding) -> String {
         let start = Run { setup: self.setup.clone(), edits: Vec::new(), until: 0 };
         let mut text = format!("# Found by exploration: no shorter way breaks it.\n{}", start.text());
@@ -219,7 +222,7 @@ impl Space for Interleavings {
     }
 
     fn initial(&self, visit: &mut impl FnMut(State)) {
-        let world = self.setup.world(&mut Journal::off()).expect("whoever explores has a setup that can run");
+        let world = self.setup.world(&mut Journal::off()).expect("the explored setup is valid");
         visit(State { world, timeouts: 0, crashes: 0, operations: 0 });
     }
 

@@ -1,11 +1,11 @@
-//! What ends a search early, and what is said then.
+//! Early termination of a search, and what it reports.
 
 use crate::naive::explored;
 use crate::shapes::Graph;
 use consistory_lab::explore::models::two_phase::{Mutant, TwoPhase};
 use consistory_lab::explore::{Kind, Progress, Property, STATES_MAX, Space, explore, fingerprint};
 
-/// Counts up from 0, for ever.
+/// An unbounded counter from 0.
 struct Count {
     bound: u64,
 }
@@ -47,7 +47,7 @@ impl Space for Count {
     }
 }
 
-/// A space of exactly as many states as are allowed is complete; one more would not have been.
+/// A search is complete if the space has exactly `max_states` states, and incomplete if it has one more.
 #[test]
 fn a_limit_of_states_ends_the_search() {
     let model = TwoPhase::new(3);

@@ -1,4 +1,4 @@
-//! Each rule that can be switched off breaks its property, and the counterexample is a shortest one.
+//! Each mutant violates its property, and the counterexample is a shortest one.
 
 use crate::naive::{check_violation, explored};
 use consistory_lab::explore::models::chang_roberts::{self, ChangRoberts};
@@ -6,14 +6,14 @@ use consistory_lab::explore::models::paxos::{self, Paxos};
 use consistory_lab::explore::models::transaction_commit::{self, TransactionCommit};
 use consistory_lab::explore::models::two_phase::{self, TwoPhase};
 
-/// One aborts; the other prepares and commits alone.
+/// One resource manager aborts while another prepares and commits alone.
 #[test]
 fn a_resource_manager_that_commits_alone() {
     let model = TransactionCommit::new(3).mutated(transaction_commit::Mutant::CommitAlone);
     check_violation(&model, "consistent", 3);
 }
 
-/// One aborts; the other prepares, is counted, and commits with the transaction manager.
+/// One resource manager aborts while another prepares, is counted, and commits with the transaction manager.
 #[test]
 fn a_transaction_manager_that_commits_after_one() {
     for managers in 2..=4 {
@@ -45,7 +45,7 @@ fn a_leader_that_proposes_twice() {
     check_violation(&Paxos::new(3, 2, 2).mutated(paxos::Mutant::SecondProposal), "one-value-per-ballot", 7);
 }
 
-/// Without a second value nothing can be broken: it is what is proposed that matters.
+/// These mutants only affect which value is proposed, so they are harmless with a single value.
 #[test]
 fn one_value_alone_is_always_agreed_on() {
     for mutant in [paxos::Mutant::LoneQuorums, paxos::Mutant::AnyValue, paxos::Mutant::SecondProposal] {
@@ -54,7 +54,7 @@ fn one_value_alone_is_always_agreed_on() {
     }
 }
 
-/// The larger identity comes home before the smaller one arrives.
+/// The larger identity completes the ring before the smaller one arrives.
 #[test]
 fn a_candidate_that_forwards_larger_identities() {
     for (nodes, length) in [(2, 4), (3, 6), (4, 8), (5, 10)] {

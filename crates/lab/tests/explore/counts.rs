@@ -1,4 +1,4 @@
-//! The counts that are published with the specifications: `manifest.json` beside each in tlaplus/Examples.
+//! The state counts published in each specification's `manifest.json` in tlaplus/Examples.
 
 use crate::naive::{check_agreement, explored};
 use consistory_lab::explore::Space;
@@ -8,7 +8,7 @@ use consistory_lab::explore::models::paxos::Paxos;
 use consistory_lab::explore::models::transaction_commit::TransactionCommit;
 use consistory_lab::explore::models::two_phase::TwoPhase;
 
-/// Distinct states, generated ones, depth.
+/// Checks that a search is complete, finds no violation, and has the given counts.
 fn check(space: &impl Space, distinct: u32, generated: u64, depth: u32) {
     let explored = explored(space);
     assert_eq!((explored.distinct, explored.generated, explored.depth), (distinct, generated, depth));
@@ -29,7 +29,7 @@ fn two_phase() {
     check(&TwoPhase::new(3), 288, 1_146, 11);
 }
 
-/// The last comment of `TwoPhase.tla` names the distinct states.
+/// The final comment of `TwoPhase.tla` gives the number of distinct states.
 #[test]
 fn two_phase_of_six() {
     let explored = explored(&TwoPhase::new(6));
@@ -69,7 +69,7 @@ fn the_search_agrees_with_a_naive_one() {
     }
 }
 
-/// What the registry explores by default is what is published.
+/// The registry's default settings give the published counts.
 #[test]
 fn the_registry_opens_the_models() {
     let counts = MODELS.map(|model| {

@@ -1,4 +1,4 @@
-//! Exhaustive exploration: published counts, agreement with a naive search, broken rules, symmetry, bounds.
+//! Model checker tests: published counts, agreement with a naive search, mutants, symmetry and bounds.
 
 mod bounds;
 mod broken;

@@ -1,9 +1,9 @@
-//! The search that nobody can get wrong: whole states in a `BTreeSet`, one level after the other.
+//! A reference search that stores whole states in a `BTreeSet` and proceeds level by level.
 
 use consistory_lab::explore::{Explored, Kind, STATES_MAX, Space, explore};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a naive search of a whole space, violations or not, comes to.
+/// The result of a naive search, which continues past violations.
 pub(crate) struct Naive<State> {
     pub(crate) states: BTreeSet<State>,
     pub(crate) generated: u64,
@@ -11,7 +11,7 @@ pub(crate) struct Naive<State> {
     pub(crate) outside: u64,
     /// Violated `Always` properties, with the length of a shortest run to each.
     pub(crate) broken: BTreeMap<&'static str, u32>,
-    /// `Reachable` properties that some state has.
+    /// The `Reachable` properties that hold in some state.
     pub(crate) reached: BTreeSet<&'static str>,
 }
 
@@ -62,7 +62,7 @@ pub(crate) fn explored<S: Space>(space: &S) -> Explored {
     explore(space, STATES_MAX, &mut |_| true)
 }
 
-/// The search and the naive one agree on a space in which nothing is violated.
+/// Checks that the real and naive searches agree on a space without violations.
 pub(crate) fn check_agreement<S: Space<State: Ord + Clone>>(space: &S) {
     let (explored, naive) = (explored(space), naive(space));
     assert_eq!(naive.broken, BTreeMap::new());
@@ -76,7 +76,7 @@ pub(crate) fn check_agreement<S: Space<State: Ord + Clone>>(space: &S) {
     assert_eq!(explored.reached.len() + explored.unreached.len(), goals);
 }
 
-/// The search finds a shortest violation, and its trace can be walked to the state that it names.
+/// Checks that the search finds a shortest violation, and that its trace leads to the reported state.
 pub(crate) fn check_violation<S: Space<State: Ord + Clone>>(space: &S, property: &str, length: u32) {
     let (explored, naive) = (explored(space), naive(space));
     assert_eq!(naive.broken.values().min(), Some(&length), "the naive search");
@@ -89,7 +89,7 @@ pub(crate) fn check_violation<S: Space<State: Ord + Clone>>(space: &S, property:
     assert!(broken.iter().any(|state| space.text(state) == finding.state && !space.holds(state, number)));
 }
 
-/// The states to which a trace leads.
+/// Returns the states that a trace can lead to.
 fn walk<S: Space<State: Ord>>(space: &S, trace: &[String]) -> BTreeSet<S::State> {
     let mut states = BTreeSet::new();
     space.initial(&mut |state| {

@@ -1,14 +1,14 @@
-//! Spaces of any shape: several initial states, loops, dead ends, bounds, violations anywhere.
+//! Random graphs with several initial states, cycles, dead ends, bounds and violations.
 
 use crate::naive::{check_agreement, check_violation, naive};
 use consistory_lab::explore::{Kind, Property, Space, fingerprint};
 
-/// A graph that is drawn from a seed: some edges at each node, some nodes to begin with.
+/// A random graph, with edges and initial nodes derived from a seed.
 pub(crate) struct Graph {
     pub(crate) seed: u64,
     pub(crate) nodes: u64,
     pub(crate) degree: u64,
-    /// Nodes from this number on lie outside.
+    /// Nodes with this number or higher are out of bounds.
     pub(crate) bound: u64,
     /// The node that must not be reached.
     pub(crate) forbidden: u64,
@@ -93,5 +93,5 @@ fn what_is_forbidden_is_found_by_a_shortest_way() {
         check_violation(&graph(forbidden), "not-forbidden", length);
         longest = longest.max(length);
     }
-    assert!(longest > 5, "the ways are trivial, the longest has {longest} steps");
+    assert!(longest > 5, "the paths are trivial, the longest has {longest} steps");
 }

@@ -1,4 +1,4 @@
-//! Symmetry: fewer states, the same verdicts, and as many as there are orbits.
+//! Symmetry reduction keeps the verdicts and visits one state per orbit.
 
 use crate::naive::{check_violation, explored, naive};
 use consistory_lab::explore::Space;
@@ -19,7 +19,7 @@ fn check<S: Space<State: Ord + Clone>>(whole: &S, reduced: &S, orbits: u32) {
     assert_eq!(orbits_of_all.len(), orbits as usize, "every state has its orbit's fingerprint");
 }
 
-/// The multisets of consistent states: of working, prepared and aborted ones, or of prepared and committed ones.
+/// The orbits are the multisets of working, prepared and aborted states, or of prepared and committed states.
 #[test]
 fn transaction_commit() {
     for (managers, orbits) in [(2, 8), (3, 13), (4, 19), (5, 26)] {
@@ -43,7 +43,7 @@ fn paxos() {
     }
 }
 
-/// The counterexamples are as short, and can be walked, although most states were never kept as they are.
+/// Counterexamples are equally short and still replayable, although the search stores only orbits.
 #[test]
 fn violations_are_found_all_the_same() {
     let model = TransactionCommit::new(3).mutated(transaction_commit::Mutant::CommitAlone);

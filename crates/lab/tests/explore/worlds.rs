@@ -1,10 +1,10 @@
-//! Protocols as they run, explored within bounds: nothing breaks, missing rules do, and what breaks is a scenario.
+//! Bounded model checking of the real protocols: they are safe, their mutants are not, and counterexamples replay.
 
 use consistory_lab::explore::{Bounds, Worlds, explore_worlds};
 use consistory_protocols::{AnySetup, AnySpec, IDS, spec_of};
 use consistory_session::open_scenario;
 
-/// Three nodes and a client, with that rule switched off.
+/// Returns a setup with three nodes, one client and the given mutant.
 fn setup(spec: &'static AnySpec, mutant: Option<&str>) -> AnySetup {
     let mut setup = spec.defaults();
     setup.nodes = 3;
@@ -33,7 +33,7 @@ fn nothing_breaks_in_the_first_states_of_any_protocol() {
     for id in IDS {
         let bounds = Bounds { crashes: 1, ..Bounds::default() };
         let mut worlds = explore(id, Explore { mutant: None, bounds, states: 20_000 });
-        // These two take silence for a crash, and exploration lets any timer fire.
+        // These two protocols treat a timeout as a crash, and exploration lets any timer fire.
         let is_hasty = |trace: &[String]| {
             ["kademlia", "election"].contains(id) && trace.iter().any(|step| step.starts_with("timeout"))
         };

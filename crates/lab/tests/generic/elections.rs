@@ -1,28 +1,29 @@
-//! The published figures of Raft's elections, each by a sweep: Ongaro's dissertation, chapter 9.
+//! Sweeps that reproduce the Raft election results in chapter 9 of Ongaro's dissertation.
 
 use consistory_lab::{Summary, Sweep, sample};
 use consistory_session::{Overrides, Source};
 
-/// Runs a text with the seeds from 1 on; gives the sweep, and the fraction of runs in which the metric is at most that.
+/// Runs a scenario with seeds from 1. Returns the sweep, and the fraction of runs in which the metric is at most
+/// `bound`.
 fn sweep(text: &str, runs: u32, metric: &str, bound: f64) -> (Sweep, f64) {
     let metrics = [metric.to_owned()];
     let mut sweep = Sweep::of(&metrics);
     let mut at_most = 0;
     for seed in 1..=u64::from(runs) {
-        let sample = sample(Source::Text(text), &Overrides::default(), seed, &metrics).expect("a good scenario");
+        let sample = sample(Source::Text(text), &Overrides::default(), seed, &metrics).expect("valid scenario");
         at_most += u32::from(!sample.values[0].is_empty() && sample.values[0].iter().all(|value| *value <= bound));
         sweep.add(&sample);
     }
     (sweep, f64::from(at_most) / f64::from(runs))
 }
 
-/// `crash n5`, `crash n4`, …: servers that are down from the start.
+/// Returns statements that crash n5, n4, … at the start.
 fn down(servers: u32) -> String {
     (0..servers).map(|place| format!("at 0ms crash n{}\n", 5 - place)).collect::<Vec<_>>().concat()
 }
 
-/// P = Σ C(s,k) l^k (1−l)^(s−k) over k from c−1 to s, with c = s − ⌊n/2⌋ + 1: so many servers time out within one
-/// latency after the first that none of them finds a majority.
+/// P = Σ C(s,k) l^k (1−l)^(s−k) over k from c−1 to s, with c = s − ⌊n/2⌋ + 1: the probability that so many servers time
+/// out within one latency of the first that none wins a majority.
 fn split_vote_probability(live: i32, servers: i32, latency: f64) -> f64 {
     let choose = |k: i32| (0..k).fold(1.0, |product, i| product * f64::from(live - i) / f64::from(i + 1));
     let needed = live - servers / 2;

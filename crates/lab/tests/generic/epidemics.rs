@@ -1,9 +1,9 @@
-//! The published figures of epidemics, each by a sweep: Demers et al. 1987, Tables 1 to 3, of 1000 sites.
+//! Sweeps that reproduce Tables 1 to 3 of Demers et al. 1987, for 1,000 sites.
 
 use consistory_lab::{Sweep, sample};
 use consistory_session::{Overrides, Source};
 
-/// The share that never heard, the copies sent for each site, and the round in which the last one heard: averages.
+/// Returns the mean residue, updates sent per site, and round in which the last site was infected.
 fn epidemic(settings: &str, runs: u32) -> [f64; 3] {
     let text = format!(
         "protocol epidemics\nset nodes=1000 clients=1 rounds=synchronous every=100ms {settings}\n\
@@ -12,7 +12,7 @@ fn epidemic(settings: &str, runs: u32) -> [f64; 3] {
     let metrics = ["susceptible", "updates", "last_round"].map(str::to_owned);
     let mut sweep = Sweep::of(&metrics);
     for seed in 1..=u64::from(runs) {
-        sweep.add(&sample(Source::Text(&text), &Overrides::default(), seed, &metrics).expect("a good scenario"));
+        sweep.add(&sample(Source::Text(&text), &Overrides::default(), seed, &metrics).expect("valid scenario"));
     }
     let mean = |place: usize| sweep.pools[place].1.summary().expect("every run defines it").mean;
     [mean(0) / 1000.0, mean(1) / 1000.0, mean(2)]

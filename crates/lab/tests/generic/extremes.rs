@@ -1,4 +1,5 @@
-//! Far beyond what a protocol bears, with dials at their ends, anything may break. Nothing may panic, in a run or in its views.
+//! Outside a protocol's failure model and with extreme parameters, properties may fail, but neither the run nor its
+//! views may panic.
 
 use consistory_kernel::{Chooser, Journal, MS, Moment, ParameterKind, ProcessId, Purpose, Setting};
 use consistory_protocols::{AnySpec, stage};
@@ -55,7 +56,7 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
     for _ in 0..40 {
         let node = ProcessId(draw(setup.nodes.into()).try_into().expect("they are few"));
         let statement = statements[draw(statements.len())].replace('?', &setup.names().name(node));
-        // What is not possible now changes nothing.
+        // A rejected edit changes nothing.
         for edit in edits_of_statement(&setup, &statement).unwrap_or_default() {
             let _ = world.apply(&edit, &mut journal);
         }

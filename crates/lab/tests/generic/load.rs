@@ -1,4 +1,4 @@
-//! Clients that never rest: an operation costs no more messages late in a run than early.
+//! Under continuous client load, the message rate does not grow over time.
 
 use consistory_kernel::MS;
 use consistory_session::{Command, open_scenario};

@@ -1,4 +1,4 @@
-//! What must hold of every protocol of the registry, whatever it is; and the published figures, each by its sweep.
+//! Tests that apply to every registered protocol, and sweeps that reproduce published results.
 
 mod elections;
 mod epidemics;
@@ -11,7 +11,7 @@ mod systems;
 
 use consistory_protocols::{AnySpec, SPECS, spec_of};
 
-/// All protocols, or the one whose id is in the variable `PROTOCOL`.
+/// Returns all protocols, or only the one named by the environment variable `PROTOCOL`.
 fn specs() -> Vec<&'static AnySpec> {
     match std::env::var("PROTOCOL") {
         Ok(id) => vec![spec_of(&id).unwrap_or_else(|| panic!("PROTOCOL={id} is not the id of a protocol"))],

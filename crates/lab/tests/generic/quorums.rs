@@ -1,15 +1,15 @@
-//! The published figures of partial quorums, each by a sweep: Bailis et al. 2012.
+//! Sweeps that reproduce the partial quorum results of Bailis et al. 2012.
 
 use consistory_lab::{Sweep, sample};
 use consistory_session::{Overrides, Source};
 
-/// The Voldemort of `LinkedIn` on SSDs, as the paper fits it: all four travel times.
+/// The paper's fit for `LinkedIn`'s Voldemort on SSDs, used for all four latencies.
 const LNKD_SSD: &str = "0.9122*pareto:0.235ms,10+0.0878*exp:0.602ms";
-/// Yammer's Riak: writes, and the other three.
+/// The paper's fits for Yammer's Riak: one for writes, and one for the other three latencies.
 const YMMR_WRITES: &str = "0.939*pareto:3ms,3.35+0.061*exp:357.143ms";
 const YMMR_OTHERS: &str = "0.982*pareto:1.5ms,3.8+0.018*exp:46.083ms";
 
-/// The share of reads that see the write which was acknowledged as they began. Clients lose no time on their way.
+/// Returns the fraction of reads that see a write acknowledged just before they began. Client latency is zero.
 fn fresh(settings: &str, [write, others]: [&str; 2], runs: u32) -> f64 {
     let text = format!(
         "protocol quorum-store\n\
@@ -21,7 +21,7 @@ fn fresh(settings: &str, [write, others]: [&str; 2], runs: u32) -> f64 {
     let metrics = ["stale_reads".to_owned()];
     let mut sweep = Sweep::of(&metrics);
     for seed in 1..=u64::from(runs) {
-        sweep.add(&sample(Source::Text(&text), &Overrides::default(), seed, &metrics).expect("a good scenario"));
+        sweep.add(&sample(Source::Text(&text), &Overrides::default(), seed, &metrics).expect("valid scenario"));
     }
     1.0 - sweep.pools[0].1.summary().expect("every run defines it").mean
 }
@@ -42,8 +42,8 @@ fn reads_are_as_fresh_as_published() {
     check("replicas=3 read_quorum=2 write_quorum=2", [YMMR_WRITES, YMMR_OTHERS], 1.0, 0.0);
 }
 
-/// A read is at least k writes behind with the probability (C(N−W, R) / C(N, R))^k, where only as many copies as needed are
-/// asked and nothing repairs.
+/// A read is at least k writes behind with probability (C(N−W, R) / C(N, R))^k, if only a quorum of replicas is
+/// contacted and there is no repair.
 #[test]
 fn reads_are_as_far_behind_as_the_closed_form_says() {
     const RUNS: u32 = 6_000;
@@ -61,7 +61,7 @@ fn reads_are_as_far_behind_as_the_closed_form_says() {
         );
         let mut behind = [0_u32; 7];
         for seed in 1..=u64::from(RUNS) {
-            let sample = sample(Source::Text(&text), &Overrides::default(), seed, &metrics).expect("a good scenario");
+            let sample = sample(Source::Text(&text), &Overrides::default(), seed, &metrics).expect("valid scenario");
             let place = (0_u32..7).find(|place| sample.values[0] == [f64::from(*place)]).expect("one read");
             behind[place as usize] += 1;
         }

@@ -1,11 +1,11 @@
-//! A run is a value: its tape, its link and its text give the same run again, event for event.
+//! A run's tape, link and scenario text each reproduce it, event for event.
 
 use consistory_kernel::Chooser;
 use consistory_lab::{Disks, Run, Storm, link_of};
 use consistory_protocols::AnySpec;
 use consistory_session::{Command, Session, ViewState, codec, open, open_scenario};
 
-/// The run of a seed's storm, with some rules off and some disks lost: whatever can be in a run.
+/// Returns a run with random faults, a mutant and lost disks, to cover everything that a run can contain.
 fn stormy(spec: &'static AnySpec, seed: u64) -> Run {
     let mutant = u32::try_from(seed % (spec.mutants.len() as u64 + 1)).expect("few mutants");
     let mutants = (1_u32 << mutant) >> 1;
@@ -16,14 +16,14 @@ fn stormy(spec: &'static AnySpec, seed: u64) -> Run {
     storm.into_run()
 }
 
-/// The first line in which two transcripts differ.
+/// Returns the first line in which two transcripts differ.
 fn difference(one: &str, other: &str) -> String {
     let differs = one.lines().zip(other.lines()).find(|(one, other)| one != other);
     differs.map_or_else(|| "one is longer".to_owned(), |(one, other)| format!("{one}\nor {other}"))
 }
 
 fn transcript_of(run: &Run) -> String {
-    open_scenario(&run.text()).expect("our own text").session.transcript()
+    open_scenario(&run.text()).expect("generated scenario is valid").session.transcript()
 }
 
 #[test]
@@ -35,7 +35,7 @@ fn a_tape_gives_the_same_run() {
             assert_eq!(performed.edits.len(), run.edits.len(), "seed {seed}: an edit was left out");
             let digest = recorded.digest();
             let tape = recorded.into_chooser().into_tape().expect("it was recording");
-            // Another seed, so that nothing but the tape can decide.
+            // Use a different seed, so that only the tape can reproduce the run.
             let (replayed, _) = run.perform_with(Chooser::tape(seed + 1_000, tape), |_| false);
             assert_eq!(replayed.digest(), digest, "{}, seed {seed}: the tape gives another run", spec.id);
             assert!(!replayed.into_chooser().diverged());
@@ -51,7 +51,7 @@ fn a_text_gives_the_same_run_at_the_cursor() {
         for seed in 1..=60 {
             let run = stormy(spec, seed);
             let (world, _) = run.perform(|_| false);
-            let mut opened = open_scenario(&run.text()).expect("our own text").session;
+            let mut opened = open_scenario(&run.text()).expect("generated scenario is valid").session;
             if opened.digest() != world.digest() {
                 let recorded = consistory_session::scenario::transcript(&run.setup, &run.timeline());
                 let read = transcript_of(&run);
@@ -59,7 +59,7 @@ fn a_text_gives_the_same_run_at_the_cursor() {
             }
             for to in cursors(&*opened) {
                 opened.apply(Command::Seek { to }).expect("a time of the run");
-                let again = open_scenario(&opened.scenario_text()).expect("our own text").session;
+                let again = open_scenario(&opened.scenario_text()).expect("generated scenario is valid").session;
                 assert_eq!((again.digest(), again.now()), (opened.digest(), to), "{}, seed {seed}", spec.id);
             }
         }
@@ -72,13 +72,13 @@ fn a_link_gives_the_same_run_at_the_cursor() {
         for seed in 1..=60 {
             let run = stormy(spec, seed);
             let (world, _) = run.perform(|_| false);
-            let opened = open(&link_of(&run.text()).expect("our own text")).expect("our own link");
+            let opened = open(&link_of(&run.text()).expect("generated scenario is valid")).expect("generated link is valid");
             assert_eq!(opened.notice, None, "{}, seed {seed}", spec.id);
             assert_eq!(opened.session.digest(), world.digest(), "{}, seed {seed}: the link gives another run", spec.id);
             let mut session = opened.session;
             for to in cursors(&*session) {
                 session.apply(Command::Seek { to }).expect("a time of the run");
-                let again = open(&session.link(ViewState::default(), codec())).expect("our own link");
+                let again = open(&session.link(ViewState::default(), codec())).expect("generated link is valid");
                 assert_eq!(again.notice, None, "{}, seed {seed}", spec.id);
                 assert_eq!((again.session.digest(), again.session.now()), (session.digest(), to));
             }
@@ -86,7 +86,7 @@ fn a_link_gives_the_same_run_at_the_cursor() {
     }
 }
 
-/// Places on the way through a run.
+/// Returns three cursor times within a run.
 fn cursors(session: &dyn Session) -> [u64; 3] {
     let until = session.timeline().until;
     [until / 3, until / 2, until * 4 / 5]

@@ -1,13 +1,13 @@
-//! Properties under random faults: none is broken as long as every rule is on, and each rule guards one of them.
+//! Under random faults, no property is violated without a mutant, and each mutant violates one.
 
 use consistory_lab::{Catch, Disks, Quarry, hunt, soak};
 use consistory_scene::Expectation;
 use consistory_session::{gallery, open, open_scenario};
 
-/// Storms in which nothing may break. `cargo xtask soak` tries 10,000.
+/// The number of seeds that must pass. `cargo xtask soak` tries 10,000.
 const STORMS: u64 = 300;
 
-/// Other storms that have once found a fault, by protocol.
+/// Regression seeds that once exposed a bug, by protocol.
 const FOUND: &[(&str, &[u64])] = &[
     ("abd", &[58_604]),
     ("chandy-lamport", &[345_992]),
@@ -18,7 +18,7 @@ const FOUND: &[(&str, &[u64])] = &[
     ("two-phase-commit", &[21_872]),
 ];
 
-/// Runs within which a hunt must find what a missing rule breaks.
+/// The number of runs within which a search must find a mutant's violation.
 const HUNT: u64 = 10_000;
 
 #[test]
@@ -39,14 +39,14 @@ fn nothing_breaks_under_random_faults() {
         }
         assert!(
             !spec.has_clients() || ok > 2 * STORMS,
-            "{}: only {ok} operations succeeded, so that the storms test little",
+            "{}: only {ok} operations succeeded, so the soak tests cover little",
             spec.id
         );
-        assert!(edits as u64 > 20 * STORMS, "{}: only {edits} edits, so that the storms test little", spec.id);
+        assert!(edits as u64 > 20 * STORMS, "{}: only {edits} edits, so the soak tests cover little", spec.id);
     }
 }
 
-/// The text of a catch, performed by somebody who knows nothing of the hunt, breaks the property again.
+/// Checks that shrinking added no edits, and that the counterexample's scenario reproduces the violation by itself.
 fn is_small_and_again_violated(catch: &Catch, mutant: &str) {
     assert!(catch.run.edits.len() <= catch.edits_before, "{mutant}: shrinking made it larger");
     let text = catch.text();
@@ -79,7 +79,7 @@ fn every_always_property_is_broken_by_some_mutant() {
             let is_guarded = spec.mutants.iter().any(|mutant| mutant.breaks == property.id);
             assert!(
                 is_guarded,
-                "{}: no mutant breaks {}, so that nobody knows whether it is judged",
+                "{}: no mutant breaks {}, so its check is untested",
                 spec.id, property.id
             );
         }
@@ -98,7 +98,7 @@ fn every_sometimes_property_is_reached() {
             let reached = |id: &str| {
                 let text = open(&format!("#/p/{id}")).expect("it is in the gallery").session.scenario_text();
                 let text = format!("{text}expect {} reached\n", property.id);
-                open_scenario(&text).expect("our own text").unmet.is_empty()
+                open_scenario(&text).expect("generated scenario is valid").unmet.is_empty()
             };
             let mut scenarios = gallery().iter().filter(|item| item.protocol == spec.id).map(|item| item.id);
             assert!(by_storm || scenarios.any(reached), "{}: nothing reaches {}", spec.id, property.id);

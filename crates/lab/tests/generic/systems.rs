@@ -1,11 +1,11 @@
-//! Published figures of placement, load, failure detection, elections and checkpoints, each by a sweep.
+//! Sweeps that reproduce published results on placement, load balancing, failure detection, elections and checkpoints.
 
 use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, ProcessId};
 use consistory_lab::{Disks, Storm, sample, soak};
 use consistory_protocols::{chord, spec_of};
 use consistory_session::{Overrides, Source};
 
-/// The values of a metric in so many runs of a script whose lines end with `; `.
+/// Returns the values of a metric over `runs` runs of a script whose lines are separated by `; `.
 fn values(script: &str, metric: &str, runs: u64) -> Vec<f64> {
     let text = format!("protocol {}", script.replace("; ", "\n"));
     (1..=runs)
@@ -22,7 +22,7 @@ fn mean(values: &[f64]) -> f64 {
     values.iter().sum::<f64>() / values.iter().map(|_| 1.0).sum::<f64>()
 }
 
-/// Statements that crash the first so many nodes.
+/// Returns statements that crash the first `down` nodes.
 fn crashes(down: u16) -> String {
     (1..=down).map(|node| format!("crash n{node}; ")).collect::<Vec<_>>().concat()
 }
@@ -73,7 +73,7 @@ fn a_ring_that_was_not_overwhelmed_becomes_ideal() {
                 storm.run_until(20_000 * MS, |world| spec.eventually(world, chord::properties::IDEAL.into())),
                 "seed {seed}"
             );
-            // A calm restarts everybody; this one stays down.
+            // Healing restarts every node; this one stays down.
             let (mut world, mut journal) = (storm.world().clone(), Journal::off());
             if world.apply(&Edit::Crash(ProcessId(0), DiskFate::Kept), &mut journal).is_ok() {
                 world.run_to(Moment::after(world.time() + 20_000 * MS), &mut journal);
@@ -198,7 +198,7 @@ fn phi_has_its_published_values() {
     }
 }
 
-/// Two travel times of ±30 ms make gaps of 100 ± 24.5 ms, and φ is 3 at 3.09 deviations.
+/// Two latencies of ±30 ms give intervals of 100 ± 24.5 ms, and φ is 3 at 3.09 standard deviations.
 #[test]
 fn phi_learns_the_gaps() {
     let script = "heartbeats; set nodes=2 detector=phi latency=0ms..60ms; at 20.05s crash n2; run 1s";
@@ -288,7 +288,7 @@ fn repair_takes_as_long_as_its_bandwidth_says() {
     );
 }
 
-/// These storms delay an order to change the members until the faults are over.
+/// These seeds delay a membership change command until the faults are cleared.
 #[test]
 fn no_voter_is_dispensable_while_a_change_is_on_its_way() {
     for seed in [232_732, 283_540] {

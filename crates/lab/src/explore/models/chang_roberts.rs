@@ -1,18 +1,18 @@
-//! Leader election on a ring in one direction.
+//! Leader election on a unidirectional ring.
 //!
 //! Chang and Roberts, "An Improved Algorithm for Decentralized Extrema-Finding in Circular Configurations of Processes"
-//! (CACM 22(5), 1979), as its public specification has it: `ChangRoberts` in tlaplus/Examples,
-//! `specifications/chang_roberts`. The smallest identity wins, identities are 1 to N along the ring as in
-//! `MCChangRoberts`, and every set of initiators is an initial state. The published counts for three nodes are 137
-//! distinct states, 227 generated, depth 10. The nodes are not alike, so that there is no symmetry.
+//! (CACM 22(5), 1979), following the specification `ChangRoberts` in tlaplus/Examples, `specifications/chang_roberts`.
+//! The smallest identity wins, identities are 1 to N along the ring as in `MCChangRoberts`, and every set of initiators
+//! is an initial state. The published counts for three nodes are 137 distinct states, 227 generated, depth 10. Nodes
+//! are not interchangeable, so there is no symmetry reduction.
 
 use super::super::{Explored, Kind, Progress, Property, Space, explore, fingerprint};
 use super::{ModelInfo, Parameter, Settings, Values, function, set};
 
-/// There are at most so many nodes.
+/// The maximum number of nodes.
 pub const NODES_MAX: u32 = 8;
 
-/// The model in the registry.
+/// This model's registry entry.
 pub static INFO: ModelInfo = ModelInfo {
     id: "chang-roberts",
     title: "Leader election on a ring, by Chang and Roberts",
@@ -23,16 +23,16 @@ pub static INFO: ModelInfo = ModelInfo {
     run,
 };
 
-/// The mutants, in the order of the parameter's words.
+/// The mutants, in the order of the `mutant` parameter's options.
 const MUTANTS: [Option<Mutant>; 2] = [None, Some(Mutant::ForwardLarger)];
 
 const PROPERTIES: [Property; 2] =
     [Property { id: "correctness", kind: Kind::Always }, Property { id: "won", kind: Kind::Reachable }];
 const CORRECTNESS: usize = 0;
 
-/// A node's inbox has eight bits, one for each identity; the first node's are the lowest.
+/// Each inbox has eight bits, one per identity. The first node's inbox is lowest.
 const INBOX: u32 = 8;
-/// In the other word: who has begun (`pc` is `n1`), who initiates, and two bits for each node's state.
+/// The `nodes` word holds one bit per started node (`pc` is `n1`), one bit per initiator, and two bits per node state.
 const INITIATOR: u32 = 8;
 const STATES: u32 = 16;
 const CANDIDATE: u32 = 0;
@@ -40,33 +40,33 @@ const LOST: u32 = 1;
 const WON: u32 = 2;
 const STATE: u32 = 3;
 
-/// `ChangRoberts` for some nodes.
+/// The `ChangRoberts` specification for a given number of nodes.
 #[derive(Clone, Copy, Debug)]
 pub struct ChangRoberts {
     nodes: u32,
     mutant: Option<Mutant>,
 }
 
-/// A rule that is switched off.
+/// A deliberate bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mutant {
-    /// A candidate forwards also what is larger than its own identity. Breaks `correctness`.
+    /// A candidate also forwards identities larger than its own. Violates `correctness`.
     ForwardLarger,
 }
 
-/// `msgs`; `pc`, `initiator` and `state`.
+/// The packed variables `msgs`, `pc`, `initiator` and `state`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State {
     inboxes: u64,
     nodes: u32,
 }
 
-/// An action of the node with that number, counted from 0.
+/// An action of the node with the given zero-based index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Label {
-    /// `n0`: it begins, and sends its identity if it is an initiator.
+    /// `n0`: the node starts, and sends its identity if it is an initiator.
     Begin(u32),
-    /// `n1`: it handles a message, which is an identity, counted from 0 as well.
+    /// `n1`: the node handles a message, which is a zero-based identity.
     Handle(u32, u32),
 }
 
@@ -102,13 +102,13 @@ impl State {
 }
 
 impl ChangRoberts {
-    /// The model for 1 to [`NODES_MAX`] nodes.
+    /// Creates the model for 1 to [`NODES_MAX`] nodes.
     pub fn new(nodes: u32) -> Self {
         assert!((1..=NODES_MAX).contains(&nodes), "an inbox has eight bits");
         Self { nodes, mutant: None }
     }
 
-    /// With a rule switched off.
+    /// Returns this model with a mutant enabled.
     #[must_use]
     pub fn mutated(self, mutant: Mutant) -> Self {
         Self { mutant: Some(mutant), ..self }
@@ -118,7 +118,7 @@ impl ChangRoberts {
         if node + 1 == self.nodes { 0 } else { node + 1 }
     }
 
-    /// What becomes of a state when a node handles an identity from its inbox.
+    /// Returns the state after `node` handles `identity` from its inbox.
     fn handled(self, state: State, node: u32, identity: u32) -> State {
         let taken = state.taken(node, identity);
         let next = self.next(node);
@@ -135,7 +135,7 @@ impl ChangRoberts {
         }
     }
 
-    /// Whoever has won is the initiator with the smallest identity, and all others have lost.
+    /// Returns whether any winner is the initiator with the smallest identity, and all other nodes have lost.
     fn is_correct(self, state: State) -> bool {
         let agrees = |winner: u32, node: u32| {
             node == winner || (state.own(node) == LOST && (!state.is_initiator(node) || node > winner))
@@ -217,7 +217,7 @@ impl Space for ChangRoberts {
     }
 }
 
-/// Nodes and identities are counted from 1 in the specification.
+/// Formats a node or identity. The specification numbers them from 1.
 fn number(index: u32) -> String {
     (index + 1).to_string()
 }

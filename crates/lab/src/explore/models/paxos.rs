@@ -1,23 +1,22 @@
-//! Single-decree Paxos without explicit leaders or learners, as steps on a growing set of messages.
+//! Single-decree Paxos without explicit leaders or learners, over a grow-only set of messages.
 //!
-//! Lamport, "The Part-Time Parliament" (ACM TOCS 16(2), 1998) and "Paxos Made Simple" (2001), as its public
-//! specification has it: `Paxos`, which refines `Voting`, in tlaplus/Examples, `specifications/Paxos` and
-//! `specifications/PaxosHowToWinATuringAward`. A message is never taken out of the set; quorums are the smallest
-//! majorities; ballots are numbered from 0. The published counts are 3,921 distinct states, 23,563 generated, depth 17
-//! for three acceptors, two values and two ballots (`MCPaxosTiny`), and 25, 82 and 9 for one acceptor, one value and
-//! two ballots (`MCPaxos`).
+//! Lamport, "The Part-Time Parliament" (ACM TOCS 16(2), 1998) and "Paxos Made Simple" (2001), following the
+//! specification `Paxos`, which refines `Voting`, in tlaplus/Examples, `specifications/Paxos` and
+//! `specifications/PaxosHowToWinATuringAward`. Quorums are the smallest majorities, and ballots are numbered from 0.
+//! The published counts are 3,921 distinct states, 23,563 generated, depth 17 for three acceptors, two values and two
+//! ballots (`MCPaxosTiny`), and 25, 82 and 9 for one acceptor, one value and two ballots (`MCPaxos`).
 
 use super::super::{Explored, Kind, Progress, Property, Space, explore, fingerprint};
 use super::{ModelInfo, Parameter, SYMMETRY, Settings, Values, function, set};
 
-/// There are at most so many acceptors.
+/// The maximum number of acceptors.
 pub const ACCEPTORS_MAX: u32 = 5;
-/// There are at most so many values.
+/// The maximum number of values.
 pub const VALUES_MAX: u32 = 3;
-/// There are at most so many ballots.
+/// The maximum number of ballots.
 pub const BALLOTS_MAX: u32 = 4;
 
-/// The model in the registry.
+/// This model's registry entry.
 pub static INFO: ModelInfo = ModelInfo {
     id: "paxos",
     title: "Single-decree Paxos",
@@ -31,7 +30,7 @@ pub static INFO: ModelInfo = ModelInfo {
     run,
 };
 
-/// The mutants, in the order of the parameter's words.
+/// The mutants, in the order of the `mutant` parameter's options.
 const MUTANTS: [Option<Mutant>; 4] =
     [None, Some(Mutant::LoneQuorums), Some(Mutant::AnyValue), Some(Mutant::SecondProposal)];
 
@@ -45,84 +44,85 @@ const AGREEMENT: usize = 0;
 const VOTES_SAFE: usize = 1;
 const ONE_VALUE_PER_BALLOT: usize = 2;
 
-/// Bits of an acceptor: `maxBal` and `maxVBal`, each held as one more so that −1 is 0, then `maxVal`, 0 for `None`.
+/// An acceptor's word starts with `maxBal` and `maxVBal`, each stored plus one so that −1 is 0, then `maxVal`, with 0
+/// for `None`.
 const MAX_VOTED: u32 = 3;
 const MAX_VALUE: u32 = 6;
 const BALLOT: u64 = 7;
 const VALUE: u64 = 3;
-/// Then its `1b` messages, ten bits for each ballot: the first for one that reports no vote, then three for each
-/// earlier ballot, one for each value.
+/// Its `1b` messages follow, with ten bits per ballot: one for a promise that reports no vote, then three per earlier
+/// ballot, one per value.
 const PROMISES: u32 = 8;
 const PROMISE: u64 = 0x3FF;
 const PROMISE_WIDTH: u32 = 10;
-/// Then its `2b` messages, three bits for each ballot, one for each value.
+/// Its `2b` messages come last, with three bits per ballot, one per value.
 const VOTES: u32 = 48;
-/// What all share: the `1a` messages, a bit for each ballot, then the `2a` messages, three for each.
+/// The shared word holds the `1a` messages, one bit per ballot, then the `2a` messages, three bits per ballot.
 const PROPOSALS: u32 = 4;
 /// Three bits, one for each value.
 const GROUP: u64 = 7;
-/// The lowest bit of every group of an acceptor, and of what all share.
+/// The lowest bit of every group in an acceptor's word, and in the shared word.
 const ACCEPTOR_GROUPS: u64 = acceptor_groups();
 const SHARED_GROUPS: u64 = 0x249 << PROPOSALS;
 
 /// The permutations of values; the first 1, 2 and 6 are those of one, two and three values.
 static PERMUTATIONS: [[u32; 3]; 6] = [[0, 1, 2], [1, 0, 2], [0, 2, 1], [1, 2, 0], [2, 0, 1], [2, 1, 0]];
 
-/// `Paxos` for some acceptors, values and ballots.
+/// The `Paxos` specification for given numbers of acceptors, values and ballots.
 #[derive(Clone, Debug)]
 pub struct Paxos {
     acceptors: usize,
     values: u32,
     ballots: u32,
-    /// A bit for each member.
+    /// Each quorum as a bit mask of its members.
     quorums: Vec<u32>,
     quorum_size: usize,
     has_symmetry: bool,
     mutant: Option<Mutant>,
 }
 
-/// A rule that is switched off.
+/// A deliberate bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mutant {
-    /// Each acceptor is a quorum by itself, so that quorums need not meet. Breaks `agreement`.
+    /// Each acceptor is a quorum by itself, so quorums need not intersect. Violates `agreement`.
     LoneQuorums,
-    /// A leader proposes any value, whatever votes the promises report. Breaks `votes-safe`.
+    /// A leader proposes any value, ignoring the votes reported in promises. Violates `votes-safe`.
     AnyValue,
-    /// A leader may propose more than once in its ballot. Breaks `one-value-per-ballot`.
+    /// A leader may propose more than once in its ballot. Violates `one-value-per-ballot`.
     SecondProposal,
 }
 
-/// `maxBal`, `maxVBal`, `maxVal` and `msgs`.
+/// The packed variables `maxBal`, `maxVBal`, `maxVal` and `msgs`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State {
     shared: u64,
     acceptors: [u64; ACCEPTORS_MAX as usize],
 }
 
-/// An action. Ballots, values and acceptors are counted from 0.
+/// An action. Ballots, values and acceptors are zero-based.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Label {
     /// `Phase1a(b)`
     Prepare(u32),
-    /// `Phase1b(a)`, for the message of a ballot.
+    /// `Phase1b(a)`, in response to the `1a` message of a ballot.
     Promise(usize, u32),
     /// `Phase2a(b, v)`
     Propose(u32, u32),
-    /// `Phase2b(a)`, for the message of a ballot with a value.
+    /// `Phase2b(a)`, in response to the `2a` message of a ballot and value.
     Vote(usize, u32, u32),
 }
 
-/// The place of a `1b` message that reports a vote.
+/// Returns the bit index of a `1b` message that reports a vote.
 const fn report(ballot: u32, earlier: u32, value: u32) -> u32 {
     PROMISES + PROMISE_WIDTH * ballot + 1 + 3 * earlier + value
 }
 
-/// The place of a `2b` message.
+/// Returns the bit index of a `2b` message.
 const fn vote(ballot: u32, value: u32) -> u32 {
     VOTES + 3 * ballot + value
 }
 
-/// The place of a `2a` message.
+/// Returns the bit index of a `2a` message.
 const fn proposal(ballot: u32, value: u32) -> u32 {
     PROPOSALS + 3 * ballot + value
 }
@@ -146,21 +146,22 @@ const fn has(word: u64, place: u32) -> bool {
     (word >> place) & 1 == 1
 }
 
-/// Moves the bits of each value to the value that it becomes.
+/// Permutes the value bits within every group.
 fn permuted(word: u64, groups: u64, permutation: [u32; 3]) -> u64 {
     let kept = word & !(groups * GROUP);
     (0..).zip(permutation).fold(kept, |moved, (value, new): (u32, u32)| moved | (((word >> value) & groups) << new))
 }
 
 impl State {
-    /// The votes of all acceptors.
+    /// Returns the union of all acceptors' words, which contains every vote cast.
     fn cast(&self) -> u64 {
         self.acceptors.iter().fold(0_u64, |cast, own| cast | own)
     }
 }
 
 impl Paxos {
-    /// The model for 1 to [`ACCEPTORS_MAX`] acceptors, 1 to [`VALUES_MAX`] values and 1 to [`BALLOTS_MAX`] ballots.
+    /// Creates the model for 1 to [`ACCEPTORS_MAX`] acceptors, 1 to [`VALUES_MAX`] values and 1 to [`BALLOTS_MAX`]
+    /// ballots.
     pub fn new(acceptors: u32, values: u32, ballots: u32) -> Self {
         assert!((1..=ACCEPTORS_MAX).contains(&acceptors), "a state has a word for each acceptor");
         assert!((1..=VALUES_MAX).contains(&values), "a group has three bits");
@@ -171,13 +172,13 @@ impl Paxos {
         model.with_quorums_of(acceptors / 2 + 1)
     }
 
-    /// Reduced by the symmetry of the acceptors, and of the values.
+    /// Returns this model with symmetry reduction over acceptors and values.
     #[must_use]
     pub fn symmetric(self) -> Self {
         Self { has_symmetry: true, ..self }
     }
 
-    /// With a rule switched off.
+    /// Returns this model with a mutant enabled.
     #[must_use]
     pub fn mutated(self, mutant: Mutant) -> Self {
         let model = Self { mutant: Some(mutant), ..self };
@@ -193,19 +194,21 @@ impl Paxos {
         Self { quorums, quorum_size: size, ..self }
     }
 
-    /// Whether all members of some quorum are so: quorums are all sets of one size.
+    /// Returns whether all members of some quorum satisfy `predicate`. Counting suffices, because every set of that
+    /// size is a quorum.
     fn some_quorum(&self, state: &State, is_so: impl Fn(u64) -> bool) -> bool {
         state.acceptors[..self.acceptors].iter().filter(|own| is_so(**own)).count() >= self.quorum_size
     }
 
-    /// `chosen`, how many values.
+    /// Returns the size of `chosen`.
     fn chosen(&self, state: &State) -> usize {
         let is_chosen =
             |value: u32| (0..self.ballots).any(|ballot| self.some_quorum(state, |own| has(own, vote(ballot, value))));
         (0..self.values).filter(|value| is_chosen(*value)).count()
     }
 
-    /// `NoneOtherChoosableAt`: a quorum has voted for the value in the ballot, or cannot vote in it any more.
+    /// `NoneOtherChoosableAt`: each member of some quorum has voted for the value in the ballot or can no longer vote
+    /// in it.
     fn none_other_choosable(&self, state: &State, ballot: u32, value: u32) -> bool {
         let cannot_vote = |own: u64| {
             let has_voted = (own >> vote(ballot, 0)) & GROUP != 0;
@@ -214,7 +217,7 @@ impl Paxos {
         self.some_quorum(state, |own| has(own, vote(ballot, value)) || cannot_vote(own))
     }
 
-    /// `VotesSafe`: nobody has voted for a value while another could have been chosen before.
+    /// `VotesSafe`: no acceptor has voted for a value while another could be chosen in an earlier ballot.
     fn votes_safe(&self, state: &State) -> bool {
         let is_safe =
             |ballot: u32, value: u32| (0..ballot).all(|earlier| self.none_other_choosable(state, earlier, value));
@@ -223,8 +226,8 @@ impl Paxos {
             .all(|ballot| (0..self.values).all(|value| !has(cast, vote(ballot, value)) || is_safe(ballot, value)))
     }
 
-    /// In how many ways a quorum's promises show that a value may be proposed in their ballot: TLC takes each message
-    /// that fits for a step of its own.
+    /// Counts the ways in which a quorum's promises justify proposing `value`. TLC counts each matching message as a
+    /// separate transition.
     fn witnesses(&self, promises: &[u64], quorum: u32, value: u32) -> u64 {
         let members = || (0..).zip(promises).filter(move |(number, _)| has(u64::from(quorum), *number));
         if members().any(|(_, promise)| *promise == 0) {
@@ -254,7 +257,7 @@ impl Paxos {
         }
     }
 
-    /// What an acceptor can do: promise and vote.
+    /// Visits an acceptor's transitions: promises and votes.
     fn accept(&self, state: &State, number: usize, visit: &mut impl FnMut(Label, State)) {
         let own = state.acceptors[number];
         let after = |own: u64| {
@@ -266,7 +269,7 @@ impl Paxos {
         for ballot in (0..self.ballots).filter(|ballot| has(state.shared, *ballot)) {
             let raised = u64::from(ballot) + 1;
             if raised > promised {
-                // `maxVBal` is never more than `maxBal`, so that what is reported is of an earlier ballot.
+                // `maxVBal` never exceeds `maxBal`, so a reported vote is from an earlier ballot.
                 let message = match voted {
                     0 => PROMISES + PROMISE_WIDTH * ballot,
                     _ => report(ballot, place(voted), place((own >> MAX_VALUE) & VALUE)),
@@ -286,7 +289,7 @@ impl Paxos {
         }
     }
 
-    /// With the values renamed, and the acceptors sorted: no message is about two acceptors.
+    /// Permutes the values and sorts the acceptors. Sorting is sound because no message mentions two acceptors.
     fn renamed(&self, state: &State, permutation: [u32; 3]) -> State {
         let mut renamed = State { shared: permuted(state.shared, SHARED_GROUPS, permutation), ..*state };
         for own in &mut renamed.acceptors[..self.acceptors] {
@@ -410,7 +413,7 @@ impl Space for Paxos {
     }
 }
 
-/// The number, counted from 0, that is held as one more.
+/// Decodes a zero-based index that is stored plus one.
 fn place(held: u64) -> u32 {
     u32::try_from(held).map_or(0, |held| held.saturating_sub(1))
 }

@@ -1,18 +1,18 @@
-//! What a model is called, and its parameters by name.
+//! Model registry entries and their named parameters.
 
 use super::super::{Explored, Progress};
 use core::fmt;
 
-/// Explores the model with these settings; otherwise as [`explore`](super::super::explore()).
+/// Explores a model with the given settings. The other arguments are those of [`explore`](super::super::explore()).
 pub(super) type Run = fn(&Settings, u32, &mut dyn FnMut(Progress) -> bool) -> Explored;
 
 /// A model in the registry.
 pub struct ModelInfo {
     /// Its id.
     pub id: &'static str,
-    /// What it is, in English: these models are for the terminal.
+    /// Its title. It is not translated, because the models are only used from the command line.
     pub title: &'static str,
-    /// What can be set.
+    /// Its parameters.
     pub parameters: &'static [Parameter],
     pub(super) run: Run,
 }
@@ -22,47 +22,47 @@ pub struct ModelInfo {
 pub struct Parameter {
     /// Its name.
     pub name: &'static str,
-    /// What it may be.
+    /// Its valid values.
     pub values: Values,
 }
 
-/// What a parameter may be.
+/// The valid values of a parameter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Values {
-    /// A whole number.
+    /// An integer.
     Number {
-        /// The least.
+        /// The minimum.
         min: u32,
-        /// The greatest.
+        /// The maximum.
         max: u32,
-        /// Without another.
+        /// The default.
         default: u32,
     },
-    /// One of these words; the first, without another.
+    /// One of these options. The first is the default.
     Choice(&'static [&'static str]),
 }
 
-/// Parameters of one model with their values.
+/// The parameter values of one model.
 #[derive(Clone, Debug)]
 pub struct Settings {
     parameters: &'static [Parameter],
-    /// Numbers, or the numbers of choices.
+    /// For each parameter, its number or the index of its option.
     values: Vec<u32>,
 }
 
-/// A parameter cannot be set so.
+/// Why a parameter could not be set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SettingError {
-    /// There is no such parameter, but these.
+    /// There is no such parameter. Holds the known names.
     Unknown(Vec<&'static str>),
-    /// It is a whole number from the one to the other.
+    /// The value must be an integer in this inclusive range.
     Number(u32, u32),
-    /// It is one of these words.
+    /// The value must be one of these options.
     Choice(&'static [&'static str]),
 }
 
 impl ModelInfo {
-    /// Its parameters, as they are without being set.
+    /// Returns the default settings.
     pub fn defaults(&self) -> Settings {
         let default = |parameter: &Parameter| match parameter.values {
             Values::Number { default, .. } => default,
@@ -71,14 +71,14 @@ impl ModelInfo {
         Settings { parameters: self.parameters, values: self.parameters.iter().map(default).collect() }
     }
 
-    /// Explores it; otherwise as [`explore`](super::super::explore()).
+    /// Explores the model with `settings`. The other arguments are those of [`explore`](super::super::explore()).
     pub fn explore(&self, settings: &Settings, max_states: u32, go_on: &mut dyn FnMut(Progress) -> bool) -> Explored {
         (self.run)(settings, max_states, go_on)
     }
 }
 
 impl Settings {
-    /// Sets a parameter. What is set twice has the second value.
+    /// Sets a parameter, replacing any earlier value.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), SettingError> {
         let found = self.parameters.iter().position(|parameter| parameter.name == name);
         let place = found
@@ -96,13 +96,13 @@ impl Settings {
         Ok(())
     }
 
-    /// The number that a parameter is, or that of its choice.
+    /// Returns a parameter's number, or the index of its option.
     pub(super) fn number(&self, name: &str) -> u32 {
         let place = self.parameters.iter().position(|parameter| parameter.name == name);
-        self.values[place.expect("a model asks for its own parameters")]
+        self.values[place.expect("a model reads only its own parameters")]
     }
 
-    /// Whether states are reduced by symmetry.
+    /// Returns whether symmetry reduction is enabled.
     pub(super) fn has_symmetry(&self) -> bool {
         self.number(super::SYMMETRY.name) == 1
     }

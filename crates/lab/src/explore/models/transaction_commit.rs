@@ -1,16 +1,16 @@
-//! Transaction commit: what every commit protocol has to implement, without any message.
+//! Transaction commit: the message-free specification that every commit protocol implements.
 //!
-//! Gray and Lamport, "Consensus on Transaction Commit" (ACM TODS 31(1), 2006), section 2, as its public specification
-//! has it: `TCommit` in tlaplus/Examples, `specifications/transaction_commit`. The published counts for three resource
-//! managers are 34 distinct states, 94 generated, depth 7.
+//! Gray and Lamport, "Consensus on Transaction Commit" (ACM TODS 31(1), 2006), section 2, following the specification
+//! `TCommit` in tlaplus/Examples, `specifications/transaction_commit`. The published counts for three resource managers
+//! are 34 distinct states, 94 generated, depth 7.
 
 use super::super::{Explored, Kind, Progress, Property, Space, explore, fingerprint};
 use super::{ModelInfo, Parameter, SYMMETRY, Settings, Values, function};
 
-/// There are at most so many resource managers.
+/// The maximum number of resource managers.
 pub const RESOURCE_MANAGERS_MAX: u32 = 12;
 
-/// The model in the registry.
+/// This model's registry entry.
 pub static INFO: ModelInfo = ModelInfo {
     id: "transaction-commit",
     title: "Transaction commit, the specification of every commit protocol",
@@ -25,7 +25,7 @@ pub static INFO: ModelInfo = ModelInfo {
     run,
 };
 
-/// The mutants, in the order of the parameter's words.
+/// The mutants, in the order of the `mutant` parameter's options.
 const MUTANTS: [Option<Mutant>; 2] = [None, Some(Mutant::CommitAlone)];
 
 const PROPERTIES: [Property; 3] = [
@@ -36,14 +36,14 @@ const PROPERTIES: [Property; 3] = [
 const CONSISTENT: usize = 0;
 const ALL_COMMITTED: usize = 1;
 
-/// A resource manager's state has two bits, the first resource manager's the lowest.
+/// Each resource manager's state takes two bits. The first one's are lowest.
 const WORKING: u32 = 0;
 const PREPARED: u32 = 1;
 const COMMITTED: u32 = 2;
 const ABORTED: u32 = 3;
 const STATE: u32 = 3;
 
-/// `TCommit` for some resource managers.
+/// The `TCommit` specification for a given number of resource managers.
 #[derive(Clone, Copy, Debug)]
 pub struct TransactionCommit {
     resource_managers: u32,
@@ -51,53 +51,53 @@ pub struct TransactionCommit {
     mutant: Option<Mutant>,
 }
 
-/// A rule that is switched off.
+/// A deliberate bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mutant {
-    /// Who is prepared commits, whatever the others are. Breaks `consistent`.
+    /// A prepared resource manager commits regardless of the others. Violates `consistent`.
     CommitAlone,
 }
 
-/// `rmState`.
+/// The packed variable `rmState`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State(u32);
 
-/// An action, of the resource manager with that number, counted from 0.
+/// An action of the resource manager with the given zero-based index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Label {
     /// It prepares.
     Prepare(u32),
     /// It commits: the first disjunct of `Decide`.
     Commit(u32),
-    /// It aborts: the second.
+    /// It aborts: the second disjunct of `Decide`.
     Abort(u32),
 }
 
 impl TransactionCommit {
-    /// The model for 1 to [`RESOURCE_MANAGERS_MAX`] resource managers.
+    /// Creates the model for 1 to [`RESOURCE_MANAGERS_MAX`] resource managers.
     pub fn new(resource_managers: u32) -> Self {
         assert!((1..=RESOURCE_MANAGERS_MAX).contains(&resource_managers), "a state has two bits for each");
         Self { resource_managers, has_symmetry: false, mutant: None }
     }
 
-    /// Reduced by the symmetry of the resource managers.
+    /// Returns this model with symmetry reduction over resource managers.
     #[must_use]
     pub fn symmetric(self) -> Self {
         Self { has_symmetry: true, ..self }
     }
 
-    /// With a rule switched off.
+    /// Returns this model with a mutant enabled.
     #[must_use]
     pub fn mutated(self, mutant: Mutant) -> Self {
         Self { mutant: Some(mutant), ..self }
     }
 
-    /// The lowest bit of each resource manager's state.
+    /// Returns a mask of the lowest bit of each resource manager's state.
     fn low_bits(self) -> u32 {
         0x5555_5555 & ((1 << (2 * self.resource_managers)) - 1)
     }
 
-    /// `canCommit`: everybody is prepared or committed, whose two bits differ.
+    /// `canCommit`: every resource manager is prepared or committed, which are the states whose two bits differ.
     fn can_commit(self, state: State) -> bool {
         let low = self.low_bits();
         (state.0 ^ (state.0 >> 1)) & low == low
@@ -139,7 +139,7 @@ impl Space for TransactionCommit {
         }
     }
 
-    /// With symmetry, of how many resource managers are in each state.
+    /// With symmetry reduction, hashes only the number of resource managers in each state.
     fn fingerprint(&self, state: &State) -> u64 {
         if !self.has_symmetry {
             return fingerprint(&[u64::from(state.0)]);

@@ -1,17 +1,17 @@
-//! Two-phase commit, as steps on a growing set of messages.
+//! Two-phase commit over a grow-only set of messages.
 //!
-//! Gray and Lamport, "Consensus on Transaction Commit" (ACM TODS 31(1), 2006), section 3, as its public specification
-//! has it: `TwoPhase` in tlaplus/Examples, `specifications/transaction_commit`. No message is taken out of the set.
-//! The published counts for three resource managers are 288 distinct states, 1,146 generated, depth 11; the
-//! specification itself names 50,816 distinct states for six.
+//! Gray and Lamport, "Consensus on Transaction Commit" (ACM TODS 31(1), 2006), section 3, following the specification
+//! `TwoPhase` in tlaplus/Examples, `specifications/transaction_commit`. The published counts for three resource
+//! managers are 288 distinct states, 1,146 generated, depth 11. The specification itself reports 50,816 distinct states
+//! for six.
 
 use super::super::{Explored, Kind, Progress, Property, Space, explore, fingerprint};
 use super::{ModelInfo, Parameter, SYMMETRY, Settings, Values, function, set};
 
-/// There are at most so many resource managers.
+/// The maximum number of resource managers.
 pub const RESOURCE_MANAGERS_MAX: u32 = 12;
 
-/// The model in the registry.
+/// This model's registry entry.
 pub static INFO: ModelInfo = ModelInfo {
     id: "two-phase",
     title: "Two-phase commit",
@@ -26,7 +26,7 @@ pub static INFO: ModelInfo = ModelInfo {
     run,
 };
 
-/// The mutants, in the order of the parameter's words.
+/// The mutants, in the order of the `mutant` parameter's options.
 const MUTANTS: [Option<Mutant>; 2] = [None, Some(Mutant::CommitAfterOne)];
 
 const PROPERTIES: [Property; 3] = [
@@ -37,8 +37,8 @@ const PROPERTIES: [Property; 3] = [
 const CONSISTENT: usize = 0;
 const ALL_COMMITTED: usize = 1;
 
-/// A resource manager has four bits, the first one the lowest: two for its state, whether its `Prepared` message was
-/// sent, and whether it is in `tmPrepared`.
+/// Each resource manager takes four bits, the first one lowest: two for its state, one for whether its `Prepared`
+/// message was sent, and one for whether it is in `tmPrepared`.
 const WIDTH: u32 = 4;
 const WORKING: u64 = 0;
 const PREPARED: u64 = 1;
@@ -47,10 +47,10 @@ const ABORTED: u64 = 3;
 const STATE: u64 = 3;
 const SENT: u64 = 4;
 const COUNTED: u64 = 8;
-/// The lowest of the four bits of each of sixteen.
+/// The lowest bit of each four-bit group.
 const LOW_BITS: u64 = 0x1111_1111_1111_1111;
 
-/// Behind the resource managers: the transaction manager's state, with two bits, and its messages.
+/// The transaction manager's two state bits and its messages follow the resource managers.
 const TM: u32 = WIDTH * RESOURCE_MANAGERS_MAX;
 const TM_STATE: u64 = 3 << TM;
 const TM_INIT: u64 = 0;
@@ -59,7 +59,7 @@ const TM_ABORTED: u64 = 2 << TM;
 const COMMIT_SENT: u64 = 4 << TM;
 const ABORT_SENT: u64 = 8 << TM;
 
-/// `TwoPhase` for some resource managers.
+/// The `TwoPhase` specification for a given number of resource managers.
 #[derive(Clone, Copy, Debug)]
 pub struct TwoPhase {
     resource_managers: u32,
@@ -67,18 +67,18 @@ pub struct TwoPhase {
     mutant: Option<Mutant>,
 }
 
-/// A rule that is switched off.
+/// A deliberate bug.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mutant {
-    /// The transaction manager commits once any resource manager is prepared. Breaks `consistent`.
+    /// The transaction manager commits once any resource manager is prepared. Violates `consistent`.
     CommitAfterOne,
 }
 
-/// `rmState`, `tmState`, `tmPrepared` and `msgs`.
+/// The packed variables `rmState`, `tmState`, `tmPrepared` and `msgs`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct State(u64);
 
-/// An action; of a resource manager by its number, counted from 0, where it has one.
+/// An action, with the zero-based index of the resource manager if it involves one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Label {
     /// `TMCommit`
@@ -98,25 +98,25 @@ pub enum Label {
 }
 
 impl TwoPhase {
-    /// The model for 1 to [`RESOURCE_MANAGERS_MAX`] resource managers.
+    /// Creates the model for 1 to [`RESOURCE_MANAGERS_MAX`] resource managers.
     pub fn new(resource_managers: u32) -> Self {
         assert!((1..=RESOURCE_MANAGERS_MAX).contains(&resource_managers), "a state has four bits for each");
         Self { resource_managers, has_symmetry: false, mutant: None }
     }
 
-    /// Reduced by the symmetry of the resource managers.
+    /// Returns this model with symmetry reduction over resource managers.
     #[must_use]
     pub fn symmetric(self) -> Self {
         Self { has_symmetry: true, ..self }
     }
 
-    /// With a rule switched off.
+    /// Returns this model with a mutant enabled.
     #[must_use]
     pub fn mutated(self, mutant: Mutant) -> Self {
         Self { mutant: Some(mutant), ..self }
     }
 
-    /// The lowest bit of each resource manager.
+    /// Returns a mask of each resource manager's lowest bit.
     fn low_bits(self) -> u64 {
         LOW_BITS & ((1 << (WIDTH * self.resource_managers)) - 1)
     }
@@ -177,7 +177,8 @@ impl Space for TwoPhase {
         }
     }
 
-    /// With symmetry, of how many resource managers have each of the sixteen patterns of four bits.
+    /// With symmetry reduction, hashes only the number of resource managers with each four-bit pattern, and the
+    /// transaction manager's bits.
     fn fingerprint(&self, state: &State) -> u64 {
         if !self.has_symmetry {
             return fingerprint(&[state.0]);
@@ -191,7 +192,7 @@ impl Space for TwoPhase {
         let low = self.low_bits();
         match property {
             CONSISTENT => {
-                // Who is aborted has both bits of its state, who is committed only the higher one.
+                // An aborted state has both bits set, and a committed one only the higher.
                 let (lower, higher) = (state.0 & low, (state.0 >> 1) & low);
                 lower & higher == 0 || higher & !lower == 0
             }

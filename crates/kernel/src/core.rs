@@ -2,7 +2,7 @@
 
 use crate::process::{Process, Processes};
 use crate::queue::Queue;
-use crate::storm::Raging;
+use crate::random_faults::Raging;
 use crate::{Chooser, Digest, Fate, Latency, Network, ProcessId, Purpose, StepId, Time};
 use std::rc::Rc;
 

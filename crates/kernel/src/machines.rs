@@ -6,8 +6,8 @@ use crate::core::{Core, Limit};
 use crate::cx::Outbox;
 use crate::disk::Disk;
 use crate::opaque::FOREIGN;
-use crate::parts::MemoryOf;
 use crate::queue::What;
+use crate::traits::MemoryOf;
 use crate::{
     ClientState, Cx, Digest, DiskFate, Event, Journal, Latency, Observation, Observer, OpKind, Opaque, Operation,
     ParameterKind, ProcessId, Protocol, Request, Ruling, Setting, Setup, StepId, Storage, Time, WriteOf,
@@ -246,7 +246,9 @@ impl<P: Protocol> Machines for Typed<P> {
         let mut cx = Cx { me: id, config, core, writes, timers, outbox, journal };
         let node = &mut self.nodes[id.index()];
         match event {
-            Some(event) => P::step(&mut cx, Rc::make_mut(node.as_mut().expect("only a running node takes a step")), event),
+            Some(event) => {
+                P::step(&mut cx, Rc::make_mut(node.as_mut().expect("only a running node takes a step")), event)
+            }
             None => *node = Some(Rc::new(P::start(&mut cx, self.disks[id.index()].contents()))),
         }
         let effects = self.writes.len() + self.armings.len() + outbox.sends.len() + outbox.replies.len();

@@ -23,24 +23,24 @@
 
 #![forbid(unsafe_code)]
 
-mod dice;
 pub mod explore;
-mod hunt;
-mod hunter;
+mod incremental;
+mod injector;
+mod profile;
+mod rng;
 mod run;
+mod search;
 mod shrink;
 mod soak;
 mod statistics;
-mod storm;
 mod sweep;
-mod temper;
 pub mod workload;
 
-pub use hunt::{Catch, Hunted, Hunting, Quarry, hunt};
-pub use hunter::{Hunter, Progress};
+pub use incremental::{Hunter, Progress};
+pub use injector::{Disks, Storm};
 pub use run::{Run, link_of};
+pub use search::{Catch, Hunted, Hunting, Quarry, hunt};
 pub use shrink::shrink;
 pub use soak::{Failure, Soaked, Trouble, soak};
 pub use statistics::{Pool, Summary};
-pub use storm::{Disks, Storm};
 pub use sweep::{Sample, Sweep, metrics_of, sample};

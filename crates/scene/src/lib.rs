@@ -25,26 +25,25 @@
 #![forbid(unsafe_code)]
 
 mod card;
-mod crowd;
-mod exhibit;
-mod figure;
 mod flight;
+mod large_cluster;
 pub mod layout;
-mod place;
+mod metric;
+mod placement;
 mod rect;
 mod route;
 mod text;
 mod views;
+mod widget;
 
 pub use card::{
     Card, Cell, Client, ClientOperation, Dots, Emphasis, Field, Gauge, Health, Holds, OperationState, Status, Strip,
     TimerArc,
 };
-pub use crowd::{Aspect, CROWD_FROM, Crowd, Curve, NodeLook, NodeSign, Traffic, crowd_row};
-pub use exhibit::{Editor, Exhibit, Pen, Plot, Share, Table};
-pub use figure::Figure;
 pub use flight::{Fate, Flight, MessageSign, Shape, Sign};
-pub use place::{KeyFigure, KeyRing, Place};
+pub use large_cluster::{Aspect, CROWD_FROM, Crowd, Curve, NodeLook, NodeSign, Traffic, crowd_row};
+pub use metric::Figure;
+pub use placement::{KeyFigure, KeyRing, Place};
 pub use rect::{Rect, length};
 pub use route::Route;
 pub use text::{Arg, Text, Tone};
@@ -52,6 +51,7 @@ pub use views::{
     Band, Board, BranchLine, Check, CheckState, Expectation, FeedLine, Harm, Inspection, LogKind, MarkKind, Matrix,
     MatrixRow, Subject, TimelineMark, TimelineView, Why,
 };
+pub use widget::{Editor, Exhibit, Pen, Plot, Share, Table};
 
 use consistory_kernel::{ProcessId, Time};
 

@@ -8,9 +8,9 @@
 //! changed, and only the first of several identical messages is retried, so waiting costs nothing.
 
 use super::AnyWorld;
+use crate::flight::Slab;
 use crate::journal::{Journal, StepKind};
 use crate::queue::{Scheduled, What};
-use crate::slab::Slab;
 use crate::{Body, Fact, Fate, Flight, MS, StepId, Time};
 
 /// The delay that is added each time a message is postponed.

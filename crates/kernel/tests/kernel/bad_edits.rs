@@ -1,6 +1,6 @@
 //! An invalid edit returns an error and changes nothing.
 
-use crate::bench::{Bench, NO_MESSAGE, id, letter};
+use crate::harness::{Bench, NO_MESSAGE, id, letter};
 use crate::sketch::probe::{self, Order};
 use consistory_kernel::{DiskFate, Edit, EditError, Latency, MS, MessageAct, PPM, ScriptedChoice, Setting, Timeline};
 

@@ -1,6 +1,6 @@
 //! An invalid setup returns an error, and a protocol that addresses a nonexistent process panics at the call.
 
-use crate::bench::{Bench, id, letter};
+use crate::harness::{Bench, id, letter};
 use crate::sketch::probe::{self, Order, Probe};
 use consistory_kernel::{ClientPolicy, Journal, Latency, MS, PPM, Setup, SetupError, Timeline, World};
 

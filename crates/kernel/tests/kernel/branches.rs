@@ -1,6 +1,6 @@
 //! Timeline examples: cursor positions, forking, and the preservation of existing branches.
 
-use crate::bench::{id, letter};
+use crate::harness::{id, letter};
 use crate::sketch::probe::{self, Order, Probe};
 use consistory_kernel::{
     BranchId, DiskFate, Edit, EditError, Journal, Latency, MS, MessageAct, Moment, Setup, StepId, Timeline, World,
@@ -100,7 +100,11 @@ fn the_start_of_the_run_can_be_reached() {
     let mut timeline = ties();
     for seek in [Moment { time: 0, ties: 0 }, Moment { time: 0, ties: 2 }] {
         timeline.seek(seek);
-        assert_eq!((timeline.world().steps(), timeline.world().time()), (StepId(3), 0), "the cursor never stops between boots");
+        assert_eq!(
+            (timeline.world().steps(), timeline.world().time()),
+            (StepId(3), 0),
+            "the cursor never stops between boots"
+        );
     }
     timeline.advance(20 * MS);
     timeline.seek_step(StepId(0));

@@ -1,6 +1,6 @@
 //! Choosers: a tape replays a run, and a script supplies the protocol's choices.
 
-use crate::bench::{Bench, id};
+use crate::harness::{Bench, id};
 use crate::sketch::probe::{self, Heard, Order};
 use consistory_kernel::{Chooser, Edit, Latency, MS, ScriptedChoice, Setup};
 use std::rc::Rc;

@@ -1,6 +1,6 @@
 //! Clients run one operation at a time, follow redirects, retry, and time out.
 
-use crate::bench::{Bench, id};
+use crate::harness::{Bench, id};
 use crate::sketch::probe::{self, Heard, Order};
 use consistory_kernel::{
     ClientPolicy, DiskFate, Edit, EditError, Latency, MS, MessageAct, OperationStage, Outcome, Setup, StepKind,
@@ -125,7 +125,11 @@ fn a_late_answer_is_ignored() {
     bench.run_to(390 * MS);
     bench.order(0, Order::Ignore);
     bench.run_to(510 * MS);
-    assert_eq!(ends(&bench), [(150 * MS, 2, 1, Outcome::Unknown)], "the responses to the first operation arrived after 400 ms");
+    assert_eq!(
+        ends(&bench),
+        [(150 * MS, 2, 1, Outcome::Unknown)],
+        "the responses to the first operation arrived after 400 ms"
+    );
     assert_eq!(bench.world.client(id(2)).map(|client| client.serial), Some(2));
     bench.run_to(2_000 * MS);
     assert_eq!(ends(&bench)[1..], [(540 * MS, 2, 2, Outcome::Unknown)]);

@@ -1,7 +1,7 @@
 //! The same setup and edits produce the same run, and the underlying algorithms are pinned.
 
-use crate::bench::{Bench, id, letter};
-use crate::sketch::{coordinator, gossip, probe};
+use crate::harness::{Bench, id, letter};
+use crate::sketch::{gossip, probe, two_phase_commit};
 use consistory_kernel::{
     Chooser, Digest, DiskFate, Edit, Journal, Latency, MS, Moment, Protocol, Purpose, Setup, StepId, World,
 };
@@ -26,10 +26,10 @@ fn trace<P: Protocol>(setup: &Setup<P>, edits: &[(u64, Edit)], until: u64) -> Ve
 }
 
 fn commits(seed: u64) -> Vec<(String, u64)> {
-    let mut setup = coordinator::setup(4, seed);
+    let mut setup = two_phase_commit::setup(4, seed);
     setup.network.loss = 50_000;
     setup.network.duplicate = 50_000;
-    let invoke = || Edit::invoke(id(4), crate::sketch::coordinator::Begin, None);
+    let invoke = || Edit::invoke(id(4), crate::sketch::two_phase_commit::Begin, None);
     let edits = [
         (0, invoke()),
         (300 * MS, Edit::Crash(id(0), DiskFate::Kept)),

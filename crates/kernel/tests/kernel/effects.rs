@@ -1,6 +1,6 @@
 //! The effects of a step, and their order.
 
-use crate::bench::{Bench, id, letter};
+use crate::harness::{Bench, id, letter};
 use crate::sketch::probe::{self, Heard, Order};
 use consistory_kernel::{DiskFate, Edit, Latency, MS, Setup, StepKind};
 

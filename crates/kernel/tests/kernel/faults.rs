@@ -1,6 +1,6 @@
 //! Crashes, pauses and clock skew.
 
-use crate::bench::{Bench, id, letter};
+use crate::harness::{Bench, id, letter};
 use crate::sketch::probe::{self, Heard, Order};
 use consistory_kernel::{DiskFate, Edit, Fate, MS, MessageAct, ProcessStatus, StepKind};
 

@@ -1,6 +1,6 @@
 //! Reaching a limit halts the run with a visible mark, and never hangs.
 
-use crate::bench::{Bench, id, letter};
+use crate::harness::{Bench, id, letter};
 use crate::sketch::probe::{self, Order, Probe};
 use consistory_kernel::{
     ClientPolicy, DiskFate, Edit, EditError, Fact, Latency, Limit, Limits, MS, MarkKind, Moment, Setup, StepId,

@@ -3,7 +3,7 @@
 #[path = "../sketch/mod.rs"]
 mod sketch;
 
-mod bench;
+mod harness;
 
 mod bad_edits;
 mod bad_setups;
@@ -13,12 +13,12 @@ mod clients;
 mod determinism;
 mod effects;
 mod faults;
+mod interactive;
 mod limits;
 mod messages;
 mod network;
-mod person;
 mod protocols;
+mod random_faults;
 mod seeking;
 mod slowness;
-mod storms;
 mod workloads;

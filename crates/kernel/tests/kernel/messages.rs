@@ -1,6 +1,6 @@
 //! Actions on individual messages, and their exact timing.
 
-use crate::bench::{Bench, id, letter, tag_of};
+use crate::harness::{Bench, id, letter, tag_of};
 use crate::sketch::probe::{self, Order};
 use consistory_kernel::{Edit, Fate, MS, MessageAct};
 

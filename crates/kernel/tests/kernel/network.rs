@@ -1,6 +1,6 @@
 //! The network model: latency, loss, duplication, bandwidth, cut links and partitions.
 
-use crate::bench::{Bench, id, letter};
+use crate::harness::{Bench, id, letter};
 use crate::sketch::probe::{self, Order};
 use consistory_kernel::{Edit, Fate, Latency, MS, StepKind};
 

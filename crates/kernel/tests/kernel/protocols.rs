@@ -1,7 +1,7 @@
 //! A small two-phase commit behaves as published, which shows that the trait can express a real protocol.
 
-use crate::bench::id;
-use crate::sketch::coordinator::{self, Commit, Entry, Mutant};
+use crate::harness::id;
+use crate::sketch::two_phase_commit::{self, Commit, Entry, Mutant};
 use consistory_kernel::{
     Chooser, DiskFate, Edit, Journal, MS, MessageAct, Moment, OperationStage, Outcome, ScriptedChoice, Setup, StepId,
     World,
@@ -13,7 +13,7 @@ fn start(setup: &Setup<Commit>, chooser: Chooser) -> (World<Commit>, Journal) {
 }
 
 fn invoke() -> Edit {
-    Edit::invoke(id(3), crate::sketch::coordinator::Begin, None)
+    Edit::invoke(id(3), crate::sketch::two_phase_commit::Begin, None)
 }
 
 fn votes(options: &[u32]) -> Chooser {
@@ -34,7 +34,7 @@ fn all_yes_commits_everywhere_and_one_no_aborts_everywhere() {
     for (options, entry, outcome) in
         [([0, 0], Entry::Committed, Outcome::Ok(())), ([0, 3], Entry::Aborted, Outcome::Failed)]
     {
-        let (mut world, mut journal) = start(&coordinator::setup(3, 1), votes(&options));
+        let (mut world, mut journal) = start(&two_phase_commit::setup(3, 1), votes(&options));
         world.apply(&invoke(), &mut journal).expect("the client exists");
         world.run_to(Moment::after(200 * MS), &mut journal);
         for node in (0..3).map(id) {
@@ -47,7 +47,7 @@ fn all_yes_commits_everywhere_and_one_no_aborts_everywhere() {
 
 #[test]
 fn an_answer_tells_how_many_messages_it_took() {
-    let (mut world, mut journal) = start(&coordinator::setup(3, 1), votes(&[0, 0]));
+    let (mut world, mut journal) = start(&two_phase_commit::setup(3, 1), votes(&[0, 0]));
     world.apply(&invoke(), &mut journal).expect("the client exists");
     world.run_to(Moment::after(200 * MS), &mut journal);
     let delays: Vec<u16> = journal.operations().iter().map(|event| event.delays).collect();
@@ -57,11 +57,11 @@ fn an_answer_tells_how_many_messages_it_took() {
 #[test]
 fn an_adversary_keeps_anything_from_being_decided_and_loses_nothing() {
     for adversary in [false, true] {
-        let (mut world, mut journal) = start(&coordinator::setup(3, 1), votes(&[0, 0]));
+        let (mut world, mut journal) = start(&two_phase_commit::setup(3, 1), votes(&[0, 0]));
         world.apply(&Edit::Adversary(adversary), &mut journal).expect("always valid");
         world.apply(&invoke(), &mut journal).expect("the client exists");
         world.run_to(Moment::after(1_000 * MS), &mut journal);
-        assert_eq!(world.reached() >> coordinator::COMMITTED & 1 == 1, !adversary);
+        assert_eq!(world.reached() >> two_phase_commit::COMMITTED & 1 == 1, !adversary);
         assert_eq!(outcomes(&journal), [if adversary { Outcome::Failed } else { Outcome::Ok(()) }]);
         let counters = world.counters();
         assert_eq!((counters.dropped, counters.sent - counters.delivered), (0, 0), "every message has arrived");
@@ -70,7 +70,7 @@ fn an_adversary_keeps_anything_from_being_decided_and_loses_nothing() {
 
 #[test]
 fn whom_an_adversary_leaves_alone_decides() {
-    let (mut world, mut journal) = start(&coordinator::setup(3, 1), votes(&[0, 0]));
+    let (mut world, mut journal) = start(&two_phase_commit::setup(3, 1), votes(&[0, 0]));
     for adversary in [Edit::Adversary(true), Edit::Adversary(false)] {
         world.apply(&adversary, &mut journal).expect("always valid");
     }
@@ -82,9 +82,9 @@ fn whom_an_adversary_leaves_alone_decides() {
 #[test]
 fn an_adversary_that_comes_too_late_delays_nothing() {
     let run = |adversary: bool| {
-        let (mut world, mut journal) = start(&coordinator::setup(3, 1), votes(&[0, 0]));
+        let (mut world, mut journal) = start(&two_phase_commit::setup(3, 1), votes(&[0, 0]));
         world.apply(&invoke(), &mut journal).expect("the client exists");
-        while world.reached() >> coordinator::COMMITTED & 1 == 0 {
+        while world.reached() >> two_phase_commit::COMMITTED & 1 == 0 {
             assert!(world.step(&mut journal));
         }
         world.apply(&Edit::Adversary(adversary), &mut journal).expect("always valid");
@@ -97,7 +97,7 @@ fn an_adversary_that_comes_too_late_delays_nothing() {
 
 #[test]
 fn a_participant_in_doubt_asks_until_the_coordinator_is_back() {
-    let (mut world, mut journal) = start(&coordinator::setup(3, 1), votes(&[0, 0]));
+    let (mut world, mut journal) = start(&two_phase_commit::setup(3, 1), votes(&[0, 0]));
     world.apply(&invoke(), &mut journal).expect("the client exists");
     while !world.disk(id(1)).expect("it is a node").0.contains_key(&(id(3), 1)) {
         assert!(world.step(&mut journal));
@@ -116,7 +116,7 @@ fn a_participant_in_doubt_asks_until_the_coordinator_is_back() {
 fn whatever_is_lost_or_crashes_nobody_commits_what_another_aborts() {
     let mut reached = 0;
     for seed in 0..60 {
-        let mut setup = coordinator::setup(3, seed);
+        let mut setup = two_phase_commit::setup(3, seed);
         setup.network.loss = 100_000;
         setup.network.duplicate = 100_000;
         let (mut world, mut journal) = start(&setup, Chooser::seeded(seed));
@@ -134,21 +134,23 @@ fn whatever_is_lost_or_crashes_nobody_commits_what_another_aborts() {
         assert_eq!(world.findings(), [], "seed {seed}");
         reached |= world.reached();
     }
-    assert_eq!(reached, 1 << coordinator::COMMITTED | 1 << coordinator::ABORTED, "both outcomes were met");
+    assert_eq!(reached, 1 << two_phase_commit::COMMITTED | 1 << two_phase_commit::ABORTED, "both outcomes were met");
 }
 
 #[test]
 fn a_vote_that_is_not_forced_to_disk_breaks_atomicity() {
     let mut finding = None;
     for mutants in [0, 1 << Mutant::VoteNotForced as u8] {
-        let setup = Setup { mutants, ..coordinator::setup(3, 1) };
+        let setup = Setup { mutants, ..two_phase_commit::setup(3, 1) };
         // The second participant is scripted to vote no on the duplicate of its Prepare.
         let (mut world, mut journal) = start(&setup, votes(&[0, 0]));
-        world.apply(&Edit::Answer(ScriptedChoice { process: id(2), key: "vote", option: 3 }), &mut journal).expect("valid edit");
+        world
+            .apply(&Edit::Answer(ScriptedChoice { process: id(2), key: "vote", option: 3 }), &mut journal)
+            .expect("valid edit");
         world.apply(&invoke(), &mut journal).expect("the client exists");
         let copy = |act| Edit::NextMessage { from: id(0), to: id(2), kind: Some(0), act };
         world.apply(&copy(MessageAct::Duplicate), &mut journal).expect("both are nodes");
-        while world.reached() & 1 << coordinator::COMMITTED == 0 {
+        while world.reached() & 1 << two_phase_commit::COMMITTED == 0 {
             hold_copy(&mut world, &mut journal);
             assert!(world.step(&mut journal));
         }
@@ -159,7 +161,7 @@ fn a_vote_that_is_not_forced_to_disk_breaks_atomicity() {
         world.run_to(Moment::after(300 * MS), &mut journal);
         finding = world.findings().first().map(|finding| (mutants, finding.property));
     }
-    assert_eq!(finding, Some((1, coordinator::ATOMICITY)), "and only the mutant breaks it");
+    assert_eq!(finding, Some((1, two_phase_commit::ATOMICITY)), "and only the mutant breaks it");
 }
 
 /// Holds the duplicate of the Prepare until the test releases it.

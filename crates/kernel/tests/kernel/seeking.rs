@@ -1,6 +1,6 @@
 //! After random edits at random moments, every cursor position gives the same world as a fresh replay.
 
-use crate::bench::{id, letter};
+use crate::harness::{id, letter};
 use crate::sketch::probe::{self, Notebook, Order, Probe};
 use consistory_kernel::{
     BranchId, DiskFate, Edit, Journal, Latency, MS, MessageAct, Moment, Setup, StepId, Time, Timeline, World,

@@ -1,6 +1,6 @@
 //! Slow nodes, slow disks, torn writes, clock jumps, flapping links and reordering.
 
-use crate::bench::{Bench, id, letter};
+use crate::harness::{Bench, id, letter};
 use crate::sketch::probe::{self, Heard, Order};
 use consistory_kernel::{DiskFate, Edit, EditError, Latency, MS, MessageAct, StepKind, Time};
 

@@ -1,6 +1,6 @@
 //! Client workloads: pacing, operation mix, target selection and timeouts.
 
-use crate::bench::{Bench, id};
+use crate::harness::{Bench, id};
 use crate::sketch::probe::{self, Heard, Order};
 use consistory_kernel::{
     ClientPolicy, Edit, EditError, Latency, MS, OpKind, OperationStage, Outcome, Pace, Target, Time, Workload,

@@ -9,11 +9,11 @@
 mod engine;
 mod fingerprint;
 pub mod models;
+mod protocol;
 mod space;
 mod table;
-mod worlds;
 
 pub use engine::{Explored, Finding, Progress, STATES_MAX, explore};
 pub use fingerprint::fingerprint;
+pub use protocol::{Bounds, Worlds, explore_worlds};
 pub use space::{Kind, Property, Space};
-pub use worlds::{Bounds, Worlds, explore_worlds};

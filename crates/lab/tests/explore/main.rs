@@ -1,9 +1,9 @@
 //! Model checker tests: published counts, agreement with a naive search, mutants, symmetry and bounds.
 
 mod bounds;
-mod broken;
 mod counts;
+mod mutants;
 mod naive;
+mod protocols;
 mod shapes;
 mod symmetry;
-mod worlds;

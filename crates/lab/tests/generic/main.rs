@@ -5,8 +5,8 @@ mod epidemics;
 mod extremes;
 mod load;
 mod quorums;
+mod random_faults;
 mod replays;
-mod storms;
 mod systems;
 
 use consistory_protocols::{AnySpec, SPECS, spec_of};

@@ -72,7 +72,8 @@ fn a_link_gives_the_same_run_at_the_cursor() {
         for seed in 1..=60 {
             let run = stormy(spec, seed);
             let (world, _) = run.perform(|_| false);
-            let opened = open(&link_of(&run.text()).expect("generated scenario is valid")).expect("generated link is valid");
+            let opened =
+                open(&link_of(&run.text()).expect("generated scenario is valid")).expect("generated link is valid");
             assert_eq!(opened.notice, None, "{}, seed {seed}", spec.id);
             assert_eq!(opened.session.digest(), world.digest(), "{}, seed {seed}: the link gives another run", spec.id);
             let mut session = opened.session;

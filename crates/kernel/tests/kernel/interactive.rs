@@ -1,6 +1,6 @@
 //! Interactive choices: a step that makes one is not final until the user answers it.
 
-use crate::bench::{Bench, id};
+use crate::harness::{Bench, id};
 use crate::sketch::probe::{self, Heard, Order, Probe};
 use consistory_kernel::{Chooser, Edit, Journal, MS, Moment, Question, ScriptedChoice, Timeline, World};
 
@@ -64,8 +64,7 @@ fn everything_but_choices_comes_from_the_seed() {
 
 #[test]
 fn a_timeline_stands_still_before_a_step_that_asks() {
-    let mut timeline =
-        Timeline::with_chooser(&probe::setup(2, 1), Chooser::human(1, Vec::new())).expect("valid setup");
+    let mut timeline = Timeline::with_chooser(&probe::setup(2, 1), Chooser::human(1, Vec::new())).expect("valid setup");
     timeline.advance(10 * MS);
     timeline.edit(ask(&["a", "b"])).expect("the client exists");
     for (key, option) in [("a", 4), ("b", 5)] {

@@ -1,6 +1,6 @@
 //! Random fault injection stays within its budget, is deterministic, and clears all of its faults.
 
-use crate::bench::Bench;
+use crate::harness::Bench;
 use crate::sketch::probe;
 use consistory_kernel::{Edit, MS, Moment, ProcessId, ProcessStatus, StepKind, Storm, Time};
 

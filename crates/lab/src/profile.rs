@@ -3,7 +3,7 @@
 //! Each profile omits most kinds of faults (swarm testing), because many faults of a few kinds reach states that a
 //! uniform mix does not.
 
-use crate::dice::Dice;
+use crate::rng::Dice;
 use consistory_kernel::{ClientPolicy, Latency, MS, ParameterKind, Setting, Time};
 use consistory_protocols::{AnySetup, AnySpec, Bears};
 

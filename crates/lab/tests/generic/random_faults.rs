@@ -77,11 +77,7 @@ fn every_always_property_is_broken_by_some_mutant() {
     for spec in crate::specs() {
         for property in spec.properties.iter().filter(|property| property.expectation == Expectation::Always) {
             let is_guarded = spec.mutants.iter().any(|mutant| mutant.breaks == property.id);
-            assert!(
-                is_guarded,
-                "{}: no mutant breaks {}, so its check is untested",
-                spec.id, property.id
-            );
+            assert!(is_guarded, "{}: no mutant breaks {}, so its check is untested", spec.id, property.id);
         }
     }
 }

@@ -5,8 +5,8 @@
 //! an ordinary [`Run`].
 
 use crate::Run;
-use crate::dice::Dice;
-use crate::temper::{self, Act, Style, Temper};
+use crate::profile::{self, Act, Style, Temper};
+use crate::rng::Dice;
 use consistory_kernel::{
     AnyWorld, DiskFate, Edit, Fate, Journal, MS, MarkKind, MessageAct, Moment, OpKind, Opaque, ProcessId,
     ProcessStatus, StepId, Time,
@@ -46,7 +46,7 @@ impl Storm {
     pub fn new(spec: &'static AnySpec, seed: u64, mutants: u32, disks: Disks) -> Self {
         let mut dice = Dice::new(seed);
         let temper = Temper::draw(&mut dice);
-        let setup = temper::cluster(spec, seed, mutants, temper.style, &mut dice);
+        let setup = profile::cluster(spec, seed, mutants, temper.style, &mut dice);
         let mut journal = Journal::from_step(StepId(0));
         let world = setup.world(&mut journal).expect("the generated setup is valid");
         Self { setup, world, journal, edits: Vec::new(), dice, temper, disks, value: 0, rivals: [ProcessId(0); 2] }
@@ -215,12 +215,12 @@ impl Storm {
                 self.apply(Edit::Duplication(duplicate));
             }
             Act::Latency => {
-                let latency = temper::latency(&mut self.dice);
+                let latency = profile::latency(&mut self.dice);
                 self.apply(Edit::Latency(latency));
             }
             Act::SlowLink => {
                 let (from, to) = (self.victim(), self.any_node());
-                let latency = temper::latency(&mut self.dice);
+                let latency = profile::latency(&mut self.dice);
                 self.apply(Edit::LinkLatency(from, to, latency));
             }
             Act::Message => self.meddle(),

@@ -4,7 +4,7 @@ use super::AnyWorld;
 use crate::journal::{Journal, MarkKind, StepKind};
 use crate::network::OVER;
 use crate::queue::What;
-use crate::storm::{Raging, Trouble};
+use crate::random_faults::{Raging, Trouble};
 use crate::{DiskFate, Fact, MS, ProcessId, ProcessStatus, Purpose, StepId, Storm, Time};
 use std::rc::Rc;
 

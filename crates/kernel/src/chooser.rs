@@ -35,7 +35,7 @@ pub struct ScriptedChoice {
 
 /// A protocol choice that is waiting for the user's input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Question {
+pub struct PendingChoice {
     /// The node that makes the choice.
     pub process: ProcessId,
     /// The key that identifies the choice.
@@ -49,7 +49,7 @@ enum Mode {
     Seeded,
     Recording(Vec<u64>),
     Tape { values: Rc<[u64]>, next: usize, diverged: bool },
-    Human { asked: Option<Question> },
+    Human { pending: Option<PendingChoice> },
 }
 
 /// Makes every nondeterministic decision of a run: from a seed, a recorded tape, a script, or the user's input.
@@ -57,7 +57,7 @@ enum Mode {
 pub struct Chooser {
     streams: [Pcg32; 5],
     /// Scripted choices. They take precedence over the mode and are consumed in order for each process and key.
-    prepared: Vec<ScriptedChoice>,
+    scripted_choices: Vec<ScriptedChoice>,
     mode: Mode,
 }
 
@@ -68,7 +68,7 @@ impl Chooser {
         Self {
             // In the order of `Purpose`. Every recorded run depends on these numbers.
             streams: [stream(1), stream(2), stream(4), stream(5), stream(3)],
-            prepared: Vec::new(),
+            scripted_choices: Vec::new(),
             mode: Mode::Seeded,
         }
     }
@@ -86,7 +86,7 @@ impl Chooser {
     /// Creates a chooser that takes protocol choices from `choices`, in order for each process and key, and everything
     /// else from the seed.
     pub fn scripted(seed: u64, choices: Vec<ScriptedChoice>) -> Self {
-        Self { prepared: choices, ..Self::seeded(seed) }
+        Self { scripted_choices: choices, ..Self::seeded(seed) }
     }
 
     /// Creates a chooser that leaves protocol choices to the user.
@@ -94,13 +94,13 @@ impl Chooser {
     /// A choice that is not in `answers` provisionally takes the first option. [`Chooser::pending_choice`] then returns
     /// it, and the step is not final until it has been answered.
     pub fn human(seed: u64, answers: Vec<ScriptedChoice>) -> Self {
-        Self { prepared: answers, mode: Mode::Human { asked: None }, ..Self::seeded(seed) }
+        Self { scripted_choices: answers, mode: Mode::Human { pending: None }, ..Self::seeded(seed) }
     }
 
     /// Returns a uniformly distributed number in `low..=high`.
     #[inline]
     pub fn range(&mut self, purpose: Purpose, low: u64, high: u64) -> u64 {
-        let drawn = self.fresh(purpose, |stream| low + below(stream, high.saturating_sub(low).saturating_add(1)));
+        let drawn = self.next_value(purpose, |stream| low + below(stream, high.saturating_sub(low).saturating_add(1)));
         if (low..=high).contains(&drawn) { drawn } else { self.out_of_range(low) }
     }
 
@@ -120,19 +120,19 @@ impl Chooser {
         if let Latency::Uniform(low, high) = latency {
             return self.range(purpose, *low, *high);
         }
-        let travel = self.fresh(purpose, |stream| latency.sample(|| stream.next_u64()));
-        if latency.allows(travel) { travel } else { self.out_of_range(travel) }
+        let sample = self.next_value(purpose, |stream| latency.sample(|| stream.next_u64()));
+        if latency.allows(sample) { sample } else { self.out_of_range(sample) }
     }
 
     /// Returns an option in `0..options` for the protocol choice identified by `process` and `key`.
     pub fn option(&mut self, process: ProcessId, key: &'static str, options: u32) -> u32 {
-        let position = self.prepared.iter().position(|choice| choice.process == process && choice.key == key);
+        let position = self.scripted_choices.iter().position(|choice| choice.process == process && choice.key == key);
         if let Some(position) = position {
-            return self.prepared.remove(position).option.min(options.saturating_sub(1));
+            return self.scripted_choices.remove(position).option.min(options.saturating_sub(1));
         }
-        if let Mode::Human { asked } = &mut self.mode {
+        if let Mode::Human { pending } = &mut self.mode {
             // Keep only the step's first choice: its later choices may depend on the answer.
-            asked.get_or_insert(Question { process, key, options });
+            pending.get_or_insert(PendingChoice { process, key, options });
             return 0;
         }
         let drawn = self.range(Purpose::Protocol, 0, u64::from(options.max(1)) - 1);
@@ -141,14 +141,14 @@ impl Chooser {
 
     /// Adds a scripted choice, which takes precedence in every mode.
     pub fn answer(&mut self, choice: ScriptedChoice) {
-        self.prepared.push(choice);
+        self.scripted_choices.push(choice);
         self.begin_step();
     }
 
     /// Clears the pending choice of the previous step.
     pub(crate) fn begin_step(&mut self) {
-        if let Mode::Human { asked } = &mut self.mode {
-            *asked = None;
+        if let Mode::Human { pending } = &mut self.mode {
+            *pending = None;
         }
     }
 
@@ -158,9 +158,9 @@ impl Chooser {
     }
 
     /// Returns the choice that the user must make before the last step is final.
-    pub fn asked(&self) -> Option<Question> {
+    pub fn pending_choice(&self) -> Option<PendingChoice> {
         match self.mode {
-            Mode::Human { asked } => asked,
+            Mode::Human { pending } => pending,
             Mode::Seeded | Mode::Recording(_) | Mode::Tape { .. } => None,
         }
     }
@@ -179,7 +179,7 @@ impl Chooser {
     }
 
     #[inline]
-    fn fresh(&mut self, purpose: Purpose, draw: impl FnOnce(&mut Pcg32) -> u64) -> u64 {
+    fn next_value(&mut self, purpose: Purpose, draw: impl FnOnce(&mut Pcg32) -> u64) -> u64 {
         let stream = &mut self.streams[purpose as usize];
         match &mut self.mode {
             Mode::Seeded | Mode::Human { .. } => draw(stream),
@@ -197,11 +197,11 @@ impl Chooser {
     }
 
     #[cold]
-    fn out_of_range(&mut self, instead: u64) -> u64 {
+    fn out_of_range(&mut self, fallback: u64) -> u64 {
         if let Mode::Tape { diverged, .. } = &mut self.mode {
             *diverged = true;
         }
-        instead
+        fallback
     }
 }
 
@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn a_tape_repeats_and_notices_that_it_does_not_fit() {
+    fn a_tape_replays_and_detects_divergence() {
         let mut recorder = Chooser::recording(5);
         let values: Vec<u64> = (0..50).map(|bound| recorder.range(Purpose::Timers, 0, bound)).collect();
         let tape = recorder.into_tape().expect("it was recording");
@@ -263,14 +263,14 @@ mod tests {
     }
 
     #[test]
-    fn a_person_is_asked_once_per_question() {
-        let asker = ProcessId(2);
+    fn an_answer_resolves_the_pending_choice() {
+        let node = ProcessId(2);
         let mut chooser = Chooser::human(1, Vec::new());
-        assert_eq!(chooser.option(asker, "target", 3), 0);
-        let question = chooser.asked().expect("no choice was scripted");
-        assert_eq!((question.process, question.key, question.options), (asker, "target", 3));
-        chooser.answer(ScriptedChoice { process: asker, key: "target", option: 2 });
-        assert!(chooser.asked().is_none());
-        assert_eq!(chooser.option(asker, "target", 3), 2);
+        assert_eq!(chooser.option(node, "target", 3), 0);
+        let question = chooser.pending_choice().expect("no choice was scripted");
+        assert_eq!((question.process, question.key, question.options), (node, "target", 3));
+        chooser.answer(ScriptedChoice { process: node, key: "target", option: 2 });
+        assert!(chooser.pending_choice().is_none());
+        assert_eq!(chooser.option(node, "target", 3), 2);
     }
 }

@@ -12,20 +12,20 @@ const CHUNK: usize = 64;
 /// Logs and their registries use it because every keyframe of a timeline clones them.
 #[derive(Clone, Debug)]
 pub struct Chunks<T> {
-    full: Vec<Rc<Vec<T>>>,
+    chunks: Vec<Rc<Vec<T>>>,
     len: usize,
 }
 
 impl<T: Hash> Hash for Chunks<T> {
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.len.hash(state);
-        self.full.iter().for_each(|chunk| chunk.hash(state));
+        self.chunks.iter().for_each(|chunk| chunk.hash(state));
     }
 }
 
 impl<T> Default for Chunks<T> {
     fn default() -> Self {
-        Self { full: Vec::new(), len: 0 }
+        Self { chunks: Vec::new(), len: 0 }
     }
 }
 
@@ -34,12 +34,12 @@ impl<T: Clone> Chunks<T> {
     pub fn push(&mut self, value: T) {
         if self.len.is_multiple_of(CHUNK) {
             // Grow slowly: doubling after each clone would leave half of every keyframe's chunk list unused.
-            if self.full.len() == self.full.capacity() {
-                self.full.reserve_exact(4 + self.full.len() / 16);
+            if self.chunks.len() == self.chunks.capacity() {
+                self.chunks.reserve_exact(4 + self.chunks.len() / 16);
             }
-            self.full.push(Rc::new(Vec::with_capacity(CHUNK)));
+            self.chunks.push(Rc::new(Vec::with_capacity(CHUNK)));
         }
-        if let Some(last) = self.full.last_mut() {
+        if let Some(last) = self.chunks.last_mut() {
             Rc::make_mut(last).push(value);
             self.len += 1;
         }
@@ -50,9 +50,9 @@ impl<T: Clone> Chunks<T> {
         if len >= self.len {
             return;
         }
-        self.full.truncate(len.div_ceil(CHUNK));
+        self.chunks.truncate(len.div_ceil(CHUNK));
         self.len = len;
-        if let Some(last) = self.full.last_mut()
+        if let Some(last) = self.chunks.last_mut()
             && !len.is_multiple_of(CHUNK)
         {
             Rc::make_mut(last).truncate(len % CHUNK);
@@ -61,7 +61,7 @@ impl<T: Clone> Chunks<T> {
 
     /// Returns a mutable reference to the element at `index`, copying its chunk if that is shared.
     pub fn get_mut(&mut self, index: usize) -> Option<&mut T> {
-        let chunk = self.full.get_mut(index / CHUNK)?;
+        let chunk = self.chunks.get_mut(index / CHUNK)?;
         Rc::make_mut(chunk).get_mut(index % CHUNK)
     }
 
@@ -79,7 +79,7 @@ impl<T: Clone> Chunks<T> {
     /// Returns the element at `index`.
     #[inline]
     pub fn get(&self, index: usize) -> Option<&T> {
-        self.full.get(index / CHUNK)?.get(index % CHUNK)
+        self.chunks.get(index / CHUNK)?.get(index % CHUNK)
     }
 
     /// Returns the last element.
@@ -89,9 +89,9 @@ impl<T: Clone> Chunks<T> {
 
     /// Iterates over the elements from index `start`.
     pub fn iter_from(&self, start: usize) -> impl Iterator<Item = &T> {
-        let first = (start / CHUNK).min(self.full.len());
+        let first = (start / CHUNK).min(self.chunks.len());
         let skip = start - first * CHUNK;
-        self.full[first..].iter().flat_map(|chunk| chunk.iter()).skip(skip)
+        self.chunks[first..].iter().flat_map(|chunk| chunk.iter()).skip(skip)
     }
 
     /// Iterates over all elements.
@@ -105,7 +105,7 @@ mod tests {
     use super::Chunks;
 
     #[test]
-    fn behaves_like_a_vec_across_chunk_borders() {
+    fn behaves_like_a_vec_across_chunk_boundaries() {
         let mut chunks = Chunks::default();
         let mut model = Vec::new();
         for round in 0..400_usize {

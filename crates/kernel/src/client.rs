@@ -30,12 +30,12 @@ pub struct ClientState {
     /// The serial number of its last acknowledged operation; 0 before the first.
     pub answered: u32,
     /// The operation in progress.
-    pub pending: Option<Pending>,
+    pub pending: Option<PendingOperation>,
     /// The last node that it selected itself, as opposed to being redirected there.
     pub(crate) chosen: ProcessId,
     /// The nodes that have timed out since an operation last ended with a known outcome, once per timeout and at most
     /// twice each.
-    pub(crate) silent: Vec<ProcessId>,
+    pub(crate) timed_out: Vec<ProcessId>,
     /// Operations waiting to be invoked, each with the node to contact first.
     pub queue: VecDeque<(Opaque, Option<ProcessId>)>,
     /// Its timeouts.
@@ -50,14 +50,14 @@ pub struct ClientState {
 
 impl ClientState {
     /// Returns how often `node` has timed out since an operation last ended with a known outcome.
-    pub(crate) fn silences(&self, node: ProcessId) -> usize {
-        self.silent.iter().filter(|silent| **silent == node).count()
+    pub(crate) fn timeout_count(&self, node: ProcessId) -> usize {
+        self.timed_out.iter().filter(|timed_out| **timed_out == node).count()
     }
 }
 
 /// An operation that is waiting for its response.
 #[derive(Clone, Debug)]
-pub struct Pending {
+pub struct PendingOperation {
     /// The operation.
     pub op: Opaque,
     /// When it was invoked.

@@ -3,7 +3,7 @@
 use crate::core::Core;
 use crate::facts::Fact;
 use crate::journal::{Journal, MarkKind};
-use crate::{Answer, Body, Opaque, ProcessId, ProcessStatus, Protocol, Purpose, ReplyOf, Time, WriteOf};
+use crate::{Body, Opaque, ProcessId, ProcessStatus, Protocol, Purpose, ReplyOf, Response, Time, WriteOf};
 use core::ops::RangeInclusive;
 
 /// The context of one step at one node.
@@ -35,22 +35,22 @@ impl<P: Protocol> Cx<'_, P> {
     #[inline]
     pub fn send(&mut self, to: ProcessId, message: P::Message) {
         assert!(to.0 < self.core.nodes, "{} sends to {to}, which is no node", self.me);
-        self.outbox.sends.push((to, Body::of(message)));
+        self.outbox.sends.push((to, Body::peer(message)));
     }
 
     /// Queues the response to request `serial` of `client`. It is sent after this step's writes are durable.
     ///
     /// # Panics
     /// If `client` is not a client id.
-    pub fn reply(&mut self, client: ProcessId, serial: u32, answer: Answer<ReplyOf<P>>) {
+    pub fn reply(&mut self, client: ProcessId, serial: u32, response: Response<ReplyOf<P>>) {
         let is_client = client.0 >= self.core.nodes && client.index() < self.core.processes.len();
         assert!(is_client, "{} answers {client}, which is no client", self.me);
-        let answer = match answer {
-            Answer::Done(reply) => Answer::Done(Opaque::new(reply)),
-            Answer::Redirect(hint) => Answer::Redirect(hint),
-            Answer::Failed => Answer::Failed,
+        let response = match response {
+            Response::Done(reply) => Response::Done(Opaque::new(reply)),
+            Response::Redirect(hint) => Response::Redirect(hint),
+            Response::Failed => Response::Failed,
         };
-        self.outbox.replies.push((client, Body::Response { serial, answer }));
+        self.outbox.replies.push((client, Body::Response { serial, answer: response }));
     }
 
     /// Arms `timer` with a timeout drawn uniformly from `after`, in microseconds on this node's local clock.
@@ -83,36 +83,36 @@ impl<P: Protocol> Cx<'_, P> {
     ///
     /// The run's [`Chooser`](crate::Chooser) makes the draw, so a replay gets the same result. 0 and
     /// [`PPM`](crate::PPM) consume no random number.
-    pub fn happens(&mut self, probability: crate::Ppm) -> bool {
+    pub fn random_bool(&mut self, probability: crate::Ppm) -> bool {
         self.core.chooser.chance(Purpose::Network, probability)
     }
 
     /// Returns a uniformly random index in `0..len`, or 0 if `len` is 0.
     ///
     /// Unlike [`Cx::choose`], it is never scripted or put to the user.
-    pub fn pick(&mut self, among: usize) -> usize {
-        usize::try_from(self.core.chooser.range(Purpose::Protocol, 0, among.max(1) as u64 - 1)).unwrap_or(0)
+    pub fn random_index(&mut self, len: usize) -> usize {
+        usize::try_from(self.core.chooser.range(Purpose::Protocol, 0, len.max(1) as u64 - 1)).unwrap_or(0)
     }
 
     /// Samples a duration from `distribution`, in microseconds.
-    pub fn draw(&mut self, duration: &crate::Latency) -> Time {
-        self.core.chooser.latency(Purpose::Clients, duration)
+    pub fn random_duration(&mut self, distribution: &crate::Latency) -> Time {
+        self.core.chooser.latency(Purpose::Clients, distribution)
     }
 
     /// Arms `timer` to fire after exactly `after` microseconds on this node's local clock.
-    pub fn wake_in(&mut self, timer: P::Timer, after: Time) {
+    pub fn set_timer_after(&mut self, timer: P::Timer, after: Time) {
         self.set_timer(timer, after..=after);
     }
 
     /// Returns whether no edit has been applied yet. In [`Protocol::start`], this distinguishes the boot at the start
     /// of the run from a later join or restart.
-    pub fn is_founding(&self) -> bool {
+    pub fn is_initial_boot(&self) -> bool {
         self.core.edits == 0
     }
 
     /// Applies `write` to `cached`, the node's in-memory copy of its durable state, and [persists](Cx::persist) it.
-    pub fn store(&mut self, copy: &mut P::Durable, write: WriteOf<P>) {
-        crate::Storage::write(copy, &write);
+    pub fn apply_and_persist(&mut self, cached: &mut P::Durable, write: WriteOf<P>) {
+        crate::Storage::write(cached, &write);
         self.persist(write);
     }
 
@@ -136,7 +136,7 @@ impl<P: Protocol> Cx<'_, P> {
     }
 
     /// Reports this node's term, ballot or epoch. The timeline shows the highest one so far as a band.
-    pub fn epoch(&mut self, epoch: u64) {
+    pub fn report_epoch(&mut self, epoch: u64) {
         if epoch > self.core.epoch {
             self.core.epoch = epoch;
             let step = self.core.current();
@@ -152,7 +152,7 @@ impl<P: Protocol> Cx<'_, P> {
 
     /// Returns the number of nodes, including crashed and absent ones.
     #[inline]
-    pub fn nodes(&self) -> u16 {
+    pub fn node_count(&self) -> u16 {
         self.core.nodes
     }
 
@@ -171,14 +171,14 @@ impl<P: Protocol> Cx<'_, P> {
 
     /// Returns the time on this node's local clock, in microseconds. It is subject to skew and jumps.
     pub fn now(&self) -> Time {
-        self.core.processes[self.me].local(self.core.time)
+        self.core.processes[self.me].local_time(self.core.time)
     }
 
     /// Returns the number of node-to-node messages on the causal chain from a client's request to this step.
     ///
     /// It is 0 when a request arrives, one more than at the sender when a message arrives, and the same as in the
     /// arming step when a timer fires.
-    pub fn delays(&self) -> u16 {
+    pub fn message_delays(&self) -> u16 {
         self.core.delays
     }
 
@@ -190,7 +190,7 @@ impl<P: Protocol> Cx<'_, P> {
 
     /// Returns whether `mutant` is active, that is, whether the rule that it names is disabled.
     #[inline]
-    pub fn is_off(&self, mutant: P::Mutant) -> bool {
+    pub fn has_mutant(&self, mutant: P::Mutant) -> bool {
         let bit: u8 = mutant.into();
         self.core.mutants >> bit & 1 == 1
     }

@@ -1,6 +1,6 @@
 //! A node's stable storage, and the writes that a crash can undo.
 
-use crate::{DiskFate, Protocol, Storage, Time, WriteOf};
+use crate::{DiskOutcome, Protocol, Storage, Time, WriteOf};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -16,8 +16,8 @@ pub(crate) struct Disk<P: Protocol> {
 }
 
 impl<P: Protocol> Disk<P> {
-    pub(crate) fn new(prepared: P::Durable) -> Self {
-        let written = Rc::new(prepared);
+    pub(crate) fn new(initial: P::Durable) -> Self {
+        let written = Rc::new(initial);
         Self { base: Rc::clone(&written), written, tail: VecDeque::new() }
     }
 
@@ -30,9 +30,9 @@ impl<P: Protocol> Disk<P> {
         P::Durable::write(Rc::make_mut(&mut self.written), &write);
         self.tail.push_back((done, write));
         // Compact in batches, because `base` may be shared and must then be copied.
-        if self.tail.len() >= 4 * usize::from(DiskFate::TORN_MAX) {
-            let most = self.tail.len() - usize::from(DiskFate::TORN_MAX);
-            let done = self.tail.iter().take(most).take_while(|(done, _)| *done <= now).count();
+        if self.tail.len() >= 4 * usize::from(DiskOutcome::TORN_MAX) {
+            let compactable = self.tail.len() - usize::from(DiskOutcome::TORN_MAX);
+            let done = self.tail.iter().take(compactable).take_while(|(done, _)| *done <= now).count();
             let base = Rc::make_mut(&mut self.base);
             for (_, write) in self.tail.drain(..done) {
                 P::Durable::write(base, &write);
@@ -41,24 +41,24 @@ impl<P: Protocol> Disk<P> {
     }
 
     /// Applies a crash. Incomplete writes are always lost.
-    pub(crate) fn crash(&mut self, fate: DiskFate, now: Time) {
+    pub(crate) fn crash(&mut self, fate: DiskOutcome, now: Time) {
         let undone = self.tail.iter().rev().take_while(|(done, _)| *done > now).count();
-        let gone = match fate {
-            DiskFate::Kept => undone,
-            DiskFate::Torn(writes) => undone.max(usize::from(writes)),
-            DiskFate::Lost => {
+        let lost_count = match fate {
+            DiskOutcome::Kept => undone,
+            DiskOutcome::Torn(writes) => undone.max(usize::from(writes)),
+            DiskOutcome::Lost => {
                 *self = Self::new(P::Durable::default());
                 return;
             }
         };
-        if gone == 0 {
+        if lost_count == 0 {
             return;
         }
-        self.tail.truncate(self.tail.len().saturating_sub(gone));
-        let mut left = (*self.base).clone();
+        self.tail.truncate(self.tail.len().saturating_sub(lost_count));
+        let mut surviving = (*self.base).clone();
         for (_, write) in &self.tail {
-            P::Durable::write(&mut left, write);
+            P::Durable::write(&mut surviving, write);
         }
-        self.written = Rc::new(left);
+        self.written = Rc::new(surviving);
     }
 }

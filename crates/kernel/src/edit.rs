@@ -3,14 +3,16 @@
 use core::hash::Hash;
 use core::mem::discriminant;
 
-use crate::{ClientPolicy, Digest, Latency, MessageId, Opaque, Ppm, ProcessId, ScriptedChoice, Storm, Time, Workload};
+use crate::{
+    ClientPolicy, Digest, Latency, MessageId, Opaque, Ppm, ProcessId, RandomFaults, ScriptedChoice, Time, Workload,
+};
 use std::rc::Rc;
 
 /// An external input that is applied to a world at some moment of its run. Durations are in microseconds.
 #[derive(Clone, Debug)]
 pub enum Edit {
     /// Crashes a node. It loses all state that it has not persisted.
-    Crash(ProcessId, DiskFate),
+    Crash(ProcessId, DiskOutcome),
     /// Boots a crashed node from its disk.
     Restart(ProcessId),
     /// Pauses a node. Its messages and timers are queued until it resumes.
@@ -40,9 +42,9 @@ pub enum Edit {
     /// Sets a protocol parameter, identified by its index.
     Tune(u8, Setting),
     /// Applies an action to one message in flight.
-    Message(MessageId, MessageAct),
+    Message(MessageId, MessageAction),
     /// Applies an action to the oldest matching message in flight or, if there is none, to the next one sent.
-    /// [`MessageAct::Release`] applies to the oldest held message, and does nothing if there is none.
+    /// [`MessageAction::Release`] applies to the oldest held message, and does nothing if there is none.
     NextMessage {
         /// Sender.
         from: ProcessId,
@@ -51,7 +53,7 @@ pub enum Edit {
         /// The [`crate::Payload::kind`] to match; `None` matches any.
         kind: Option<u8>,
         /// The action to apply.
-        act: MessageAct,
+        act: MessageAction,
     },
     /// Makes a client invoke an operation. It is queued if the client has one in progress.
     Invoke {
@@ -89,7 +91,7 @@ pub enum Edit {
     /// disks, and clock drift.
     Calm,
     /// Starts random fault injection, or stops it with `None`.
-    Storm(Option<Storm>),
+    Storm(Option<RandomFaults>),
     /// Starts a client's workload, or stops it with `None`.
     Workload(ProcessId, Option<Rc<Workload>>),
     /// Sets a client's timeouts.
@@ -105,24 +107,24 @@ pub enum Edit {
     /// Starts a new node under an absent node's id, or lets an absent client join.
     Join(ProcessId),
     /// Sends a protocol-specific command to nodes.
-    Order(Rc<Order>),
+    Order(Rc<NodeCommand>),
 }
 
 /// A protocol-specific command. Each recipient gets it immediately, as a message from itself that is not counted as
 /// sent.
 #[derive(Clone, Debug)]
-pub struct Order {
+pub struct NodeCommand {
     /// The scenario statement that it was parsed from.
     pub text: String,
     /// The nodes that receive it.
-    pub whom: Whom,
+    pub whom: Recipients,
     /// The message.
     pub body: crate::Body,
 }
 
 /// The recipients of a [`NodeCommand`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Whom {
+pub enum Recipients {
     /// One node, which must not be down.
     Node(ProcessId),
     /// This many random picks, with replacement, among the nodes that are not down.
@@ -147,7 +149,7 @@ impl Edit {
     }
 
     /// Folds this edit into the run's digest.
-    pub(crate) fn fold(&self, state: &mut Digest) {
+    pub(crate) fn hash_into(&self, state: &mut Digest) {
         discriminant(self).hash(state);
         match self {
             Self::Crash(node, disk) => (node, disk).hash(state),
@@ -167,7 +169,7 @@ impl Edit {
             Self::NextMessage { from, to, kind, act } => (from, to, kind, act).hash(state),
             Self::Invoke { client, op, target } => {
                 client.hash(state);
-                op.fold(state);
+                op.hash_into(state);
                 target.hash(state);
             }
             Self::Answer(choice) => choice.hash(state),
@@ -177,7 +179,7 @@ impl Edit {
             Self::Storm(storm) => storm.hash(state),
             Self::Order(order) => {
                 order.whom.hash(state);
-                order.body.fold(state);
+                order.body.hash_into(state);
             }
             Self::Adversary(on) => on.hash(state),
             Self::Rule(mutant, rule) => (mutant, rule).hash(state),
@@ -189,24 +191,24 @@ impl Edit {
 
 /// What a crash does to stable storage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum DiskFate {
+pub enum DiskOutcome {
     /// Everything that was persisted survives.
     Kept,
     /// The node restarts with an empty disk.
     Lost,
     /// This many of the most recent writes are lost although the disk acknowledged them; at most
-    /// [`DiskFate::TORN_MAX`]. Protocols that rely on forced writes do not tolerate this.
+    /// [`DiskOutcome::TORN_MAX`]. Protocols that rely on forced writes do not tolerate this.
     Torn(u8),
 }
 
-impl DiskFate {
+impl DiskOutcome {
     /// The maximum number of writes that a crash can tear.
     pub const TORN_MAX: u8 = 16;
 }
 
 /// An action on one message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum MessageAct {
+pub enum MessageAction {
     /// Drops it immediately.
     Drop,
     /// Holds it until it is released. This also rescues a message that would have been lost.

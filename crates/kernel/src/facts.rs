@@ -25,7 +25,7 @@ impl Fact {
 }
 
 /// The number of slots in the word lookup cache.
-const RECENT: usize = 251;
+const CACHE_SLOTS: usize = 251;
 
 /// Named facts, each encoded as two LEB128 varints: the interned name with the kind, then the value.
 #[derive(Clone, Debug, Default)]
@@ -48,9 +48,9 @@ impl Facts {
             Fact::Process(id) => (1, u64::from(id.0)),
             Fact::Time(time) => (2, time),
             Fact::Name(name) => (3, u64::from_le_bytes(name)),
-            Fact::Word(word) => (4, self.number_of(word)),
+            Fact::Word(word) => (4, self.intern(word)),
         };
-        for mut number in [self.number_of(name) << 3 | kind, value] {
+        for mut number in [self.intern(name) << 3 | kind, value] {
             while number > 0x7f {
                 self.bytes.push(number.to_le_bytes()[0] | 0x80);
                 number >>= 7;
@@ -59,19 +59,19 @@ impl Facts {
         }
     }
 
-    fn number_of(&mut self, word: &'static str) -> u64 {
+    fn intern(&mut self, word: &'static str) -> u64 {
         if self.recent.is_empty() {
-            self.recent = vec![0; RECENT];
+            self.recent = vec![0; CACHE_SLOTS];
         }
-        let place = &mut self.recent[word.as_ptr().addr() % RECENT];
-        let is_it = |known: &&str| core::ptr::eq(*known, word);
-        if !self.words.get(*place).is_some_and(is_it) {
-            *place = self.words.iter().position(is_it).unwrap_or_else(|| {
+        let index = &mut self.recent[word.as_ptr().addr() % CACHE_SLOTS];
+        let is_same = |known: &&str| core::ptr::eq(*known, word);
+        if !self.words.get(*index).is_some_and(is_same) {
+            *index = self.words.iter().position(is_same).unwrap_or_else(|| {
                 self.words.push(word);
                 self.words.len() - 1
             });
         }
-        *place as u64
+        *index as u64
     }
 
     /// Decodes `count` facts starting at offset `start`.
@@ -79,8 +79,8 @@ impl Facts {
         let mut bytes = self.bytes.iter().skip(start as usize);
         let mut number = || {
             let mut number = 0;
-            for (place, byte) in bytes.by_ref().enumerate() {
-                number |= u64::from(byte & 0x7f) << (7 * place);
+            for (index, byte) in bytes.by_ref().enumerate() {
+                number |= u64::from(byte & 0x7f) << (7 * index);
                 if *byte <= 0x7f {
                     break;
                 }
@@ -108,7 +108,7 @@ mod tests {
     use super::{Fact, Facts, ProcessId};
 
     #[test]
-    fn facts_come_back_as_they_were() {
+    fn facts_round_trip() {
         // Includes words that share a start address, and more words than a one-byte varint can index.
         let text = "abcdefghijklmnopqrstuvwxyz";
         let numbers = [0, 127, 128, -1, i64::MIN, i64::MAX].map(Fact::Number);

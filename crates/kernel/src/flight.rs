@@ -1,6 +1,6 @@
 //! Messages in flight.
 
-use crate::{Answer, Digest, MessageId, Opaque, ProcessId, StepId, Time};
+use crate::{Digest, MessageId, Opaque, ProcessId, Response, StepId, Time};
 use core::hash::Hash;
 use core::mem::discriminant;
 
@@ -33,7 +33,7 @@ pub struct Flight {
     /// The sequence number of its current queue entry. Older entries are stale.
     pub(crate) sequence: u32,
     /// Whether the adversary has delayed it.
-    pub(crate) is_put_off: bool,
+    pub(crate) is_postponed: bool,
 }
 
 /// The status of a message in flight.
@@ -79,7 +79,7 @@ pub enum Body {
         /// The serial number of the request.
         serial: u32,
         /// The response.
-        answer: Answer<Opaque>,
+        answer: Response<Opaque>,
     },
 }
 
@@ -89,7 +89,7 @@ impl Body {
 
     /// Wraps a node-to-node message.
     #[inline]
-    pub fn of(message: impl crate::Payload) -> Self {
+    pub fn peer(message: impl crate::Payload) -> Self {
         Self::Peer { kind: message.kind(), size: message.bytes(), message: Opaque::new(message) }
     }
 
@@ -120,15 +120,15 @@ impl Body {
 
     /// Hashes the message, operation or response into `digest`.
     #[inline]
-    pub(crate) fn fold(&self, digest: &mut Digest) {
+    pub(crate) fn hash_into(&self, digest: &mut Digest) {
         match self {
-            Self::Peer { message: value, .. } | Self::Request { op: value, .. } => value.fold(digest),
+            Self::Peer { message: value, .. } | Self::Request { op: value, .. } => value.hash_into(digest),
             Self::Response { answer, .. } => {
                 discriminant(answer).hash(digest);
                 match answer {
-                    Answer::Done(reply) => reply.fold(digest),
-                    Answer::Redirect(hint) => hint.hash(digest),
-                    Answer::Failed => {}
+                    Response::Done(reply) => reply.hash_into(digest),
+                    Response::Redirect(hint) => hint.hash(digest),
+                    Response::Failed => {}
                 }
             }
         }
@@ -145,7 +145,7 @@ pub(crate) struct Slab {
 impl Slab {
     /// Reserves a free slot, which the caller must fill.
     #[inline]
-    pub(crate) fn vacancy(&mut self) -> u32 {
+    pub(crate) fn reserve_slot(&mut self) -> u32 {
         self.free.pop().unwrap_or_else(|| {
             self.slots.push(None);
             u32::try_from(self.slots.len() - 1).unwrap_or(u32::MAX)
@@ -178,11 +178,11 @@ impl Slab {
     }
 
     /// Returns the slot of the oldest message that matches `predicate`.
-    pub(crate) fn find(&self, wanted: impl Fn(&Flight) -> bool) -> Option<u32> {
+    pub(crate) fn find(&self, predicate: impl Fn(&Flight) -> bool) -> Option<u32> {
         let best = (0_u32..)
             .zip(&self.slots)
             .filter_map(|(slot, flight)| flight.as_ref().map(|flight| (slot, flight)))
-            .filter(|(_, flight)| wanted(flight))
+            .filter(|(_, flight)| predicate(flight))
             .min_by_key(|(_, flight)| flight.id);
         best.map(|(slot, _)| slot)
     }

@@ -107,7 +107,7 @@ pub enum OperationStage {
 }
 
 /// The step count at which a run is assumed to continue to the default step limit: about an eighth of that limit.
-const LONG: usize = 1 << 18;
+const LONG_RUN_STEPS: usize = 1 << 18;
 
 /// The record of a contiguous range of steps.
 #[derive(Clone, Debug)]
@@ -120,7 +120,7 @@ pub struct Journal {
     /// Indices of the notes that carry a mark.
     marks: Vec<u32>,
     /// Indices into `marks` of the marks that are not commits.
-    turns: Vec<usize>,
+    non_commit_marks: Vec<usize>,
     operations: Vec<OperationEvent>,
     /// The steps at which a new highest epoch was reached.
     epochs: Vec<(Time, StepId, u64)>,
@@ -136,22 +136,22 @@ impl Journal {
             notes: Vec::new(),
             facts: Facts::default(),
             marks: Vec::new(),
-            turns: Vec::new(),
+            non_commit_marks: Vec::new(),
             operations: Vec::new(),
             epochs: Vec::new(),
         }
     }
 
     /// Creates a journal that records nothing, for replays.
-    pub fn off() -> Self {
+    pub fn disabled() -> Self {
         Self { on: false, ..Self::from_step(StepId(0)) }
     }
 
-    pub(crate) fn begin(&mut self, record: Begin) {
+    pub(crate) fn begin(&mut self, record: StepHeader) {
         if self.on {
-            let Begin { time, cause, kind, detail, actor, peer, item } = record;
-            if self.steps.len() == LONG {
-                self.make_room();
+            let StepHeader { time, cause, kind, detail, actor, peer, item } = record;
+            if self.steps.len() == LONG_RUN_STEPS {
+                self.reserve_for_long_run();
             }
             self.steps.push(StepRecord { time, cause, kind, detail, actor, peer, item, has_notes: false });
         }
@@ -160,9 +160,9 @@ impl Journal {
     /// Reserves space for a run of maximum length. WebAssembly never releases memory, so each doubling would leave the
     /// old buffer behind, whereas pages that are never written cost nothing.
     #[cold]
-    fn make_room(&mut self) {
+    fn reserve_for_long_run(&mut self) {
         // If a reservation fails, the vector grows on demand as usual.
-        let _ = self.steps.try_reserve_exact(7 * LONG);
+        let _ = self.steps.try_reserve_exact(7 * LONG_RUN_STEPS);
         let _ = self.notes.try_reserve_exact(8 * self.notes.len());
         let _ = self.operations.try_reserve_exact(8 * self.operations.len());
     }
@@ -187,7 +187,7 @@ impl Journal {
         }
         if let Some(mark) = mark {
             if mark != MarkKind::Commit {
-                self.turns.push(self.marks.len());
+                self.non_commit_marks.push(self.marks.len());
             }
             self.marks.push(u32::try_from(self.notes.len()).unwrap_or(u32::MAX));
         }
@@ -229,14 +229,14 @@ impl Journal {
     /// Returns the last notable step before `before`.
     ///
     /// A delivery, timer, boot or disk completion at a node (an id below `nodes`) is notable only if it has notes.
-    pub fn last_telling(&self, before: StepId, nodes: u16) -> Option<StepId> {
+    pub fn last_notable_step(&self, before: StepId, nodes: u16) -> Option<StepId> {
         let known = before.0.saturating_sub(self.first).min(u32::try_from(self.steps.len()).unwrap_or(u32::MAX));
-        (0..known as usize).rev().find_map(|place| {
-            let record = &self.steps[place];
+        (0..known as usize).rev().find_map(|index| {
+            let record = &self.steps[index];
             let is_routine =
                 matches!(record.kind, StepKind::Deliver | StepKind::Timer | StepKind::Boot | StepKind::Disk);
-            let tells = record.has_notes || !is_routine || record.actor.0 >= nodes;
-            tells.then(|| StepId(self.first + u32::try_from(place).unwrap_or(u32::MAX)))
+            let is_notable = record.has_notes || !is_routine || record.actor.0 >= nodes;
+            is_notable.then(|| StepId(self.first + u32::try_from(index).unwrap_or(u32::MAX)))
         })
     }
 
@@ -245,8 +245,8 @@ impl Journal {
         if !self.step(step).is_some_and(|record| record.has_notes) {
             return &[];
         }
-        let later = &self.notes[self.notes.partition_point(|note| note.step < step)..];
-        &later[..later.iter().take_while(|note| note.step == step).count()]
+        let rest = &self.notes[self.notes.partition_point(|note| note.step < step)..];
+        &rest[..rest.iter().take_while(|note| note.step == step).count()]
     }
 
     /// Returns the facts of one of this journal's notes.
@@ -265,16 +265,19 @@ impl Journal {
     }
 
     /// Returns the marked note at `index`, counting only marked notes.
-    pub fn mark(&self, place: usize) -> Option<&NoteRecord> {
-        self.notes.get(*self.marks.get(place)? as usize)
+    pub fn mark(&self, index: usize) -> Option<&NoteRecord> {
+        self.notes.get(*self.marks.get(index)? as usize)
     }
 
     /// Returns how many consecutive marks, starting at `index`, are commits before both `step` and `time`. Uses binary
     /// search.
-    pub fn commits_from(&self, place: usize, step: StepId, time: Time) -> usize {
-        let end = self.turns.get(self.turns.partition_point(|turn| *turn < place)).map_or(self.marks.len(), |end| *end);
-        self.marks.get(place..end).unwrap_or_default().partition_point(|index| {
-            let noted = self.notes[*index as usize].step;
+    pub fn commits_from(&self, index: usize, step: StepId, time: Time) -> usize {
+        let end = self
+            .non_commit_marks
+            .get(self.non_commit_marks.partition_point(|mark| *mark < index))
+            .map_or(self.marks.len(), |end| *end);
+        self.marks.get(index..end).unwrap_or_default().partition_point(|note| {
+            let noted = self.notes[*note as usize].step;
             noted < step && self.step(noted).is_some_and(|record| record.time < time)
         })
     }
@@ -297,7 +300,7 @@ impl Journal {
 
 /// The fields of a [`StepRecord`] that are known when the step begins.
 #[derive(Clone, Copy)]
-pub(crate) struct Begin {
+pub(crate) struct StepHeader {
     pub(crate) time: Time,
     pub(crate) cause: StepId,
     pub(crate) kind: StepKind,

@@ -24,58 +24,58 @@ pub enum Latency {
 }
 
 /// Samples of heavy-tailed distributions are capped at one hour.
-const LONGEST: f64 = 3_600_000_000.0;
-const LONGEST_TIME: Time = 3_600_000_000;
+const SAMPLE_MAX: f64 = 3_600_000_000.0;
+const SAMPLE_MAX_TIME: Time = 3_600_000_000;
 
 impl Latency {
     /// The maximum duration in a distribution's parameters: one day of virtual time.
-    pub const FAR: Time = 86_400_000_000;
+    pub const MAX: Time = 86_400_000_000;
 
     /// Returns whether the parameters are valid: no duration exceeds [`Latency::MAX`], ranges are ordered, Pareto
     /// shapes are from 0.001 to 1000, and mixture weights sum to [`PPM`].
-    pub fn is_possible(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         match self {
-            Self::Constant(time) | Self::Exponential(time) => *time <= Self::FAR,
-            Self::Uniform(low, high) => low <= high && *high <= Self::FAR,
-            Self::Pareto { scale, shape_milli } => (1..=1_000_000).contains(shape_milli) && *scale <= Self::FAR,
+            Self::Constant(time) | Self::Exponential(time) => *time <= Self::MAX,
+            Self::Uniform(low, high) => low <= high && *high <= Self::MAX,
+            Self::Pareto { scale, shape_milli } => (1..=1_000_000).contains(shape_milli) && *scale <= Self::MAX,
             Self::Mixture(parts) => {
                 let total: u64 = parts.iter().map(|(weight, _)| u64::from(*weight)).sum();
-                total == u64::from(PPM) && parts.iter().all(|(_, part)| part.is_possible())
+                total == u64::from(PPM) && parts.iter().all(|(_, part)| part.is_valid())
             }
         }
     }
 
     /// Draws a sample. `random` returns uniformly distributed 64-bit numbers; a mixture uses an extra one.
-    pub(crate) fn sample(&self, mut pick: impl FnMut() -> u64) -> Time {
-        self.sample_with(&mut pick)
+    pub(crate) fn sample(&self, mut random: impl FnMut() -> u64) -> Time {
+        self.sample_with(&mut random)
     }
 
     /// Returns whether the distribution can produce `sample`. Always `true` for a mixture.
-    pub(crate) fn allows(&self, travel: Time) -> bool {
+    pub(crate) fn allows(&self, sample: Time) -> bool {
         match self {
-            Self::Constant(time) => travel == *time,
-            Self::Uniform(low, high) => (*low..=*high).contains(&travel),
-            Self::Pareto { scale, .. } => travel >= *scale || travel == LONGEST_TIME,
-            Self::Exponential(_) => travel <= LONGEST_TIME,
+            Self::Constant(time) => sample == *time,
+            Self::Uniform(low, high) => (*low..=*high).contains(&sample),
+            Self::Pareto { scale, .. } => sample >= *scale || sample == SAMPLE_MAX_TIME,
+            Self::Exponential(_) => sample <= SAMPLE_MAX_TIME,
             Self::Mixture(_) => true,
         }
     }
 
-    fn sample_with(&self, pick: &mut dyn FnMut() -> u64) -> Time {
+    fn sample_with(&self, random: &mut dyn FnMut() -> u64) -> Time {
         match self {
             Self::Constant(time) => *time,
-            Self::Uniform(low, high) => low + multiply_high(pick(), high.saturating_sub(*low) + 1),
-            Self::Exponential(mean) => exponential(*mean, pick()),
-            Self::Pareto { scale, shape_milli } => pareto(*scale, *shape_milli, pick()),
+            Self::Uniform(low, high) => low + multiply_high(random(), high.saturating_sub(*low) + 1),
+            Self::Exponential(mean) => exponential(*mean, random()),
+            Self::Pareto { scale, shape_milli } => pareto(*scale, *shape_milli, random()),
             Self::Mixture(parts) => {
-                let mut left = multiply_high(pick(), u64::from(PPM));
+                let mut left = multiply_high(random(), u64::from(PPM));
                 for (weight, part) in parts.iter() {
                     if left < u64::from(*weight) {
-                        return part.sample_with(pick);
+                        return part.sample_with(random);
                     }
                     left -= u64::from(*weight);
                 }
-                parts.last().map_or(0, |(_, part)| part.sample_with(pick))
+                parts.last().map_or(0, |(_, part)| part.sample_with(random))
             }
         }
     }
@@ -96,7 +96,7 @@ pub(crate) fn multiply_high(uniform: u64, bound: u64) -> u64 {
     reason = "IEEE operations and libm's logarithm give the same bits on every target; the result is an integer again"
 )]
 mod tails {
-    use super::LONGEST;
+    use super::SAMPLE_MAX;
     use crate::Time;
 
     /// Converts to a uniform number in (0, 1] with 53 bits of precision.
@@ -105,12 +105,12 @@ mod tails {
     }
 
     pub(super) fn exponential(mean: Time, uniform: u64) -> Time {
-        (-(mean as f64) * libm::log(unit(uniform)) + 0.5).min(LONGEST) as Time
+        (-(mean as f64) * libm::log(unit(uniform)) + 0.5).min(SAMPLE_MAX) as Time
     }
 
     pub(super) fn pareto(scale: Time, shape_milli: u32, uniform: u64) -> Time {
         let exponent = -libm::log(unit(uniform)) * 1000.0 / f64::from(shape_milli.max(1));
-        (scale as f64 * libm::exp(exponent) + 0.5).min(LONGEST) as Time
+        (scale as f64 * libm::exp(exponent) + 0.5).min(SAMPLE_MAX) as Time
     }
 }
 use tails::{exponential, pareto};

@@ -77,6 +77,8 @@
 mod chooser;
 mod chunks;
 mod client;
+#[doc(hidden)]
+mod compat;
 mod core;
 mod cx;
 mod digest;
@@ -102,28 +104,31 @@ mod traits;
 mod workload;
 mod world;
 
-pub use chooser::{Chooser, Purpose, Question, ScriptedChoice};
+pub use chooser::{Chooser, PendingChoice, Purpose, ScriptedChoice};
 pub use chunks::Chunks;
-pub use client::{ClientPolicy, ClientState, Outcome, Pending};
-pub use core::{Counters, Finding, Limit, Limits, Suffered};
+pub use client::{ClientPolicy, ClientState, Outcome, PendingOperation};
+pub use core::{Counters, FaultsSeen, Limit, Limits, Violation};
 pub use cx::Cx;
 pub use digest::Digest;
-pub use edit::{DiskFate, Edit, MessageAct, Order, RuleState, Setting, Whom};
+pub use edit::{DiskOutcome, Edit, MessageAction, NodeCommand, Recipients, RuleState, Setting};
 pub use facts::Fact;
 pub use flight::{Body, Fate, Flight};
 pub use ids::{MS, MessageId, Moment, PPM, Ppm, ProcessId, StepId, Time};
 pub use journal::{Journal, MarkKind, NoteRecord, OperationEvent, OperationStage, StepKind, StepRecord};
 pub use latency::Latency;
-pub use machines::{Alarm, ArmedTimer};
+pub use machines::{AnyTimer, ArmedTimer};
 pub use network::Network;
 pub use node_set::NodeSet;
 pub use opaque::Opaque;
-pub use parameter::{Choice, Chosen, Field, Parameter, ParameterKind, Slot};
+pub use parameter::{Choice, ChoiceEnum, Field, Parameter, ParameterKind, Slot};
 pub use process::{Process, ProcessStatus};
-pub use protocol::{Answer, Event, Observation, Protocol, Request, Ruling};
-pub use random_faults::Storm;
+pub use protocol::{Event, MonitorReport, Observation, Protocol, Request, Response};
+pub use random_faults::RandomFaults;
 pub use sorted::{Entry, Map, Set};
 pub use timeline::{BranchId, BranchInfo, Segment, Timeline};
 pub use traits::{DirectiveOf, Never, Observer, Operation, Payload, ReplyOf, Storage, WriteOf};
 pub use workload::{OpKind, Pace, Target, Workload};
 pub use world::{AnyWorld, EditError, Setup, SetupError, World};
+
+#[doc(hidden)]
+pub use compat::*;

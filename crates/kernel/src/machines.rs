@@ -5,12 +5,12 @@
 use crate::core::{Core, Limit};
 use crate::cx::Outbox;
 use crate::disk::Disk;
-use crate::opaque::FOREIGN;
-use crate::queue::What;
+use crate::opaque::WRONG_TYPE;
+use crate::queue::EventKind;
 use crate::traits::MemoryOf;
 use crate::{
-    ClientState, Cx, Digest, DiskFate, Event, Journal, Latency, Observation, Observer, OpKind, Opaque, Operation,
-    ParameterKind, ProcessId, Protocol, Request, Ruling, Setting, Setup, StepId, Storage, Time, WriteOf,
+    ClientState, Cx, Digest, DiskOutcome, Event, Journal, Latency, MonitorReport, Observation, Observer, OpKind,
+    Opaque, Operation, ParameterKind, ProcessId, Protocol, Request, Setting, Setup, StepId, Storage, Time, WriteOf,
 };
 use core::any::Any;
 use core::hash::Hash;
@@ -36,7 +36,7 @@ pub struct ArmedTimer<T: ?Sized> {
 }
 
 /// An armed timer of any protocol.
-pub type Alarm = ArmedTimer<dyn Any>;
+pub type AnyTimer = ArmedTimer<dyn Any>;
 
 /// A node's timers. It rarely has more than two, which are stored inline so that cloning a world does not allocate for
 /// them.
@@ -60,7 +60,7 @@ pub(crate) enum Input {
 }
 
 /// The world state that a step uses besides its node.
-pub(crate) struct Around<'a> {
+pub(crate) struct StepEnv<'a> {
     pub(crate) core: &'a mut Core,
     pub(crate) outbox: &'a mut Outbox,
     pub(crate) journal: &'a mut Journal,
@@ -68,7 +68,7 @@ pub(crate) struct Around<'a> {
 
 /// A step whose writes have not completed yet.
 #[derive(Clone)]
-pub(crate) struct Writing {
+pub(crate) struct UnsyncedStep {
     pub(crate) node: ProcessId,
     /// When its writes complete.
     pub(crate) done: Time,
@@ -82,34 +82,34 @@ pub(crate) struct Writing {
 }
 
 /// The inputs of the monitor besides the nodes.
-pub(crate) struct Seen<'a> {
+pub(crate) struct MonitorInput<'a> {
     pub(crate) core: &'a Core,
     pub(crate) clients: &'a [ClientState],
     /// The steps that are not yet visible because their writes are incomplete.
-    pub(crate) writing: &'a [Writing],
+    pub(crate) unsynced: &'a [UnsyncedStep],
     pub(crate) changed: ProcessId,
     /// The step being checked, if it ran earlier and has been waiting for its disk.
-    pub(crate) late: Option<&'a Writing>,
+    pub(crate) late: Option<&'a UnsyncedStep>,
 }
 
 /// The type-erased state machines of a world's nodes.
 pub(crate) trait Machines: Any {
     /// Returns a clone that shares node states, disks and the monitor.
-    fn copy(&self) -> Box<dyn Machines>;
+    fn clone_box(&self) -> Box<dyn Machines>;
     /// Runs a step, applies its writes and arms its timers. Its messages are left in the outbox.
-    fn run(&mut self, around: Around<'_>, id: ProcessId, input: Input);
+    fn run(&mut self, env: StepEnv<'_>, id: ProcessId, input: Input);
     /// Runs the monitor to check the properties.
-    fn observe(&mut self, seen: &Seen<'_>, ruling: &mut Ruling);
+    fn observe(&mut self, input: &MonitorInput<'_>, report: &mut MonitorReport);
     /// Drops a node's state and timers, and applies the crash to its disk.
-    fn stop(&mut self, id: ProcessId, disk: DiskFate, now: Time);
+    fn stop(&mut self, id: ProcessId, disk: DiskOutcome, now: Time);
     /// Returns a node's state, or `None` if it is down.
     fn node(&self, id: ProcessId) -> Option<Rc<dyn Any>>;
 
     /// Returns a node's armed timer by index.
-    fn alarm(&self, id: ProcessId, place: usize) -> Option<&Alarm>;
-    fn alarm_mut(&mut self, id: ProcessId, place: usize) -> Option<&mut Alarm>;
+    fn timer_at(&self, id: ProcessId, index: usize) -> Option<&AnyTimer>;
+    fn timer_at_mut(&mut self, id: ProcessId, index: usize) -> Option<&mut AnyTimer>;
     /// Returns a node's armed timer by queue sequence number.
-    fn scheduled(&self, id: ProcessId, sequence: u32) -> Option<&Alarm>;
+    fn timer_by_sequence(&self, id: ProcessId, sequence: u32) -> Option<&AnyTimer>;
 
     fn config(&self) -> Rc<dyn Any>;
     fn parameter(&self, number: u8) -> Option<ParameterKind>;
@@ -122,11 +122,11 @@ pub(crate) trait Machines: Any {
     fn remember(&mut self, client: usize, op: &Opaque, reply: &Opaque);
 
     /// Estimates the size in bytes, given the number of messages in flight.
-    fn weight(&self, messages: usize) -> usize;
+    fn estimated_size(&self, messages: usize) -> usize;
 }
 
 /// The implementation of [`Machines`] for one protocol.
-pub(crate) struct Typed<P: Protocol> {
+pub(crate) struct TypedMachines<P: Protocol> {
     pub(crate) config: Rc<P::Config>,
     pub(crate) nodes: Vec<Option<Rc<P::Node>>>,
     /// Shared between clones of the world, copy-on-write.
@@ -136,10 +136,10 @@ pub(crate) struct Typed<P: Protocol> {
     memories: Vec<MemoryOf<P>>,
     /// The effects of the current step. The buffers are reused.
     writes: Vec<WriteOf<P>>,
-    armings: Vec<(P::Timer, Option<Time>)>,
+    timer_updates: Vec<(P::Timer, Option<Time>)>,
 }
 
-impl<P: Protocol> Typed<P> {
+impl<P: Protocol> TypedMachines<P> {
     /// Creates the nodes' disks from the setup's directives. No node is booted yet.
     pub(crate) fn new(setup: &Setup<P>) -> Self {
         let count = usize::from(setup.nodes);
@@ -160,7 +160,7 @@ impl<P: Protocol> Typed<P> {
             monitor: Rc::default(),
             memories: vec![MemoryOf::<P>::default(); usize::from(setup.clients)],
             writes: Vec::new(),
-            armings: Vec::new(),
+            timer_updates: Vec::new(),
         }
     }
 
@@ -174,8 +174,8 @@ impl<P: Protocol> Typed<P> {
             Input::Request { client, serial, op } => Event::Client(Request { client, serial, op: op.take() }),
             Input::Timer(sequence) => {
                 let armed = &mut self.timers[id.index()];
-                let place = armed.iter().position(|armed| armed.sequence == sequence);
-                let timer = armed.swap_remove(place.expect("only an armed timer fires")).timer;
+                let index = armed.iter().position(|armed| armed.sequence == sequence);
+                let timer = armed.swap_remove(index.expect("only an armed timer fires")).timer;
                 timer.hash(&mut core.digest);
                 Event::Timer(timer)
             }
@@ -184,7 +184,7 @@ impl<P: Protocol> Typed<P> {
 
     /// Applies the step's writes. Its messages leave when they complete.
     fn persist(&mut self, core: &mut Core, id: ProcessId) {
-        let done = core.begin_writing(id);
+        let done = core.begin_writes(id);
         let disk = &mut Rc::make_mut(&mut self.disks)[id.index()];
         for write in self.writes.drain(..) {
             write.hash(&mut core.digest);
@@ -196,38 +196,38 @@ impl<P: Protocol> Typed<P> {
     #[inline]
     fn arm(&mut self, core: &mut Core, id: ProcessId) {
         let armed = &mut self.timers[id.index()];
-        for &(timer, fires_at) in &self.armings {
-            let place = armed.iter().position(|armed| armed.timer == timer);
+        for &(timer, fires_at) in &self.timer_updates {
+            let index = armed.iter().position(|armed| armed.timer == timer);
             let Some(fires_at) = fires_at else {
-                if let Some(place) = place {
-                    armed.swap_remove(place);
+                if let Some(index) = index {
+                    armed.swap_remove(index);
                 }
                 continue;
             };
             core.digest.word(fires_at);
-            let sequence = core.queue.push(fires_at, What::Timer(id));
+            let sequence = core.queue.push(fires_at, EventKind::Timer(id));
             let (cause, delays, times_out) = (core.current(), core.delays, P::times_out(timer));
             let new = ArmedTimer { armed_at: core.time, fires_at, cause, sequence, delays, times_out, timer };
-            match place {
-                Some(place) => armed[place] = new,
+            match index {
+                Some(index) => armed[index] = new,
                 None => armed.push(new),
             }
         }
-        self.armings.clear();
+        self.timer_updates.clear();
     }
 
     /// Returns the externally visible node states, in which steps with incomplete writes have not happened.
-    fn known_nodes(&self, writing: &[Writing]) -> Vec<Option<Rc<P::Node>>> {
+    fn visible_nodes(&self, unsynced: &[UnsyncedStep]) -> Vec<Option<Rc<P::Node>>> {
         let mut nodes = self.nodes.clone();
-        for writing in writing {
-            nodes[writing.node.index()] = writing.before.clone().map(|node| node.downcast().expect(FOREIGN));
+        for step in unsynced {
+            nodes[step.node.index()] = step.before.clone().map(|node| node.downcast().expect(WRONG_TYPE));
         }
         nodes
     }
 }
 
-impl<P: Protocol> Machines for Typed<P> {
-    fn copy(&self) -> Box<dyn Machines> {
+impl<P: Protocol> Machines for TypedMachines<P> {
+    fn clone_box(&self) -> Box<dyn Machines> {
         Box::new(Self {
             config: Rc::clone(&self.config),
             nodes: self.nodes.clone(),
@@ -236,47 +236,47 @@ impl<P: Protocol> Machines for Typed<P> {
             monitor: Rc::clone(&self.monitor),
             memories: self.memories.clone(),
             writes: Vec::new(),
-            armings: Vec::new(),
+            timer_updates: Vec::new(),
         })
     }
 
-    fn run(&mut self, Around { core, outbox, journal }: Around<'_>, id: ProcessId, input: Input) {
+    fn run(&mut self, StepEnv { core, outbox, journal }: StepEnv<'_>, id: ProcessId, input: Input) {
         let event = self.event(core, id, input);
-        let (config, writes, timers) = (&*self.config, &mut self.writes, &mut self.armings);
+        let (config, writes, timers) = (&*self.config, &mut self.writes, &mut self.timer_updates);
         let mut cx = Cx { me: id, config, core, writes, timers, outbox, journal };
         let node = &mut self.nodes[id.index()];
         match event {
             Some(event) => {
-                P::step(&mut cx, Rc::make_mut(node.as_mut().expect("only a running node takes a step")), event)
+                P::step(&mut cx, Rc::make_mut(node.as_mut().expect("only a running node takes a step")), event);
             }
             None => *node = Some(Rc::new(P::start(&mut cx, self.disks[id.index()].contents()))),
         }
-        let effects = self.writes.len() + self.armings.len() + outbox.sends.len() + outbox.replies.len();
+        let effects = self.writes.len() + self.timer_updates.len() + outbox.sends.len() + outbox.replies.len();
         if effects > core.limits.effects as usize {
             core.halted = Some(Limit::Effects);
         }
         if !self.writes.is_empty() {
             self.persist(core, id);
         }
-        if !self.armings.is_empty() {
+        if !self.timer_updates.is_empty() {
             self.arm(core, id);
         }
     }
 
-    fn observe(&mut self, seen: &Seen<'_>, ruling: &mut Ruling) {
-        let Seen { core, clients, writing, changed, late } = *seen;
-        let known = (!writing.is_empty()).then(|| self.known_nodes(writing));
+    fn observe(&mut self, input: &MonitorInput<'_>, report: &mut MonitorReport) {
+        let MonitorInput { core, clients, unsynced, changed, late } = *input;
+        let known = (!unsynced.is_empty()).then(|| self.visible_nodes(unsynced));
         let (made_at, config) = match late {
-            Some(late) => (late.made_at, late.config.downcast_ref().expect(FOREIGN)),
+            Some(late) => (late.made_at, late.config.downcast_ref().expect(WRONG_TYPE)),
             None => (core.time, &*self.config),
         };
         let (nodes, processes) = (known.as_ref().unwrap_or(&self.nodes), &core.processes);
-        let seen =
+        let observation =
             Observation { disks: &self.disks, nodes, processes, clients, changed, time: core.time, made_at, config };
-        P::Monitor::observe(Rc::make_mut(&mut self.monitor), &seen, ruling);
+        P::Monitor::observe(Rc::make_mut(&mut self.monitor), &observation, report);
     }
 
-    fn stop(&mut self, id: ProcessId, disk: DiskFate, now: Time) {
+    fn stop(&mut self, id: ProcessId, disk: DiskOutcome, now: Time) {
         self.nodes[id.index()] = None;
         self.timers[id.index()].clear();
         Rc::make_mut(&mut self.disks)[id.index()].crash(disk, now);
@@ -286,15 +286,15 @@ impl<P: Protocol> Machines for Typed<P> {
         Some(self.nodes[id.index()].clone()?)
     }
 
-    fn alarm(&self, id: ProcessId, place: usize) -> Option<&Alarm> {
-        Some(self.timers.get(id.index())?.get(place)?)
+    fn timer_at(&self, id: ProcessId, index: usize) -> Option<&AnyTimer> {
+        Some(self.timers.get(id.index())?.get(index)?)
     }
 
-    fn alarm_mut(&mut self, id: ProcessId, place: usize) -> Option<&mut Alarm> {
-        Some(self.timers.get_mut(id.index())?.get_mut(place)?)
+    fn timer_at_mut(&mut self, id: ProcessId, index: usize) -> Option<&mut AnyTimer> {
+        Some(self.timers.get_mut(id.index())?.get_mut(index)?)
     }
 
-    fn scheduled(&self, id: ProcessId, sequence: u32) -> Option<&Alarm> {
+    fn timer_by_sequence(&self, id: ProcessId, sequence: u32) -> Option<&AnyTimer> {
         Some(self.timers[id.index()].iter().find(|armed| armed.sequence == sequence)?)
     }
 
@@ -331,20 +331,20 @@ impl<P: Protocol> Machines for Typed<P> {
         op.get::<P::Op>().remember(reply.get(), &mut self.memories[client]);
     }
 
-    fn weight(&self, messages: usize) -> usize {
+    fn estimated_size(&self, messages: usize) -> usize {
         let node = size_of::<P::Node>() + size_of::<P::Durable>() + size_of::<Timers<P::Timer>>();
         self.nodes.len() * node + messages * size_of::<P::Message>()
     }
 }
 
-impl<P: Protocol> Typed<P> {
+impl<P: Protocol> TypedMachines<P> {
     /// Hashes all state that determines future behaviour, except time. This is not part of [`Machines`], so it is
     /// compiled only for protocols that are model-checked.
     pub(crate) fn fingerprint(&self, digest: &mut Digest) {
-        for (place, node) in self.nodes.iter().enumerate() {
+        for (index, node) in self.nodes.iter().enumerate() {
             node.as_deref().hash(digest);
-            self.disks[place].contents().hash(digest);
-            let mut timers: Vec<P::Timer> = self.timers[place].iter().map(|armed| armed.timer).collect();
+            self.disks[index].contents().hash(digest);
+            let mut timers: Vec<P::Timer> = self.timers[index].iter().map(|armed| armed.timer).collect();
             timers.sort_unstable();
             timers.hash(digest);
         }

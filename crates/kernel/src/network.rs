@@ -1,6 +1,6 @@
 //! The network model: latency, loss, duplication, bandwidth, cut links, partitions and message interception.
 
-use crate::{Latency, MS, MessageAct, Ppm, ProcessId, Time};
+use crate::{Latency, MS, MessageAction, Ppm, ProcessId, Time};
 use crate::{Map, Set};
 
 /// The configuration and fault state of the network.
@@ -22,7 +22,7 @@ pub struct Network {
     groups: Vec<Vec<ProcessId>>,
     /// For each process, a bit mask of its groups; empty without a partition.
     masks: Vec<u32>,
-    traps: Vec<Trap>,
+    interceptors: Vec<Interceptor>,
     flaps: Vec<Flap>,
 }
 
@@ -38,15 +38,15 @@ pub(crate) struct Flap {
 }
 
 /// A sequence number that no queue entry has.
-pub(crate) const OVER: u32 = u32::MAX;
+pub(crate) const UNSCHEDULED: u32 = u32::MAX;
 
 /// An action to apply to the next matching message on a link.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Trap {
+struct Interceptor {
     from: ProcessId,
     to: ProcessId,
     kind: Option<u8>,
-    act: MessageAct,
+    act: MessageAction,
 }
 
 /// The maximum number of groups in a partition. Each takes one bit.
@@ -64,7 +64,7 @@ impl Default for Network {
             cut: Set::new(),
             groups: Vec::new(),
             masks: Vec::new(),
-            traps: Vec::new(),
+            interceptors: Vec::new(),
             flaps: Vec::new(),
         }
     }
@@ -75,14 +75,14 @@ impl Network {
         self.cut.insert((from, to));
     }
 
-    pub(crate) fn mend(&mut self, from: ProcessId, to: ProcessId) {
+    pub(crate) fn restore_link(&mut self, from: ProcessId, to: ProcessId) {
         self.cut.remove(&(from, to));
         self.end_flap(from, to);
     }
 
     fn end_flap(&mut self, from: ProcessId, to: ProcessId) {
         for flap in self.flaps.iter_mut().filter(|flap| flap.from == from && flap.to == to) {
-            flap.sequence = OVER;
+            flap.sequence = UNSCHEDULED;
         }
     }
 
@@ -90,21 +90,21 @@ impl Network {
     pub(crate) fn flap(&mut self, from: ProcessId, to: ProcessId, up: Time, down: Time) -> u32 {
         self.end_flap(from, to);
         self.cut.insert((from, to));
-        let flap = Flap { from, to, up, down, sequence: OVER };
-        let place = self.flaps.iter().position(|flap| flap.sequence == OVER).unwrap_or(self.flaps.len());
-        match self.flaps.get_mut(place) {
+        let flap = Flap { from, to, up, down, sequence: UNSCHEDULED };
+        let index = self.flaps.iter().position(|flap| flap.sequence == UNSCHEDULED).unwrap_or(self.flaps.len());
+        match self.flaps.get_mut(index) {
             Some(over) => *over = flap,
             None => self.flaps.push(flap),
         }
-        u32::try_from(place).unwrap_or(OVER)
+        u32::try_from(index).unwrap_or(UNSCHEDULED)
     }
 
-    pub(crate) fn flap_at(&self, place: u32) -> Option<&Flap> {
-        self.flaps.get(place as usize)
+    pub(crate) fn flap_at(&self, index: u32) -> Option<&Flap> {
+        self.flaps.get(index as usize)
     }
 
-    pub(crate) fn set_flap(&mut self, place: u32, sequence: u32) {
-        if let Some(flap) = self.flaps.get_mut(place as usize) {
+    pub(crate) fn set_flap(&mut self, index: u32, sequence: u32) {
+        if let Some(flap) = self.flaps.get_mut(index as usize) {
             flap.sequence = sequence;
         }
     }
@@ -120,12 +120,12 @@ impl Network {
 
     /// Iterates over the flapping links as `(from, to)`.
     pub fn flapping(&self) -> impl Iterator<Item = (ProcessId, ProcessId)> {
-        self.flaps.iter().filter(|flap| flap.sequence != OVER).map(|flap| (flap.from, flap.to))
+        self.flaps.iter().filter(|flap| flap.sequence != UNSCHEDULED).map(|flap| (flap.from, flap.to))
     }
 
     /// Partitions the network. Unlisted nodes form one extra group, and unlisted clients can reach every process. A
     /// process in several groups bridges them.
-    pub(crate) fn divide(&mut self, groups: &[Vec<ProcessId>], nodes: u16, processes: usize) {
+    pub(crate) fn partition(&mut self, groups: &[Vec<ProcessId>], nodes: u16, processes: usize) {
         let mut masks = vec![0_u32; processes];
         for (number, group) in groups.iter().take(GROUPS_MAX).enumerate() {
             for process in group {
@@ -151,37 +151,37 @@ impl Network {
     pub(crate) fn heal(&mut self) {
         self.cut.clear();
         for flap in &mut self.flaps {
-            flap.sequence = OVER;
+            flap.sequence = UNSCHEDULED;
         }
-        self.unite();
+        self.heal_partition();
     }
 
     /// Heals the partition, but leaves cut links cut.
-    pub(crate) fn unite(&mut self) {
+    pub(crate) fn heal_partition(&mut self) {
         self.groups.clear();
         self.masks.clear();
     }
 
-    pub(crate) fn set_trap(&mut self, from: ProcessId, to: ProcessId, kind: Option<u8>, act: MessageAct) {
-        self.traps.push(Trap { from, to, kind, act });
+    pub(crate) fn add_interceptor(&mut self, from: ProcessId, to: ProcessId, kind: Option<u8>, act: MessageAction) {
+        self.interceptors.push(Interceptor { from, to, kind, act });
     }
 
     /// Removes the first interceptor that matches a message, and returns its action.
-    pub(crate) fn spring(&mut self, from: ProcessId, to: ProcessId, kind: u8) -> Option<MessageAct> {
-        let position = self.find_trap(from, to, kind)?;
-        Some(self.traps.remove(position).act)
+    pub(crate) fn take_interceptor(&mut self, from: ProcessId, to: ProcessId, kind: u8) -> Option<MessageAction> {
+        let position = self.find_interceptor(from, to, kind)?;
+        Some(self.interceptors.remove(position).act)
     }
 
     #[inline]
-    pub(crate) fn find_trap(&self, from: ProcessId, to: ProcessId, kind: u8) -> Option<usize> {
-        self.traps
-            .iter()
-            .position(|trap| trap.from == from && trap.to == to && trap.kind.is_none_or(|wanted| wanted == kind))
+    pub(crate) fn find_interceptor(&self, from: ProcessId, to: ProcessId, kind: u8) -> Option<usize> {
+        self.interceptors.iter().position(|interceptor| {
+            interceptor.from == from && interceptor.to == to && interceptor.kind.is_none_or(|expected| expected == kind)
+        })
     }
 
     /// Returns whether `from` can reach `to`: the link is not cut and no partition separates them.
     #[inline]
-    pub fn passes(&self, from: ProcessId, to: ProcessId) -> bool {
+    pub fn can_reach(&self, from: ProcessId, to: ProcessId) -> bool {
         let divided = match (self.masks.get(from.index()), self.masks.get(to.index())) {
             (Some(one), Some(other)) => one & other == 0,
             _ => false,
@@ -227,24 +227,24 @@ mod tests {
     #[test]
     fn a_partition_separates_groups_and_a_bridge_joins_them() {
         let mut network = Network::default();
-        network.divide(&[vec![id(0), id(1), id(2)], vec![id(2), id(3)]], 5, 7);
-        assert!(network.passes(id(0), id(1)));
-        assert!(!network.passes(id(0), id(3)));
-        assert!(network.passes(id(2), id(0)) && network.passes(id(2), id(3)));
-        assert!(!network.passes(id(4), id(0)), "an unnamed node is in a group of its own");
-        assert!(network.passes(id(5), id(0)) && network.passes(id(6), id(4)), "unnamed clients reach everyone");
+        network.partition(&[vec![id(0), id(1), id(2)], vec![id(2), id(3)]], 5, 7);
+        assert!(network.can_reach(id(0), id(1)));
+        assert!(!network.can_reach(id(0), id(3)));
+        assert!(network.can_reach(id(2), id(0)) && network.can_reach(id(2), id(3)));
+        assert!(!network.can_reach(id(4), id(0)), "an unnamed node is in a group of its own");
+        assert!(network.can_reach(id(5), id(0)) && network.can_reach(id(6), id(4)), "unnamed clients reach everyone");
         assert_eq!(network.groups().len(), 3);
         network.heal();
-        assert!(network.passes(id(0), id(3)));
+        assert!(network.can_reach(id(0), id(3)));
     }
 
     #[test]
     fn a_cut_is_one_way() {
         let mut network = Network::default();
         network.cut(id(0), id(1));
-        assert!(!network.passes(id(0), id(1)));
-        assert!(network.passes(id(1), id(0)));
-        network.mend(id(0), id(1));
-        assert!(network.passes(id(0), id(1)));
+        assert!(!network.can_reach(id(0), id(1)));
+        assert!(network.can_reach(id(1), id(0)));
+        network.restore_link(id(0), id(1));
+        assert!(network.can_reach(id(0), id(1)));
     }
 }

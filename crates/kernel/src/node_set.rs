@@ -12,7 +12,7 @@ pub struct NodeSet(u64);
 
 impl NodeSet {
     /// The maximum number of nodes in a set.
-    pub const MOST: u16 = 64;
+    pub const CAPACITY: u16 = 64;
     /// The empty set.
     pub const EMPTY: Self = Self(0);
     /// The set of all possible ids.
@@ -23,14 +23,14 @@ impl NodeSet {
     /// # Panics
     /// If the id is not below [`NodeSet::CAPACITY`].
     #[inline]
-    pub fn of(node: ProcessId) -> Self {
-        assert!(node.0 < Self::MOST, "node id exceeds the capacity of a NodeSet");
+    pub fn single(node: ProcessId) -> Self {
+        assert!(node.0 < Self::CAPACITY, "node id exceeds the capacity of a NodeSet");
         Self(1 << node.0)
     }
 
     /// Returns the set of all ids lower than `node`.
     pub fn below(node: ProcessId) -> Self {
-        Self(Self::of(node).0 - 1)
+        Self(Self::single(node).0 - 1)
     }
 
     /// Adds a node.
@@ -47,24 +47,24 @@ impl NodeSet {
     /// Returns this set with `node` added.
     #[must_use]
     pub fn with(self, node: ProcessId) -> Self {
-        self | Self::of(node)
+        self | Self::single(node)
     }
 
     /// Returns this set with `node` removed.
     #[must_use]
     pub fn without(self, node: ProcessId) -> Self {
-        self - Self::of(node)
+        self - Self::single(node)
     }
 
     /// Returns whether the set contains `process`.
     #[inline]
     pub fn contains(self, process: ProcessId) -> bool {
-        process.0 < Self::MOST && self.0 >> process.0 & 1 == 1
+        process.0 < Self::CAPACITY && self.0 >> process.0 & 1 == 1
     }
 
     /// Returns the number of nodes in the set.
     pub fn count(self) -> u16 {
-        u16::try_from(self.0.count_ones()).unwrap_or(Self::MOST)
+        u16::try_from(self.0.count_ones()).unwrap_or(Self::CAPACITY)
     }
 
     /// Returns whether the set is empty.
@@ -74,7 +74,7 @@ impl NodeSet {
 
     /// Iterates over the nodes in ascending order.
     pub fn nodes(self) -> impl Iterator<Item = ProcessId> {
-        (0..Self::MOST)
+        (0..Self::CAPACITY)
             .take_while(move |node| self.0 >> node != 0)
             .map(ProcessId)
             .filter(move |node| self.contains(*node))
@@ -127,7 +127,7 @@ mod tests {
     use super::{NodeSet, ProcessId};
 
     #[test]
-    fn no_node_is_taken_for_another() {
+    fn set_operations_keep_ids_distinct() {
         let nodes = [0, 16, 32, 63].map(ProcessId);
         let set = NodeSet::from_iter(nodes);
         assert_eq!((set.count(), set.to_vec()), (4, nodes.to_vec()));

@@ -7,18 +7,18 @@ use core::hash::Hash;
 use std::rc::Rc;
 
 /// The panic message for a downcast to the wrong type.
-pub(crate) const FOREIGN: &str = "value downcast to a type that is not its protocol's";
+pub(crate) const WRONG_TYPE: &str = "value downcast to a type that is not its protocol's";
 
 /// A type-erased value of one of a protocol's types. Clones share the value.
 #[derive(Clone)]
 pub struct Opaque(Rc<dyn Value>);
 
 trait Value: Any {
-    fn fold(&self, digest: &mut Digest);
+    fn hash_into(&self, digest: &mut Digest);
 }
 
 impl<T: Hash + 'static> Value for T {
-    fn fold(&self, digest: &mut Digest) {
+    fn hash_into(&self, digest: &mut Digest) {
         self.hash(digest);
     }
 }
@@ -36,19 +36,19 @@ impl Opaque {
     /// If the value is not a `T`.
     #[inline]
     pub fn get<T: 'static>(&self) -> &T {
-        (&*self.0 as &dyn Any).downcast_ref().expect(FOREIGN)
+        (&*self.0 as &dyn Any).downcast_ref().expect(WRONG_TYPE)
     }
 
     /// Unwraps the value, cloning it only if it is shared.
     #[inline]
     pub(crate) fn take<T: Clone + 'static>(self) -> T {
-        Rc::unwrap_or_clone((self.0 as Rc<dyn Any>).downcast().expect(FOREIGN))
+        Rc::unwrap_or_clone((self.0 as Rc<dyn Any>).downcast().expect(WRONG_TYPE))
     }
 
     /// Hashes the value into `digest`.
     #[inline]
-    pub(crate) fn fold(&self, digest: &mut Digest) {
-        (*self.0).fold(digest);
+    pub(crate) fn hash_into(&self, digest: &mut Digest) {
+        (*self.0).hash_into(digest);
     }
 }
 

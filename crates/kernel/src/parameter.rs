@@ -57,8 +57,8 @@ impl<C: Clone> Parameter<C> {
                 Setting::Duration(time) => slot.set([*time, 0]),
                 Setting::Range(low, high) => slot.set([*low, *high]),
                 Setting::Latency(latency) => {
-                    if let Some(kept) = slot.latency() {
-                        kept.clone_from(latency);
+                    if let Some(stored) = slot.latency() {
+                        stored.clone_from(latency);
                     }
                 }
             }
@@ -112,8 +112,8 @@ impl ParameterKind {
             (Self::Duration(low, high), Setting::Duration(value)) => (low..=high).contains(value),
             (Self::Range(low, high), Setting::Range(from, to)) => low <= *from && from <= to && *to <= high,
             (Self::Ratio(high), Setting::Ratio(value)) => *value <= high,
-            (Self::Choice(choices), Setting::Number(place)) => (*place as usize) < choices.len(),
-            (Self::Latency, Setting::Latency(latency)) => latency.as_ref().is_none_or(Latency::is_possible),
+            (Self::Choice(choices), Setting::Number(index)) => (*index as usize) < choices.len(),
+            (Self::Latency, Setting::Latency(latency)) => latency.as_ref().is_none_or(Latency::is_valid),
             _ => false,
         }
     }
@@ -184,7 +184,7 @@ impl Slot for bool {
 }
 
 /// An enum that can be the value of a parameter. Implement it with [`choices!`](crate::choices).
-pub trait Chosen: Copy + PartialEq + 'static {
+pub trait ChoiceEnum: Copy + PartialEq + 'static {
     /// All variants.
     const VALUES: &'static [Self];
     /// Their names and labels, in the same order.
@@ -192,19 +192,19 @@ pub trait Chosen: Copy + PartialEq + 'static {
 
     /// Returns this variant's name and label.
     fn choice(&self) -> Choice {
-        let place = Self::VALUES.iter().position(|value| value == self);
-        Self::CHOICES[place.unwrap_or_default()]
+        let index = Self::VALUES.iter().position(|value| value == self);
+        Self::CHOICES[index.unwrap_or_default()]
     }
 }
 
-impl<T: Chosen> Slot for T {
+impl<T: ChoiceEnum> Slot for T {
     fn get(&self) -> [u64; 2] {
-        let place = Self::VALUES.iter().position(|value| value == self);
-        [place.unwrap_or_default() as u64, 0]
+        let index = Self::VALUES.iter().position(|value| value == self);
+        [index.unwrap_or_default() as u64, 0]
     }
 
-    fn set(&mut self, [place, _]: [u64; 2]) {
-        let value = usize::try_from(place).ok().and_then(|place| Self::VALUES.get(place));
+    fn set(&mut self, [index, _]: [u64; 2]) {
+        let value = usize::try_from(index).ok().and_then(|index| Self::VALUES.get(index));
         *self = value.copied().unwrap_or(*self);
     }
 }
@@ -235,13 +235,13 @@ macro_rules! parameters {
             stringify!($name),
             $crate::parameters!(@key $words $($own)? ; $name),
             $kind,
-            |of| $crate::parameters!(@field of $name $($field)?),
+            |config| $crate::parameters!(@field config $name $($field)?),
         )),+]
     };
     (@key $words:literal ; $name:ident) => { concat!($words, stringify!($name)) };
     (@key $words:literal $own:literal ; $name:ident) => { concat!($own, stringify!($name)) };
-    (@field $of:ident $name:ident) => { &mut $of.$name };
-    (@field $of:ident $name:ident $field:ident) => { &mut $of.$field };
+    (@field $config:ident $name:ident) => { &mut $config.$name };
+    (@field $config:ident $name:ident $field:ident) => { &mut $config.$field };
 }
 
 /// Implements [`ChoiceEnum`] for an enum. Each row gives a variant's name in the scenario language and the word key of
@@ -249,7 +249,7 @@ macro_rules! parameters {
 #[macro_export]
 macro_rules! choices {
     ($kind:ident { $($value:ident = $name:literal, $label:literal;)+ }) => {
-        impl $crate::Chosen for $kind {
+        impl $crate::ChoiceEnum for $kind {
             const VALUES: &'static [Self] = &[$(Self::$value),+];
             const CHOICES: &'static [$crate::Choice] = &[$($crate::Choice::new($name, $label)),+];
         }

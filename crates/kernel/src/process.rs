@@ -50,7 +50,7 @@ impl Process {
     }
 
     /// Returns the time on its local clock at real time `now`.
-    pub fn local(&self, now: Time) -> Time {
+    pub fn local_time(&self, now: Time) -> Time {
         if self.skew_ppm == 0 {
             return self.local_base + (now - self.real_base);
         }
@@ -74,19 +74,19 @@ impl Process {
     /// Moves its clock forward or back, saturating at 0.
     pub(crate) fn jump(&mut self, now: Time, by: i64) {
         self.jumped += by;
-        self.local_base = self.local(now).saturating_add_signed(by);
+        self.local_base = self.local_time(now).saturating_add_signed(by);
         self.real_base = now;
     }
 
     pub(crate) fn set_skew(&mut self, now: Time, skew_ppm: i32) {
-        self.local_base = self.local(now);
+        self.local_base = self.local_time(now);
         self.real_base = now;
         self.skew_ppm = skew_ppm;
     }
 }
 
 /// The initial state of every process.
-static USUAL: Process = Process {
+static INITIAL: Process = Process {
     status: ProcessStatus::Up,
     skew_ppm: 0,
     jumped: 0,
@@ -104,14 +104,14 @@ static USUAL: Process = Process {
 #[derive(Clone, Debug)]
 pub(crate) struct Processes {
     count: usize,
-    each: Option<Rc<Vec<Process>>>,
+    states: Option<Rc<Vec<Process>>>,
     /// The number of absent nodes.
     pub(crate) absent: u16,
 }
 
 impl Processes {
     pub(crate) fn new(count: usize) -> Self {
-        Self { count, each: None, absent: 0 }
+        Self { count, states: None, absent: 0 }
     }
 
     pub(crate) fn len(&self) -> usize {
@@ -123,19 +123,19 @@ impl Processes {
     }
 
     pub(crate) fn iter(&self) -> impl Iterator<Item = &Process> {
-        (0..self.count).map(|place| self.each.as_ref().map_or(&USUAL, |each| &each[place]))
+        (0..self.count).map(|index| self.states.as_ref().map_or(&INITIAL, |states| &states[index]))
     }
 
     /// Marks a node as absent and resets its state, so that a node that joins under its id inherits no faults.
-    pub(crate) fn vacate(&mut self, id: ProcessId) {
-        *self.change(id) = Process { status: ProcessStatus::Absent, ..USUAL.clone() };
+    pub(crate) fn mark_absent(&mut self, id: ProcessId) {
+        *self.get_mut(id) = Process { status: ProcessStatus::Absent, ..INITIAL.clone() };
         self.absent += 1;
     }
 
     /// Returns a mutable reference to a process, allocating or unsharing the list if necessary.
-    pub(crate) fn change(&mut self, id: ProcessId) -> &mut Process {
-        let each = self.each.get_or_insert_with(|| Rc::new(vec![USUAL.clone(); self.count]));
-        &mut Rc::make_mut(each)[id.index()]
+    pub(crate) fn get_mut(&mut self, id: ProcessId) -> &mut Process {
+        let states = self.states.get_or_insert_with(|| Rc::new(vec![INITIAL.clone(); self.count]));
+        &mut Rc::make_mut(states)[id.index()]
     }
 }
 
@@ -144,9 +144,9 @@ impl Index<ProcessId> for Processes {
 
     #[inline]
     fn index(&self, id: ProcessId) -> &Process {
-        match &self.each {
-            Some(each) => &each[id.index()],
-            None => &USUAL,
+        match &self.states {
+            Some(states) => &states[id.index()],
+            None => &INITIAL,
         }
     }
 }

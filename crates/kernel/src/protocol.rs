@@ -103,7 +103,7 @@ pub struct Request<P: Protocol> {
 
 /// A node's response to a client request.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub enum Answer<R> {
+pub enum Response<R> {
     /// The operation succeeded with this result.
     Done(R),
     /// The client should contact another node: the given one, if known.
@@ -141,9 +141,9 @@ impl<P: Protocol> Observation<'_, P> {
     }
 
     /// Returns the serial number of the client's last acknowledged operation; 0 before the first.
-    pub fn answered(&self, client: ProcessId) -> u32 {
-        let place = client.index().checked_sub(self.nodes.len());
-        place.and_then(|place| self.clients.get(place)).map_or(0, |client| client.answered)
+    pub fn last_acknowledged(&self, client: ProcessId) -> u32 {
+        let index = client.index().checked_sub(self.nodes.len());
+        index.and_then(|index| self.clients.get(index)).map_or(0, |client| client.answered)
     }
 
     /// Returns whether `node` is a cluster member, whether up or down. See [`Protocol::IS_OPEN`].
@@ -164,20 +164,20 @@ impl<P: Protocol> Observation<'_, P> {
 
 /// The results that a monitor reports after a step. Properties are identified by their index, from 0 to 63.
 #[derive(Clone, Debug, Default)]
-pub struct Ruling {
+pub struct MonitorReport {
     pub(crate) violated: Vec<(u8, Vec<ProcessId>)>,
     pub(crate) reached: u64,
     pub(crate) lost: u32,
 }
 
-impl Ruling {
+impl MonitorReport {
     /// Reports that `nodes` violate a safety (`Always`) property.
     pub fn violate(&mut self, property: u8, nodes: &[ProcessId]) {
         self.violated.push((property, nodes.to_vec()));
     }
 
     /// Reports that this many acknowledged writes are lost: the latest leader does not have them.
-    pub fn lose(&mut self, writes: u32) {
+    pub fn lose_writes(&mut self, writes: u32) {
         self.lost += writes;
     }
 

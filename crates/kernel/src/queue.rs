@@ -10,7 +10,7 @@ pub(crate) struct Scheduled {
     pub(crate) time: Time,
     /// Unique in the run; breaks ties in the order of scheduling.
     pub(crate) sequence: u32,
-    pub(crate) what: What,
+    pub(crate) kind: EventKind,
     /// Whether it has already waited for its service time at a slow node.
     pub(crate) served: bool,
 }
@@ -44,7 +44,7 @@ impl PartialOrd for Scheduled {
 
 /// The kind of a scheduled event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum What {
+pub(crate) enum EventKind {
     /// The message in this slot arrives or is lost.
     Flight(u32),
     /// A timer of this node fires.
@@ -62,7 +62,7 @@ pub(crate) enum What {
     /// The next random fault begins.
     Fault,
     /// A random fault ends.
-    Relief,
+    ClearFault,
 }
 
 /// The event queue.
@@ -76,22 +76,22 @@ pub(crate) struct Queue {
 
 /// The first ordinary sequence number. Lower ones are reserved for disks, one per node, so that a disk completion
 /// precedes other events at the same time.
-const FIRST: u32 = 1 << 16;
+const FIRST_SEQUENCE: u32 = 1 << 16;
 
 impl Default for Queue {
     fn default() -> Self {
-        Self { heap: BinaryHeap::new(), in_order: VecDeque::new(), next_sequence: FIRST }
+        Self { heap: BinaryHeap::new(), in_order: VecDeque::new(), next_sequence: FIRST_SEQUENCE }
     }
 }
 
 impl Queue {
     /// Schedules an event and returns its sequence number.
     #[inline]
-    pub(crate) fn push(&mut self, time: Time, what: What) -> u32 {
+    pub(crate) fn push(&mut self, time: Time, kind: EventKind) -> u32 {
         let sequence = self.next_sequence;
         self.next_sequence += 1;
-        let entry = Scheduled { time, sequence, what, served: false };
-        if matches!(what, What::Timer(_)) && self.in_order.back().is_none_or(|last| last.time <= time) {
+        let entry = Scheduled { time, sequence, kind, served: false };
+        if matches!(kind, EventKind::Timer(_)) && self.in_order.back().is_none_or(|last| last.time <= time) {
             self.in_order.push_back(entry);
         } else {
             self.heap.push(Reverse(entry));
@@ -102,7 +102,7 @@ impl Queue {
     /// Schedules the completion of a slow disk's writes.
     pub(crate) fn push_disk(&mut self, time: Time, node: ProcessId) {
         let sequence = u32::from(node.0);
-        self.heap.push(Reverse(Scheduled { time, sequence, what: What::Written(node), served: false }));
+        self.heap.push(Reverse(Scheduled { time, sequence, kind: EventKind::Written(node), served: false }));
     }
 
     /// Returns a fresh sequence number without scheduling an event.
@@ -112,14 +112,14 @@ impl Queue {
     }
 
     /// Removes and returns the entries that match `predicate`, in no particular order.
-    pub(crate) fn take(&mut self, is_meant: impl Fn(Scheduled) -> bool) -> Vec<Scheduled> {
+    pub(crate) fn take(&mut self, predicate: impl Fn(Scheduled) -> bool) -> Vec<Scheduled> {
         while let Some(entry) = self.in_order.pop_front() {
             self.put_back(entry);
         }
         let entries = core::mem::take(&mut self.heap).into_iter();
-        let (meant, others): (Vec<_>, Vec<_>) = entries.partition(|entry| is_meant(entry.0));
+        let (matching, others): (Vec<_>, Vec<_>) = entries.partition(|entry| predicate(entry.0));
         self.heap = others.into();
-        meant.into_iter().map(|entry| entry.0).collect()
+        matching.into_iter().map(|entry| entry.0).collect()
     }
 
     /// Reinserts a popped entry with its original sequence number, so that it precedes everything that was due later.

@@ -5,7 +5,7 @@ use crate::{Ppm, ProcessId, StepId, Time};
 /// The configuration of random fault injection. Faults start at random intervals, and each clears after a random
 /// duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub struct Storm {
+pub struct RandomFaults {
     /// The total number of faults to inject.
     pub faults: u32,
     /// The inclusive range of the interval between the starts of two faults, in microseconds.
@@ -16,7 +16,7 @@ pub struct Storm {
     pub spares_majority: bool,
 }
 
-impl Default for Storm {
+impl Default for RandomFaults {
     fn default() -> Self {
         let ms = crate::MS;
         Self { faults: 20, every: (200 * ms, 600 * ms), lasting: (200 * ms, 900 * ms), spares_majority: true }
@@ -25,7 +25,7 @@ impl Default for Storm {
 
 /// An injected fault that has not been cleared yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Trouble {
+pub(crate) enum ActiveFault {
     /// The node is down. It restarts when the fault ends.
     Crash(ProcessId),
     /// The node is paused.
@@ -44,8 +44,8 @@ pub(crate) enum Trouble {
 
 /// The state of random fault injection.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Raging {
-    pub(crate) storm: Storm,
+pub(crate) struct InjectionState {
+    pub(crate) config: RandomFaults,
     /// The step that started it.
     pub(crate) since: Option<StepId>,
     /// The number of faults still to inject.
@@ -53,5 +53,5 @@ pub(crate) struct Raging {
     /// The queue sequence number of the next fault.
     pub(crate) next: u32,
     /// The active faults, each with the sequence number of the queue entry that clears it.
-    pub(crate) troubles: Vec<(u32, Trouble)>,
+    pub(crate) active: Vec<(u32, ActiveFault)>,
 }

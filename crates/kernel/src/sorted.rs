@@ -111,14 +111,14 @@ impl<K, V> Map<K, V> {
     }
 
     /// Keeps only the entries that match `predicate`.
-    pub fn retain(&mut self, mut wanted: impl FnMut(&K, &mut V) -> bool) {
-        self.0.retain_mut(|(key, value)| wanted(key, value));
+    pub fn retain(&mut self, mut predicate: impl FnMut(&K, &mut V) -> bool) {
+        self.0.retain_mut(|(key, value)| predicate(key, value));
     }
 }
 
 impl<K: Ord, V> Map<K, V> {
     /// Returns the index of `key`, or the index at which it would be inserted.
-    fn place<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
+    fn search<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
     {
@@ -126,7 +126,7 @@ impl<K: Ord, V> Map<K, V> {
         if self.0.last().is_none_or(|(last, _)| last.borrow() < key) {
             return Err(self.0.len());
         }
-        self.0.binary_search_by(|(known, _)| known.borrow().cmp(key))
+        self.0.binary_search_by(|(other, _)| other.borrow().cmp(key))
     }
 
     /// Returns the value of `key`.
@@ -134,7 +134,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| &self.0[place].1)
+        self.search(key).ok().map(|index| &self.0[index].1)
     }
 
     /// Returns a mutable reference to the value of `key`.
@@ -142,7 +142,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| &mut self.0[place].1)
+        self.search(key).ok().map(|index| &mut self.0[index].1)
     }
 
     /// Returns whether the map contains `key`.
@@ -150,15 +150,15 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).is_ok()
+        self.search(key).is_ok()
     }
 
     /// Inserts an entry and returns the key's previous value.
     pub fn insert(&mut self, key: K, value: V) -> Option<V> {
-        match self.place(&key) {
-            Ok(place) => Some(core::mem::replace(&mut self.0[place].1, value)),
-            Err(place) => {
-                self.0.insert(place, (key, value));
+        match self.search(&key) {
+            Ok(index) => Some(core::mem::replace(&mut self.0[index].1, value)),
+            Err(index) => {
+                self.0.insert(index, (key, value));
                 None
             }
         }
@@ -169,7 +169,7 @@ impl<K: Ord, V> Map<K, V> {
     where
         K: Borrow<Q>,
     {
-        self.place(key).ok().map(|place| self.0.remove(place).1)
+        self.search(key).ok().map(|index| self.0.remove(index).1)
     }
 
     /// Returns the entry of `key`, which may be vacant.
@@ -202,11 +202,11 @@ pub struct Entry<'a, K, V> {
 impl<'a, K: Ord, V> Entry<'a, K, V> {
     /// Returns the value, first inserting the result of `value` if the entry is vacant.
     pub fn or_insert_with(self, value: impl FnOnce() -> V) -> &'a mut V {
-        let place = self.map.place(&self.key).unwrap_or_else(|place| {
-            self.map.0.insert(place, (self.key, value()));
-            place
+        let index = self.map.search(&self.key).unwrap_or_else(|index| {
+            self.map.0.insert(index, (self.key, value()));
+            index
         });
-        &mut self.map.0[place].1
+        &mut self.map.0[index].1
     }
 
     /// Returns the value, first inserting `value` if the entry is vacant.
@@ -388,14 +388,14 @@ mod tests {
     use proptest::prelude::*;
     use std::collections::{BTreeMap, BTreeSet};
 
-    fn digest(of: &impl Hash) -> u64 {
+    fn digest(value: &impl Hash) -> u64 {
         let mut digest = Digest::default();
-        of.hash(&mut digest);
+        value.hash(&mut digest);
         digest.finish()
     }
 
     #[derive(Clone, Debug)]
-    enum Act {
+    enum Op {
         Insert(u8, u16),
         Remove(u8),
         Add(u8),
@@ -404,37 +404,37 @@ mod tests {
         Extend(Vec<(u8, u16)>),
     }
 
-    fn act() -> impl Strategy<Value = Act> {
+    fn op() -> impl Strategy<Value = Op> {
         let key = || 0..12_u8;
         prop_oneof![
-            4 => (key(), any::<u16>()).prop_map(|(key, value)| Act::Insert(key, value)),
-            2 => key().prop_map(Act::Remove),
-            2 => key().prop_map(Act::Add),
-            1 => Just(Act::PopFirst),
-            1 => (2..5_u16).prop_map(Act::Retain),
-            1 => prop::collection::vec((key(), any::<u16>()), 0..9).prop_map(Act::Extend),
+            4 => (key(), any::<u16>()).prop_map(|(key, value)| Op::Insert(key, value)),
+            2 => key().prop_map(Op::Remove),
+            2 => key().prop_map(Op::Add),
+            1 => Just(Op::PopFirst),
+            1 => (2..5_u16).prop_map(Op::Retain),
+            1 => prop::collection::vec((key(), any::<u16>()), 0..9).prop_map(Op::Extend),
         ]
     }
 
     proptest! {
         /// After any sequence of operations, a `Map` matches a `BTreeMap`, including its `Debug` output and hash.
         #[test]
-        fn a_map_is_a_tree(acts in prop::collection::vec(act(), 0..40), low in 0..12_u8, high in 0..12_u8) {
+        fn a_map_matches_btree_map(ops in prop::collection::vec(op(), 0..40), low in 0..12_u8, high in 0..12_u8) {
             let (mut map, mut tree) = (Map::new(), BTreeMap::new());
-            for act in acts {
-                match act {
-                    Act::Insert(key, value) => prop_assert_eq!(map.insert(key, value), tree.insert(key, value)),
-                    Act::Remove(key) => prop_assert_eq!(map.remove(&key), tree.remove(&key)),
-                    Act::Add(key) => {
+            for op in ops {
+                match op {
+                    Op::Insert(key, value) => prop_assert_eq!(map.insert(key, value), tree.insert(key, value)),
+                    Op::Remove(key) => prop_assert_eq!(map.remove(&key), tree.remove(&key)),
+                    Op::Add(key) => {
                         let (mine, theirs) = (map.entry(key).or_default(), tree.entry(key).or_default());
                         (*mine, *theirs) = (mine.wrapping_add(1), theirs.wrapping_add(1));
                     }
-                    Act::PopFirst => prop_assert_eq!(map.pop_first(), tree.pop_first()),
-                    Act::Retain(part) => {
+                    Op::PopFirst => prop_assert_eq!(map.pop_first(), tree.pop_first()),
+                    Op::Retain(part) => {
                         map.retain(|_, value| *value % part > 0);
                         tree.retain(|_, value| *value % part > 0);
                     }
-                    Act::Extend(more) => {
+                    Op::Extend(more) => {
                         map.extend(more.clone());
                         tree.extend(more);
                     }
@@ -449,8 +449,8 @@ mod tests {
             if low <= high {
                 prop_assert!(map.range(low..high).eq(tree.range(low..high)));
             }
-            let (set, known): (Set<u8>, BTreeSet<u8>) = (map.keys().copied().collect(), tree.keys().copied().collect());
-            prop_assert_eq!((digest(&set), format!("{set:?}")), (digest(&known), format!("{known:?}")));
+            let (set, other): (Set<u8>, BTreeSet<u8>) = (map.keys().copied().collect(), tree.keys().copied().collect());
+            prop_assert_eq!((digest(&set), format!("{set:?}")), (digest(&other), format!("{other:?}")));
         }
     }
 }

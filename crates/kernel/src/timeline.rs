@@ -8,7 +8,9 @@ mod recorded;
 pub use recorded::{BranchInfo, Segment};
 
 use crate::journal::{Journal, StepKind};
-use crate::{AnyWorld, Chooser, Edit, EditError, Moment, Protocol, Question, Setup, SetupError, StepId, Time, World};
+use crate::{
+    AnyWorld, Chooser, Edit, EditError, Moment, PendingChoice, Protocol, Setup, SetupError, StepId, Time, World,
+};
 
 /// The id of a branch; 0 is the original run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -17,28 +19,28 @@ pub struct BranchId(pub u32);
 /// The initial number of steps between keyframes, with a minimum per node because large clusters are slow to clone. The
 /// interval doubles when the keyframes exceed their budget.
 const INTERVAL: u32 = 2_048;
-const INTERVAL_OF_NODE: u32 = 4;
+const INTERVAL_PER_NODE: u32 = 4;
 /// The minimum number of steps between keyframes per message in flight.
-const INTERVAL_OF_FLIGHT: usize = 4;
+const INTERVAL_PER_FLIGHT: usize = 4;
 
 /// The memory budget for keyframes, in bytes, by an estimate that ignores sharing.
 const BUDGET: usize = 192 << 20;
 
 /// The maximum number of keyframes per branch. It is needed because the size estimate ignores logs, which grow with the
 /// run.
-const KEYFRAMES: usize = 128;
+const KEYFRAMES_MAX: usize = 128;
 
 /// A recorded run.
 pub struct Timeline {
     branches: Vec<Branch>,
     current: BranchId,
     /// The world at the cursor; `None` while the cursor is at the tip of its branch.
-    here: Option<AnyWorld>,
+    cursor: Option<AnyWorld>,
     interval: u32,
     budget: usize,
-    weight: usize,
+    keyframe_bytes: usize,
     /// The choice that the user must make before the tip can advance.
-    asked: Option<Question>,
+    pending_choice: Option<PendingChoice>,
 }
 
 struct Branch {
@@ -75,16 +77,24 @@ impl Timeline {
     pub fn with_chooser<P: Protocol>(setup: &Setup<P>, chooser: Chooser) -> Result<Self, SetupError> {
         let mut journal = Journal::from_step(StepId(0));
         let tip = World::with_chooser(setup, chooser, &mut journal)?;
-        Ok(Self::of(tip.into_any(), journal))
+        Ok(Self::from_world(tip.into_any(), journal))
     }
 
     /// Starts a run from a world whose nodes have just booted, and the journal of those boots.
-    pub fn of(tip: AnyWorld, journal: Journal) -> Self {
-        let interval = INTERVAL.max(INTERVAL_OF_NODE * u32::from(tip.node_count()));
+    pub fn from_world(tip: AnyWorld, journal: Journal) -> Self {
+        let interval = INTERVAL.max(INTERVAL_PER_NODE * u32::from(tip.node_count()));
         let keyframes = vec![tip.clone()];
-        let weight = tip.weight();
+        let keyframe_bytes = tip.estimated_size();
         let root = Branch { parent: None, forked_at: 0, journal, edits: Vec::new(), keyframes, tip };
-        Self { branches: vec![root], current: BranchId(0), here: None, interval, budget: BUDGET, weight, asked: None }
+        Self {
+            branches: vec![root],
+            current: BranchId(0),
+            cursor: None,
+            interval,
+            budget: BUDGET,
+            keyframe_bytes,
+            pending_choice: None,
+        }
     }
 
     /// Moves the cursor forward to time `to`, simulating past the tip if necessary.
@@ -94,16 +104,16 @@ impl Timeline {
 
     /// Moves the cursor toward time `to` by at most `events` events, so that the caller can work in slices. Returns
     /// whether it has arrived.
-    pub fn advance_some(&mut self, to: Time, events: u32) -> bool {
-        self.go_some(Moment::after(to.max(self.world().time())), events)
+    pub fn advance_bounded(&mut self, to: Time, events: u32) -> bool {
+        self.go_bounded(Moment::after(to.max(self.world().time())), events)
     }
 
     /// Moves the cursor to a moment of the current branch.
     pub fn seek(&mut self, moment: Moment) {
         let steps = self.steps_before(self.current, moment);
         let world = self.world();
-        if self.here.is_some() || steps < world.steps() || moment.time < world.time() {
-            self.place(steps, moment.time);
+        if self.cursor.is_some() || steps < world.steps() || moment.time < world.time() {
+            self.move_cursor(steps, moment.time);
         }
         self.go_to(moment);
     }
@@ -112,8 +122,8 @@ impl Timeline {
     /// cursor never stops between the initial boots.
     pub fn seek_step(&mut self, step: StepId) {
         match self.record(step).map(|record| record.time) {
-            Some(time) => self.place(StepId(step.0 + 1), time),
-            None => self.here = None,
+            Some(time) => self.move_cursor(StepId(step.0 + 1), time),
+            None => self.cursor = None,
         }
     }
 
@@ -126,7 +136,7 @@ impl Timeline {
         }
         let extended = self.extend_one();
         if extended {
-            self.here = None;
+            self.cursor = None;
         }
         extended
     }
@@ -148,42 +158,42 @@ impl Timeline {
         let time = self.world().time().min(target.tip.time());
         self.current = branch;
         let steps = self.steps_before(branch, Moment::after(time));
-        self.here = None;
-        self.asked = None;
-        self.place(steps, time);
+        self.cursor = None;
+        self.pending_choice = None;
+        self.move_cursor(steps, time);
         true
     }
 
     /// Applies an edit at the cursor. If the branch has later steps, this forks a new branch.
     pub fn edit(&mut self, edit: Edit) -> Result<(), EditError> {
         self.world().check(&edit)?;
-        if let Some(here) = self.here.take() {
-            if here.steps() == self.tip().steps() {
-                self.branch_mut().tip = here;
+        if let Some(cursor) = self.cursor.take() {
+            if cursor.steps() == self.tip().steps() {
+                self.branch_mut().tip = cursor;
             } else {
-                self.fork(here);
+                self.fork(cursor);
             }
         }
         let branch = self.branch_mut();
         let (step, moment) = (branch.tip.steps(), branch.tip.moment());
         branch.tip.apply(&edit, &mut branch.journal)?;
         branch.edits.push(Recorded { step, moment, edit });
-        self.asked = None;
+        self.pending_choice = None;
         Ok(())
     }
 
-    fn fork(&mut self, here: AnyWorld) {
-        let first = here.steps();
+    fn fork(&mut self, cursor: AnyWorld) {
+        let first = cursor.steps();
         // The cursor may be before the first step of the current branch.
         let parent = BranchId(count(self.owner(self.current, StepId(first.0.saturating_sub(1)))));
-        self.weight += here.weight();
+        self.keyframe_bytes += cursor.estimated_size();
         let branch = Branch {
             parent: Some((parent, first)),
-            forked_at: here.time(),
+            forked_at: cursor.time(),
             journal: Journal::from_step(first),
             edits: Vec::new(),
-            keyframes: vec![here.clone()],
-            tip: here,
+            keyframes: vec![cursor.clone()],
+            tip: cursor,
         };
         self.current = BranchId(u32::try_from(self.branches.len()).unwrap_or(u32::MAX));
         self.branches.push(branch);
@@ -191,16 +201,16 @@ impl Timeline {
 
     /// Moves the cursor to `time`, after the first `steps` steps of the current branch. `time` must lie between the
     /// last of those steps and the next one.
-    fn place(&mut self, steps: StepId, time: Time) {
+    fn move_cursor(&mut self, steps: StepId, time: Time) {
         let steps = steps.max(StepId(self.boots()));
         if steps >= self.tip().steps() && time >= self.tip().time() {
-            self.here = None;
+            self.cursor = None;
             return;
         }
-        let nearby = self.here.take().filter(|here| here.steps() <= steps && here.time() <= time);
+        let nearby = self.cursor.take().filter(|cursor| cursor.steps() <= steps && cursor.time() <= time);
         let keyframe = self.keyframe_before(self.current, steps, time);
         let mut world = match nearby {
-            Some(here) if keyframe.is_none_or(|keyframe| here.steps() >= keyframe.steps()) => here,
+            Some(cursor) if keyframe.is_none_or(|keyframe| cursor.steps() >= keyframe.steps()) => cursor,
             _ => match keyframe {
                 Some(keyframe) => keyframe.clone(),
                 None => return,
@@ -208,7 +218,7 @@ impl Timeline {
         };
         while world.steps() < steps && self.replay_one(self.current, &mut world) {}
         world.idle_until(time.max(world.time()));
-        self.here = Some(world);
+        self.cursor = Some(world);
     }
 
     /// Returns the number of initial boot steps.
@@ -218,35 +228,35 @@ impl Timeline {
 
     /// Moves the cursor forward to `moment`, which must not be in its past.
     fn go_to(&mut self, moment: Moment) {
-        self.go_some(moment, u32::MAX);
+        self.go_bounded(moment, u32::MAX);
     }
 
     /// Moves the cursor toward `moment` by at most `events` events. Returns whether it has arrived.
-    fn go_some(&mut self, moment: Moment, events: u32) -> bool {
-        let mut left = events;
-        if let Some(mut here) = self.here.take() {
+    fn go_bounded(&mut self, moment: Moment, events: u32) -> bool {
+        let mut remaining = events;
+        if let Some(mut cursor) = self.cursor.take() {
             let known = self.tip().steps();
-            while left > 0
-                && here.steps() < known
-                && self.is_next_due(&here, moment)
-                && self.replay_one(self.current, &mut here)
+            while remaining > 0
+                && cursor.steps() < known
+                && self.is_next_due(&cursor, moment)
+                && self.replay_one(self.current, &mut cursor)
             {
-                left -= 1;
+                remaining -= 1;
             }
-            if left == 0 {
-                self.here = Some(here);
+            if remaining == 0 {
+                self.cursor = Some(cursor);
                 return false;
             }
-            if here.steps() < known || moment.time < self.tip().time() {
-                here.idle_until(moment.time.max(here.time()));
-                self.here = Some(here);
+            if cursor.steps() < known || moment.time < self.tip().time() {
+                cursor.idle_until(moment.time.max(cursor.time()));
+                self.cursor = Some(cursor);
                 return true;
             }
         }
-        while left > 0 && self.tip().is_due(moment) && self.extend_one() {
-            left -= 1;
+        while remaining > 0 && self.tip().is_due(moment) && self.extend_one() {
+            remaining -= 1;
         }
-        if left == 0 {
+        if remaining == 0 {
             return false;
         }
         let tip = &mut self.branch_mut().tip;
@@ -259,10 +269,10 @@ impl Timeline {
 
     /// Simulates one more event at the tip, and takes a keyframe if one is due.
     fn extend_one(&mut self) -> bool {
-        if self.tip().decided_by_person() {
+        if self.tip().is_interactive() {
             let mut trial = self.tip().clone();
-            if trial.step(&mut Journal::off()) && trial.asked().is_some() {
-                self.asked = trial.asked();
+            if trial.step(&mut Journal::disabled()) && trial.pending_choice().is_some() {
+                self.pending_choice = trial.pending_choice();
                 return false;
             }
         }
@@ -273,21 +283,21 @@ impl Timeline {
         }
         let last = branch.keyframes.last().map_or(branch.journal.first(), AnyWorld::steps);
         let steps = branch.tip.steps().0 - last.0;
-        if steps >= interval && steps as usize >= INTERVAL_OF_FLIGHT * branch.tip.flight_count() {
+        if steps >= interval && steps as usize >= INTERVAL_PER_FLIGHT * branch.tip.flight_count() {
             let keyframe = branch.tip.clone();
-            let weight = keyframe.weight();
+            let keyframe_bytes = keyframe.estimated_size();
             branch.keyframes.push(keyframe);
-            let are_many = branch.keyframes.len() > KEYFRAMES;
-            self.weight += weight;
-            if are_many || self.weight > self.budget {
-                self.thin_out();
+            let are_too_many = branch.keyframes.len() > KEYFRAMES_MAX;
+            self.keyframe_bytes += keyframe_bytes;
+            if are_too_many || self.keyframe_bytes > self.budget {
+                self.thin_keyframes();
             }
         }
         true
     }
 
     /// Drops every other keyframe, except each branch's first.
-    fn thin_out(&mut self) {
+    fn thin_keyframes(&mut self) {
         self.interval = self.interval.saturating_mul(2);
         for branch in &mut self.branches {
             let mut number = 0;
@@ -296,12 +306,13 @@ impl Timeline {
                 number % 2 == 1
             });
         }
-        self.weight = self.branches.iter().flat_map(|branch| &branch.keyframes).map(AnyWorld::weight).sum();
+        self.keyframe_bytes =
+            self.branches.iter().flat_map(|branch| &branch.keyframes).map(AnyWorld::estimated_size).sum();
     }
 
     /// Replays the next step of a branch's path on `world`, which must be on that path.
     fn replay_one(&self, branch: BranchId, world: &mut AnyWorld) -> bool {
-        let mut journal = Journal::off();
+        let mut journal = Journal::disabled();
         match self.edit_at(branch, world.steps()) {
             Some(recorded) => {
                 world.idle_until(recorded.moment.time.max(world.time()));
@@ -381,7 +392,7 @@ impl Timeline {
 
     /// Returns the world at the cursor.
     pub fn world(&self) -> &AnyWorld {
-        self.here.as_ref().unwrap_or_else(|| self.tip())
+        self.cursor.as_ref().unwrap_or_else(|| self.tip())
     }
 
     /// Returns the latest simulated world of the current branch.
@@ -437,15 +448,15 @@ impl Timeline {
     pub fn next_time(&self) -> Option<Time> {
         let world = self.world();
         match self.edit_at(self.current, world.steps()) {
-            Some(recorded) if self.here.is_some() => Some(recorded.moment.time),
+            Some(recorded) if self.cursor.is_some() => Some(recorded.moment.time),
             _ => world.next_time(),
         }
     }
 
     /// Returns the choice that the user must make, with an [`Edit::Answer`] at the tip, before the current branch can
     /// advance.
-    pub fn asked(&self) -> Option<Question> {
-        self.asked
+    pub fn pending_choice(&self) -> Option<PendingChoice> {
+        self.pending_choice
     }
 }
 

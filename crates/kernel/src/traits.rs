@@ -1,7 +1,7 @@
 //! The traits of a [`Protocol`]'s associated types, and placeholders for unused ones: `()` for no storage or monitor,
 //! and [`Never`] for no operations, timers or mutants.
 
-use crate::{Observation, OpKind, Protocol, Ruling};
+use crate::{MonitorReport, Observation, OpKind, Protocol};
 use core::fmt::Debug;
 use core::hash::Hash;
 
@@ -83,11 +83,11 @@ impl Operation for Never {
 /// A monitor that checks the protocol's properties during a run.
 pub trait Observer<P: Protocol>: Clone + Default + Hash {
     /// Checks the world after a step, and records the results in `report`.
-    fn observe(&mut self, seen: &Observation<'_, P>, ruling: &mut Ruling);
+    fn observe(&mut self, observation: &Observation<'_, P>, report: &mut MonitorReport);
 }
 
 impl<P: Protocol> Observer<P> for () {
-    fn observe(&mut self, _: &Observation<'_, P>, _: &mut Ruling) {}
+    fn observe(&mut self, _: &Observation<'_, P>, _: &mut MonitorReport) {}
 }
 
 /// The type of a protocol's forced writes.

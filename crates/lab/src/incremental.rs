@@ -1,10 +1,10 @@
 //! An incremental counterexample search for interactive callers.
 
-use crate::{Disks, Hunting, Quarry};
+use crate::{DiskFaults, Search, SearchTarget};
 use consistory_protocols::AnySpec;
 
 /// A counterexample search that reports its progress after each run.
-pub struct Hunter(Hunting);
+pub struct IncrementalSearch(Search);
 
 /// The progress of an [`IncrementalSearch`].
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,18 +17,18 @@ pub enum Progress {
     Caught(String),
 }
 
-impl Hunter {
+impl IncrementalSearch {
     /// Starts a search with the mutants whose ids are in `mutant_ids`.
-    pub fn new(spec: &'static AnySpec, off: &[&str]) -> Self {
-        let off = spec.mutants.iter().enumerate().filter(|(_, mutant)| off.contains(&mutant.id));
-        let mutants = off.fold(0, |mutants, (number, _)| mutants | 1 << number);
-        Self(Hunting::new(spec, Quarry::without(spec, mutants, Disks::Kept)))
+    pub fn new(spec: &'static AnySpec, mutant_ids: &[&str]) -> Self {
+        let mutant_ids = spec.mutants.iter().enumerate().filter(|(_, mutant)| mutant_ids.contains(&mutant.id));
+        let mutants = mutant_ids.fold(0, |mutants, (number, _)| mutants | 1 << number);
+        Self(Search::new(spec, SearchTarget::for_mutants(spec, mutants, DiskFaults::Kept)))
     }
 
     /// Executes one more run, which takes about a millisecond.
-    pub fn go_on(&mut self) -> Progress {
-        match self.0.go_on() {
-            Some(catch) => Progress::Caught(catch.text()),
+    pub fn step(&mut self) -> Progress {
+        match self.0.step() {
+            Some(counterexample) => Progress::Caught(counterexample.text()),
             None => self.0.edits().map_or(Progress::Searching(self.0.runs()), Progress::Shrinking),
         }
     }

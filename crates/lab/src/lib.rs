@@ -23,6 +23,8 @@
 
 #![forbid(unsafe_code)]
 
+#[doc(hidden)]
+mod compat;
 pub mod explore;
 mod incremental;
 mod injector;
@@ -36,11 +38,14 @@ mod statistics;
 mod sweep;
 pub mod workload;
 
-pub use incremental::{Hunter, Progress};
-pub use injector::{Disks, Storm};
-pub use run::{Run, link_of};
-pub use search::{Catch, Hunted, Hunting, Quarry, hunt};
+pub use incremental::{IncrementalSearch, Progress};
+pub use injector::{DiskFaults, FaultInjector};
+pub use run::{Run, share_link};
+pub use search::{Counterexample, Search, SearchOutcome, SearchTarget, find_counterexample};
 pub use shrink::shrink;
-pub use soak::{Failure, Soaked, Trouble, soak};
+pub use soak::{SoakError, SoakErrorKind, SoakReport, soak};
 pub use statistics::{Pool, Summary};
-pub use sweep::{Sample, Sweep, metrics_of, sample};
+pub use sweep::{Sample, Sweep, metric_names, sample};
+
+#[doc(hidden)]
+pub use compat::*;

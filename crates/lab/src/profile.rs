@@ -3,29 +3,29 @@
 //! Each profile omits most kinds of faults (swarm testing), because many faults of a few kinds reach states that a
 //! uniform mix does not.
 
-use crate::rng::Dice;
+use crate::rng::Rng;
 use consistory_kernel::{ClientPolicy, Latency, MS, ParameterKind, Setting, Time};
 use consistory_protocols::{AnySetup, AnySpec, Bears};
 
 /// An action of the fault injector.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Act {
+pub(crate) enum Action {
     Invoke,
     Crash,
     Restart,
     /// A crash and a restart at the same instant.
-    Bounce,
+    CrashRestart,
     /// Every node crashes, and all but at most one restart.
-    Blackout,
+    CrashAll,
     Pause,
     Resume,
     TimeOut,
     /// Two nodes time out at the same instant.
-    Rivals,
+    SimultaneousTimeouts,
     /// The leader crashes or is isolated, and earlier leaders restart.
-    Depose,
+    FailLeader,
     Cut,
-    Mend,
+    Restore,
     Partition,
     Heal,
     Skew,
@@ -41,143 +41,166 @@ pub(crate) enum Act {
     Reordering,
 }
 
-const ACTS: [Act; 25] = [
-    Act::Invoke,
-    Act::Crash,
-    Act::Restart,
-    Act::Bounce,
-    Act::Blackout,
-    Act::Pause,
-    Act::Resume,
-    Act::TimeOut,
-    Act::Rivals,
-    Act::Depose,
-    Act::Cut,
-    Act::Mend,
-    Act::Partition,
-    Act::Heal,
-    Act::Skew,
-    Act::Loss,
-    Act::Duplication,
-    Act::Latency,
-    Act::SlowLink,
-    Act::Message,
-    Act::Slow,
-    Act::SlowDisk,
-    Act::Jump,
-    Act::Flap,
-    Act::Reordering,
+const ACTIONS: [Action; 25] = [
+    Action::Invoke,
+    Action::Crash,
+    Action::Restart,
+    Action::CrashRestart,
+    Action::CrashAll,
+    Action::Pause,
+    Action::Resume,
+    Action::TimeOut,
+    Action::SimultaneousTimeouts,
+    Action::FailLeader,
+    Action::Cut,
+    Action::Restore,
+    Action::Partition,
+    Action::Heal,
+    Action::Skew,
+    Action::Loss,
+    Action::Duplication,
+    Action::Latency,
+    Action::SlowLink,
+    Action::Message,
+    Action::Slow,
+    Action::SlowDisk,
+    Action::Jump,
+    Action::Flap,
+    Action::Reordering,
 ];
 
 /// The strategy of a fault profile.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Style {
+pub(crate) enum Strategy {
     /// A random subset of the kinds of faults.
     Swarm,
     /// Leaders fail soon after they are elected.
-    Succession,
+    LeaderChurn,
     /// Elections overlap with each other and with restarts.
-    Rivalry,
+    ContestedElections,
     /// Messages are reordered while clients write.
-    Disorder,
+    Reordering,
 }
 
 /// The randomly drawn settings of one fault injection run.
 #[derive(Clone, Debug)]
-pub(crate) struct Temper {
-    pub(crate) style: Style,
-    weights: [u64; ACTS.len()],
+pub(crate) struct FaultProfile {
+    pub(crate) strategy: Strategy,
+    weights: [u64; ACTIONS.len()],
     /// The number of actions.
-    pub(crate) acts: u64,
+    pub(crate) actions: u64,
     /// The maximum time between two actions, in microseconds.
     pub(crate) gap: Time,
     /// The probability of targeting the last leader, in percent.
-    pub(crate) aim: u64,
+    pub(crate) leader_target_percent: u64,
     /// The probability of waiting for a new leader before an action, in percent.
-    pub(crate) patience: u64,
+    pub(crate) leader_wait_percent: u64,
     /// Whether a majority of the nodes stays up.
     pub(crate) spares_majority: bool,
 }
 
-impl Temper {
-    pub(crate) fn draw(dice: &mut Dice) -> Self {
-        let styles = [Style::Swarm, Style::Swarm, Style::Swarm, Style::Succession, Style::Rivalry, Style::Disorder];
-        let style = dice.pick(&styles);
-        let acts = dice.pick(&[8, 20, 20, 50, 50, 120]);
-        let mut temper = Self {
-            style,
-            weights: [0; ACTS.len()],
-            acts,
-            gap: dice.pick(&[10, 40, 40, 120, 300]) * MS,
-            aim: dice.pick(&[0, 50, 90]),
-            patience: dice.pick(&[0, 25, 60]),
-            spares_majority: dice.percent(50),
+impl FaultProfile {
+    pub(crate) fn draw(rng: &mut Rng) -> Self {
+        let styles = [
+            Strategy::Swarm,
+            Strategy::Swarm,
+            Strategy::Swarm,
+            Strategy::LeaderChurn,
+            Strategy::ContestedElections,
+            Strategy::Reordering,
+        ];
+        let strategy = rng.pick(&styles);
+        let actions = rng.pick(&[8, 20, 20, 50, 50, 120]);
+        let mut profile = Self {
+            strategy,
+            weights: [0; ACTIONS.len()],
+            actions,
+            gap: rng.pick(&[10, 40, 40, 120, 300]) * MS,
+            leader_target_percent: rng.pick(&[0, 50, 90]),
+            leader_wait_percent: rng.pick(&[0, 25, 60]),
+            spares_majority: rng.percent(50),
         };
-        match style {
-            Style::Swarm => temper.swarm(dice),
-            Style::Succession => {
-                temper.weigh(&[(Act::Depose, 6), (Act::Invoke, 2), (Act::TimeOut, 1), (Act::Restart, 1)]);
-                (temper.aim, temper.patience, temper.spares_majority) = (90, 80, false);
+        match strategy {
+            Strategy::Swarm => profile.swarm(rng),
+            Strategy::LeaderChurn => {
+                profile.set_weights(&[
+                    (Action::FailLeader, 6),
+                    (Action::Invoke, 2),
+                    (Action::TimeOut, 1),
+                    (Action::Restart, 1),
+                ]);
+                (profile.leader_target_percent, profile.leader_wait_percent, profile.spares_majority) = (90, 80, false);
             }
-            Style::Rivalry => {
-                temper.weigh(&[(Act::Rivals, 2), (Act::Bounce, 8), (Act::Invoke, 1)]);
-                (temper.aim, temper.patience, temper.gap) = (0, 0, dice.pick(&[10, 20]) * MS);
+            Strategy::ContestedElections => {
+                profile.set_weights(&[
+                    (Action::SimultaneousTimeouts, 2),
+                    (Action::CrashRestart, 8),
+                    (Action::Invoke, 1),
+                ]);
+                (profile.leader_target_percent, profile.leader_wait_percent, profile.gap) =
+                    (0, 0, rng.pick(&[10, 20]) * MS);
             }
-            Style::Disorder => {
-                temper.weigh(&[(Act::Invoke, 8), (Act::Message, 4), (Act::Depose, 1), (Act::Cut, 1), (Act::Heal, 1)]);
-                (temper.patience, temper.gap, temper.acts) = (0, dice.pick(&[10, 40]) * MS, 120);
+            Strategy::Reordering => {
+                profile.set_weights(&[
+                    (Action::Invoke, 8),
+                    (Action::Message, 4),
+                    (Action::FailLeader, 1),
+                    (Action::Cut, 1),
+                    (Action::Heal, 1),
+                ]);
+                (profile.leader_wait_percent, profile.gap, profile.actions) = (0, rng.pick(&[10, 40]) * MS, 120);
             }
         }
-        temper
+        profile
     }
 
     /// Draws swarm-testing weights, which omit about half of the actions.
-    fn swarm(&mut self, dice: &mut Dice) {
+    fn swarm(&mut self, rng: &mut Rng) {
         for weight in &mut self.weights {
-            *weight = dice.pick(&[0, 0, 0, 1, 2, 5]);
+            *weight = rng.pick(&[0, 0, 0, 1, 2, 5]);
         }
         // Faults must also end sometimes, or the run soon stops making progress.
-        let (invoke, restart, resume) = (dice.pick(&[1, 3, 8]), dice.pick(&[1, 3, 6]), dice.pick(&[1, 3]));
-        let (mend, heal) = (dice.pick(&[0, 1]), dice.pick(&[1, 2]));
-        self.weigh(&[
-            (Act::Invoke, invoke),
-            (Act::Restart, restart),
-            (Act::Resume, resume),
-            (Act::Mend, mend),
-            (Act::Heal, heal),
+        let (invoke, restart, resume) = (rng.pick(&[1, 3, 8]), rng.pick(&[1, 3, 6]), rng.pick(&[1, 3]));
+        let (restore, heal) = (rng.pick(&[0, 1]), rng.pick(&[1, 2]));
+        self.set_weights(&[
+            (Action::Invoke, invoke),
+            (Action::Restart, restart),
+            (Action::Resume, resume),
+            (Action::Restore, restore),
+            (Action::Heal, heal),
         ]);
     }
 
-    fn weigh(&mut self, weights: &[(Act, u64)]) {
+    fn set_weights(&mut self, weights: &[(Action, u64)]) {
         for (act, weight) in weights {
-            if let Some(place) = ACTS.iter().position(|known| known == act) {
-                self.weights[place] = *weight;
+            if let Some(index) = ACTIONS.iter().position(|known| known == act) {
+                self.weights[index] = *weight;
             }
         }
     }
 
-    pub(crate) fn act(&self, dice: &mut Dice) -> Act {
-        ACTS[dice.weighted(&self.weights)]
+    pub(crate) fn act(&self, rng: &mut Rng) -> Action {
+        ACTIONS[rng.weighted(&self.weights)]
     }
 }
 
 /// Draws the setup of the cluster under test.
-pub(crate) fn cluster(spec: &'static AnySpec, seed: u64, mutants: u32, style: Style, dice: &mut Dice) -> AnySetup {
+pub(crate) fn cluster(spec: &'static AnySpec, seed: u64, mutants: u32, strategy: Strategy, rng: &mut Rng) -> AnySetup {
     let mut setup = spec.defaults();
     setup.seed = seed;
     setup.mutants = mutants;
-    setup.nodes = (spec.staff + dice.pick(&[3, 3, 3, 3, 5, 5, 5, 4, 2, 7])).min(spec.nodes_max);
-    setup.clients = if spec.has_clients() { dice.pick(&[1, 2, 3]) } else { 0 };
+    setup.nodes = (spec.staff + rng.pick(&[3, 3, 3, 3, 5, 5, 5, 4, 2, 7])).min(spec.nodes_max);
+    setup.clients = if spec.has_clients() { rng.pick(&[1, 2, 3]) } else { 0 };
     setup.policy =
-        ClientPolicy { retry_after: dice.pick(&[50, 100, 250]) * MS, give_up_after: dice.pick(&[500, 2_000]) * MS };
-    if dice.percent(50) {
-        setup.network.latency = latency(dice);
-        setup.network.loss = dice.pick(&[0, 0, 10_000, 100_000, 300_000]);
-        setup.network.duplicate = dice.pick(&[0, 0, 10_000, 200_000]);
+        ClientPolicy { retry_after: rng.pick(&[50, 100, 250]) * MS, give_up_after: rng.pick(&[500, 2_000]) * MS };
+    if rng.percent(50) {
+        setup.network.latency = latency(rng);
+        setup.network.loss = rng.pick(&[0, 0, 10_000, 100_000, 300_000]);
+        setup.network.duplicate = rng.pick(&[0, 0, 10_000, 200_000]);
     }
-    if style == Style::Disorder {
-        setup.network.latency = dice.pick(&[Latency::Uniform(MS, 60 * MS), Latency::Exponential(15 * MS)]);
-        setup.network.duplicate = dice.pick(&[0, 200_000]);
+    if strategy == Strategy::Reordering {
+        setup.network.latency = rng.pick(&[Latency::Uniform(MS, 60 * MS), Latency::Exponential(15 * MS)]);
+        setup.network.duplicate = rng.pick(&[0, 200_000]);
         setup.network.loss = 0;
     }
     if spec.bears != Bears::Everything {
@@ -191,11 +214,11 @@ pub(crate) fn cluster(spec: &'static AnySpec, seed: u64, mutants: u32, style: St
     if !spec.promises(&setup) {
         setup.policy.retry_after = spec.defaults().policy.retry_after;
     }
-    let scale = dice.pick(&[100, 100, 100, 50, 25, 200]);
+    let scale = rng.pick(&[100, 100, 100, 50, 25, 200]);
     for parameter in spec.parameters() {
-        let scale = if dice.percent(12) { dice.pick(&[10, 50, 300]) } else { scale };
+        let scale = if rng.percent(12) { rng.pick(&[10, 50, 300]) } else { scale };
         let setting = parameter.get(&setup.config);
-        let drawn = drawn_setting(dice, parameter.kind, &setting, scale);
+        let drawn = draw_setting(rng, parameter.kind, &setting, scale);
         if parameter.set(&mut setup.config, &drawn) && !spec.promises(&setup) {
             parameter.set(&mut setup.config, &setting);
         }
@@ -204,20 +227,18 @@ pub(crate) fn cluster(spec: &'static AnySpec, seed: u64, mutants: u32, style: St
 }
 
 /// Draws a value near the default. Durations are scaled to `percent` of it, and numbers tend to be small.
-fn drawn_setting(dice: &mut Dice, kind: ParameterKind, default: &Setting, percent: u64) -> Setting {
+fn draw_setting(rng: &mut Rng, kind: ParameterKind, default: &Setting, percent: u64) -> Setting {
     match (kind, default) {
-        (ParameterKind::Number(least, _), Setting::Number(number)) => {
-            Setting::Number(dice.pick(&[*number, *number, least, least + 1]))
+        (ParameterKind::Number(min, _), Setting::Number(number)) => {
+            Setting::Number(rng.pick(&[*number, *number, min, min + 1]))
         }
-        (ParameterKind::Choice(choices), Setting::Number(place)) => {
+        (ParameterKind::Choice(choices), Setting::Number(index)) => {
             // Keep the default half of the time, and otherwise pick any option.
             let all = 0..u32::try_from(choices.len()).unwrap_or(0);
-            let options: Vec<u32> = all.clone().map(|_| *place).chain(all).collect();
-            Setting::Number(dice.pick(&options))
+            let options: Vec<u32> = all.clone().map(|_| *index).chain(all).collect();
+            Setting::Number(rng.pick(&options))
         }
-        (ParameterKind::Ratio(most), Setting::Ratio(ratio)) => {
-            Setting::Ratio(dice.pick(&[*ratio, most / 20, most / 3]))
-        }
+        (ParameterKind::Ratio(max), Setting::Ratio(ratio)) => Setting::Ratio(rng.pick(&[*ratio, max / 20, max / 3])),
         (_, Setting::Duration(time)) => Setting::Duration(time * percent / 100),
         (_, Setting::Range(low, high)) => Setting::Range(low * percent / 100, high * percent / 100),
         (_, other) => other.clone(),
@@ -225,8 +246,8 @@ fn drawn_setting(dice: &mut Dice, kind: ParameterKind, default: &Setting, percen
 }
 
 /// Draws a latency distribution: fast, slow, or long-tailed enough to reorder messages.
-pub(crate) fn latency(dice: &mut Dice) -> Latency {
-    dice.pick(&[
+pub(crate) fn latency(rng: &mut Rng) -> Latency {
+    rng.pick(&[
         Latency::Constant(10 * MS),
         Latency::Uniform(MS, 10 * MS),
         Latency::Uniform(10 * MS, 20 * MS),

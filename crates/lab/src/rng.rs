@@ -4,9 +4,9 @@ use consistory_kernel::{Chooser, Purpose};
 
 /// A random number generator over a seed's fault stream, which the run with that seed does not use.
 #[derive(Clone, Debug)]
-pub(crate) struct Dice(Chooser);
+pub(crate) struct Rng(Chooser);
 
-impl Dice {
+impl Rng {
     pub(crate) fn new(seed: u64) -> Self {
         Self(Chooser::seeded(seed))
     }
@@ -17,14 +17,14 @@ impl Dice {
     }
 
     /// Returns an index in `0..length`. `length` must not be 0.
-    pub(crate) fn place(&mut self, length: usize) -> usize {
-        let place = self.between(0, (length as u64).saturating_sub(1));
-        usize::try_from(place).unwrap_or(0)
+    pub(crate) fn index(&mut self, length: usize) -> usize {
+        let index = self.between(0, (length as u64).saturating_sub(1));
+        usize::try_from(index).unwrap_or(0)
     }
 
     /// Returns a random element of `options`, which must not be empty.
     pub(crate) fn pick<T: Clone>(&mut self, options: &[T]) -> T {
-        options[self.place(options.len())].clone()
+        options[self.index(options.len())].clone()
     }
 
     /// Returns a random element of `options`, or `None` if it is empty.
@@ -47,9 +47,9 @@ impl Dice {
     pub(crate) fn weighted(&mut self, weights: &[u64]) -> usize {
         let total: u64 = weights.iter().sum();
         let mut left = self.between(0, total.saturating_sub(1));
-        for (place, weight) in weights.iter().enumerate() {
+        for (index, weight) in weights.iter().enumerate() {
             if left < *weight {
-                return place;
+                return index;
             }
             left -= weight;
         }
@@ -59,23 +59,23 @@ impl Dice {
 
 #[cfg(test)]
 mod tests {
-    use super::Dice;
+    use super::Rng;
 
     #[test]
-    fn weights_of_nothing_are_never_drawn() {
-        let mut dice = Dice::new(3);
+    fn zero_weights_are_never_drawn() {
+        let mut rng = Rng::new(3);
         let mut drawn = [0; 4];
         for _ in 0..4_000 {
-            drawn[dice.weighted(&[1, 0, 3, 0])] += 1;
+            drawn[rng.weighted(&[1, 0, 3, 0])] += 1;
         }
         assert_eq!((drawn[1], drawn[3]), (0, 0));
         assert!((800..1_200).contains(&drawn[0]), "{drawn:?}");
     }
 
     #[test]
-    fn magnitudes_stay_within_their_ends_and_spread_over_them() {
-        let mut dice = Dice::new(4);
-        let drawn: Vec<u64> = (0..2_000).map(|_| dice.magnitude(100, 100_000)).collect();
+    fn magnitudes_are_in_range_and_log_uniform() {
+        let mut rng = Rng::new(4);
+        let drawn: Vec<u64> = (0..2_000).map(|_| rng.magnitude(100, 100_000)).collect();
         assert!(drawn.iter().all(|value| (100..=100_000).contains(value)));
         let small = drawn.iter().filter(|value| **value < 3_000).count();
         assert!((700..1_300).contains(&small), "{small} of 2000 in the lower half of the magnitudes");

@@ -23,13 +23,13 @@ impl Run {
     ///
     /// Returns the final world and the run as executed: without the edits that were rejected, and ending where it
     /// stopped.
-    pub fn perform(&self, stop: impl Fn(&AnyWorld) -> bool) -> (AnyWorld, Self) {
-        self.perform_with(Chooser::seeded(self.setup.seed), stop)
+    pub fn execute(&self, stop: impl Fn(&AnyWorld) -> bool) -> (AnyWorld, Self) {
+        self.execute_with(Chooser::seeded(self.setup.seed), stop)
     }
 
     /// Executes the run like [`Run::execute`], with the given chooser instead of a seeded one.
-    pub fn perform_with(&self, chooser: Chooser, stop: impl Fn(&AnyWorld) -> bool) -> (AnyWorld, Self) {
-        let mut journal = Journal::off();
+    pub fn execute_with(&self, chooser: Chooser, stop: impl Fn(&AnyWorld) -> bool) -> (AnyWorld, Self) {
+        let mut journal = Journal::disabled();
         let mut world = self.setup.spec.boot(&self.setup, chooser, &mut journal).expect(CAN_RUN);
         let mut edits = Vec::with_capacity(self.edits.len());
         let end = (Moment::after(self.until), None);
@@ -74,6 +74,6 @@ impl Run {
 }
 
 /// Returns the share link of a scenario. The link keeps the scenario's cursor, which for a [`Run`] is at the end.
-pub fn link_of(text: &str) -> Result<String, Problem> {
+pub fn share_link(text: &str) -> Result<String, Problem> {
     Ok(open_scenario(text)?.session.link(ViewState::default(), codec()))
 }

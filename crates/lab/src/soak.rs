@@ -1,6 +1,6 @@
 //! Soak tests: inject faults and check safety, then heal and check liveness.
 
-use crate::{Disks, Run, Storm};
+use crate::{DiskFaults, FaultInjector, Run};
 use consistory_kernel::{AnyWorld, Counters, Limit, MS, Time};
 use consistory_protocols::{AnySpec, Property};
 use consistory_scene::Expectation;
@@ -8,11 +8,11 @@ use core::fmt;
 
 /// The virtual time allowed for recovery after the faults are cleared, in microseconds. Each client operation may take
 /// its two-second timeout before the next one starts.
-const CALM: Time = 20_000 * MS;
+const RECOVERY_TIME: Time = 20_000 * MS;
 
 /// Statistics of a soak run that passed.
 #[derive(Clone, Copy, Debug)]
-pub struct Soaked {
+pub struct SoakReport {
     /// The number of events.
     pub events: u32,
     /// The number of edits.
@@ -25,18 +25,18 @@ pub struct Soaked {
 
 /// A soak run that failed.
 #[derive(Clone)]
-pub struct Failure {
+pub struct SoakError {
     /// Its seed.
     pub seed: u64,
     /// What went wrong.
-    pub trouble: Trouble,
+    pub trouble: SoakErrorKind,
     /// The run that reproduces it.
     pub run: Box<Run>,
 }
 
 /// The ways in which a soak run can fail.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum SoakErrorKind {
     /// A safety (`Always`) property was violated.
     Violated(&'static str),
     /// The run halted at a limit.
@@ -51,7 +51,7 @@ pub enum Trouble {
     Unanswered,
 }
 
-impl fmt::Display for Trouble {
+impl fmt::Display for SoakErrorKind {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Violated(property) => write!(formatter, "{property} is violated"),
@@ -67,71 +67,72 @@ impl fmt::Display for Trouble {
 }
 
 /// Runs one soak test with the given seed and bit mask of mutants.
-pub fn soak(spec: &'static AnySpec, seed: u64, mutants: u32) -> Result<Soaked, Failure> {
-    let mut storm = Storm::new(spec, seed, mutants, Disks::Kept);
-    match weather(&mut storm) {
+pub fn soak(spec: &'static AnySpec, seed: u64, mutants: u32) -> Result<SoakReport, SoakError> {
+    let mut injector = FaultInjector::new(spec, seed, mutants, DiskFaults::Kept);
+    match run_phases(&mut injector) {
         Ok(()) => {
-            let world = storm.world();
+            let world = injector.world();
             let (events, counters, reached) = (world.steps().0, world.counters(), world.reached());
-            Ok(Soaked { events, edits: storm.into_run().edits.len(), counters, reached })
+            Ok(SoakReport { events, edits: injector.into_run().edits.len(), counters, reached })
         }
-        Err(trouble) => Err(Failure { seed, trouble, run: Box::new(storm.into_run()) }),
+        Err(trouble) => Err(SoakError { seed, trouble, run: Box::new(injector.into_run()) }),
     }
 }
 
-fn weather(storm: &mut Storm) -> Result<(), Trouble> {
-    let spec = storm.spec();
-    storm.rage(&|world| broken(spec, world).is_some());
-    unbroken(spec, storm.world())?;
-    storm.calm();
-    if !storm.run_until(CALM, |world| waiting(spec, world).is_none()) {
-        return Err(Trouble::Waits(waiting(spec, storm.world()).unwrap_or_default()));
+fn run_phases(injector: &mut FaultInjector) -> Result<(), SoakErrorKind> {
+    let spec = injector.spec();
+    injector.inject(&|world| first_failure(spec, world).is_some());
+    check_safety(spec, injector.world())?;
+    injector.heal();
+    if !injector.run_until(RECOVERY_TIME, |world| waiting(spec, world).is_none()) {
+        return Err(SoakErrorKind::Waits(waiting(spec, injector.world()).unwrap_or_default()));
     }
     let is_live = spec.properties.iter().all(|property| !is_eventual(property) || property.beyond.is_none());
     if is_live && spec.has_clients() {
         // Earlier requests may have been lost with the nodes that received them, leaving nothing to decide.
-        write(storm)?;
+        write(injector)?;
     }
-    eventually(storm)?;
-    do_without(storm)?;
-    unbroken(spec, storm.world())
+    eventually(injector)?;
+    check_majority_available(injector)?;
+    check_safety(spec, injector.world())
 }
 
 /// Isolates the leader and as many other nodes as the protocol tolerates, and checks that the rest still serve a
 /// client.
-fn do_without(storm: &mut Storm) -> Result<(), Trouble> {
-    let spec = storm.spec();
-    let missed = spec.instruments().dispensable(storm.world());
-    if missed.is_empty() {
+fn check_majority_available(injector: &mut FaultInjector) -> Result<(), SoakErrorKind> {
+    let spec = injector.spec();
+    let minority = spec.instruments().dispensable(injector.world());
+    if minority.is_empty() {
         return Ok(());
     }
-    storm.cut_off(missed);
-    write(storm).map_err(|trouble| if trouble == Trouble::WriteFailed { Trouble::Unanswered } else { trouble })
+    injector.isolate(minority);
+    write(injector)
+        .map_err(|trouble| if trouble == SoakErrorKind::WriteFailed { SoakErrorKind::Unanswered } else { trouble })
 }
 
 /// Retries a write until it succeeds. One may fail because a timer armed under the earlier parameters can still end a
 /// term.
-fn write(storm: &mut Storm) -> Result<(), Trouble> {
-    let spec = storm.spec();
-    let deadline = storm.world().time() + CALM;
-    let before = storm.world().counters().operations_ok;
-    while storm.world().counters().operations_ok == before {
-        if !storm.write() || storm.world().time() > deadline {
-            return Err(Trouble::WriteFailed);
+fn write(injector: &mut FaultInjector) -> Result<(), SoakErrorKind> {
+    let spec = injector.spec();
+    let deadline = injector.world().time() + RECOVERY_TIME;
+    let before = injector.world().counters().operations_ok;
+    while injector.world().counters().operations_ok == before {
+        if !injector.write() || injector.world().time() > deadline {
+            return Err(SoakErrorKind::WriteFailed);
         }
-        storm.run_until(CALM, |world| waiting(spec, world).is_none());
-        unbroken(spec, storm.world())?;
+        injector.run_until(RECOVERY_TIME, |world| waiting(spec, world).is_none());
+        check_safety(spec, injector.world())?;
     }
     Ok(())
 }
 
 /// Waits for each liveness (`Eventually`) property.
-fn eventually(storm: &mut Storm) -> Result<(), Trouble> {
-    let spec = storm.spec();
+fn eventually(injector: &mut FaultInjector) -> Result<(), SoakErrorKind> {
+    let spec = injector.spec();
     for (number, property) in spec.properties.iter().enumerate() {
         let is_promised = is_eventual(property) && property.beyond.is_none();
-        if is_promised && !storm.run_until(CALM, |world| spec.eventually(world, number)) {
-            return Err(Trouble::NeverReached(property.id));
+        if is_promised && !injector.run_until(RECOVERY_TIME, |world| spec.eventually(world, number)) {
+            return Err(SoakErrorKind::NeverReached(property.id));
         }
     }
     Ok(())
@@ -141,16 +142,16 @@ fn is_eventual(property: &Property) -> bool {
     property.expectation == Expectation::Eventually
 }
 
-fn unbroken(spec: &'static AnySpec, world: &AnyWorld) -> Result<(), Trouble> {
-    match broken(spec, world) {
+fn check_safety(spec: &'static AnySpec, world: &AnyWorld) -> Result<(), SoakErrorKind> {
+    match first_failure(spec, world) {
         Some(trouble) => Err(trouble),
         None => Ok(()),
     }
 }
 
-fn broken(spec: &'static AnySpec, world: &AnyWorld) -> Option<Trouble> {
-    let property = world.findings().first().map(|finding| spec.properties[usize::from(finding.property)].id);
-    property.map(Trouble::Violated).or_else(|| world.halted().map(Trouble::Halted))
+fn first_failure(spec: &'static AnySpec, world: &AnyWorld) -> Option<SoakErrorKind> {
+    let property = world.violations().first().map(|violation| spec.properties[usize::from(violation.property)].id);
+    property.map(SoakErrorKind::Violated).or_else(|| world.halted().map(SoakErrorKind::Halted))
 }
 
 /// Returns the name of the first client that has a pending operation.

@@ -24,7 +24,7 @@ pub struct Sweep {
 
 impl Sweep {
     /// Creates an empty sweep of the given metrics.
-    pub fn of(metrics: &[String]) -> Self {
+    pub fn new(metrics: &[String]) -> Self {
         Self { runs: 0, pools: metrics.iter().map(|name| (name.clone(), Pool::default())).collect() }
     }
 
@@ -50,7 +50,7 @@ pub fn sample(source: Source<'_>, overrides: &Overrides, seed: u64, metrics: &[S
 }
 
 /// Returns the names of the metrics that are available for a scenario.
-pub fn metrics_of(source: Source<'_>, overrides: &Overrides) -> Result<Vec<&'static str>, Problem> {
+pub fn metric_names(source: Source<'_>, overrides: &Overrides) -> Result<Vec<&'static str>, Problem> {
     let measured = measure(open_run(source, overrides)?.session.timeline());
     Ok(measured.into_iter().map(|measured| measured.name).collect())
 }

@@ -6,11 +6,14 @@ use consistory_protocols::raft::Raft;
 use consistory_protocols::{Spec, kits};
 use consistory_session::{Overrides, Source, open_run};
 
+#[doc(hidden)]
+pub use crate::compat::workload_aliases::*;
+
 /// The number of operations queued per client at a time.
 const LOAD: i64 = 2_000;
 
 /// Records at least `events` events of five-node Raft under continuous load from two clients, as the page would.
-pub fn recorded(events: u32) -> Timeline {
+pub fn raft_under_load(events: u32) -> Timeline {
     let setup = Raft::defaults();
     let mut timeline = Timeline::new(&setup).expect("a protocol's default setup is valid");
     let mut value = 0;
@@ -33,7 +36,7 @@ pub fn recorded(events: u32) -> Timeline {
 }
 
 /// Records at least `events` events of anti-entropy among ten thousand nodes with unsynchronised rounds.
-pub fn crowd(events: u32) -> Timeline {
+pub fn large_cluster(events: u32) -> Timeline {
     let mut setup = Epidemics::defaults();
     (setup.nodes, setup.clients) = (Epidemics::NODES_MAX, 1);
     (setup.config.spread, setup.config.direction) = (Spread::AntiEntropy, Direction::Pull);
@@ -51,7 +54,7 @@ pub fn crowd(events: u32) -> Timeline {
 }
 
 /// Runs 100,000 lookups on a Chord ring of 1,000 nodes, and returns the number of events.
-pub fn lookup_storm() -> u32 {
+pub fn chord_lookups() -> u32 {
     let text = "protocol chord\nset nodes=1000 stable=on\nlookups 100000\nrun 1s";
     let opened = open_run(Source::Text(text), &Overrides::default()).expect("valid scenario");
     opened.session.timeline().tip().steps().0

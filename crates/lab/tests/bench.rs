@@ -1,7 +1,7 @@
 //! Kernel throughput in a browser. `cargo xtask bench kernel_events_per_second_wasm` runs it with the page's profile.
 #![cfg(target_family = "wasm")]
 
-use consistory_lab::workload::recorded;
+use consistory_lab::workload::raft_under_load;
 use wasm_bindgen_test::{console_log, wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
@@ -19,7 +19,7 @@ fn kernel_events_per_second_wasm() {
     let mut rates: Vec<f64> = (0..ROUNDS)
         .map(|_| {
             let started = js_sys::Date::now();
-            let timeline = recorded(EVENTS);
+            let timeline = raft_under_load(EVENTS);
             f64::from(timeline.tip().steps().0) / (js_sys::Date::now() - started) * 1_000.0
         })
         .collect();

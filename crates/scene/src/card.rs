@@ -23,7 +23,7 @@ pub struct Card {
     /// The timer shown as a countdown, if one is armed.
     pub timer: Option<TimerArc>,
     /// Progress of votes or acknowledgements toward a quorum.
-    pub dots: Option<Dots>,
+    pub dots: Option<QuorumProgress>,
     /// Its load or utilisation.
     pub gauge: Option<Gauge>,
     /// Its log, its queue or its set.
@@ -41,7 +41,7 @@ pub struct Card {
 impl Card {
     /// Returns its strip of cells, if that is a log.
     pub fn log(&self) -> Option<&Strip> {
-        self.strip.as_ref().filter(|strip| strip.holds == Holds::Log)
+        self.strip.as_ref().filter(|strip| strip.holds == StripKind::Log)
     }
 }
 
@@ -93,7 +93,7 @@ impl TimerArc {
 
 /// Progress toward a quorum, drawn as dots.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Dots {
+pub struct QuorumProgress {
     /// The number of votes received.
     pub have: u16,
     /// The quorum size.
@@ -125,7 +125,7 @@ impl Gauge {
 
 /// The kind of collection that a [`Strip`] shows. Queues and sets carry the word key of their description.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Holds {
+pub enum StripKind {
     /// A log, whose newest entry is the last.
     #[default]
     Log,
@@ -135,9 +135,9 @@ pub enum Holds {
     Set(&'static str),
 }
 
-impl Holds {
+impl StripKind {
     /// Returns the word key of the description; `None` for a log, whose cells always mean the same.
-    pub fn says(self) -> Option<&'static str> {
+    pub fn description_key(self) -> Option<&'static str> {
         match self {
             Self::Log => None,
             Self::Queue(says) | Self::Set(says) => Some(says),
@@ -149,7 +149,7 @@ impl Holds {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Strip {
     /// The kind of collection.
-    pub holds: Holds,
+    pub holds: StripKind,
     /// The number of earlier cells that are omitted.
     pub hidden: u32,
     /// The last cells.
@@ -158,25 +158,25 @@ pub struct Strip {
 
 impl Strip {
     /// The maximum number of listed cells.
-    pub const MOST: u32 = 8;
+    pub const CELLS_MAX: u32 = 8;
 
     /// Creates a queue from cells in service order.
     pub fn queue(says: &'static str, cells: impl ExactSizeIterator<Item = Cell>) -> Self {
         let mut strip = Self::set(says, cells);
         strip.cells.reverse();
-        Self { holds: Holds::Queue(says), ..strip }
+        Self { holds: StripKind::Queue(says), ..strip }
     }
 
     /// Creates a set that lists the last of `cells` if there are too many.
     pub fn last(says: &'static str, cells: impl ExactSizeIterator<Item = Cell> + DoubleEndedIterator) -> Self {
-        Self { holds: Holds::Set(says), ..Self::queue(says, cells.rev()) }
+        Self { holds: StripKind::Set(says), ..Self::queue(says, cells.rev()) }
     }
 
     /// Creates a set that lists the first of `cells` if there are too many.
     pub fn set(says: &'static str, cells: impl ExactSizeIterator<Item = Cell>) -> Self {
-        let hidden = u32::try_from(cells.len()).unwrap_or(u32::MAX).saturating_sub(Self::MOST);
-        let cells = (1..=Self::MOST).zip(cells).map(|(index, cell)| Cell { index, ..cell }).collect();
-        Self { holds: Holds::Set(says), hidden, cells }
+        let hidden = u32::try_from(cells.len()).unwrap_or(u32::MAX).saturating_sub(Self::CELLS_MAX);
+        let cells = (1..=Self::CELLS_MAX).zip(cells).map(|(index, cell)| Cell { index, ..cell }).collect();
+        Self { holds: StripKind::Set(says), hidden, cells }
     }
 }
 
@@ -205,7 +205,7 @@ impl Cell {
 
     /// Returns this cell drawn dashed, as not yet committed.
     #[must_use]
-    pub fn open(self) -> Self {
+    pub fn uncommitted(self) -> Self {
         Self { committed: false, ..self }
     }
 }

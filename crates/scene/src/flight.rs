@@ -36,7 +36,7 @@ pub struct Flight {
 
 /// A legend entry for one kind of message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MessageSign {
+pub struct LegendEntry {
     /// Their letter.
     pub letter: char,
     /// Their shape.
@@ -118,9 +118,9 @@ impl Flight {
             Fate::Held { since } => time.min(since),
         };
         let total = self.arrives_at.saturating_sub(self.sent_at).max(1);
-        let gone = now.saturating_sub(self.sent_at).min(total);
+        let elapsed = now.saturating_sub(self.sent_at).min(total);
         #[expect(clippy::cast_precision_loss, reason = "durations stay far below 2^52 microseconds")]
-        let fraction = gone as f64 / total as f64;
+        let fraction = elapsed as f64 / total as f64;
         fraction
     }
 }

@@ -4,28 +4,28 @@ use crate::{Text, Tone};
 use consistory_kernel::{ProcessId, Time};
 
 /// The smallest node count that is drawn as a large cluster.
-pub const CROWD_FROM: u16 = 65;
+pub const LARGE_CLUSTER_MIN: u16 = 65;
 
 /// Returns the side length of the smallest square grid that holds `nodes`. The grid is filled row by row.
-pub fn crowd_row(nodes: u16) -> u16 {
+pub fn grid_width(nodes: u16) -> u16 {
     let root = nodes.isqrt();
     if root * root < nodes { root + 1 } else { root.max(1) }
 }
 
 /// How a class of nodes is drawn in a large cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct NodeLook {
+pub struct NodeStyle {
     /// The word key of the legend label, for example "susceptible".
     pub says: &'static str,
     /// Their tone.
     pub tone: Tone,
     /// Their glyph.
-    pub sign: NodeSign,
+    pub sign: NodeGlyph,
 }
 
 /// The glyph of a node in a large cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum NodeSign {
+pub enum NodeGlyph {
     /// A small dot: not affected yet.
     Point,
     /// A hollow square: in progress.
@@ -42,28 +42,28 @@ pub enum NodeSign {
 
 /// An alternative colouring of a large cluster that shows another attribute of its nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Aspect {
+pub struct ColourScheme {
     /// The word key of the attribute's name, for example "time of infection".
     pub says: &'static str,
     /// The styles, one per legend row.
-    pub looks: &'static [NodeLook],
+    pub looks: &'static [NodeStyle],
 }
 
 /// The nodes of a large cluster, in id order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Crowd {
+pub struct LargeCluster {
     /// The available styles, in legend order.
-    pub looks: Vec<NodeLook>,
+    pub looks: Vec<NodeStyle>,
     /// For each node, the index of its style.
     pub nodes: Vec<u8>,
 }
 
-impl Crowd {
+impl LargeCluster {
     /// Returns the number of nodes with each style.
     pub fn counts(&self) -> Vec<u32> {
         let mut counts = vec![0; self.looks.len()];
-        for look in &self.nodes {
-            if let Some(count) = counts.get_mut(usize::from(*look)) {
+        for style in &self.nodes {
+            if let Some(count) = counts.get_mut(usize::from(*style)) {
                 *count += 1;
             }
         }
@@ -107,10 +107,10 @@ pub struct Curve {
 
 #[cfg(test)]
 mod tests {
-    use super::crowd_row;
+    use super::grid_width;
 
     #[test]
-    fn the_square_is_the_smallest() {
-        assert_eq!([1, 25, 26, u16::MAX].map(crowd_row), [1, 5, 6, 256]);
+    fn the_grid_is_the_smallest_square() {
+        assert_eq!([1, 25, 26, u16::MAX].map(grid_width), [1, 5, 6, 256]);
     }
 }

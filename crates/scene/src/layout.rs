@@ -2,6 +2,9 @@
 
 use core::f64::consts::TAU;
 
+#[doc(hidden)]
+pub use crate::compat::layout_aliases::*;
+
 /// A position in the cluster view.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Point {
@@ -30,11 +33,11 @@ pub fn ring(index: usize, count: usize) -> Point {
     }
     #[expect(clippy::cast_precision_loss, reason = "a ring has far fewer than 2^52 places")]
     let turn = index as f64 / count as f64;
-    around(turn)
+    on_circle(turn)
 }
 
 /// Returns the point on the unit circle at a fraction of a full turn, clockwise from 12 o'clock.
-pub fn around(turn: f64) -> Point {
+pub fn on_circle(turn: f64) -> Point {
     Point { x: sine(turn), y: -sine(turn + 0.25) }
 }
 
@@ -47,14 +50,14 @@ pub fn tree(nodes: u16) -> Vec<Point> {
 /// Returns the positions of cards in rows of the given lengths, top to bottom and left to right.
 pub fn rows(counts: &[u16]) -> Vec<Point> {
     let last = counts.len().saturating_sub(1).max(1);
-    let middle = |place: usize, of: usize| {
+    let middle = |index: usize, total: usize| {
         #[expect(clippy::cast_precision_loss, reason = "there are far fewer than 2^52 cards")]
-        let part = place as f64 / of as f64;
+        let part = index as f64 / total as f64;
         part * 2.0 - 1.0
     };
     let row = |(number, count): (usize, &u16)| {
         let (y, count) = (middle(number, last), usize::from(*count));
-        (0..count).map(move |place| Point { x: middle(2 * place + 1, 2 * count), y })
+        (0..count).map(move |index| Point { x: middle(2 * index + 1, 2 * count), y })
     };
     counts.iter().enumerate().flat_map(row).collect()
 }
@@ -97,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn children_stand_below_their_parent_although_the_last_level_is_not_full() {
+    fn children_are_below_their_parent_in_an_incomplete_tree() {
         let at = |x: f64, y: f64| Point { x, y };
         assert_eq!(tree(5), [at(0.0, -1.0), at(-0.5, 0.0), at(0.5, 0.0), at(-0.75, 1.0), at(-0.25, 1.0)]);
     }

@@ -25,6 +25,8 @@
 #![forbid(unsafe_code)]
 
 mod card;
+#[doc(hidden)]
+mod compat;
 mod flight;
 mod large_cluster;
 pub mod layout;
@@ -37,21 +39,26 @@ mod views;
 mod widget;
 
 pub use card::{
-    Card, Cell, Client, ClientOperation, Dots, Emphasis, Field, Gauge, Health, Holds, OperationState, Status, Strip,
-    TimerArc,
+    Card, Cell, Client, ClientOperation, Emphasis, Field, Gauge, Health, OperationState, QuorumProgress, Status, Strip,
+    StripKind, TimerArc,
 };
-pub use flight::{Fate, Flight, MessageSign, Shape, Sign};
-pub use large_cluster::{Aspect, CROWD_FROM, Crowd, Curve, NodeLook, NodeSign, Traffic, crowd_row};
-pub use metric::Figure;
-pub use placement::{KeyFigure, KeyRing, Place};
+pub use flight::{Fate, Flight, LegendEntry, Shape, Sign};
+pub use large_cluster::{
+    ColourScheme, Curve, LARGE_CLUSTER_MIN, LargeCluster, NodeGlyph, NodeStyle, Traffic, grid_width,
+};
+pub use metric::Metric;
+pub use placement::{KeyRing, KeyRingGeometry, Placement};
 pub use rect::{Rect, length};
 pub use route::Route;
 pub use text::{Arg, Text, Tone};
 pub use views::{
-    Band, Board, BranchLine, Check, CheckState, Expectation, FeedLine, Harm, Inspection, LogKind, MarkKind, Matrix,
-    MatrixRow, Subject, TimelineMark, TimelineView, Why,
+    Band, Board, BranchLine, Check, CheckState, Expectation, Explanation, FeedLine, Inspection, LogKind, MarkKind,
+    Matrix, MatrixRow, Severity, Subject, TimelineMark, TimelineView,
 };
-pub use widget::{Editor, Exhibit, Pen, Plot, Share, Table};
+pub use widget::{Editor, LineStyle, Plot, PlotPoint, Table, Widget};
+
+#[doc(hidden)]
+pub use compat::*;
 
 use consistory_kernel::{ProcessId, Time};
 
@@ -70,7 +77,7 @@ pub struct Scene {
     pub key_ring: Option<KeyRing>,
     /// The nodes of a cluster that is too large for cards. If set, [`Scene::cards`] holds only noteworthy nodes and
     /// [`Scene::flights`] only client traffic.
-    pub crowd: Option<Crowd>,
+    pub crowd: Option<LargeCluster>,
     /// The counts of a large cluster's messages that are not in [`Scene::flights`].
     pub traffic: Traffic,
     /// Clients, drawn outside the ring.
@@ -100,7 +107,7 @@ impl Scene {
     }
 
     /// Returns the card positions: clockwise from 12 o'clock on a ring, or left to right in rows.
-    pub fn places(&self) -> Vec<layout::Point> {
+    pub fn positions(&self) -> Vec<layout::Point> {
         if self.is_ring() {
             let count = self.cards.len();
             return (0..count).map(|index| layout::ring(index, count)).collect();
@@ -109,17 +116,17 @@ impl Scene {
     }
 
     /// Applies a protocol's layout.
-    pub fn arrange(&mut self, place: Place) {
+    pub fn arrange(&mut self, place: Placement) {
         match place {
-            Place::Rows(rows) => self.rows = rows,
-            Place::Ring(ring) => {
+            Placement::Rows(rows) => self.rows = rows,
+            Placement::Ring(ring) => {
                 let place = |card: &Card| ring.nodes.get(card.id.index()).copied();
                 for card in core::mem::take(&mut self.cards) {
                     self.cards.insert(self.cards.partition_point(|other| place(other) <= place(&card)), card);
                 }
                 self.key_ring = Some(ring);
             }
-            Place::At(points) => {
+            Placement::At(points) => {
                 let rows = points.chunk_by(|one, next| one.y.to_bits() == next.y.to_bits());
                 self.rows = rows.map(|row| u16::try_from(row.len()).unwrap_or(u16::MAX)).collect();
                 self.points = points;
@@ -135,16 +142,16 @@ impl Scene {
     /// Returns a node's status, or `None` for a client. In a large cluster, a paused node without a card is reported as
     /// up.
     pub fn status(&self, id: ProcessId) -> Option<Status> {
-        let in_crowd = || {
+        let in_large_cluster = || {
             let crowd = self.crowd.as_ref()?;
-            let look = crowd.looks.get(usize::from(*crowd.nodes.get(id.index())?))?;
-            Some(match look.sign {
-                NodeSign::Cross => Status::Crashed,
-                NodeSign::Gap => Status::Absent,
-                NodeSign::Point | NodeSign::Hollow | NodeSign::Full | NodeSign::Small => Status::Up,
+            let style = crowd.looks.get(usize::from(*crowd.nodes.get(id.index())?))?;
+            Some(match style.sign {
+                NodeGlyph::Cross => Status::Crashed,
+                NodeGlyph::Gap => Status::Absent,
+                NodeGlyph::Point | NodeGlyph::Hollow | NodeGlyph::Full | NodeGlyph::Small => Status::Up,
             })
         };
-        self.card(id).map(|card| card.status).or_else(in_crowd)
+        self.card(id).map(|card| card.status).or_else(in_large_cluster)
     }
 
     /// Returns the message with this id, if it is still in flight.

@@ -4,7 +4,7 @@ use crate::{Arg, Text};
 
 /// A named metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Figure {
+pub struct Metric {
     /// The word key of its name. The last segment is its id, which ends in its unit: `_ms` for a time (stored in
     /// microseconds), `_permille` for a ratio, or `_milli` for thousandths of another unit.
     pub name: &'static str,
@@ -12,14 +12,14 @@ pub struct Figure {
     pub value: Option<u64>,
 }
 
-impl Figure {
+impl Metric {
     /// Returns its id, as used in scripts.
     pub fn id(&self) -> &'static str {
         self.name.rsplit('.').next().unwrap_or_default()
     }
 
     /// Returns its value formatted for display.
-    pub fn shown(&self) -> Text {
+    pub fn formatted(&self) -> Text {
         let Some(value) = self.value else { return Text::plain("–") };
         match self.name.rsplit('_').next() {
             Some("ms") => Text::key("plain").with("text", Arg::Time(value)),

@@ -1,12 +1,12 @@
 //! The node layouts that a protocol can request.
 
-use crate::layout::{Point, around};
+use crate::layout::{Point, on_circle};
 use crate::{Rect, length};
 use consistory_kernel::ProcessId;
 
 /// How nodes are laid out.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Place {
+pub enum Placement {
     /// In rows of these lengths, from the top. A single row is drawn as a ring.
     Rows(Vec<u16>),
     /// On a hash ring.
@@ -29,7 +29,7 @@ pub struct KeyRing {
 
 /// The geometry of a drawn [`KeyRing`].
 #[derive(Clone, Debug, PartialEq)]
-pub struct KeyFigure<'a> {
+pub struct KeyRingGeometry<'a> {
     /// The bounding box of the circle.
     pub circle: Rect,
     /// The marker of each node.
@@ -41,29 +41,34 @@ pub struct KeyFigure<'a> {
 }
 
 /// The smallest legible diameter.
-const ACROSS_LEAST: f64 = 64.0;
+const DIAMETER_MIN: f64 = 64.0;
 /// The inset of labels from the circle, and the minimum distance between them.
-const NAME: f64 = 14.0;
+const LABEL_SPACING: f64 = 14.0;
 
 impl KeyRing {
     /// Lays out the hash ring inside `ring`, a ring of cards the size of `card`. Returns `None` if there is not enough
     /// room.
-    pub fn figure(&self, ring: Rect, card: Rect) -> Option<KeyFigure<'_>> {
-        let across = 0.6 * (ring.width - card.width).min(ring.height - card.height);
-        if across < ACROSS_LEAST {
+    pub fn geometry(&self, ring: Rect, card: Rect) -> Option<KeyRingGeometry<'_>> {
+        let diameter = 0.6 * (ring.width - card.width).min(ring.height - card.height);
+        if diameter < DIAMETER_MIN {
             return None;
         }
-        let circle = Rect { width: across, height: across, ..ring };
-        let at = |place: u32, reach| circle.on_ring(around(f64::from(place) / f64::from(u32::MAX)), reach);
+        let circle = Rect { width: diameter, height: diameter, ..ring };
+        let at = |position: u32, scale| circle.on_ring(on_circle(f64::from(position) / f64::from(u32::MAX)), scale);
         let mut names: Vec<(Point, &str)> = Vec::new();
-        for (place, name) in &self.keys {
-            let middle = at(*place, 1.0 - 2.0 * NAME / across);
-            if names.iter().all(|(other, _)| length(other.x - middle.x, other.y - middle.y) >= NAME) {
+        for (position, name) in &self.keys {
+            let middle = at(*position, 1.0 - 2.0 * LABEL_SPACING / diameter);
+            if names.iter().all(|(other, _)| length(other.x - middle.x, other.y - middle.y) >= LABEL_SPACING) {
                 names.push((middle, name));
             }
         }
-        let nodes = (0..).map(ProcessId).zip(self.nodes.iter().map(|place| at(*place, 1.0))).collect();
-        Some(KeyFigure { circle, nodes, keys: self.keys.iter().map(|(place, _)| at(*place, 1.0)).collect(), names })
+        let nodes = (0..).map(ProcessId).zip(self.nodes.iter().map(|position| at(*position, 1.0))).collect();
+        Some(KeyRingGeometry {
+            circle,
+            nodes,
+            keys: self.keys.iter().map(|(position, _)| at(*position, 1.0)).collect(),
+            names,
+        })
     }
 }
 
@@ -72,13 +77,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn marks_stand_at_their_places_and_names_keep_apart() {
+    fn markers_are_exact_and_labels_do_not_overlap() {
         let keys = vec![(1 << 31, "x".to_owned()), ((1 << 31) + 9, "y".to_owned())];
-        let (ring, card) = (KeyRing { nodes: vec![1 << 30], keys }, Rect::of(0.0, 0.0, 100.0, 100.0));
-        let figure = ring.figure(Rect::of(0.0, 0.0, 600.0, 600.0), card).expect("there is room");
+        let (ring, card) = (KeyRing { nodes: vec![1 << 30], keys }, Rect::from_top_left(0.0, 0.0, 100.0, 100.0));
+        let geometry = ring.geometry(Rect::from_top_left(0.0, 0.0, 600.0, 600.0), card).expect("there is room");
         let is_at = |point: Point, x: f64, y: f64| length(point.x - x, point.y - y) < 0.01;
-        assert!(is_at(figure.nodes[0].1, 450.0, 300.0) && is_at(figure.keys[1], 300.0, 450.0), "{figure:?}");
-        assert_eq!(figure.names.len(), 1);
-        assert_eq!(ring.figure(Rect::of(0.0, 0.0, 600.0, 200.0), card), None);
+        assert!(is_at(geometry.nodes[0].1, 450.0, 300.0) && is_at(geometry.keys[1], 300.0, 450.0), "{geometry:?}");
+        assert_eq!(geometry.names.len(), 1);
+        assert_eq!(ring.geometry(Rect::from_top_left(0.0, 0.0, 600.0, 200.0), card), None);
     }
 }

@@ -15,7 +15,7 @@ pub struct Rect {
 
 impl Rect {
     /// Creates a rectangle from its top left corner and its size.
-    pub fn of(left: f64, top: f64, width: f64, height: f64) -> Self {
+    pub fn from_top_left(left: f64, top: f64, width: f64, height: f64) -> Self {
         Self { centre: Point { x: left + width / 2.0, y: top + height / 2.0 }, width, height }
     }
 
@@ -26,9 +26,9 @@ impl Rect {
 
     /// Maps a point of the unit circle onto the inscribed ellipse, with its distance from the centre multiplied by
     /// `scale`.
-    pub fn on_ring(self, point: Point, reach: f64) -> Point {
+    pub fn on_ring(self, point: Point, scale: f64) -> Point {
         let Self { centre, width, height } = self;
-        Point { x: centre.x + point.x * reach * width / 2.0, y: centre.y + point.y * reach * height / 2.0 }
+        Point { x: centre.x + point.x * scale * width / 2.0, y: centre.y + point.y * scale * height / 2.0 }
     }
 
     /// Returns the x coordinate of the left edge.
@@ -55,19 +55,19 @@ impl Rect {
 
     /// Returns this rectangle expanded by `margin` on every side.
     #[must_use]
-    pub fn grown(self, margin: f64) -> Self {
+    pub fn expanded(self, margin: f64) -> Self {
         Self { width: self.width + 2.0 * margin, height: self.height + 2.0 * margin, ..self }
     }
 
     /// Returns this rectangle translated by `by`.
     #[must_use]
-    pub fn moved(self, by: Point) -> Self {
+    pub fn translated(self, by: Point) -> Self {
         Self { centre: Point { x: self.centre.x + by.x, y: self.centre.y + by.y }, ..self }
     }
 
     /// Returns this rectangle scaled about the origin by the factor `by`.
     #[must_use]
-    pub fn magnified(self, by: f64) -> Self {
+    pub fn scaled(self, by: f64) -> Self {
         let centre = Point { x: self.centre.x * by, y: self.centre.y * by };
         Self { centre, width: self.width * by, height: self.height * by }
     }

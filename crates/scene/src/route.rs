@@ -35,33 +35,34 @@ impl Route {
         (from, to): (ProcessId, ProcessId),
         glyph: f64,
     ) -> Option<Self> {
-        let rect = |of: ProcessId| boxes.clone().find(|(id, _)| *id == of).map(|(_, rect)| *rect);
+        let rect = |process: ProcessId| boxes.clone().find(|(id, _)| *id == process).map(|(_, rect)| *rect);
         let (sender, receiver) = (rect(from)?, rect(to)?);
         if from == to {
             return Some(loop_above(sender, glyph));
         }
         let is_hidden = |point: &Point| {
             let mut others = boxes.clone().filter(|(id, _)| *id != from && *id != to);
-            !stage.grown(-glyph).contains(*point) || others.any(|(_, rect)| rect.distance(*point) <= glyph + CLEARANCE)
+            !stage.expanded(-glyph).contains(*point)
+                || others.any(|(_, rect)| rect.distance(*point) <= glyph + CLEARANCE)
         };
         // There may be no free route in a dense layout. Keep the first of the least obstructed ones, which is the
         // straightest.
-        let (mut best, mut least) = (None, usize::MAX);
+        let (mut best, mut fewest_hidden) = (None, usize::MAX);
         for bend in BENDS {
             let route = curve(sender, receiver, bend, glyph);
             let points = (0..=SAMPLES).map(|sample| route.at(f64::from(sample) / f64::from(SAMPLES)));
-            let hidden = points.filter(is_hidden).take(least).count();
+            let hidden = points.filter(is_hidden).take(fewest_hidden).count();
             if hidden == 0 {
                 return Some(route);
-            } else if hidden < least {
-                (best, least) = (Some(route), hidden);
+            } else if hidden < fewest_hidden {
+                (best, fewest_hidden) = (Some(route), hidden);
             }
         }
         best
     }
 
     /// Returns the start, control and end points of the unclipped curve.
-    pub fn whole(&self) -> [Point; 3] {
+    pub fn control_points(&self) -> [Point; 3] {
         [self.start, self.control, self.end]
     }
 
@@ -94,8 +95,8 @@ fn curve(sender: Rect, receiver: Rect, bend: f64, glyph: f64) -> Route {
     let shift = |point: Point, by: f64| Point { x: point.x + side.x * by, y: point.y + side.y * by };
     let control = shift(start.toward(end, 0.5), bend + LANE);
     let mut route = Route { start: shift(start, LANE), control, end: shift(end, LANE), first: 0.0, last: 1.0 };
-    route.first = edge(&route, sender.grown(glyph), 0.0, 1.0);
-    route.last = edge(&route, receiver.grown(glyph), 1.0, 0.0);
+    route.first = edge(&route, sender.expanded(glyph), 0.0, 1.0);
+    route.last = edge(&route, receiver.expanded(glyph), 1.0, 0.0);
     if route.first >= route.last {
         // The cards touch, so the message is shown midway between them.
         (route.first, route.last) = (0.5, 0.5);

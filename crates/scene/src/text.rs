@@ -75,7 +75,7 @@ impl Tone {
     ];
 
     /// Returns its index in [`Tone::NAMES`].
-    pub fn place(self) -> usize {
+    pub fn index(self) -> usize {
         match self {
             Self::Epoch(epoch) => usize::from(epoch % 6),
             Self::Neutral => 6,

@@ -108,7 +108,7 @@ pub enum Expectation {
 
 /// The severity of reaching a `Sometimes` property. Most such properties are harmless and have none.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Harm {
+pub enum Severity {
     /// It costs time: a process has to wait or retry.
     Setback,
     /// An incorrect result was observed.
@@ -153,7 +153,7 @@ pub struct Check {
     /// Which consensus requirement it expresses, for consensus protocols.
     pub part: Option<Text>,
     /// The severity of reaching it.
-    pub harm: Option<Harm>,
+    pub harm: Option<Severity>,
     /// Its current state.
     pub state: CheckState,
 }
@@ -234,12 +234,12 @@ pub struct Board {
     /// The numbers of omitted rows and columns.
     pub left_out: [usize; 2],
     /// The widgets above the table.
-    pub exhibits: Vec<crate::Exhibit>,
+    pub exhibits: Vec<crate::Widget>,
 }
 
 /// An explanation of why something is or is not the case.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Why {
+pub struct Explanation {
     /// The claim to explain, for example "n3 is not the leader".
     pub claim: Text,
     /// The rule of the protocol that decides it.

@@ -5,7 +5,7 @@ use consistory_kernel::ProcessId;
 
 /// A protocol-specific visualisation or control.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Exhibit {
+pub enum Widget {
     /// Lines and labels: a tree, a chart, a cut.
     Plot(Plot),
     /// Two states and, below them, the result of merging them.
@@ -60,16 +60,20 @@ pub struct Editor {
 impl Editor {
     /// Returns the visible text, without the deleted spans.
     pub fn text(&self) -> String {
-        self.stretches.iter().filter(|(.., is_removed)| !is_removed).map(|(letters, ..)| letters.as_str()).collect()
+        self.stretches
+            .iter()
+            .filter(|(.., is_removed)| !is_removed)
+            .map(|(characters, ..)| characters.as_str())
+            .collect()
     }
 }
 
 /// A point in a [`Plot`], in thousandths of its width and height from the top left.
-pub type Share = (u64, u64);
+pub type PlotPoint = (u64, u64);
 
 /// The style of a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Pen {
+pub enum LineStyle {
     /// Axes and other secondary lines.
     Thin,
     /// Data from this run.
@@ -88,7 +92,7 @@ pub struct Plot {
     /// Whether its height equals its width.
     pub is_square: bool,
     /// The lines, the topmost last.
-    pub lines: Vec<(Pen, Tone, Vec<Share>)>,
+    pub lines: Vec<(LineStyle, Tone, Vec<PlotPoint>)>,
     /// Labels on the left, each with its y coordinate.
     pub rows: Vec<(u64, Text)>,
     /// Labels at the bottom, each with its x coordinate.
@@ -105,7 +109,7 @@ impl Plot {
     }
 
     /// Adds a line.
-    pub fn line(&mut self, pen: Pen, tone: Tone, points: &[Share]) {
-        self.lines.push((pen, tone, points.to_vec()));
+    pub fn line(&mut self, style: LineStyle, tone: Tone, points: &[PlotPoint]) {
+        self.lines.push((style, tone, points.to_vec()));
     }
 }

@@ -1,6 +1,6 @@
 //! Compiles `words.yml` files to Rust source, for use in build scripts.
 
-use crate::{AFTER_ENTRY, AFTER_KEY};
+use crate::{ENTRY_TERMINATOR, KEY_SEPARATOR};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use std::fmt::{self, Write};
@@ -37,26 +37,28 @@ pub fn compile(files: &[&str], out: &Path) -> Result<(), CompileError> {
 
 /// Compiles like [`compile`], but only the keys that `filter` accepts. This splits words into tables that load
 /// separately.
-pub fn compile_where(files: &[&str], out: &Path, wanted: &dyn Fn(&str) -> bool) -> Result<(), CompileError> {
+pub fn compile_where(files: &[&str], out: &Path, filter: &dyn Fn(&str) -> bool) -> Result<(), CompileError> {
     let mut words: BTreeMap<String, Templates> = BTreeMap::new();
     for file in files {
         println!("cargo::rerun-if-changed={file}");
-        let problem = |reason: String| CompileError { file: PathBuf::from(file), reason };
-        let text = std::fs::read_to_string(file).map_err(|error| problem(error.to_string()))?;
+        let compile_error = |reason: String| CompileError { file: PathBuf::from(file), reason };
+        let text = std::fs::read_to_string(file).map_err(|error| compile_error(error.to_string()))?;
         let read: BTreeMap<String, Templates> =
-            serde_saphyr::from_str(&text).map_err(|error| problem(error.to_string()))?;
+            serde_saphyr::from_str(&text).map_err(|error| compile_error(error.to_string()))?;
         for (key, templates) in read {
             if words.insert(key.clone(), templates).is_some() {
-                return Err(problem(format!("the key {key} is defined in another file too")));
+                return Err(compile_error(format!("the key {key} is defined in another file too")));
             }
         }
     }
     let mut source = String::from("consistory_words::Words {\n");
-    for (language, of) in
+    for (language, select) in
         [("en", (|templates| &templates.en) as fn(&Templates) -> &String), ("zh", |templates| &templates.zh)]
     {
-        let entry = |(key, templates): (&String, &Templates)| format!("{key}{AFTER_KEY}{}{AFTER_ENTRY}", of(templates));
-        let table: String = words.iter().filter(|(key, _)| wanted(key)).map(entry).collect();
+        let entry = |(key, templates): (&String, &Templates)| {
+            format!("{key}{KEY_SEPARATOR}{}{ENTRY_TERMINATOR}", select(templates))
+        };
+        let table: String = words.iter().filter(|(key, _)| filter(key)).map(entry).collect();
         // Writing to a string cannot fail.
         let _ = writeln!(source, "    {language}: consistory_words::Table({table:?}),");
     }

@@ -24,11 +24,16 @@
 
 use core::cmp::Ordering;
 
+#[doc(hidden)]
+mod compat;
 #[cfg(feature = "compile")]
 mod compile;
 
 #[cfg(feature = "compile")]
 pub use compile::{CompileError, compile, compile_where};
+
+#[doc(hidden)]
+pub use compat::*;
 
 /// One crate's strings in every language. The linker drops unreferenced tables, so a page can load other languages
 /// lazily.
@@ -55,28 +60,28 @@ impl Words {
 pub struct Table(pub &'static str);
 
 /// The separator between a key and its template.
-pub const AFTER_KEY: char = '\x01';
+pub const KEY_SEPARATOR: char = '\x01';
 /// The terminator of an entry.
-pub const AFTER_ENTRY: char = '\0';
+pub const ENTRY_TERMINATOR: char = '\0';
 
 impl Table {
     /// Iterates over the keys and templates in key order.
     pub fn entries(self) -> impl Iterator<Item = (&'static str, &'static str)> {
-        self.0.split_terminator(AFTER_ENTRY).filter_map(|entry| entry.split_once(AFTER_KEY))
+        self.0.split_terminator(ENTRY_TERMINATOR).filter_map(|entry| entry.split_once(KEY_SEPARATOR))
     }
 
     /// Returns the template of `key`, with its `%{name}` placeholders, or `None` if there is no such key.
     pub fn template(self, key: &str) -> Option<&'static str> {
         let bytes = self.0.as_bytes();
-        let is_end = |byte: &u8| *byte == AFTER_ENTRY as u8;
+        let is_end = |byte: &u8| *byte == ENTRY_TERMINATOR as u8;
         // Invariant: both are at the start of an entry or at the end of the table.
         let (mut low, mut high) = (0, bytes.len());
         while low < high {
             let middle = low + (high - low) / 2;
             let begin = bytes.get(low..middle)?.iter().rposition(is_end).map_or(low, |end| low + end + 1);
             let end = begin + bytes.get(begin..high)?.iter().position(is_end)?;
-            let (known, template) = self.0.get(begin..end)?.split_once(AFTER_KEY)?;
-            match known.cmp(key) {
+            let (entry_key, template) = self.0.get(begin..end)?.split_once(KEY_SEPARATOR)?;
+            match entry_key.cmp(key) {
                 Ordering::Less => low = end + 1,
                 Ordering::Equal => return Some(template),
                 Ordering::Greater => high = begin,

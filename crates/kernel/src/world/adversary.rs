@@ -10,11 +10,11 @@
 use super::AnyWorld;
 use crate::flight::Slab;
 use crate::journal::{Journal, StepKind};
-use crate::queue::{Scheduled, What};
+use crate::queue::{EventKind, Scheduled};
 use crate::{Body, Fact, Fate, Flight, MS, StepId, Time};
 
 /// The delay that is added each time a message is postponed.
-const PUT_OFF: Time = 20 * MS;
+const POSTPONEMENT: Time = 20 * MS;
 
 /// A group of identical withheld messages.
 #[derive(Clone, Debug)]
@@ -34,7 +34,7 @@ impl AnyWorld {
     }
 
     /// Postpones an arriving message if it would lead to a decision. Returns whether it was postponed.
-    pub(super) fn put_off(&mut self, slot: u32, journal: &mut Journal) -> bool {
+    pub(super) fn postpone(&mut self, slot: u32, journal: &mut Journal) -> bool {
         let now = self.core.time;
         if !self.withhold(slot, now) {
             return false;
@@ -50,40 +50,40 @@ impl AnyWorld {
 
     /// Withholds the entry at the head of the queue again if it is a postponed message that would still decide, and
     /// returns whether it did. No event precedes the entry, so it can be tried now.
-    pub(super) fn still_waits(&mut self, entry: Scheduled) -> bool {
-        let What::Flight(slot) = entry.what else { return false };
-        let was_put_off = self.flights.get(slot).is_some_and(|flight| flight.is_put_off);
-        was_put_off && self.core.adversary && self.withhold(slot, entry.time.max(self.core.time))
+    pub(super) fn withhold_again(&mut self, entry: Scheduled) -> bool {
+        let EventKind::Flight(slot) = entry.kind else { return false };
+        let was_postponed = self.flights.get(slot).is_some_and(|flight| flight.is_postponed);
+        was_postponed && self.core.adversary && self.withhold(slot, entry.time.max(self.core.time))
     }
 
     /// Withholds a message if delivering it at time `at` would lead to a decision. Returns whether it was withheld.
     fn withhold(&mut self, slot: u32, at: Time) -> bool {
         let Some(flight) = self.flights.get(slot) else { return false };
-        let alike = flight.fingerprint();
+        let fingerprint = flight.fingerprint();
         let changes = self.core.changes;
-        let is_known = self.withheld.get(&alike).is_some_and(|withheld| withheld.tried == changes);
+        let is_known = self.withheld.get(&fingerprint).is_some_and(|withheld| withheld.tried == changes);
         if !is_known && !self.would_decide(flight, at) {
-            if let Some(withheld) = self.withheld.remove(&alike) {
-                withheld.slots.into_iter().filter(|other| *other != slot).for_each(|other| self.try_again(other));
+            if let Some(withheld) = self.withheld.remove(&fingerprint) {
+                withheld.slots.into_iter().filter(|other| *other != slot).for_each(|other| self.reschedule(other));
             }
             return false;
         }
         let new = || Withheld { slots: Vec::new(), tried: changes, is_due: false };
-        let withheld = self.withheld.entry(alike).or_insert_with(new);
+        let withheld = self.withheld.entry(fingerprint).or_insert_with(new);
         (withheld.tried, withheld.is_due) = (changes, false);
         if withheld.slots.first() != Some(&slot) {
             withheld.slots.push(slot);
         }
         if let Some(flight) = self.flights.get_mut(slot) {
-            flight.is_put_off = true;
-            flight.arrives_at = at + PUT_OFF;
+            flight.is_postponed = true;
+            flight.arrives_at = at + POSTPONEMENT;
             flight.sequence = self.core.queue.unused();
         }
         true
     }
 
     /// Retries the first message of each withheld group if a node has changed since its last try.
-    pub(super) fn reconsider(&mut self) {
+    pub(super) fn retry_withheld(&mut self) {
         let changes = self.core.changes;
         let mut due = Vec::new();
         for withheld in self.withheld.values_mut().filter(|withheld| withheld.tried != changes && !withheld.is_due) {
@@ -91,29 +91,29 @@ impl AnyWorld {
             due.extend(withheld.slots.first());
         }
         for slot in due {
-            self.try_again(slot);
+            self.reschedule(slot);
         }
     }
 
     /// Reschedules every withheld message individually, before an edit or a crash changes the world.
-    pub(super) fn free_withheld(&mut self) {
+    pub(super) fn release_withheld(&mut self) {
         for withheld in core::mem::take(&mut self.withheld).into_values() {
-            withheld.slots.into_iter().for_each(|slot| self.try_again(slot));
+            withheld.slots.into_iter().for_each(|slot| self.reschedule(slot));
         }
     }
 
     /// Reschedules a withheld message for a whole number of postponements after its first arrival.
-    fn try_again(&mut self, slot: u32) {
+    fn reschedule(&mut self, slot: u32) {
         let now = self.core.time;
         let Some(flight) = self.flights.get_mut(slot) else { return };
-        flight.arrives_at += now.saturating_sub(flight.arrives_at).next_multiple_of(PUT_OFF);
-        flight.sequence = self.core.queue.push(flight.arrives_at, What::Flight(slot));
+        flight.arrives_at += now.saturating_sub(flight.arrives_at).next_multiple_of(POSTPONEMENT);
+        flight.sequence = self.core.queue.push(flight.arrives_at, EventKind::Flight(slot));
     }
 
     /// Returns whether delivering a message leads to a decision, by trying it in a clone with no other message in
     /// flight.
     fn would_decide(&self, flight: &Flight, at: Time) -> bool {
-        let Some(decided) = self.manners.decided else { return false };
+        let Some(decided) = self.constants.decided else { return false };
         let is_decided = |world: &Self| world.core.reached >> decided & 1 == 1;
         let travels = matches!(flight.fate, Fate::Travelling) && matches!(flight.body, Body::Peer { .. });
         if !travels || is_decided(self) {
@@ -122,10 +122,10 @@ impl AnyWorld {
         let mut trial = self.with_flights(Slab::default());
         trial.core.adversary = false;
         trial.core.time = at;
-        let slot = trial.flights.vacancy();
+        let slot = trial.flights.reserve_slot();
         trial.flights.fill(slot, flight.clone());
-        trial.end_flight(slot, &mut Journal::off());
-        trial.end_all_writing(&mut Journal::off());
+        trial.end_flight(slot, &mut Journal::disabled());
+        trial.complete_all_writes(&mut Journal::disabled());
         is_decided(&trial)
     }
 }

@@ -4,8 +4,8 @@ use super::AnyWorld;
 use crate::journal::{Journal, MarkKind, StepKind};
 use crate::network::{GROUPS_MAX, Network};
 use crate::{
-    ClientState, DiskFate, Edit, Fact, Fate, Latency, MessageAct, MessageId, OpKind, PPM, Ppm, ProcessId,
-    ProcessStatus, RuleState, StepId, Target, Time, Whom, Workload,
+    ClientState, DiskOutcome, Edit, Fact, Fate, Latency, MessageAction, MessageId, OpKind, PPM, Ppm, ProcessId,
+    ProcessStatus, Recipients, RuleState, StepId, Target, Time, Workload,
 };
 use std::rc::Rc;
 
@@ -58,7 +58,7 @@ const SLOW_MAX: i64 = 10_000_000;
 const JUMP_MAX: i64 = 3_600_000_000;
 
 /// The maximum delay or timeout.
-const FAR: Time = Latency::FAR;
+const DURATION_MAX: Time = Latency::MAX;
 
 /// The maximum number of faults in one random fault injection.
 const FAULTS_MAX: u32 = 10_000;
@@ -67,14 +67,14 @@ impl AnyWorld {
     /// Applies an edit at the current instant, as a step of its own.
     pub fn apply(&mut self, edit: &Edit, journal: &mut Journal) -> Result<(), EditError> {
         self.check(edit)?;
-        self.free_withheld();
+        self.release_withheld();
         let actor = self.actor(edit);
         let number = self.core.edits;
         self.core.edits += 1;
         self.begin(journal, StepKind::Edit, StepId::NONE, actor, actor, number, 0);
-        edit.fold(&mut self.core.digest);
+        edit.hash_into(&mut self.core.digest);
         self.perform(edit, journal);
-        self.close(journal);
+        self.finish_step(journal);
         Ok(())
     }
 
@@ -84,23 +84,23 @@ impl AnyWorld {
             return Err(EditError::Halted);
         }
         match edit {
-            Edit::Crash(node, DiskFate::Torn(writes)) => {
-                self.alive(*node)?;
-                in_range(i64::from(*writes), 1, i64::from(DiskFate::TORN_MAX))
+            Edit::Crash(node, DiskOutcome::Torn(writes)) => {
+                self.check_alive(*node)?;
+                check_range(i64::from(*writes), 1, i64::from(DiskOutcome::TORN_MAX))
             }
-            Edit::Crash(node, DiskFate::Kept | DiskFate::Lost) | Edit::Pause(node) => self.alive(*node),
+            Edit::Crash(node, DiskOutcome::Kept | DiskOutcome::Lost) | Edit::Pause(node) => self.check_alive(*node),
             Edit::Restart(node) => match self.status_of(*node)? {
                 ProcessStatus::Crashed => Ok(()),
                 ProcessStatus::Up | ProcessStatus::Paused => Err(EditError::IsUp(*node)),
                 ProcessStatus::Absent => Err(EditError::IsAbsent(*node)),
             },
             Edit::Leave(process) => {
-                let is_there = self.takes_part(*process)?;
-                is_there.then_some(()).ok_or(EditError::IsAbsent(*process))
+                let is_present = self.is_present(*process)?;
+                is_present.then_some(()).ok_or(EditError::IsAbsent(*process))
             }
             Edit::Join(process) => {
-                let is_there = self.takes_part(*process)?;
-                (!is_there).then_some(()).ok_or(EditError::IsMember(*process))
+                let is_present = self.is_present(*process)?;
+                (!is_present).then_some(()).ok_or(EditError::IsMember(*process))
             }
             Edit::Resume(node) => match self.status_of(*node)? {
                 ProcessStatus::Paused => Ok(()),
@@ -108,78 +108,80 @@ impl AnyWorld {
             },
             Edit::Skew(node, ppm) => {
                 self.status_of(*node)?;
-                in_range(i64::from(*ppm), -i64::from(SKEW_MAX), i64::from(SKEW_MAX))
+                check_range(i64::from(*ppm), -i64::from(SKEW_MAX), i64::from(SKEW_MAX))
             }
             Edit::Rearm(node, after) => {
-                self.alive(*node)?;
+                self.check_alive(*node)?;
                 self.leading_timer(*node).ok_or(EditError::NoTimer(*node))?;
-                duration(*after)
+                check_duration(*after)
             }
-            Edit::Cut(from, to) | Edit::Mend(from, to) => self.exists(*from).and(self.exists(*to)),
+            Edit::Cut(from, to) | Edit::Mend(from, to) => self.check_exists(*from).and(self.check_exists(*to)),
             Edit::Partition(groups) => {
                 (1..GROUPS_MAX).contains(&groups.len()).then_some(()).ok_or(EditError::OutOfRange)?;
-                groups.iter().flatten().try_for_each(|process| self.exists(*process))
+                groups.iter().flatten().try_for_each(|process| self.check_exists(*process))
             }
             Edit::Heal | Edit::Calm | Edit::Storm(None) | Edit::Adversary(_) => Ok(()),
             Edit::Order(order) => match order.whom {
-                Whom::Node(node) => self.alive(node),
-                Whom::Any(_) | Whom::All => Ok(()),
+                Recipients::Node(node) => self.check_alive(node),
+                Recipients::Any(_) | Recipients::All => Ok(()),
             },
-            Edit::Rule(mutant, _) => in_range(i64::from(*mutant), 0, i64::from(u32::BITS) - 1),
+            Edit::Rule(mutant, _) => check_range(i64::from(*mutant), 0, i64::from(u32::BITS) - 1),
             Edit::Answer(choice) => self.status_of(choice.process).map(|_| ()),
-            Edit::Latency(latency) => latency_range(latency),
+            Edit::Latency(latency) => check_latency(latency),
             Edit::LinkLatency(from, to, latency) => {
-                self.exists(*from).and(self.exists(*to)).and(latency_range(latency))
+                self.check_exists(*from).and(self.check_exists(*to)).and(check_latency(latency))
             }
-            Edit::Loss(ratio) | Edit::Duplication(ratio) | Edit::Reordering(ratio) => probability(*ratio),
+            Edit::Loss(ratio) | Edit::Duplication(ratio) | Edit::Reordering(ratio) => check_probability(*ratio),
             Edit::Tune(parameter, setting) => {
                 let known = self.machines.parameter(*parameter).filter(|kind| kind.accepts(setting));
                 known.map(|_| ()).ok_or(EditError::NoSuchParameter(*parameter))
             }
             Edit::Message(id, act) => self.check_message(*id, *act),
             Edit::NextMessage { from, to, act, .. } => {
-                self.exists(*from).and(self.exists(*to))?;
-                if let MessageAct::Delay(by) = act { duration(*by) } else { Ok(()) }
+                self.check_exists(*from).and(self.check_exists(*to))?;
+                if let MessageAction::Delay(by) = act { check_duration(*by) } else { Ok(()) }
             }
             Edit::Invoke { client, target, .. } => {
                 target.map_or(Ok(()), |node| self.status_of(node).map(|_| ()))?;
-                let state = self.present(*client)?;
-                let room = state.queue.len() < self.core.limits.waiting as usize;
-                room.then_some(()).ok_or(EditError::TooManyWaiting(*client))
+                let state = self.present_client(*client)?;
+                let has_room = state.queue.len() < self.core.limits.waiting as usize;
+                has_room.then_some(()).ok_or(EditError::TooManyWaiting(*client))
             }
             Edit::Slow(node, time) | Edit::SlowDisk(node, time) => {
                 self.status_of(*node)?;
-                in_range(i64::try_from(*time).unwrap_or(i64::MAX), 0, SLOW_MAX)
+                check_range(i64::try_from(*time).unwrap_or(i64::MAX), 0, SLOW_MAX)
             }
             Edit::Jump(node, by) => {
                 self.status_of(*node)?;
-                in_range(*by, -JUMP_MAX, JUMP_MAX)
+                check_range(*by, -JUMP_MAX, JUMP_MAX)
             }
             Edit::Flap { from, to, up, down } => {
-                self.exists(*from).and(self.exists(*to))?;
-                ((1..=FAR).contains(up) && (1..=FAR).contains(down)).then_some(()).ok_or(EditError::OutOfRange)
+                self.check_exists(*from).and(self.check_exists(*to))?;
+                ((1..=DURATION_MAX).contains(up) && (1..=DURATION_MAX).contains(down))
+                    .then_some(())
+                    .ok_or(EditError::OutOfRange)
             }
             Edit::Storm(Some(storm)) => {
-                in_range(i64::from(storm.faults), 1, i64::from(FAULTS_MAX))?;
+                check_range(i64::from(storm.faults), 1, i64::from(FAULTS_MAX))?;
                 let range = |(low, high): (Time, Time)| {
-                    (0 < low && low <= high && high <= FAR).then_some(()).ok_or(EditError::OutOfRange)
+                    (0 < low && low <= high && high <= DURATION_MAX).then_some(()).ok_or(EditError::OutOfRange)
                 };
                 range(storm.every).and(range(storm.lasting))
             }
             Edit::Workload(client, workload) => {
-                self.present(*client)?;
+                self.present_client(*client)?;
                 workload.as_deref().map_or(Ok(()), |workload| self.check_workload(workload))
             }
             Edit::Patience(client, policy) => {
                 self.client(*client).ok_or(EditError::NotAClient(*client))?;
-                duration(policy.retry_after.max(1)).and(duration(policy.give_up_after.max(1)))
+                check_duration(policy.retry_after.max(1)).and(check_duration(policy.give_up_after.max(1)))
             }
         }
     }
 
     fn check_workload(&self, workload: &Workload) -> Result<(), EditError> {
-        in_range(i64::from(workload.keys), 1, i64::from(Workload::KEYS_MAX))?;
-        latency_range(workload.pace.gap())?;
+        check_range(i64::from(workload.keys), 1, i64::from(Workload::KEYS_MAX))?;
+        check_latency(workload.pace.gap())?;
         if let Target::Node(node) = workload.target {
             self.status_of(node)?;
         }
@@ -190,34 +192,36 @@ impl AnyWorld {
         missing.map_or(Ok(()), |kind| Err(EditError::NoSuchOperation(kind)))
     }
 
-    fn check_message(&self, id: MessageId, act: MessageAct) -> Result<(), EditError> {
+    fn check_message(&self, id: MessageId, act: MessageAction) -> Result<(), EditError> {
         let slot = self.flights.find(|flight| flight.id == id).ok_or(EditError::NoSuchMessage(id))?;
         let held = matches!(self.flights.get(slot).map(|flight| flight.fate), Some(Fate::Held { .. }));
         match act {
-            MessageAct::Hold if held => Err(EditError::WrongHold(id)),
-            MessageAct::Release if !held => Err(EditError::WrongHold(id)),
-            MessageAct::Delay(by) => duration(by),
-            MessageAct::Hold | MessageAct::Release | MessageAct::Drop | MessageAct::Deliver | MessageAct::Duplicate => {
-                Ok(())
-            }
+            MessageAction::Hold if held => Err(EditError::WrongHold(id)),
+            MessageAction::Release if !held => Err(EditError::WrongHold(id)),
+            MessageAction::Delay(by) => check_duration(by),
+            MessageAction::Hold
+            | MessageAction::Release
+            | MessageAction::Drop
+            | MessageAction::Deliver
+            | MessageAction::Duplicate => Ok(()),
         }
     }
 
     /// Returns whether a process is present. Fails for a node if the protocol has static membership.
-    fn takes_part(&self, id: ProcessId) -> Result<bool, EditError> {
+    fn is_present(&self, id: ProcessId) -> Result<bool, EditError> {
         let process = self.process(id).ok_or(EditError::NoSuchProcess(id))?;
-        let may = self.is_open() || id.0 >= self.core.nodes;
-        may.then_some(process.status != ProcessStatus::Absent).ok_or(EditError::IsClosed)
+        let is_dynamic = self.is_open() || id.0 >= self.core.nodes;
+        is_dynamic.then_some(process.status != ProcessStatus::Absent).ok_or(EditError::IsClosed)
     }
 
     /// Returns the state of a client that is present.
-    fn present(&self, id: ProcessId) -> Result<&ClientState, EditError> {
+    fn present_client(&self, id: ProcessId) -> Result<&ClientState, EditError> {
         let client = self.client(id).ok_or(EditError::NotAClient(id))?;
-        let is_there = self.core.processes[id].status != ProcessStatus::Absent;
-        is_there.then_some(client).ok_or(EditError::IsAbsent(id))
+        let is_present = self.core.processes[id].status != ProcessStatus::Absent;
+        is_present.then_some(client).ok_or(EditError::IsAbsent(id))
     }
 
-    fn exists(&self, process: ProcessId) -> Result<(), EditError> {
+    fn check_exists(&self, process: ProcessId) -> Result<(), EditError> {
         self.process(process).map(|_| ()).ok_or(EditError::NoSuchProcess(process))
     }
 
@@ -227,7 +231,7 @@ impl AnyWorld {
     }
 
     /// Checks that `node` is up or paused.
-    pub(super) fn alive(&self, node: ProcessId) -> Result<(), EditError> {
+    pub(super) fn check_alive(&self, node: ProcessId) -> Result<(), EditError> {
         match self.status_of(node)? {
             ProcessStatus::Crashed => Err(EditError::IsDown(node)),
             ProcessStatus::Absent => Err(EditError::IsAbsent(node)),
@@ -258,7 +262,7 @@ impl AnyWorld {
             | Edit::Invoke { client: node, .. } => *node,
             Edit::Answer(choice) => choice.process,
             Edit::Order(order) => {
-                if let Whom::Node(node) = order.whom {
+                if let Recipients::Node(node) = order.whom {
                     node
                 } else {
                     ProcessId(0)
@@ -286,8 +290,8 @@ impl AnyWorld {
         match edit {
             Edit::Crash(node, disk) => self.crash(*node, *disk, journal),
             Edit::Restart(node) => self.restart(*node, journal),
-            Edit::Leave(client) if client.0 >= self.core.nodes => self.dismiss(*client, journal),
-            Edit::Join(client) if client.0 >= self.core.nodes => self.welcome(*client, journal),
+            Edit::Leave(client) if client.0 >= self.core.nodes => self.remove_client(*client, journal),
+            Edit::Join(client) if client.0 >= self.core.nodes => self.add_client(*client, journal),
             Edit::Leave(node) => self.leave(*node, journal),
             Edit::Join(node) => self.join(*node, journal),
             Edit::Pause(node) => self.pause(*node, journal),
@@ -295,50 +299,50 @@ impl AnyWorld {
             Edit::SlowDisk(node, time) => self.slow_disk(*node, *time, journal),
             Edit::Jump(node, by) => self.jump(*node, *by, journal),
             Edit::Flap { from, to, up, down } => self.flap(*from, *to, *up, *down, journal),
-            Edit::Calm => self.calm(journal),
-            Edit::Storm(storm) => self.set_storm(*storm, journal),
+            Edit::Calm => self.clear_all_faults(journal),
+            Edit::Storm(storm) => self.set_random_faults(*storm, journal),
             Edit::Order(order) => {
-                self.tell(journal, MarkKind::Client, "kernel.ordered", self.actor(edit));
-                self.order(order);
+                self.note_process(journal, MarkKind::Client, "kernel.ordered", self.actor(edit));
+                self.send_command(order);
             }
             Edit::Adversary(on) => {
                 self.core.adversary = *on;
                 let key = if *on { "kernel.adversary" } else { "kernel.adversary.ended" };
-                self.tell(journal, MarkKind::Fault, key, ProcessId(0));
+                self.note_process(journal, MarkKind::Fault, key, ProcessId(0));
             }
             Edit::Rule(mutant, rule) => {
                 let (bit, key) =
                     (1 << mutant, if *rule == RuleState::Off { "kernel.rule.off" } else { "kernel.rule.on" });
                 self.core.mutants =
                     if *rule == RuleState::Off { self.core.mutants | bit } else { self.core.mutants & !bit };
-                self.tell(journal, MarkKind::Fault, key, ProcessId(0));
+                self.note_process(journal, MarkKind::Fault, key, ProcessId(0));
             }
             Edit::Workload(client, workload) => {
-                self.tell(journal, MarkKind::Client, "kernel.workload", *client);
+                self.note_process(journal, MarkKind::Client, "kernel.workload", *client);
                 self.set_workload(*client, workload.clone());
             }
             Edit::Patience(client, policy) => {
-                self.tell(journal, MarkKind::Client, "kernel.patience", *client);
-                self.set_patience(*client, *policy);
+                self.note_process(journal, MarkKind::Client, "kernel.patience", *client);
+                self.set_client_policy(*client, *policy);
             }
             Edit::Resume(node) => self.resume(*node, journal),
             Edit::Skew(node, ppm) => self.skew(*node, *ppm, journal),
             Edit::Rearm(node, after) => self.rearm(*node, *after, journal),
             Edit::Invoke { client, op, target } => {
-                self.tell(journal, MarkKind::Client, "kernel.invoked", *client);
+                self.note_process(journal, MarkKind::Client, "kernel.invoked", *client);
                 self.invoke(*client, op.clone(), *target, journal);
             }
             Edit::Tune(parameter, setting) => {
                 self.machines.tune(*parameter, setting);
-                self.tell(journal, MarkKind::Network, "kernel.tuned", ProcessId(0));
+                self.note_process(journal, MarkKind::Network, "kernel.tuned", ProcessId(0));
             }
             Edit::Message(id, act) => {
                 if let Some(slot) = self.flights.find(|flight| flight.id == *id) {
-                    self.act_on(slot, *act);
+                    self.apply_action(slot, *act);
                 }
-                self.tell_message(journal, *act, *id);
+                self.note_message_action(journal, *act, *id);
             }
-            Edit::NextMessage { from, to, kind, act } => self.act_on_next(*from, *to, *kind, *act),
+            Edit::NextMessage { from, to, kind, act } => self.apply_action_to_next(*from, *to, *kind, *act),
             Edit::Answer(choice) => self.core.chooser.answer(*choice),
             Edit::Cut(..)
             | Edit::Mend(..)
@@ -361,11 +365,11 @@ impl AnyWorld {
                 ("kernel.cut", *from, *to)
             }
             Edit::Mend(from, to) => {
-                network.mend(*from, *to);
+                network.restore_link(*from, *to);
                 ("kernel.mended", *from, *to)
             }
             Edit::Partition(groups) => {
-                network.divide(groups, nodes, processes);
+                network.partition(groups, nodes, processes);
                 ("kernel.partitioned", ProcessId(0), ProcessId(0))
             }
             Edit::Heal => {
@@ -421,36 +425,42 @@ impl AnyWorld {
         journal.note(self.core.current(), from, Some(MarkKind::Network), key, &facts);
     }
 
-    pub(super) fn tell(&mut self, journal: &mut Journal, mark: MarkKind, key: &'static str, process: ProcessId) {
+    pub(super) fn note_process(
+        &mut self,
+        journal: &mut Journal,
+        mark: MarkKind,
+        key: &'static str,
+        process: ProcessId,
+    ) {
         journal.note(self.core.current(), process, Some(mark), key, &[("node", Fact::Process(process))]);
     }
 
-    fn tell_message(&mut self, journal: &mut Journal, act: MessageAct, id: MessageId) {
+    fn note_message_action(&mut self, journal: &mut Journal, act: MessageAction, id: MessageId) {
         let key = match act {
-            MessageAct::Drop => "kernel.message.dropped",
-            MessageAct::Hold => "kernel.message.held",
-            MessageAct::Release => "kernel.message.released",
-            MessageAct::Delay(_) => "kernel.message.delayed",
-            MessageAct::Deliver => "kernel.message.delivered",
-            MessageAct::Duplicate => "kernel.message.duplicated",
+            MessageAction::Drop => "kernel.message.dropped",
+            MessageAction::Hold => "kernel.message.held",
+            MessageAction::Release => "kernel.message.released",
+            MessageAction::Delay(_) => "kernel.message.delayed",
+            MessageAction::Deliver => "kernel.message.delivered",
+            MessageAction::Duplicate => "kernel.message.duplicated",
         };
         let facts = [("message", Fact::Number(i64::from(id.0)))];
         journal.note(self.core.current(), ProcessId(0), Some(MarkKind::Network), key, &facts);
     }
 }
 
-fn in_range(value: i64, low: i64, high: i64) -> Result<(), EditError> {
+fn check_range(value: i64, low: i64, high: i64) -> Result<(), EditError> {
     if (low..=high).contains(&value) { Ok(()) } else { Err(EditError::OutOfRange) }
 }
 
-pub(super) fn duration(value: Time) -> Result<(), EditError> {
-    if value <= FAR { Ok(()) } else { Err(EditError::OutOfRange) }
+pub(super) fn check_duration(value: Time) -> Result<(), EditError> {
+    if value <= DURATION_MAX { Ok(()) } else { Err(EditError::OutOfRange) }
 }
 
-pub(super) fn probability(value: Ppm) -> Result<(), EditError> {
+pub(super) fn check_probability(value: Ppm) -> Result<(), EditError> {
     if value <= PPM { Ok(()) } else { Err(EditError::OutOfRange) }
 }
 
-pub(super) fn latency_range(latency: &Latency) -> Result<(), EditError> {
-    if latency.is_possible() { Ok(()) } else { Err(EditError::OutOfRange) }
+pub(super) fn check_latency(latency: &Latency) -> Result<(), EditError> {
+    if latency.is_valid() { Ok(()) } else { Err(EditError::OutOfRange) }
 }

@@ -1,16 +1,16 @@
 //! Client behaviour: invoke, follow redirects, retry with the same serial number, and time out.
 
 use super::AnyWorld;
-use crate::client::Pending;
+use crate::client::PendingOperation;
 use crate::journal::{Journal, MarkKind, OperationEvent, OperationStage, StepKind};
-use crate::queue::What;
-use crate::{Answer, Body, Opaque, Outcome, ProcessId, ProcessStatus, StepId};
+use crate::queue::EventKind;
+use crate::{Body, Opaque, Outcome, ProcessId, ProcessStatus, Response, StepId};
 
 /// The queue sequence number of a timer that is not armed.
 pub(super) const UNARMED: u32 = u32::MAX;
 
 impl AnyWorld {
-    pub(super) fn pending_of(&self, client: ProcessId) -> Option<&Pending> {
+    pub(super) fn pending_of(&self, client: ProcessId) -> Option<&PendingOperation> {
         self.client(client)?.pending.as_ref()
     }
 
@@ -21,7 +21,7 @@ impl AnyWorld {
     /// Invokes an operation, or queues it behind the client's pending one.
     pub(super) fn invoke(&mut self, client: ProcessId, op: Opaque, target: Option<ProcessId>, journal: &mut Journal) {
         let slot = self.slot(client);
-        op.fold(&mut self.core.digest);
+        op.hash_into(&mut self.core.digest);
         self.clients[slot].queue.push_back((op, target));
         if self.clients[slot].pending.is_none() {
             self.begin_operation(client, journal);
@@ -29,21 +29,21 @@ impl AnyWorld {
     }
 
     /// Removes a client. Its queue is discarded, and its pending operation ends with an unknown outcome.
-    pub(super) fn dismiss(&mut self, client: ProcessId, journal: &mut Journal) {
+    pub(super) fn remove_client(&mut self, client: ProcessId, journal: &mut Journal) {
         self.set_workload(client, None);
         let slot = self.slot(client);
         self.clients[slot].queue.clear();
         self.core.process_mut(client).status = ProcessStatus::Absent;
-        self.tell(journal, MarkKind::Client, "kernel.client_left", client);
+        self.note_process(journal, MarkKind::Client, "kernel.client_left", client);
         if self.clients[slot].pending.is_some() {
             self.end_operation(client, Outcome::Unknown, journal);
         }
     }
 
     /// Lets a client join or rejoin.
-    pub(super) fn welcome(&mut self, client: ProcessId, journal: &mut Journal) {
+    pub(super) fn add_client(&mut self, client: ProcessId, journal: &mut Journal) {
         self.core.process_mut(client).status = ProcessStatus::Up;
-        self.tell(journal, MarkKind::Client, "kernel.client_joined", client);
+        self.note_process(journal, MarkKind::Client, "kernel.client_joined", client);
     }
 
     /// Begins the next queued operation, if there is one.
@@ -54,7 +54,7 @@ impl AnyWorld {
         let op = self.machines.recall(slot, op);
         state.target = target.unwrap_or(state.target);
         // While no node responds, the search for a live one continues across operations.
-        if target.is_some() || state.silent.is_empty() {
+        if target.is_some() || state.timed_out.is_empty() {
             state.chosen = state.target;
         }
         state.serial += 1;
@@ -63,9 +63,9 @@ impl AnyWorld {
         let cause = self.core.current();
         let invoked = OperationStage::Invoked(op.clone());
         journal.operation(OperationEvent { step: cause, time: now, client, serial, delays: 0, stage: invoked });
-        let give_up = self.core.queue.push(now + state.policy.give_up_after, What::GiveUp(client));
+        let give_up = self.core.queue.push(now + state.policy.give_up_after, EventKind::GiveUp(client));
         let target = self.clients[slot].target;
-        self.clients[slot].pending = Some(Pending {
+        self.clients[slot].pending = Some(PendingOperation {
             op,
             invoked_at: now,
             attempts: 0,
@@ -75,14 +75,14 @@ impl AnyWorld {
             retry: UNARMED,
             give_up,
         });
-        self.ask(client);
+        self.send_request(client);
     }
 
     /// Sends the pending operation to the client's target, and arms the retry timer.
-    fn ask(&mut self, client: ProcessId) {
+    fn send_request(&mut self, client: ProcessId) {
         let slot = self.slot(client);
         let state = &mut self.clients[slot];
-        let retry = self.core.queue.push(self.core.time + state.policy.retry_after, What::Retry(client));
+        let retry = self.core.queue.push(self.core.time + state.policy.retry_after, EventKind::Retry(client));
         let Some(pending) = &mut state.pending else { return };
         pending.attempts += 1;
         pending.cause = self.core.current();
@@ -111,14 +111,14 @@ impl AnyWorld {
     /// Redirects can keep leading back to an unresponsive node, for example when followers are partitioned together
     /// with their leader. The client then continues from the node that it last selected itself, so it eventually tries
     /// every node.
-    fn next_choice(&self, client: ProcessId) -> ProcessId {
+    fn retry_target(&self, client: ProcessId) -> ProcessId {
         let next = self.next_target(client);
         let state = &self.clients[self.slot(client)];
         let Some(pending) = &state.pending else { return next };
-        let is_led_back =
-            !self.manners.has_one_server && pending.asked == state.target && pending.asked != state.chosen;
-        let runs_in_circles = pending.redirects >= u32::from(self.core.nodes) && next == state.chosen;
-        let is_stuck = is_led_back && state.silences(pending.asked) > 1 || runs_in_circles;
+        let is_redirected_back =
+            !self.constants.has_one_server && pending.asked == state.target && pending.asked != state.chosen;
+        let is_redirect_loop = pending.redirects >= u32::from(self.core.nodes) && next == state.chosen;
+        let is_stuck = is_redirected_back && state.timeout_count(pending.asked) > 1 || is_redirect_loop;
         if is_stuck { self.after(state.chosen) } else { next }
     }
 
@@ -126,7 +126,7 @@ impl AnyWorld {
         &mut self,
         client: ProcessId,
         serial: u32,
-        answer: Answer<Opaque>,
+        answer: Response<Opaque>,
         journal: &mut Journal,
     ) {
         let next = self.next_target(client);
@@ -135,14 +135,14 @@ impl AnyWorld {
         let state = &mut self.clients[slot];
         let Some(pending) = state.pending.as_mut().filter(|_| state.serial == serial) else { return };
         match answer {
-            Answer::Done(reply) => self.end_operation(client, Outcome::Ok(reply), journal),
-            Answer::Failed => self.end_operation(client, Outcome::Failed, journal),
-            Answer::Redirect(hint) => {
+            Response::Done(reply) => self.end_operation(client, Outcome::Ok(reply), journal),
+            Response::Failed => self.end_operation(client, Outcome::Failed, journal),
+            Response::Redirect(hint) => {
                 state.target = hint.filter(|node| node.0 < nodes).unwrap_or(next);
                 // Without a hint, or in a redirect loop, wait for the retry timer.
                 if hint.is_some() && pending.redirects < u32::from(nodes) {
                     pending.redirects += 1;
-                    self.ask(client);
+                    self.send_request(client);
                 }
             }
         }
@@ -151,20 +151,20 @@ impl AnyWorld {
     pub(super) fn retry(&mut self, client: ProcessId, journal: &mut Journal) {
         let cause = self.cause_of(client);
         self.begin(journal, StepKind::Client, cause, client, client, 0, 0);
-        let next = self.next_choice(client);
+        let next = self.retry_target(client);
         let slot = self.slot(client);
         let state = &mut self.clients[slot];
-        let asked = core::mem::replace(&mut state.target, next);
+        let previous_target = core::mem::replace(&mut state.target, next);
         state.chosen = next;
-        let silences = state.silences(asked);
+        let timeout_count = state.timeout_count(previous_target);
         if let Some(pending) = &mut state.pending {
             pending.redirects = 0;
             // A node that responded with a redirect has not timed out.
-            if pending.asked == asked && silences < 2 {
-                state.silent.push(asked);
+            if pending.asked == previous_target && timeout_count < 2 {
+                state.timed_out.push(previous_target);
             }
         }
-        self.ask(client);
+        self.send_request(client);
     }
 
     pub(super) fn give_up(&mut self, client: ProcessId, journal: &mut Journal) {
@@ -182,7 +182,7 @@ impl AnyWorld {
         }
         let serial = state.serial;
         if !matches!(outcome, Outcome::Unknown) {
-            state.silent.clear();
+            state.timed_out.clear();
         }
         match outcome {
             Outcome::Ok(_) => {
@@ -195,6 +195,6 @@ impl AnyWorld {
         let (step, time, delays) = (self.core.current(), self.core.time, self.core.delays);
         journal.operation(OperationEvent { step, time, client, serial, delays, stage: OperationStage::Ended(outcome) });
         self.begin_operation(client, journal);
-        self.think(client);
+        self.start_think_time(client);
     }
 }

@@ -3,52 +3,55 @@
 use super::AnyWorld;
 use crate::journal::{Journal, MarkKind};
 use crate::machines::Input;
-use crate::queue::{Scheduled, What};
-use crate::{DiskFate, Fact, Fate, ProcessId, ProcessStatus, Time};
+use crate::queue::{EventKind, Scheduled};
+use crate::{DiskOutcome, Fact, Fate, ProcessId, ProcessStatus, Time};
 use std::rc::Rc;
 
 impl AnyWorld {
     /// Crashes a node: drops its state, timers and backlog, and applies `disk` to its storage.
-    pub(super) fn crash(&mut self, node: ProcessId, disk: DiskFate, journal: &mut Journal) {
+    pub(super) fn crash(&mut self, node: ProcessId, disk: DiskOutcome, journal: &mut Journal) {
         self.stop(node, ProcessStatus::Crashed, disk);
         self.core.suffered.crashes = true;
-        self.core.suffered.amnesia |= disk != DiskFate::Kept;
+        self.core.suffered.amnesia |= disk != DiskOutcome::Kept;
         let key = match disk {
-            DiskFate::Kept => "kernel.crashed",
-            DiskFate::Lost => "kernel.crashed.disk_lost",
-            DiskFate::Torn(_) => "kernel.crashed.disk_torn",
+            DiskOutcome::Kept => "kernel.crashed",
+            DiskOutcome::Lost => "kernel.crashed.disk_lost",
+            DiskOutcome::Torn(_) => "kernel.crashed.disk_torn",
         };
-        self.tell(journal, MarkKind::Fault, key, node);
-        self.judge(node, journal);
+        self.note_process(journal, MarkKind::Fault, key, node);
+        self.check_properties(node, journal);
     }
 
     /// Removes a node from the cluster and erases its disk.
     pub(super) fn leave(&mut self, node: ProcessId, journal: &mut Journal) {
         let process = &self.core.processes[node];
-        if self.manners.bids_farewell && process.status == ProcessStatus::Up && process.writes_until <= self.core.time {
+        if self.constants.has_shutdown_timer
+            && process.status == ProcessStatus::Up
+            && process.writes_until <= self.core.time
+        {
             self.handle(node, Input::Farewell, journal);
         }
-        self.stop(node, ProcessStatus::Absent, DiskFate::Lost);
-        self.core.processes.vacate(node);
-        self.tell(journal, MarkKind::Fault, "kernel.left", node);
-        self.judge(node, journal);
+        self.stop(node, ProcessStatus::Absent, DiskOutcome::Lost);
+        self.core.processes.mark_absent(node);
+        self.note_process(journal, MarkKind::Fault, "kernel.left", node);
+        self.check_properties(node, journal);
     }
 
     /// Boots a new node under an absent id.
     pub(super) fn join(&mut self, node: ProcessId, journal: &mut Journal) {
         self.core.processes.absent -= 1;
         self.core.process_mut(node).status = ProcessStatus::Up;
-        self.tell(journal, MarkKind::Fault, "kernel.joined", node);
+        self.note_process(journal, MarkKind::Fault, "kernel.joined", node);
         self.start(node, journal);
     }
 
-    fn stop(&mut self, node: ProcessId, status: ProcessStatus, disk: DiskFate) {
-        self.free_withheld();
+    fn stop(&mut self, node: ProcessId, status: ProcessStatus, disk: DiskOutcome) {
+        self.release_withheld();
         let now = self.core.time;
         let process = self.core.process_mut(node);
         process.status = status;
         for entry in core::mem::take(&mut process.backlog) {
-            let What::Flight(slot) = entry.what else { continue };
+            let EventKind::Flight(slot) = entry.kind else { continue };
             if self.is_stale(entry) {
                 continue;
             }
@@ -61,7 +64,7 @@ impl AnyWorld {
         self.drop_unfinished(node);
         let process = self.core.process_mut(node);
         (process.serves_until, process.writes_until) = (now, now);
-        self.writing.retain(|writing| writing.node != node);
+        self.unsynced.retain(|step| step.node != node);
         self.machines.stop(node, disk, now);
     }
 
@@ -72,7 +75,7 @@ impl AnyWorld {
         for entry in core::mem::take(&mut process.backlog) {
             self.core.queue.put_back(entry);
         }
-        self.tell(journal, MarkKind::Fault, "kernel.resumed", node);
+        self.note_process(journal, MarkKind::Fault, "kernel.resumed", node);
     }
 
     /// Sets a node's clock drift, and reschedules its armed timers so that they keep their remaining local durations.
@@ -83,13 +86,13 @@ impl AnyWorld {
         let before = process.clone();
         process.set_skew(now, ppm);
         let after = process.clone();
-        for place in 0..self.alarms(node).count() {
-            let Some(armed) = self.machines.alarm_mut(node, place).filter(|armed| armed.fires_at > now) else {
+        for index in 0..self.armed_timers(node).count() {
+            let Some(armed) = self.machines.timer_at_mut(node, index).filter(|armed| armed.fires_at > now) else {
                 continue;
             };
             let left = before.local_duration(armed.fires_at - now);
             armed.fires_at = now.saturating_add(after.real_duration(left));
-            armed.sequence = self.core.queue.push(armed.fires_at, What::Timer(node));
+            armed.sequence = self.core.queue.push(armed.fires_at, EventKind::Timer(node));
         }
         let facts = [("node", Fact::Process(node)), ("ppm", Fact::Number(i64::from(ppm)))];
         journal.note(self.core.current(), node, Some(MarkKind::Fault), "kernel.skewed", &facts);
@@ -97,21 +100,21 @@ impl AnyWorld {
 
     /// Returns the index of the node's earliest timeout or, if it has none, of its earliest timer.
     pub(super) fn leading_timer(&self, node: ProcessId) -> Option<usize> {
-        let armed = self.alarms(node).enumerate();
-        armed.min_by_key(|(_, armed)| (!armed.times_out, armed.fires_at, armed.sequence)).map(|(place, _)| place)
+        let armed = self.armed_timers(node).enumerate();
+        armed.min_by_key(|(_, armed)| (!armed.times_out, armed.fires_at, armed.sequence)).map(|(index, _)| index)
     }
 
     pub(super) fn rearm(&mut self, node: ProcessId, after: Time, journal: &mut Journal) {
         let Some(position) = self.leading_timer(node) else { return };
         self.core.suffered.delays = true;
         let fires_at = self.core.time + after;
-        let sequence = self.core.queue.push(fires_at, What::Timer(node));
+        let sequence = self.core.queue.push(fires_at, EventKind::Timer(node));
         let cause = self.core.current();
-        let Some(armed) = self.machines.alarm_mut(node, position) else { return };
+        let Some(armed) = self.machines.timer_at_mut(node, position) else { return };
         armed.fires_at = fires_at;
         armed.sequence = sequence;
         armed.cause = cause;
-        self.tell(journal, MarkKind::Fault, "kernel.rearmed", node);
+        self.note_process(journal, MarkKind::Fault, "kernel.rearmed", node);
     }
 
     /// Drops the messages that a crash destroys: those queued at the node, and those that have not left it yet.
@@ -128,44 +131,44 @@ impl AnyWorld {
 
     pub(super) fn restart(&mut self, node: ProcessId, journal: &mut Journal) {
         self.core.process_mut(node).status = ProcessStatus::Up;
-        self.tell(journal, MarkKind::Fault, "kernel.restarted", node);
+        self.note_process(journal, MarkKind::Fault, "kernel.restarted", node);
         self.start(node, journal);
     }
 
     pub(super) fn pause(&mut self, node: ProcessId, journal: &mut Journal) {
         self.core.suffered.delays = true;
         self.core.process_mut(node).status = ProcessStatus::Paused;
-        self.tell(journal, MarkKind::Fault, "kernel.paused", node);
+        self.note_process(journal, MarkKind::Fault, "kernel.paused", node);
     }
 
     pub(super) fn slow(&mut self, node: ProcessId, time: Time, journal: &mut Journal) {
         self.core.suffered.delays |= time > 0;
         self.core.process_mut(node).slow = time;
-        self.tell_time(journal, if time == 0 { "kernel.slow.ended" } else { "kernel.slow" }, node, time);
+        self.note_duration(journal, if time == 0 { "kernel.slow.ended" } else { "kernel.slow" }, node, time);
     }
 
     /// Flushes the service queue of a node that was slow. The events happen now, in arrival order.
-    fn end_waiting(&mut self, node: ProcessId) {
+    fn flush_service_queue(&mut self, node: ProcessId) {
         let now = self.core.time;
         let mut queue = core::mem::take(&mut self.core.queue);
         let waits = |entry: Scheduled| {
             entry.served && entry.time > now && self.waits_at(entry) == Some(node) && !self.is_stale(entry)
         };
-        let came_at = |entry: Scheduled| match entry.what {
-            What::Flight(slot) => self.flights.get(slot).map(|flight| flight.arrives_at),
-            What::Timer(_) => self.machines.scheduled(node, entry.sequence).map(|armed| armed.fires_at),
-            What::Retry(_)
-            | What::GiveUp(_)
-            | What::Arrival(_)
-            | What::Flap(_)
-            | What::Written(_)
-            | What::Fault
-            | What::Relief => None,
+        let arrived_at = |entry: Scheduled| match entry.kind {
+            EventKind::Flight(slot) => self.flights.get(slot).map(|flight| flight.arrives_at),
+            EventKind::Timer(_) => self.machines.timer_by_sequence(node, entry.sequence).map(|armed| armed.fires_at),
+            EventKind::Retry(_)
+            | EventKind::GiveUp(_)
+            | EventKind::Arrival(_)
+            | EventKind::Flap(_)
+            | EventKind::Written(_)
+            | EventKind::Fault
+            | EventKind::ClearFault => None,
         };
         let waiting = queue.take(waits);
         let waiting: Vec<Scheduled> = waiting
             .into_iter()
-            .filter_map(|entry| Some(Scheduled { time: came_at(entry)?, served: false, ..entry }))
+            .filter_map(|entry| Some(Scheduled { time: arrived_at(entry)?, served: false, ..entry }))
             .collect();
         if !waiting.is_empty() {
             self.core.process_mut(node).serves_until = now;
@@ -179,7 +182,7 @@ impl AnyWorld {
     pub(super) fn slow_disk(&mut self, node: ProcessId, time: Time, journal: &mut Journal) {
         self.core.suffered.delays |= time > 0;
         self.core.process_mut(node).disk_delay = time;
-        self.tell_time(journal, if time == 0 { "kernel.slow_disk.ended" } else { "kernel.slow_disk" }, node, time);
+        self.note_duration(journal, if time == 0 { "kernel.slow_disk.ended" } else { "kernel.slow_disk" }, node, time);
     }
 
     pub(super) fn jump(&mut self, node: ProcessId, by: i64, journal: &mut Journal) {
@@ -187,17 +190,17 @@ impl AnyWorld {
         let now = self.core.time;
         self.core.process_mut(node).jump(now, by);
         let key = if by < 0 { "kernel.jumped.back" } else { "kernel.jumped" };
-        self.tell_time(journal, key, node, by.unsigned_abs());
+        self.note_duration(journal, key, node, by.unsigned_abs());
     }
 
-    fn tell_time(&mut self, journal: &mut Journal, key: &'static str, node: ProcessId, time: Time) {
+    fn note_duration(&mut self, journal: &mut Journal, key: &'static str, node: ProcessId, time: Time) {
         let facts = [("node", Fact::Process(node)), ("time", Fact::Time(time))];
         journal.note(self.core.current(), node, Some(MarkKind::Fault), key, &facts);
     }
 
     /// Clears every fault. Network parameters, such as the loss rate, are unchanged.
-    pub(super) fn calm(&mut self, journal: &mut Journal) {
-        self.set_storm(None, journal);
+    pub(super) fn clear_all_faults(&mut self, journal: &mut Journal) {
+        self.set_random_faults(None, journal);
         self.core.adversary = false;
         Rc::make_mut(&mut self.core.network).heal();
         journal.note(self.core.current(), ProcessId(0), Some(MarkKind::Network), "kernel.healed", &[]);
@@ -206,7 +209,7 @@ impl AnyWorld {
             if process.slow > 0 {
                 self.slow(node, 0, journal);
             }
-            self.end_waiting(node);
+            self.flush_service_queue(node);
             if process.disk_delay > 0 {
                 self.slow_disk(node, 0, journal);
             }
@@ -218,7 +221,7 @@ impl AnyWorld {
                 ProcessStatus::Paused => {
                     self.resume(node, journal);
                     // Events from the pause backlog still carry their old service times.
-                    self.end_waiting(node);
+                    self.flush_service_queue(node);
                 }
                 ProcessStatus::Crashed => self.restart(node, journal),
             }

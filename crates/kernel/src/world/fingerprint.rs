@@ -12,15 +12,15 @@ impl<P: Protocol> World<P> {
     pub fn fingerprint(&self) -> u64 {
         let mut digest = Digest::default();
         self.machines().fingerprint(&mut digest);
-        self.fingerprint_after(digest)
+        self.finish_fingerprint(digest)
     }
 }
 
 impl AnyWorld {
     /// Completes a fingerprint, given the digest of the nodes.
-    fn fingerprint_after(&self, mut digest: Digest) -> u64 {
-        for writing in &self.writing {
-            digest.word(u64::from(writing.node.0));
+    fn finish_fingerprint(&self, mut digest: Digest) -> u64 {
+        for step in &self.unsynced {
+            digest.word(u64::from(step.node.0));
         }
         for process in self.core.processes.iter() {
             digest.word(process.status as u64);
@@ -29,17 +29,17 @@ impl AnyWorld {
             (client.serial, client.target).hash(&mut digest);
             (client.pending.as_ref().map(|pending| pending.redirects), client.queue.len()).hash(&mut digest);
             if let Some(pending) = &client.pending {
-                pending.op.fold(&mut digest);
+                pending.op.hash_into(&mut digest);
             }
             for (op, target) in &client.queue {
-                op.fold(&mut digest);
+                op.hash_into(&mut digest);
                 target.hash(&mut digest);
             }
         }
         let flights = self.flights.iter().map(fingerprint_of).fold(0_u64, u64::wrapping_add);
         digest.word(flights);
-        for finding in self.core.findings.iter() {
-            digest.word(u64::from(finding.property));
+        for violation in self.core.violations.iter() {
+            digest.word(u64::from(violation.property));
         }
         digest.finish()
     }
@@ -55,7 +55,7 @@ fn fingerprint_of(flight: &Flight) -> u64 {
         Body::Request { serial, .. } => (flight.from, serial).hash(&mut digest),
         Body::Response { serial, .. } => serial.hash(&mut digest),
     }
-    flight.body.fold(&mut digest);
+    flight.body.hash_into(&mut digest);
     digest.finish()
 }
 

@@ -2,80 +2,86 @@
 
 use super::AnyWorld;
 use crate::core::Transit;
-use crate::queue::What;
-use crate::{Fate, MessageAct, Order, ProcessId, Purpose, Time, Whom};
+use crate::queue::EventKind;
+use crate::{Fate, MessageAction, NodeCommand, ProcessId, Purpose, Recipients, Time};
 use std::rc::Rc;
 
 impl AnyWorld {
     /// Sends a command to its recipients. It queues there like any other message.
-    pub(super) fn order(&mut self, order: &Order) {
-        let mut nodes: Vec<ProcessId> = self.process_ids().filter(|id| self.alive(*id).is_ok()).collect();
-        if let Whom::Node(node) = order.whom {
+    pub(super) fn send_command(&mut self, order: &NodeCommand) {
+        let mut nodes: Vec<ProcessId> = self.process_ids().filter(|id| self.check_alive(*id).is_ok()).collect();
+        if let Recipients::Node(node) = order.whom {
             nodes = vec![node];
         }
         let Some(last) = (nodes.len() as u64).checked_sub(1) else { return };
         let (count, is_drawn) =
-            if let Whom::Any(count) = order.whom { (u64::from(count), true) } else { (last + 1, false) };
+            if let Recipients::Any(count) = order.whom { (u64::from(count), true) } else { (last + 1, false) };
         let transit = Transit { departs: self.core.time, arrives: self.core.time, fate: Fate::Travelling, copy: None };
         for number in 0..count {
-            let place = if is_drawn { self.core.chooser.range(Purpose::Clients, 0, last) } else { number };
-            let node = nodes[usize::try_from(place).unwrap_or(0)];
+            let index = if is_drawn { self.core.chooser.range(Purpose::Clients, 0, last) } else { number };
+            let node = nodes[usize::try_from(index).unwrap_or(0)];
             self.launch(node, node, transit, None, order.body.clone());
         }
     }
 
     /// Applies an action to the oldest matching message, or else to the next one sent. A release applies only to held
     /// messages.
-    pub(super) fn act_on_next(&mut self, from: ProcessId, to: ProcessId, kind: Option<u8>, act: MessageAct) {
-        let releases = act == MessageAct::Release;
+    pub(super) fn apply_action_to_next(
+        &mut self,
+        from: ProcessId,
+        to: ProcessId,
+        kind: Option<u8>,
+        act: MessageAction,
+    ) {
+        let releases = act == MessageAction::Release;
         let oldest = self.flights.find(|flight| {
-            let meant = match flight.fate {
+            let matching = match flight.fate {
                 Fate::Travelling => !releases,
                 Fate::Held { .. } => releases,
                 Fate::Doomed { .. } => false,
             };
             let matches = flight.from == from && flight.to == to;
-            meant && matches && kind.is_none_or(|kind| flight.body.kind() == kind)
+            matching && matches && kind.is_none_or(|kind| flight.body.kind() == kind)
         });
         match oldest {
-            Some(slot) => self.act_on(slot, act),
+            Some(slot) => self.apply_action(slot, act),
             None if releases => {}
-            None => Rc::make_mut(&mut self.core.network).set_trap(from, to, kind, act),
+            None => Rc::make_mut(&mut self.core.network).add_interceptor(from, to, kind, act),
         }
     }
 
     /// Applies an action to one message. A held message that is delayed stays held.
-    pub(super) fn act_on(&mut self, slot: u32, act: MessageAct) {
+    pub(super) fn apply_action(&mut self, slot: u32, act: MessageAction) {
         let now = self.core.time;
         let Some(flight) = self.flights.get_mut(slot) else { return };
-        let is_late = matches!(act, MessageAct::Drop | MessageAct::Hold | MessageAct::Delay(_));
+        let is_late = matches!(act, MessageAction::Drop | MessageAction::Hold | MessageAction::Delay(_));
         self.core.suffered.delays |= is_late && flight.from.0.max(flight.to.0) < self.core.nodes;
         match act {
-            MessageAct::Drop => {
+            MessageAction::Drop => {
                 flight.fate = Fate::Doomed { at: now, wall: false };
-                flight.sequence = self.core.queue.push(now, What::Flight(slot));
+                flight.sequence = self.core.queue.push(now, EventKind::Flight(slot));
             }
-            MessageAct::Hold => {
+            MessageAction::Hold => {
                 flight.fate = Fate::Held { since: now };
                 flight.sequence = u32::MAX;
             }
-            MessageAct::Release => {
+            MessageAction::Release => {
                 let Fate::Held { since } = flight.fate else { return };
                 let waited = now - since;
                 flight.fate = Fate::Travelling;
                 flight.departed_at += waited;
                 flight.arrives_at = flight.arrives_at.max(since) + waited;
-                flight.sequence = self.core.queue.push(flight.arrives_at, What::Flight(slot));
+                flight.sequence = self.core.queue.push(flight.arrives_at, EventKind::Flight(slot));
             }
-            MessageAct::Delay(by) => self.delay(slot, by),
-            MessageAct::Deliver => {
+            MessageAction::Delay(by) => self.delay(slot, by),
+            MessageAction::Deliver => {
                 // A message that is waiting for its sender's disk cannot arrive before it departs.
                 let soonest = now.max(flight.departed_at);
                 flight.fate = Fate::Travelling;
                 flight.arrives_at = soonest;
-                flight.sequence = self.core.queue.push(soonest, What::Flight(slot));
+                flight.sequence = self.core.queue.push(soonest, EventKind::Flight(slot));
             }
-            MessageAct::Duplicate => {
+            MessageAction::Duplicate => {
                 let (from, to, id, body) = (flight.from, flight.to, flight.id, flight.body.clone());
                 let transit = self.transit(from, to, 0, &body);
                 self.launch(from, to, transit, Some(id), body);
@@ -107,6 +113,6 @@ impl AnyWorld {
                 *at
             }
         };
-        flight.sequence = self.core.queue.push(ends_at, What::Flight(slot));
+        flight.sequence = self.core.queue.push(ends_at, EventKind::Flight(slot));
     }
 }

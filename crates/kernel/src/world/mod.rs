@@ -15,19 +15,20 @@ mod workload;
 
 use crate::Map;
 use crate::client::ClientState;
-use crate::core::{Core, Counters, Finding, Limit, Suffered};
+use crate::core::{Core, Counters, FaultsSeen, Limit, Violation};
 use crate::cx::Outbox;
 use crate::flight::{Flight, Slab};
 use crate::journal::{Journal, MarkKind};
 use crate::process::Process;
-use crate::queue::{Scheduled, What};
+use crate::queue::{EventKind, Scheduled};
 pub use apply::EditError;
 pub use setup::{Setup, SetupError};
 pub use typed::World;
 
-use crate::machines::{Machines, Writing};
+use crate::machines::{Machines, UnsyncedStep};
 use crate::{
-    Alarm, Chooser, ClientPolicy, Fact, Moment, Network, OpKind, Opaque, ProcessId, Question, Ruling, StepId, Time,
+    AnyTimer, Chooser, ClientPolicy, Fact, Moment, MonitorReport, Network, OpKind, Opaque, PendingChoice, ProcessId,
+    StepId, Time,
 };
 use core::any::Any;
 use std::rc::Rc;
@@ -36,25 +37,25 @@ use std::rc::Rc;
 pub struct AnyWorld {
     core: Core,
     machines: Box<dyn Machines>,
-    manners: Manners,
+    constants: ProtocolConstants,
     flights: Slab,
     /// The messages that the adversary is withholding, by fingerprint.
     withheld: Map<u64, adversary::Withheld>,
     clients: Vec<ClientState>,
     /// The steps that are waiting for a slow disk, in order.
-    writing: Vec<Writing>,
+    unsynced: Vec<UnsyncedStep>,
     outbox: Outbox,
-    ruling: Ruling,
+    report: MonitorReport,
 }
 
 /// The constants of the [`crate::Protocol`].
 #[derive(Clone, Copy)]
-struct Manners {
+struct ProtocolConstants {
     decided: Option<u8>,
     has_one_server: bool,
     is_open: bool,
     founders: u16,
-    bids_farewell: bool,
+    has_shutdown_timer: bool,
 }
 
 impl Clone for AnyWorld {
@@ -69,14 +70,14 @@ impl AnyWorld {
     fn with_flights(&self, flights: Slab) -> Self {
         Self {
             core: self.core.clone(),
-            machines: self.machines.copy(),
-            manners: self.manners,
+            machines: self.machines.clone_box(),
+            constants: self.constants,
             flights,
             withheld: Map::new(),
             clients: self.clients.clone(),
-            writing: self.writing.clone(),
+            unsynced: self.unsynced.clone(),
             outbox: Outbox::default(),
-            ruling: Ruling::default(),
+            report: MonitorReport::default(),
         }
     }
 
@@ -84,7 +85,7 @@ impl AnyWorld {
     fn new(
         core: Core,
         machines: Box<dyn Machines>,
-        manners: Manners,
+        constants: ProtocolConstants,
         policy: ClientPolicy,
         journal: &mut Journal,
     ) -> Self {
@@ -95,7 +96,7 @@ impl AnyWorld {
             answered: 0,
             pending: None,
             chosen: ProcessId(number % nodes),
-            silent: Vec::new(),
+            timed_out: Vec::new(),
             queue: std::collections::VecDeque::new(),
             policy,
             workload: None,
@@ -105,21 +106,21 @@ impl AnyWorld {
         let mut world = Self {
             core,
             machines,
-            manners,
+            constants,
             flights: Slab::default(),
             withheld: Map::new(),
             clients: (0..).take(clients).map(client).collect(),
-            writing: Vec::new(),
+            unsynced: Vec::new(),
             outbox: Outbox::default(),
-            ruling: Ruling::default(),
+            report: MonitorReport::default(),
         };
-        for node in (manners.founders..nodes).map(ProcessId) {
-            world.core.processes.vacate(node);
+        for node in (constants.founders..nodes).map(ProcessId) {
+            world.core.processes.mark_absent(node);
         }
-        for node in (0..manners.founders).map(ProcessId) {
+        for node in (0..constants.founders).map(ProcessId) {
             world.boot(node, journal);
         }
-        world.close(journal);
+        world.finish_step(journal);
         world
     }
 
@@ -195,8 +196,8 @@ impl AnyWorld {
     }
 
     /// Returns the first violation of each property so far.
-    pub fn findings(&self) -> &[Finding] {
-        &self.core.findings
+    pub fn violations(&self) -> &[Violation] {
+        &self.core.violations
     }
 
     /// Returns a bit mask of the reachability (`Sometimes`) properties reached so far.
@@ -205,7 +206,7 @@ impl AnyWorld {
     }
 
     /// Returns the kinds of faults that have occurred so far.
-    pub fn suffered(&self) -> Suffered {
+    pub fn faults_seen(&self) -> FaultsSeen {
         self.core.suffered
     }
 
@@ -226,7 +227,7 @@ impl AnyWorld {
 
     /// Returns whether nodes may leave and join. See [`crate::Protocol::IS_OPEN`].
     pub fn is_open(&self) -> bool {
-        self.manners.is_open
+        self.constants.is_open
     }
 
     /// Returns the current state of the network.
@@ -246,7 +247,7 @@ impl AnyWorld {
 
     /// Returns the number of nodes that booted at the start of the run.
     pub(crate) fn founders(&self) -> u16 {
-        self.manners.founders
+        self.constants.founders
     }
 
     /// Iterates over the ids of all nodes and clients.
@@ -261,8 +262,8 @@ impl AnyWorld {
     }
 
     /// Iterates over a node's armed timers.
-    pub fn alarms(&self, id: ProcessId) -> impl Iterator<Item = &Alarm> {
-        (0..).map_while(move |place| self.machines.alarm(id, place))
+    pub fn armed_timers(&self, id: ProcessId) -> impl Iterator<Item = &AnyTimer> {
+        (0..).map_while(move |index| self.machines.timer_at(id, index))
     }
 
     /// Iterates over the messages in flight.
@@ -276,17 +277,17 @@ impl AnyWorld {
     }
 
     /// Returns whether the mutant with this index is active, that is, whether its rule is disabled.
-    pub fn is_off(&self, mutant: u8) -> bool {
+    pub fn has_mutant(&self, mutant: u8) -> bool {
         self.core.mutants >> mutant & 1 == 1
     }
 
     /// Returns the choice that the user must make before the last step is final.
-    pub fn asked(&self) -> Option<Question> {
-        self.core.chooser.asked()
+    pub fn pending_choice(&self) -> Option<PendingChoice> {
+        self.core.chooser.pending_choice()
     }
 
     /// Returns whether the user makes the protocol's choices.
-    pub(crate) fn decided_by_person(&self) -> bool {
+    pub(crate) fn is_interactive(&self) -> bool {
         self.core.chooser.is_human()
     }
 
@@ -296,8 +297,8 @@ impl AnyWorld {
     }
 
     /// Estimates the size in bytes of a clone that shares nothing.
-    pub(crate) fn weight(&self) -> usize {
-        let nodes = self.machines.weight(self.flights.len());
+    pub(crate) fn estimated_size(&self) -> usize {
+        let nodes = self.machines.estimated_size(self.flights.len());
         nodes + self.flights.len() * size_of::<Flight>() + self.core.queue.len() * size_of::<Scheduled>() + 512
     }
 
@@ -308,36 +309,40 @@ impl AnyWorld {
     /// Returns whether a queue entry is obsolete, for example because its message was rescheduled or its timer was
     /// reset.
     fn is_stale(&self, entry: Scheduled) -> bool {
-        match entry.what {
-            What::Flight(slot) => self.flights.get(slot).is_none_or(|flight| flight.sequence != entry.sequence),
-            What::Timer(node) => self.machines.scheduled(node, entry.sequence).is_none(),
-            What::Retry(client) => self.pending_of(client).is_none_or(|pending| pending.retry != entry.sequence),
-            What::GiveUp(client) => self.pending_of(client).is_none_or(|pending| pending.give_up != entry.sequence),
-            What::Arrival(client) => self.client(client).is_none_or(|state| state.arrival != entry.sequence),
-            What::Flap(place) => self.core.network.flap_at(place).is_none_or(|flap| flap.sequence != entry.sequence),
-            What::Written(node) => {
-                !self.writing.iter().any(|writing| writing.node == node && writing.done == entry.time)
+        match entry.kind {
+            EventKind::Flight(slot) => self.flights.get(slot).is_none_or(|flight| flight.sequence != entry.sequence),
+            EventKind::Timer(node) => self.machines.timer_by_sequence(node, entry.sequence).is_none(),
+            EventKind::Retry(client) => self.pending_of(client).is_none_or(|pending| pending.retry != entry.sequence),
+            EventKind::GiveUp(client) => {
+                self.pending_of(client).is_none_or(|pending| pending.give_up != entry.sequence)
             }
-            What::Fault => self.core.storm.next != entry.sequence || self.core.storm.left == 0,
-            What::Relief => !self.core.storm.troubles.iter().any(|(sequence, _)| *sequence == entry.sequence),
+            EventKind::Arrival(client) => self.client(client).is_none_or(|state| state.arrival != entry.sequence),
+            EventKind::Flap(index) => {
+                self.core.network.flap_at(index).is_none_or(|flap| flap.sequence != entry.sequence)
+            }
+            EventKind::Written(node) => !self.unsynced.iter().any(|step| step.node == node && step.done == entry.time),
+            EventKind::Fault => self.core.injection.next != entry.sequence || self.core.injection.left == 0,
+            EventKind::ClearFault => {
+                !self.core.injection.active.iter().any(|(sequence, _)| *sequence == entry.sequence)
+            }
         }
     }
 
     /// Returns the process at which an event may have to wait: a message's receiver or a timer's node.
     fn waits_at(&self, entry: Scheduled) -> Option<ProcessId> {
-        match entry.what {
-            What::Flight(slot) => {
+        match entry.kind {
+            EventKind::Flight(slot) => {
                 let flight = self.flights.get(slot)?;
                 (!matches!(flight.fate, crate::Fate::Doomed { .. })).then_some(flight.to)
             }
-            What::Timer(node) => Some(node),
-            What::Retry(_)
-            | What::GiveUp(_)
-            | What::Arrival(_)
-            | What::Flap(_)
-            | What::Written(_)
-            | What::Fault
-            | What::Relief => None,
+            EventKind::Timer(node) => Some(node),
+            EventKind::Retry(_)
+            | EventKind::GiveUp(_)
+            | EventKind::Arrival(_)
+            | EventKind::Flap(_)
+            | EventKind::Written(_)
+            | EventKind::Fault
+            | EventKind::ClearFault => None,
         }
     }
 
@@ -355,7 +360,7 @@ impl AnyWorld {
     fn defer(&mut self, entry: Scheduled) {
         let Some(at) = self.waits_at(entry) else { return };
         let due = entry.time.max(self.core.time);
-        let process = self.core.processes.change(at);
+        let process = self.core.processes.get_mut(at);
         if process.status == crate::ProcessStatus::Paused {
             process.backlog.push(entry);
             if process.backlog.len() > self.core.limits.scheduled as usize {
@@ -371,9 +376,9 @@ impl AnyWorld {
 
     /// Finishes a step: brings the next runnable event to the head of the queue, and records any limit that was
     /// reached.
-    fn close(&mut self, journal: &mut Journal) {
+    fn finish_step(&mut self, journal: &mut Journal) {
         if !self.withheld.is_empty() {
-            self.reconsider();
+            self.retry_withheld();
         }
         self.prune();
         if let Some(limit) = self.core.halted {
@@ -390,7 +395,7 @@ impl AnyWorld {
     /// Discards stale entries and defers blocked ones until the head of the queue is runnable.
     fn prune(&mut self) {
         while let Some(entry) = self.core.queue.peek() {
-            if self.is_stale(entry) || self.still_waits(entry) {
+            if self.is_stale(entry) || self.withhold_again(entry) {
                 self.core.queue.pop();
             } else if self.must_wait(entry) {
                 self.core.queue.pop();

@@ -1,6 +1,6 @@
 //! [`Setup`]: the initial configuration of a run, and its validation.
 
-use super::apply::{duration, latency_range, probability};
+use super::apply::{check_duration, check_latency, check_probability};
 use crate::{ClientPolicy, DirectiveOf, EditError, Limits, Network, ProcessId, Protocol};
 
 /// The initial configuration of a run. Together with the edits, it determines the whole run.
@@ -54,12 +54,12 @@ impl<P: Protocol> Setup<P> {
 
     /// Checks the values against the same ranges as the edits that change them.
     fn check_values(&self) -> Result<(), EditError> {
-        latency_range(&self.network.latency)?;
-        self.network.link_latency.values().try_for_each(latency_range)?;
-        probability(self.network.loss)?;
-        probability(self.network.duplicate)?;
-        probability(self.network.reorder)?;
-        duration(self.policy.retry_after)?;
-        duration(self.policy.give_up_after)
+        check_latency(&self.network.latency)?;
+        self.network.link_latency.values().try_for_each(check_latency)?;
+        check_probability(self.network.loss)?;
+        check_probability(self.network.duplicate)?;
+        check_probability(self.network.reorder)?;
+        check_duration(self.policy.retry_after)?;
+        check_duration(self.policy.give_up_after)
     }
 }

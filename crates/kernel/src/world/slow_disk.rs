@@ -6,52 +6,52 @@
 
 use super::AnyWorld;
 use crate::ProcessId;
-use crate::journal::{Begin, Journal, StepKind};
-use crate::machines::Writing;
-use crate::queue::What;
+use crate::journal::{Journal, StepHeader, StepKind};
+use crate::machines::UnsyncedStep;
+use crate::queue::EventKind;
 use core::any::Any;
 use std::rc::Rc;
 
 impl AnyWorld {
     /// Returns a snapshot of a node's state before a step, if its disk is slow.
     #[inline]
-    pub(super) fn before_writing(&self, id: ProcessId) -> Option<Rc<dyn Any>> {
+    pub(super) fn snapshot_if_slow_disk(&self, id: ProcessId) -> Option<Rc<dyn Any>> {
         let is_slow = self.core.processes[id].disk_delay > 0;
         if is_slow { self.machines.node(id) } else { None }
     }
 
     /// Checks the properties once a step's writes are complete, which is now unless the disk is slow.
-    pub(super) fn judge_when_written(&mut self, id: ProcessId, before: Option<Rc<dyn Any>>, journal: &mut Journal) {
+    pub(super) fn check_when_durable(&mut self, id: ProcessId, before: Option<Rc<dyn Any>>, journal: &mut Journal) {
         let done = self.core.processes[id].writes_until;
         if done <= self.core.time {
-            self.judge(id, journal);
+            self.check_properties(id, journal);
             return;
         }
         self.core.queue.push_disk(done, id);
         let (cause, made_at, config) = (self.core.current(), self.core.time, self.machines.config());
-        self.writing.push(Writing { node: id, done, cause, made_at, config, before });
+        self.unsynced.push(UnsyncedStep { node: id, done, cause, made_at, config, before });
     }
 
     /// Completes the writes of a step on a slow disk.
-    pub(super) fn end_writing(&mut self, id: ProcessId, journal: &mut Journal) {
-        let Some(position) = self.writing.iter().position(|writing| writing.node == id) else { return };
-        let late = self.writing.remove(position);
+    pub(super) fn complete_writes(&mut self, id: ProcessId, journal: &mut Journal) {
+        let Some(position) = self.unsynced.iter().position(|step| step.node == id) else { return };
+        let late = self.unsynced.remove(position);
         // This is neither a choice nor an effect, so the digest and a moment's ties do not count it.
         self.core.count();
         let (time, cause) = (self.core.time, late.cause);
-        journal.begin(Begin { time, cause, kind: StepKind::Disk, detail: 0, actor: id, peer: id, item: 0 });
-        self.judge_step(id, Some(&late), journal);
+        journal.begin(StepHeader { time, cause, kind: StepKind::Disk, detail: 0, actor: id, peer: id, item: 0 });
+        self.run_monitor(id, Some(&late), journal);
     }
 
     /// Checks all waiting steps as if their writes were complete.
-    pub(super) fn end_all_writing(&mut self, journal: &mut Journal) {
-        while let Some(writing) = self.writing.first() {
-            self.end_writing(writing.node, journal);
+    pub(super) fn complete_all_writes(&mut self, journal: &mut Journal) {
+        while let Some(step) = self.unsynced.first() {
+            self.complete_writes(step.node, journal);
         }
     }
 
     /// Returns whether the next event is a disk completion, which precedes all other events at its time.
     pub(super) fn is_disk_next(&self) -> bool {
-        self.core.queue.peek().is_some_and(|next| matches!(next.what, What::Written(_)))
+        self.core.queue.peek().is_some_and(|next| matches!(next.kind, EventKind::Written(_)))
     }
 }

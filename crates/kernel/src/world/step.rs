@@ -2,9 +2,9 @@
 
 use super::AnyWorld;
 use crate::core::Transit;
-use crate::journal::{Begin, Journal, MarkKind, StepKind};
-use crate::machines::{Around, Input, Seen, Writing};
-use crate::queue::What;
+use crate::journal::{Journal, MarkKind, StepHeader, StepKind};
+use crate::machines::{Input, MonitorInput, StepEnv, UnsyncedStep};
+use crate::queue::EventKind;
 use crate::{ArmedTimer, Body, Fact, Fate, Flight, MessageId, ProcessId, ProcessStatus, StepId};
 use std::rc::Rc;
 
@@ -16,19 +16,19 @@ impl AnyWorld {
         }
         let Some(entry) = self.core.queue.pop() else { return false };
         self.core.time = self.core.time.max(entry.time);
-        match entry.what {
-            What::Flight(slot) if self.core.adversary && self.put_off(slot, journal) => {}
-            What::Flight(slot) => self.end_flight(slot, journal),
-            What::Timer(node) => self.fire(node, entry.sequence, journal),
-            What::Retry(client) => self.retry(client, journal),
-            What::GiveUp(client) => self.give_up(client, journal),
-            What::Arrival(client) => self.arrive(client, journal),
-            What::Flap(place) => self.turn_flap(place, journal),
-            What::Written(node) => self.end_writing(node, journal),
-            What::Fault => self.next_fault(journal),
-            What::Relief => self.relieve(entry.sequence, journal),
+        match entry.kind {
+            EventKind::Flight(slot) if self.core.adversary && self.postpone(slot, journal) => {}
+            EventKind::Flight(slot) => self.end_flight(slot, journal),
+            EventKind::Timer(node) => self.fire(node, entry.sequence, journal),
+            EventKind::Retry(client) => self.retry(client, journal),
+            EventKind::GiveUp(client) => self.give_up(client, journal),
+            EventKind::Arrival(client) => self.arrive(client, journal),
+            EventKind::Flap(index) => self.toggle_flap(index, journal),
+            EventKind::Written(node) => self.complete_writes(node, journal),
+            EventKind::Fault => self.next_fault(journal),
+            EventKind::ClearFault => self.on_fault_end(entry.sequence, journal),
         }
-        self.close(journal);
+        self.finish_step(journal);
         true
     }
 
@@ -56,7 +56,7 @@ impl AnyWorld {
     ) {
         self.core.count_step(kind as u8, actor, item);
         self.core.delays = 0;
-        journal.begin(Begin { time: self.core.time, cause, kind, detail, actor, peer, item });
+        journal.begin(StepHeader { time: self.core.time, cause, kind, detail, actor, peer, item });
     }
 
     pub(super) fn end_flight(&mut self, slot: u32, journal: &mut Journal) {
@@ -64,7 +64,7 @@ impl AnyWorld {
         let reason = match flight.fate {
             Fate::Doomed { wall: true, .. } => Some("kernel.lost.wall"),
             Fate::Doomed { wall: false, .. } => Some("kernel.lost.chance"),
-            Fate::Travelling | Fate::Held { .. } => self.obstacle(&flight),
+            Fate::Travelling | Fate::Held { .. } => self.loss_reason(&flight),
         };
         if let Some(reason) = reason {
             self.lose(&flight, reason, journal);
@@ -87,8 +87,8 @@ impl AnyWorld {
     }
 
     /// Returns the word key of the reason why an arriving message cannot be delivered, if there is one.
-    fn obstacle(&self, flight: &Flight) -> Option<&'static str> {
-        if !self.core.network.passes(flight.from, flight.to) {
+    fn loss_reason(&self, flight: &Flight) -> Option<&'static str> {
+        if !self.core.network.can_reach(flight.from, flight.to) {
             return Some("kernel.lost.wall");
         }
         match self.core.processes[flight.to].status {
@@ -109,7 +109,7 @@ impl AnyWorld {
     }
 
     fn fire(&mut self, node: ProcessId, sequence: u32, journal: &mut Journal) {
-        let Some(&ArmedTimer { cause, delays, .. }) = self.machines.scheduled(node, sequence) else { return };
+        let Some(&ArmedTimer { cause, delays, .. }) = self.machines.timer_by_sequence(node, sequence) else { return };
         self.begin(journal, StepKind::Timer, cause, node, node, 0, 0);
         self.core.delays = delays;
         self.handle(node, Input::Timer(sequence), journal);
@@ -118,8 +118,8 @@ impl AnyWorld {
     /// Runs one step of a node and applies its writes, timers and messages, in that order. The properties are checked
     /// once the writes are complete.
     pub(super) fn handle(&mut self, id: ProcessId, input: Input, journal: &mut Journal) {
-        let before = self.before_writing(id);
-        self.machines.run(Around { core: &mut self.core, outbox: &mut self.outbox, journal }, id, input);
+        let before = self.snapshot_if_slow_disk(id);
+        self.machines.run(StepEnv { core: &mut self.core, outbox: &mut self.outbox, journal }, id, input);
         if !self.outbox.sends.is_empty() {
             let mut sends = core::mem::take(&mut self.outbox.sends);
             self.core.counters.messages += sends.len() as u64;
@@ -132,38 +132,38 @@ impl AnyWorld {
             self.send_all(id, &mut replies);
             self.outbox.replies = replies;
         }
-        self.judge_when_written(id, before, journal);
+        self.check_when_durable(id, before, journal);
     }
 
     fn send_all(&mut self, from: ProcessId, bodies: &mut Vec<(ProcessId, Body)>) {
         for (to, body) in bodies.drain(..) {
-            body.fold(&mut self.core.digest);
+            body.hash_into(&mut self.core.digest);
             self.send(from, to, body);
         }
     }
 
     /// Checks the properties after node `changed` has changed.
-    pub(super) fn judge(&mut self, changed: ProcessId, journal: &mut Journal) {
-        self.judge_step(changed, None, journal);
+    pub(super) fn check_properties(&mut self, changed: ProcessId, journal: &mut Journal) {
+        self.run_monitor(changed, None, journal);
     }
 
     /// Runs the monitor and records its report. `late` is the step being checked, if it had to wait for its disk.
-    pub(super) fn judge_step(&mut self, changed: ProcessId, late: Option<&Writing>, journal: &mut Journal) {
+    pub(super) fn run_monitor(&mut self, changed: ProcessId, late: Option<&UnsyncedStep>, journal: &mut Journal) {
         self.core.changes += 1;
-        let seen = Seen { core: &self.core, clients: &self.clients, writing: &self.writing, changed, late };
-        self.machines.observe(&seen, &mut self.ruling);
-        self.core.reached |= self.ruling.reached;
-        let lost = core::mem::take(&mut self.ruling.lost);
+        let input = MonitorInput { core: &self.core, clients: &self.clients, unsynced: &self.unsynced, changed, late };
+        self.machines.observe(&input, &mut self.report);
+        self.core.reached |= self.report.reached;
+        let lost = core::mem::take(&mut self.report.lost);
         if lost > 0 {
             let facts = [("count", Fact::Number(i64::from(lost)))];
             journal.note(self.core.current(), changed, Some(MarkKind::Loss), "kernel.writes_lost", &facts);
         }
-        if self.ruling.violated.is_empty() {
+        if self.report.violated.is_empty() {
             return;
         }
-        for (property, nodes) in core::mem::take(&mut self.ruling.violated) {
+        for (property, nodes) in core::mem::take(&mut self.report.violated) {
             let facts = [("property", Fact::Number(i64::from(property)))];
-            if self.core.find(property, nodes) {
+            if self.core.record_violation(property, nodes) {
                 journal.note(self.core.current(), changed, Some(MarkKind::Finding), "kernel.finding", &facts);
             }
         }
@@ -180,11 +180,11 @@ impl AnyWorld {
         if let Some((arrives, body)) = original {
             self.launch(from, to, Transit { arrives, fate: Fate::Travelling, ..transit }, Some(id), body);
         }
-        if self.core.network.find_trap(from, to, kind).is_some()
-            && let Some(act) = Rc::make_mut(&mut self.core.network).spring(from, to, kind)
+        if self.core.network.find_interceptor(from, to, kind).is_some()
+            && let Some(act) = Rc::make_mut(&mut self.core.network).take_interceptor(from, to, kind)
             && let Some(slot) = self.flights.find(|flight| flight.id == id)
         {
-            self.act_on(slot, act);
+            self.apply_action(slot, act);
         }
     }
 
@@ -209,8 +209,8 @@ impl AnyWorld {
             Fate::Doomed { at, .. } => at,
             Fate::Travelling | Fate::Held { .. } => arrives_at,
         };
-        let slot = self.flights.vacancy();
-        let sequence = self.core.queue.push(ends_at, What::Flight(slot));
+        let slot = self.flights.reserve_slot();
+        let sequence = self.core.queue.push(ends_at, EventKind::Flight(slot));
         let sent_at = self.core.time;
         let cause = self.core.current();
         let delays = self.core.delays;
@@ -227,7 +227,7 @@ impl AnyWorld {
             fate,
             body,
             sequence,
-            is_put_off: false,
+            is_postponed: false,
         };
         self.flights.fill(slot, flight);
         id

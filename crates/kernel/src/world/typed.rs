@@ -1,9 +1,9 @@
 //! [`World`]: typed access to a run's nodes, disks and timers.
 
-use super::{AnyWorld, Manners, Setup, SetupError};
+use super::{AnyWorld, ProtocolConstants, Setup, SetupError};
 use crate::core::Core;
-use crate::machines::Typed;
-use crate::opaque::FOREIGN;
+use crate::machines::TypedMachines;
+use crate::opaque::WRONG_TYPE;
 use crate::{ArmedTimer, Chooser, Journal, Observation, ProcessId, Protocol};
 use core::any::Any;
 use core::marker::PhantomData;
@@ -26,14 +26,17 @@ impl<P: Protocol> World<P> {
     pub fn with_chooser(setup: &Setup<P>, chooser: Chooser, journal: &mut Journal) -> Result<Self, SetupError> {
         setup.check()?;
         let core = Core::new(setup.nodes, setup.clients, setup.network.clone(), chooser, setup.mutants, setup.limits);
-        let manners = Manners {
+        let constants = ProtocolConstants {
             decided: P::DECIDED,
             has_one_server: P::HAS_ONE_SERVER,
             is_open: P::IS_OPEN,
             founders: P::founders(&setup.config, setup.nodes),
-            bids_farewell: P::FAREWELL.is_some(),
+            has_shutdown_timer: P::FAREWELL.is_some(),
         };
-        Ok(Self(AnyWorld::new(core, Box::new(Typed::new(setup)), manners, setup.policy, journal), PhantomData))
+        Ok(Self(
+            AnyWorld::new(core, Box::new(TypedMachines::new(setup)), constants, setup.policy, journal),
+            PhantomData,
+        ))
     }
 
     /// Erases the protocol type.
@@ -68,13 +71,13 @@ impl<P: Protocol> World<P> {
 
     /// Returns the monitor's view of the world, as if node `changed` had just taken a step.
     pub fn observation(&self, changed: ProcessId) -> Observation<'_, P> {
-        let Typed { nodes, disks, config, .. } = self.machines();
+        let TypedMachines { nodes, disks, config, .. } = self.machines();
         let (processes, clients, time) = (&self.core.processes, &self.clients[..], self.core.time);
         Observation { nodes, disks, processes, clients, changed, time, made_at: time, config }
     }
 
-    pub(super) fn machines(&self) -> &Typed<P> {
-        (&*self.0.machines as &dyn Any).downcast_ref().expect(FOREIGN)
+    pub(super) fn machines(&self) -> &TypedMachines<P> {
+        (&*self.0.machines as &dyn Any).downcast_ref().expect(WRONG_TYPE)
     }
 }
 

@@ -3,12 +3,12 @@
 use super::AnyWorld;
 use super::clients::UNARMED;
 use crate::journal::{Journal, StepKind};
-use crate::queue::What;
+use crate::queue::EventKind;
 use crate::{ClientPolicy, OpKind, Pace, ProcessId, Purpose, Target, Workload};
 use std::rc::Rc;
 
 impl AnyWorld {
-    pub(super) fn set_patience(&mut self, client: ProcessId, policy: ClientPolicy) {
+    pub(super) fn set_client_policy(&mut self, client: ProcessId, policy: ClientPolicy) {
         let slot = self.slot(client);
         self.clients[slot].policy = policy;
     }
@@ -29,11 +29,11 @@ impl AnyWorld {
         state.arrival = UNARMED;
         let Some(workload) = state.workload.as_ref().filter(|_| state.left != Some(0)) else { return };
         let gap = self.core.chooser.latency(Purpose::Clients, workload.pace.gap()).max(1);
-        state.arrival = self.core.queue.push(self.core.time + gap, What::Arrival(client));
+        state.arrival = self.core.queue.push(self.core.time + gap, EventKind::Arrival(client));
     }
 
     /// Starts the think time of a closed-loop client after an operation completes.
-    pub(super) fn think(&mut self, client: ProcessId) {
+    pub(super) fn start_think_time(&mut self, client: ProcessId) {
         let state = &self.clients[self.slot(client)];
         let closed = state.workload.as_ref().is_some_and(|workload| matches!(workload.pace, Pace::Think(_)));
         if closed && state.pending.is_none() && state.arrival == UNARMED {

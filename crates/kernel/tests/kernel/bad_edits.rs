@@ -1,45 +1,47 @@
 //! An invalid edit returns an error and changes nothing.
 
-use crate::harness::{Bench, NO_MESSAGE, id, letter};
-use crate::sketch::probe::{self, Order};
-use consistory_kernel::{DiskFate, Edit, EditError, Latency, MS, MessageAct, PPM, ScriptedChoice, Setting, Timeline};
+use crate::harness::{Harness, NO_MESSAGE, id, packet};
+use crate::sketch::probe::{self, Command};
+use consistory_kernel::{
+    DiskOutcome, Edit, EditError, Latency, MS, MessageAction, PPM, ScriptedChoice, Setting, Timeline,
+};
 
 /// In the harness, node 1 is down, node 2 is paused, packet 1 is held and packet 2 is in flight. Process 4 is the
 /// client.
 fn edits() -> Vec<Edit> {
     vec![
-        Edit::invoke(id(4), Order::Several(vec![letter(3, 1), letter(3, 2)]), Some(id(0))),
-        Edit::Crash(id(1), DiskFate::Kept),
+        Edit::invoke(id(4), Command::Batch(vec![packet(3, 1), packet(3, 2)]), Some(id(0))),
+        Edit::Crash(id(1), DiskOutcome::Kept),
         Edit::Pause(id(2)),
     ]
 }
 
-fn bench() -> Bench {
-    let mut bench = Bench::new(&probe::setup(4, 1));
+fn harness() -> Harness {
+    let mut harness = Harness::new(&probe::setup(4, 1));
     for edit in edits() {
-        bench.apply(&edit);
+        harness.apply(&edit);
     }
-    bench.run_to(MS);
-    bench.act(1, MessageAct::Hold);
-    bench
+    harness.run_to(MS);
+    harness.act(1, MessageAction::Hold);
+    harness
 }
 
 fn check(edit: &Edit, error: EditError) {
-    let mut bench = bench();
-    let before = (bench.world.digest(), bench.world.steps(), bench.world.edits(), bench.journal.steps().len());
-    assert_eq!(bench.world.check(edit), Err(error), "{edit:?}");
-    assert_eq!(bench.world.apply(edit, &mut bench.journal), Err(error), "{edit:?}");
-    let after = (bench.world.digest(), bench.world.steps(), bench.world.edits(), bench.journal.steps().len());
+    let mut harness = harness();
+    let before = (harness.world.digest(), harness.world.steps(), harness.world.edits(), harness.journal.steps().len());
+    assert_eq!(harness.world.check(edit), Err(error), "{edit:?}");
+    assert_eq!(harness.world.apply(edit, &mut harness.journal), Err(error), "{edit:?}");
+    let after = (harness.world.digest(), harness.world.steps(), harness.world.edits(), harness.journal.steps().len());
     assert_eq!(after, before, "{edit:?}");
-    let mut untouched = self::bench();
-    bench.run_to(100 * MS);
+    let mut untouched = self::harness();
+    harness.run_to(100 * MS);
     untouched.run_to(100 * MS);
-    assert_eq!(bench.world.digest(), untouched.world.digest(), "{edit:?}");
+    assert_eq!(harness.world.digest(), untouched.world.digest(), "{edit:?}");
 }
 
 /// A protocol with static membership rejects joins and leaves.
 #[test]
-fn nobody_joins_or_leaves_a_closed_protocol() {
+fn static_membership_rejects_join_and_leave() {
     for edit in [Edit::Leave(id(0)), Edit::Join(id(0))] {
         check(&edit, EditError::IsClosed);
     }
@@ -49,13 +51,13 @@ fn nobody_joins_or_leaves_a_closed_protocol() {
 fn processes_that_do_not_exist_or_are_of_the_wrong_kind() {
     type OfNode = fn(consistory_kernel::ProcessId) -> Edit;
     let of_node: [OfNode; 8] = [
-        |node| Edit::Crash(node, DiskFate::Kept),
+        |node| Edit::Crash(node, DiskOutcome::Kept),
         Edit::Restart,
         Edit::Pause,
         Edit::Resume,
         |node| Edit::Skew(node, 1),
         |node| Edit::Rearm(node, 1),
-        |node| Edit::invoke(id(4), Order::Ignore, Some(node)),
+        |node| Edit::invoke(id(4), Command::Ignore, Some(node)),
         |node| Edit::Answer(ScriptedChoice { process: node, key: "a", option: 0 }),
     ];
     for edit in of_node {
@@ -67,16 +69,16 @@ fn processes_that_do_not_exist_or_are_of_the_wrong_kind() {
         check(&Edit::Cut(id(from), id(to)), gone);
         check(&Edit::Mend(id(from), id(to)), gone);
         check(&Edit::LinkLatency(id(from), id(to), Latency::Constant(1)), gone);
-        check(&Edit::NextMessage { from: id(from), to: id(to), kind: None, act: MessageAct::Hold }, gone);
+        check(&Edit::NextMessage { from: id(from), to: id(to), kind: None, act: MessageAction::Hold }, gone);
     }
     check(&Edit::Partition(vec![vec![id(0)], vec![id(1), id(9)]]), gone);
-    check(&Edit::invoke(id(0), Order::Ignore, None), EditError::NotAClient(id(0)));
-    check(&Edit::invoke(id(9), Order::Ignore, None), EditError::NotAClient(id(9)));
+    check(&Edit::invoke(id(0), Command::Ignore, None), EditError::NotAClient(id(0)));
+    check(&Edit::invoke(id(9), Command::Ignore, None), EditError::NotAClient(id(9)));
 }
 
 #[test]
 fn nodes_in_the_wrong_state() {
-    check(&Edit::Crash(id(1), DiskFate::Lost), EditError::IsDown(id(1)));
+    check(&Edit::Crash(id(1), DiskOutcome::Lost), EditError::IsDown(id(1)));
     check(&Edit::Pause(id(1)), EditError::IsDown(id(1)));
     check(&Edit::Rearm(id(1), 1), EditError::IsDown(id(1)));
     check(&Edit::Restart(id(0)), EditError::IsUp(id(0)));
@@ -88,22 +90,28 @@ fn nodes_in_the_wrong_state() {
 
 #[test]
 fn messages_that_are_gone_or_in_the_wrong_state() {
-    let (held, travelling) = (bench().flight(1).id, bench().flight(2).id);
-    for act in [MessageAct::Drop, MessageAct::Hold, MessageAct::Release, MessageAct::Deliver, MessageAct::Duplicate] {
+    let (held, travelling) = (harness().flight(1).id, harness().flight(2).id);
+    for act in [
+        MessageAction::Drop,
+        MessageAction::Hold,
+        MessageAction::Release,
+        MessageAction::Deliver,
+        MessageAction::Duplicate,
+    ] {
         check(&Edit::Message(NO_MESSAGE, act), EditError::NoSuchMessage(NO_MESSAGE));
     }
-    check(&Edit::Message(held, MessageAct::Hold), EditError::WrongHold(held));
-    check(&Edit::Message(travelling, MessageAct::Release), EditError::WrongHold(travelling));
-    let mut bench = bench();
-    bench.run_to(50 * MS);
-    let edit = Edit::Message(travelling, MessageAct::Drop);
-    assert_eq!(bench.world.check(&edit), Err(EditError::NoSuchMessage(travelling)), "it has arrived");
+    check(&Edit::Message(held, MessageAction::Hold), EditError::WrongHold(held));
+    check(&Edit::Message(travelling, MessageAction::Release), EditError::WrongHold(travelling));
+    let mut harness = harness();
+    harness.run_to(50 * MS);
+    let edit = Edit::Message(travelling, MessageAction::Drop);
+    assert_eq!(harness.world.check(&edit), Err(EditError::NoSuchMessage(travelling)), "it has arrived");
 }
 
 #[test]
 fn values_out_of_range() {
     let day = 86_400_000 * MS;
-    let link = bench().flight(2).id;
+    let link = harness().flight(2).id;
     let groups = |count: usize| vec![vec![id(0)]; count];
     let mixture = |weights: &[u32]| {
         let parts: Vec<_> = weights.iter().map(|weight| (*weight, Latency::Constant(1))).collect();
@@ -128,33 +136,33 @@ fn values_out_of_range() {
         Edit::Latency(mixture(&[u32::MAX, u32::MAX])),
         Edit::LinkLatency(id(0), id(1), Latency::Constant(u64::MAX)),
         Edit::LinkLatency(id(0), id(1), Latency::Mixture([(PPM, Latency::Uniform(2, 1))].into())),
-        Edit::Message(link, MessageAct::Delay(day + 1)),
-        Edit::NextMessage { from: id(0), to: id(1), kind: None, act: MessageAct::Delay(u64::MAX) },
+        Edit::Message(link, MessageAction::Delay(day + 1)),
+        Edit::NextMessage { from: id(0), to: id(1), kind: None, act: MessageAction::Delay(u64::MAX) },
     ];
     for edit in bad {
         check(&edit, EditError::OutOfRange);
     }
     for good in [Edit::Partition(groups(30)), Edit::Skew(id(0), -500_000), Edit::Loss(PPM), Edit::Skew(id(0), 500_000)]
     {
-        assert_eq!(bench().world.check(&good), Ok(()), "{good:?}");
+        assert_eq!(harness().world.check(&good), Ok(()), "{good:?}");
     }
 }
 
 #[test]
 fn a_timer_is_not_rearmed_beyond_a_day() {
-    let mut bench = bench();
-    bench.order(0, Order::Arm { timer: 1, low: 5, high: 5 });
-    assert_eq!(bench.world.check(&Edit::Rearm(id(0), u64::MAX)), Err(EditError::OutOfRange));
-    assert_eq!(bench.world.check(&Edit::Rearm(id(0), 1)), Ok(()));
+    let mut harness = harness();
+    harness.command(0, Command::Arm { timer: 1, low: 5, high: 5 });
+    assert_eq!(harness.world.check(&Edit::Rearm(id(0), u64::MAX)), Err(EditError::OutOfRange));
+    assert_eq!(harness.world.check(&Edit::Rearm(id(0), 1)), Ok(()));
 }
 
 #[test]
 fn parameters_that_do_not_exist() {
     check(&Edit::Tune(1, Setting::Duration(1)), EditError::NoSuchParameter(1));
     check(&Edit::Tune(0, Setting::Number(1)), EditError::NoSuchParameter(0));
-    let mut bench = bench();
-    bench.apply(&Edit::Tune(0, Setting::Duration(7)));
-    assert_eq!(*bench.world.config(), 7);
+    let mut harness = harness();
+    harness.apply(&Edit::Tune(0, Setting::Duration(7)));
+    assert_eq!(*harness.world.config(), 7);
 }
 
 #[test]

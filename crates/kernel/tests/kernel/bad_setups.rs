@@ -1,7 +1,7 @@
 //! An invalid setup returns an error, and a protocol that addresses a nonexistent process panics at the call.
 
-use crate::harness::{Bench, id, letter};
-use crate::sketch::probe::{self, Order, Probe};
+use crate::harness::{Harness, id, packet};
+use crate::sketch::probe::{self, Command, Probe};
 use consistory_kernel::{ClientPolicy, Journal, Latency, MS, PPM, Setup, SetupError, Timeline, World};
 
 const DAY: u64 = 86_400_000 * MS;
@@ -10,7 +10,7 @@ fn check(expect: Result<(), SetupError>, change: impl FnOnce(&mut Setup<Probe>))
     let mut setup = probe::setup(3, 2);
     change(&mut setup);
     assert_eq!(setup.check(), expect);
-    assert_eq!(World::new(&setup, &mut Journal::off()).map(|_| ()), expect);
+    assert_eq!(World::new(&setup, &mut Journal::disabled()).map(|_| ()), expect);
     assert_eq!(Timeline::new(&setup).map(|_| ()), expect);
 }
 
@@ -22,19 +22,19 @@ fn a_run_has_nodes_and_not_too_many_processes() {
     check(Err(SetupError::TooManyProcesses), |setup| (setup.nodes, setup.clients) = (u16::MAX, 1));
     check(Err(SetupError::TooManyProcesses), |setup| (setup.nodes, setup.clients) = (1, u16::MAX));
     // Only checked, because running it is slow.
-    let most = Setup { nodes: u16::MAX - 2, ..probe::setup(3, 2) };
-    assert_eq!(most.check(), Ok(()));
+    let largest = Setup { nodes: u16::MAX - 2, ..probe::setup(3, 2) };
+    assert_eq!(largest.check(), Ok(()));
 }
 
 #[test]
-fn only_nodes_that_exist_are_prepared() {
+fn directives_must_name_existing_nodes() {
     check(Ok(()), |setup| setup.directives = vec![(id(0), 7), (id(2), 7)]);
     check(Err(SetupError::NoSuchNode(id(3))), |setup| setup.directives = vec![(id(0), 7), (id(3), 7)]);
     check(Err(SetupError::NoSuchNode(id(u16::MAX))), |setup| setup.directives = vec![(id(u16::MAX), 7)]);
 }
 
 #[test]
-fn values_are_those_that_an_edit_could_set() {
+fn settings_have_the_same_ranges_as_edits() {
     let policy = |retry_after, give_up_after| ClientPolicy { retry_after, give_up_after };
     check(Err(SetupError::OutOfRange), |setup| setup.network.latency = Latency::Uniform(2, 1));
     check(Err(SetupError::OutOfRange), |setup| setup.network.latency = Latency::Constant(DAY + 1));
@@ -51,18 +51,18 @@ fn values_are_those_that_an_edit_could_set() {
 
 #[test]
 #[should_panic(expected = "p0 sends to p3, which is no node")]
-fn a_message_to_a_client_is_a_mistake_of_the_protocol() {
-    Bench::new(&probe::setup(3, 1)).order(0, letter(3, 1));
+fn sending_to_a_client_panics() {
+    Harness::new(&probe::setup(3, 1)).command(0, packet(3, 1));
 }
 
 #[test]
 #[should_panic(expected = "p0 answers p2, which is no client")]
-fn an_answer_to_a_node_is_a_mistake_of_the_protocol() {
-    Bench::new(&probe::setup(3, 1)).order(0, Order::Answer(2));
+fn replying_to_a_node_panics() {
+    Harness::new(&probe::setup(3, 1)).command(0, Command::Reply(2));
 }
 
 #[test]
 #[should_panic(expected = "p0 answers p4, which is no client")]
-fn an_answer_to_nobody_is_a_mistake_of_the_protocol() {
-    Bench::new(&probe::setup(3, 1)).order(0, Order::Answer(4));
+fn replying_to_an_unknown_process_panics() {
+    Harness::new(&probe::setup(3, 1)).command(0, Command::Reply(4));
 }

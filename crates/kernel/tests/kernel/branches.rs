@@ -1,29 +1,29 @@
 //! Timeline examples: cursor positions, forking, and the preservation of existing branches.
 
-use crate::harness::{id, letter};
-use crate::sketch::probe::{self, Order, Probe};
+use crate::harness::{id, packet};
+use crate::sketch::probe::{self, Command, Probe};
 use consistory_kernel::{
-    BranchId, DiskFate, Edit, EditError, Journal, Latency, MS, MessageAct, Moment, Setup, StepId, Timeline, World,
+    BranchId, DiskOutcome, Edit, EditError, Journal, Latency, MS, MessageAction, Moment, Setup, StepId, Timeline, World,
 };
 
 fn crash(node: u16) -> Edit {
-    Edit::Crash(id(node), DiskFate::Kept)
+    Edit::Crash(id(node), DiskOutcome::Kept)
 }
 
-fn invoke(op: Order) -> Edit {
+fn invoke(op: Command) -> Edit {
     Edit::invoke(id(3), op, Some(id(0)))
 }
 
 /// Returns a timeline in which five packets reach node 1 at exactly 10 ms, and nothing happens afterwards.
 fn ties() -> Timeline {
     let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("valid setup");
-    timeline.edit(invoke(Order::Several((1..=5).map(|tag| letter(1, tag)).collect()))).expect("valid edit");
+    timeline.edit(invoke(Command::Batch((1..=5).map(|tag| packet(1, tag)).collect()))).expect("valid edit");
     timeline.advance(40 * MS);
     timeline
 }
 
-fn read(timeline: &Timeline) -> usize {
-    timeline.world().typed::<Probe>().node(id(1)).expect("the node is up").heard.len() - 1
+fn received(timeline: &Timeline) -> usize {
+    timeline.world().typed::<Probe>().node(id(1)).expect("the node is up").events.len() - 1
 }
 
 #[test]
@@ -31,29 +31,29 @@ fn a_moment_counts_the_events_of_its_time() {
     let mut timeline = ties();
     for ties in [3, 0, 5, 4, 1, 2, Moment::ALL, 0] {
         timeline.seek(Moment { time: 10 * MS, ties });
-        assert_eq!(read(&timeline), 5.min(ties as usize), "{ties}");
+        assert_eq!(received(&timeline), 5.min(ties as usize), "{ties}");
         assert_eq!(timeline.world().time(), 10 * MS);
     }
     timeline.seek(Moment::after(10 * MS - 1));
-    assert_eq!((read(&timeline), timeline.next_time()), (0, Some(10 * MS)));
+    assert_eq!((received(&timeline), timeline.next_time()), (0, Some(10 * MS)));
 }
 
 #[test]
-fn a_moment_at_the_tip_can_be_taken_back() {
+fn a_moment_at_the_tip_can_be_rewound() {
     let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("valid setup");
-    timeline.edit(invoke(Order::Several((1..=5).map(|tag| letter(1, tag)).collect()))).expect("valid edit");
+    timeline.edit(invoke(Command::Batch((1..=5).map(|tag| packet(1, tag)).collect()))).expect("valid edit");
     timeline.advance(10 * MS);
-    assert_eq!(read(&timeline), 5);
+    assert_eq!(received(&timeline), 5);
     timeline.seek(Moment { time: 10 * MS, ties: 2 });
-    assert_eq!(read(&timeline), 2);
+    assert_eq!(received(&timeline), 2);
 }
 
 #[test]
 fn a_moment_between_ties_that_are_not_simulated_yet_can_be_reached() {
     let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("valid setup");
-    timeline.edit(invoke(Order::Several((1..=5).map(|tag| letter(1, tag)).collect()))).expect("valid edit");
+    timeline.edit(invoke(Command::Batch((1..=5).map(|tag| packet(1, tag)).collect()))).expect("valid edit");
     timeline.seek(Moment { time: 10 * MS, ties: 2 });
-    assert_eq!((read(&timeline), timeline.world().moment()), (2, Moment { time: 10 * MS, ties: 2 }));
+    assert_eq!((received(&timeline), timeline.world().moment()), (2, Moment { time: 10 * MS, ties: 2 }));
     timeline.edit(crash(1)).expect("the node is up");
     timeline.advance(20 * MS);
     assert_eq!(timeline.branches().count(), 1);
@@ -67,11 +67,11 @@ fn an_edit_between_ties_replays_between_them() {
     timeline.edit(crash(1)).expect("the node is up");
     timeline.edit(Edit::Restart(id(1))).expect("the node is down");
     timeline.advance(50 * MS);
-    assert_eq!(read(&timeline), 3);
+    assert_eq!(received(&timeline), 3);
     let edits: Vec<_> = timeline.edits().map(|(_, moment, edit)| (moment, edit.clone())).collect();
     assert_eq!(edits[1].0, Moment { time: 10 * MS, ties: 2 });
     assert_eq!(edits[2].0, Moment { time: 10 * MS, ties: 3 });
-    let mut journal = Journal::off();
+    let mut journal = Journal::disabled();
     let mut fresh = World::new(&probe::setup(3, 1), &mut journal).expect("valid setup");
     for (moment, edit) in edits {
         fresh.run_to(moment, &mut journal);
@@ -82,7 +82,7 @@ fn an_edit_between_ties_replays_between_them() {
 }
 
 #[test]
-fn the_clock_can_stand_anywhere_between_events_and_after_the_last() {
+fn the_cursor_can_stop_between_events_and_after_the_last() {
     let mut timeline = ties();
     let steps = timeline.world().steps();
     for time in [30, 5, 20, 39, 40, 11, 1, 25] {
@@ -135,7 +135,7 @@ fn stepping_shows_the_time_of_each_step() {
 }
 
 #[test]
-fn acting_in_the_past_grows_a_branch_and_leaves_the_old_one_as_it_was() {
+fn an_edit_in_the_past_forks_and_preserves_the_old_branch() {
     let setup = Setup { config: 10 * MS, ..probe::setup(3, 1) };
     let mut timeline = Timeline::new(&setup).expect("valid setup");
     timeline.advance(300 * MS);
@@ -161,7 +161,7 @@ fn acting_in_the_past_grows_a_branch_and_leaves_the_old_one_as_it_was() {
 }
 
 #[test]
-fn a_branch_can_leave_before_the_branch_that_the_cursor_is_on_began() {
+fn a_fork_can_precede_the_current_branch() {
     let setup = Setup { config: 10 * MS, ..probe::setup(3, 1) };
     let mut timeline = Timeline::new(&setup).expect("valid setup");
     timeline.advance(300 * MS);
@@ -186,7 +186,7 @@ fn a_branch_can_leave_before_the_branch_that_the_cursor_is_on_began() {
 fn seeking_before_a_branch_shows_the_clock_of_the_past() {
     let mut timeline = ties();
     timeline.advance(100 * MS);
-    timeline.edit(invoke(letter(1, 9))).expect("valid edit");
+    timeline.edit(invoke(packet(1, 9))).expect("valid edit");
     timeline.advance(200 * MS);
     timeline.seek(Moment::after(60 * MS));
     timeline.edit(crash(2)).expect("the node is up");
@@ -198,7 +198,7 @@ fn seeking_before_a_branch_shows_the_clock_of_the_past() {
 }
 
 #[test]
-fn the_next_time_sees_an_edit_that_was_made_before() {
+fn next_time_includes_recorded_edits() {
     let mut timeline = ties();
     timeline.advance(60 * MS);
     timeline.edit(crash(2)).expect("the node is up");
@@ -214,19 +214,19 @@ fn the_next_time_sees_an_edit_that_was_made_before() {
 }
 
 #[test]
-fn an_edit_at_the_time_of_an_event_that_it_makes_happen() {
+fn an_edit_can_tie_with_the_event_it_causes() {
     let mut timeline = Timeline::new(&probe::setup(3, 1)).expect("valid setup");
-    timeline.edit(invoke(letter(1, 1))).expect("valid edit");
+    timeline.edit(invoke(packet(1, 1))).expect("valid edit");
     timeline.advance(5 * MS);
     let act = |act| Edit::NextMessage { from: id(0), to: id(1), kind: None, act };
-    timeline.edit(act(MessageAct::Deliver)).expect("valid edit");
+    timeline.edit(act(MessageAction::Deliver)).expect("valid edit");
     timeline.edit(Edit::Latency(Latency::Constant(0))).expect("valid edit");
-    timeline.edit(invoke(letter(1, 2))).expect("valid edit");
+    timeline.edit(invoke(packet(1, 2))).expect("valid edit");
     let ties: Vec<_> = timeline.edits().map(|(_, moment, _)| moment.ties).collect();
     assert_eq!(ties, [Moment::ALL, Moment::ALL, 1, 2]);
     timeline.advance(20 * MS);
     let expected = timeline.world().digest();
-    assert_eq!(read(&timeline), 2);
+    assert_eq!(received(&timeline), 2);
     for ties in 0..8 {
         timeline.seek(Moment { time: 5 * MS, ties });
         timeline.advance(20 * MS);
@@ -235,7 +235,7 @@ fn an_edit_at_the_time_of_an_event_that_it_makes_happen() {
 }
 
 #[test]
-fn a_cut_budget_changes_no_seek() {
+fn the_keyframe_budget_does_not_affect_seek_results() {
     let setup = Setup { config: 2 * MS, ..probe::setup(3, 1) };
     let digests = |mut timeline: Timeline| {
         timeline.advance(1_000 * MS);
@@ -258,7 +258,7 @@ fn a_cut_budget_changes_no_seek() {
 }
 
 #[test]
-fn an_operation_refused_at_the_tip_leaves_the_cursor_alone() {
+fn a_rejected_edit_does_not_move_the_cursor() {
     let mut timeline = ties();
     assert_eq!(timeline.edit(Edit::Restart(id(0))), Err(EditError::IsUp(id(0))));
     assert_eq!(timeline.world().time(), 40 * MS);

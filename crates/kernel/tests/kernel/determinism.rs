@@ -1,9 +1,9 @@
 //! The same setup and edits produce the same run, and the underlying algorithms are pinned.
 
-use crate::harness::{Bench, id, letter};
+use crate::harness::{Harness, id, packet};
 use crate::sketch::{gossip, probe, two_phase_commit};
 use consistory_kernel::{
-    Chooser, Digest, DiskFate, Edit, Journal, Latency, MS, Moment, Protocol, Purpose, Setup, StepId, World,
+    Chooser, Digest, DiskOutcome, Edit, Journal, Latency, MS, Moment, Protocol, Purpose, Setup, StepId, World,
 };
 
 /// Runs a setup, and returns a description of each step with the digest after it.
@@ -32,7 +32,7 @@ fn commits(seed: u64) -> Vec<(String, u64)> {
     let invoke = || Edit::invoke(id(4), crate::sketch::two_phase_commit::Begin, None);
     let edits = [
         (0, invoke()),
-        (300 * MS, Edit::Crash(id(0), DiskFate::Kept)),
+        (300 * MS, Edit::Crash(id(0), DiskOutcome::Kept)),
         (350 * MS, invoke()),
         (500 * MS, Edit::Restart(id(0))),
         (600 * MS, Edit::Skew(id(1), 100_000)),
@@ -61,14 +61,14 @@ fn another_seed_is_another_run() {
 #[test]
 fn every_edit_is_in_the_digest_even_before_it_has_consequences() {
     let digest_after = |edit: &Edit| {
-        let mut bench = Bench::new(&probe::setup(3, 1));
-        bench.run_to(5 * MS);
-        bench.apply(edit);
-        bench.world.digest()
+        let mut harness = Harness::new(&probe::setup(3, 1));
+        harness.run_to(5 * MS);
+        harness.apply(edit);
+        harness.world.digest()
     };
     let edits = [
-        Edit::Crash(id(0), DiskFate::Kept),
-        Edit::Crash(id(0), DiskFate::Lost),
+        Edit::Crash(id(0), DiskOutcome::Kept),
+        Edit::Crash(id(0), DiskOutcome::Lost),
         Edit::Pause(id(0)),
         Edit::Skew(id(0), 10),
         Edit::Skew(id(0), 11),
@@ -82,8 +82,8 @@ fn every_edit_is_in_the_digest_even_before_it_has_consequences() {
         Edit::Loss(1),
         Edit::Duplication(1),
         Edit::Tune(0, consistory_kernel::Setting::Duration(7)),
-        Edit::invoke(id(3), letter(1, 1), None),
-        Edit::invoke(id(3), letter(1, 2), None),
+        Edit::invoke(id(3), packet(1, 1), None),
+        Edit::invoke(id(3), packet(1, 2), None),
     ];
     let digests: std::collections::BTreeSet<u64> = edits.iter().map(digest_after).collect();
     assert_eq!(digests.len(), edits.len());
@@ -95,15 +95,15 @@ fn one_more_draw_in_one_stream_does_not_shift_the_others() {
     let arrivals = |draws: u8| {
         let mut setup = probe::setup(2, 1);
         setup.network.latency = Latency::Uniform(1, 1_000_000);
-        let mut bench = Bench::new(&setup);
+        let mut harness = Harness::new(&setup);
         for draw in 0..draws {
-            bench.order(0, probe::Order::Arm { timer: 10 + draw, low: 10_000_000, high: 20_000_000 });
-            bench.order(0, probe::Order::Choose("any", 1_000));
+            harness.command(0, probe::Command::Arm { timer: 10 + draw, low: 10_000_000, high: 20_000_000 });
+            harness.command(0, probe::Command::Choose("any", 1_000));
         }
         for tag in 0..20 {
-            bench.order(0, letter(1, tag));
+            harness.command(0, packet(1, tag));
         }
-        let mut arrivals: Vec<_> = bench.world.flights().map(|flight| (flight.id, flight.arrives_at)).collect();
+        let mut arrivals: Vec<_> = harness.world.flights().map(|flight| (flight.id, flight.arrives_at)).collect();
         arrivals.sort_unstable();
         arrivals.into_iter().map(|(_, at)| at).collect::<Vec<_>>()
     };
@@ -152,13 +152,13 @@ fn the_digest_of_a_small_run_is_pinned() {
 #[test]
 fn a_rumour_reaches_a_thousand_nodes_in_the_same_way_each_time() {
     let run = |seed| {
-        let mut journal = Journal::off();
+        let mut journal = Journal::disabled();
         let mut world = World::new(&gossip::setup(1_000, seed), &mut journal).expect("valid setup");
         let edit = Edit::invoke(id(1_000), crate::sketch::gossip::Rumour(7), None);
         world.apply(&edit, &mut journal).expect("the client exists");
         world.run_to(Moment::after(3_000 * MS), &mut journal);
-        assert_eq!(world.reached(), 1 << gossip::EVERYBODY_KNOWS, "{} know", world.monitor().count);
-        assert!(world.findings().is_empty() && world.halted().is_none());
+        assert_eq!(world.reached(), 1 << gossip::ALL_INFORMED, "{} know", world.monitor().count);
+        assert!(world.violations().is_empty() && world.halted().is_none());
         (world.digest(), world.steps(), world.counters())
     };
     assert_eq!(run(1), run(1));

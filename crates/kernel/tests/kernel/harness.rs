@@ -1,9 +1,11 @@
 //! A test harness that sends commands to probe nodes and reads their event logs.
 
-use crate::sketch::probe::{Heard, Order, Probe};
-use consistory_kernel::{Chooser, Edit, Flight, Journal, MessageAct, MessageId, Moment, ProcessId, Setup, Time, World};
+use crate::sketch::probe::{Command, LogEvent, Probe};
+use consistory_kernel::{
+    Chooser, Edit, Flight, Journal, MessageAction, MessageId, Moment, ProcessId, Setup, Time, World,
+};
 
-pub(crate) struct Bench {
+pub(crate) struct Harness {
     pub(crate) world: World<Probe>,
     pub(crate) journal: Journal,
 }
@@ -12,11 +14,11 @@ pub(crate) fn id(number: u16) -> ProcessId {
     ProcessId(number)
 }
 
-pub(crate) fn letter(to: u16, tag: u8) -> Order {
-    Order::Send { to, tag, bytes: 100 }
+pub(crate) fn packet(to: u16, tag: u8) -> Command {
+    Command::Send { to, tag, bytes: 100 }
 }
 
-impl Bench {
+impl Harness {
     pub(crate) fn new(setup: &Setup<Probe>) -> Self {
         Self::with_chooser(setup, Chooser::seeded(setup.seed))
     }
@@ -32,18 +34,18 @@ impl Bench {
     }
 
     /// Makes the first client invoke a command at `node`.
-    pub(crate) fn invoke(&mut self, node: u16, op: Order) {
+    pub(crate) fn invoke(&mut self, node: u16, op: Command) {
         let client = id(self.world.node_count());
         self.apply(&Edit::invoke(client, op, Some(id(node))));
     }
 
     /// Invokes a command and processes all events at the current instant.
-    pub(crate) fn order(&mut self, node: u16, op: Order) {
+    pub(crate) fn command(&mut self, node: u16, op: Command) {
         self.invoke(node, op);
         self.run_to(self.world.time());
     }
 
-    pub(crate) fn act(&mut self, tag: u8, act: MessageAct) {
+    pub(crate) fn act(&mut self, tag: u8, act: MessageAction) {
         let message = self.flight(tag).id;
         self.apply(&Edit::Message(message, act));
     }
@@ -58,30 +60,30 @@ impl Bench {
 
     /// Returns the oldest packet in flight with this tag.
     pub(crate) fn flight(&self, tag: u8) -> &Flight {
-        let mut letters: Vec<_> = self.world.flights().filter(|flight| tag_of(flight) == Some(tag)).collect();
-        letters.sort_by_key(|flight| flight.id);
-        letters.first().expect("such a packet is in flight")
+        let mut packets: Vec<_> = self.world.flights().filter(|flight| tag_of(flight) == Some(tag)).collect();
+        packets.sort_by_key(|flight| flight.id);
+        packets.first().expect("such a packet is in flight")
     }
 
     /// Returns a node's events since its boot, with their local times.
-    pub(crate) fn heard(&self, node: u16) -> Vec<(Time, Heard)> {
-        self.world.node(id(node)).expect("the node is up").heard[1..].to_vec()
+    pub(crate) fn events(&self, node: u16) -> Vec<(Time, LogEvent)> {
+        self.world.node(id(node)).expect("the node is up").events[1..].to_vec()
     }
 
     /// Returns the times and tags of the packets that a node received.
-    pub(crate) fn letters(&self, node: u16) -> Vec<(Time, u8)> {
-        let letters = self.heard(node).into_iter().filter_map(|(time, heard)| match heard {
-            Heard::Message { tag, .. } => Some((time, tag)),
-            Heard::Booted(_) | Heard::Timer(_) | Heard::Order { .. } | Heard::Chosen(_) => None,
+    pub(crate) fn packets(&self, node: u16) -> Vec<(Time, u8)> {
+        let packets = self.events(node).into_iter().filter_map(|(time, events)| match events {
+            LogEvent::Message { tag, .. } => Some((time, tag)),
+            LogEvent::Booted(_) | LogEvent::Timer(_) | LogEvent::Command { .. } | LogEvent::Chosen(_) => None,
         });
-        letters.collect()
+        packets.collect()
     }
 
     /// Returns the times and ids of a node's timers that fired.
     pub(crate) fn timers(&self, node: u16) -> Vec<(Time, u8)> {
-        let timers = self.heard(node).into_iter().filter_map(|(time, heard)| match heard {
-            Heard::Timer(timer) => Some((time, timer)),
-            Heard::Booted(_) | Heard::Message { .. } | Heard::Order { .. } | Heard::Chosen(_) => None,
+        let timers = self.events(node).into_iter().filter_map(|(time, events)| match events {
+            LogEvent::Timer(timer) => Some((time, timer)),
+            LogEvent::Booted(_) | LogEvent::Message { .. } | LogEvent::Command { .. } | LogEvent::Chosen(_) => None,
         });
         timers.collect()
     }
@@ -94,7 +96,7 @@ impl Bench {
 }
 
 pub(crate) fn tag_of(flight: &Flight) -> Option<u8> {
-    flight.body.message().map(|letter| letter.get::<crate::sketch::probe::Letter>().tag)
+    flight.body.message().map(|packet| packet.get::<crate::sketch::probe::Packet>().tag)
 }
 
 /// A message id that no test reaches.

@@ -1,24 +1,24 @@
 //! Interactive choices: a step that makes one is not final until the user answers it.
 
-use crate::harness::{Bench, id};
-use crate::sketch::probe::{self, Heard, Order, Probe};
-use consistory_kernel::{Chooser, Edit, Journal, MS, Moment, Question, ScriptedChoice, Timeline, World};
+use crate::harness::{Harness, id};
+use crate::sketch::probe::{self, Command, LogEvent, Probe};
+use consistory_kernel::{Chooser, Edit, Journal, MS, Moment, PendingChoice, ScriptedChoice, Timeline, World};
 
 fn ask(keys: &[&'static str]) -> Edit {
-    let op = Order::Several(keys.iter().map(|key| Order::Choose(key, 10)).collect());
+    let op = Command::Batch(keys.iter().map(|key| Command::Choose(key, 10)).collect());
     Edit::invoke(id(2), op, Some(id(0)))
 }
 
 fn choices(world: &World<Probe>) -> Vec<u32> {
-    let heard = world.node(id(0)).expect("the node is up").heard.iter().filter_map(|(_, heard)| match heard {
-        Heard::Chosen(option) => Some(*option),
-        Heard::Booted(_) | Heard::Message { .. } | Heard::Timer(_) | Heard::Order { .. } => None,
+    let events = world.node(id(0)).expect("the node is up").events.iter().filter_map(|(_, events)| match events {
+        LogEvent::Chosen(option) => Some(*option),
+        LogEvent::Booted(_) | LogEvent::Message { .. } | LogEvent::Timer(_) | LogEvent::Command { .. } => None,
     });
-    heard.collect()
+    events.collect()
 }
 
-fn question(key: &'static str) -> Question {
-    Question { process: id(0), key, options: 10 }
+fn question(key: &'static str) -> PendingChoice {
+    PendingChoice { process: id(0), key, options: 10 }
 }
 
 fn answer(key: &'static str, option: u32) -> Edit {
@@ -26,58 +26,58 @@ fn answer(key: &'static str, option: u32) -> Edit {
 }
 
 #[test]
-fn a_world_that_asks_is_discarded_and_its_clone_goes_on_with_the_answer() {
-    let mut bench = Bench::with_chooser(&probe::setup(2, 1), Chooser::human(1, Vec::new()));
-    bench.apply(&ask(&["a", "b", "a"]));
+fn a_trial_step_reveals_each_pending_choice_in_order() {
+    let mut harness = Harness::with_chooser(&probe::setup(2, 1), Chooser::human(1, Vec::new()));
+    harness.apply(&ask(&["a", "b", "a"]));
     for (key, option) in [("a", 4), ("b", 5), ("a", 6)] {
-        let mut trial = bench.world.clone();
-        assert!(trial.step(&mut Journal::off()));
-        assert_eq!(trial.asked(), Some(question(key)), "questions come in the order in which the step asks");
-        bench.apply(&answer(key, option));
-        assert_eq!(bench.world.asked(), None);
+        let mut trial = harness.world.clone();
+        assert!(trial.step(&mut Journal::disabled()));
+        assert_eq!(trial.pending_choice(), Some(question(key)), "questions come in the order in which the step asks");
+        harness.apply(&answer(key, option));
+        assert_eq!(harness.world.pending_choice(), None);
     }
-    bench.run_to(1);
-    assert_eq!(bench.world.asked(), None);
-    assert_eq!(choices(&bench.world), [4, 5, 6]);
+    harness.run_to(1);
+    assert_eq!(harness.world.pending_choice(), None);
+    assert_eq!(choices(&harness.world), [4, 5, 6]);
 }
 
 #[test]
-fn a_question_that_nobody_answered_is_not_asked_by_later_steps() {
-    let mut bench = Bench::with_chooser(&probe::setup(2, 1), Chooser::human(1, Vec::new()));
-    bench.order(0, Order::Several(vec![Order::Choose("a", 10), Order::Arm { timer: 3, low: 5, high: 5 }]));
-    assert_eq!(choices(&bench.world), [0], "the first option is the provisional result");
-    bench.run_to(MS);
-    assert_eq!(bench.timers(0), [(5, 3)]);
-    assert_eq!(bench.world.asked(), None);
+fn an_unanswered_choice_is_cleared_by_the_next_step() {
+    let mut harness = Harness::with_chooser(&probe::setup(2, 1), Chooser::human(1, Vec::new()));
+    harness.command(0, Command::Batch(vec![Command::Choose("a", 10), Command::Arm { timer: 3, low: 5, high: 5 }]));
+    assert_eq!(choices(&harness.world), [0], "the first option is the provisional result");
+    harness.run_to(MS);
+    assert_eq!(harness.timers(0), [(5, 3)]);
+    assert_eq!(harness.world.pending_choice(), None);
 }
 
 #[test]
 fn everything_but_choices_comes_from_the_seed() {
     let run = |chooser| {
-        let mut bench = Bench::with_chooser(&probe::setup(2, 1), chooser);
-        bench.order(0, Order::Arm { timer: 3, low: 0, high: 1_000_000 });
-        bench.world.digest()
+        let mut harness = Harness::with_chooser(&probe::setup(2, 1), chooser);
+        harness.command(0, Command::Arm { timer: 3, low: 0, high: 1_000_000 });
+        harness.world.digest()
     };
     assert_eq!(run(Chooser::human(8, Vec::new())), run(Chooser::seeded(8)));
     assert_ne!(run(Chooser::human(8, Vec::new())), run(Chooser::seeded(9)));
 }
 
 #[test]
-fn a_timeline_stands_still_before_a_step_that_asks() {
+fn a_timeline_stops_before_a_pending_choice() {
     let mut timeline = Timeline::with_chooser(&probe::setup(2, 1), Chooser::human(1, Vec::new())).expect("valid setup");
     timeline.advance(10 * MS);
     timeline.edit(ask(&["a", "b"])).expect("the client exists");
     for (key, option) in [("a", 4), ("b", 5)] {
         timeline.advance(50 * MS);
         assert_eq!(timeline.world().time(), 10 * MS, "the clock waits for the answer too");
-        assert_eq!(timeline.asked(), Some(question(key)));
+        assert_eq!(timeline.pending_choice(), Some(question(key)));
         assert!(!timeline.step_forward());
         assert!(choices(timeline.world().typed()).is_empty());
         timeline.edit(answer(key, option)).expect("the node exists");
-        assert_eq!(timeline.asked(), None);
+        assert_eq!(timeline.pending_choice(), None);
     }
     timeline.advance(50 * MS);
-    assert_eq!((timeline.asked(), timeline.world().time()), (None, 50 * MS));
+    assert_eq!((timeline.pending_choice(), timeline.world().time()), (None, 50 * MS));
     assert_eq!(choices(timeline.world().typed()), [4, 5]);
     assert_eq!(timeline.branches().count(), 1, "answering does not fork");
     let digest = timeline.world().digest();

@@ -1,9 +1,9 @@
 //! Reaching a limit halts the run with a visible mark, and never hangs.
 
-use crate::harness::{Bench, id, letter};
-use crate::sketch::probe::{self, Order, Probe};
+use crate::harness::{Harness, id, packet};
+use crate::sketch::probe::{self, Command, Probe};
 use consistory_kernel::{
-    ClientPolicy, DiskFate, Edit, EditError, Fact, Latency, Limit, Limits, MS, MarkKind, Moment, Setup, StepId,
+    ClientPolicy, DiskOutcome, Edit, EditError, Fact, Latency, Limit, Limits, MS, MarkKind, Moment, Setup, StepId,
     Timeline,
 };
 
@@ -12,80 +12,80 @@ fn limited(limits: Limits) -> Setup<Probe> {
 }
 
 /// Checks that the run has halted, has recorded that once, and now only advances its clock.
-fn check_ended(bench: &mut Bench, limit: Limit, word: &'static str) {
-    assert_eq!(bench.world.halted(), Some(limit));
-    let (digest, steps) = (bench.world.digest(), bench.world.steps());
-    assert!(!bench.step());
-    assert_eq!(bench.world.next_time(), None);
-    bench.run_to(10_000_000 * MS);
-    assert_eq!((bench.world.digest(), bench.world.steps()), (digest, steps));
-    let edit = Edit::Crash(id(0), DiskFate::Kept);
-    assert_eq!(bench.world.apply(&edit, &mut bench.journal), Err(EditError::Halted));
-    let told: Vec<_> = bench.journal.marked().filter(|note| note.mark == Some(MarkKind::Finding)).collect();
-    assert_eq!(told.len(), 1);
-    assert_eq!((told[0].key, told[0].step), ("kernel.halted", StepId(steps.0 - 1)));
-    assert_eq!(bench.journal.facts_of(told[0]), [("limit", Fact::Word(word))]);
-    assert_eq!(bench.last_notes().last(), Some(&"kernel.halted"), "it belongs to the last step");
+fn check_ended(harness: &mut Harness, limit: Limit, word: &'static str) {
+    assert_eq!(harness.world.halted(), Some(limit));
+    let (digest, steps) = (harness.world.digest(), harness.world.steps());
+    assert!(!harness.step());
+    assert_eq!(harness.world.next_time(), None);
+    harness.run_to(10_000_000 * MS);
+    assert_eq!((harness.world.digest(), harness.world.steps()), (digest, steps));
+    let edit = Edit::Crash(id(0), DiskOutcome::Kept);
+    assert_eq!(harness.world.apply(&edit, &mut harness.journal), Err(EditError::Halted));
+    let marks: Vec<_> = harness.journal.marked().filter(|note| note.mark == Some(MarkKind::Finding)).collect();
+    assert_eq!(marks.len(), 1);
+    assert_eq!((marks[0].key, marks[0].step), ("kernel.halted", StepId(steps.0 - 1)));
+    assert_eq!(harness.journal.facts_of(marks[0]), [("limit", Fact::Word(word))]);
+    assert_eq!(harness.last_notes().last(), Some(&"kernel.halted"), "it belongs to the last step");
 }
 
 #[test]
 fn steps() {
-    let mut bench = Bench::new(&Setup { config: MS, ..limited(Limits { steps: 500, ..Limits::default() }) });
-    bench.run_to(10_000_000 * MS);
-    assert_eq!(bench.world.steps(), StepId(500));
-    check_ended(&mut bench, Limit::Steps, "kernel.limit.steps");
+    let mut harness = Harness::new(&Setup { config: MS, ..limited(Limits { steps: 500, ..Limits::default() }) });
+    harness.run_to(10_000_000 * MS);
+    assert_eq!(harness.world.steps(), StepId(500));
+    check_ended(&mut harness, Limit::Steps, "kernel.limit.steps");
 }
 
 #[test]
 fn steps_when_no_time_passes() {
     let mut setup = limited(Limits { steps: 500, ..Limits::default() });
     setup.policy = ClientPolicy { retry_after: 0, give_up_after: MS };
-    let mut bench = Bench::new(&setup);
-    bench.invoke(0, Order::Ignore);
-    bench.run_to(MS);
-    check_ended(&mut bench, Limit::Steps, "kernel.limit.steps");
+    let mut harness = Harness::new(&setup);
+    harness.invoke(0, Command::Ignore);
+    harness.run_to(MS);
+    check_ended(&mut harness, Limit::Steps, "kernel.limit.steps");
 }
 
 #[test]
 fn scheduled() {
-    let mut bench = Bench::new(&limited(Limits { scheduled: 100, ..Limits::default() }));
-    bench.apply(&Edit::Latency(Latency::Constant(1_000 * MS)));
+    let mut harness = Harness::new(&limited(Limits { scheduled: 100, ..Limits::default() }));
+    harness.apply(&Edit::Latency(Latency::Constant(1_000 * MS)));
     for _ in 0..20 {
-        if bench.world.halted().is_none() {
-            bench.order(0, Order::Several(vec![letter(1, 1); 9]));
+        if harness.world.halted().is_none() {
+            harness.command(0, Command::Batch(vec![packet(1, 1); 9]));
         }
     }
-    check_ended(&mut bench, Limit::Scheduled, "kernel.limit.scheduled");
+    check_ended(&mut harness, Limit::Scheduled, "kernel.limit.scheduled");
 }
 
 #[test]
-fn scheduled_at_a_node_that_does_not_wake_up() {
+fn scheduled_at_a_paused_node() {
     let mut setup = limited(Limits { scheduled: 100, ..Limits::default() });
     setup.config = 5 * MS;
-    let mut bench = Bench::new(&setup);
-    bench.apply(&Edit::Pause(id(1)));
-    bench.run_to(10_000_000 * MS);
-    assert!(bench.world.steps().0 < 2_000, "{:?}", bench.world.steps());
-    check_ended(&mut bench, Limit::Scheduled, "kernel.limit.scheduled");
+    let mut harness = Harness::new(&setup);
+    harness.apply(&Edit::Pause(id(1)));
+    harness.run_to(10_000_000 * MS);
+    assert!(harness.world.steps().0 < 2_000, "{:?}", harness.world.steps());
+    check_ended(&mut harness, Limit::Scheduled, "kernel.limit.scheduled");
 }
 
 #[test]
 fn effects() {
-    let mut bench = Bench::new(&limited(Limits { effects: 10, ..Limits::default() }));
-    bench.order(0, Order::Several(vec![letter(1, 1); 9]));
-    assert_eq!(bench.world.halted(), None, "ten effects, including the response");
-    bench.order(0, Order::Several(vec![letter(1, 1); 10]));
-    check_ended(&mut bench, Limit::Effects, "kernel.limit.effects");
+    let mut harness = Harness::new(&limited(Limits { effects: 10, ..Limits::default() }));
+    harness.command(0, Command::Batch(vec![packet(1, 1); 9]));
+    assert_eq!(harness.world.halted(), None, "ten effects, including the response");
+    harness.command(0, Command::Batch(vec![packet(1, 1); 10]));
+    check_ended(&mut harness, Limit::Effects, "kernel.limit.effects");
 }
 
 #[test]
 fn waiting_operations_are_refused() {
-    let mut bench = Bench::new(&limited(Limits { waiting: 2, ..Limits::default() }));
-    let invoke = Edit::invoke(id(3), Order::Ignore, None);
-    (0..3).for_each(|_| bench.apply(&invoke));
-    let digest = bench.world.digest();
-    assert_eq!(bench.world.apply(&invoke, &mut bench.journal), Err(EditError::TooManyWaiting(id(3))));
-    assert_eq!((bench.world.digest(), bench.world.halted()), (digest, None), "the run continues");
+    let mut harness = Harness::new(&limited(Limits { waiting: 2, ..Limits::default() }));
+    let invoke = Edit::invoke(id(3), Command::Ignore, None);
+    (0..3).for_each(|_| harness.apply(&invoke));
+    let digest = harness.world.digest();
+    assert_eq!(harness.world.apply(&invoke, &mut harness.journal), Err(EditError::TooManyWaiting(id(3))));
+    assert_eq!((harness.world.digest(), harness.world.halted()), (digest, None), "the run continues");
 }
 
 #[test]
@@ -100,7 +100,7 @@ fn a_timeline_ends_at_a_limit_and_can_be_scrubbed() {
     assert!(timeline.step_back());
     assert_eq!((timeline.world().steps(), timeline.world().halted()), (StepId(499), None));
     timeline.seek(Moment::after(20 * MS));
-    timeline.edit(Edit::Crash(id(0), DiskFate::Kept)).expect("the past can be changed");
+    timeline.edit(Edit::Crash(id(0), DiskOutcome::Kept)).expect("the past can be changed");
     timeline.advance(30 * MS);
     assert_eq!((timeline.world().halted(), timeline.branches().count()), (None, 2));
 }

@@ -3,8 +3,8 @@
 use crate::harness::id;
 use crate::sketch::two_phase_commit::{self, Commit, Entry, Mutant};
 use consistory_kernel::{
-    Chooser, DiskFate, Edit, Journal, MS, MessageAct, Moment, OperationStage, Outcome, ScriptedChoice, Setup, StepId,
-    World,
+    Chooser, DiskOutcome, Edit, Journal, MS, MessageAction, Moment, OperationStage, Outcome, ScriptedChoice, Setup,
+    StepId, World,
 };
 
 fn start(setup: &Setup<Commit>, chooser: Chooser) -> (World<Commit>, Journal) {
@@ -46,7 +46,7 @@ fn all_yes_commits_everywhere_and_one_no_aborts_everywhere() {
 }
 
 #[test]
-fn an_answer_tells_how_many_messages_it_took() {
+fn a_response_reports_its_message_delays() {
     let (mut world, mut journal) = start(&two_phase_commit::setup(3, 1), votes(&[0, 0]));
     world.apply(&invoke(), &mut journal).expect("the client exists");
     world.run_to(Moment::after(200 * MS), &mut journal);
@@ -55,7 +55,7 @@ fn an_answer_tells_how_many_messages_it_took() {
 }
 
 #[test]
-fn an_adversary_keeps_anything_from_being_decided_and_loses_nothing() {
+fn the_adversary_prevents_a_commit_without_losing_messages() {
     for adversary in [false, true] {
         let (mut world, mut journal) = start(&two_phase_commit::setup(3, 1), votes(&[0, 0]));
         world.apply(&Edit::Adversary(adversary), &mut journal).expect("always valid");
@@ -69,7 +69,7 @@ fn an_adversary_keeps_anything_from_being_decided_and_loses_nothing() {
 }
 
 #[test]
-fn whom_an_adversary_leaves_alone_decides() {
+fn disabling_the_adversary_allows_a_commit() {
     let (mut world, mut journal) = start(&two_phase_commit::setup(3, 1), votes(&[0, 0]));
     for adversary in [Edit::Adversary(true), Edit::Adversary(false)] {
         world.apply(&adversary, &mut journal).expect("always valid");
@@ -80,7 +80,7 @@ fn whom_an_adversary_leaves_alone_decides() {
 }
 
 #[test]
-fn an_adversary_that_comes_too_late_delays_nothing() {
+fn the_adversary_delays_nothing_after_the_decision() {
     let run = |adversary: bool| {
         let (mut world, mut journal) = start(&two_phase_commit::setup(3, 1), votes(&[0, 0]));
         world.apply(&invoke(), &mut journal).expect("the client exists");
@@ -96,13 +96,13 @@ fn an_adversary_that_comes_too_late_delays_nothing() {
 }
 
 #[test]
-fn a_participant_in_doubt_asks_until_the_coordinator_is_back() {
+fn an_in_doubt_participant_blocks_until_the_coordinator_recovers() {
     let (mut world, mut journal) = start(&two_phase_commit::setup(3, 1), votes(&[0, 0]));
     world.apply(&invoke(), &mut journal).expect("the client exists");
     while !world.disk(id(1)).expect("it is a node").0.contains_key(&(id(3), 1)) {
         assert!(world.step(&mut journal));
     }
-    world.apply(&Edit::Crash(id(0), DiskFate::Kept), &mut journal).expect("the node is up");
+    world.apply(&Edit::Crash(id(0), DiskOutcome::Kept), &mut journal).expect("the node is up");
     world.run_to(Moment::after(1_000 * MS), &mut journal);
     assert_eq!(world.node(id(1)).expect("the node is up").log[&(id(3), 1)], Entry::Prepared, "it may not decide alone");
     world.apply(&Edit::Restart(id(0)), &mut journal).expect("the node is down");
@@ -113,7 +113,7 @@ fn a_participant_in_doubt_asks_until_the_coordinator_is_back() {
 }
 
 #[test]
-fn whatever_is_lost_or_crashes_nobody_commits_what_another_aborts() {
+fn atomicity_holds_under_loss_and_crashes() {
     let mut reached = 0;
     for seed in 0..60 {
         let mut setup = two_phase_commit::setup(3, seed);
@@ -126,12 +126,12 @@ fn whatever_is_lost_or_crashes_nobody_commits_what_another_aborts() {
             world.apply(&invoke(), &mut journal).expect("the client exists");
             let victim = id(u16::try_from((seed + round) % 3).expect("fits in u16"));
             world.run_to(Moment::after(at + (seed * 7 + round * 11) % 80 * MS), &mut journal);
-            world.apply(&Edit::Crash(victim, DiskFate::Kept), &mut journal).expect("the node is up");
+            world.apply(&Edit::Crash(victim, DiskOutcome::Kept), &mut journal).expect("the node is up");
             world.run_to(Moment::after(at + 200 * MS), &mut journal);
             world.apply(&Edit::Restart(victim), &mut journal).expect("the node is down");
         }
         world.run_to(Moment::after(8_000 * MS), &mut journal);
-        assert_eq!(world.findings(), [], "seed {seed}");
+        assert_eq!(world.violations(), [], "seed {seed}");
         reached |= world.reached();
     }
     assert_eq!(reached, 1 << two_phase_commit::COMMITTED | 1 << two_phase_commit::ABORTED, "both outcomes were met");
@@ -139,7 +139,7 @@ fn whatever_is_lost_or_crashes_nobody_commits_what_another_aborts() {
 
 #[test]
 fn a_vote_that_is_not_forced_to_disk_breaks_atomicity() {
-    let mut finding = None;
+    let mut violation = None;
     for mutants in [0, 1 << Mutant::VoteNotForced as u8] {
         let setup = Setup { mutants, ..two_phase_commit::setup(3, 1) };
         // The second participant is scripted to vote no on the duplicate of its Prepare.
@@ -149,19 +149,19 @@ fn a_vote_that_is_not_forced_to_disk_breaks_atomicity() {
             .expect("valid edit");
         world.apply(&invoke(), &mut journal).expect("the client exists");
         let copy = |act| Edit::NextMessage { from: id(0), to: id(2), kind: Some(0), act };
-        world.apply(&copy(MessageAct::Duplicate), &mut journal).expect("both are nodes");
+        world.apply(&copy(MessageAction::Duplicate), &mut journal).expect("both are nodes");
         while world.reached() & 1 << two_phase_commit::COMMITTED == 0 {
             hold_copy(&mut world, &mut journal);
             assert!(world.step(&mut journal));
         }
-        world.apply(&Edit::Crash(id(2), DiskFate::Kept), &mut journal).expect("the node is up");
+        world.apply(&Edit::Crash(id(2), DiskOutcome::Kept), &mut journal).expect("the node is up");
         world.apply(&Edit::Restart(id(2)), &mut journal).expect("the node is down");
-        world.apply(&copy(MessageAct::Release), &mut journal).expect("both are nodes");
-        world.apply(&copy(MessageAct::Deliver), &mut journal).expect("both are nodes");
+        world.apply(&copy(MessageAction::Release), &mut journal).expect("both are nodes");
+        world.apply(&copy(MessageAction::Deliver), &mut journal).expect("both are nodes");
         world.run_to(Moment::after(300 * MS), &mut journal);
-        finding = world.findings().first().map(|finding| (mutants, finding.property));
+        violation = world.violations().first().map(|violation| (mutants, violation.property));
     }
-    assert_eq!(finding, Some((1, two_phase_commit::ATOMICITY)), "and only the mutant breaks it");
+    assert_eq!(violation, Some((1, two_phase_commit::ATOMICITY)), "and only the mutant breaks it");
 }
 
 /// Holds the duplicate of the Prepare until the test releases it.
@@ -170,6 +170,6 @@ fn hold_copy(world: &mut World<Commit>, journal: &mut Journal) {
         flight.copy_of.is_some() && flight.to == id(2) && !matches!(flight.fate, consistory_kernel::Fate::Held { .. })
     });
     if let Some(id) = copy.map(|flight| flight.id) {
-        world.apply(&Edit::Message(id, MessageAct::Hold), journal).expect("it is in flight");
+        world.apply(&Edit::Message(id, MessageAction::Hold), journal).expect("it is in flight");
     }
 }

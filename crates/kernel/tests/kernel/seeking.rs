@@ -1,9 +1,9 @@
 //! After random edits at random moments, every cursor position gives the same world as a fresh replay.
 
-use crate::harness::{id, letter};
-use crate::sketch::probe::{self, Notebook, Order, Probe};
+use crate::harness::{id, packet};
+use crate::sketch::probe::{self, Command, EventLog, Probe};
 use consistory_kernel::{
-    BranchId, DiskFate, Edit, Journal, Latency, MS, MessageAct, Moment, Setup, StepId, Time, Timeline, World,
+    BranchId, DiskOutcome, Edit, Journal, Latency, MS, MessageAction, Moment, Setup, StepId, Time, Timeline, World,
 };
 use proptest::prelude::*;
 
@@ -11,7 +11,7 @@ use proptest::prelude::*;
 #[derive(Debug, PartialEq)]
 struct Snapshot {
     digest: u64,
-    nodes: Vec<Option<Notebook>>,
+    nodes: Vec<Option<EventLog>>,
     network: consistory_kernel::Network,
     time: Time,
     ties: u32,
@@ -26,7 +26,7 @@ type Edits = Vec<(StepId, Moment, Edit)>;
 
 /// Replays from scratch and returns the world after every step, indexed by step count.
 fn replay(setup: &Setup<Probe>, edits: &Edits, until: Time) -> Vec<Snapshot> {
-    let mut journal = Journal::off();
+    let mut journal = Journal::disabled();
     let mut world = World::new(setup, &mut journal).expect("valid setup");
     let boots = usize::from(world.node_count());
     let mut snapshots: Vec<_> = (0..=boots).map(|_| snapshot(&world, 0)).collect();
@@ -77,15 +77,15 @@ fn action() -> impl Strategy<Value = Action> {
         1 => (0..8_u8).prop_map(Action::Forward),
         2 => (0..8_u8).prop_map(Action::Back),
         1 => (0..6_u32).prop_map(Action::Switch),
-        6 => (0..20_u8, 0..4_u16).prop_map(|(what, node)| Action::Edit(what, node)),
+        6 => (0..20_u8, 0..4_u16).prop_map(|(kind, node)| Action::Edit(kind, node)),
     ]
 }
 
-fn edit(what: u8, node: u16) -> Edit {
+fn edit(kind: u8, node: u16) -> Edit {
     let (one, other) = (id(node), id((node + 1) % 4));
     let next = |act| Edit::NextMessage { from: one, to: other, kind: None, act };
-    match what {
-        0 | 1 => Edit::Crash(one, if what == 0 { DiskFate::Kept } else { DiskFate::Lost }),
+    match kind {
+        0 | 1 => Edit::Crash(one, if kind == 0 { DiskOutcome::Kept } else { DiskOutcome::Lost }),
         2 | 3 => Edit::Restart(one),
         4 => Edit::Pause(one),
         5 => Edit::Resume(one),
@@ -93,17 +93,17 @@ fn edit(what: u8, node: u16) -> Edit {
         7 => Edit::Partition(vec![vec![one, other]]),
         8 => Edit::Heal,
         9 => Edit::Rearm(one, 3 * MS),
-        10 => next(MessageAct::Hold),
-        11 => next(MessageAct::Release),
-        12 => next(MessageAct::Deliver),
-        13 => next(MessageAct::Drop),
-        14 => next(MessageAct::Delay(4 * MS)),
+        10 => next(MessageAction::Hold),
+        11 => next(MessageAction::Release),
+        12 => next(MessageAction::Deliver),
+        13 => next(MessageAction::Drop),
+        14 => next(MessageAction::Delay(4 * MS)),
         15 => Edit::Latency(Latency::Constant(MS * u64::from(node))),
         16 => Edit::Loss(100_000 * u32::from(node)),
         17 => Edit::SlowDisk(one, 3 * MS),
         _ => {
-            let letters = (0..4).map(|tag| letter((node + 1) % 4, tag)).chain([Order::Persist(1)]).collect();
-            Edit::invoke(id(4), Order::Several(letters), Some(one))
+            let packets = (0..4).map(|tag| packet((node + 1) % 4, tag)).chain([Command::Persist(1)]).collect();
+            Edit::invoke(id(4), Command::Batch(packets), Some(one))
         }
     }
 }
@@ -164,7 +164,7 @@ impl Model {
             Action::Forward(count) => self.forward(count),
             Action::Back(count) => self.back(count),
             Action::Switch(branch) => self.switch(branch),
-            Action::Edit(what, node) => self.edit(edit(what, node)),
+            Action::Edit(kind, node) => self.edit(edit(kind, node)),
         }
     }
 

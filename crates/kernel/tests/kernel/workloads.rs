@@ -1,7 +1,7 @@
 //! Client workloads: pacing, operation mix, target selection and timeouts.
 
-use crate::harness::{Bench, id};
-use crate::sketch::probe::{self, Heard, Order};
+use crate::harness::{Harness, id};
+use crate::sketch::probe::{self, Command, LogEvent};
 use consistory_kernel::{
     ClientPolicy, Edit, EditError, Latency, MS, OpKind, OperationStage, Outcome, Pace, Target, Time, Workload,
 };
@@ -14,16 +14,16 @@ fn workload(pace: Pace) -> Workload {
     Workload { weights: [1, 1, 0, 0], keys: 2, pace, target: Target::Last, operations: None }
 }
 
-fn working(workload: Workload) -> Bench {
-    let mut bench = Bench::new(&probe::setup(2, 1));
-    bench.apply(&Edit::Workload(id(CLIENT), Some(Rc::new(workload))));
-    bench
+fn with_workload(workload: Workload) -> Harness {
+    let mut harness = Harness::new(&probe::setup(2, 1));
+    harness.apply(&Edit::Workload(id(CLIENT), Some(Rc::new(workload))));
+    harness
 }
 
-fn invoked(bench: &Bench) -> Vec<(Time, Order)> {
-    let events = bench.journal.operations().iter();
+fn invoked(harness: &Harness) -> Vec<(Time, Command)> {
+    let events = harness.journal.operations().iter();
     let invoked = events.filter_map(|event| match &event.stage {
-        OperationStage::Invoked(op) => Some((event.time, op.get::<Order>().clone())),
+        OperationStage::Invoked(op) => Some((event.time, op.get::<Command>().clone())),
         OperationStage::Ended(_) => None,
     });
     invoked.collect()
@@ -31,68 +31,70 @@ fn invoked(bench: &Bench) -> Vec<(Time, Order)> {
 
 #[test]
 fn a_closed_loop_thinks_between_operations() {
-    let mut bench = working(workload(Pace::Think(Latency::Constant(30 * MS))));
-    bench.apply(&Edit::Slow(id(0), 20 * MS));
-    bench.apply(&Edit::Slow(id(1), 20 * MS));
-    bench.run_to(170 * MS);
-    let times: Vec<Time> = invoked(&bench).into_iter().map(|(time, _)| time).collect();
+    let mut harness = with_workload(workload(Pace::Think(Latency::Constant(30 * MS))));
+    harness.apply(&Edit::Slow(id(0), 20 * MS));
+    harness.apply(&Edit::Slow(id(1), 20 * MS));
+    harness.run_to(170 * MS);
+    let times: Vec<Time> = invoked(&harness).into_iter().map(|(time, _)| time).collect();
     assert_eq!(times, [30 * MS, 80 * MS, 130 * MS]);
 }
 
 #[test]
 fn an_open_loop_does_not_wait() {
-    let mut bench = working(workload(Pace::Every(Latency::Constant(30 * MS))));
-    bench.apply(&Edit::Pause(id(0)));
-    bench.run_to(100 * MS);
-    let client = bench.world.client(id(CLIENT)).expect("it exists");
-    assert_eq!((invoked(&bench).len(), client.queue.len()), (1, 2));
+    let mut harness = with_workload(workload(Pace::Every(Latency::Constant(30 * MS))));
+    harness.apply(&Edit::Pause(id(0)));
+    harness.run_to(100 * MS);
+    let client = harness.world.client(id(CLIENT)).expect("it exists");
+    assert_eq!((invoked(&harness).len(), client.queue.len()), (1, 2));
 }
 
 #[test]
 fn values_are_unique_and_the_mix_is_drawn() {
-    let mut bench = working(workload(Pace::Think(Latency::Constant(MS))));
-    bench.run_to(1_000 * MS);
-    let invoked = invoked(&bench);
-    let written: Vec<u32> =
-        invoked.iter().filter_map(|(_, op)| if let Order::Persist(value) = op { Some(*value) } else { None }).collect();
+    let mut harness = with_workload(workload(Pace::Think(Latency::Constant(MS))));
+    harness.run_to(1_000 * MS);
+    let invoked = invoked(&harness);
+    let written: Vec<u32> = invoked
+        .iter()
+        .filter_map(|(_, op)| if let Command::Persist(value) = op { Some(*value) } else { None })
+        .collect();
     assert!((400..600).contains(&written.len()) && invoked.len() > 900, "{} of {}", written.len(), invoked.len());
     assert!(written.is_sorted_by(|one, other| one < other));
-    let keys = |wanted| invoked.iter().filter(|(_, op)| *op == Order::Disarm(wanted)).count();
+    let keys = |wanted| invoked.iter().filter(|(_, op)| *op == Command::Disarm(wanted)).count();
     assert!(keys(0) > 150 && keys(1) > 150 && keys(2) == 0);
 }
 
 #[test]
-fn it_asks_whom_it_is_told_to() {
-    let asked = |target, node: u16| {
-        let mut bench =
-            working(Workload { target, operations: Some(40), ..workload(Pace::Think(Latency::Constant(MS))) });
-        bench.run_to(500 * MS);
-        bench.heard(node).iter().filter(|(_, heard)| matches!(heard, Heard::Order { .. })).count()
+fn requests_go_to_the_configured_target() {
+    let contacted = |target, node: u16| {
+        let mut harness =
+            with_workload(Workload { target, operations: Some(40), ..workload(Pace::Think(Latency::Constant(MS))) });
+        harness.run_to(500 * MS);
+        harness.events(node).iter().filter(|(_, events)| matches!(events, LogEvent::Command { .. })).count()
     };
     // The client's first target is the first node.
-    assert_eq!((asked(Target::Node(id(1)), 0), asked(Target::Node(id(1)), 1)), (0, 40));
-    assert_eq!((asked(Target::Last, 0), asked(Target::Last, 1)), (40, 0));
-    assert!((10..30).contains(&asked(Target::Any, 0)));
+    assert_eq!((contacted(Target::Node(id(1)), 0), contacted(Target::Node(id(1)), 1)), (0, 40));
+    assert_eq!((contacted(Target::Last, 0), contacted(Target::Last, 1)), (40, 0));
+    assert!((10..30).contains(&contacted(Target::Any, 0)));
 }
 
 #[test]
-fn it_stops_when_its_count_is_reached_or_when_it_is_told() {
+fn a_workload_ends_at_its_count_or_when_stopped() {
     let pace = Pace::Think(Latency::Constant(MS));
-    let mut bench = working(Workload { operations: Some(3), ..workload(pace.clone()) });
-    bench.run_to(100 * MS);
-    assert_eq!(invoked(&bench).len(), 3);
-    let mut bench = working(workload(pace));
-    bench.run_to(10 * MS);
-    let count = invoked(&bench).len();
-    bench.apply(&Edit::Workload(id(CLIENT), None));
-    bench.run_to(100 * MS);
-    assert_eq!(invoked(&bench).len(), count);
+    let mut harness = with_workload(Workload { operations: Some(3), ..workload(pace.clone()) });
+    harness.run_to(100 * MS);
+    assert_eq!(invoked(&harness).len(), 3);
+    let mut harness = with_workload(workload(pace));
+    harness.run_to(10 * MS);
+    let count = invoked(&harness).len();
+    harness.apply(&Edit::Workload(id(CLIENT), None));
+    harness.run_to(100 * MS);
+    assert_eq!(invoked(&harness).len(), count);
 }
 
 #[test]
-fn what_a_client_cannot_ask_is_refused() {
-    let bench = Bench::new(&probe::setup(2, 1));
-    let check = |workload| bench.world.check(&Edit::Workload(id(CLIENT), Some(Rc::new(workload))));
+fn invalid_workloads_are_rejected() {
+    let harness = Harness::new(&probe::setup(2, 1));
+    let check = |workload| harness.world.check(&Edit::Workload(id(CLIENT), Some(Rc::new(workload))));
     let plain = workload(Pace::Think(Latency::Constant(MS)));
     assert_eq!(check(plain.clone()), Ok(()));
     let lists = Workload { weights: [1, 0, 0, 1], ..plain.clone() };
@@ -103,17 +105,17 @@ fn what_a_client_cannot_ask_is_refused() {
 }
 
 #[test]
-fn each_client_has_its_own_patience() {
-    let mut bench = Bench::new(&probe::setup(2, 2));
+fn each_client_has_its_own_timeouts() {
+    let mut harness = Harness::new(&probe::setup(2, 2));
     let policy = ClientPolicy { retry_after: 10_000 * MS, give_up_after: 50 * MS };
-    bench.apply(&Edit::Patience(id(CLIENT), policy));
-    bench.apply(&Edit::Pause(id(0)));
-    bench.apply(&Edit::Pause(id(1)));
+    harness.apply(&Edit::Patience(id(CLIENT), policy));
+    harness.apply(&Edit::Pause(id(0)));
+    harness.apply(&Edit::Pause(id(1)));
     for client in [CLIENT, CLIENT + 1] {
-        bench.apply(&Edit::invoke(id(client), Order::Persist(1), None));
+        harness.apply(&Edit::invoke(id(client), Command::Persist(1), None));
     }
-    bench.run_to(100 * MS);
-    let ended = bench.journal.operations().iter().filter(|event| matches!(event.stage, OperationStage::Ended(_)));
+    harness.run_to(100 * MS);
+    let ended = harness.journal.operations().iter().filter(|event| matches!(event.stage, OperationStage::Ended(_)));
     let ended: Vec<_> = ended.map(|event| (event.client, event.time, event.stage.clone())).collect();
     let [(client, time, OperationStage::Ended(outcome))] = ended.as_slice() else { panic!("{ended:?}") };
     assert_eq!((*client, *time, outcome.typed::<u32>()), (id(CLIENT), 50 * MS, Outcome::Unknown));

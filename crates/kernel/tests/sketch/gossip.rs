@@ -1,8 +1,8 @@
 //! Push gossip: in each round, every informed node sends the rumour to one random peer.
 
 use consistory_kernel::{
-    Answer, ClientPolicy, Cx, Event, Limits, MS, Network, Never, Observation, Observer, Operation, Parameter,
-    ParameterKind, Payload, ProcessId, Protocol, Ruling, Setup, Time,
+    ClientPolicy, Cx, Event, Limits, MS, MonitorReport, Network, Never, Observation, Observer, Operation, Parameter,
+    ParameterKind, Payload, ProcessId, Protocol, Response, Setup, Time,
 };
 
 /// The protocol.
@@ -10,7 +10,7 @@ use consistory_kernel::{
 pub(crate) struct Gossip;
 
 /// `Sometimes`: every node that is up knows the rumour.
-pub(crate) const EVERYBODY_KNOWS: u8 = 0;
+pub(crate) const ALL_INFORMED: u8 = 0;
 
 /// The only timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -23,8 +23,8 @@ pub(crate) struct Informed {
     pub(crate) count: u16,
 }
 
-fn tell(cx: &mut Cx<'_, Gossip>, rumour: u32) {
-    let choice = cx.choose("gossip.peer", u32::from(cx.nodes()) - 1);
+fn push(cx: &mut Cx<'_, Gossip>, rumour: u32) {
+    let choice = cx.choose("gossip.peer", u32::from(cx.node_count()) - 1);
     let peer = u16::try_from(choice).expect("fewer peers than nodes");
     let peer = ProcessId(if peer < cx.me().0 { peer } else { peer + 1 });
     cx.send(peer, Rumour(rumour));
@@ -57,18 +57,18 @@ impl Operation for Rumour {
 }
 
 impl Observer<Gossip> for Informed {
-    fn observe(&mut self, seen: &Observation<'_, Gossip>, ruling: &mut Ruling) {
-        self.known.resize(seen.nodes.len(), false);
-        let knows = seen.node().is_some_and(|rumour| *rumour > 0);
-        let before = &mut self.known[seen.changed.index()];
+    fn observe(&mut self, observation: &Observation<'_, Gossip>, report: &mut MonitorReport) {
+        self.known.resize(observation.nodes.len(), false);
+        let knows = observation.node().is_some_and(|rumour| *rumour > 0);
+        let before = &mut self.known[observation.changed.index()];
         match (*before, knows) {
             (false, true) => self.count += 1,
             (true, false) => self.count -= 1,
             (true, true) | (false, false) => {}
         }
         *before = knows;
-        if usize::from(self.count) == seen.nodes.len() {
-            ruling.reach(EVERYBODY_KNOWS);
+        if usize::from(self.count) == observation.nodes.len() {
+            report.reach(ALL_INFORMED);
         }
     }
 }
@@ -96,12 +96,12 @@ impl Protocol for Gossip {
         match event {
             Event::Message { message, .. } => learn(cx, node, message.0),
             Event::Timer(Round) => {
-                tell(cx, *node);
+                push(cx, *node);
                 cx.set_timer(Round, *cx.config()..=*cx.config());
             }
             Event::Client(request) => {
                 learn(cx, node, request.op.0);
-                cx.reply(request.client, request.serial, Answer::Done(*node));
+                cx.reply(request.client, request.serial, Response::Done(*node));
             }
         }
     }

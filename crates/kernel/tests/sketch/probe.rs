@@ -1,8 +1,8 @@
 //! A probe node, which executes its client's commands and logs every event with its local time.
 
 use consistory_kernel::{
-    Answer, ClientPolicy, Cx, Event, Latency, Limits, MS, Network, Observation, Observer, OpKind, Operation, Parameter,
-    ParameterKind, Payload, ProcessId, Protocol, Ruling, Setup, Storage, Time,
+    ClientPolicy, Cx, Event, Latency, Limits, MS, MonitorReport, Network, Observation, Observer, OpKind, Operation,
+    Parameter, ParameterKind, Payload, ProcessId, Protocol, Response, Setup, Storage, Time,
 };
 
 /// The protocol.
@@ -11,14 +11,14 @@ pub(crate) struct Probe;
 
 /// A client's command. The node responds immediately, unless the command says otherwise.
 #[derive(Clone, Debug, Hash, PartialEq)]
-pub(crate) enum Order {
+pub(crate) enum Command {
     Send { to: u16, tag: u8, bytes: u32 },
     Arm { timer: u8, low: Time, high: Time },
     Disarm(u8),
     Persist(u32),
     Choose(&'static str, u32),
-    Several(Vec<Order>),
-    Answer(u16),
+    Batch(Vec<Command>),
+    Reply(u16),
     Redirect(Option<u16>),
     Refuse,
     Ignore,
@@ -26,25 +26,25 @@ pub(crate) enum Order {
 
 /// An event in a node's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub(crate) enum Heard {
+pub(crate) enum LogEvent {
     Booted(usize),
     Message { from: u16, tag: u8 },
     Timer(u8),
-    Order { client: u16, serial: u32 },
+    Command { client: u16, serial: u32 },
     Chosen(u32),
 }
 
 /// A message between probes.
 #[derive(Clone, Debug, Hash)]
-pub(crate) struct Letter {
+pub(crate) struct Packet {
     pub(crate) tag: u8,
     pub(crate) bytes: u32,
 }
 
 /// A node's state: its events with their local times.
 #[derive(Clone, Debug, PartialEq, Hash)]
-pub(crate) struct Notebook {
-    pub(crate) heard: Vec<(Time, Heard)>,
+pub(crate) struct EventLog {
+    pub(crate) events: Vec<(Time, LogEvent)>,
 }
 
 /// The monitor, which counts observed steps and the longest observed log of the first node.
@@ -56,7 +56,7 @@ pub(crate) struct Observed {
 
 #[derive(Clone, Copy, Hash)]
 pub(crate) enum Mutant {
-    Deaf,
+    IgnoreMessages,
 }
 
 impl From<Mutant> for u8 {
@@ -65,33 +65,33 @@ impl From<Mutant> for u8 {
     }
 }
 
-fn obey(cx: &mut Cx<'_, Probe>, node: &mut Notebook, order: &Order) -> Option<Answer<u32>> {
-    match order {
-        Order::Send { to, tag, bytes } => cx.send(ProcessId(*to), Letter { tag: *tag, bytes: *bytes }),
-        Order::Arm { timer, low, high } => cx.set_timer(*timer, *low..=*high),
-        Order::Disarm(timer) => cx.cancel_timer(*timer),
-        Order::Persist(value) => cx.persist(*value),
-        Order::Choose(key, options) => {
+fn execute(cx: &mut Cx<'_, Probe>, node: &mut EventLog, command: &Command) -> Option<Response<u32>> {
+    match command {
+        Command::Send { to, tag, bytes } => cx.send(ProcessId(*to), Packet { tag: *tag, bytes: *bytes }),
+        Command::Arm { timer, low, high } => cx.set_timer(*timer, *low..=*high),
+        Command::Disarm(timer) => cx.cancel_timer(*timer),
+        Command::Persist(value) => cx.persist(*value),
+        Command::Choose(key, options) => {
             let chosen = cx.choose(key, *options);
-            node.heard.push((cx.now(), Heard::Chosen(chosen)));
-            return Some(Answer::Done(chosen));
+            node.events.push((cx.now(), LogEvent::Chosen(chosen)));
+            return Some(Response::Done(chosen));
         }
-        Order::Several(orders) => {
-            let mut last = Some(Answer::Done(0));
-            for order in orders {
-                last = obey(cx, node, order);
+        Command::Batch(commands) => {
+            let mut last = Some(Response::Done(0));
+            for command in commands {
+                last = execute(cx, node, command);
             }
             return last;
         }
-        Order::Redirect(to) if to.is_none_or(|to| ProcessId(to) != cx.me()) => {
-            return Some(Answer::Redirect(to.map(ProcessId)));
+        Command::Redirect(to) if to.is_none_or(|to| ProcessId(to) != cx.me()) => {
+            return Some(Response::Redirect(to.map(ProcessId)));
         }
-        Order::Redirect(_) => {}
-        Order::Answer(client) => cx.reply(ProcessId(*client), 1, Answer::Done(0)),
-        Order::Refuse => return Some(Answer::Failed),
-        Order::Ignore => return None,
+        Command::Redirect(_) => {}
+        Command::Reply(client) => cx.reply(ProcessId(*client), 1, Response::Done(0)),
+        Command::Refuse => return Some(Response::Failed),
+        Command::Ignore => return None,
     }
-    Some(Answer::Done(u32::from(cx.me().0)))
+    Some(Response::Done(u32::from(cx.me().0)))
 }
 
 /// A node's durable log.
@@ -111,7 +111,7 @@ impl Storage for Log {
     }
 }
 
-impl Payload for Letter {
+impl Payload for Packet {
     fn kind(&self) -> u8 {
         self.tag
     }
@@ -121,24 +121,24 @@ impl Payload for Letter {
     }
 }
 
-impl Operation for Order {
+impl Operation for Command {
     type Reply = u32;
     type Memory = ();
 
     fn of_kind(kind: OpKind, key: u32, value: i64) -> Option<Self> {
         match kind {
             // A command that changes nothing and identifies the key.
-            OpKind::Read => Some(Order::Disarm(u8::try_from(key).ok()?)),
-            OpKind::Write => Some(Order::Persist(u32::try_from(value).ok()?)),
+            OpKind::Read => Some(Command::Disarm(u8::try_from(key).ok()?)),
+            OpKind::Write => Some(Command::Persist(u32::try_from(value).ok()?)),
             OpKind::CompareAndSet | OpKind::Append | OpKind::ReadList => None,
         }
     }
 }
 
 impl Observer<Probe> for Observed {
-    fn observe(&mut self, seen: &Observation<'_, Probe>, _ruling: &mut Ruling) {
+    fn observe(&mut self, observation: &Observation<'_, Probe>, _report: &mut MonitorReport) {
         self.steps += 1;
-        let first = seen.nodes[0].as_ref().map_or(0, |node| node.heard.len());
+        let first = observation.nodes[0].as_ref().map_or(0, |node| node.events.len());
         self.read = self.read.max(first);
     }
 }
@@ -146,43 +146,43 @@ impl Observer<Probe> for Observed {
 impl Protocol for Probe {
     /// The heartbeat interval. If it is nonzero, each node periodically sends a packet to its neighbour.
     type Config = Time;
-    type Node = Notebook;
+    type Node = EventLog;
     type Durable = Log;
-    type Message = Letter;
+    type Message = Packet;
     type Timer = u8;
-    type Op = Order;
+    type Op = Command;
     type Mutant = Mutant;
     type Monitor = Observed;
 
     const PARAMETERS: &'static [Parameter<Time>] =
-        &[Parameter::live("beat", "", ParameterKind::Duration(0, Time::MAX), |beat| beat)];
+        &[Parameter::live("beat", "", ParameterKind::Duration(0, Time::MAX), |heartbeat| heartbeat)];
 
-    fn start(cx: &mut Cx<'_, Self>, Log(durable): &Log) -> Notebook {
+    fn start(cx: &mut Cx<'_, Self>, Log(durable): &Log) -> EventLog {
         if *cx.config() > 0 {
-            cx.set_timer(BEAT, *cx.config()..=2 * *cx.config());
+            cx.set_timer(HEARTBEAT, *cx.config()..=2 * *cx.config());
         }
-        Notebook { heard: vec![(cx.now(), Heard::Booted(durable.len()))] }
+        EventLog { events: vec![(cx.now(), LogEvent::Booted(durable.len()))] }
     }
 
-    fn step(cx: &mut Cx<'_, Self>, node: &mut Notebook, event: Event<Self>) {
+    fn step(cx: &mut Cx<'_, Self>, node: &mut EventLog, event: Event<Self>) {
         let now = cx.now();
         match event {
             Event::Message { from, message } => {
-                if !cx.is_off(Mutant::Deaf) {
-                    node.heard.push((now, Heard::Message { from: from.0, tag: message.tag }));
+                if !cx.has_mutant(Mutant::IgnoreMessages) {
+                    node.events.push((now, LogEvent::Message { from: from.0, tag: message.tag }));
                 }
             }
             Event::Timer(timer) => {
-                node.heard.push((now, Heard::Timer(timer)));
-                if timer == BEAT {
-                    let to = ProcessId((cx.me().0 + 1) % cx.nodes());
-                    cx.send(to, Letter { tag: BEAT, bytes: 10 });
-                    cx.set_timer(BEAT, *cx.config()..=2 * *cx.config());
+                node.events.push((now, LogEvent::Timer(timer)));
+                if timer == HEARTBEAT {
+                    let to = ProcessId((cx.me().0 + 1) % cx.node_count());
+                    cx.send(to, Packet { tag: HEARTBEAT, bytes: 10 });
+                    cx.set_timer(HEARTBEAT, *cx.config()..=2 * *cx.config());
                 }
             }
             Event::Client(request) => {
-                node.heard.push((now, Heard::Order { client: request.client.0, serial: request.serial }));
-                if let Some(answer) = obey(cx, node, &request.op) {
+                node.events.push((now, LogEvent::Command { client: request.client.0, serial: request.serial }));
+                if let Some(answer) = execute(cx, node, &request.op) {
                     cx.reply(request.client, request.serial, answer);
                 }
             }
@@ -195,7 +195,7 @@ impl Protocol for Probe {
 }
 
 /// The heartbeat timer.
-pub(crate) const BEAT: u8 = 200;
+pub(crate) const HEARTBEAT: u8 = 200;
 
 /// Returns a setup with 10 ms between nodes and no client latency, so that commands execute immediately.
 pub(crate) fn setup(nodes: u16, clients: u16) -> Setup<Probe> {

@@ -1,8 +1,8 @@
 //! Two-phase commit. Node 0 coordinates and the others participate. Votes and decisions are forced to disk.
 
 use consistory_kernel::{
-    Answer, ClientPolicy, Cx, Event, Fact, Limits, MS, MarkKind, Network, Observation, Observer, Operation, Parameter,
-    ParameterKind, Payload, ProcessId, Protocol, Ruling, Setup, Storage, Time,
+    ClientPolicy, Cx, Event, Fact, Limits, MS, MarkKind, MonitorReport, Network, Observation, Observer, Operation,
+    Parameter, ParameterKind, Payload, ProcessId, Protocol, Response, Setup, Storage, Time,
 };
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,7 +37,7 @@ pub(crate) enum Message {
     Vote(Tx, bool),
     Decide(Tx, bool),
     Done(Tx),
-    Ask(Tx),
+    Query(Tx),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -45,7 +45,7 @@ pub(crate) enum Timer {
     /// The coordinator's timeout for votes.
     Votes(Tx),
     /// The coordinator retransmits its decision.
-    Repeat(Tx),
+    Retransmit(Tx),
     /// An in-doubt participant queries the coordinator.
     InDoubt(Tx),
 }
@@ -55,14 +55,14 @@ pub(crate) enum Timer {
 pub(crate) struct Node {
     pub(crate) log: BTreeMap<Tx, Entry>,
     votes: BTreeMap<Tx, BTreeSet<ProcessId>>,
-    unaware: BTreeMap<Tx, BTreeSet<ProcessId>>,
+    unacknowledged: BTreeMap<Tx, BTreeSet<ProcessId>>,
 }
 
 #[derive(Clone, Debug, Hash)]
 pub(crate) struct Config {
-    pub(crate) patience: Time,
+    pub(crate) timeout: Time,
     /// A participant votes no with probability 1 in this number; 0 means never.
-    pub(crate) refuses: u32,
+    pub(crate) no_vote_odds: u32,
 }
 
 #[derive(Clone, Copy, Hash)]
@@ -79,7 +79,7 @@ impl From<Mutant> for u8 {
 
 fn record(cx: &mut Cx<'_, Commit>, node: &mut Node, tx: Tx, entry: Entry) {
     node.log.insert(tx, entry);
-    if entry != Entry::Prepared || !cx.is_off(Mutant::VoteNotForced) {
+    if entry != Entry::Prepared || !cx.has_mutant(Mutant::VoteNotForced) {
         cx.persist((tx, entry));
     }
 }
@@ -89,37 +89,39 @@ fn decide(cx: &mut Cx<'_, Commit>, node: &mut Node, tx: Tx, commit: bool) {
     cx.cancel_timer(Timer::Votes(tx));
     record(cx, node, tx, if commit { Entry::Committed } else { Entry::Aborted });
     cx.mark(MarkKind::Milestone, "sketch.decided", &[("serial", Fact::Number(i64::from(tx.1)))]);
-    node.unaware.insert(tx, cx.peers().collect());
+    node.unacknowledged.insert(tx, cx.peers().collect());
     announce(cx, node, tx, commit);
-    answer(cx, tx, commit);
+    respond(cx, tx, commit);
 }
 
-fn answer(cx: &mut Cx<'_, Commit>, (client, serial): Tx, commit: bool) {
-    cx.reply(client, serial, if commit { Answer::Done(()) } else { Answer::Failed });
+fn respond(cx: &mut Cx<'_, Commit>, (client, serial): Tx, commit: bool) {
+    cx.reply(client, serial, if commit { Response::Done(()) } else { Response::Failed });
 }
 
 fn announce(cx: &mut Cx<'_, Commit>, node: &Node, tx: Tx, commit: bool) {
-    let Some(unaware) = node.unaware.get(&tx).filter(|unaware| !unaware.is_empty()) else { return };
-    for peer in unaware {
+    let Some(unacknowledged) = node.unacknowledged.get(&tx).filter(|unacknowledged| !unacknowledged.is_empty()) else {
+        return;
+    };
+    for peer in unacknowledged {
         cx.send(*peer, Message::Decide(tx, commit));
     }
-    let patience = cx.config().patience;
-    cx.set_timer(Timer::Repeat(tx), patience..=patience);
+    let timeout = cx.config().timeout;
+    cx.set_timer(Timer::Retransmit(tx), timeout..=timeout);
 }
 
 fn on_prepare(cx: &mut Cx<'_, Commit>, node: &mut Node, tx: Tx) {
-    let refuses = cx.config().refuses;
+    let no_vote_odds = cx.config().no_vote_odds;
     let yes = match node.log.get(&tx) {
         Some(Entry::Prepared | Entry::Committed) => true,
         Some(Entry::Aborted) => false,
-        None => refuses == 0 || cx.choose("vote", refuses) + 1 < refuses,
+        None => no_vote_odds == 0 || cx.choose("vote", no_vote_odds) + 1 < no_vote_odds,
     };
     if !node.log.contains_key(&tx) {
         record(cx, node, tx, if yes { Entry::Prepared } else { Entry::Aborted });
     }
     if yes {
-        let patience = cx.config().patience;
-        cx.set_timer(Timer::InDoubt(tx), 2 * patience..=3 * patience);
+        let timeout = cx.config().timeout;
+        cx.set_timer(Timer::InDoubt(tx), 2 * timeout..=3 * timeout);
     }
     cx.send(COORDINATOR, Message::Vote(tx, yes));
 }
@@ -138,12 +140,12 @@ fn on_vote(cx: &mut Cx<'_, Commit>, node: &mut Node, from: ProcessId, tx: Tx, ye
     votes.insert(from);
     if !yes {
         decide(cx, node, tx, false);
-    } else if votes.len() + 1 == usize::from(cx.nodes()) {
+    } else if votes.len() + 1 == usize::from(cx.node_count()) {
         decide(cx, node, tx, true);
     }
 }
 
-fn on_ask(cx: &mut Cx<'_, Commit>, node: &mut Node, from: ProcessId, tx: Tx) {
+fn on_query(cx: &mut Cx<'_, Commit>, node: &mut Node, from: ProcessId, tx: Tx) {
     match node.log.get(&tx) {
         Some(entry) => cx.send(from, Message::Decide(tx, *entry == Entry::Committed)),
         // No participant can have committed a transaction that the restarted coordinator has no record of.
@@ -154,16 +156,16 @@ fn on_ask(cx: &mut Cx<'_, Commit>, node: &mut Node, from: ProcessId, tx: Tx) {
 
 fn on_client(cx: &mut Cx<'_, Commit>, node: &mut Node, tx: Tx) {
     if cx.me() != COORDINATOR {
-        cx.reply(tx.0, tx.1, Answer::Redirect(Some(COORDINATOR)));
+        cx.reply(tx.0, tx.1, Response::Redirect(Some(COORDINATOR)));
         return;
     }
     if let Some(entry) = node.log.get(&tx) {
-        answer(cx, tx, *entry == Entry::Committed);
+        respond(cx, tx, *entry == Entry::Committed);
         return;
     }
     node.votes.entry(tx).or_default();
-    let patience = cx.config().patience;
-    cx.set_timer(Timer::Votes(tx), patience..=2 * patience);
+    let timeout = cx.config().timeout;
+    cx.set_timer(Timer::Votes(tx), timeout..=2 * timeout);
     for peer in cx.peers() {
         cx.send(peer, Message::Prepare(tx));
     }
@@ -200,7 +202,7 @@ impl Payload for Message {
             Message::Vote(..) => 1,
             Message::Decide(..) => 2,
             Message::Done(_) => 3,
-            Message::Ask(_) => 4,
+            Message::Query(_) => 4,
         }
     }
 
@@ -215,14 +217,14 @@ impl Operation for Begin {
 }
 
 impl Observer<Commit> for Atomicity {
-    fn observe(&mut self, seen: &Observation<'_, Commit>, ruling: &mut Ruling) {
-        let Some(changed) = seen.node() else { return };
+    fn observe(&mut self, observation: &Observation<'_, Commit>, report: &mut MonitorReport) {
+        let Some(changed) = observation.node() else { return };
         for (tx, entry) in changed.log.iter().filter(|(_, entry)| **entry != Entry::Prepared) {
-            ruling.reach(if *entry == Entry::Committed { COMMITTED } else { ABORTED });
-            for (other, node) in seen.up() {
+            report.reach(if *entry == Entry::Committed { COMMITTED } else { ABORTED });
+            for (other, node) in observation.up() {
                 let decided = node.log.get(tx).filter(|other| **other != Entry::Prepared);
                 if decided.is_some_and(|decided| decided != entry) {
-                    ruling.violate(ATOMICITY, &[seen.changed, other]);
+                    report.violate(ATOMICITY, &[observation.changed, other]);
                 }
             }
         }
@@ -240,18 +242,18 @@ impl Protocol for Commit {
     type Monitor = Atomicity;
 
     const PARAMETERS: &'static [Parameter<Config>] = &[
-        Parameter::live("patience", "", ParameterKind::Duration(0, Time::MAX), |config| &mut config.patience),
-        Parameter::live("refuses", "", ParameterKind::Number(0, u32::MAX), |config| &mut config.refuses),
+        Parameter::live("patience", "", ParameterKind::Duration(0, Time::MAX), |config| &mut config.timeout),
+        Parameter::live("refuses", "", ParameterKind::Number(0, u32::MAX), |config| &mut config.no_vote_odds),
     ];
     const DECIDED: Option<u8> = Some(COMMITTED);
 
     fn start(cx: &mut Cx<'_, Self>, Log(durable): &Log) -> Node {
-        let mut node = Node { log: durable.clone(), votes: BTreeMap::new(), unaware: BTreeMap::new() };
+        let mut node = Node { log: durable.clone(), votes: BTreeMap::new(), unacknowledged: BTreeMap::new() };
         for (tx, entry) in durable {
             if *entry == Entry::Prepared {
-                cx.set_timer(Timer::InDoubt(*tx), 0..=cx.config().patience);
+                cx.set_timer(Timer::InDoubt(*tx), 0..=cx.config().timeout);
             } else if cx.me() == COORDINATOR {
-                node.unaware.insert(*tx, cx.peers().collect());
+                node.unacknowledged.insert(*tx, cx.peers().collect());
                 announce(cx, &node, *tx, *entry == Entry::Committed);
             }
         }
@@ -264,20 +266,20 @@ impl Protocol for Commit {
             Event::Message { from, message: Message::Vote(tx, yes) } => on_vote(cx, node, from, tx, yes),
             Event::Message { message: Message::Decide(tx, commit), .. } => on_decide(cx, node, tx, commit),
             Event::Message { from, message: Message::Done(tx) } => {
-                if let Some(unaware) = node.unaware.get_mut(&tx) {
-                    unaware.remove(&from);
+                if let Some(unacknowledged) = node.unacknowledged.get_mut(&tx) {
+                    unacknowledged.remove(&from);
                 }
             }
-            Event::Message { from, message: Message::Ask(tx) } => on_ask(cx, node, from, tx),
+            Event::Message { from, message: Message::Query(tx) } => on_query(cx, node, from, tx),
             Event::Timer(Timer::Votes(tx)) => decide(cx, node, tx, false),
-            Event::Timer(Timer::Repeat(tx)) => {
+            Event::Timer(Timer::Retransmit(tx)) => {
                 let commit = node.log.get(&tx) == Some(&Entry::Committed);
                 announce(cx, node, tx, commit);
             }
             Event::Timer(Timer::InDoubt(tx)) => {
-                let patience = cx.config().patience;
-                cx.send(COORDINATOR, Message::Ask(tx));
-                cx.set_timer(Timer::InDoubt(tx), patience..=2 * patience);
+                let timeout = cx.config().timeout;
+                cx.send(COORDINATOR, Message::Query(tx));
+                cx.set_timer(Timer::InDoubt(tx), timeout..=2 * timeout);
             }
             Event::Client(request) => on_client(cx, node, (request.client, request.serial)),
         }
@@ -293,7 +295,7 @@ pub(crate) fn setup(nodes: u16, seed: u64) -> Setup<Commit> {
     Setup {
         nodes,
         clients: 1,
-        config: Config { patience: 100 * MS, refuses: 4 },
+        config: Config { timeout: 100 * MS, no_vote_odds: 4 },
         network: Network::default(),
         mutants: 0,
         seed,

@@ -11,7 +11,7 @@ pub const STATES_MAX: u32 = u32::MAX - 1;
 const EXPANSIONS_BETWEEN_REPORTS: u32 = 1 << 16;
 
 /// The requirement that lets a counterexample be reconstructed.
-const AGAIN: &str = "a space must be deterministic";
+const DETERMINISTIC: &str = "a space must be deterministic";
 
 /// The progress of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -26,7 +26,7 @@ pub struct Progress {
 
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Explored {
+pub struct Exploration {
     /// The number of distinct states. With symmetry reduction, states that are permutations of each other count once.
     pub distinct: u32,
     /// The number of initial states and successors generated, including duplicates.
@@ -38,7 +38,7 @@ pub struct Explored {
     /// The number of states that were outside the space's bounds and therefore not expanded.
     pub outside: u64,
     /// The `Always` properties that fail in the first violating state. The search ends there.
-    pub findings: Vec<Finding>,
+    pub findings: Vec<Violation>,
     /// The ids of the `Reachable` properties that hold in some state.
     pub reached: Vec<&'static str>,
     /// The ids of the other `Reachable` properties. If the search is complete, they are unreachable.
@@ -47,7 +47,7 @@ pub struct Explored {
 
 /// A violated property with a shortest counterexample.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Finding {
+pub struct Violation {
     /// The property's id.
     pub property: &'static str,
     /// The property's kind.
@@ -65,10 +65,10 @@ pub struct Finding {
 /// The search ends when every state has been expanded, an `Always` property is violated, a state beyond `max_states` is
 /// found, or `should_continue` returns `false`. That callback periodically receives the progress. A state without
 /// successors is not reported as a deadlock.
-pub fn explore<S: Space>(space: &S, max_states: u32, go_on: &mut dyn FnMut(Progress) -> bool) -> Explored {
+pub fn explore<S: Space>(space: &S, max_states: u32, should_continue: &mut dyn FnMut(Progress) -> bool) -> Exploration {
     let mut search = Search::new(space, max_states.min(STATES_MAX));
     space.initial(&mut |state| search.find(state, ROOT));
-    search.run(go_on);
+    search.run(should_continue);
     search.explored()
 }
 
@@ -81,9 +81,9 @@ struct Search<'a, S: Space> {
     outside: u64,
     depth: u32,
     /// The properties still to be checked: those neither violated nor reached so far.
-    open: Vec<usize>,
+    unresolved: Vec<usize>,
     /// The violated properties, each with the number of the violating state.
-    broken: Vec<(usize, u32)>,
+    violated: Vec<(usize, u32)>,
     /// Whether the search ended early.
     has_ended: bool,
 }
@@ -97,13 +97,13 @@ impl<'a, S: Space> Search<'a, S> {
             generated: 0,
             outside: 0,
             depth: 0,
-            open: (0..space.properties().len()).collect(),
-            broken: Vec::new(),
+            unresolved: (0..space.properties().len()).collect(),
+            violated: Vec::new(),
             has_ended: false,
         }
     }
 
-    fn run(&mut self, go_on: &mut dyn FnMut(Progress) -> bool) {
+    fn run(&mut self, should_continue: &mut dyn FnMut(Progress) -> bool) {
         let mut expanded = 0_u32;
         let mut level_end = self.table.len();
         self.depth = u32::from(level_end > 0);
@@ -119,7 +119,7 @@ impl<'a, S: Space> Search<'a, S> {
             if expanded.is_multiple_of(EXPANSIONS_BETWEEN_REPORTS) && !self.queue.is_empty() {
                 let queue = self.queue.len() as u64;
                 let progress = Progress { distinct: self.table.len(), queue, depth: self.depth };
-                self.has_ended |= !go_on(progress);
+                self.has_ended |= !should_continue(progress);
             }
         }
         self.depth += u32::from(self.table.len() > level_end);
@@ -144,49 +144,49 @@ impl<'a, S: Space> Search<'a, S> {
             Insert::Known => {}
             Insert::Full => self.has_ended = true,
             Insert::New(number) => {
-                self.judge(&state, number);
+                self.check_properties(&state, number);
                 self.queue.push_back(state);
             }
         }
     }
 
-    fn judge(&mut self, state: &S::State, number: u32) {
-        let mut place = 0;
-        while let Some(property) = self.open.get(place).copied() {
+    fn check_properties(&mut self, state: &S::State, number: u32) {
+        let mut index = 0;
+        while let Some(property) = self.unresolved.get(index).copied() {
             let kind = self.space.properties()[property].kind;
             match (kind, self.space.holds(state, property)) {
-                (Kind::Always, true) | (Kind::Reachable, false) => place += 1,
+                (Kind::Always, true) | (Kind::Reachable, false) => index += 1,
                 (Kind::Reachable, true) => {
-                    self.open.remove(place);
+                    self.unresolved.remove(index);
                 }
                 (Kind::Always, false) => {
-                    self.open.remove(place);
-                    self.broken.push((property, number));
+                    self.unresolved.remove(index);
+                    self.violated.push((property, number));
                     self.has_ended = true;
                 }
             }
         }
     }
 
-    fn explored(&self) -> Explored {
+    fn explored(&self) -> Exploration {
         let properties = self.space.properties();
         let goals = (0..properties.len()).filter(|number| properties[*number].kind == Kind::Reachable);
-        let (unreached, reached): (Vec<usize>, Vec<usize>) = goals.partition(|number| self.open.contains(number));
+        let (unreached, reached): (Vec<usize>, Vec<usize>) = goals.partition(|number| self.unresolved.contains(number));
         let ids = |numbers: Vec<usize>| numbers.into_iter().map(|number| properties[number].id).collect::<Vec<_>>();
-        Explored {
+        Exploration {
             distinct: self.table.len(),
             generated: self.generated,
             depth: self.depth,
             complete: !self.has_ended && self.outside == 0,
             outside: self.outside,
-            findings: self.broken.iter().map(|(property, number)| self.finding(*property, *number)).collect(),
+            findings: self.violated.iter().map(|(property, number)| self.violation(*property, *number)).collect(),
             reached: ids(reached),
             unreached: ids(unreached),
         }
     }
 
     /// Reconstructs the trace to state `number` by following its ancestors' fingerprints from an initial state.
-    fn finding(&self, property: usize, number: u32) -> Finding {
+    fn violation(&self, property: usize, number: u32) -> Violation {
         let space = self.space;
         let mut keys = self.table.ancestry(number).into_iter().rev();
         let first = keys.next();
@@ -196,7 +196,7 @@ impl<'a, S: Space> Search<'a, S> {
                 found = Some(state);
             }
         });
-        let mut state = found.expect(AGAIN);
+        let mut state = found.expect(DETERMINISTIC);
         let mut trace = vec![space.text(&state)];
         let mut length = 0;
         for next_key in keys {
@@ -206,12 +206,12 @@ impl<'a, S: Space> Search<'a, S> {
                     found = Some((label, next));
                 }
             });
-            let (label, next) = found.expect(AGAIN);
+            let (label, next) = found.expect(DETERMINISTIC);
             trace.push(space.describe(&label));
             state = next;
             length += 1;
         }
         let claim = space.properties()[property];
-        Finding { property: claim.id, kind: claim.kind, length, trace, state: space.text(&state) }
+        Violation { property: claim.id, kind: claim.kind, length, trace, state: space.text(&state) }
     }
 }

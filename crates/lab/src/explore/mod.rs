@@ -13,7 +13,10 @@ mod protocol;
 mod space;
 mod table;
 
-pub use engine::{Explored, Finding, Progress, STATES_MAX, explore};
+pub use engine::{Exploration, Progress, STATES_MAX, Violation, explore};
 pub use fingerprint::fingerprint;
-pub use protocol::{Bounds, Worlds, explore_worlds};
+pub use protocol::{Bounds, ProtocolExploration, explore_protocol};
 pub use space::{Kind, Property, Space};
+
+#[doc(hidden)]
+pub use crate::compat::explore_aliases::*;

@@ -5,10 +5,10 @@
 //! loss. Clocks stand still, so anything that a protocol infers from its clock, such as lease expiry, happens only as a
 //! timeout. Each transition is an edit in the scenario language, which makes a counterexample a scenario.
 
-use super::{Explored, Finding, Kind, Progress, Property, Space, explore};
+use super::{Exploration, Kind, Progress, Property, Space, Violation, explore};
 use crate::Run;
 use consistory_kernel::{
-    AnyWorld, ClientPolicy, DiskFate, Edit, Journal, Latency, MS, MessageAct, OpKind, ProcessId, ProcessStatus,
+    AnyWorld, ClientPolicy, DiskOutcome, Edit, Journal, Latency, MS, MessageAction, OpKind, ProcessId, ProcessStatus,
     Setting, Time,
 };
 use consistory_protocols::{AnySetup, Instruments};
@@ -18,14 +18,14 @@ use std::cell::Cell;
 use std::fmt::Write;
 
 /// The message latency during exploration. It is longer than the playback of any counterexample.
-const FOR_EVER: Time = 600_000 * MS;
+const FOREVER: Time = 600_000 * MS;
 
 /// The interval between the steps of a counterexample's scenario.
 const STEP: Time = 10 * MS;
 
 /// The maximum number of immediately due events that run with the step that caused them. More indicate a bug in the
 /// protocol.
-const AT_ONCE_MAX: u32 = 10_000;
+const IMMEDIATE_EVENTS_MAX: u32 = 10_000;
 
 /// The bounds of an exploration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -47,22 +47,22 @@ impl Default for Bounds {
 }
 
 /// The result of exploring a protocol.
-pub struct Worlds {
+pub struct ProtocolExploration {
     /// The statistics and violations. Trace steps are statements of the scenario language.
-    pub explored: Explored,
+    pub explored: Exploration,
     /// A scenario that reproduces the first violation, if there is one.
     pub scenario: Option<String>,
 }
 
 /// Explores a protocol from `setup` within `bounds`. The other arguments are those of [`explore()`].
-pub fn explore_worlds(
+pub fn explore_protocol(
     mut setup: AnySetup,
     bounds: Bounds,
     max_states: u32,
-    go_on: &mut dyn FnMut(Progress) -> bool,
-) -> Worlds {
-    setup.network.latency = Latency::Constant(FOR_EVER);
-    setup.policy = ClientPolicy { retry_after: FOR_EVER, give_up_after: FOR_EVER };
+    should_continue: &mut dyn FnMut(Progress) -> bool,
+) -> ProtocolExploration {
+    setup.network.latency = Latency::Constant(FOREVER);
+    setup.policy = ClientPolicy { retry_after: FOREVER, give_up_after: FOREVER };
     slow_timers(&mut setup);
     let property = |property: &consistory_protocols::Property| match property.expectation {
         Expectation::Always => Some(Property { id: property.id, kind: Kind::Always }),
@@ -70,7 +70,7 @@ pub fn explore_worlds(
         Expectation::Eventually => None,
     };
     let known = (0_u8..).zip(setup.spec.properties);
-    let (numbers, properties) = known.filter_map(|(number, of)| Some((number, property(of)?))).unzip();
+    let (numbers, properties) = known.filter_map(|(number, items)| Some((number, property(items)?))).unzip();
     let space = Interleavings {
         instruments: setup.spec.instruments(),
         setup,
@@ -79,10 +79,10 @@ pub fn explore_worlds(
         numbers,
         reached: Cell::new(0),
     };
-    let mut explored = explore(&space, max_states, go_on);
-    space.correct(&mut explored);
-    let scenario = explored.findings.first().map(|finding| space.scenario(finding));
-    Worlds { explored, scenario }
+    let mut explored = explore(&space, max_states, should_continue);
+    space.merge_reached(&mut explored);
+    let scenario = explored.findings.first().map(|violation| space.scenario(violation));
+    ProtocolExploration { explored, scenario }
 }
 
 /// Scales all of the protocol's durations by the largest common factor that their ranges allow, so that no timer fires
@@ -91,8 +91,8 @@ fn slow_timers(setup: &mut AnySetup) {
     use consistory_kernel::ParameterKind;
     let room = setup.spec.parameters().into_iter().filter_map(|parameter| {
         match (parameter.kind, parameter.get(&setup.config)) {
-            (ParameterKind::Duration(_, most), Setting::Duration(time))
-            | (ParameterKind::Range(_, most), Setting::Range(_, time)) => most.checked_div(time),
+            (ParameterKind::Duration(_, max), Setting::Duration(time))
+            | (ParameterKind::Range(_, max), Setting::Range(_, time)) => max.checked_div(time),
             _ => None,
         }
     });
@@ -136,10 +136,10 @@ impl State {
 impl Interleavings {
     /// Applies an edit and runs all immediately due events. Returns `None` if the edit is rejected.
     fn after(&self, mut state: State, edit: &Edit) -> Option<State> {
-        let mut journal = Journal::off();
+        let mut journal = Journal::disabled();
         state.world.apply(edit, &mut journal).ok()?;
         let now = state.world.time();
-        for _ in 0..AT_ONCE_MAX {
+        for _ in 0..IMMEDIATE_EVENTS_MAX {
             if state.world.next_time() != Some(now) || !state.world.step(&mut journal) {
                 break;
             }
@@ -161,14 +161,14 @@ impl Interleavings {
             }
             known.push(fingerprint);
             let (from, to, kind) = (flight.from, flight.to, flight.body.kind());
-            let mut alike =
+            let mut same_kind =
                 flights.iter().filter(|other| (other.from, other.to, other.body.kind()) == (from, to, kind));
-            let is_oldest = alike.next().is_some_and(|oldest| oldest.id == flight.id);
+            let is_oldest = same_kind.next().is_some_and(|oldest| oldest.id == flight.id);
             // Identify the message by kind if possible, which makes counterexamples easier to read.
             deliveries.push(if is_oldest {
-                Edit::NextMessage { from, to, kind: Some(kind), act: MessageAct::Deliver }
+                Edit::NextMessage { from, to, kind: Some(kind), act: MessageAction::Deliver }
             } else {
-                Edit::Message(flight.id, MessageAct::Deliver)
+                Edit::Message(flight.id, MessageAction::Deliver)
             });
         }
         deliveries
@@ -190,25 +190,25 @@ impl Interleavings {
     }
 
     /// Replaces the engine's reachability results with those collected on all paths.
-    fn correct(&self, explored: &mut Explored) {
-        let is_reached = |place: usize| self.reached.get() >> self.numbers[place] & 1 == 1;
+    fn merge_reached(&self, explored: &mut Exploration) {
+        let is_reached = |index: usize| self.reached.get() >> self.numbers[index] & 1 == 1;
         let goals = self.properties.iter().enumerate().filter(|(_, property)| property.kind == Kind::Reachable);
-        let (reached, unreached): (Vec<_>, Vec<_>) = goals.partition(|(place, _)| is_reached(*place));
-        let ids = |of: Vec<(usize, &Property)>| of.into_iter().map(|(_, property)| property.id).collect();
+        let (reached, unreached): (Vec<_>, Vec<_>) = goals.partition(|(index, _)| is_reached(*index));
+        let ids = |items: Vec<(usize, &Property)>| items.into_iter().map(|(_, property)| property.id).collect();
         (explored.reached, explored.unreached) = (ids(reached), ids(unreached));
     }
 
     /// Formats a counterexample as a scenario with evenly spaced steps.
-    fn scenario(&self, finding: &Finding) -> String {
+    fn scenario(&self, violation: &Violation) -> String {
         let start = Run { setup: self.setup.clone(), edits: Vec::new(), until: 0 };
         let mut text = format!("# Found by exploration: no shorter way breaks it.\n{}", start.text());
         let mut time = 0;
-        for step in finding.trace.iter().skip(1) {
+        for step in violation.trace.iter().skip(1) {
             time += STEP;
             // Writing to a string cannot fail.
             let _ = writeln!(text, "at {}ms {step}", time / MS);
         }
-        let _ = writeln!(text, "run 10ms\nexpect {} violated\ncursor {}ms", finding.property, time / MS + 10);
+        let _ = writeln!(text, "run 10ms\nexpect {} violated\ncursor {}ms", violation.property, time / MS + 10);
         text
     }
 }
@@ -222,7 +222,7 @@ impl Space for Interleavings {
     }
 
     fn initial(&self, visit: &mut impl FnMut(State)) {
-        let world = self.setup.world(&mut Journal::off()).expect("the explored setup is valid");
+        let world = self.setup.world(&mut Journal::disabled()).expect("the explored setup is valid");
         visit(State { world, timeouts: 0, crashes: 0, operations: 0 });
     }
 
@@ -241,12 +241,12 @@ impl Space for Interleavings {
             match state.world.process(node).map(|process| process.status) {
                 Some(ProcessStatus::Crashed) => go(Edit::Restart(node), |_| {}),
                 Some(ProcessStatus::Up) => {
-                    let waits = state.world.alarms(node).any(|armed| armed.times_out);
+                    let waits = state.world.armed_timers(node).any(|armed| armed.times_out);
                     if waits && state.timeouts < self.bounds.timeouts {
                         go(Edit::Rearm(node, 0), |next| next.timeouts += 1);
                     }
                     if state.crashes < self.bounds.crashes {
-                        go(Edit::Crash(node, DiskFate::Kept), |next| next.crashes += 1);
+                        go(Edit::Crash(node, DiskOutcome::Kept), |next| next.crashes += 1);
                     }
                 }
                 Some(ProcessStatus::Paused | ProcessStatus::Absent) | None => {}
@@ -265,7 +265,7 @@ impl Space for Interleavings {
     fn holds(&self, state: &State, property: usize) -> bool {
         let number = self.numbers[property];
         match self.properties[property].kind {
-            Kind::Always => !state.world.findings().iter().any(|finding| finding.property == number),
+            Kind::Always => !state.world.violations().iter().any(|violation| violation.property == number),
             Kind::Reachable => state.world.reached() >> number & 1 == 1,
         }
     }

@@ -48,17 +48,17 @@ impl Table {
     /// Inserts a state that was reached from `parent`.
     pub(super) fn insert(&mut self, fingerprint: u64, parent: u32) -> Insert {
         let key = key(fingerprint);
-        let mut place = self.home(key);
-        while self.slots[place] != EMPTY {
-            if self.slots[place] == key {
+        let mut slot = self.home(key);
+        while self.slots[slot] != EMPTY {
+            if self.slots[slot] == key {
                 return Insert::Known;
             }
-            place = self.after(place);
+            slot = self.next_slot(slot);
         }
         if self.len == self.max {
             return Insert::Full;
         }
-        self.slots[place] = key;
+        self.slots[slot] = key;
         self.fingerprints.push(key);
         self.parents.push(parent);
         let number = self.len;
@@ -89,19 +89,19 @@ impl Table {
         usize::try_from(key & (self.slots.len() as u64 - 1)).expect("a slot of a table in memory")
     }
 
-    fn after(&self, place: usize) -> usize {
-        (place + 1) & (self.slots.len() - 1)
+    fn next_slot(&self, slot: usize) -> usize {
+        (slot + 1) & (self.slots.len() - 1)
     }
 
     fn grow(&mut self) {
-        let twice = vec![EMPTY; self.slots.len() * 2];
-        let before = std::mem::replace(&mut self.slots, twice);
+        let doubled = vec![EMPTY; self.slots.len() * 2];
+        let before = std::mem::replace(&mut self.slots, doubled);
         for key in before.into_iter().filter(|key| *key != EMPTY) {
-            let mut place = self.home(key);
-            while self.slots[place] != EMPTY {
-                place = self.after(place);
+            let mut slot = self.home(key);
+            while self.slots[slot] != EMPTY {
+                slot = self.next_slot(slot);
             }
-            self.slots[place] = key;
+            self.slots[slot] = key;
         }
     }
 }
@@ -113,7 +113,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn what_is_inserted_is_known_also_after_the_table_has_grown() {
+    fn entries_survive_growth() {
         let mut table = Table::new(u32::MAX - 1);
         let mut set = BTreeSet::new();
         for word in 0..100_000_u64 {
@@ -127,14 +127,14 @@ mod tests {
 
     /// All these fingerprints map to the same slot, and probing wraps around.
     #[test]
-    fn fingerprints_with_the_same_low_bits_are_told_apart() {
+    fn colliding_fingerprints_stay_distinct() {
         let mut table = Table::new(u32::MAX - 1);
-        let of = |number: u32| (u64::from(number) << 32) | 0xFFF;
+        let colliding = |number: u32| (u64::from(number) << 32) | 0xFFF;
         for number in 0..1_000 {
-            assert_eq!(table.insert(of(number), ROOT), Insert::New(number));
+            assert_eq!(table.insert(colliding(number), ROOT), Insert::New(number));
         }
         for number in 0..1_000 {
-            assert_eq!(table.insert(of(number), ROOT), Insert::Known);
+            assert_eq!(table.insert(colliding(number), ROOT), Insert::Known);
         }
     }
 
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn a_full_table_still_knows_what_it_holds() {
+    fn a_full_table_still_finds_its_entries() {
         let mut table = Table::new(2);
         assert_eq!(table.insert(5, ROOT), Insert::New(0));
         assert_eq!(table.insert(6, 0), Insert::New(1));

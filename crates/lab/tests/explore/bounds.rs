@@ -51,10 +51,10 @@ impl Space for Count {
 #[test]
 fn a_limit_of_states_ends_the_search() {
     let model = TwoPhase::new(3);
-    let whole = explored(&model);
-    assert_eq!(explore(&model, 288, &mut |_| true), whole);
-    let most = explore(&model, 287, &mut |_| true);
-    assert_eq!((most.distinct, most.complete, most.findings.len()), (287, false, 0));
+    let full = explored(&model);
+    assert_eq!(explore(&model, 288, &mut |_| true), full);
+    let truncated = explore(&model, 287, &mut |_| true);
+    assert_eq!((truncated.distinct, truncated.complete, truncated.findings.len()), (287, false, 0));
     let one = explore(&model, 1, &mut |_| true);
     assert_eq!((one.distinct, one.generated, one.depth, one.complete), (1, 2, 1, false));
     let two = explore(&model, 2, &mut |_| true);
@@ -84,7 +84,7 @@ fn a_violation_ends_the_search_and_leaves_it_incomplete() {
 }
 
 #[test]
-fn a_caller_is_told_of_progress_and_can_end_the_search() {
+fn the_progress_callback_can_end_the_search() {
     let mut reports: Vec<Progress> = Vec::new();
     let ended = explore(&Count { bound: u64::MAX }, STATES_MAX, &mut |progress| {
         reports.push(progress);

@@ -30,13 +30,13 @@ fn a_transaction_manager_that_commits_after_one() {
 
 /// Each of two leaders has a quorum of its own.
 #[test]
-fn quorums_that_do_not_meet() {
+fn quorums_that_do_not_intersect() {
     check_violation(&Paxos::new(3, 2, 2).mutated(paxos::Mutant::LoneQuorums), "agreement", 8);
     check_violation(&Paxos::new(2, 2, 2).mutated(paxos::Mutant::LoneQuorums), "agreement", 8);
 }
 
 #[test]
-fn a_leader_that_does_not_heed_reported_votes() {
+fn a_leader_that_ignores_reported_votes() {
     check_violation(&Paxos::new(3, 2, 2).mutated(paxos::Mutant::AnyValue), "votes-safe", 10);
 }
 

@@ -1,6 +1,6 @@
 //! A reference search that stores whole states in a `BTreeSet` and proceeds level by level.
 
-use consistory_lab::explore::{Explored, Kind, STATES_MAX, Space, explore};
+use consistory_lab::explore::{Exploration, Kind, STATES_MAX, Space, explore};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The result of a naive search, which continues past violations.
@@ -58,7 +58,7 @@ pub(crate) fn naive<S: Space<State: Ord + Clone>>(space: &S) -> Naive<S::State> 
 }
 
 /// Explores without a limit.
-pub(crate) fn explored<S: Space>(space: &S) -> Explored {
+pub(crate) fn explored<S: Space>(space: &S) -> Exploration {
     explore(space, STATES_MAX, &mut |_| true)
 }
 

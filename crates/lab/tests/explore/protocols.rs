@@ -1,6 +1,6 @@
 //! Bounded model checking of the real protocols: they are safe, their mutants are not, and counterexamples replay.
 
-use consistory_lab::explore::{Bounds, Worlds, explore_worlds};
+use consistory_lab::explore::{Bounds, ProtocolExploration, explore_protocol};
 use consistory_protocols::{AnySetup, AnySpec, IDS, spec_of};
 use consistory_session::open_scenario;
 
@@ -10,8 +10,8 @@ fn setup(spec: &'static AnySpec, mutant: Option<&str>) -> AnySetup {
     setup.nodes = 3;
     setup.clients = 1;
     if let Some(mutant) = mutant {
-        let place = spec.mutants.iter().position(|known| known.id == mutant).expect("a rule of the protocol");
-        setup.mutants = 1 << place;
+        let index = spec.mutants.iter().position(|known| known.id == mutant).expect("a rule of the protocol");
+        setup.mutants = 1 << index;
     }
     setup
 }
@@ -23,9 +23,9 @@ struct Explore {
     states: u32,
 }
 
-fn explore(id: &str, Explore { mutant, bounds, states }: Explore) -> Worlds {
+fn explore(id: &str, Explore { mutant, bounds, states }: Explore) -> ProtocolExploration {
     let spec = spec_of(id).expect("a registered protocol");
-    explore_worlds(setup(spec, mutant), bounds, states, &mut |_| true)
+    explore_protocol(setup(spec, mutant), bounds, states, &mut |_| true)
 }
 
 #[test]
@@ -34,10 +34,10 @@ fn nothing_breaks_in_the_first_states_of_any_protocol() {
         let bounds = Bounds { crashes: 1, ..Bounds::default() };
         let mut worlds = explore(id, Explore { mutant: None, bounds, states: 20_000 });
         // These two protocols treat a timeout as a crash, and exploration lets any timer fire.
-        let is_hasty = |trace: &[String]| {
+        let is_false_suspicion = |trace: &[String]| {
             ["kademlia", "election"].contains(id) && trace.iter().any(|step| step.starts_with("timeout"))
         };
-        worlds.explored.findings.retain(|finding| !is_hasty(&finding.trace));
+        worlds.explored.findings.retain(|finding| !is_false_suspicion(&finding.trace));
         assert_eq!(worlds.explored.findings, [], "{id}");
         assert!(worlds.explored.distinct > 50, "{id}: only {} states", worlds.explored.distinct);
     }
@@ -68,7 +68,7 @@ fn a_missing_rule_is_found_and_its_scenario_breaks_the_property_again() {
 }
 
 #[test]
-fn what_lies_within_the_bounds_is_explored_completely() {
+fn exploration_is_complete_within_its_bounds() {
     let bounds = Bounds { timeouts: 0, ..Bounds::default() };
     let all = explore("two-phase-commit", Explore { mutant: None, bounds, states: 100_000 }).explored;
     assert!(all.complete && all.reached.contains(&"committed"), "{all:?}");

@@ -82,7 +82,7 @@ fn graphs_are_explored_as_by_a_naive_search() {
 }
 
 #[test]
-fn what_is_forbidden_is_found_by_a_shortest_way() {
+fn a_forbidden_node_is_found_by_a_shortest_path() {
     let mut longest = 0;
     for seed in 0..300 {
         let nodes = 1 + seed * 7 % 400;

@@ -8,14 +8,14 @@ use consistory_lab::explore::models::two_phase::{self, TwoPhase};
 use std::collections::BTreeSet;
 
 /// `orbits` were counted by trying every permutation on every state.
-fn check<S: Space<State: Ord + Clone>>(whole: &S, reduced: &S, orbits: u32) {
-    let (whole_explored, reduced_explored) = (explored(whole), explored(reduced));
+fn check<S: Space<State: Ord + Clone>>(full: &S, reduced: &S, orbits: u32) {
+    let (full_explored, reduced_explored) = (explored(full), explored(reduced));
     assert_eq!(reduced_explored.distinct, orbits);
     assert!(reduced_explored.complete && reduced_explored.findings.is_empty());
-    assert_eq!(reduced_explored.depth, whole_explored.depth);
-    assert_eq!(reduced_explored.reached, whole_explored.reached);
-    assert_eq!(reduced_explored.unreached, whole_explored.unreached);
-    let orbits_of_all: BTreeSet<u64> = naive(whole).states.iter().map(|state| reduced.fingerprint(state)).collect();
+    assert_eq!(reduced_explored.depth, full_explored.depth);
+    assert_eq!(reduced_explored.reached, full_explored.reached);
+    assert_eq!(reduced_explored.unreached, full_explored.unreached);
+    let orbits_of_all: BTreeSet<u64> = naive(full).states.iter().map(|state| reduced.fingerprint(state)).collect();
     assert_eq!(orbits_of_all.len(), orbits as usize, "every state has its orbit's fingerprint");
 }
 
@@ -45,7 +45,7 @@ fn paxos() {
 
 /// Counterexamples are equally short and still replayable, although the search stores only orbits.
 #[test]
-fn violations_are_found_all_the_same() {
+fn violations_are_still_found() {
     let model = TransactionCommit::new(3).mutated(transaction_commit::Mutant::CommitAlone);
     check_violation(&model.symmetric(), "consistent", 3);
     check_violation(&TwoPhase::new(4).mutated(two_phase::Mutant::CommitAfterOne).symmetric(), "consistent", 5);

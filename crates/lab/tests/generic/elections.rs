@@ -7,7 +7,7 @@ use consistory_session::{Overrides, Source};
 /// `bound`.
 fn sweep(text: &str, runs: u32, metric: &str, bound: f64) -> (Sweep, f64) {
     let metrics = [metric.to_owned()];
-    let mut sweep = Sweep::of(&metrics);
+    let mut sweep = Sweep::new(&metrics);
     let mut at_most = 0;
     for seed in 1..=u64::from(runs) {
         let sample = sample(Source::Text(text), &Overrides::default(), seed, &metrics).expect("valid scenario");
@@ -19,7 +19,7 @@ fn sweep(text: &str, runs: u32, metric: &str, bound: f64) -> (Sweep, f64) {
 
 /// Returns statements that crash n5, n4, … at the start.
 fn down(servers: u32) -> String {
-    (0..servers).map(|place| format!("at 0ms crash n{}\n", 5 - place)).collect::<Vec<_>>().concat()
+    (0..servers).map(|index| format!("at 0ms crash n{}\n", 5 - index)).collect::<Vec<_>>().concat()
 }
 
 /// P = Σ C(s,k) l^k (1−l)^(s−k) over k from c−1 to s, with c = s − ⌊n/2⌋ + 1: the probability that so many servers time
@@ -53,8 +53,8 @@ fn first_elections_split_as_often_as_the_closed_form_says() {
         let expected = split_vote_probability(live, 5, share);
         let error = (expected * (1.0 - expected) / f64::from(RUNS)).sqrt();
         let split = 1.0 - unsplit;
-        let told = format!("{crashed} down, latency {latency}: {split} of the elections split, not {expected}");
-        assert!((split - expected).abs() < 3.0 * error, "{told} ± {error}");
+        let message = format!("{crashed} down, latency {latency}: {split} of the elections split, not {expected}");
+        assert!((split - expected).abs() < 3.0 * error, "{message} ± {error}");
     }
 }
 

@@ -10,11 +10,11 @@ fn epidemic(settings: &str, runs: u32) -> [f64; 3] {
          at 10ms client c1 via n1 write x 1\nrun 200ms\nawait quiet within 60s\n"
     );
     let metrics = ["susceptible", "updates", "last_round"].map(str::to_owned);
-    let mut sweep = Sweep::of(&metrics);
+    let mut sweep = Sweep::new(&metrics);
     for seed in 1..=u64::from(runs) {
         sweep.add(&sample(Source::Text(&text), &Overrides::default(), seed, &metrics).expect("valid scenario"));
     }
-    let mean = |place: usize| sweep.pools[place].1.summary().expect("every run defines it").mean;
+    let mean = |index: usize| sweep.pools[index].1.summary().expect("every run defines it").mean;
     [mean(0) / 1000.0, mean(1) / 1000.0, mean(2)]
 }
 
@@ -27,7 +27,7 @@ fn check(settings: &str, [residue, traffic, last]: [f64; 3], [near, about]: [f64
 
 /// Table 1: push, feedback and counter.
 #[test]
-fn a_counter_with_feedback_is_as_good_as_published() {
+fn feedback_counter_push_matches_table_1() {
     for (k, published) in [(1, [0.18, 1.7, 16.8]), (2, [0.037, 3.3, 16.9]), (3, [0.011, 4.5, 17.4])] {
         check(&format!("direction=push feedback=on stop=counter k={k}"), published, [0.15, 0.05], 24);
     }
@@ -35,7 +35,7 @@ fn a_counter_with_feedback_is_as_good_as_published() {
 
 /// Table 2: push, blind and coin. With k = 1 a rumour dies at once.
 #[test]
-fn a_blind_coin_is_as_bad_as_published() {
+fn blind_coin_push_matches_table_2() {
     for (k, published) in [(2, [0.20, 1.6, 33.0]), (3, [0.060, 2.8, 32.0])] {
         check(&format!("direction=push feedback=off stop=coin k={k}"), published, [0.15, 0.08], 30);
     }
@@ -43,6 +43,6 @@ fn a_blind_coin_is_as_bad_as_published() {
 
 /// Table 3: pull, feedback and counter.
 #[test]
-fn asking_leaves_fewer_out_as_published() {
+fn feedback_counter_pull_matches_table_3() {
     check("direction=pull feedback=on stop=counter k=1", [0.031, 2.7, 17.6], [0.15, 0.05], 16);
 }

@@ -30,17 +30,17 @@ const FAULTS: &[&str] = &[
 ];
 
 fn run(spec: &'static AnySpec, seed: u64) -> u32 {
-    let mut dice = Chooser::seeded(seed);
+    let mut rng = Chooser::seeded(seed);
     let mut draw =
-        |count: usize| usize::try_from(dice.range(Purpose::Faults, 1, count as u64)).expect("it is small") - 1;
+        |count: usize| usize::try_from(rng.range(Purpose::Faults, 1, count as u64)).expect("it is small") - 1;
     let mut setup = spec.defaults();
     (setup.seed, setup.nodes, setup.limits.steps) = (seed, spec.staff + [1, 2, 3, 6][draw(4)], 5_000);
     setup.mutants = 1 << draw(2 * spec.mutants.len());
     for parameter in spec.parameters() {
         let end = match parameter.kind {
-            ParameterKind::Number(least, most) => Setting::Number([least, most.min(1_000)][draw(2)]),
-            ParameterKind::Duration(least, most) => Setting::Duration([least, most][draw(2)]),
-            ParameterKind::Ratio(most) => Setting::Ratio([0, 1, most][draw(3)]),
+            ParameterKind::Number(min, max) => Setting::Number([min, max.min(1_000)][draw(2)]),
+            ParameterKind::Duration(min, max) => Setting::Duration([min, max][draw(2)]),
+            ParameterKind::Ratio(max) => Setting::Ratio([0, 1, max][draw(3)]),
             ParameterKind::Choice(choices) => Setting::Number(draw(choices.len()).try_into().expect("they are few")),
             ParameterKind::Latency => Setting::Latency(consistory_protocols::script::parse_latency(
                 ["const:0ms", "pareto:1ms,0.5", "const:3600s", "network"][draw(4)],
@@ -51,7 +51,7 @@ fn run(spec: &'static AnySpec, seed: u64) -> u32 {
             parameter.set(&mut setup.config, &end);
         }
     }
-    let (mut journal, statements) = (Journal::off(), [FAULTS, spec.tried].concat());
+    let (mut journal, statements) = (Journal::disabled(), [FAULTS, spec.tried].concat());
     let mut world = setup.world(&mut journal).expect("it can run");
     for _ in 0..40 {
         let node = ProcessId(draw(setup.nodes.into()).try_into().expect("they are few"));

@@ -19,7 +19,7 @@ fn fresh(settings: &str, [write, others]: [&str; 2], runs: u32) -> f64 {
          client c1 via n1 read x\nawait operations ok 2 within 60s\n"
     );
     let metrics = ["stale_reads".to_owned()];
-    let mut sweep = Sweep::of(&metrics);
+    let mut sweep = Sweep::new(&metrics);
     for seed in 1..=u64::from(runs) {
         sweep.add(&sample(Source::Text(&text), &Overrides::default(), seed, &metrics).expect("valid scenario"));
     }
@@ -62,8 +62,8 @@ fn reads_are_as_far_behind_as_the_closed_form_says() {
         let mut behind = [0_u32; 7];
         for seed in 1..=u64::from(RUNS) {
             let sample = sample(Source::Text(&text), &Overrides::default(), seed, &metrics).expect("valid scenario");
-            let place = (0_u32..7).find(|place| sample.values[0] == [f64::from(*place)]).expect("one read");
-            behind[place as usize] += 1;
+            let index = (0_u32..7).find(|index| sample.values[0] == [f64::from(*index)]).expect("one read");
+            behind[index as usize] += 1;
         }
         for (k, expected) in [(1, missed), (2, missed * missed), (3, missed * missed * missed)] {
             let share = f64::from(behind[k..].iter().sum::<u32>()) / f64::from(RUNS);

@@ -1,7 +1,7 @@
 //! Sweeps that reproduce published results on placement, load balancing, failure detection, elections and checkpoints.
 
-use consistory_kernel::{DiskFate, Edit, Journal, MS, Moment, ProcessId};
-use consistory_lab::{Disks, Storm, sample, soak};
+use consistory_kernel::{DiskOutcome, Edit, Journal, MS, Moment, ProcessId};
+use consistory_lab::{DiskFaults, FaultInjector, sample, soak};
 use consistory_protocols::{chord, spec_of};
 use consistory_session::{Overrides, Source};
 
@@ -42,7 +42,7 @@ fn chord_takes_half_a_hop_for_each_bit() {
 
 /// Stoica et al. 2003, Table II: before any stabilisation, every lookup finds the closest living successor.
 #[test]
-fn chord_finds_the_living_when_half_have_failed() {
+fn chord_lookups_succeed_when_half_the_nodes_have_failed() {
     for (down, hops) in [(0, 3.84), (200, 4.22), (500, 5.09)] {
         let set = "nodes=1000 successors=20 shortcuts=on keys=0 stabilise=600s fix_fingers=600s";
         let script = format!("chord; set {set}; {}lookups 2000; await lookups 2000 within 20s", crashes(down));
@@ -62,20 +62,20 @@ fn a_ring_that_builds_itself_is_as_good() {
 
 #[test]
 fn a_ring_that_was_not_overwhelmed_becomes_ideal() {
-    let (spec, mut judged) = (spec_of("chord").expect("it is registered"), 0);
+    let (spec, mut checked) = (spec_of("chord").expect("it is registered"), 0);
     for seed in 1..=2_000 {
-        let mut storm = Storm::new(spec, seed, 0, Disks::Kept);
-        storm.rage(&|_| false);
-        storm.calm();
-        if storm.world().reached() >> chord::properties::OVERWHELMED & 1 == 0 {
-            judged += 1;
+        let mut injector = FaultInjector::new(spec, seed, 0, DiskFaults::Kept);
+        injector.inject(&|_| false);
+        injector.heal();
+        if injector.world().reached() >> chord::properties::OVERWHELMED & 1 == 0 {
+            checked += 1;
             assert!(
-                storm.run_until(20_000 * MS, |world| spec.eventually(world, chord::properties::IDEAL.into())),
+                injector.run_until(20_000 * MS, |world| spec.eventually(world, chord::properties::IDEAL.into())),
                 "seed {seed}"
             );
             // Healing restarts every node; this one stays down.
-            let (mut world, mut journal) = (storm.world().clone(), Journal::off());
-            if world.apply(&Edit::Crash(ProcessId(0), DiskFate::Kept), &mut journal).is_ok() {
+            let (mut world, mut journal) = (injector.world().clone(), Journal::disabled());
+            if world.apply(&Edit::Crash(ProcessId(0), DiskOutcome::Kept), &mut journal).is_ok() {
                 world.run_to(Moment::after(world.time() + 20_000 * MS), &mut journal);
                 let is_overwhelmed = world.reached() >> chord::properties::OVERWHELMED & 1 == 1;
                 assert!(
@@ -85,11 +85,11 @@ fn a_ring_that_was_not_overwhelmed_becomes_ideal() {
             }
         }
     }
-    assert!(judged > 150, "only {judged}");
+    assert!(checked > 150, "only {checked}");
 }
 
 #[test]
-fn the_load_on_a_ring_varies_as_its_points_say() {
+fn load_variance_follows_the_number_of_virtual_nodes() {
     for (points, runs) in [(1, 300), (10, 100), (100, 40)] {
         let loads = values(&format!("placement; set servers=5 points={points} keys=10000; run 1ms"), "keys_held", runs);
         let measured = mean(&loads.iter().map(|load| (load / 2_000.0 - 1.0).powi(2)).collect::<Vec<_>>()).sqrt();
@@ -111,7 +111,7 @@ fn the_first_key_jumps_at_the_published_sizes() {
 }
 
 #[test]
-fn a_sixth_server_takes_a_sixth_unless_by_remainder() {
+fn a_sixth_server_moves_a_sixth_of_the_keys_except_with_modulo_hashing() {
     for (scheme, moved) in
         [("modulo", 1_000.0), ("ring", 200.0), ("rendezvous", 200.0), ("jump", 200.0), ("maglev", 200.0)]
     {
@@ -154,7 +154,7 @@ fn single_queues_have_the_times_of_the_textbooks() {
 }
 
 #[test]
-fn weights_and_knowledge_spare_a_slow_server() {
+fn weighted_and_load_aware_policies_spare_a_slow_server() {
     let script = |policy| {
         format!(
             "load-balancing; set policy={policy} utilisation=50% service=const:10ms; speed n1 25%; weight n1 25%; run 10s"
@@ -200,14 +200,14 @@ fn phi_has_its_published_values() {
 
 /// Two latencies of ±30 ms give intervals of 100 ± 24.5 ms, and φ is 3 at 3.09 standard deviations.
 #[test]
-fn phi_learns_the_gaps() {
+fn phi_learns_the_heartbeat_intervals() {
     let script = "heartbeats; set nodes=2 detector=phi latency=0ms..60ms; at 20.05s crash n2; run 1s";
     // The last heartbeat left 25 ms before the crash, and travelled for 30.
     near(script, "detection_ms", 100, 5.0 + 100.0 + 3.09 * 24.5, 0.04);
 }
 
 #[test]
-fn swim_finds_the_dead_as_soon_as_published() {
+fn swim_detection_time_is_as_published() {
     for (rounds, periods) in [("synchronous", 1_582.0), ("continuous", 1_000.0)] {
         near(
             &format!(
@@ -222,7 +222,7 @@ fn swim_finds_the_dead_as_soon_as_published() {
 }
 
 #[test]
-fn swim_misses_the_living_as_often_as_published() {
+fn swim_false_positive_rate_is_as_published() {
     for (helpers, down) in [(0, 0), (1, 0), (3, 0), (1, 10)] {
         let crashes = crashes(down);
         let published =
@@ -238,7 +238,7 @@ fn swim_misses_the_living_as_often_as_published() {
 }
 
 #[test]
-fn lifeguard_silences_a_sick_accuser() {
+fn lifeguard_reduces_false_positives_from_a_slow_node() {
     let late = [1, 2, 4, 5].map(|node| format!("latency n{node} -> n3 500ms; ")).concat();
     let [off, on] = ["off", "on"].map(|switch| {
         mean(&values(&format!("swim; set nodes=5 suspicion=1 lifeguard={switch}; {late}run 10s"), "false_alarms", 10))
@@ -267,7 +267,7 @@ fn elections_take_their_published_messages() {
 }
 
 #[test]
-fn checkpoints_pay_best_at_youngs_interval() {
+fn youngs_checkpoint_interval_is_optimal() {
     let script = |every| {
         format!("checkpoints; set servers=2 work=20ms cost=20ms mtbf=2s latency=const:1us every={every}; run 200s")
     };
@@ -290,9 +290,9 @@ fn repair_takes_as_long_as_its_bandwidth_says() {
 
 /// These seeds delay a membership change command until the faults are cleared.
 #[test]
-fn no_voter_is_dispensable_while_a_change_is_on_its_way() {
+fn no_voter_is_dispensable_during_a_membership_change() {
     for seed in [232_732, 283_540] {
-        let soaked = soak(spec_of("raft-production").expect("it is registered"), seed, 0);
-        assert_eq!(soaked.err().map(|failure| failure.trouble), None, "seed {seed}");
+        let report = soak(spec_of("raft-production").expect("it is registered"), seed, 0);
+        assert_eq!(report.err().map(|failure| failure.trouble), None, "seed {seed}");
     }
 }

@@ -6,7 +6,7 @@
 //! is an initial state. The published counts for three nodes are 137 distinct states, 227 generated, depth 10. Nodes
 //! are not interchangeable, so there is no symmetry reduction.
 
-use super::super::{Explored, Kind, Progress, Property, Space, explore, fingerprint};
+use super::super::{Exploration, Kind, Progress, Property, Space, explore, fingerprint};
 use super::{ModelInfo, Parameter, Settings, Values, function, set};
 
 /// The maximum number of nodes.
@@ -71,7 +71,7 @@ pub enum Label {
 }
 
 impl State {
-    fn own(self, node: u32) -> u32 {
+    fn status(self, node: u32) -> u32 {
         (self.nodes >> (STATES + 2 * node)) & STATE
     }
 
@@ -95,9 +95,9 @@ impl State {
         Self { inboxes: self.inboxes & !(1 << (INBOX * node + identity)), ..self }
     }
 
-    fn turned(self, node: u32, own: u32) -> Self {
+    fn with_status(self, node: u32, status: u32) -> Self {
         let at = STATES + 2 * node;
-        Self { nodes: (self.nodes & !(STATE << at)) | (own << at), ..self }
+        Self { nodes: (self.nodes & !(STATE << at)) | (status << at), ..self }
     }
 }
 
@@ -122,12 +122,12 @@ impl ChangRoberts {
     fn handled(self, state: State, node: u32, identity: u32) -> State {
         let taken = state.taken(node, identity);
         let next = self.next(node);
-        if state.own(node) == LOST {
+        if state.status(node) == LOST {
             taken.sent(next, identity)
         } else if identity < node {
-            taken.turned(node, LOST).sent(next, identity)
+            taken.with_status(node, LOST).sent(next, identity)
         } else if identity == node {
-            taken.turned(node, WON)
+            taken.with_status(node, WON)
         } else if self.mutant == Some(Mutant::ForwardLarger) {
             taken.sent(next, identity)
         } else {
@@ -138,10 +138,10 @@ impl ChangRoberts {
     /// Returns whether any winner is the initiator with the smallest identity, and all other nodes have lost.
     fn is_correct(self, state: State) -> bool {
         let agrees = |winner: u32, node: u32| {
-            node == winner || (state.own(node) == LOST && (!state.is_initiator(node) || node > winner))
+            node == winner || (state.status(node) == LOST && (!state.is_initiator(node) || node > winner))
         };
         (0..self.nodes)
-            .filter(|node| state.own(*node) == WON)
+            .filter(|node| state.status(*node) == WON)
             .all(|winner| state.is_initiator(winner) && (0..self.nodes).all(|node| agrees(winner, node)))
     }
 }
@@ -157,8 +157,8 @@ impl Space for ChangRoberts {
     fn initial(&self, visit: &mut impl FnMut(State)) {
         for initiators in 0..1_u32 << self.nodes {
             let state = State { inboxes: 0, nodes: initiators << INITIATOR };
-            let own = |node: u32| if state.is_initiator(node) { CANDIDATE } else { LOST };
-            visit((0..self.nodes).fold(state, |state, node| state.turned(node, own(node))));
+            let status = |node: u32| if state.is_initiator(node) { CANDIDATE } else { LOST };
+            visit((0..self.nodes).fold(state, |state, node| state.with_status(node, status(node))));
         }
     }
 
@@ -183,7 +183,7 @@ impl Space for ChangRoberts {
     fn holds(&self, state: &State, property: usize) -> bool {
         match property {
             CORRECTNESS => self.is_correct(*state),
-            _ => (0..self.nodes).any(|node| state.own(node) == WON),
+            _ => (0..self.nodes).any(|node| state.status(node) == WON),
         }
     }
 
@@ -192,7 +192,7 @@ impl Space for ChangRoberts {
             let held = (0..self.nodes).filter(|identity| state.holds(node, *identity));
             set(&held.map(number).collect::<Vec<_>>())
         };
-        let own = |node: u32| match state.own(node) {
+        let status = |node: u32| match state.status(node) {
             CANDIDATE => "cand",
             LOST => "lost",
             _ => "won",
@@ -205,7 +205,7 @@ impl Space for ChangRoberts {
             each(&inbox),
             each(&|node| pc(node).to_owned()),
             set(&initiators),
-            each(&|node| own(node).to_owned())
+            each(&|node| status(node).to_owned())
         )
     }
 
@@ -222,7 +222,7 @@ fn number(index: u32) -> String {
     (index + 1).to_string()
 }
 
-fn run(settings: &Settings, max_states: u32, go_on: &mut dyn FnMut(Progress) -> bool) -> Explored {
+fn run(settings: &Settings, max_states: u32, should_continue: &mut dyn FnMut(Progress) -> bool) -> Exploration {
     let mutant = MUTANTS[settings.number("mutant") as usize];
-    explore(&ChangRoberts { mutant, ..ChangRoberts::new(settings.number("nodes")) }, max_states, go_on)
+    explore(&ChangRoberts { mutant, ..ChangRoberts::new(settings.number("nodes")) }, max_states, should_continue)
 }

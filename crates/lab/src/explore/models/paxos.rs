@@ -6,7 +6,7 @@
 //! The published counts are 3,921 distinct states, 23,563 generated, depth 17 for three acceptors, two values and two
 //! ballots (`MCPaxosTiny`), and 25, 82 and 9 for one acceptor, one value and two ballots (`MCPaxos`).
 
-use super::super::{Explored, Kind, Progress, Property, Space, explore, fingerprint};
+use super::super::{Exploration, Kind, Progress, Property, Space, explore, fingerprint};
 use super::{ModelInfo, Parameter, SYMMETRY, Settings, Values, function, set};
 
 /// The maximum number of acceptors.
@@ -142,14 +142,14 @@ const fn acceptor_groups() -> u64 {
     groups
 }
 
-const fn has(word: u64, place: u32) -> bool {
-    (word >> place) & 1 == 1
+const fn has(word: u64, bit: u32) -> bool {
+    (word >> bit) & 1 == 1
 }
 
 /// Permutes the value bits within every group.
 fn permuted(word: u64, groups: u64, permutation: [u32; 3]) -> u64 {
-    let kept = word & !(groups * GROUP);
-    (0..).zip(permutation).fold(kept, |moved, (value, new): (u32, u32)| moved | (((word >> value) & groups) << new))
+    let unmoved = word & !(groups * GROUP);
+    (0..).zip(permutation).fold(unmoved, |moved, (value, new): (u32, u32)| moved | (((word >> value) & groups) << new))
 }
 
 impl State {
@@ -196,8 +196,8 @@ impl Paxos {
 
     /// Returns whether all members of some quorum satisfy `predicate`. Counting suffices, because every set of that
     /// size is a quorum.
-    fn some_quorum(&self, state: &State, is_so: impl Fn(u64) -> bool) -> bool {
-        state.acceptors[..self.acceptors].iter().filter(|own| is_so(**own)).count() >= self.quorum_size
+    fn some_quorum(&self, state: &State, predicate: impl Fn(u64) -> bool) -> bool {
+        state.acceptors[..self.acceptors].iter().filter(|own| predicate(**own)).count() >= self.quorum_size
     }
 
     /// Returns the size of `chosen`.
@@ -272,7 +272,7 @@ impl Paxos {
                 // `maxVBal` never exceeds `maxBal`, so a reported vote is from an earlier ballot.
                 let message = match voted {
                     0 => PROMISES + PROMISE_WIDTH * ballot,
-                    _ => report(ballot, place(voted), place((own >> MAX_VALUE) & VALUE)),
+                    _ => report(ballot, decode_index(voted), decode_index((own >> MAX_VALUE) & VALUE)),
                 };
                 visit(Label::Promise(number, ballot), after((own & !BALLOT) | raised | (1 << message)));
             }
@@ -282,8 +282,8 @@ impl Paxos {
             let raised = u64::from(ballot) + 1;
             for value in (0..self.values).filter(|value| has(state.shared, proposal(ballot, *value))) {
                 if raised >= promised {
-                    let held = raised | (raised << MAX_VOTED) | ((u64::from(value) + 1) << MAX_VALUE);
-                    visit(Label::Vote(number, ballot, value), after(others | held | (1 << vote(ballot, value))));
+                    let stored = raised | (raised << MAX_VOTED) | ((u64::from(value) + 1) << MAX_VALUE);
+                    visit(Label::Vote(number, ballot, value), after(others | stored | (1 << vote(ballot, value))));
                 }
             }
         }
@@ -293,8 +293,8 @@ impl Paxos {
     fn renamed(&self, state: &State, permutation: [u32; 3]) -> State {
         let mut renamed = State { shared: permuted(state.shared, SHARED_GROUPS, permutation), ..*state };
         for own in &mut renamed.acceptors[..self.acceptors] {
-            let held = (*own >> MAX_VALUE) & VALUE;
-            let new = if held == 0 { 0 } else { u64::from(permutation[place(held) as usize]) + 1 };
+            let stored = (*own >> MAX_VALUE) & VALUE;
+            let new = if stored == 0 { 0 } else { u64::from(permutation[decode_index(stored) as usize]) + 1 };
             let moved = permuted(*own, ACCEPTOR_GROUPS, permutation);
             *own = (moved & !(VALUE << MAX_VALUE)) | (new << MAX_VALUE);
         }
@@ -390,8 +390,8 @@ impl Space for Paxos {
             let acceptors = state.acceptors[..self.acceptors].iter().enumerate();
             function(acceptors.map(|(number, own)| (acceptor(number), value(*own))))
         };
-        let ballot = |held: u64| if held == 0 { "-1".to_owned() } else { (held - 1).to_string() };
-        let value = |held: u64| if held == 0 { "None".to_owned() } else { format!("v{held}") };
+        let ballot = |stored: u64| if stored == 0 { "-1".to_owned() } else { (stored - 1).to_string() };
+        let value = |stored: u64| if stored == 0 { "None".to_owned() } else { format!("v{stored}") };
         format!(
             "maxBal = {}, maxVBal = {}, maxVal = {}, msgs = {}",
             each(&|own| ballot(own & BALLOT)),
@@ -414,15 +414,15 @@ impl Space for Paxos {
 }
 
 /// Decodes a zero-based index that is stored plus one.
-fn place(held: u64) -> u32 {
-    u32::try_from(held).map_or(0, |held| held.saturating_sub(1))
+fn decode_index(stored: u64) -> u32 {
+    u32::try_from(stored).map_or(0, |stored| stored.saturating_sub(1))
 }
 
 fn acceptor(number: usize) -> String {
     format!("a{}", number + 1)
 }
 
-fn run(settings: &Settings, max_states: u32, go_on: &mut dyn FnMut(Progress) -> bool) -> Explored {
+fn run(settings: &Settings, max_states: u32, should_continue: &mut dyn FnMut(Progress) -> bool) -> Exploration {
     let [acceptors, values, ballots] = ["acceptors", "values", "ballots"].map(|name| settings.number(name));
     let mut model = Paxos::new(acceptors, values, ballots);
     if settings.has_symmetry() {
@@ -431,5 +431,5 @@ fn run(settings: &Settings, max_states: u32, go_on: &mut dyn FnMut(Progress) -> 
     if let Some(mutant) = MUTANTS[settings.number("mutant") as usize] {
         model = model.mutated(mutant);
     }
-    explore(&model, max_states, go_on)
+    explore(&model, max_states, should_continue)
 }

@@ -1,10 +1,10 @@
 //! Model registry entries and their named parameters.
 
-use super::super::{Explored, Progress};
+use super::super::{Exploration, Progress};
 use core::fmt;
 
 /// Explores a model with the given settings. The other arguments are those of [`explore`](super::super::explore()).
-pub(super) type Run = fn(&Settings, u32, &mut dyn FnMut(Progress) -> bool) -> Explored;
+pub(super) type Run = fn(&Settings, u32, &mut dyn FnMut(Progress) -> bool) -> Exploration;
 
 /// A model in the registry.
 pub struct ModelInfo {
@@ -72,8 +72,13 @@ impl ModelInfo {
     }
 
     /// Explores the model with `settings`. The other arguments are those of [`explore`](super::super::explore()).
-    pub fn explore(&self, settings: &Settings, max_states: u32, go_on: &mut dyn FnMut(Progress) -> bool) -> Explored {
-        (self.run)(settings, max_states, go_on)
+    pub fn explore(
+        &self,
+        settings: &Settings,
+        max_states: u32,
+        should_continue: &mut dyn FnMut(Progress) -> bool,
+    ) -> Exploration {
+        (self.run)(settings, max_states, should_continue)
     }
 }
 
@@ -81,9 +86,9 @@ impl Settings {
     /// Sets a parameter, replacing any earlier value.
     pub fn set(&mut self, name: &str, value: &str) -> Result<(), SettingError> {
         let found = self.parameters.iter().position(|parameter| parameter.name == name);
-        let place = found
+        let index = found
             .ok_or_else(|| SettingError::Unknown(self.parameters.iter().map(|parameter| parameter.name).collect()))?;
-        self.values[place] = match self.parameters[place].values {
+        self.values[index] = match self.parameters[index].values {
             Values::Number { min, max, .. } => {
                 let number = value.parse::<u32>().ok().filter(|number| (min..=max).contains(number));
                 number.ok_or(SettingError::Number(min, max))?
@@ -98,8 +103,8 @@ impl Settings {
 
     /// Returns a parameter's number, or the index of its option.
     pub(super) fn number(&self, name: &str) -> u32 {
-        let place = self.parameters.iter().position(|parameter| parameter.name == name);
-        self.values[place.expect("a model reads only its own parameters")]
+        let index = self.parameters.iter().position(|parameter| parameter.name == name);
+        self.values[index.expect("a model reads only its own parameters")]
     }
 
     /// Returns whether symmetry reduction is enabled.

@@ -4,7 +4,7 @@
 //! `TCommit` in tlaplus/Examples, `specifications/transaction_commit`. The published counts for three resource managers
 //! are 34 distinct states, 94 generated, depth 7.
 
-use super::super::{Explored, Kind, Progress, Property, Space, explore, fingerprint};
+use super::super::{Exploration, Kind, Progress, Property, Space, explore, fingerprint};
 use super::{ModelInfo, Parameter, SYMMETRY, Settings, Values, function};
 
 /// The maximum number of resource managers.
@@ -103,8 +103,8 @@ impl TransactionCommit {
         (state.0 ^ (state.0 >> 1)) & low == low
     }
 
-    fn is_any(self, state: State, own: u32) -> bool {
-        (0..self.resource_managers).any(|manager| (state.0 >> (2 * manager)) & STATE == own)
+    fn is_any(self, state: State, rm_state: u32) -> bool {
+        (0..self.resource_managers).any(|manager| (state.0 >> (2 * manager)) & STATE == rm_state)
     }
 }
 
@@ -125,15 +125,15 @@ impl Space for TransactionCommit {
         let not_committed = !self.is_any(*state, COMMITTED);
         for manager in 0..self.resource_managers {
             let at = 2 * manager;
-            let own = (state.0 >> at) & STATE;
+            let rm_state = (state.0 >> at) & STATE;
             let others = state.0 & !(STATE << at);
-            if own == WORKING {
+            if rm_state == WORKING {
                 visit(Label::Prepare(manager), State(others | (PREPARED << at)));
             }
-            if own == PREPARED && can_commit {
+            if rm_state == PREPARED && can_commit {
                 visit(Label::Commit(manager), State(others | (COMMITTED << at)));
             }
-            if (own == WORKING || own == PREPARED) && not_committed {
+            if (rm_state == WORKING || rm_state == PREPARED) && not_committed {
                 visit(Label::Abort(manager), State(others | (ABORTED << at)));
             }
         }
@@ -144,8 +144,8 @@ impl Space for TransactionCommit {
         if !self.has_symmetry {
             return fingerprint(&[u64::from(state.0)]);
         }
-        let own = |manager: u32| (state.0 >> (2 * manager)) & STATE;
-        let counts = (0..self.resource_managers).map(|manager| 1_u64 << (8 * own(manager)));
+        let rm_state = |manager: u32| (state.0 >> (2 * manager)) & STATE;
+        let counts = (0..self.resource_managers).map(|manager| 1_u64 << (8 * rm_state(manager)));
         fingerprint(&[counts.sum::<u64>()])
     }
 
@@ -158,13 +158,13 @@ impl Space for TransactionCommit {
     }
 
     fn text(&self, state: &State) -> String {
-        let own = |manager: u32| match (state.0 >> (2 * manager)) & STATE {
+        let rm_state = |manager: u32| match (state.0 >> (2 * manager)) & STATE {
             WORKING => "working",
             PREPARED => "prepared",
             COMMITTED => "committed",
             _ => "aborted",
         };
-        let managers = (0..self.resource_managers).map(|manager| (name(manager), own(manager).to_owned()));
+        let managers = (0..self.resource_managers).map(|manager| (name(manager), rm_state(manager).to_owned()));
         format!("rmState = {}", function(managers))
     }
 
@@ -181,11 +181,11 @@ fn name(manager: u32) -> String {
     format!("rm{}", manager + 1)
 }
 
-fn run(settings: &Settings, max_states: u32, go_on: &mut dyn FnMut(Progress) -> bool) -> Explored {
+fn run(settings: &Settings, max_states: u32, should_continue: &mut dyn FnMut(Progress) -> bool) -> Exploration {
     let model = TransactionCommit {
         has_symmetry: settings.has_symmetry(),
         mutant: MUTANTS[settings.number("mutant") as usize],
         ..TransactionCommit::new(settings.number("resource_managers"))
     };
-    explore(&model, max_states, go_on)
+    explore(&model, max_states, should_continue)
 }

@@ -5,7 +5,7 @@
 //! managers are 288 distinct states, 1,146 generated, depth 11. The specification itself reports 50,816 distinct states
 //! for six.
 
-use super::super::{Explored, Kind, Progress, Property, Space, explore, fingerprint};
+use super::super::{Exploration, Kind, Progress, Property, Space, explore, fingerprint};
 use super::{ModelInfo, Parameter, SYMMETRY, Settings, Values, function, set};
 
 /// The maximum number of resource managers.
@@ -122,17 +122,17 @@ impl TwoPhase {
     }
 
     fn can_commit(self, state: State) -> bool {
-        let everybody = COUNTED * self.low_bits();
-        let counted = state.0 & everybody;
+        let all = COUNTED * self.low_bits();
+        let counted = state.0 & all;
         match self.mutant {
-            None => counted == everybody,
+            None => counted == all,
             Some(Mutant::CommitAfterOne) => counted != 0,
         }
     }
 
-    fn are_all(self, state: State, own: u64) -> bool {
+    fn are_all(self, state: State, rm_state: u64) -> bool {
         let low = self.low_bits();
-        state.0 & (STATE * low) == own * low
+        state.0 & (STATE * low) == rm_state * low
     }
 }
 
@@ -159,12 +159,12 @@ impl Space for TwoPhase {
         }
         for manager in 0..self.resource_managers {
             let at = WIDTH * manager;
-            let own = before >> at;
+            let rm_state = before >> at;
             let decided = before & !(STATE << at);
-            if is_undecided && own & SENT != 0 {
+            if is_undecided && rm_state & SENT != 0 {
                 visit(Label::ReceivePrepared(manager), State(before | (COUNTED << at)));
             }
-            if own & STATE == WORKING {
+            if rm_state & STATE == WORKING {
                 visit(Label::Prepare(manager), State(before | ((PREPARED | SENT) << at)));
                 visit(Label::ChooseToAbort(manager), State(before | (ABORTED << at)));
             }
@@ -203,7 +203,7 @@ impl Space for TwoPhase {
 
     fn text(&self, state: &State) -> String {
         let bits = |manager: u32| state.0 >> (WIDTH * manager);
-        let own = |manager: u32| match bits(manager) & STATE {
+        let rm_state = |manager: u32| match bits(manager) & STATE {
             WORKING => "working",
             PREPARED => "prepared",
             COMMITTED => "committed",
@@ -222,7 +222,7 @@ impl Space for TwoPhase {
         messages.extend((state.0 & ABORT_SENT != 0).then(|| "Abort".to_owned()));
         format!(
             "rmState = {}, tmState = {decision}, tmPrepared = {}, msgs = {}",
-            function(managers.clone().map(|manager| (name(manager), own(manager).to_owned()))),
+            function(managers.clone().map(|manager| (name(manager), rm_state(manager).to_owned()))),
             set(&counted),
             set(&messages)
         )
@@ -245,11 +245,11 @@ fn name(manager: u32) -> String {
     format!("rm{}", manager + 1)
 }
 
-fn run(settings: &Settings, max_states: u32, go_on: &mut dyn FnMut(Progress) -> bool) -> Explored {
+fn run(settings: &Settings, max_states: u32, should_continue: &mut dyn FnMut(Progress) -> bool) -> Exploration {
     let model = TwoPhase {
         has_symmetry: settings.has_symmetry(),
         mutant: MUTANTS[settings.number("mutant") as usize],
         ..TwoPhase::new(settings.number("resource_managers"))
     };
-    explore(&model, max_states, go_on)
+    explore(&model, max_states, should_continue)
 }

@@ -38,7 +38,9 @@ pub fn ring(index: usize, count: usize) -> Point {
 
 /// Returns the point on the unit circle at a fraction of a full turn, clockwise from 12 o'clock.
 pub fn on_circle(turn: f64) -> Point {
-    Point { x: sine(turn), y: -sine(turn + 0.25) }
+    // Unlike `f64::sin_cos`, `libm` gives the same bits on every target.
+    let (sin, cos) = libm::sincos(turn * TAU);
+    Point { x: sin, y: -cos }
 }
 
 /// Returns the positions of a binary tree that is filled level by level, with each node below its parent.
@@ -62,33 +64,17 @@ pub fn rows(counts: &[u16]) -> Vec<Point> {
     counts.iter().enumerate().flat_map(row).collect()
 }
 
-/// Returns the sine of a fraction of a full turn. Unlike `f64::sin`, `libm` gives the same bits on every target.
-fn sine(turn: f64) -> f64 {
-    // As a part of the turn from -1/4 to 1/4, where the series is short: the sine is symmetric about both.
-    let turn = turn - (turn + 0.5).floor();
-    let turn = if turn > 0.25 {
-        0.5 - turn
-    } else if turn < -0.25 {
-        -0.5 - turn
-    } else {
-        turn
-    };
-    let angle = turn * TAU;
-    let square = angle * angle;
-    let series = [-1.0 / 110.0, -1.0 / 72.0, -1.0 / 42.0, -1.0 / 20.0, -1.0 / 6.0];
-    angle * series.iter().fold(1.0, |sum, term| 1.0 + sum * square * term)
-}
-
 #[cfg(test)]
 mod tests {
-    use super::{Point, ring, rows, sine, tree};
+    use super::{Point, on_circle, ring, rows, tree};
     use core::f64::consts::TAU;
 
     #[test]
-    fn the_sine_is_good_to_a_hundredth_of_a_pixel() {
+    fn points_on_the_circle_are_accurate_to_a_hundredth_of_a_pixel() {
         for step in -200..=200 {
             let turn = f64::from(step) / 100.0;
-            assert!((sine(turn) - (turn * TAU).sin()).abs() < 1e-6, "{turn}");
+            let Point { x, y } = on_circle(turn);
+            assert!((x - (turn * TAU).sin()).abs() < 1e-6 && (y + (turn * TAU).cos()).abs() < 1e-6, "{turn}");
         }
     }
 

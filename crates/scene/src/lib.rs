@@ -116,14 +116,11 @@ impl Scene {
     }
 
     /// Applies a protocol's layout.
-    pub fn arrange(&mut self, place: Placement) {
-        match place {
+    pub fn arrange(&mut self, placement: Placement) {
+        match placement {
             Placement::Rows(rows) => self.rows = rows,
             Placement::Ring(ring) => {
-                let place = |card: &Card| ring.nodes.get(card.id.index()).copied();
-                for card in core::mem::take(&mut self.cards) {
-                    self.cards.insert(self.cards.partition_point(|other| place(other) <= place(&card)), card);
-                }
+                self.cards.sort_by_key(|card| ring.nodes.get(card.id.index()).copied());
                 self.key_ring = Some(ring);
             }
             Placement::At(points) => {
@@ -143,8 +140,8 @@ impl Scene {
     /// up.
     pub fn status(&self, id: ProcessId) -> Option<Status> {
         let in_large_cluster = || {
-            let crowd = self.crowd.as_ref()?;
-            let style = crowd.looks.get(usize::from(*crowd.nodes.get(id.index())?))?;
+            let cluster = self.crowd.as_ref()?;
+            let style = cluster.looks.get(usize::from(*cluster.nodes.get(id.index())?))?;
             Some(match style.sign {
                 NodeGlyph::Cross => Status::Crashed,
                 NodeGlyph::Gap => Status::Absent,

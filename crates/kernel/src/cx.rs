@@ -34,7 +34,7 @@ impl<P: Protocol> Cx<'_, P> {
     /// If `to` is not a node id. Use [`Cx::reply`] for a client.
     #[inline]
     pub fn send(&mut self, to: ProcessId, message: P::Message) {
-        assert!(to.0 < self.core.nodes, "{} sends to {to}, which is no node", self.me);
+        assert!(to.0 < self.core.nodes, "{} sends to {to}, which is not a node", self.me);
         self.outbox.sends.push((to, Body::peer(message)));
     }
 
@@ -44,7 +44,7 @@ impl<P: Protocol> Cx<'_, P> {
     /// If `client` is not a client id.
     pub fn reply(&mut self, client: ProcessId, serial: u32, response: Response<ReplyOf<P>>) {
         let is_client = client.0 >= self.core.nodes && client.index() < self.core.processes.len();
-        assert!(is_client, "{} answers {client}, which is no client", self.me);
+        assert!(is_client, "{} replies to {client}, which is not a client", self.me);
         let response = match response {
             Response::Done(reply) => Response::Done(Opaque::new(reply)),
             Response::Redirect(hint) => Response::Redirect(hint),

@@ -176,10 +176,10 @@ impl Edit {
             Self::Slow(node, time) | Self::SlowDisk(node, time) => (node, time).hash(state),
             Self::Jump(node, by) => (node, by).hash(state),
             Self::Flap { from, to, up, down } => (from, to, up, down).hash(state),
-            Self::Storm(storm) => storm.hash(state),
-            Self::Order(order) => {
-                order.whom.hash(state);
-                order.body.hash_into(state);
+            Self::Storm(config) => config.hash(state),
+            Self::Order(command) => {
+                command.whom.hash(state);
+                command.body.hash_into(state);
             }
             Self::Adversary(on) => on.hash(state),
             Self::Rule(mutant, rule) => (mutant, rule).hash(state),

@@ -34,6 +34,25 @@ pub struct SoakError {
     pub run: Box<Run>,
 }
 
+impl fmt::Debug for SoakError {
+    /// Omits the run, which the seed reproduces.
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter
+            .debug_struct("SoakError")
+            .field("seed", &self.seed)
+            .field("trouble", &self.trouble)
+            .finish_non_exhaustive()
+    }
+}
+
+impl fmt::Display for SoakError {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "seed {}: {}", self.seed, self.trouble)
+    }
+}
+
+impl core::error::Error for SoakError {}
+
 /// The ways in which a soak run can fail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SoakErrorKind {
@@ -65,6 +84,8 @@ impl fmt::Display for SoakErrorKind {
         }
     }
 }
+
+impl core::error::Error for SoakErrorKind {}
 
 /// Runs one soak test with the given seed and bit mask of mutants.
 pub fn soak(spec: &'static AnySpec, seed: u64, mutants: u32) -> Result<SoakReport, SoakError> {
@@ -158,4 +179,19 @@ fn first_failure(spec: &'static AnySpec, world: &AnyWorld) -> Option<SoakErrorKi
 fn waiting(spec: &'static AnySpec, world: &AnyWorld) -> Option<String> {
     let waits = |id: &_| world.client(*id).is_some_and(|client| client.pending.is_some());
     world.process_ids().find(waits).map(|id| spec.names_of(world).name(id))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{SoakError, SoakErrorKind};
+    use crate::Run;
+
+    #[test]
+    fn the_message_names_the_seed_and_the_property() {
+        let setup = consistory_protocols::spec_of("raft").expect("Raft is registered").defaults();
+        let run = Box::new(Run { setup, edits: Vec::new(), until: 0 });
+        let error: &dyn core::error::Error =
+            &SoakError { seed: 7, trouble: SoakErrorKind::Violated("election-safety"), run };
+        assert_eq!(error.to_string(), "seed 7: election-safety is violated");
+    }
 }

@@ -30,7 +30,7 @@ impl fmt::Display for CompileError {
 impl std::error::Error for CompileError {}
 
 /// Reads `files` and writes the Rust expression of their tables, a `consistory_words::Words`, to `out`.
-/// Cargo is told to run the build script again when a file changes.
+/// Cargo reruns the build script when one of the files changes.
 pub fn compile(files: &[&str], out: &Path) -> Result<(), CompileError> {
     compile_where(files, out, &|_| true)
 }
@@ -64,4 +64,15 @@ pub fn compile_where(files: &[&str], out: &Path, filter: &dyn Fn(&str) -> bool) 
     }
     source.push_str("}\n");
     std::fs::write(out, source).map_err(|error| CompileError { file: out.to_owned(), reason: error.to_string() })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::CompileError;
+
+    #[test]
+    fn the_message_names_the_file_and_the_fix() {
+        let error = CompileError { file: "words.yml".into(), reason: "missing field `zh`".to_owned() };
+        assert_eq!(error.to_string(), "words.yml: missing field `zh`; give each key an `en` and a `zh` text, once");
+    }
 }

@@ -1,6 +1,6 @@
 //! Validation and application of edits. An edit is applied entirely or not at all.
 
-use super::AnyWorld;
+use super::{AnyWorld, EditError};
 use crate::journal::{Journal, MarkKind, StepKind};
 use crate::network::{GROUPS_MAX, Network};
 use crate::{
@@ -8,45 +8,6 @@ use crate::{
     ProcessStatus, Recipients, RuleState, StepId, Target, Time, Workload,
 };
 use std::rc::Rc;
-
-/// Why an edit was rejected. The world is unchanged.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EditError {
-    /// There is no such process.
-    NoSuchProcess(ProcessId),
-    /// Expected a node, but this is a client.
-    NotANode(ProcessId),
-    /// Expected a client, but this is a node.
-    NotAClient(ProcessId),
-    /// The node is down.
-    IsDown(ProcessId),
-    /// The node is not down.
-    IsUp(ProcessId),
-    /// The process is not a member.
-    IsAbsent(ProcessId),
-    /// The process is already a member.
-    IsMember(ProcessId),
-    /// The protocol has static membership.
-    IsClosed,
-    /// The node is not paused.
-    NotPaused(ProcessId),
-    /// The node has no timer armed.
-    NoTimer(ProcessId),
-    /// The message is not in flight.
-    NoSuchMessage(MessageId),
-    /// The message to hold is already held, or the message to release is not.
-    WrongHold(MessageId),
-    /// A value is out of range.
-    OutOfRange,
-    /// The protocol has no parameter with this index that accepts the value.
-    NoSuchParameter(u8),
-    /// The client has too many queued operations.
-    TooManyWaiting(ProcessId),
-    /// The protocol does not support this kind of operation.
-    NoSuchOperation(OpKind),
-    /// The run has halted at a limit.
-    Halted,
-}
 
 /// The maximum clock drift in parts per million: a clock runs at 0.5 to 1.5 times real time.
 const SKEW_MAX: i32 = 500_000;
@@ -121,7 +82,7 @@ impl AnyWorld {
                 groups.iter().flatten().try_for_each(|process| self.check_exists(*process))
             }
             Edit::Heal | Edit::Calm | Edit::Storm(None) | Edit::Adversary(_) => Ok(()),
-            Edit::Order(order) => match order.whom {
+            Edit::Order(command) => match command.whom {
                 Recipients::Node(node) => self.check_alive(node),
                 Recipients::Any(_) | Recipients::All => Ok(()),
             },
@@ -161,12 +122,12 @@ impl AnyWorld {
                     .then_some(())
                     .ok_or(EditError::OutOfRange)
             }
-            Edit::Storm(Some(storm)) => {
-                check_range(i64::from(storm.faults), 1, i64::from(FAULTS_MAX))?;
+            Edit::Storm(Some(config)) => {
+                check_range(i64::from(config.faults), 1, i64::from(FAULTS_MAX))?;
                 let range = |(low, high): (Time, Time)| {
                     (0 < low && low <= high && high <= DURATION_MAX).then_some(()).ok_or(EditError::OutOfRange)
                 };
-                range(storm.every).and(range(storm.lasting))
+                range(config.every).and(range(config.lasting))
             }
             Edit::Workload(client, workload) => {
                 self.present_client(*client)?;
@@ -261,8 +222,8 @@ impl AnyWorld {
             | Edit::NextMessage { from: node, .. }
             | Edit::Invoke { client: node, .. } => *node,
             Edit::Answer(choice) => choice.process,
-            Edit::Order(order) => {
-                if let Recipients::Node(node) = order.whom {
+            Edit::Order(command) => {
+                if let Recipients::Node(node) = command.whom {
                     node
                 } else {
                     ProcessId(0)
@@ -300,10 +261,10 @@ impl AnyWorld {
             Edit::Jump(node, by) => self.jump(*node, *by, journal),
             Edit::Flap { from, to, up, down } => self.flap(*from, *to, *up, *down, journal),
             Edit::Calm => self.clear_all_faults(journal),
-            Edit::Storm(storm) => self.set_random_faults(*storm, journal),
-            Edit::Order(order) => {
+            Edit::Storm(config) => self.set_random_faults(*config, journal),
+            Edit::Order(command) => {
                 self.note_process(journal, MarkKind::Client, "kernel.ordered", self.actor(edit));
-                self.send_command(order);
+                self.send_command(command);
             }
             Edit::Adversary(on) => {
                 self.core.adversary = *on;

@@ -8,19 +8,19 @@ use std::rc::Rc;
 
 impl AnyWorld {
     /// Sends a command to its recipients. It queues there like any other message.
-    pub(super) fn send_command(&mut self, order: &NodeCommand) {
+    pub(super) fn send_command(&mut self, command: &NodeCommand) {
         let mut nodes: Vec<ProcessId> = self.process_ids().filter(|id| self.check_alive(*id).is_ok()).collect();
-        if let Recipients::Node(node) = order.whom {
+        if let Recipients::Node(node) = command.whom {
             nodes = vec![node];
         }
         let Some(last) = (nodes.len() as u64).checked_sub(1) else { return };
         let (count, is_drawn) =
-            if let Recipients::Any(count) = order.whom { (u64::from(count), true) } else { (last + 1, false) };
+            if let Recipients::Any(count) = command.whom { (u64::from(count), true) } else { (last + 1, false) };
         let transit = Transit { departs: self.core.time, arrives: self.core.time, fate: Fate::Travelling, copy: None };
         for number in 0..count {
             let index = if is_drawn { self.core.chooser.range(Purpose::Clients, 0, last) } else { number };
             let node = nodes[usize::try_from(index).unwrap_or(0)];
-            self.launch(node, node, transit, None, order.body.clone());
+            self.launch(node, node, transit, None, command.body.clone());
         }
     }
 

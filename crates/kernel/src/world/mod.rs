@@ -3,6 +3,7 @@
 mod adversary;
 mod apply;
 mod clients;
+mod edit_error;
 mod faults;
 mod fingerprint;
 mod messages;
@@ -21,7 +22,7 @@ use crate::flight::{Flight, Slab};
 use crate::journal::{Journal, MarkKind};
 use crate::process::Process;
 use crate::queue::{EventKind, Scheduled};
-pub use apply::EditError;
+pub use edit_error::EditError;
 pub use setup::{Setup, SetupError};
 pub use typed::World;
 

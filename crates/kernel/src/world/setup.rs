@@ -2,6 +2,7 @@
 
 use super::apply::{check_duration, check_latency, check_probability};
 use crate::{ClientPolicy, DirectiveOf, EditError, Limits, Network, ProcessId, Protocol};
+use core::fmt;
 
 /// The initial configuration of a run. Together with the edits, it determines the whole run.
 #[derive(Clone, Debug)]
@@ -39,6 +40,19 @@ pub enum SetupError {
     OutOfRange,
 }
 
+impl fmt::Display for SetupError {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoNodes => formatter.write_str("a run needs at least one node"),
+            Self::TooManyProcesses => write!(formatter, "a run can have at most {} nodes and clients", u16::MAX),
+            Self::NoSuchNode(id) => write!(formatter, "a directive names {id}, which is not a node"),
+            Self::OutOfRange => formatter.write_str("a network setting or client timeout is out of range"),
+        }
+    }
+}
+
+impl core::error::Error for SetupError {}
+
 impl<P: Protocol> Setup<P> {
     /// Checks that a run can start from this setup.
     pub fn check(&self) -> Result<(), SetupError> {
@@ -61,5 +75,17 @@ impl<P: Protocol> Setup<P> {
         check_probability(self.network.reorder)?;
         check_duration(self.policy.retry_after)?;
         check_duration(self.policy.give_up_after)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{ProcessId, SetupError};
+
+    #[test]
+    fn messages_say_what_is_wrong() {
+        let error: &dyn core::error::Error = &SetupError::NoSuchNode(ProcessId(3));
+        assert_eq!(error.to_string(), "a directive names p3, which is not a node");
+        assert_eq!(SetupError::TooManyProcesses.to_string(), "a run can have at most 65535 nodes and clients");
     }
 }

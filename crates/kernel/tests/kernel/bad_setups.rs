@@ -50,19 +50,19 @@ fn settings_have_the_same_ranges_as_edits() {
 }
 
 #[test]
-#[should_panic(expected = "p0 sends to p3, which is no node")]
+#[should_panic(expected = "p0 sends to p3, which is not a node")]
 fn sending_to_a_client_panics() {
     Harness::new(&probe::setup(3, 1)).command(0, packet(3, 1));
 }
 
 #[test]
-#[should_panic(expected = "p0 answers p2, which is no client")]
+#[should_panic(expected = "p0 replies to p2, which is not a client")]
 fn replying_to_a_node_panics() {
     Harness::new(&probe::setup(3, 1)).command(0, Command::Reply(2));
 }
 
 #[test]
-#[should_panic(expected = "p0 answers p4, which is no client")]
+#[should_panic(expected = "p0 replies to p4, which is not a client")]
 fn replying_to_an_unknown_process_panics() {
     Harness::new(&probe::setup(3, 1)).command(0, Command::Reply(4));
 }

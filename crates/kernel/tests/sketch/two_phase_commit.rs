@@ -242,8 +242,8 @@ impl Protocol for Commit {
     type Monitor = Atomicity;
 
     const PARAMETERS: &'static [Parameter<Config>] = &[
-        Parameter::live("patience", "", ParameterKind::Duration(0, Time::MAX), |config| &mut config.timeout),
-        Parameter::live("refuses", "", ParameterKind::Number(0, u32::MAX), |config| &mut config.no_vote_odds),
+        Parameter::live("timeout", "", ParameterKind::Duration(0, Time::MAX), |config| &mut config.timeout),
+        Parameter::live("no_vote_odds", "", ParameterKind::Number(0, u32::MAX), |config| &mut config.no_vote_odds),
     ];
     const DECIDED: Option<u8> = Some(COMMITTED);
 

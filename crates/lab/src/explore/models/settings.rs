@@ -149,6 +149,11 @@ mod tests {
     }
 
     #[test]
+    fn the_message_gives_the_valid_range() {
+        assert_eq!(SettingError::Number(1, 12).to_string(), "write a whole number from 1 to 12.");
+    }
+
+    #[test]
     fn parameters_are_set_by_name_within_their_limits() {
         let mut settings = two_phase::INFO.defaults();
         assert_eq!(settings.number("resource_managers"), 3);

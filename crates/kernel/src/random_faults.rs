@@ -37,7 +37,7 @@ pub(crate) enum ActiveFault {
     /// The link is cut in one direction.
     Cut(ProcessId, ProcessId),
     /// The network is partitioned.
-    Divide,
+    Partition,
     /// The loss rate is overridden. Holds the previous rate, which is restored when the fault ends.
     Loss(Ppm),
 }

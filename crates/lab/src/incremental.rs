@@ -20,8 +20,8 @@ pub enum Progress {
 impl IncrementalSearch {
     /// Starts a search with the mutants whose ids are in `mutant_ids`.
     pub fn new(spec: &'static AnySpec, mutant_ids: &[&str]) -> Self {
-        let mutant_ids = spec.mutants.iter().enumerate().filter(|(_, mutant)| mutant_ids.contains(&mutant.id));
-        let mutants = mutant_ids.fold(0, |mutants, (number, _)| mutants | 1 << number);
+        let selected = spec.mutants.iter().enumerate().filter(|(_, mutant)| mutant_ids.contains(&mutant.id));
+        let mutants = selected.fold(0, |mutants, (number, _)| mutants | 1 << number);
         Self(Search::new(spec, SearchTarget::for_mutants(spec, mutants, DiskFaults::Kept)))
     }
 

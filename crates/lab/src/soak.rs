@@ -127,8 +127,7 @@ fn check_majority_available(injector: &mut FaultInjector) -> Result<(), SoakErro
         return Ok(());
     }
     injector.isolate(minority);
-    write(injector)
-        .map_err(|trouble| if trouble == SoakErrorKind::WriteFailed { SoakErrorKind::Unanswered } else { trouble })
+    write(injector).map_err(|kind| if kind == SoakErrorKind::WriteFailed { SoakErrorKind::Unanswered } else { kind })
 }
 
 /// Retries a write until it succeeds. One may fail because a timer armed under the earlier parameters can still end a
@@ -165,7 +164,7 @@ fn is_eventual(property: &Property) -> bool {
 
 fn check_safety(spec: &'static AnySpec, world: &AnyWorld) -> Result<(), SoakErrorKind> {
     match first_failure(spec, world) {
-        Some(trouble) => Err(trouble),
+        Some(kind) => Err(kind),
         None => Ok(()),
     }
 }

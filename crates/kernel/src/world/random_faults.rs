@@ -151,11 +151,12 @@ impl AnyWorld {
     /// Isolates one node, or a minority that starts with it.
     fn partition_at_random(&mut self, one: ProcessId, severity: u64, journal: &mut Journal) -> Option<ActiveFault> {
         let nodes = u64::from(self.core.nodes);
-        let most = (nodes - 1) / 2;
+        let minority_max = (nodes - 1) / 2;
         if nodes < 2 || self.core.injection.config.spares_majority && !self.may_fail(one) {
             return None;
         }
-        let isolated_count = if self.core.injection.config.spares_majority { 1 } else { 1 + severity * most / 1_001 };
+        let isolated_count =
+            if self.core.injection.config.spares_majority { 1 } else { 1 + severity * minority_max / 1_001 };
         let is_isolated = |node: ProcessId| {
             let distance = (u64::from(node.0) + nodes - u64::from(one.0)) % nodes;
             distance < isolated_count
@@ -167,7 +168,7 @@ impl AnyWorld {
         Rc::make_mut(&mut self.core.network).partition(&[isolated, rest], nodes, processes);
         let facts = [("from", Fact::Process(one)), ("to", Fact::Process(one))];
         journal.note(self.core.current(), one, Some(MarkKind::Network), "kernel.partitioned", &facts);
-        Some(ActiveFault::Divide)
+        Some(ActiveFault::Partition)
     }
 
     /// Returns whether `node` may fail: no majority is required, or a majority of the nodes stays running and connected
@@ -197,7 +198,7 @@ impl AnyWorld {
                 node
             }
             ActiveFault::Cut(from, _) => from,
-            ActiveFault::Divide | ActiveFault::Loss(_) => ProcessId(0),
+            ActiveFault::Partition | ActiveFault::Loss(_) => ProcessId(0),
         };
         let since = self.core.injection.since.unwrap_or(StepId::NONE);
         self.begin(journal, StepKind::Fault, since, actor, actor, 0, 1);
@@ -217,7 +218,7 @@ impl AnyWorld {
                 Rc::make_mut(&mut self.core.network).restore_link(from, to);
                 self.note_link(journal, "kernel.mended", from, to);
             }
-            ActiveFault::Divide => {
+            ActiveFault::Partition => {
                 Rc::make_mut(&mut self.core.network).heal_partition();
                 self.note_process(journal, MarkKind::Network, "kernel.united", ProcessId(0));
             }

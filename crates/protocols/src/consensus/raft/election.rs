@@ -9,7 +9,7 @@ use crate::blocks::applied_log::Aside;
 use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId};
 
 impl Node {
-    /// The election timer fired: "increment currentTerm, vote for self, reset election timer, send `RequestVote` RPCs".
+    /// Starts an election: "increment currentTerm, vote for self, reset election timer, send `RequestVote` RPCs".
     pub(super) fn start_election(&mut self, cx: &mut Cx<'_, Raft>) {
         let me = cx.me();
         self.set_term(cx, self.durable.term + 1, Some(me));
@@ -24,7 +24,7 @@ impl Node {
         self.request_votes(cx);
     }
 
-    /// Some have not answered: "servers retry RPCs if they do not receive a response in a timely manner" (§5.1).
+    /// Resends `RequestVote`: "servers retry RPCs if they do not receive a response in a timely manner" (§5.1).
     pub(super) fn on_vote_retry(&mut self, cx: &mut Cx<'_, Raft>) {
         self.request_votes(cx);
     }
@@ -41,7 +41,7 @@ impl Node {
         cx.set_timer(Timer::VoteRetry, retry..=retry);
     }
 
-    /// `RequestVote`, receiver: grant if the term is current, the vote free, and the candidate's log up to date.
+    /// Handles a `RequestVote` request. A granted vote is persisted and resets the election timer.
     pub(super) fn on_request_vote(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32, last: Position) {
         let granted = self.considers(cx, from, term, last);
         if granted {
@@ -56,7 +56,7 @@ impl Node {
         cx.send(from, Message::Vote { term: self.durable.term, granted });
     }
 
-    /// Whether to vote for a candidate, with the reason noted if not.
+    /// Returns whether to vote for the candidate. A denial is noted with its reason.
     fn considers(&self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32, last: Position) -> bool {
         let mine = self.durable.log.last();
         if term < self.durable.term {
@@ -80,7 +80,7 @@ impl Node {
         true
     }
 
-    /// `RequestVote`, candidate: count the votes of the current term.
+    /// Handles a `RequestVote` response: counts the vote if it is for the current term.
     pub(super) fn on_vote(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32, granted: bool) {
         let current = self.durable.term;
         let Role::Candidate { votes, answered } = &mut self.role else { return };
@@ -97,7 +97,7 @@ impl Node {
         }
     }
 
-    /// Votes of a quorum: start the term with a no-op, which also announces the leader.
+    /// Becomes leader and appends a no-op, whose `AppendEntries` also announces the new leader.
     fn become_leader(&mut self, cx: &mut Cx<'_, Raft>) {
         let me = cx.me();
         cx.cancel_timer(Timer::Election);

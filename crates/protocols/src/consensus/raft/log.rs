@@ -1,4 +1,4 @@
-//! The replicated log: entries numbered from 1, each with the digest of everything up to it.
+//! The replicated log. Entries are numbered from 1, and each stores a digest of the log up to its index.
 
 use crate::blocks::kv::Op;
 use consistory_kernel::{Chunks, Digest, ProcessId};
@@ -8,46 +8,46 @@ use std::rc::Rc;
 /// One log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry<C = Command> {
-    /// The term in which a leader received it.
+    /// The term in which the leader received the entry.
     pub term: u32,
-    /// What it does to the state machine.
+    /// The command for the state machine.
     pub command: C,
 }
 
 /// A command for the state machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Nothing: the entry with which a leader starts its term, so that it learns what is committed (§8).
+    /// The empty entry that a leader appends at the start of its term, to learn which entries are committed (§8).
     NoOp,
-    /// A client's operation, with what makes it apply once.
+    /// A client's operation. `client` and `serial` identify it, so that it is applied only once.
     Client {
-        /// Who asked.
+        /// The client that sent the request.
         client: ProcessId,
-        /// The number of the operation at its client.
+        /// The client's sequence number for the operation.
         serial: u32,
         /// The operation.
         op: Op,
     },
 }
 
-/// Where a log ends, or an entry stands: index and term. Index 0 with term 0 stands before the first entry.
+/// The index and term of an entry. Index 0 with term 0 is the position before the first entry.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Position {
     /// The index, from 1.
     pub index: u32,
-    /// The term of the entry there.
+    /// The term of the entry at that index.
     pub term: u32,
 }
 
 #[derive(Clone, Debug, Hash)]
 struct Slot<C> {
-    /// Shared by all servers and their disks.
+    /// Shared between all servers and their disks.
     entry: Rc<Entry<C>>,
     chain: u64,
 }
 
-/// The log. What a snapshot has replaced stays here for the properties alone: a server knows the term of the last such entry,
-/// and nothing else of them.
+/// A server's log. Compacted entries are retained only for the property monitor: the protocol reads nothing of them but
+/// the term of the last one.
 #[derive(Clone, Debug, Hash)]
 pub struct Log<C: Clone = Command> {
     slots: Chunks<Slot<C>>,
@@ -75,18 +75,18 @@ impl<C: Copy + Hash> Log<C> {
         self.slots.truncate(index.saturating_sub(1).max(self.base) as usize);
     }
 
-    /// The index of the last entry; 0 when the log is empty.
+    /// Returns the index of the last entry, or 0 if the log is empty.
     pub fn last_index(&self) -> u32 {
         u32::try_from(self.slots.len()).unwrap_or(u32::MAX)
     }
 
-    /// Where the log ends.
+    /// Returns the position of the last entry.
     pub fn last(&self) -> Position {
         let index = self.last_index();
         Position { index, term: self.term(index).unwrap_or(0) }
     }
 
-    /// The term of the entry at `index`; 0 at index 0; `None` past the end.
+    /// Returns the term of the entry at `index`: 0 at index 0, and `None` past the end.
     pub fn term(&self, index: u32) -> Option<u32> {
         match index.checked_sub(1) {
             None => Some(0),
@@ -94,17 +94,21 @@ impl<C: Copy + Hash> Log<C> {
         }
     }
 
-    /// The entry at `index`.
+    /// Returns the entry at `index`.
     pub fn entry(&self, index: u32) -> Option<Entry<C>> {
         self.slots.get(index.checked_sub(1)? as usize).map(|slot| *slot.entry)
     }
 
-    /// A digest of all entries up to `index`: equal digests mean equal logs up to there. 0 at index 0 and past the end.
+    /// Returns a digest of the entries up to `index`, or 0 at index 0 and past the end. Equal digests mean equal
+    /// prefixes.
     pub fn chain(&self, index: u32) -> u64 {
         index.checked_sub(1).and_then(|slot| self.slots.get(slot as usize)).map_or(0, |slot| slot.chain)
     }
 
-    /// Up to `most` entries from `index` on.
+    /// Returns up to `limit` entries, starting at `index`.
+    ///
+    /// # Panics
+    /// If `index` is 0 or the entry there has been compacted.
     pub fn entries_from(&self, index: u32, most: u32) -> Vec<Rc<Entry<C>>> {
         assert!(index > self.base, "a discarded entry cannot be sent");
         if index > self.last_index() {
@@ -114,14 +118,14 @@ impl<C: Copy + Hash> Log<C> {
         self.slots.iter_from(start).take(most as usize).map(|slot| Rc::clone(&slot.entry)).collect()
     }
 
-    /// The first index of the run of entries that has the same term as the entry at `index`.
+    /// Returns the first index of the run of entries that have the same term as the entry at `index`.
     pub fn first_of_term_at(&self, index: u32) -> u32 {
         let term = self.term(index);
         let before = (self.base.max(1)..=index).rev().take_while(|earlier| self.term(*earlier) == term);
         before.last().unwrap_or(index)
     }
 
-    /// The last index whose entry has that term, at or before `limit`.
+    /// Returns the last index, at or before `limit`, whose entry has the given term.
     pub fn last_of_term(&self, term: u32, limit: u32) -> Option<u32> {
         let candidates = (self.base.max(1)..=limit.min(self.last_index())).rev();
         candidates.take_while(|index| self.term(*index) >= Some(term)).find(|index| self.term(*index) == Some(term))
@@ -129,7 +133,7 @@ impl<C: Copy + Hash> Log<C> {
 }
 
 impl Log {
-    /// Whether that index is within the log and holds a client's operation with that serial number.
+    /// Returns whether the entry at `index` is the client's operation with this serial number.
     pub fn holds_request(&self, index: u32, client: ProcessId, serial: u32) -> bool {
         let held = self.entry(index).map(|entry| entry.command);
         matches!(held, Some(Command::Client { client: whose, serial: which, .. }) if whose == client && which == serial)

@@ -4,7 +4,7 @@ use super::log::{Entry, Position};
 use super::snapshot::Chunk;
 use std::rc::Rc;
 
-/// What servers send each other. The sender is `candidateId`, `leaderId` or the replying server.
+/// A message between servers. The sender is `candidateId`, `leaderId` or the responding server.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
     /// `RequestVote` RPC.
@@ -36,50 +36,50 @@ pub enum Message {
     Appended {
         /// The follower's `currentTerm`.
         term: u32,
-        /// `success`, with what the leader needs to know beyond it.
+        /// `success`, with the details that the leader needs to update its progress.
         outcome: Outcome,
     },
     /// `InstallSnapshot` RPC.
     InstallSnapshot {
         /// The leader's term.
         term: u32,
-        /// A part of its snapshot.
+        /// One chunk of the leader's snapshot.
         chunk: Rc<Chunk>,
     },
     /// Results of `InstallSnapshot`.
     Installed {
         /// The follower's `currentTerm`.
         term: u32,
-        /// The `lastIncludedIndex` that it answers.
+        /// The `lastIncludedIndex` of the request.
         index: u32,
-        /// The offset that it needs next; none once it has all up to that index.
+        /// The offset that the follower needs next, or `None` once it has the whole snapshot.
         wanted: Option<u32>,
     },
 }
 
-/// `success` of `AppendEntries`. Messages here are not paired with their requests, so the reply says what it is about.
+/// `success` of `AppendEntries`. Responses are not paired with their requests, so each names the index it refers to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Outcome {
-    /// The log matches the leader's up to that index.
+    /// The follower's log matches the leader's up to `matched`.
     Accepted {
         /// `prevLogIndex` plus the number of entries.
         matched: u32,
     },
-    /// The log has no entry at `prevLogIndex` with `prevLogTerm`; with the hint of §5.3 for backing up fast.
+    /// The follower has no entry at `prevLogIndex` with `prevLogTerm`. Carries the backtracking hint of §5.3.
     Rejected {
         /// The `prevLogIndex` that was rejected.
         previous: u32,
         /// The term of the conflicting entry; `None` when the log is too short.
         conflict: Option<u32>,
-        /// The first index of that term, or the first index past the log.
+        /// The first index of the conflicting term, or the index after the end of the log.
         first: u32,
     },
-    /// The leader's term is over.
+    /// The request's term is lower than the follower's.
     Stale,
 }
 
 impl Message {
-    /// The sender's term.
+    /// Returns the sender's term.
     pub fn term(&self) -> u32 {
         match self {
             Self::RequestVote { term, .. }
@@ -91,7 +91,7 @@ impl Message {
         }
     }
 
-    /// Bytes on the wire: a 20-byte frame, 4 bytes a number, 24 bytes an entry.
+    /// Returns the wire size in bytes: 20 for the frame, 4 per number and 24 per entry.
     pub fn size(&self) -> u32 {
         match self {
             Self::RequestVote { .. } => 32,

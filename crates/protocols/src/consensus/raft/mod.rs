@@ -1,10 +1,12 @@
 //! Raft, from "In Search of an Understandable Consensus Algorithm (Extended Version)", Ongaro and Ousterhout 2014.
 //!
-//! The state machine follows Figure 2 to the letter: [`node`] holds the state and the rules for servers,
-//! [`election`] `RequestVote`, [`replication`] `AppendEntries` and commitment, [`log`] the log, [`message`] the RPCs.
-//! Added from the same paper: the fast back-up of §5.3, the leader's no-op at the start of its term and client
-//! sessions (§8). Reads go through the log. [`properties`] judges Figure 3, [`mutants`] switches rules off,
-//! [`view`] draws, [`snapshot`] compacts the log (§7). Not included: membership changes (§6).
+//! The state machine follows Figure 2 to the letter. [`node`] has the state and the rules for servers, [`election`]
+//! `RequestVote`, [`replication`] `AppendEntries` and commitment, [`log`] the log and [`message`] the RPCs. The vote,
+//! append and commit rules are in [`rules`], which [`raft_production`](super::raft_production) also uses.
+//!
+//! Also from the paper: the fast log backtracking of §5.3, log compaction (§7, in [`snapshot`]), and the leader's no-op
+//! at the start of its term and client sessions (§8). Reads go through the log. Membership changes (§6) are not
+//! included. [`properties`] checks Figure 3, [`mutants`] disables rules, and [`view`] renders the cluster.
 
 pub(crate) mod election;
 pub mod log;
@@ -31,20 +33,20 @@ use properties::Monitor;
 
 pub use Raft as Registered;
 
-/// The protocol.
+/// The Raft protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Raft;
 
-/// Parameters, the same on every server.
+/// Parameters, shared by all servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
     /// The election timeout is drawn from this range, both ends included, in microseconds.
     pub election_timeout: (Time, Time),
     /// The leader's `AppendEntries` interval, and the retry interval of RPCs, in microseconds.
     pub heartbeat: Time,
-    /// Most entries in one `AppendEntries`, and most keys in one `InstallSnapshot`.
+    /// Maximum number of entries in one `AppendEntries`, and of keys in one `InstallSnapshot`.
     pub batch: u32,
-    /// A server takes a snapshot when it has applied so many entries since the last; 0 for never.
+    /// Number of applied entries between snapshots; 0 disables snapshots.
     pub snapshot_every: u32,
 }
 
@@ -59,12 +61,12 @@ pub enum Timer {
     VoteRetry,
 }
 
-/// How a run prepares a server before its first boot.
+/// Initial persistent state that a scenario gives a server before its first boot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Directive {
-    /// A log with entries of these terms; the current term is at least the last one's.
+    /// A log with entries of these terms. The current term is raised to at least that of the last entry.
     Log(Vec<u32>),
-    /// A current term, with the vote cast in it.
+    /// The current term, and the vote cast in it.
     Term(u32, Option<ProcessId>),
 }
 

@@ -19,7 +19,7 @@ pub struct Durable {
     pub vote: Option<ProcessId>,
     /// `log[]`.
     pub log: Log,
-    /// The state machine as it was at the last entry that the log has discarded.
+    /// The state machine as of the last compacted entry.
     pub snapshot: Rc<Store>,
 }
 
@@ -30,17 +30,18 @@ pub enum Write {
     Term {
         /// The term.
         term: u32,
-        /// The vote in it.
+        /// The vote cast in that term.
         vote: Option<ProcessId>,
     },
-    /// One more log entry.
+    /// Appends an entry to the log.
     Append(Rc<Entry>),
-    /// The entry at that index and all that follow it are gone.
+    /// Deletes an entry and all that follow it.
     Truncate {
-        /// The first index that is gone.
+        /// The first index to delete.
         from: u32,
     },
-    /// A snapshot takes the place of the entries up to that index; of the whole log, where it came with that last chunk.
+    /// Replaces the entries up to the index with a snapshot. If the final chunk of a received snapshot is given, the
+    /// whole log is replaced.
     Snapshot(u32, Rc<Store>, Option<Rc<Chunk>>),
 }
 
@@ -85,7 +86,7 @@ impl Storage for Durable {
 /// A running server: its copy of the persistent state, and the volatile state that a restart resets.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// Persistent state, as this server works with it.
+    /// The in-memory copy of the persistent state.
     pub durable: Durable,
     /// `commitIndex`.
     pub commit: u32,
@@ -93,54 +94,54 @@ pub struct Node {
     pub applied: u32,
     /// Follower, candidate or leader.
     pub role: Role,
-    /// The leader of the current term, as far as this server knows; where clients are redirected.
+    /// The leader of the current term, if known. Clients are redirected to it.
     pub leader: Option<ProcessId>,
     /// The state machine.
     pub store: Store,
-    /// The snapshots that it is sending as a leader.
+    /// The snapshots that this server is sending as leader.
     pub(super) outgoing: Vec<Transfer>,
-    /// The snapshot that it is receiving, as far as it has come, and its last index.
+    /// The `lastIncludedIndex` of the snapshot being received, and the data received so far.
     pub(super) incoming: Option<(u32, Store)>,
-    /// Log writes that are acknowledged but not yet forced; empty unless that rule is switched off.
+    /// Log writes that were acknowledged but not yet persisted. Only [`Mutant::AcknowledgeBeforePersisting`] fills it.
     pub(super) unforced: Vec<Write>,
-    /// What a client asked in the last step, for the properties.
+    /// The client request handled in the last step, for the monitor.
     pub(super) heard: Aside<Option<Heard<Op>>>,
 }
 
-/// What a server is in its term.
+/// A server's role in its current term.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// Answers candidates and leaders.
+    /// Responds to RPCs from candidates and leaders.
     Follower,
-    /// Asks for votes.
+    /// Requests votes.
     Candidate {
-        /// Who granted its vote; the candidate itself included.
+        /// The servers that granted their vote, including the candidate.
         votes: NodeSet,
-        /// Who has answered.
+        /// The servers that have responded, including the candidate.
         answered: NodeSet,
     },
     /// Handles all client requests.
     Leader {
-        /// What it knows of each server, itself included.
+        /// The replication progress of each server, including the leader.
         progress: Vec<Progress>,
     },
 }
 
-/// What a leader knows of a server.
+/// The leader's view of one server's log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Progress {
     /// `nextIndex`: the next entry to send.
     pub next: u32,
-    /// `matchIndex`: the highest entry known to be replicated there.
+    /// `matchIndex`: the highest entry known to be replicated on the server.
     pub matched: u32,
-    /// Whether entries are on their way and unanswered; the next ones wait for the answer or the heartbeat.
+    /// Whether entries are in flight. Further entries wait for the response or the next heartbeat.
     pub awaiting: bool,
-    /// Answers that told nothing new, since the server last had all entries.
+    /// Responses that did not advance `matched` since the server was last fully up to date.
     pub(super) repeated: Aside<u8>,
 }
 
 impl Node {
-    /// Boots from stable storage: volatile state starts afresh, as a follower.
+    /// Boots as a follower from stable storage, with fresh volatile state.
     pub(super) fn start(cx: &mut Cx<'_, Raft>, durable: &Durable) -> Self {
         let mut durable = durable.clone();
         if cx.is_off(Mutant::ForgetVote) {
@@ -204,7 +205,7 @@ impl Node {
         }
     }
 
-    /// A client asks: the leader appends the command; others say who leads.
+    /// Handles a client request: the leader appends the command, and other servers redirect the client.
     fn on_request(&mut self, cx: &mut Cx<'_, Raft>, request: &Request<Raft>) {
         let Request { client, serial, op } = *request;
         self.heard = Aside(Some(Heard { client, serial, op }));
@@ -213,7 +214,7 @@ impl Node {
             cx.reply(client, serial, Answer::Redirect(self.leader));
             return;
         }
-        // A retry of what is done or under way must not be appended again; what is done is answered from the session.
+        // A retry must not be appended again. If the operation is already applied, the session has its response.
         if let Some((last, reply)) = self.store.session(client)
             && serial <= *last
         {
@@ -229,13 +230,13 @@ impl Node {
         self.append_as_leader(cx, Command::Client { client, serial, op });
     }
 
-    /// Arms the election timer afresh.
+    /// Restarts the election timer with a new random timeout.
     pub(super) fn reset_election_timer(cx: &mut Cx<'_, Raft>) {
         let (low, high) = cx.config().election_timeout;
         cx.set_timer(Timer::Election, low..=high);
     }
 
-    /// Converts to follower in a higher term. The election timer is not re-armed; a leader has none running and arms one.
+    /// Converts to follower in a higher term. A running election timer is not reset; a leader has none and starts one.
     fn step_down(&mut self, cx: &mut Cx<'_, Raft>, term: u32, because: ProcessId) {
         let was = core::mem::replace(&mut self.role, Role::Follower);
         self.leader = None;
@@ -253,7 +254,7 @@ impl Node {
         }
     }
 
-    /// Persists a term with its vote.
+    /// Sets and persists the current term and the vote.
     pub(super) fn set_term(&mut self, cx: &mut Cx<'_, Raft>, term: u32, vote: Option<ProcessId>) {
         self.durable.term = term;
         self.durable.vote = vote;
@@ -261,7 +262,7 @@ impl Node {
         cx.epoch(u64::from(term));
     }
 
-    /// Performs a log write, and persists it before this step answers anybody.
+    /// Applies a log write, and persists it before this step's messages are sent.
     pub(super) fn write_log(&mut self, cx: &mut Cx<'_, Raft>, write: Write) {
         self.durable.write(&write);
         if cx.is_off(Mutant::AcknowledgeBeforePersisting) {
@@ -271,18 +272,18 @@ impl Node {
         }
     }
 
-    /// Servers that make a quorum: a majority.
+    /// Returns the quorum size: a majority of the servers.
     pub(super) fn quorum(cx: &Cx<'_, Raft>) -> usize {
         let majority = usize::from(cx.nodes() / 2 + 1);
         if cx.is_off(Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
     }
 
-    /// This server's current term.
+    /// Returns the server's current term.
     pub fn term(&self) -> u32 {
         self.durable.term
     }
 
-    /// Whether it leads.
+    /// Returns whether the server is the leader.
     pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader { .. })
     }
@@ -293,7 +294,7 @@ fn leader_fact(leader: Option<ProcessId>) -> (&'static str, Fact) {
 }
 
 impl Config {
-    /// The parameters of the paper's examples.
+    /// Returns the parameters used in the paper's examples.
     pub fn paper() -> Self {
         use consistory_kernel::MS;
         Self { election_timeout: (150 * MS, 300 * MS), heartbeat: 50 * MS, batch: 16, snapshot_every: 0 }

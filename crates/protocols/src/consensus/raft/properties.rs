@@ -1,6 +1,6 @@
-//! The properties of the paper's Figure 3, judged after every step, and what the metrics count.
+//! The properties of the paper's Figure 3, checked after every step, and the counters behind the metrics.
 //!
-//! Each log entry carries a digest of its prefix, so that each property costs a few comparisons a step.
+//! Each log entry carries a digest of its prefix, so each property costs a few comparisons per step.
 
 use super::Raft;
 use super::log::Command;
@@ -19,10 +19,11 @@ properties! { "raft.property." {
     LEADER_APPEND_ONLY = always "leader-append-only" from "§5.3";
     /// "If two logs contain an entry with the same index and term, then the logs are identical in all entries up through the given index" (§5.3).
     LOG_MATCHING = always "log-matching" from "§5.3";
-    /// "If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all higher-numbered terms" (§5.4).
+    /// "If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all
+    /// higher-numbered terms" (§5.4).
     ///
-    /// It is committed from the moment at which a majority has stored an entry of the term in which it is itself, that one or
-    /// a later one, whether a leader knows it yet or not; and also once a leader takes it for committed, rightly or not.
+    /// An entry counts as committed once a majority has stored it or a later entry while being in that entry's term,
+    /// whether or not the leader knows yet. It also counts once a leader considers it committed, rightly or not.
     LEADER_COMPLETENESS = always "leader-completeness" from "§5.4";
     /// "If a server has applied a log entry at a given index, no other server will ever apply a different log entry for the same index" (§5.4.3).
     STATE_MACHINE_SAFETY = always "state-machine-safety" from "§5.4.3", of(Part::Agreement);
@@ -36,44 +37,44 @@ properties! { "raft.property." {
     ENTRY_OVERWRITTEN = sometimes "entry-overwritten" from "§5.3";
     /// One leader, known to a majority, whose commit index has reached the end of its log.
     PROGRESS = eventually "progress" from "§5.6", of(Part::Termination);
-    /// Servers apply only no-ops, and what clients have asked under the number that they gave it.
+    /// Servers apply only no-ops and operations that a client requested, with the client's serial number.
     VALIDITY = always "validity" from "Cachin, Guerraoui, Rodrigues 2011, UC2", of(Part::Validity);
     /// No server ever applies two different entries at one index, not even after a restart.
     INTEGRITY = always "integrity" from "Cachin, Guerraoui, Rodrigues 2011, UC3", of(Part::Integrity);
-    /// A snapshot is what the entries that it replaces make of the state machine (§7).
+    /// A snapshot equals the state that applying the compacted entries would produce (§7).
     FAITHFUL_SNAPSHOTS = always "faithful-snapshots" from "§7";
 } }
 
-/// What judges the properties along a run.
+/// Checks the properties during a run, and collects the metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     seen: Vec<Seen>,
     leaders: Map<u32, ProcessId>,
     /// By index: the term and prefix digest of the first entry ever seen there, and when it appeared.
     entries: Chunks<Known>,
-    /// Entries that appeared at an index with another term.
+    /// By index and term: the prefix digests of entries whose term differs from the one in `entries`.
     others: Map<(u32, u32), u64>,
     committed: Chunks<Committed>,
-    /// By term and server: up to which index it stored the log of the term's leader while it was in that term itself.
+    /// By term and server: the highest index of that term that the server stored while it was in that term.
     stored: Map<(u32, ProcessId), u32>,
     applied: Applied,
-    /// The writes that leaders have answered, and how many of them are lost.
+    /// The writes that leaders acknowledged, and how many of them were lost.
     pub writes: Acknowledged,
     asked: Asked,
-    /// For each server, the index of its last snapshot and what the entries up to there give.
+    /// For each server, the index of its last snapshot and the state that replaying the log up to there produces.
     replayed: Vec<(u32, Store)>,
     election: Election,
-    /// Elections begun.
+    /// Number of elections started.
     pub elections: u64,
-    /// Terms that ended without a leader although several servers stood in them.
+    /// Number of terms that had several candidates and ended without a leader.
     pub split_votes: u64,
-    /// How long each entry took from its leader's log to commitment, in microseconds.
+    /// For each entry, the time from its first append to its commitment, in microseconds.
     pub commit_latencies: Chunks<Time>,
     /// For each server, when it last became leader.
     pub won_at: Map<ProcessId, Time>,
 }
 
-/// A server as it was after its last step.
+/// A server's state after its last step.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 struct Seen {
     up: bool,
@@ -107,7 +108,7 @@ struct Committed {
     in_term: u32,
 }
 
-/// The latest term in which somebody stood.
+/// The latest term that had a candidate.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 struct Election {
     term: u32,
@@ -116,7 +117,7 @@ struct Election {
 }
 
 impl Observer<Raft> for Monitor {
-    /// Judges the server that has just made a step.
+    /// Checks the server that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, Raft>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
@@ -165,7 +166,7 @@ impl Observer<Raft> for Monitor {
 }
 
 impl Monitor {
-    /// Log Matching and Leader Append-Only.
+    /// Checks Log Matching and Leader Append-Only.
     fn on_log_change(
         &mut self,
         world: &Observation<'_, Raft>,
@@ -178,7 +179,7 @@ impl Monitor {
         let log = &node.durable.log;
         let kept = now.length >= before.length && log.chain(before.length) == before.chain;
         if before.up && !kept {
-            // A candidate that has won in this very step is the leader of its term already.
+            // A candidate that won in this step already counts as the leader of its term.
             let leads = now.standing == Standing::Leader && now.term == before.term;
             if leads && before.standing != Standing::Follower {
                 ruling.violate(LEADER_APPEND_ONLY, &[me]);
@@ -235,7 +236,8 @@ impl Monitor {
         }
     }
 
-    /// Counts elections; a term that several stood in and nobody won is a split vote once the next begins.
+    /// Counts an election. A term with several candidates and no winner counts as a split vote once the next one
+    /// starts.
     fn on_candidate(&mut self, term: u32, ruling: &mut Ruling) {
         self.elections += 1;
         if term > self.election.term {
@@ -250,7 +252,7 @@ impl Monitor {
         }
     }
 
-    /// Election Safety, and Leader Completeness of the new leader.
+    /// Checks Election Safety, and Leader Completeness for the new leader.
     fn on_leader(
         &mut self,
         world: &Observation<'_, Raft>,
@@ -261,7 +263,7 @@ impl Monitor {
     ) {
         let me = world.changed;
         if term_before < term {
-            // It stood and won in one step: a cluster of one.
+            // In a single-server cluster, the election starts and ends in one step.
             self.on_candidate(term, ruling);
         }
         ruling.reach(LEADER_ELECTED);
@@ -285,7 +287,7 @@ impl Monitor {
         }
     }
 
-    /// What a majority has stored of the term that it is in is committed (§5.4.2), and everything before it.
+    /// Records as committed the last entry that a majority has stored in that entry's term, and all before it (§5.4.2).
     fn on_store(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut Ruling) {
         let last = node.durable.log.last();
         if last.term != node.term() {
@@ -296,14 +298,14 @@ impl Monitor {
         let of = |(id, _)| self.stored.get(&(last.term, ProcessId(id))).copied().unwrap_or(0);
         let mut stored: Vec<u32> = (0..).zip(world.nodes).map(of).collect();
         stored.sort_unstable();
-        // A majority has stored at least that.
+        // A majority has stored at least the median index.
         let index = stored[(stored.len() - 1) / 2].min(last.index);
         if node.durable.log.term(index) == Some(last.term) {
             self.commit(world, node, index, ruling);
         }
     }
 
-    /// What a leader takes for committed.
+    /// Records the entries that a leader considers committed, and their commit latencies.
     fn on_commit(&mut self, world: &Observation<'_, Raft>, node: &Node, ruling: &mut Ruling) {
         ruling.reach(ENTRY_COMMITTED);
         for slot in self.commit_latencies.len()..node.commit as usize {
@@ -313,7 +315,8 @@ impl Monitor {
         self.commit(world, node, node.commit, ruling);
     }
 
-    /// Remembers what is committed in the term of a server, and checks the leaders of higher terms for it.
+    /// Records the entries up to `index` as committed in `node`'s term, and checks that leaders of higher terms have
+    /// them.
     fn commit(&mut self, world: &Observation<'_, Raft>, node: &Node, index: u32, ruling: &mut Ruling) {
         let log = &node.durable.log;
         let known = self.committed.len();
@@ -331,7 +334,7 @@ impl Monitor {
         }
     }
 
-    /// State Machine Safety; each index as a consensus object.
+    /// Checks State Machine Safety, Validity and Integrity, treating each index as one consensus instance.
     fn on_apply(&mut self, world: &Observation<'_, Raft>, node: &Node, from: u32, ruling: &mut Ruling) {
         let log = &node.durable.log;
         for index in from + 1..=node.applied {

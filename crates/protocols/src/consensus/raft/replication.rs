@@ -11,8 +11,8 @@ use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Protocol};
 use core::hash::Hash;
 use std::rc::Rc;
 
-/// So many answers that tell nothing new are taken as a cue to send again. Without a bound each heartbeat would begin one more
-/// endless exchange with a server that is never quite up to date.
+/// Maximum number of responses without progress that trigger another send. Without a limit, each heartbeat would start
+/// one more endless exchange with a server that is never fully up to date.
 const REPEATED_MAX: u8 = 64;
 
 impl Node {
@@ -27,7 +27,7 @@ impl Node {
         }
     }
 
-    /// "Send heartbeats during idle periods": every server gets `AppendEntries`, with whatever it lacks.
+    /// Sends `AppendEntries` to every peer, with any entries it lacks: "send heartbeats during idle periods".
     pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_, Raft>) {
         for peer in cx.peers() {
             self.send_entries(cx, peer, Sending::Always);
@@ -55,7 +55,7 @@ impl Node {
         cx.send(peer, Message::AppendEntries { term: self.durable.term, previous, entries, commit: self.commit });
     }
 
-    /// `AppendEntries`, receiver.
+    /// Handles an `AppendEntries` request.
     pub(super) fn on_append_entries(
         &mut self,
         cx: &mut Cx<'_, Raft>,
@@ -75,7 +75,7 @@ impl Node {
         cx.send(from, Message::Appended { term, outcome });
     }
 
-    /// A leader of the current term is heard.
+    /// Accepts `from` as the leader of the current term, and resets the election timer.
     pub(super) fn recognise(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32) {
         if let Role::Candidate { .. } = self.role {
             cx.cancel_timer(Timer::VoteRetry);
@@ -86,7 +86,7 @@ impl Node {
         Self::reset_election_timer(cx);
     }
 
-    /// Steps 2 to 5 of the receiver's implementation.
+    /// Runs steps 2 to 5 of the `AppendEntries` receiver implementation.
     fn accept(
         &mut self,
         cx: &mut Cx<'_, Raft>,
@@ -135,7 +135,7 @@ impl Node {
         Outcome::Accepted { matched }
     }
 
-    /// `AppendEntries`, leader: update nextIndex and matchIndex, or back up and retry.
+    /// Handles an `AppendEntries` response: updates nextIndex and matchIndex, or decrements nextIndex and retries.
     pub(super) fn on_appended(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32, outcome: Outcome) {
         let log = &self.durable.log;
         let Role::Leader { progress } = &mut self.role else { return };
@@ -162,7 +162,7 @@ impl Node {
                 }
             }
             Outcome::Rejected { previous, conflict, first } => {
-                // An answer to an older request says nothing about the present nextIndex.
+                // A response to an older request says nothing about the current nextIndex.
                 if previous + 1 != about.next {
                     return;
                 }
@@ -176,8 +176,7 @@ impl Node {
         }
     }
 
-    /// "If there exists an N such that N > commitIndex, a majority of matchIndex[i] ≥ N, and log[N].term == currentTerm:
-    /// set commitIndex = N."
+    /// Advances the leader's `commitIndex` as far as a quorum allows, and applies the newly committed entries.
     pub(super) fn maybe_advance_commit(&mut self, cx: &mut Cx<'_, Raft>) {
         let Role::Leader { progress } = &mut self.role else { return };
         let log = &self.durable.log;
@@ -197,7 +196,8 @@ impl Node {
         self.apply_committed(cx);
     }
 
-    /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine." The leader answers.
+    /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine." The leader also
+    /// responds to the client.
     pub(super) fn apply_committed(&mut self, cx: &mut Cx<'_, Raft>) {
         self.apply_up_to(cx, self.commit);
     }
@@ -215,7 +215,7 @@ impl Node {
     }
 }
 
-/// Whether a message goes out although entries are unanswered.
+/// Whether to send while earlier entries are still unacknowledged.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Sending {
     Always,

@@ -11,7 +11,7 @@ use crate::blocks::kv::Store;
 use consistory_kernel::{Cx, MarkKind, ProcessId};
 use std::rc::Rc;
 
-/// A part of a snapshot.
+/// One chunk of a snapshot.
 #[derive(Clone, Debug, Hash)]
 pub struct Chunk {
     /// `lastIncludedIndex` and `lastIncludedTerm`.
@@ -22,11 +22,12 @@ pub struct Chunk {
     pub data: Store,
     /// `done`.
     pub done: bool,
-    /// For the properties: the entries that the snapshot stands for.
+    /// The entries that the snapshot replaces, for the monitor.
     pub(super) replaced: Aside<Log>,
 }
 
-/// A snapshot on its way. The leader keeps it although it takes newer ones, or a busy one would begin again for ever.
+/// A snapshot that is being sent to a follower. The leader keeps it even after taking newer snapshots; otherwise a busy
+/// leader would restart the transfer forever.
 #[derive(Clone, Debug, Hash)]
 pub(super) struct Transfer {
     to: ProcessId,
@@ -49,7 +50,8 @@ impl Node {
         }
     }
 
-    /// "The leader has already discarded the next log entry that it needs to send to a follower."
+    /// Sends a snapshot chunk when "the leader has already discarded the next log entry that it needs to send to a
+    /// follower".
     pub(super) fn send_chunk(&mut self, cx: &mut Cx<'_, Raft>, to: ProcessId, next: u32) {
         let begun = self.take_transfer(to).filter(|transfer| transfer.last.index >= next);
         let log = &self.durable.log;
@@ -76,7 +78,7 @@ impl Node {
         self.outgoing.push(transfer);
     }
 
-    /// `InstallSnapshot`, receiver.
+    /// Handles an `InstallSnapshot` request.
     pub(super) fn on_install_snapshot(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32, chunk: Rc<Chunk>) {
         let (index, mut wanted) = (chunk.last.index, Some(0));
         if term == self.term() {
@@ -86,7 +88,8 @@ impl Node {
         cx.send(from, Message::Installed { term: self.term(), index, wanted });
     }
 
-    /// Steps 2 to 8; the offset that is needed next. All snapshots up to one index are the same, whoever sends them.
+    /// Runs steps 2 to 8 of the receiver implementation, and returns the offset needed next. Snapshots with the same
+    /// last index are identical, so their chunks may come from different leaders.
     fn receive(&mut self, cx: &mut Cx<'_, Raft>, chunk: Rc<Chunk>) -> Option<u32> {
         let Position { index, term } = chunk.last;
         if index <= self.durable.log.base {
@@ -112,7 +115,7 @@ impl Node {
         None
     }
 
-    /// `InstallSnapshot`, leader: the next chunk, or the entries after the snapshot.
+    /// Handles an `InstallSnapshot` response: sends the next chunk, or the entries after the snapshot.
     pub(super) fn on_installed(
         &mut self,
         cx: &mut Cx<'_, Raft>,

@@ -1,4 +1,4 @@
-//! What the registry knows of Raft: parsers, metrics.
+//! Raft's registry entry: defaults, directives, conditions and metrics.
 
 use super::mutants::Mutant;
 use super::node::Node;
@@ -78,7 +78,7 @@ impl ReplicatedLog for Raft {
     }
 
     fn epoch(node: &Node) -> (u32, ProcessId) {
-        // Nobody owns a term.
+        // Unlike a ballot, a term has no owner.
         (node.term(), ProcessId(0))
     }
 
@@ -92,7 +92,7 @@ impl ReplicatedLog for Raft {
     }
 }
 
-/// One leader, known to a majority, whose commit index has reached the end of its log.
+/// Returns whether a majority follows one leader whose commit index has reached the end of its log.
 fn makes_progress(world: &World<Raft>) -> bool {
     let Some((leader, node)) = leader(world) else { return false };
     let seen = world.observation(ProcessId(0));

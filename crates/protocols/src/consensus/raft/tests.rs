@@ -1,4 +1,4 @@
-//! Raft on the kernel: elections, replication, and what the mutants break is tested in the crate's `tests`.
+//! Raft on the simulator: elections, replication and rendering. Mutants are tested in the crate's `tests`.
 
 use super::{Directive, Raft, Timer};
 use crate::api::scene_builder::scene_of;
@@ -37,7 +37,7 @@ fn a_refused_candidate_does_not_delay_its_refuser() {
         let armed = world.timers(id).iter().find(|armed| armed.timer == Timer::Election);
         armed.map(|armed| armed.fires_at).expect("a follower waits for its time-out")
     };
-    // The refuser starts in term 1, so that the candidate's second term is the higher one.
+    // The refuser starts in term 1, so only the candidate's second election has a higher term.
     for _ in 0..2 {
         world.apply(&Edit::Rearm(candidate, 0), &mut journal).expect("it is up");
         let until = Moment::after(world.time());

@@ -1,4 +1,4 @@
-//! The picture: a server's card, the messages' glyphs, the inspector's fields, the log matrix.
+//! Rendering: server cards, message glyphs, inspector fields and the log matrix.
 
 use super::log::{Command, Log};
 use super::message::{Message, Outcome};
@@ -53,7 +53,7 @@ impl Picture for Raft {
         }
     }
 
-    /// Which of it is committed, the server forgot.
+    /// The commit index is volatile, so no entry on disk is shown as committed.
     fn stored(disk: &Durable) -> Option<Strip> {
         Some(drawn(&disk.log, 0, 0).strip())
     }
@@ -149,7 +149,7 @@ impl Picture for Raft {
     }
 }
 
-/// The timer that matters: the election timeout, or a leader's heartbeat.
+/// Returns the timer shown on the card: the election timeout, or the leader's heartbeat.
 fn timer(world: &World<Raft>, id: ProcessId) -> Option<TimerArc> {
     let armed = world.timers(id).iter().find(|armed| armed.timer != Timer::VoteRetry)?;
     Some(arc(timer_key(armed.timer), armed))
@@ -168,7 +168,7 @@ fn dots(world: &World<Raft>, node: &Node) -> Option<Dots> {
     Some(majority_dots(world, votes.count()))
 }
 
-/// A log of which so much is committed and applied.
+/// Returns the cells of a log with the given commit and applied indices.
 fn drawn(log: &Log, commit: u32, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
         if index <= log.base {
@@ -199,7 +199,7 @@ pub(crate) fn position(index: u32, term: u32) -> String {
     format!("({index}, {term})")
 }
 
-/// The results of `AppendEntries`, after their term.
+/// Returns the inspector fields of an `AppendEntries` response, starting with `term`.
 pub(crate) fn outcome_fields(term: Field, outcome: &Outcome) -> Vec<Field> {
     match outcome {
         Outcome::Accepted { matched } => {

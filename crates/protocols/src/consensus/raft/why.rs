@@ -1,8 +1,8 @@
-//! Why a server, an entry or an operation stands as it does: the rule, the numbers, and what is missing.
+//! Explains the state of a server, an entry or an operation: the rule, the numbers, and what is missing.
 //!
-//! The answers look at the whole world, as no server can. That one reaches another means that both directions of the
-//! link work and that the other runs; chance and latency are left out. Here are the answers about servers; [`entry`]
-//! and [`operation`] have the others, [`seen`] what they all look at.
+//! Explanations use global state that no server has. A server is reachable if it is running and the link works in both
+//! directions; random loss and latency are ignored. This module explains servers, [`entry`] and [`operation`] explain
+//! the other subjects, and [`queries`] has the lookups that they share.
 
 mod entry;
 mod operation;
@@ -17,7 +17,7 @@ use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 use seen::{at_position, log_of, timeout};
 
-/// The answers to a question about the world as it stands; none where there is no such thing.
+/// Explains the subject's current state. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<Raft>, subject: Subject) -> Vec<Why> {
     match subject {
         Subject::Node(id) => of_server(world, id),
@@ -56,7 +56,7 @@ fn down(world: &World<Raft>, id: ProcessId, disk: &Durable) -> Why {
     answer(about("raft.why.is_down", id), Text::key("raft.why.rule.down"), "§5.5", facts)
 }
 
-/// Why a follower does not stand for election.
+/// Explains why a follower has not started an election.
 fn follower(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     let mut facts = vec![heard(world, id, node)];
     let timeout = timeout(world, id);
@@ -69,7 +69,7 @@ fn follower(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     Why { since, ..answer(claim, Text::key("raft.why.rule.stands"), "§5.2", facts) }
 }
 
-/// What became of the leader that a follower knows.
+/// Describes the state of the leader that a follower last heard from.
 fn heard(world: &World<Raft>, id: ProcessId, node: &Node) -> Text {
     let text = |key| about(key, id).with("term", number(node.term()));
     let Some(leader) = node.leader else { return text("raft.why.heard.nobody") };
@@ -83,7 +83,7 @@ fn heard(world: &World<Raft>, id: ProcessId, node: &Node) -> Text {
     text(key).with("leader", Arg::Process(leader))
 }
 
-/// Whether a follower would win if it stood now, and who would refuse it.
+/// Explains whether a follower would win an election now, and which servers would deny their vote.
 fn election(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     let term = node.term().saturating_add(1);
     let (votes, reasons) = poll(world, id, term, NodeSet::of(id), NodeSet::of(id));
@@ -96,7 +96,7 @@ fn election(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     answer(claim.with("term", number(term)), sized(world, "raft.why.rule.votes"), "§5.4.1", facts)
 }
 
-/// Why a candidate has not won, and whether it still can.
+/// Explains why a candidate has not won, and whether it still can.
 fn candidate(world: &World<Raft>, id: ProcessId, node: &Node, votes: NodeSet, answered: NodeSet) -> Why {
     let (possible, reasons) = poll(world, id, node.term(), votes, answered);
     let mut facts = vec![tally(world, "raft.why.votes", usize::from(votes.count()))];
@@ -114,13 +114,13 @@ fn candidate(world: &World<Raft>, id: ProcessId, node: &Node, votes: NodeSet, an
         text.with("term", number(node.term().saturating_add(1)))
     }));
     let claim = about("raft.why.not_leader.candidate", id).with("term", number(node.term()));
-    // Standing for election has armed the timer.
+    // The timer was set when the election started.
     let since = timeout.map(|armed| armed.cause);
     Why { since, ..answer(claim, sized(world, "raft.why.rule.votes"), "§5.2", facts) }
 }
 
-/// How many votes a candidate of that term has or can still get, and what keeps it from the others. Votes and answers
-/// are sets of servers, as in [`Role::Candidate`].
+/// Returns how many votes a candidate in `term` has or can still get, and why it cannot get the others. `votes` and
+/// `answered` are as in [`Role::Candidate`].
 fn poll(world: &World<Raft>, id: ProcessId, term: u32, votes: NodeSet, answered: NodeSet) -> (usize, Vec<Text>) {
     let outstanding = outstanding(world, id, answered);
     let reached = |peer: ProcessId| obstacle(world, id, peer).is_none();
@@ -133,12 +133,12 @@ fn poll(world: &World<Raft>, id: ProcessId, term: u32, votes: NodeSet, answered:
     (possible, reasons)
 }
 
-/// The servers that have not answered a candidate.
+/// Returns the servers that have not responded to a candidate.
 fn outstanding(world: &World<Raft>, id: ProcessId, answered: NodeSet) -> Vec<ProcessId> {
     nodes(world).filter(|peer| *peer != id && !answered.contains(*peer)).collect()
 }
 
-/// Why a server that hears a candidate of that term does not vote for it, by the rules of `RequestVote` in their order.
+/// Returns why `peer` would deny its vote to a candidate in `term`, checking the rules of `RequestVote` in order.
 fn refusal(world: &World<Raft>, candidate: ProcessId, term: u32, peer: ProcessId) -> Option<Text> {
     let node = world.node(peer)?;
     let text = |key| Text::key(key).with("peer", Arg::Process(peer)).with("term", number(term));
@@ -157,7 +157,7 @@ fn refusal(world: &World<Raft>, candidate: ProcessId, term: u32, peer: ProcessId
     Some(text.with("index", number(asking.index)).with("log_term", number(asking.term)))
 }
 
-/// What made a server leader. Its own count of votes is gone; the disks still have them.
+/// Explains why a server is the leader. It has discarded its vote count, so the votes are read from the disks.
 fn leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     let elects = |disk: &Durable| disk.term == node.term() && disk.vote == Some(id);
     let voters: Vec<ProcessId> = nodes(world).filter(|peer| world.disk(*peer).is_some_and(elects)).collect();
@@ -172,7 +172,7 @@ fn leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     answer(claim, sized(world, "raft.why.rule.votes"), "§5.2", facts)
 }
 
-/// Whether a leader can commit: whoever has gone on to a higher term rejects what it sends.
+/// Explains whether a leader can commit. Servers in a higher term reject its entries.
 fn commits(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     let accepts = |peer: &ProcessId| {
         let obeys = world.node(*peer).is_some_and(|other| other.term() <= node.term());
@@ -197,13 +197,13 @@ fn in_term(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
         Role::Follower | Role::Leader { .. } => None,
         Role::Candidate { .. } => timeout(world, id).map(|armed| armed.cause),
     };
-    // Of a leader, the answer whether it can commit says it.
+    // For a leader, `commits` already reports this.
     facts.extend(ahead(world, node.term()).filter(|_| !node.is_leader()));
     let claim = about("raft.why.in_term", id).with("term", number(node.term()));
     Why { since, ..answer(claim, Text::key("raft.why.rule.terms"), "§5.1", facts) }
 }
 
-/// Who is in a higher term; a leader rather than others.
+/// Describes a server in a higher term, preferring a leader.
 fn ahead(world: &World<Raft>, term: u32) -> Option<Text> {
     let higher = alive(world).filter(|(_, node)| node.term() > term);
     let (other, node) = higher.max_by_key(|(_, node)| (node.is_leader(), node.term()))?;

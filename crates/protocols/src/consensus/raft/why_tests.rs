@@ -1,4 +1,4 @@
-//! Situations of elections, logs and clients, and why they are as they are.
+//! Tests of the explanations for Raft's elections, logs and clients.
 
 use super::why::why;
 use super::{Directive, Raft};
@@ -58,7 +58,7 @@ impl Run {
     }
 }
 
-/// n1 stands at once, leads term 1 from 20 ms on, and everybody has its no-op.
+/// n1 starts an election at once and leads term 1 from 20 ms on; all servers have its no-op.
 fn elected() -> Run {
     let mut run = Run::new(Vec::new());
     run.edit(&Edit::Rearm(N1, 0));
@@ -66,7 +66,7 @@ fn elected() -> Run {
     run
 }
 
-/// As [`elected`]; then n1 is left with n2 and c1, whose write has become entry 2 on both.
+/// Continues [`elected`]: n1, n2 and c1 are partitioned off, and c1's write is entry 2 on both servers.
 fn divided() -> Run {
     let mut run = elected();
     run.edit(&Edit::Partition(vec![vec![N1, N2, C1], vec![N3, N4, N5]]));
@@ -75,7 +75,7 @@ fn divided() -> Run {
     run
 }
 
-/// As [`divided`]; then n3 leads term 2 on the other side and has committed its own entry 2.
+/// Continues [`divided`]: n3 leads term 2 on the majority side and has committed its own entry 2.
 fn deposed() -> Run {
     let mut run = divided();
     run.edit(&Edit::Rearm(N3, 0));
@@ -142,7 +142,7 @@ fn a_follower_that_lacks_entries_could_not_win() {
     assert_eq!(keys(&role), ["raft.why.heard.nobody", "raft.why.timeout"]);
     assert_eq!((election.claim.key, election.source), ("raft.why.could_not_win", "§5.4.1"));
     let refused = "raft.why.refuses.log";
-    // In term 2, which n4 has reached already, without a vote in it.
+    // The election would be in term 2, which n4 has already reached without voting.
     assert_eq!(keys(&election), ["raft.why.votes_possible", refused, refused, refused]);
     assert_eq!(said(&election, "raft.why.votes_possible", "count"), number(2));
     assert_eq!((said(&election, refused, "my_index"), said(&election, refused, "index")), (number(2), number(1)));
@@ -245,7 +245,7 @@ fn an_entry_that_conflicts_with_the_leader_gives_way() {
     assert_eq!(keys(&entry), ["raft.why.copies", "raft.why.conflict", "why.cut_off"]);
     assert_eq!(said(&entry, "raft.why.conflict", "leader"), Arg::Process(N3));
     assert_eq!(said(&entry, "raft.why.conflict", "other_term"), number(2));
-    // Of a server that is down nobody knows what it has applied.
+    // A server that is down has no applied index to explain.
     let [entry] = figure_8().ask(Subject::Entry(N5, 2));
     assert_eq!(keys(&entry), ["raft.why.copies", "raft.why.conflict", "why.down"]);
 }

@@ -1,4 +1,5 @@
-//! Membership changes: by single servers (§4.1) or joint consensus (§4.3), after catching up as learners (§4.2.1).
+//! Membership changes: one server at a time (§4.1) or by joint consensus (§4.3). New servers catch up as learners
+//! (§4.2.1).
 
 use super::disk::Content;
 use super::members::Members;
@@ -8,17 +9,17 @@ use super::{Changes, Config, Mutant, RaftProduction, Timer};
 use crate::consensus::raft::election::number;
 use consistory_kernel::{Cx, Fact, MarkKind, NodeSet};
 
-/// What a leader does next about its configuration.
+/// The leader's next step in a membership change.
 pub(super) enum Plan {
     /// Nothing is left to do.
     Rest,
-    /// It waits, for the reason with that word key.
+    /// The change must wait. Holds the translation key of the reason.
     Wait(&'static str),
     Append(Members),
 }
 
 impl Change {
-    /// The configuration that it makes of another in the end.
+    /// Returns the configuration that results once this change is complete.
     fn goal(self, Members { voters, learners, .. }: Members) -> Members {
         let (voters, learners) = match self {
             Self::Add(id) => (voters.with(id), learners),
@@ -42,7 +43,7 @@ impl Node {
         }
     }
 
-    /// Goes as far toward what the operator wants as is safe now.
+    /// Advances the requested membership change as far as is currently safe.
     pub(super) fn pursue_change(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         while let Some(office) = self.office() {
             if !self.may_stand(cx.me()) {
@@ -74,7 +75,7 @@ impl Node {
             key,
             &[("index", number(office.recent)), ("voters", count(members.voters)), others],
         );
-        // New voters get a whole timeout to be heard.
+        // New voters get a full election timeout to respond.
         cx.wake_in(Timer::Check, cx.config().election_timeout.1);
         self.append_as_leader(cx, Content::Members(members));
     }
@@ -88,8 +89,8 @@ impl Node {
         if office.successor.is_some() {
             return Plan::Wait("raft-production.waits.transfer");
         }
-        // An earlier leader may have left a change that this one has never seen. Once an entry of this term is committed,
-        // nobody can be elected with that change.
+        // An earlier leader may have appended a change that this one has never seen. Once an entry of this term is
+        // committed, no server with that change can be elected.
         if !self.is_established() && !is_off(Mutant::ChangeBeforeCommit) {
             return Plan::Wait("raft-production.waits.term");
         }
@@ -113,7 +114,8 @@ impl Node {
         if config.changes != Changes::Single {
             return Plan::Append(Members { outgoing: now.voters, ..goal });
         }
-        // Additions come first, so that no copy is given up early; the leader goes last, since it knows the goal.
+        // Additions come first, so that no replica is dropped early. The leader is removed last, since it knows the
+        // target.
         let removal = leaving.nodes().find(|id| leaving.count() > 1 && Some(*id) != self.leader);
         let step = joining.nodes().next().map(Change::Add).or(removal.map(Change::Remove));
         Plan::Append(step.map_or(goal, |step| step.goal(now)))

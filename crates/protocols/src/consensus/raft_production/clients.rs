@@ -1,4 +1,5 @@
-//! Requests: writes go through the log, once each (§6.3); reads may pass it by, with a read index (§6.4) or a lease (§6.4.1).
+//! Client requests. Writes go through the log exactly once (§6.3); reads may bypass it with a read index (§6.4) or a
+//! lease (§6.4.1).
 
 use super::disk::Content;
 use super::node::{Node, Role};
@@ -9,7 +10,7 @@ use crate::consensus::raft::election::number;
 use crate::consensus::raft::log::Command;
 use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request, Time};
 
-/// A read that waits until a quorum has answered a round of heartbeats.
+/// A read that is waiting for a quorum to acknowledge a round of heartbeats.
 #[derive(Clone, Copy, Debug, Hash)]
 pub(super) struct Read {
     pub(super) client: ProcessId,
@@ -37,8 +38,8 @@ impl Node {
         }
     }
 
-    /// No leader will ever call on a server outside the cluster, and one that stands may be outside without knowing: these name
-    /// the voters that they know, in turn.
+    /// Redirects a client to the leader. A non-voter may never hear from a leader, and a candidate may have been
+    /// removed without knowing it, so without a known leader these suggest their known voters in round-robin order.
     fn redirect(&mut self, cx: &mut Cx<'_, RaftProduction>, client: ProcessId, serial: u32) {
         let (voters, asker) = (self.members().voting(), ("client", Fact::Process(client)));
         let expects_leader = self.leader.is_some() || matches!(self.role, Role::Follower) && voters.contains(cx.me());
@@ -77,7 +78,7 @@ impl Node {
         self.serve_reads(cx);
     }
 
-    /// Answers the reads that are confirmed. The state machine is at the commit index, and so at their read index or past it.
+    /// Responds to the confirmed reads. The state machine is at the commit index, and so at or past their read index.
     pub(super) fn serve_reads(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         if !self.is_established() && !cx.is_off(Mutant::ReadBeforeCommit) {
             return;
@@ -99,7 +100,7 @@ impl Node {
         cx.reply(read.client, read.serial, Answer::Done(self.store.execute(read.op)));
     }
 
-    /// Whether it may answer reads by itself when its clock shows that.
+    /// Returns whether this server may serve reads locally when its clock reads `clock`.
     pub(super) fn holds_lease(&self, config: &Config, clock: Time) -> bool {
         let Some(office) = self.office().filter(|office| config.reads == Reads::Lease && !office.waived) else {
             return false;
@@ -107,7 +108,7 @@ impl Node {
         self.is_established() && self.members().is_quorum(office.those(&|about| about.beat.until > clock))
     }
 
-    /// The uncommitted entry that holds a client's request.
+    /// Returns the index of the uncommitted entry that holds a client's request.
     pub(super) fn open_request(&self, client: ProcessId, serial: u32) -> Option<u32> {
         let log = &self.durable.log;
         (self.commit + 1..=log.last_index()).find(|index| {
@@ -117,7 +118,8 @@ impl Node {
     }
 }
 
-/// The end of a lease that is asked for now. A tenth is left for clocks that run up to 5 % fast or slow.
+/// Returns the expiry of a lease requested now, or 0 without leases. A tenth is reserved for clock drift of up to 5 %
+/// either way.
 pub(super) fn lease_end(cx: &Cx<'_, RaftProduction>) -> Time {
     let Config { reads, lease, .. } = *cx.config();
     if reads == Reads::Lease { cx.now() + lease - lease / 10 } else { 0 }

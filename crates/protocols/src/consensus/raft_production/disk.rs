@@ -1,4 +1,4 @@
-//! What a server keeps through a crash.
+//! Persistent state, which survives a crash.
 
 use super::members::Members;
 use crate::consensus::raft::log;
@@ -6,12 +6,12 @@ use crate::consensus::raft::log::{Entry, Log};
 use consistory_kernel::{Never, ProcessId, Storage};
 use std::rc::Rc;
 
-/// What an entry holds.
+/// The payload of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Content {
-    /// Something for the state machine.
+    /// A command for the state machine.
     Command(log::Command),
-    /// A configuration. It is in force wherever it is the last of the log, committed or not (§4.1).
+    /// A configuration. A server uses the latest one in its log, committed or not (§4.1).
     Members(Members),
 }
 
@@ -24,18 +24,18 @@ pub struct Durable {
     pub vote: Option<ProcessId>,
     /// `log[]`.
     pub log: Log<Content>,
-    /// The configurations of the log, with their indices.
+    /// The configurations in the log, with their indices.
     pub(super) changes: Vec<(u32, Members)>,
 }
 
 /// A forced write.
 #[derive(Clone, Debug, Hash)]
 pub enum Write {
-    /// A term, with the vote in it.
+    /// Sets the current term and the vote cast in it.
     Term(u32, Option<ProcessId>),
-    /// One more entry.
+    /// Appends an entry to the log.
     Append(Rc<Entry<Content>>),
-    /// The entries from that index on are gone.
+    /// Deletes the entry at this index and all that follow it.
     Truncate(u32),
 }
 

@@ -1,4 +1,4 @@
-//! Elections (§3.4), with Pre-Vote (§9.6), loyalty to a leader that is heard (§4.2.3) and the check of the quorum (§6.2).
+//! Elections (§3.4), with Pre-Vote (§9.6), leader stickiness (§4.2.3) and Check Quorum (§6.2).
 
 use super::disk::Content;
 use super::message::{Beat, Campaign, Message};
@@ -45,7 +45,7 @@ impl Node {
         self.tally(cx, me, true);
     }
 
-    /// A pre-vote binds nobody: nothing is written, and no timer restarts.
+    /// Handles a pre-vote request. A pre-vote is not binding: nothing is persisted and no timer is reset.
     pub(super) fn on_pre_vote(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, term: u32, last: Position) {
         let granted = self.considers(cx, from, term, last);
         if granted {
@@ -55,7 +55,7 @@ impl Node {
         cx.send(from, Message::PreVoted(if granted { term } else { self.term() }, granted));
     }
 
-    /// Whoever is asked answers, whatever its own configuration says: the candidate's may be newer (§4.1).
+    /// Handles a vote request regardless of this server's configuration, because the candidate's may be newer (§4.1).
     pub(super) fn on_request_vote(
         &mut self,
         cx: &mut Cx<'_, RaftProduction>,
@@ -74,7 +74,7 @@ impl Node {
         cx.send(from, Message::Vote(self.term(), granted));
     }
 
-    /// Whether a candidate can have its vote in a term, with the reason noted if not.
+    /// Returns whether to vote for the candidate in `term`. A denial is noted with its reason.
     fn considers(&self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, term: u32, last: Position) -> bool {
         let mine = self.durable.log.last();
         let facts @ [candidate, asked, ..] = comparison(from, term, last, mine);
@@ -93,7 +93,7 @@ impl Node {
         false
     }
 
-    /// Counts an answer to the present campaign.
+    /// Counts a response to the current campaign.
     pub(super) fn tally(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, granted: bool) {
         let members = self.members();
         let Role::Candidate { campaign, votes, refused } = &mut self.role else { return };
@@ -120,7 +120,7 @@ impl Node {
         }
         let next = self.durable.log.last_index() + 1;
         let mut progress = vec![Progress { next, ..Progress::default() }; usize::from(cx.nodes())];
-        // It backs itself for as long as it leads.
+        // The leader counts as having acknowledged every round and granted every lease.
         progress[cx.me().index()].beat = Beat { round: u32::MAX, until: Time::MAX };
         self.role = Role::Leader(Office { progress, recent: next, ..Office::default() });
         (self.leader, self.loyal) = (Some(cx.me()), false);
@@ -131,7 +131,7 @@ impl Node {
         self.append_as_leader(cx, Content::Command(Command::NoOp));
     }
 
-    /// A leader that has heard no quorum for an election timeout steps down.
+    /// Steps down if no quorum has responded for an election timeout.
     pub(super) fn check_quorum(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         let members = self.members();
         let Role::Leader(office) = &mut self.role else { return };
@@ -147,14 +147,16 @@ impl Node {
         cx.wake_in(Timer::Check, cx.config().election_timeout.1);
     }
 
-    /// It backs nobody else for the least election timeout, and for as long as a lease lasts.
+    /// Starts the period in which this server supports no other candidate: the minimum election timeout, or the lease
+    /// if that is longer.
     pub(super) fn pledge(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         let lease = if cx.config().reads == Reads::Lease { cx.config().lease } else { 0 };
         self.loyal = true;
         cx.wake_in(Timer::Loyalty, cx.config().election_timeout.0.max(lease));
     }
 
-    /// The operator knows the leader to be dead, so that nobody need wait for it. A lease cannot be taken back.
+    /// Forgets a leader that the operator knows to be dead, which ends stickiness early. A granted lease cannot be
+    /// revoked.
     pub(super) fn forget_leader(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         if self.has_granted_lease(cx.config()) {
             cx.note("raft-production.bound", &[]);
@@ -172,12 +174,13 @@ impl Node {
         self.loyal && config.reads == Reads::Lease
     }
 
-    /// Until its removal is committed, a voter may be the only one that can win (§4.2.2).
+    /// Returns whether `me` may start an election. Until its removal is committed, a voter may be the only server that
+    /// can win (§4.2.2).
     pub(super) fn may_stand(&self, me: ProcessId) -> bool {
         (self.members().voting() | self.former().voting()).contains(me)
     }
 
-    /// Whether it asks for pre-votes.
+    /// Returns whether the server is collecting pre-votes.
     pub fn is_trying(&self) -> bool {
         matches!(self.role, Role::Candidate { campaign: Campaign::Trial, .. })
     }

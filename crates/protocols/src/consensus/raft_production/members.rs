@@ -5,19 +5,19 @@ use crate::api::spec::Names;
 use consistory_kernel::{NodeSet, ProcessId};
 use core::fmt;
 
-/// A configuration: who belongs to the cluster, and as what.
+/// A cluster configuration: its voters and learners.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Members {
-    /// Who votes; the new voters of a joint configuration.
+    /// The voters; in a joint configuration, the new ones.
     pub voters: NodeSet,
-    /// The old voters of a joint configuration; otherwise nobody.
+    /// The old voters of a joint configuration; otherwise empty.
     pub outgoing: NodeSet,
-    /// Who gets the log without being among `voters`.
+    /// The servers that receive the log but are not in `voters`.
     pub learners: NodeSet,
 }
 
 impl Members {
-    /// The configuration that so many servers start with.
+    /// Returns the initial configuration of a cluster of `nodes` servers.
     pub fn first(nodes: u16, config: &Config) -> Self {
         let all_but = |last: u32| -> NodeSet {
             (0..nodes).filter(|id| *id == 0 || u32::from(nodes - id) > last).map(ProcessId).collect()
@@ -26,29 +26,30 @@ impl Members {
         Self { voters, outgoing: NodeSet::EMPTY, learners: all_but(config.spares) - voters }
     }
 
-    /// Whether it takes two majorities.
+    /// Returns whether this is a joint configuration, which needs two majorities.
     pub fn is_joint(self) -> bool {
         !self.outgoing.is_empty()
     }
 
-    /// Who counts in some majority.
+    /// Returns the old and new voters.
     pub fn voting(self) -> NodeSet {
         self.voters | self.outgoing
     }
 
-    /// Who gets the log.
+    /// Returns all servers that receive the log.
     pub fn all(self) -> NodeSet {
         self.voting() | self.learners
     }
 
-    /// Whether these are a majority of the voters, and of the outgoing ones if there are any.
+    /// Returns whether `nodes` contains a majority of the voters and, in a joint configuration, of the outgoing voters.
     pub fn is_quorum(self, these: NodeSet) -> bool {
         let is_majority = |of: NodeSet| (these & of).count() > of.count() / 2;
         is_majority(self.voters) && (!self.is_joint() || is_majority(self.outgoing))
     }
 }
 
-/// As conditions have it: `n1 n2 n3 & n3 n4 n5 + n6` is old voters, new voters and learners.
+/// Formats the configuration as in scenario conditions: `n1 n2 n3 & n3 n4 n5 + n6` is old voters, new voters and
+/// learners.
 impl fmt::Display for Members {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.is_joint() {
@@ -62,7 +63,7 @@ impl fmt::Display for Members {
     }
 }
 
-/// Servers by their names, as statements have them.
+/// Formats a set of servers as space-separated names, as in scenario statements.
 pub(super) fn spelled(these: NodeSet) -> String {
     these.nodes().map(|id| Names::plain(NodeSet::MOST).name(id)).collect::<Vec<_>>().join(" ")
 }

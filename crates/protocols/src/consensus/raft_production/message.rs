@@ -1,4 +1,4 @@
-//! What servers send each other, and what an operator tells them.
+//! Messages between servers, and operator commands.
 
 use super::disk::Content;
 use crate::consensus::raft::log::{Entry, Position};
@@ -6,35 +6,35 @@ use crate::consensus::raft::message::Outcome;
 use consistory_kernel::{NodeSet, ProcessId, Time};
 use std::rc::Rc;
 
-/// A message. The number that comes first is a term: the sender's, unless it says otherwise.
+/// A message to a server. The leading number is a term: the sender's, unless stated otherwise.
 #[derive(Clone, Debug, Hash)]
 pub enum Message {
-    /// Would the receiver vote in that future term, for a log that ends there?
+    /// Asks whether the receiver would vote in this future term for a candidate whose log ends at this position.
     PreVote(u32, Position),
-    /// Whether it would. A yes names the term that was asked about.
+    /// The response to a pre-vote. If granted, it carries the proposed term.
     PreVoted(u32, bool),
-    /// `RequestVote`, with the end of the candidate's log.
+    /// `RequestVote`, with the position of the candidate's last entry.
     RequestVote(u32, Position, Campaign),
-    /// Whether the vote is granted.
+    /// The response to `RequestVote`: whether the vote is granted.
     Vote(u32, bool),
     /// `AppendEntries`.
     AppendEntries(u32, Append),
-    /// Its results, and which one they answer.
+    /// The response to `AppendEntries`, which echoes the request's context.
     Appended(u32, Outcome, Beat),
-    /// The leader asks its successor to stand at once.
+    /// The leader tells its successor to start an election immediately.
     TimeoutNow(u32),
-    /// From the operator.
+    /// An operator command.
     Order(Order),
 }
 
-/// What a server asks for votes for.
+/// The kind of campaign that a candidate runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Campaign {
-    /// To learn whether it could win.
+    /// Pre-Vote: finds out whether the server could win, without incrementing its term.
     Trial,
-    /// To lead, after a timeout.
+    /// An ordinary election after a timeout.
     Election,
-    /// To lead, at the leader's wish: loyalty to that leader does not stand against it (§4.2.3).
+    /// An election for a leadership transfer, which leader stickiness does not block (§4.2.3).
     Succession,
 }
 
@@ -47,43 +47,43 @@ pub struct Append {
     pub(super) beat: Beat,
 }
 
-/// What an answer repeats, so that the leader knows how recent it is.
+/// Context that an `AppendEntries` response echoes, so that the leader knows how recent the response is.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub struct Beat {
-    /// The leader's latest round for reads.
+    /// The leader's latest read index round.
     pub(super) round: u32,
-    /// Until when, on its own clock, the leader may count on whoever answers; 0 without leases.
+    /// When the lease that the responder grants expires, on the leader's clock; 0 without leases.
     pub(super) until: Time,
 }
 
-/// What an operator wants.
+/// An operator command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Order {
-    /// That server is to lead.
+    /// Transfers leadership to this server.
     Transfer(ProcessId),
-    /// The members are to change.
+    /// Changes the membership.
     Change(Change),
-    /// A follower is to take its leader for dead.
+    /// Tells a follower to consider its leader dead.
     Forget,
 }
 
-/// How the members are to change.
+/// A membership change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Change {
-    /// That server is to vote.
+    /// Adds this server as a voter.
     Add(ProcessId),
-    /// That server is to be a learner.
+    /// Makes this server a learner.
     Learner(ProcessId),
-    /// That server is to leave.
+    /// Removes this server.
     Remove(ProcessId),
-    /// Exactly these are to vote.
+    /// Makes exactly these servers the voters.
     Voters(NodeSet),
-    /// The joint configuration is to end.
+    /// Leaves the joint configuration.
     Finish,
 }
 
 impl Message {
-    /// The term that it names; 0 for an order.
+    /// Returns the term in the message, or 0 for an operator command.
     pub fn term(&self) -> u32 {
         match *self {
             Self::PreVote(term, _)
@@ -97,7 +97,7 @@ impl Message {
         }
     }
 
-    /// Bytes on the wire: a 20-byte frame, 4 bytes a number, 8 a time, 24 an entry.
+    /// Returns the wire size in bytes: 20 for the frame, 4 per number, 8 per time and 24 per entry.
     pub(super) fn size(&self) -> u32 {
         match self {
             Self::PreVote(..) | Self::RequestVote(..) => 33,

@@ -1,9 +1,15 @@
-//! Raft with what deployments add to it, from Ongaro's dissertation, "Consensus: Bridging Theory and Practice", 2014.
+//! Raft with the extensions used in production, from Ongaro's dissertation, "Consensus: Bridging Theory and Practice",
+//! 2014.
 //!
-//! [`node`] holds the state and the dispatch of events, [`disk`] what is persistent, [`members`] configurations and their
-//! quorums. `election` has Pre-Vote (§9.6), sticky leaders (§4.2.3) and the check of the quorum (§6.2), `replication` the
-//! pipelined log (§10.2.2), `clients` the read index and leases (§6.4), `transfer` the transfer of leadership (§3.10), `changes`
-//! learners and membership changes (chapter 4). Snapshots are shown by [`crate::consensus::raft`], whose log this one shares.
+//! The log and the vote, append and commit rules come from [`crate::consensus::raft`], which also shows snapshots.
+//! [`node`] has the state and the event dispatch, [`storage`] the persistent state, and [`members`] configurations and
+//! their quorums. The extensions are in:
+//!
+//! - `election`: Pre-Vote (§9.6), leader stickiness (§4.2.3) and Check Quorum (§6.2)
+//! - `replication`: pipelining (§10.2.2)
+//! - `clients`: read index and lease reads (§6.4)
+//! - `transfer`: leadership transfer (§3.10)
+//! - `reconfiguration`: learners and membership changes (chapter 4)
 
 mod changes;
 mod clients;
@@ -26,50 +32,51 @@ use consistory_kernel::{Chosen, Cx, Event, MS, Parameter, ParameterKind, Protoco
 
 pub use RaftProduction as Registered;
 
-/// The protocol.
+/// The Raft protocol with production extensions.
 #[derive(Clone, Copy, Debug)]
 pub struct RaftProduction;
 
-/// Parameters, the same on every server. Times are in microseconds.
+/// Parameters, shared by all servers. Times are in microseconds.
 #[derive(Clone, Debug)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a switch of its own")]
 pub struct Config {
-    /// Whether a server asks if it could win before it begins a term.
+    /// Whether a server runs a Pre-Vote round before it increments its term.
     pub pre_vote: bool,
-    /// Whether a leader steps down that hears no quorum.
+    /// Whether a leader steps down when it has not heard from a quorum.
     pub check_quorum: bool,
-    /// Whether those who hear a leader disregard candidates.
+    /// Leader stickiness: whether servers that recently heard from a leader ignore candidates.
     pub sticky: bool,
     /// How reads are served.
     pub reads: Reads,
-    /// How long a follower backs nobody else, where reads rely on that. It is fixed: who restarts must know what it granted.
+    /// How long a follower refuses other candidates when reads use leases. It is fixed for a run, because a restarted
+    /// server must know what it may have granted.
     pub lease: Time,
-    /// Whether a leader hands its office over, rather than just resign.
+    /// Whether a leader transfers leadership to its successor, rather than just stepping down.
     pub transfer: bool,
-    /// Whether a new server is a learner until it has the log.
+    /// Whether a new server joins as a learner until it has caught up.
     pub catch_up: bool,
-    /// How the voters change.
+    /// How the set of voters is changed.
     pub changes: Changes,
-    /// So many servers, before the spares, start as learners.
+    /// Number of servers, just before the spares, that start as learners.
     pub learners: u32,
-    /// So many servers, the last ones, start outside the cluster. The first server always starts as a voter.
+    /// Number of servers, the last ones, that start outside the cluster. The first server always starts as a voter.
     pub spares: u32,
     /// The election timeout is drawn from this range, both ends included.
     pub election_timeout: (Time, Time),
-    /// The interval of heartbeats.
+    /// The heartbeat interval.
     pub heartbeat: Time,
-    /// Most entries in one `AppendEntries`.
+    /// Maximum number of entries in one `AppendEntries`.
     pub batch: u32,
 }
 
 /// How reads are served.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reads {
-    /// As entries of the log.
+    /// Reads are appended to the log.
     Log,
-    /// After a round of heartbeats (§6.4).
+    /// Read index: reads are served after a round of heartbeats (§6.4).
     Index,
-    /// At once under a lease (§6.4.1), else after such a round.
+    /// Reads are served immediately under a lease (§6.4.1), and by read index without one.
     Lease,
 }
 
@@ -79,14 +86,14 @@ choices! { Reads {
     Lease = "lease", "raft-production.parameter.reads.lease";
 } }
 
-/// How the voters change.
+/// How the set of voters is changed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Changes {
     /// One server at a time (§4.1).
     Single,
     /// Through a joint configuration (§4.3).
     Joint,
-    /// The same, but it lasts until the operator ends it.
+    /// Through a joint configuration that lasts until the operator ends it.
     Manual,
 }
 
@@ -103,34 +110,35 @@ pub enum Timer {
     Election,
     /// The leader's heartbeat.
     Heartbeat,
-    /// A follower is free to back another.
+    /// Leader stickiness and any granted lease expire, so the follower may vote for another candidate.
     Loyalty,
-    /// The leader counts whom it has heard.
+    /// Check Quorum: the leader counts the servers that it has heard from.
     Check,
-    /// The leader gives a transfer up.
+    /// The leader abandons a leadership transfer.
     Transfer,
 }
 
 mutants! { "raft-production.mutant." {
-    /// Whoever is asked for a pre-vote enters the term that it is about (against §9.6).
+    /// A server that receives a pre-vote request adopts the proposed term (against §9.6).
     AdoptPreVoteTerm = "adopt-pre-vote-term" breaks "backed-terms",
-    /// A server that answered once counts in every later check of the quorum (against §6.2).
+    /// A server that responded once counts in every later quorum check (against §6.2).
     CountOldContact = "count-old-contact" breaks "leader-in-touch",
-    /// A read waits for no round of heartbeats (against step 3 of §6.4).
+    /// Reads do not wait for a round of heartbeats (against step 3 of §6.4).
     SkipReadRound = "skip-read-round" breaks "fresh-reads",
     /// A leader serves reads before it has committed an entry of its term (against step 1 of §6.4).
     ReadBeforeCommit = "read-before-commit" breaks "fresh-reads",
-    /// A leader keeps its lease when it hands over (against §6.4.1).
+    /// A leader keeps its lease during a leadership transfer (against §6.4.1).
     KeepLease = "keep-lease" breaks "exclusive-lease",
-    /// `TimeoutNow` does not wait until the successor has the log (against step 2 of §3.10).
+    /// `TimeoutNow` is sent before the successor has the whole log (against step 2 of §3.10).
     TransferAtOnce = "transfer-at-once" breaks "successor-ready",
-    /// Copies on learners count toward commitment (against §4.2.1).
+    /// Replicas on learners count toward commitment (against §4.2.1).
     CountLearners = "count-learners" breaks "leader-completeness",
-    /// Any new voters take the place of the old ones in one step (against §4.3).
+    /// The new voters replace the old ones in a single step, however many differ (against §4.3).
     SwitchDirectly = "switch-directly" breaks "election-safety",
-    /// A change begins before the last one is committed (against §4.1).
+    /// A membership change starts before the previous one is committed (against §4.1).
     OverlapChanges = "overlap-changes" breaks "state-machine-safety",
-    /// A leader changes the members before it has committed an entry of its term: §4.1 as printed, corrected in 2015.
+    /// A leader changes the membership before it has committed an entry of its term: §4.1 as printed, corrected in
+    /// 2015.
     ChangeBeforeCommit = "change-before-commit" breaks "quorums-overlap",
 } }
 

@@ -14,92 +14,93 @@ use consistory_kernel::{Answer, Cx, Event, Fact, MarkKind, NodeSet, ProcessId, T
 /// A running server.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// Its copy of the persistent state.
+    /// The in-memory copy of the persistent state.
     pub durable: Durable,
-    /// `commitIndex`, and `lastApplied` too: what is committed is applied in the same step.
+    /// `commitIndex`, which is also `lastApplied`: entries are applied in the step that commits them.
     pub commit: u32,
-    /// What it is in its term.
+    /// The server's role in its current term.
     pub role: Role,
-    /// The leader that it knows.
+    /// The current leader, if known.
     pub leader: Option<ProcessId>,
     pub(super) store: Store,
-    /// The configuration before the first of the log.
+    /// The configuration in effect before the first one in the log.
     first: Members,
-    /// Whether it has heard a leader so lately that it backs nobody else.
+    /// Whether the server heard from a leader so recently that it supports no other candidate.
     pub(super) loyal: bool,
-    /// The operator's last change. A leader keeps it until it is made; others until they hear a leader, which was told too.
+    /// The operator's latest membership change. A leader keeps it until it is complete. Other servers drop it when they
+    /// hear from a leader, which received the command too.
     pub(super) wanted: Option<Change>,
-    /// The voter that it last sent a client to, for want of a leader.
+    /// The voter to which a client was last redirected because no leader was known.
     pub(super) referred: ProcessId,
-    /// What its clock showed in the last step.
+    /// The local clock reading in the last step.
     pub(super) clock: Aside<Time>,
-    /// What it did in that step, for the properties.
+    /// The events of the last step, for the monitor.
     pub(super) deeds: Aside<Vec<Deed>>,
 }
 
-/// What a server is in its term.
+/// A server's role in its current term.
 #[derive(Clone, Debug, Hash)]
 pub enum Role {
-    /// Answers candidates and leaders. Learners and servers outside the cluster do too.
+    /// Responds to candidates and leaders. Learners and servers outside the cluster also have this role.
     Follower,
-    /// Asks for votes or pre-votes.
+    /// Requests votes or pre-votes.
     Candidate {
-        /// For what.
+        /// The kind of campaign.
         campaign: Campaign,
-        /// Who said yes.
+        /// The servers that granted their vote.
         votes: NodeSet,
-        /// Who said no.
+        /// The servers that denied their vote.
         refused: NodeSet,
     },
-    /// Serves the clients.
+    /// Serves client requests.
     Leader(Office),
 }
 
-/// What only a leader knows.
+/// Volatile state on the leader.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Office {
-    /// By server, itself included.
+    /// The replication progress of each server, including the leader.
     pub progress: Vec<Progress>,
-    /// Who has answered since the last check.
+    /// The servers that have responded since the last quorum check.
     pub(super) heard: NodeSet,
-    /// The latest round for reads.
+    /// The latest read index round.
     pub(super) round: u32,
     pub(super) reads: Vec<Read>,
-    /// To whom it is handing over.
+    /// The target of the leadership transfer in progress.
     pub(super) successor: Option<ProcessId>,
-    /// Whether it has given up leases for this term: a `TimeoutNow` may arrive however late.
+    /// Whether the leader has given up leases for this term, because a `TimeoutNow` may arrive arbitrarily late.
     pub(super) waived: bool,
-    /// A learner with this entry has caught up: it was the last one less than an election timeout ago.
+    /// A learner that has this index has caught up: it was the last index less than an election timeout ago.
     pub(super) recent: u32,
 }
 
-/// What a leader knows of a server.
+/// The leader's view of one server's log.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 pub struct Progress {
     /// `matchIndex`.
     pub matched: u32,
     pub(super) next: u32,
     pub(super) flow: Flow,
-    /// The commit index that it was sent last.
+    /// The commit index last sent to the server.
     pub(super) told: u32,
-    /// The latest that it has answered.
+    /// The latest context that the server has echoed.
     pub(super) beat: Beat,
 }
 
-/// How entries go to a server.
+/// How the leader sends entries to a server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) enum Flow {
-    /// Where the logs match is unknown: one message may try.
+    /// The match index is unknown, and one probe may be sent.
     #[default]
     Probe,
-    /// That one is unanswered.
+    /// The probe is in flight.
     Wait,
-    /// They match, and entries go without waiting for answers.
+    /// The logs match, and entries are pipelined without waiting for responses.
     Stream,
 }
 
 impl Office {
-    /// The servers of which something is known.
+    /// Returns the servers whose progress satisfies `predicate`.
     pub(super) fn those(&self, so: &dyn Fn(&Progress) -> bool) -> NodeSet {
         (0..).zip(&self.progress).filter(|(_, about)| so(about)).map(|(id, _)| ProcessId(id)).collect()
     }
@@ -121,7 +122,7 @@ impl Node {
             clock: Aside(cx.now()),
             deeds: Aside::default(),
         };
-        // It may have granted a lease just before it crashed.
+        // The server may have granted a lease just before it crashed.
         if cx.config().reads == Reads::Lease && durable.term > 0 {
             node.pledge(cx);
         }
@@ -185,7 +186,7 @@ impl Node {
         }
     }
 
-    /// Ends a candidacy or an office; it then knows no leader.
+    /// Converts to a follower with no known leader.
     pub(super) fn become_follower(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         self.leader = None;
         match core::mem::replace(&mut self.role, Role::Follower) {
@@ -212,37 +213,37 @@ impl Node {
         cx.set_timer(Timer::Election, low..=high);
     }
 
-    /// Its current term.
+    /// Returns the server's current term.
     pub fn term(&self) -> u32 {
         self.durable.term
     }
 
-    /// What it knows as the leader, if it is one.
+    /// Returns the leader's volatile state, or `None` if this server is not the leader.
     pub fn office(&self) -> Option<&Office> {
         if let Role::Leader(office) = &self.role { Some(office) } else { None }
     }
 
-    /// The configuration that it goes by.
+    /// Returns the configuration in effect: the latest in the log.
     pub fn members(&self) -> Members {
         self.members_at(u32::MAX)
     }
 
-    /// The last configuration up to an index of its log.
+    /// Returns the latest configuration at or before `index`.
     pub fn members_at(&self, index: u32) -> Members {
         self.durable.changes.iter().rfind(|(at, _)| *at <= index).map_or(self.first, |(_, members)| *members)
     }
 
-    /// The index of its configuration, unless it knows that to be committed.
+    /// Returns the index of the latest configuration, unless it is known to be committed.
     pub(super) fn open_change(&self) -> Option<u32> {
         self.durable.changes.last().map(|(index, _)| *index).filter(|index| *index > self.commit)
     }
 
-    /// The configuration that it would fall back to if it lost an uncommitted one; else its own.
+    /// Returns the configuration before the latest if the latest is uncommitted, and otherwise the latest.
     pub(super) fn former(&self) -> Members {
         self.members_at(self.open_change().map_or(u32::MAX, |index| index - 1))
     }
 
-    /// Whether an entry of its term is committed.
+    /// Returns whether an entry of the current term is committed.
     pub(super) fn is_established(&self) -> bool {
         self.durable.log.term(self.commit) == Some(self.term())
     }

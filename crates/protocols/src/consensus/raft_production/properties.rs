@@ -1,4 +1,4 @@
-//! What each extension promises, and those of Raft's own properties that extensions endanger, judged after every step.
+//! The guarantees of each extension, and the Raft properties that the extensions put at risk, checked after every step.
 
 use super::RaftProduction;
 use super::election::is_behind;
@@ -13,37 +13,38 @@ use crate::consensus::raft::properties as plain;
 use consistory_kernel::{Map, NodeSet, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 
-/// A property of plain Raft, with its place in the dissertation.
+/// Returns a property of basic Raft, citing a section of the dissertation instead of the paper.
 const fn inherited(number: u8, source: &'static str) -> Property {
     Property { source, part: None, ..plain::ROWS[number as usize] }
 }
 
 properties! { "raft-production.property." {
-    /// A term has one leader at most.
+    /// A term has at most one leader.
     ELECTION_SAFETY = (inherited(plain::ELECTION_SAFETY, "§3.4"));
-    /// What a leader has committed, every later one has.
+    /// Every committed entry is in the logs of all later leaders.
     LEADER_COMPLETENESS = (inherited(plain::LEADER_COMPLETENESS, "§3.6"));
     /// No two servers apply different entries at one index.
     STATE_MACHINE_SAFETY = (inherited(plain::STATE_MACHINE_SAFETY, "§3.6.3"));
-    /// With Pre-Vote, a term is begun only by a server that a quorum would vote for, or that the leader has named.
+    /// With Pre-Vote, a new term is started only by a server that a quorum would vote for, or by a transfer target.
     BACKED_TERMS = always "backed-terms" from "§9.6";
-    /// A leader that checks its quorum stays only if one has answered since the last check.
+    /// With Check Quorum, a leader stays in power only if a quorum has responded since the last check.
     LEADER_IN_TOUCH = always "leader-in-touch" from "§6.2";
-    /// A read reflects every write acknowledged before it arrived; under a lease, as long as clocks keep their bound.
+    /// A read reflects every write acknowledged before it arrived. Lease reads require clock drift to stay within its
+    /// bound.
     FRESH_READS = always "fresh-reads" from "§6.4";
-    /// Nobody holds a lease once a later leader is elected, as long as clocks keep their bound.
+    /// No server holds a lease once a later leader is elected, as long as clock drift stays within its bound.
     EXCLUSIVE_LEASE = always "exclusive-lease" from "§6.4.1";
-    /// Who is told to take over has the leader's whole log.
+    /// A server that is sent `TimeoutNow` has the leader's whole log.
     SUCCESSOR_READY = always "successor-ready" from "§3.10";
     /// A server that lacks a committed entry has no quorum, in its own configuration, whose logs would let it win.
     QUORUMS_OVERLAP = always "quorums-overlap" from "§4.1";
-    /// A read is answered after a round of heartbeats.
+    /// A read is served after a round of heartbeats.
     INDEX_READ = sometimes "index-read" from "§6.4";
-    /// A read is answered under a lease.
+    /// A read is served under a lease.
     LEASE_READ = sometimes "lease-read" from "§6.4.1";
-    /// A read misses an acknowledged write, whatever the clocks did.
+    /// A read misses an acknowledged write, with or without clock drift.
     STALE_READ = sometimes "stale-read" from "§6.4.1", harmful(Harm::Damage);
-    /// The successor that a leader named wins the next term.
+    /// The target of a leadership transfer wins the next term.
     TRANSFERRED = sometimes "transferred" from "§3.10";
     /// A learner becomes a voter.
     PROMOTED = sometimes "promoted" from "§4.2.1";
@@ -51,58 +52,58 @@ properties! { "raft-production.property." {
     PROGRESS = (inherited(plain::PROGRESS, "§3.9"));
 } }
 
-/// What a server did in a step, as far as its state afterwards does not tell.
+/// An event of a step that the monitor cannot infer from the server's state afterwards.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Deed {
-    /// It grants a pre-vote for a term.
+    /// The server granted a pre-vote to this candidate for this term.
     Backs(ProcessId, u32),
     Wins,
     Hears(ProcessId),
-    /// It leads on after a check of its quorum.
+    /// The leader stayed in power after a quorum check.
     Stays,
     HandsOver(ProcessId),
     Commits(u32),
-    /// It answers the write at an index.
+    /// The leader responded to the write at this index.
     Acknowledges(u32),
-    /// A client's read arrives.
+    /// A read from this client arrived.
     IsAsked(ProcessId),
     Reads(ProcessId),
     ReadsLeased(ProcessId),
 }
 
-/// What judges the properties along a run.
+/// Checks the properties during a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     seen: Vec<Seen>,
-    /// The highest term that anybody has been in.
+    /// The highest term that any server has reached.
     term: u32,
-    /// The highest term that was won, and when.
+    /// The highest term that had a leader, and when that leader was elected.
     won: (u32, Aside<Time>),
     leaders: Map<u32, ProcessId>,
     /// By term: the last index that its leader committed, and the digest of the log up to there.
     committed: Map<u32, (u32, u64)>,
     applied: Applied,
-    /// The highest index of a write that was answered.
+    /// The highest index of an acknowledged write.
     acknowledged: u32,
-    /// By server and client: what that was when the read arrived.
+    /// By server and client: the value of `acknowledged` when the read arrived.
     owed: Map<(ProcessId, ProcessId), u32>,
-    /// Whether some clock has been more than 5 % fast or slow between two steps.
+    /// Whether any clock has drifted by more than 5 % between two steps.
     clocks_drift: bool,
     pub(super) writes: Acknowledged,
 }
 
-/// A server as it was after its last step, be it up or down now.
+/// A server's state after its last step, even if it has crashed since.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 struct Seen {
     term: u32,
     last: Position,
     members: Members,
     commit: u32,
-    /// The true time, and what its clock showed.
+    /// The simulation time, and the server's clock reading.
     times: Aside<(Time, Time)>,
-    /// Who would vote for it in the term that nobody has begun yet.
+    /// The servers that granted it a pre-vote for a term that has not started yet.
     backers: NodeSet,
-    /// The last term that a leader asked it to begin.
+    /// The last term that a leader told it to start with `TimeoutNow`.
     named_for: u32,
     heard: NodeSet,
 }
@@ -154,7 +155,7 @@ impl Observer<RaftProduction> for Monitor {
 }
 
 impl Monitor {
-    /// Judges a deed of a server that began its step with these members.
+    /// Checks one event of a server whose configuration was `members` at the start of the step.
     fn on_deed(
         &mut self,
         world: &Observation<'_, RaftProduction>,
@@ -228,7 +229,7 @@ impl Monitor {
         }
     }
 
-    /// Nobody without the entry leads a later term, or could come to.
+    /// Checks that no server without the committed entry leads a later term or could be elected.
     fn on_commit(&mut self, world: &Observation<'_, RaftProduction>, node: &Node, index: u32, ruling: &mut Ruling) {
         let (term, chain) = (node.term(), node.durable.log.chain(index));
         self.committed.insert(term, (index, chain));

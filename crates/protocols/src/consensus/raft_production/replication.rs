@@ -28,19 +28,20 @@ impl Node {
         cx.wake_in(Timer::Heartbeat, cx.config().heartbeat);
     }
 
-    /// Sends `AppendEntries` to everybody, news or not.
+    /// Sends `AppendEntries` to every peer, even if it is up to date.
     pub(super) fn broadcast(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         for peer in self.audience().without(cx.me()).nodes() {
             self.send_entries(cx, peer);
         }
     }
 
-    /// Who is removed gets the log until that is committed, so that it usually learns of it.
+    /// Returns the servers that receive the log. A removed server is included until its removal is committed, so that
+    /// it usually learns of the removal.
     fn audience(&self) -> NodeSet {
         self.members().all() | self.former().all()
     }
 
-    /// Commits what can be, and sends everybody what is news to them.
+    /// Advances the commit index, and sends each peer any new entries or new commit index.
     fn replicate(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         let audience = self.audience().without(cx.me());
         self.maybe_advance_commit(cx);
@@ -108,7 +109,7 @@ impl Node {
                         &[("index", number(index)), ("old", number(term)), ("new", number(entry.term))],
                     );
                     cx.store(&mut self.durable, Write::Truncate(index));
-                    // Only a broken rule or a lost disk lets committed entries go.
+                    // Committed entries are truncated only under a mutant or after a disk is lost.
                     self.commit = self.commit.min(index - 1);
                 }
                 None => {}
@@ -136,7 +137,7 @@ impl Node {
         let Role::Leader(office) = &mut self.role else { return };
         let about = &mut office.progress[from.index()];
         match outcome {
-            // It answers what this server sent in an earlier term, whose rounds are not those of this one.
+            // This responds to a request from an earlier term, whose read rounds do not apply to the current one.
             Outcome::Stale => return,
             Outcome::Accepted { matched } => {
                 about.matched = about.matched.max(matched);
@@ -160,7 +161,8 @@ impl Node {
         self.maybe_hand_over(cx, from);
     }
 
-    /// A leader that is no voter does not count itself (§4.2.2).
+    /// Advances the commit index as far as a quorum allows. A leader that is not a voter does not count itself
+    /// (§4.2.2).
     fn maybe_advance_commit(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         let (members, term, log) = (self.members(), self.term(), &self.durable.log);
         let Role::Leader(office) = &mut self.role else { return };

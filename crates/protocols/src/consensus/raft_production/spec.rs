@@ -1,4 +1,4 @@
-//! What the registry knows of it: defaults, the operator's statements, conditions.
+//! The registry entry: defaults, operator commands and conditions.
 
 use super::message::{Change, Message, Order};
 use super::node::Node;
@@ -60,7 +60,7 @@ impl Spec for RaftProduction {
         calm_setup(5, config)
     }
 
-    /// The operator does not know who leads, and tells everybody.
+    /// The operator does not know the leader, so every command but `forget` goes to all servers.
     fn order(words: &[&str], names: Names) -> Option<(Whom, Message)> {
         let (keyword, servers) = words.split_first()?;
         let servers: Vec<ProcessId> = servers.iter().map(|name| names.parse(0, name)).collect::<Option<_>>()?;
@@ -77,7 +77,8 @@ impl Spec for RaftProduction {
         Some((Whom::All, Message::Order(order)))
     }
 
-    /// Those of Raft; `leased n1`, `pre-candidate n1`, `entries n1 4`, `members n1 are n1 n2 & n2 n3 + n4`.
+    /// Supports Raft's conditions, and `leased n1`, `pre-candidate n1`, `entries n1 4`, `members n1 are n1 n2 & n2 n3 +
+    /// n4`.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let [what @ ("leased" | "pre-candidate" | "entries" | "members"), name, rest @ ..] = words else {
             return replicated_log::condition(world, words);
@@ -103,7 +104,7 @@ impl Spec for RaftProduction {
         node.members().is_quorum(followers.map(|(id, _)| id).collect()) && node.commit == node.durable.log.last_index()
     }
 
-    /// A minority of the voters, unless these are about to change.
+    /// Returns a minority of the voters, or none if a membership change is pending.
     fn dispensable(world: &World<Self>) -> Vec<ProcessId> {
         let Some((id, node)) = leader(world) else { return Vec::new() };
         let members = node.members();

@@ -1,4 +1,5 @@
-//! What neither the scenarios nor random faults pin down: orders that cannot be followed, leases across restarts, the answers.
+//! Cases that scenarios and random faults do not cover: invalid operator commands, leases across restarts,
+//! explanations.
 
 use super::members::Members;
 use super::{Changes, Config, RaftProduction, Reads};
@@ -13,7 +14,7 @@ const N2: ProcessId = ProcessId(1);
 const N3: ProcessId = ProcessId(2);
 const C1: ProcessId = ProcessId(5);
 
-/// Three voters of which n1 leads, a learner and a spare.
+/// A cluster of three voters led by n1, a learner and a spare.
 struct Run(World<RaftProduction>);
 
 impl Run {
@@ -46,7 +47,7 @@ impl Run {
         RaftProduction::condition(&self.0, &words(condition)).expect(condition)
     }
 
-    /// The last words of the keys of the first answer: its claim, its rule and its facts.
+    /// Returns the last key segments of the first explanation's claim, rule and facts.
     fn why(&self, subject: Subject) -> Vec<&'static str> {
         let why = &RaftProduction::why(&self.0, subject)[0];
         [&why.claim, &why.rule].into_iter().chain(&why.facts).filter_map(|text| text.key.rsplit('.').next()).collect()
@@ -97,7 +98,7 @@ fn a_restart_does_not_take_a_lease_back() {
     assert!(run.is("leased n1") && !run.is("term 2"));
 }
 
-/// Of two voters, only the one that is being removed has the entry that says so (§4.2.2).
+/// Of two voters, only the one being removed has the entry that removes it (§4.2.2).
 #[test]
 fn a_removed_server_stands_while_it_is_needed() {
     let mut run = Run::new(|config| config.spares = 2);

@@ -7,7 +7,7 @@ use super::{Mutant, RaftProduction, Timer};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
 
 impl Node {
-    /// The leader appends nothing more, so that its successor can catch up.
+    /// Starts a transfer. The leader stops appending entries, so that the target can catch up.
     pub(super) fn begin_transfer(&mut self, cx: &mut Cx<'_, RaftProduction>, to: ProcessId) {
         let (others, facts) = (self.members().voters.without(cx.me()), [("to", Fact::Process(to))]);
         let Role::Leader(office) = &mut self.role else { return };
@@ -24,7 +24,7 @@ impl Node {
         self.maybe_hand_over(cx, to);
     }
 
-    /// Tells a server to stand, if it is the successor and has the whole log.
+    /// Sends `TimeoutNow` to `to` if it is the transfer target and has the whole log.
     pub(super) fn maybe_hand_over(&mut self, cx: &mut Cx<'_, RaftProduction>, to: ProcessId) {
         let Role::Leader(office) = &mut self.role else { return };
         let is_ready = office.progress[to.index()].matched == self.durable.log.last_index();

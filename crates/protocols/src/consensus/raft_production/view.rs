@@ -1,4 +1,4 @@
-//! How it is drawn: cards, messages, the logs, and who takes whom for a member.
+//! Rendering: cards, messages, logs, and each server's view of the membership.
 
 use super::disk::{Content, Durable};
 use super::members::{Members, spelled};
@@ -173,7 +173,7 @@ impl Picture for RaftProduction {
     }
 }
 
-/// What an operator can ask of that leader.
+/// Returns the buttons for the operator commands that this leader can carry out.
 fn offers(world: &World<RaftProduction>, leader: ProcessId, members: Members) -> Exhibit {
     let one = |these: NodeSet| these.nodes().last().map(NodeSet::of).unwrap_or_default();
     let (follower, others) = (one(members.voters.without(leader)), nodes(world).collect::<NodeSet>() - members.voters);
@@ -193,7 +193,7 @@ fn offers(world: &World<RaftProduction>, leader: ProcessId, members: Members) ->
     )
 }
 
-/// A candidate's votes: among the new voters, and once these suffice among the old ones.
+/// Returns a candidate's vote count among the new voters or, once it has their majority, among the old ones.
 fn dots(node: &Node) -> Option<Dots> {
     let Role::Candidate { votes, .. } = node.role else { return None };
     let among =
@@ -216,7 +216,7 @@ fn last_field(last: Position) -> Field {
     field("raft.field.last", position(last.index, last.term))
 }
 
-/// A log of which so much is committed. Configurations are `C`, joint ones `J`.
+/// Returns the cells of a log with the given commit index. Configurations are labelled `C`, joint ones `J`.
 fn drawn(disk: &Durable, commit: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
         let term = disk.log.term(index).unwrap_or(0);

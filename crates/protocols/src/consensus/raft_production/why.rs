@@ -1,4 +1,4 @@
-//! Why a server leads or does not, why a change or a client waits, and why an entry is committed or is not.
+//! Explains a server's role, why a membership change or a client is waiting, and whether an entry is committed.
 
 use super::changes::Plan;
 use super::message::Campaign;
@@ -119,7 +119,7 @@ fn of_operation(world: &World<RaftProduction>, client: ProcessId) -> Option<Why>
     Some(Why { since, ..answer(claim, Text::key(rule.0), rule.1, facts) })
 }
 
-/// How far these go toward each majority that a server needs, and what keeps it from the others.
+/// Describes how close `set` comes to each majority that a server needs, and why the other voters are unreachable.
 fn counted(world: &World<RaftProduction>, id: ProcessId, node: &Node, these: NodeSet) -> Vec<Text> {
     let members = node.members();
     let tally = |voters: NodeSet| {

@@ -1,4 +1,4 @@
-//! Why an entry of a log is committed or not, and applied or not.
+//! Explains whether a log entry is committed and applied.
 
 use super::seen::{at_position, commit_index, log_of};
 use crate::blocks::replicated_log;
@@ -12,7 +12,7 @@ use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
 use core::iter::once;
 
-/// An entry as one server stores it.
+/// An entry in one server's log.
 #[derive(Clone, Copy)]
 pub(super) struct Stored<'a> {
     world: &'a World<Raft>,
@@ -28,7 +28,7 @@ impl<'a> Stored<'a> {
         Some(Self { world, at, index, term: log.entry(index)?.term, chain: log.chain(index) })
     }
 
-    /// Whether a log has it, with the same entries before it.
+    /// Returns whether `log` contains this entry with the same prefix.
     fn is_in(&self, log: &Log) -> bool {
         self.index <= log.last_index() && log.chain(self.index) == self.chain
     }
@@ -48,7 +48,7 @@ impl<'a> Stored<'a> {
     }
 }
 
-/// Whether an entry is committed, and whether its server has applied it.
+/// Explains whether an entry is committed, and whether its server has applied it.
 pub(super) fn answers(world: &World<Raft>, id: ProcessId, index: u32) -> Vec<Why> {
     let Some(log) = log_of(world, id).filter(|_| index > 0) else { return Vec::new() };
     let Some(entry) = Stored::find(world, id, index) else { return vec![absent(world, id, index, log.last())] };
@@ -76,7 +76,7 @@ fn application(entry: &Stored<'_>, node: &Node) -> Why {
     answer(entry.text(claim), Text::key("raft.why.rule.apply"), "§5.3", facts)
 }
 
-/// Whether an entry is committed: as its server knows, as another knows, or not at all.
+/// Explains whether an entry is committed, and whether its own server or only another one knows that.
 pub(super) fn commitment(entry: &Stored<'_>) -> Why {
     let world = entry.world;
     if let Some(node) = world.node(entry.at).filter(|node| node.commit >= entry.index) {
@@ -128,7 +128,8 @@ fn uncommitted(entry: &Stored<'_>) -> Why {
     answer(entry.text("raft.why.gives_way"), Text::key("raft.why.rule.leader_log"), "§5.3", facts)
 }
 
-/// What a leader lacks to commit an entry of its log: the acknowledgements of that entry, or of the first that counts.
+/// Describes what a leader needs to commit an entry: acknowledgements of it or, if it is from an earlier term, of the
+/// first entry of the current term.
 fn missing(entry: &Stored<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
     let (world, log) = (entry.world, &node.durable.log);
     let mut facts = Vec::new();
@@ -160,7 +161,7 @@ fn missing(entry: &Stored<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
     facts
 }
 
-/// Whether a leader may not commit an entry by counting its copies.
+/// Returns whether the entry is from an earlier term, so that the leader may not commit it by counting replicas.
 fn is_of_old_term(entry: &Stored<'_>, leader: &Node) -> bool {
     entry.term < leader.term() && !is_off(entry.world, Mutant::CountOldTerms)
 }

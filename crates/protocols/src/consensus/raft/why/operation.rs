@@ -1,4 +1,4 @@
-//! Why a client has no answer yet.
+//! Explains why a client has no response yet.
 
 use super::entry::{Stored, commitment};
 use super::seen::log_of;
@@ -10,7 +10,7 @@ use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
 use core::iter::once;
 
-/// Why a client has no answer; nothing if it waits for none.
+/// Explains why a client has no response. Returns nothing if it is not waiting for one.
 pub(super) fn answers(world: &World<Raft>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
@@ -28,7 +28,7 @@ pub(super) fn answers(world: &World<Raft>, client: ProcessId) -> Vec<Why> {
     once(first).chain(entry.filter(|entry| !is_done(entry)).map(|entry| commitment(&entry))).collect()
 }
 
-/// What keeps a server from serving a client.
+/// Describes what prevents `target` from serving the client.
 fn unserved(world: &World<Raft>, client: ProcessId, target: ProcessId) -> Vec<Text> {
     let stops = obstacles(world, client, &[target]);
     let idle = world.node(target).filter(|node| stops.is_empty() && !node.is_leader());
@@ -40,7 +40,7 @@ fn unserved(world: &World<Raft>, client: ProcessId, target: ProcessId) -> Vec<Te
     vec![text.with("client", Arg::Process(client))]
 }
 
-/// The entry that holds an operation: in the leader's log, else where the client asks, else anywhere.
+/// Finds the entry of an operation: in the leader's log, else in that of the client's target, else in any log.
 fn placed(world: &World<Raft>, client: ProcessId, target: ProcessId, serial: u32) -> Option<Stored<'_>> {
     let leader = replicated_log::leader(world).map(|(id, _)| id);
     let mut order = leader.into_iter().chain([target]).chain(nodes(world));

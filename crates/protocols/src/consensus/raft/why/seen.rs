@@ -1,4 +1,4 @@
-//! What the answers look at, and how they put it: servers, leaders, obstacles, numbers.
+//! Lookups and text fragments that the explanations share.
 
 use crate::blocks::replicated_log::Majorities;
 use crate::blocks::why::{about, armed, number};
@@ -9,12 +9,12 @@ use crate::consensus::raft::{Raft, Timer};
 use consistory_kernel::{ArmedTimer, ProcessId, World};
 use consistory_scene::Text;
 
-/// The log of a server; of one that is down, what its disk has.
+/// Returns a server's log, from its disk if the server is down.
 pub(super) fn log_of(world: &World<Raft>, id: ProcessId) -> Option<&Log> {
     world.node(id).map(|node| &node.durable.log).or_else(|| world.disk(id).map(|disk| &disk.log))
 }
 
-/// The election timeout that is still to come.
+/// Returns a server's pending election timer.
 pub(super) fn timeout(world: &World<Raft>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
     armed(world, id, Timer::Election)
 }

@@ -4,9 +4,11 @@ use super::log::{Command, Position};
 use super::message::Message;
 use super::mutants::Mutant;
 use super::node::{Node, Progress, Role, Write};
+use super::rules;
+use super::rules::{VoteRequest, Voter, note_vote, number};
 use super::{Raft, Timer};
 use crate::blocks::applied_log::Aside;
-use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId};
+use consistory_kernel::{Cx, MarkKind, NodeSet, ProcessId};
 
 impl Node {
     /// Starts an election: "increment currentTerm, vote for self, reset election timer, send `RequestVote` RPCs".
@@ -43,41 +45,26 @@ impl Node {
 
     /// Handles a `RequestVote` request. A granted vote is persisted and resets the election timer.
     pub(super) fn on_request_vote(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32, last: Position) {
-        let granted = self.considers(cx, from, term, last);
+        let request = VoteRequest { candidate: from, term, last_log: last };
+        let granted = rules::should_grant_vote(cx, self.as_voter(cx), request);
         if granted {
             if self.durable.vote != Some(from) {
                 self.durable.vote = Some(from);
                 cx.persist(Write::Term { term, vote: Some(from) });
             }
             Self::reset_election_timer(cx);
-            let mine = self.durable.log.last();
-            cx.note("raft.vote.granted", &comparison(from, term, last, mine));
+            note_vote(cx, request, self.durable.log.last());
         }
         cx.send(from, Message::Vote { term: self.durable.term, granted });
     }
 
-    /// Returns whether to vote for the candidate. A denial is noted with its reason.
-    fn considers(&self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32, last: Position) -> bool {
-        let mine = self.durable.log.last();
-        if term < self.durable.term {
-            let facts =
-                [("candidate", Fact::Process(from)), ("term", number(term)), ("current", number(self.durable.term))];
-            cx.note("raft.vote.denied.term", &facts);
-            return false;
+    /// Returns the state that decides a vote. A mutant disables a check by hiding the state that the check reads.
+    fn as_voter(&self, cx: &Cx<'_, Raft>) -> Voter {
+        Voter {
+            term: self.durable.term,
+            voted_for: self.durable.vote.filter(|_| !cx.is_off(Mutant::VoteTwice)),
+            last_log: if cx.is_off(Mutant::SkipLogCheck) { Position::default() } else { self.durable.log.last() },
         }
-        if let Some(other) = self.durable.vote.filter(|vote| *vote != from)
-            && !cx.is_off(Mutant::VoteTwice)
-        {
-            let facts = [("candidate", Fact::Process(from)), ("term", number(term)), ("vote", Fact::Process(other))];
-            cx.note("raft.vote.denied.voted", &facts);
-            return false;
-        }
-        let up_to_date = (last.term, last.index) >= (mine.term, mine.index);
-        if !up_to_date && !cx.is_off(Mutant::SkipLogCheck) {
-            cx.note("raft.vote.denied.log", &comparison(from, term, last, mine));
-            return false;
-        }
-        true
     }
 
     /// Handles a `RequestVote` response: counts the vote if it is for the current term.
@@ -123,20 +110,4 @@ impl Node {
         let heartbeat = cx.config().heartbeat;
         cx.set_timer(Timer::Heartbeat, heartbeat..=heartbeat);
     }
-}
-
-pub(crate) fn number(value: u32) -> Fact {
-    Fact::Number(i64::from(value))
-}
-
-/// The two logs that a voter compares.
-pub(crate) fn comparison(candidate: ProcessId, term: u32, last: Position, mine: Position) -> [(&'static str, Fact); 6] {
-    [
-        ("candidate", Fact::Process(candidate)),
-        ("term", number(term)),
-        ("index", number(last.index)),
-        ("log_term", number(last.term)),
-        ("my_index", number(mine.index)),
-        ("my_term", number(mine.term)),
-    ]
 }

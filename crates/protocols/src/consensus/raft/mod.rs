@@ -8,13 +8,14 @@
 //! at the start of its term and client sessions (§8). Reads go through the log. Membership changes (§6) are not
 //! included. [`properties`] checks Figure 3, [`mutants`] disables rules, and [`view`] renders the cluster.
 
-pub(crate) mod election;
+mod election;
 pub mod log;
 pub mod message;
 pub mod mutants;
 pub mod node;
 pub mod properties;
-pub(crate) mod replication;
+mod replication;
+pub(crate) mod rules;
 pub mod snapshot;
 mod spec;
 #[cfg(test)]

@@ -1,14 +1,13 @@
 //! Log replication (§5.3) and commitment (§5.4.2).
 
-use super::election::number;
 use super::log::{Command, Entry, Log, Position};
 use super::message::{Message, Outcome};
 use super::mutants::Mutant;
 use super::node::{Node, Progress, Role, Write};
+use super::rules;
+use super::rules::{AppendRequest, Commit, Follower, mark_commit, note_append, number};
 use super::{Raft, Timer};
-use crate::blocks::kv::Op;
-use consistory_kernel::{Answer, Cx, Fact, MarkKind, ProcessId, Protocol};
-use core::hash::Hash;
+use consistory_kernel::{Answer, Cx, Fact, ProcessId};
 use std::rc::Rc;
 
 /// Maximum number of responses without progress that trigger another send. Without a limit, each heartbeat would start
@@ -71,7 +70,7 @@ impl Node {
             return;
         }
         self.recognise(cx, from, term);
-        let outcome = self.accept(cx, from, previous, entries, commit);
+        let outcome = self.append_entries(cx, AppendRequest { leader: from, previous, entries, leader_commit: commit });
         cx.send(from, Message::Appended { term, outcome });
     }
 
@@ -86,53 +85,28 @@ impl Node {
         Self::reset_election_timer(cx);
     }
 
-    /// Runs steps 2 to 5 of the `AppendEntries` receiver implementation.
-    fn accept(
-        &mut self,
-        cx: &mut Cx<'_, Raft>,
-        from: ProcessId,
-        previous: Position,
-        entries: &[Rc<Entry>],
-        commit: u32,
-    ) -> Outcome {
-        // What a snapshot has replaced is committed, and so the same as the leader's.
-        let base = self.durable.log.base;
-        let found = if previous.index < base { Some(previous.term) } else { self.durable.log.term(previous.index) };
-        // Where its log ends before that entry there is nothing to check, and no place for what follows.
-        let is_unchecked = found.is_some() && cx.is_off(Mutant::SkipConsistencyCheck);
-        if found != Some(previous.term) && !is_unchecked {
-            return reject(cx, &self.durable.log, from, previous, found);
+    /// Runs [`rules::append_entries`], with the mutants that break it.
+    fn append_entries(&mut self, cx: &mut Cx<'_, Raft>, mut request: AppendRequest<'_, Command>) -> Outcome {
+        let log = &self.durable.log;
+        // A log that ends before `prevLogIndex` is still rejected, since appending would leave a gap.
+        if cx.is_off(Mutant::SkipConsistencyCheck)
+            && let Some(term) = log.term(request.previous.index)
+        {
+            request.previous.term = term;
         }
-        if cx.is_off(Mutant::TruncateAlways) && self.durable.log.last_index() > previous.index {
-            self.write_log(cx, Write::Truncate { from: previous.index + 1 });
+        if cx.is_off(Mutant::TruncateAlways)
+            && rules::is_consistent(log, request.previous)
+            && log.last_index() > request.previous.index
+        {
+            self.write_log(cx, Write::Truncate { from: request.previous.index + 1 });
         }
-        for (index, entry) in (previous.index + 1..).zip(entries).filter(|(index, _)| *index > base) {
-            match self.durable.log.term(index) {
-                Some(term) if term == entry.term => continue,
-                Some(term) => {
-                    let facts = [("index", number(index)), ("old", number(term)), ("new", number(entry.term))];
-                    cx.note("raft.append.conflict", &facts);
-                    self.write_log(cx, Write::Truncate { from: index });
-                    if cx.is_off(Mutant::TrustLogOnRestart) {
-                        self.commit = self.commit.min(index - 1);
-                        self.applied = self.applied.min(index - 1);
-                    }
-                }
-                None => {}
-            }
-            self.write_log(cx, Write::Append(Rc::clone(entry)));
-        }
-        let matched = previous.index + u32::try_from(entries.len()).unwrap_or(u32::MAX);
-        if let Some(last) = entries.last() {
-            let facts = [("index", number(matched)), ("term", number(last.term)), ("leader", Fact::Process(from))];
-            cx.note("raft.append.accepted", &facts);
-        }
-        self.commit = self.commit.max(commit.min(matched)).min(self.durable.log.last_index());
-        self.apply_committed(cx);
-        if cx.is_off(Mutant::ApplyUncommitted) {
+        let outcome = rules::append_entries(cx, self, request);
+        if cx.is_off(Mutant::ApplyUncommitted)
+            && let Outcome::Accepted { matched } = outcome
+        {
             self.apply_up_to(cx, matched);
         }
-        Outcome::Accepted { matched }
+        outcome
     }
 
     /// Handles an `AppendEntries` response: updates nextIndex and matchIndex, or decrements nextIndex and retries.
@@ -166,8 +140,7 @@ impl Node {
                 if previous + 1 != about.next {
                     return;
                 }
-                let known = conflict.and_then(|term| log.last_of_term(term, previous));
-                about.next = known.map_or(first, |last| last + 1).clamp(1, previous.max(1));
+                about.next = rules::backtrack(log, previous, conflict, first);
                 let facts = [("follower", Fact::Process(from)), ("next", number(about.next))];
                 cx.note("raft.backed_up", &facts);
                 self.send_entries(cx, from, Sending::Always);
@@ -182,18 +155,18 @@ impl Node {
         let log = &self.durable.log;
         progress[cx.me().index()].matched = log.last_index();
         let quorum = Self::quorum(cx);
-        let replicated = |index: u32| progress.iter().filter(|about| about.matched >= index).count() >= quorum;
-        let highest = (self.commit + 1..=log.last_index()).take_while(|index| replicated(*index)).last();
-        let Some(highest) = highest else { return };
-        let term = log.term(highest).unwrap_or(0);
-        if term != self.durable.term && !cx.is_off(Mutant::CountOldTerms) {
-            let facts = [("index", number(highest)), ("term", number(term)), ("current", number(self.durable.term))];
-            cx.note("raft.commit.old_term", &facts);
-            return;
+        let is_on_quorum = |index: u32| progress.iter().filter(|about| about.matched >= index).count() >= quorum;
+        match rules::next_commit(log, self.commit, self.durable.term, is_on_quorum) {
+            Commit::Unchanged => {}
+            Commit::OldTerm(Position { index, term }) if !cx.is_off(Mutant::CountOldTerms) => {
+                let facts = [("index", number(index)), ("term", number(term)), ("current", number(self.durable.term))];
+                cx.note("raft.commit.old_term", &facts);
+            }
+            Commit::Advance(entry) | Commit::OldTerm(entry) => {
+                mark_commit(cx, entry);
+                self.commit_up_to(cx, entry.index);
+            }
         }
-        self.commit = highest;
-        cx.mark(MarkKind::Commit, "raft.committed", &[("index", number(highest)), ("term", number(term))]);
-        self.apply_committed(cx);
     }
 
     /// "If commitIndex > lastApplied: increment lastApplied, apply log[lastApplied] to state machine." The leader also
@@ -215,55 +188,34 @@ impl Node {
     }
 }
 
+impl Follower<Raft> for Node {
+    type Command = Command;
+
+    fn log(&self) -> &Log {
+        &self.durable.log
+    }
+
+    fn truncate_from(&mut self, cx: &mut Cx<'_, Raft>, index: u32) {
+        self.write_log(cx, Write::Truncate { from: index });
+        if cx.is_off(Mutant::TrustLogOnRestart) {
+            self.commit = self.commit.min(index - 1);
+            self.applied = self.applied.min(index - 1);
+        }
+    }
+
+    fn append(&mut self, cx: &mut Cx<'_, Raft>, entry: Rc<Entry>) {
+        self.write_log(cx, Write::Append(entry));
+    }
+
+    fn commit_up_to(&mut self, cx: &mut Cx<'_, Raft>, index: u32) {
+        self.commit = self.commit.max(index).min(self.durable.log.last_index());
+        self.apply_committed(cx);
+    }
+}
+
 /// Whether to send while earlier entries are still unacknowledged.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
 enum Sending {
     Always,
     UnlessAwaiting,
-}
-
-pub(crate) fn note_append<P: Protocol>(cx: &mut Cx<'_, P>, entry: Entry, index: u32) {
-    let place = [("index", number(index)), ("term", number(entry.term))];
-    let [index, term] = place;
-    match entry.command {
-        Command::NoOp => cx.note("raft.appends.no_op", &place),
-        Command::Client { op, .. } => match op {
-            Op::Read(key) => cx.note("raft.appends.read", &[index, term, ("key", key.fact())]),
-            Op::Write(key, value) => {
-                cx.note("raft.appends.write", &[index, term, ("key", key.fact()), ("value", Fact::Number(value))]);
-            }
-            Op::CompareAndSet(key, old, new) => {
-                let (old, new) = (("old", Fact::Number(old)), ("new", Fact::Number(new)));
-                cx.note("raft.appends.cas", &[index, term, ("key", key.fact()), old, new]);
-            }
-            Op::Append(key, value) => {
-                cx.note("raft.appends.append", &[index, term, ("key", key.fact()), ("value", Fact::Number(value))]);
-            }
-        },
-    }
-}
-
-/// No entry at `prevLogIndex` with `prevLogTerm`: tell the leader how far to back up.
-pub(crate) fn reject<P: Protocol, C: Copy + Hash>(
-    cx: &mut Cx<'_, P>,
-    log: &Log<C>,
-    from: ProcessId,
-    previous: Position,
-    found: Option<u32>,
-) -> Outcome {
-    let mut facts = [
-        ("leader", Fact::Process(from)),
-        ("index", number(previous.index)),
-        ("term", number(previous.term)),
-        ("found", number(found.unwrap_or(0))),
-    ];
-    let first = if found.is_some() {
-        cx.note("raft.append.rejected.conflict", &facts);
-        log.first_of_term_at(previous.index)
-    } else {
-        facts[3] = ("last", number(log.last_index()));
-        cx.note("raft.append.rejected.short", &facts);
-        log.last_index() + 1
-    };
-    Outcome::Rejected { previous: previous.index, conflict: found, first }
 }

@@ -1,11 +1,11 @@
 //! Log compaction (§7), and the `InstallSnapshot` RPC of Figure 13.
 
 use super::Raft;
-use super::election::number;
 use super::log::{Log, Position};
 use super::message::{Message, Outcome};
 use super::mutants::Mutant;
 use super::node::{Node, Write};
+use super::rules::number;
 use crate::blocks::applied_log::Aside;
 use crate::blocks::kv::Store;
 use consistory_kernel::{Cx, MarkKind, ProcessId};

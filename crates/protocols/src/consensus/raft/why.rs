@@ -11,6 +11,7 @@ mod seen;
 use super::Raft;
 use super::mutants::Mutant;
 use super::node::{Durable, Node, Role};
+use super::rules::is_behind;
 use crate::blocks::replicated_log::{quorum, running, sized, tally};
 use crate::blocks::why::{about, alive, answer, is_off, is_paused, names, nodes, number, obstacle, obstacles};
 use consistory_kernel::{NodeSet, ProcessId, World};
@@ -150,7 +151,7 @@ fn refusal(world: &World<Raft>, candidate: ProcessId, term: u32, peer: ProcessId
         return Some(text("raft.why.refuses.voted").with("vote", Arg::Process(vote)));
     }
     let (own, asking) = (node.durable.log.last(), log_of(world, candidate)?.last());
-    if (own.term, own.index) <= (asking.term, asking.index) || is_off(world, Mutant::SkipLogCheck) {
+    if !is_behind(asking, own) || is_off(world, Mutant::SkipLogCheck) {
         return None;
     }
     let text = text("raft.why.refuses.log").with("my_index", number(own.index)).with("my_term", number(own.term));

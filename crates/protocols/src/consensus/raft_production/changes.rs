@@ -6,7 +6,7 @@ use super::members::Members;
 use super::message::Change;
 use super::node::{Node, Office, Role};
 use super::{Changes, Config, Mutant, RaftProduction, Timer};
-use crate::consensus::raft::election::number;
+use crate::consensus::raft::rules::number;
 use consistory_kernel::{Cx, Fact, MarkKind, NodeSet};
 
 /// The leader's next step in a membership change.

@@ -6,8 +6,8 @@ use super::node::{Node, Role};
 use super::properties::Deed;
 use super::{Config, Mutant, RaftProduction, Reads};
 use crate::blocks::kv::Op;
-use crate::consensus::raft::election::number;
 use crate::consensus::raft::log::Command;
+use crate::consensus::raft::rules::number;
 use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request, Time};
 
 /// A read that is waiting for a quorum to acknowledge a round of heartbeats.

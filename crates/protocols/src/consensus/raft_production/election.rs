@@ -5,8 +5,9 @@ use super::message::{Beat, Campaign, Message};
 use super::node::{Node, Office, Progress, Role};
 use super::properties::Deed;
 use super::{Config, Mutant, RaftProduction, Reads, Timer};
-use crate::consensus::raft::election::{comparison, number};
 use crate::consensus::raft::log::{Command, Position};
+use crate::consensus::raft::rules;
+use crate::consensus::raft::rules::{VoteRequest, Voter, note_vote, number};
 use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Time};
 
 impl Node {
@@ -47,7 +48,7 @@ impl Node {
 
     /// Handles a pre-vote request. A pre-vote is not binding: nothing is persisted and no timer is reset.
     pub(super) fn on_pre_vote(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, term: u32, last: Position) {
-        let granted = self.considers(cx, from, term, last);
+        let granted = self.should_grant_vote(cx, VoteRequest { candidate: from, term, last_log: last });
         if granted {
             self.deeds.0.push(Deed::Backs(from, term));
             cx.note("raft-production.would_vote", &[("candidate", Fact::Process(from)), ("term", number(term))]);
@@ -63,34 +64,30 @@ impl Node {
         term: u32,
         last: Position,
     ) {
-        let granted = self.considers(cx, from, term, last);
+        let request = VoteRequest { candidate: from, term, last_log: last };
+        let granted = self.should_grant_vote(cx, request);
         if granted {
             if self.durable.vote.is_none() {
                 self.set_term(cx, term, Some(from));
             }
             Self::reset_election_timer(cx);
-            cx.note("raft.vote.granted", &comparison(from, term, last, self.durable.log.last()));
+            note_vote(cx, request, self.durable.log.last());
         }
         cx.send(from, Message::Vote(self.term(), granted));
     }
 
-    /// Returns whether to vote for the candidate in `term`. A denial is noted with its reason.
-    fn considers(&self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, term: u32, last: Position) -> bool {
-        let mine = self.durable.log.last();
-        let facts @ [candidate, asked, ..] = comparison(from, term, last, mine);
-        let is_rival = |other: &ProcessId| *other != from && term == self.term();
-        if term < self.term() {
-            cx.note("raft.vote.denied.term", &[candidate, asked, ("current", number(self.term()))]);
-        } else if let Some(other) = self.durable.vote.filter(is_rival) {
-            cx.note("raft.vote.denied.voted", &[candidate, asked, ("vote", Fact::Process(other))]);
-        } else if is_behind(last, mine) {
-            cx.note("raft.vote.denied.log", &facts);
-        } else if self.leader.as_ref().is_some_and(is_rival) {
-            cx.note("raft-production.has_leader", &[candidate, asked]);
-        } else {
-            return true;
+    /// Applies Raft's vote rule, and also denies the vote if the requested term already has another leader.
+    fn should_grant_vote(&self, cx: &mut Cx<'_, RaftProduction>, request: VoteRequest) -> bool {
+        let voter = Voter { term: self.term(), voted_for: self.durable.vote, last_log: self.durable.log.last() };
+        if !rules::should_grant_vote(cx, voter, request) {
+            return false;
         }
-        false
+        let VoteRequest { candidate, term, .. } = request;
+        if term == self.term() && self.leader.is_some_and(|leader| leader != candidate) {
+            cx.note("raft-production.has_leader", &[("candidate", Fact::Process(candidate)), ("term", number(term))]);
+            return false;
+        }
+        true
     }
 
     /// Counts a response to the current campaign.
@@ -184,9 +181,4 @@ impl Node {
     pub fn is_trying(&self) -> bool {
         matches!(self.role, Role::Candidate { campaign: Campaign::Trial, .. })
     }
-}
-
-/// Whether a log that ends there is less up to date than another (§3.6.1).
-pub(super) fn is_behind(last: Position, other: Position) -> bool {
-    (last.term, last.index) < (other.term, other.index)
 }

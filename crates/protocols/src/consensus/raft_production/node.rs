@@ -8,7 +8,7 @@ use super::properties::Deed;
 use super::{Mutant, RaftProduction, Reads, Timer};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::kv::Store;
-use crate::consensus::raft::election::number;
+use crate::consensus::raft::rules::number;
 use consistory_kernel::{Answer, Cx, Event, Fact, MarkKind, NodeSet, ProcessId, Time};
 
 /// A running server.

@@ -1,7 +1,6 @@
 //! The guarantees of each extension, and the Raft properties that the extensions put at risk, checked after every step.
 
 use super::RaftProduction;
-use super::election::is_behind;
 use super::members::Members;
 use super::node::Node;
 use crate::api::metadata::properties;
@@ -10,6 +9,7 @@ use crate::blocks::acknowledged_writes::Acknowledged;
 use crate::blocks::applied_log::{Applied, Aside};
 use crate::consensus::raft::log::Position;
 use crate::consensus::raft::properties as plain;
+use crate::consensus::raft::rules::is_behind;
 use consistory_kernel::{Map, NodeSet, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 

@@ -6,11 +6,11 @@ use super::node::{Flow, Node, Role};
 use super::properties::Deed;
 use super::{Mutant, RaftProduction, Timer, clients};
 use crate::blocks::kv::Op;
-use crate::consensus::raft::election::number;
-use crate::consensus::raft::log::{Command, Entry, Position};
+use crate::consensus::raft::log::{Command, Entry, Log, Position};
 use crate::consensus::raft::message::Outcome;
-use crate::consensus::raft::replication::{note_append, reject};
-use consistory_kernel::{Answer, Cx, Fact, MarkKind, NodeSet, ProcessId};
+use crate::consensus::raft::rules;
+use crate::consensus::raft::rules::{AppendRequest, Commit, Follower, mark_commit, note_append, number};
+use consistory_kernel::{Answer, Cx, Fact, NodeSet, ProcessId};
 use std::rc::Rc;
 
 impl Node {
@@ -90,41 +90,14 @@ impl Node {
         (self.leader, self.wanted) = (Some(from), None);
         self.pledge(cx);
         Self::reset_election_timer(cx);
-        let outcome = self.accept(cx, from, append);
+        let request = AppendRequest {
+            leader: from,
+            previous: append.previous,
+            entries: &append.entries,
+            leader_commit: append.commit,
+        };
+        let outcome = rules::append_entries(cx, self, request);
         cx.send(from, Message::Appended(term, outcome, append.beat));
-    }
-
-    fn accept(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, append: &Append) -> Outcome {
-        let previous = append.previous;
-        let found = self.durable.log.term(previous.index);
-        if found != Some(previous.term) {
-            return reject(cx, &self.durable.log, from, previous, found);
-        }
-        for (index, entry) in (previous.index + 1..).zip(&append.entries) {
-            match self.durable.log.term(index) {
-                Some(term) if term == entry.term => continue,
-                Some(term) => {
-                    cx.note(
-                        "raft.append.conflict",
-                        &[("index", number(index)), ("old", number(term)), ("new", number(entry.term))],
-                    );
-                    cx.store(&mut self.durable, Write::Truncate(index));
-                    // Committed entries are truncated only under a mutant or after a disk is lost.
-                    self.commit = self.commit.min(index - 1);
-                }
-                None => {}
-            }
-            cx.store(&mut self.durable, Write::Append(Rc::clone(entry)));
-        }
-        let matched = previous.index + append.count();
-        if let Some(last) = append.entries.last() {
-            cx.note(
-                "raft.append.accepted",
-                &[("index", number(matched)), ("term", number(last.term)), ("leader", Fact::Process(from))],
-            );
-        }
-        self.commit_up_to(cx, append.commit.min(matched));
-        Outcome::Accepted { matched }
     }
 
     pub(super) fn on_appended(
@@ -147,8 +120,7 @@ impl Node {
             }
             Outcome::Rejected { previous, conflict, first } => {
                 if previous + 1 == about.next || about.flow == Flow::Stream && previous > about.matched {
-                    let known = conflict.and_then(|term| self.durable.log.last_of_term(term, previous));
-                    about.next = known.map_or(first, |last| last + 1).clamp(1, previous.max(1));
+                    about.next = rules::backtrack(&self.durable.log, previous, conflict, first);
                     about.flow = Flow::Probe;
                     cx.note("raft.backed_up", &[("follower", Fact::Process(from)), ("next", number(about.next))]);
                 }
@@ -167,16 +139,33 @@ impl Node {
         let (members, term, log) = (self.members(), self.term(), &self.durable.log);
         let Role::Leader(office) = &mut self.role else { return };
         office.progress[cx.me().index()].matched = log.last_index();
-        let is_stored = |index: &u32| {
-            let holders = office.those(&|about| about.matched >= *index);
+        let is_on_quorum = |index: u32| {
+            let holders = office.those(&|about| about.matched >= index);
             members.is_quorum(holders)
                 || cx.is_off(Mutant::CountLearners) && (holders & members.all()).count() > members.voting().count() / 2
         };
-        let highest = (self.commit + 1..=log.last_index()).take_while(is_stored).last();
-        let Some(index) = highest.filter(|index| log.term(*index) == Some(term)) else { return };
-        cx.mark(MarkKind::Commit, "raft.committed", &[("index", number(index)), ("term", number(term))]);
-        self.deeds.0.push(Deed::Commits(index));
-        self.commit_up_to(cx, index);
+        let Commit::Advance(entry) = rules::next_commit(log, self.commit, term, is_on_quorum) else { return };
+        mark_commit(cx, entry);
+        self.deeds.0.push(Deed::Commits(entry.index));
+        self.commit_up_to(cx, entry.index);
+    }
+}
+
+impl Follower<RaftProduction> for Node {
+    type Command = Content;
+
+    fn log(&self) -> &Log<Content> {
+        &self.durable.log
+    }
+
+    fn truncate_from(&mut self, cx: &mut Cx<'_, RaftProduction>, index: u32) {
+        cx.store(&mut self.durable, Write::Truncate(index));
+        // Committed entries are truncated only under a mutant or after a disk is lost.
+        self.commit = self.commit.min(index - 1);
+    }
+
+    fn append(&mut self, cx: &mut Cx<'_, RaftProduction>, entry: Rc<Entry<Content>>) {
+        cx.store(&mut self.durable, Write::Append(entry));
     }
 
     fn commit_up_to(&mut self, cx: &mut Cx<'_, RaftProduction>, index: u32) {

@@ -1,4 +1,5 @@
-//! Does to a simulated cluster what the commands do to etcd's, by edits alone. No message arrives unless a command delivers it.
+//! Runs etcd's test commands on a simulated cluster, using only edits. A message arrives only when a command delivers
+//! it.
 
 use crate::Fallible;
 use crate::record::{Aspect, Command, numbers};
@@ -13,21 +14,22 @@ use consistory_protocols::consensus::raft_production::{Changes, Config, RaftProd
 use consistory_protocols::{Spec, names_of};
 use std::rc::Rc;
 
-/// A tick is a heartbeat interval, and three are an election timeout.
+/// One tick is a heartbeat interval, and three ticks are an election timeout.
 const TICK: Time = 3 * MS;
-/// The simulator stops no clock: one that is not ticked runs as slowly as it can, one that is as fast.
+/// The simulator cannot stop a clock, so a clock runs as slowly as possible except while it is ticked, when it runs as
+/// fast as possible.
 const SKEW: i32 = 500_000;
 
 pub(crate) struct Cluster {
     world: World<RaftProduction>,
-    /// etcd's logs begin after a snapshot with that index.
+    /// The index of the snapshot after which etcd's logs start.
     base: u32,
-    /// Servers that the file has added so far.
+    /// Number of servers that the file has added so far.
     added: u16,
     proposals: u16,
-    /// What servers have handed to the network, in order, and to whom it goes.
+    /// The messages handed to the network, in order, each with its recipient.
     posted: Vec<(u16, MessageId)>,
-    /// The messages of elections that the last command delivered, and to whom.
+    /// The election messages that the last command delivered, each with its recipient.
     received: Vec<(u16, String)>,
 }
 
@@ -95,7 +97,8 @@ impl Cluster {
             }
             ("stabilize", []) => self.stabilize(&(1..=self.added).collect::<Vec<_>>())?,
             ("stabilize", nodes) => self.stabilize(nodes)?,
-            // The first four only print. Here a step writes and applies by itself, and entries go where snapshots would.
+            // The first four only print. Here each step persists and applies synchronously, and entries replace
+            // snapshots.
             (
                 "log-level"
                 | "raft-state"
@@ -113,7 +116,7 @@ impl Cluster {
         Ok(())
     }
 
-    /// An aspect of a server, as the files write it.
+    /// Formats one aspect of a server's state as etcd's files do.
     pub(crate) fn shows(&self, number: u16, aspect: Aspect) -> Fallible<String> {
         let node = self.node(number)?;
         let (log, members) = (&node.durable.log, node.members_at(node.commit));
@@ -167,7 +170,7 @@ impl Cluster {
         self.world.run_to(until, &mut Journal::off());
     }
 
-    /// Each proposal is the write of a new client.
+    /// Proposes an entry, as a write from a new client.
     fn propose(&mut self, node: u16) -> Fallible<()> {
         let client = ProcessId(self.world.node_count() + self.proposals);
         self.proposals += 1;
@@ -181,7 +184,8 @@ impl Cluster {
         self.apply(&Edit::Order(Rc::new(Order { text, whom, body: Body::of(message) })))
     }
 
-    /// `v2` adds a voter, `l2` a learner, `r2` removes; nothing at all ends a joint configuration.
+    /// Proposes a configuration change: `v2` adds a voter, `l2` adds a learner, `r2` removes a server, and an empty
+    /// change leaves a joint configuration.
     fn change(&mut self, node: u16, command: &Command<'_>) -> Fallible<()> {
         let steps: Vec<_> = command.arguments[1..].iter().filter(|word| !word.contains('=')).collect();
         if steps.is_empty() {
@@ -210,7 +214,7 @@ impl Cluster {
         self.order(format!("voters {}", voters.join(" ")))
     }
 
-    /// So many ticks pass at one server; the timeouts and heartbeats of the others are put off by as long.
+    /// Advances one server's clock by `ticks`, and postpones the other servers' timeouts and heartbeats by as long.
     fn tick(&mut self, node: u16, ticks: Time) -> Fallible<()> {
         let time = ticks * TICK * 2 / 3;
         for other in (1..=self.world.node_count()).filter(|other| *other != node).map(id) {
@@ -224,7 +228,7 @@ impl Cluster {
         self.apply(&Edit::Skew(id(node), -SKEW))
     }
 
-    /// What a server of etcd sends reaches the network only once its `Ready` is processed.
+    /// Hands these servers' outgoing messages to the network, as etcd does only when it processes a `Ready`.
     fn post(&mut self, nodes: &[u16]) {
         for node in nodes {
             let sent = self.world.flights().filter(|flight| flight.from == id(*node));
@@ -235,7 +239,7 @@ impl Cluster {
         }
     }
 
-    /// Delivers or drops what is posted to these servers; whether there was anything.
+    /// Delivers or drops the posted messages for these servers. Returns whether there were any.
     fn deliver(&mut self, nodes: &[u16], act: MessageAct) -> Fallible<bool> {
         let due: Vec<_> = self.posted.extract_if(.., |(to, _)| nodes.contains(to)).collect();
         for (to, message) in &due {
@@ -257,7 +261,7 @@ impl Cluster {
     }
 }
 
-/// A message of an election, in etcd's words.
+/// Formats an election message with etcd's message type. Returns `None` for other messages.
 fn of_election(from: ProcessId, message: &Message) -> Option<String> {
     let (kind, granted) = match *message {
         Message::PreVote(..) => ("MsgPreVote", true),

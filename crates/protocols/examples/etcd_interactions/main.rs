@@ -1,7 +1,9 @@
-//! Replays the interaction tests of etcd's raft on `raft-production`, and compares what they record.
+//! Replays the interaction tests of etcd's raft on `raft-production`, and compares the results with etcd's recorded
+//! output.
 //!
-//! `cargo run -p consistory-protocols --example etcd_interactions -- DIRECTORY [MUTANT]` takes the `testdata` of
-//! <https://github.com/etcd-io/raft>. It fails if a difference is not one of those in [`rules`], or if one of those is gone.
+//! In `cargo run -p consistory-protocols --example etcd_interactions -- DIRECTORY [MUTANT]`, the directory is the
+//! `testdata` of <https://github.com/etcd-io/raft>. The run fails if a difference is not listed in
+//! [`known_differences`], or if a listed one no longer occurs.
 
 mod cluster;
 mod record;
@@ -16,7 +18,7 @@ use std::path::PathBuf;
 
 type Fallible<T> = Result<T, Box<dyn Error>>;
 
-/// A value that is not as the file has it, after the command in that line.
+/// A value that differs from etcd's after the command on `line`.
 struct Difference {
     line: usize,
     node: u16,
@@ -25,7 +27,7 @@ struct Difference {
     ours: String,
 }
 
-/// How many values of a file were compared, and those that differ.
+/// Replays one file. Returns the number of values compared, and the differences.
 fn replay(text: &str, mutants: u32) -> Fallible<(usize, Vec<Difference>)> {
     let commands = record::commands(text);
     let mut cluster = Cluster::new(&commands, mutants)?;

@@ -1,11 +1,11 @@
-//! Reads a file: its commands, and what the output of each says of the servers.
+//! Parses a test file: its commands, and the server state that each command's output records.
 
 use std::collections::BTreeMap;
 
-/// The messages that are compared one by one. How entries are cut into messages is each implementation's own affair.
+/// The messages that are compared individually. Appends are not, since each implementation batches entries differently.
 const OF_ELECTIONS: [&str; 5] = ["MsgPreVote", "MsgPreVoteResp", "MsgVote", "MsgVoteResp", "MsgTimeoutNow"];
 
-/// Something that is recorded of a server.
+/// An aspect of a server's state that the files record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Aspect {
     Role,
@@ -13,24 +13,24 @@ pub(crate) enum Aspect {
     Vote,
     Leader,
     Commit,
-    /// Term and index of its last entry.
+    /// The term and index of the last entry.
     Last,
-    /// The same of all entries.
+    /// The terms and indices of all entries.
     Log,
-    /// The last configuration that it knows to be committed.
+    /// The latest configuration known to be committed.
     Members,
-    /// Whether it votes in that one.
+    /// Whether the server is a voter in that configuration.
     Votes,
-    /// Its `matchIndex` of that server.
+    /// The leader's `matchIndex` for this server.
     Match(u16),
-    /// The messages of elections that reached it during the command.
+    /// The election messages that the server received during the command.
     Received,
 }
 
 pub(crate) struct Command<'a> {
     pub(crate) line: usize,
     pub(crate) verb: &'a str,
-    /// The words after the verb, also of further lines.
+    /// The words after the verb, including those on continuation lines.
     pub(crate) arguments: Vec<&'a str>,
     output: Vec<&'a str>,
 }
@@ -48,7 +48,7 @@ pub(crate) fn commands(text: &str) -> Vec<Command<'_>> {
     commands
 }
 
-/// The numbers in a text.
+/// Returns the numbers in a text.
 pub(crate) fn numbers(text: &str) -> Vec<u16> {
     text.split(|letter: char| !letter.is_ascii_digit()).filter_map(|number| number.parse().ok()).collect()
 }
@@ -58,17 +58,17 @@ fn after<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
 }
 
 impl Command<'_> {
-    /// What follows `name=`; empty without such an argument.
+    /// Returns the value of the argument `name=`, or an empty string if there is none.
     pub(crate) fn option(&self, name: &str) -> &str {
         after(&self.arguments, &format!("{name}=")).unwrap_or_default()
     }
 
-    /// The arguments that are numbers.
+    /// Returns the numeric arguments.
     pub(crate) fn numbers(&self) -> Vec<u16> {
         self.arguments.iter().filter_map(|word| word.parse().ok()).collect()
     }
 
-    /// The last that the output says of each aspect of each server.
+    /// Returns the last value that the output records for each server and aspect.
     pub(crate) fn recorded(&self) -> BTreeMap<(u16, Aspect), String> {
         let mut values = BTreeMap::<_, String>::new();
         let (mut node, mut section) = (self.numbers().first().copied().unwrap_or(0), self.verb);
@@ -112,7 +112,7 @@ impl Command<'_> {
                     set(first, Aspect::Role, &role.replace('-', ""));
                     set(first, Aspect::Term, term);
                 }
-                // A new server that knows no members is here one that knows itself to be none.
+                // A new etcd server has an empty configuration; here it has one in which it is not a voter.
                 (_, ["INFO", _, "switched", "to", "configuration", "voters=()"]) => {
                     set(first, Aspect::Votes, "(Non-Voter)");
                 }

@@ -1,4 +1,4 @@
-//! Where etcd follows another rule, and which values of its files differ for that.
+//! The rules in which etcd deliberately differs, and the recorded values that differ as a result.
 
 use crate::Difference;
 
@@ -9,7 +9,8 @@ const REFUSED: &str = "etcd appends an empty entry for a change that it refuses;
 const LEARNERS: &str = "etcd adds several learners in one joint entry; here each has an entry";
 const SNAPSHOTS: &str = "etcd brings a server the log and the first members by a snapshot; here there is none";
 
-/// A file, the lines of its commands after which values differ, how many do, and the rule.
+/// Each row has a file, the lines of the commands after which values differ, the number of those values, and the
+/// reason.
 const KNOWN: &[(&str, &[usize], usize, &str)] = &[
     ("async_storage_writes", &[361, 394, 465, 498, 590, 616], 9, WRITES),
     ("async_storage_writes_append_aba_race", &[436, 448, 475, 492], 4, WRITES),
@@ -31,7 +32,7 @@ const KNOWN: &[(&str, &[usize], usize, &str)] = &[
     ("snapshot_succeed_via_app_resp_behind", &[142], 1, SNAPSHOTS),
 ];
 
-/// Prints the differences of a file under their rules; how many results are not as known.
+/// Prints a file's differences, grouped by reason. Returns the number of unexpected results.
 pub(crate) fn explain(file: &str, mut differences: Vec<Difference>) -> usize {
     let mut surprises = 0;
     for (_, lines, count, rule) in KNOWN.iter().filter(|(name, ..)| *name == file) {

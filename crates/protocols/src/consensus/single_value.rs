@@ -1,9 +1,10 @@
-//! Consensus on a single value, whatever the protocol: what clients propose and are told, and what judges decisions.
+//! Protocol-independent parts of single-value consensus: the client operation, the properties, and their checker.
 //!
-//! Each process may propose a value, and all are to decide on one of these (Fischer, Lynch, Paterson, "Impossibility of
-//! Distributed Consensus with One Faulty Process", 1985; Lynch, "Distributed Algorithms", 1996, chapters 6 and 12). The
-//! four properties are those of uniform consensus in Cachin, Guerraoui, Rodrigues, "Introduction to Reliable and Secure
-//! Distributed Programming", 2nd ed. 2011, §5.2: they bind also those who have decided and crashed since.
+//! Each process may propose a value, and all must decide on one of the proposed values (Fischer, Lynch, Paterson,
+//! "Impossibility of Distributed Consensus with One Faulty Process", 1985; Lynch, "Distributed Algorithms", 1996,
+//! chapters 6 and 12). The four properties are those of uniform consensus in Cachin, Guerraoui, Rodrigues,
+//! "Introduction to Reliable and Secure Distributed Programming", 2nd ed. 2011, §5.2: they also apply to processes that
+//! decided and then crashed.
 
 use crate::api::spec::{ClientOp, Part, Property};
 use crate::blocks::why::about;
@@ -12,46 +13,46 @@ use consistory_checks::{Call, Object};
 use consistory_kernel::{Map, OpKind, Operation, ProcessId, Ruling, Set, Time};
 use consistory_scene::{Arg, Text};
 
-/// What a client asks: that this number be decided. It is told which one was.
+/// A client's request to decide on this value. The response is the value that was decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Propose(pub i64);
 
-/// What a client is told.
+/// The response to [`Propose`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Decided {
-    /// The number that is decided.
+    /// The decided value.
     pub value: i64,
-    /// Whether it is this very proposal, rather than that of another operation; none where nobody can tell, because
-    /// several have proposed the number.
+    /// Whether this operation's proposal was decided, rather than another's. `None` if that cannot be determined
+    /// because several operations proposed the same value.
     pub own: Option<bool>,
 }
 
-/// A number with the operation that proposed it, so that it is known whose proposal was decided.
+/// A value, tagged with the operation that proposed it, so that a client can learn whether its proposal was decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Proposal {
-    /// The number.
+    /// The proposed value.
     pub value: i64,
-    /// Who proposed it.
+    /// The client that proposed it.
     pub client: ProcessId,
-    /// The number of the operation at its client.
+    /// The client's sequence number for the operation.
     pub serial: u32,
 }
 
 impl Proposal {
-    /// A number that nobody proposed. Only what a rule that is switched off makes up is of this kind.
+    /// Returns a proposal that no client made. Only mutants create these.
     pub fn of_nobody(value: i64) -> Self {
         Self { value, client: ProcessId(u16::MAX), serial: 0 }
     }
 }
 
-/// A consensus object is a register that is set once: a proposal is a compare-and-set that expects the register to be
-/// empty, and it succeeds if this very proposal is the one that is decided (as in Herlihy, "Wait-Free Synchronization",
-/// 1991). Which number the others are told is not in that history; the agreement property judges it.
+/// A consensus object is a write-once register: a proposal is a compare-and-set that expects the register to be empty,
+/// and succeeds if this proposal is the one decided (as in Herlihy, "Wait-Free Synchronization", 1991). The value
+/// returned to the other clients is not part of that history; the agreement property checks it.
 impl Operation for Propose {
     type Reply = Decided;
     type Memory = ();
 
-    /// Whatever it is asked, a consensus object takes it for a proposal.
+    /// Treats every kind of operation as a proposal.
     fn of_kind(_: OpKind, _: u32, value: i64) -> Option<Self> {
         Some(Self(value))
     }
@@ -99,83 +100,83 @@ const fn property(beyond: Option<&'static str>, part: Part, property: Property) 
     Property { beyond, ..property.of(part) }
 }
 
-/// No two processes decide differently, whether they are still up or not. `beyond` as in [`Property`].
+/// Agreement: no two processes decide differently, whether or not they are still up. For `beyond`, see [`Property`].
 pub const fn agreement(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC4";
     let plain = Property::always("agreement", "consensus.agreement", "consensus.agreement.says", source);
     property(beyond, Part::Agreement, plain)
 }
 
-/// Only what was proposed is decided.
+/// Validity: only a proposed value is decided.
 pub const fn validity(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC2";
     let plain = Property::always("validity", "consensus.validity", "consensus.validity.says", source);
     property(beyond, Part::Validity, plain)
 }
 
-/// No process decides on one value and later on another, not even after a restart.
+/// Integrity: no process decides on one value and later on another, even after a restart.
 pub const fn integrity(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC3";
     let plain = Property::always("integrity", "consensus.integrity", "consensus.integrity.says", source);
     property(beyond, Part::Integrity, plain)
 }
 
-/// Every process that stays up decides.
+/// Termination: every process that stays up eventually decides.
 pub const fn termination(beyond: Option<&'static str>) -> Property {
     let source = "Cachin, Guerraoui, Rodrigues 2011, UC1";
     let plain = Property::eventually("termination", "consensus.termination", "consensus.termination.says", source);
     property(beyond, Part::Termination, plain)
 }
 
-/// The numbers that a protocol gave to the properties that [`Consensus`] judges.
+/// The indices, in a protocol's property table, of the properties that [`Consensus`] checks.
 #[derive(Clone, Copy, Debug)]
 pub struct Rules {
-    /// [`agreement`].
+    /// The index of [`agreement`].
     pub agreement: u8,
-    /// [`validity`].
+    /// The index of [`validity`].
     pub validity: u8,
-    /// [`integrity`].
+    /// The index of [`integrity`].
     pub integrity: u8,
 }
 
-/// A decision, as the process made it first.
+/// A process's first decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Decision {
-    /// The number.
+    /// The decided value.
     pub value: i64,
-    /// When it was known to be made, in microseconds.
+    /// When the decision was observed, in microseconds.
     pub at: Time,
 }
 
-/// What judges the decisions of a run: each process's first decision, remembered beyond its crash.
+/// Checks the decisions of a run. It records each process's first decision, and keeps it if the process crashes.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Consensus {
     proposed: Set<i64>,
     first_proposed_at: Option<Time>,
     decisions: Map<ProcessId, Decision>,
-    /// Decisions of steps that also wrote to the disk: a crash while the disk is busy undoes both, and then nobody has
-    /// heard of either. The next step of the process shows that the disk was done.
+    /// Decisions from steps that also wrote to disk. A crash during the write undoes both before any other process sees
+    /// them. The process's next step shows that the write completed.
     pending: Map<ProcessId, i64>,
 }
 
-/// A process after a step, as far as decisions go.
+/// A process's decision state after a step.
 #[derive(Clone, Copy, Debug)]
 pub struct Standing {
-    /// What it has decided in this life.
+    /// The value decided since its last boot.
     pub decided: Option<i64>,
     /// Whether the step wrote to the disk.
     pub has_written: bool,
 }
 
 impl Consensus {
-    /// Somebody proposes a number.
+    /// Records that a client proposed `value`.
     pub fn propose(&mut self, value: i64, now: Time) {
         self.first_proposed_at.get_or_insert(now);
         self.proposed.insert(value);
     }
 
-    /// Judges a process after its step; nothing is known of one that is down. A decision that was remembered is not
-    /// forgotten with it.
+    /// Checks a process after its step. `status` is `None` if the process is down; a recorded decision is kept even
+    /// then.
     pub fn observe(&mut self, id: ProcessId, seen: Option<Standing>, now: Time, rules: Rules, ruling: &mut Ruling) {
         let pending = self.pending.remove(&id);
         let Some(Standing { decided, has_written }) = seen else { return };
@@ -207,28 +208,29 @@ impl Consensus {
         }
     }
 
-    /// Whether a number was proposed.
+    /// Returns whether a client proposed `value`.
     pub fn has_proposed(&self, value: i64) -> bool {
         self.proposed.contains(&value)
     }
 
-    /// When the first proposal arrived.
+    /// Returns when the first proposal arrived.
     pub fn first_proposed_at(&self) -> Option<Time> {
         self.first_proposed_at
     }
 
-    /// The first decision of each process that ever made one, whether it is up or not.
+    /// Returns the first decision of every process that has made one, including processes that are down.
     pub fn decisions(&self) -> impl Iterator<Item = (ProcessId, Decision)> {
         self.decisions.iter().map(|(id, decision)| (*id, *decision))
     }
 
-    /// Whether somebody has decided, and so has everybody who is up; `up` tells of each whether it has.
+    /// Returns whether some process has decided and every running process has. `up` yields, for each running process,
+    /// whether it has decided.
     pub fn has_ended(&self, mut up: impl Iterator<Item = bool>) -> bool {
         !self.decisions.is_empty() && up.all(|has_decided| has_decided)
     }
 }
 
-/// That a process knows the decision, and which it is.
+/// Returns the claim that process `id` knows `value` to be the decision.
 pub fn knows(id: ProcessId, value: i64) -> Text {
     about("consensus.why.knows", id).with("value", Arg::Number(value))
 }
@@ -242,7 +244,7 @@ mod tests {
 
     const RULES: Rules = Rules { agreement: 0, validity: 1, integrity: 2 };
 
-    /// Lets processes decide one after the other, without writes; whether the last of these steps breaks anything.
+    /// Has processes decide in turn, without disk writes, and returns whether the last decision violates a property.
     fn breaks(proposed: &[i64], decided: &[(u16, i64)]) -> bool {
         let mut consensus = Consensus::default();
         for value in proposed {
@@ -311,7 +313,7 @@ mod tests {
         assert_eq!(returned(None), Some(Value::Nil), "no comparison is claimed");
     }
 
-    /// The parts of consensus among a protocol's properties, in order.
+    /// Returns the parts of consensus that a protocol's properties cover, sorted.
     fn parts(spec: &crate::AnySpec) -> Vec<Part> {
         let mut parts: Vec<Part> = spec.properties.iter().filter_map(|property| property.part).collect();
         parts.sort();

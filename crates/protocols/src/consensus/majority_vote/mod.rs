@@ -1,12 +1,14 @@
-//! Majority vote: the simplest idea of consensus, to see what it lacks.
+//! Majority vote: the simplest approach to consensus, included to show what it lacks.
 //!
-//! Every process votes once, for the first value that it hears of, tells everybody, and decides on what a majority
-//! has voted for. Two majorities share a process and nobody votes twice, so that no two values are decided (Gifford,
-//! "Weighted Voting for Replicated Data", 1979, uses the same argument). But votes may split, and then nothing is ever
-//! decided; and if those who know the last vote crash, the others cannot tell what was decided. (Fischer, Lynch and
-//! Paterson show in 1985 that every protocol that is always safe has runs without an end; Paxos at least can leave
-//! them again.) [`node`] holds the votes, [`properties`] judges them, [`mutants`] switches rules off, [`view`] draws.
-//! Added: stable storage for the vote, and reminders, since links may lose votes.
+//! Each process votes once, for the first value it receives, broadcasts its vote, and decides on the value that a
+//! majority voted for. Any two majorities intersect and no process votes twice, so at most one value is decided
+//! (Gifford, "Weighted Voting for Replicated Data", 1979, uses the same argument). But the vote may split, and then
+//! nothing is ever decided; and if the processes that know the deciding vote crash, the others cannot determine the
+//! decision. Fischer, Lynch and Paterson (1985) show that every protocol that is always safe has non-terminating runs,
+//! but Paxos can at least recover from them.
+//!
+//! Additions: stable storage for the vote, and retransmission, since links may lose votes. [`node`] has the state
+//! machine, [`properties`] checks it, [`mutants`] disables rules, and [`view`] renders the cluster.
 
 pub mod mutants;
 pub mod node;
@@ -27,38 +29,38 @@ use properties::{DECIDED, Monitor};
 
 pub use MajorityVote as Registered;
 
-/// The protocol.
+/// The majority vote protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MajorityVote;
 
-/// Parameters, the same on every process.
+/// Parameters, shared by all processes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// Whether a vote is on disk before anybody hears of it. It is chosen before anybody votes.
+    /// Whether a vote is persisted before it is sent. Fixed for a run.
     pub durable: bool,
-    /// How long a process waits at least, and half of what it waits at most, before it reminds those whose votes it
-    /// lacks, in microseconds.
+    /// The minimum interval between reminders to processes whose votes are missing, in microseconds. The maximum is
+    /// twice as long.
     pub repeat: Time,
 }
 
 /// The timers of a process.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// The next reminder.
+    /// Sends the next reminder.
     Remind,
 }
 
-/// What processes send each other: the sender's vote.
+/// A message between processes. It always carries the sender's vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// The vote.
+    /// The sender's vote.
     Vote(Proposal),
-    /// The vote, from somebody who lacks the receiver's.
+    /// The sender's vote, with a request for the receiver's.
     Reminder(Proposal),
 }
 
 impl Message {
-    /// What its sender has voted for.
+    /// Returns the sender's vote.
     pub fn vote(&self) -> Proposal {
         match self {
             Self::Vote(vote) | Self::Reminder(vote) => *vote,
@@ -66,7 +68,7 @@ impl Message {
     }
 }
 
-/// A 20-byte frame, and 14 bytes of a proposal: a number, a client, and the number of its operation.
+/// The wire size of a message: a 20-byte frame, and 14 bytes for the proposal's value, client and serial number.
 const BYTES: u32 = 34;
 
 impl Protocol for MajorityVote {

@@ -1,15 +1,15 @@
-//! Rules that can be switched off, each with the property that must then fail.
+//! Mutants: rules that can be disabled, each with the property that must then be violated.
 
 use crate::api::metadata::mutants;
 
 mutants! { "majority-vote.mutant." {
-    /// A process that hears of another value than the one that it has voted for votes for that one as well; but only
-    /// once, or two such processes would never come to rest.
+    /// A process that receives a value other than the one it voted for also votes for that value. It does so only once,
+    /// or two such processes would keep switching forever.
     VoteTwice = "vote-twice" breaks "one-vote",
-    /// A process decides as soon as a majority has voted, on whatever has most of these votes.
+    /// A process decides as soon as a majority has voted, on the value with the most votes.
     DecideOnPlurality = "decide-on-plurality" breaks "agreement",
-    /// A process decides as soon as a majority has voted; where the votes differ, on their sum.
+    /// A process decides as soon as a majority has voted; if the votes differ, on their sum.
     AddUp = "add-up" breaks "validity",
-    /// A process decides on its own vote, and again on what a majority has voted for.
+    /// A process decides on its own vote, and again on the value that a majority voted for.
     DecideEarly = "decide-early" breaks "integrity",
 } }

@@ -1,4 +1,4 @@
-//! A process: its vote, the votes that it has heard, and its decision.
+//! A process's state machine: its vote, the votes it has received, and its decision.
 
 use super::mutants::Mutant;
 use super::{MajorityVote, Message, Timer};
@@ -6,10 +6,10 @@ use crate::consensus::single_value::{Decided, Proposal, Propose};
 use consistory_kernel::{Answer, Cx, Event, Fact, Map, MarkKind, Never, ProcessId, Request, Storage};
 use core::cmp::Reverse;
 
-/// What survives a crash.
+/// Persistent state, which survives a crash.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
-    /// What the process has voted for.
+    /// The process's vote.
     pub vote: Option<Proposal>,
 }
 
@@ -25,36 +25,35 @@ impl Storage for Durable {
 /// A running process.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// Its own vote, whether it is on disk or not.
+    /// The process's own vote, whether or not it is persisted.
     pub vote: Option<Proposal>,
-    /// The votes that it knows, its own included.
+    /// The votes that the process knows of, including its own.
     pub votes: Map<ProcessId, Proposal>,
-    /// Its decision.
+    /// The decision, once there is one.
     pub decision: Option<Decision>,
-    /// What clients that wait have proposed here.
+    /// The proposals of the clients that are waiting for a response from this process.
     pub waiting: Map<ProcessId, Proposal>,
-    /// What a client proposed in its last step.
+    /// The proposal that a client sent in the last step.
     pub asked: Option<Proposal>,
-    /// Whether its last step wrote to the disk.
+    /// Whether the last step wrote to disk.
     pub has_written: bool,
-    /// Message delays from the request of a client to the answer, if its last step decided and answered one.
+    /// Message delays from a client's request to the response, if the last step decided and responded to a client.
     pub answered_after: Option<u16>,
-    /// Whether it has voted a second time, which a rule forbids.
+    /// Whether the process has voted a second time under [`Mutant::VoteTwice`].
     has_voted_again: bool,
 }
 
-/// What a process has decided.
+/// A process's decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Decision {
-    /// The number.
+    /// The decided value.
     pub value: i64,
-    /// Whose proposal it is; none where those who voted for the number had it from different clients, or nobody
-    /// proposed it.
+    /// The decided proposal. `None` if the votes for the value came from different proposals, or no client proposed it.
     pub proposal: Option<Proposal>,
 }
 
 impl Node {
-    /// Boots. A process that has voted before says so again, and asks for the others' votes.
+    /// Boots from stable storage. A process that has already voted resends its vote and requests the others'.
     pub(super) fn start(cx: &mut Cx<'_, MajorityVote>, durable: &Durable) -> Self {
         let mut node = Self {
             vote: durable.vote,
@@ -87,8 +86,8 @@ impl Node {
         }
     }
 
-    /// A client proposes: it is told the decision, once there is one. If this is the first that the process hears of
-    /// any value, it votes for it.
+    /// Handles a client's proposal, and responds once there is a decision. If the process has not voted yet, it votes
+    /// for this value.
     fn on_request(&mut self, cx: &mut Cx<'_, MajorityVote>, request: &Request<MajorityVote>) {
         let Request { client, serial, op: Propose(value) } = *request;
         let asked = Proposal { value, client, serial };
@@ -108,7 +107,7 @@ impl Node {
         }
     }
 
-    /// Another process's vote.
+    /// Handles another process's vote.
     fn on_vote(&mut self, cx: &mut Cx<'_, MajorityVote>, from: ProcessId, message: Message) {
         let theirs = message.vote();
         self.votes.insert(from, theirs);
@@ -135,7 +134,8 @@ impl Node {
         cx.is_off(Mutant::VoteTwice) && !self.has_voted_again
     }
 
-    /// Votes. The vote is on disk before anybody hears of it, so that a crash does not make the process vote twice.
+    /// Casts a vote. With `durable`, it is persisted before it is sent, so that a crash cannot make the process vote
+    /// twice.
     fn cast(&mut self, cx: &mut Cx<'_, MajorityVote>, vote: Proposal) {
         self.vote = Some(vote);
         self.votes.insert(cx.me(), vote);
@@ -150,8 +150,8 @@ impl Node {
         self.count(cx);
     }
 
-    /// Some votes are missing: they, or this process's own vote, may be lost, so it says its own again and asks for
-    /// theirs.
+    /// Resends this process's vote to the peers whose votes are missing, and requests theirs. Either may have been
+    /// lost.
     fn remind(&self, cx: &mut Cx<'_, MajorityVote>) {
         let Some(vote) = self.vote else { return };
         let missing: Vec<ProcessId> = cx.peers().filter(|peer| !self.votes.contains_key(peer)).collect();
@@ -170,7 +170,7 @@ impl Node {
         cx.set_timer(Timer::Remind, repeat..=repeat.saturating_mul(2));
     }
 
-    /// How many have voted for each number.
+    /// Returns the number of votes for each value.
     pub fn tally(&self) -> Map<i64, usize> {
         let mut tally = Map::new();
         for vote in self.votes.values() {
@@ -179,11 +179,11 @@ impl Node {
         tally
     }
 
-    /// Decides, if a majority has voted for the same number.
+    /// Decides if a majority has voted for the same value.
     fn count(&mut self, cx: &mut Cx<'_, MajorityVote>) {
         let majority = usize::from(majority(cx.nodes()));
         let tally = self.tally();
-        // On a tie, the least number.
+        // A tie goes to the lowest value.
         let leading = tally.iter().max_by_key(|(value, count)| (**count, Reverse(**value)));
         let Some((value, count)) = leading.map(|(value, count)| (*value, *count)) else { return };
         let has_quorum = self.votes.len() >= majority;
@@ -204,7 +204,7 @@ impl Node {
         }
     }
 
-    /// The one proposal that all votes for a number are for; none if they are for several.
+    /// Returns the proposal behind all votes for `value`, or `None` if there are several.
     fn source(&self, value: i64) -> Option<Proposal> {
         let mut votes = self.votes.values().filter(|vote| vote.value == value);
         let first = votes.next()?;
@@ -223,7 +223,7 @@ impl Node {
     }
 }
 
-/// Tells a client what is decided, and whether that is its own proposal.
+/// Responds to a client with the decided value, and whether it is the client's own proposal.
 fn answer(cx: &mut Cx<'_, MajorityVote>, asked: Proposal, decision: Decision) {
     let own = match decision.proposal {
         Some(proposal) => Some(proposal == asked),
@@ -233,7 +233,7 @@ fn answer(cx: &mut Cx<'_, MajorityVote>, asked: Proposal, decision: Decision) {
     cx.reply(asked.client, asked.serial, Answer::Done(Decided { value: decision.value, own }));
 }
 
-/// How many processes make a majority.
+/// Returns the size of a majority.
 pub(super) fn majority(nodes: u16) -> u16 {
     nodes / 2 + 1
 }

@@ -1,4 +1,4 @@
-//! What the protocol promises, judged after every step.
+//! The protocol's properties, checked after every step.
 
 use super::MajorityVote;
 use super::node::{Node, majority};
@@ -9,7 +9,7 @@ use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling, T
 use consistory_scene::Harm;
 
 const FLP: &str = "Fischer, Lynch, Paterson 1985";
-/// Votes that are not durable are cast twice, by design of the parameter.
+/// Without durable votes, a process is expected to vote twice.
 const FORGETS: Option<&str> = Some("majority-vote.beyond.durable");
 
 properties! { "majority-vote.property." {
@@ -19,13 +19,14 @@ properties! { "majority-vote.property." {
     VALIDITY = (single_value::validity(None));
     /// See [`crate::consensus::single_value::integrity`].
     INTEGRITY = (single_value::integrity(FORGETS));
-    /// No process votes for two values, not even after a restart.
+    /// No process votes for two values, even after a restart.
     ONE_VOTE = always "one-vote" from "Gifford 1979", unless(FORGETS);
     /// A process decides.
     DECIDED = sometimes "decided" from FLP;
-    /// All have voted, and no value has a majority.
+    /// All processes have voted, and no value has a majority.
     SPLIT = sometimes "split" from FLP, harmful(Harm::Setback);
-    /// Somebody has decided, but nobody who is up knows it or could tell from the votes of those who are up.
+    /// A process has decided, but no running process knows the decision or could infer it from the running processes'
+    /// votes.
     IN_DOUBT = sometimes "in-doubt" from FLP, harmful(Harm::Setback);
     /// See [`crate::consensus::single_value::termination`].
     TERMINATION = (single_value::termination(Some("majority-vote.beyond.termination")));
@@ -33,23 +34,23 @@ properties! { "majority-vote.property." {
 
 const RULES: Rules = Rules { agreement: AGREEMENT, validity: VALIDITY, integrity: INTEGRITY };
 
-/// What judges the properties along a run.
+/// Checks the properties during a run, and collects the metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    /// Who has decided what.
+    /// The decision of each process.
     pub consensus: Consensus,
-    /// Message delays from a client's request to the decision where it asked, for each request that waited for it.
+    /// For each request that waited for the decision, the message delays until the process that received it decided.
     pub delays: Chunks<u64>,
-    /// When a process decided for the first time.
+    /// When the first decision was made.
     pub decided_at: Option<Time>,
     /// The first vote of each process.
     votes: Map<ProcessId, i64>,
-    /// Votes whose process may have been writing them when it crashed: see [`Consensus`].
+    /// Votes whose write may still be in progress, which a crash would undo: see [`Consensus`].
     pending: Map<ProcessId, i64>,
 }
 
 impl Observer<MajorityVote> for Monitor {
-    /// Judges the process that has just made a step.
+    /// Checks the process that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, MajorityVote>, ruling: &mut Ruling) {
         let me = world.changed;
         let pending = self.pending.remove(&me);
@@ -78,7 +79,7 @@ impl Observer<MajorityVote> for Monitor {
 }
 
 impl Monitor {
-    /// One Vote: what a process votes for now, and what others have heard of it.
+    /// Checks One Vote for the process's own vote and for the votes it has received.
     fn on_votes(&mut self, me: ProcessId, node: &Node, pending: Option<i64>, ruling: &mut Ruling) {
         let others = node.votes.iter().filter(|(id, _)| **id != me).map(|(id, vote)| (*id, vote.value));
         let own = node.vote.map(|vote| vote.value);
@@ -94,7 +95,7 @@ impl Monitor {
         }
     }
 
-    /// Whether those who are left can still tell what was decided.
+    /// Checks whether the running processes can still determine the decision.
     fn on_crash(&self, world: &Observation<'_, MajorityVote>, ruling: &mut Ruling) {
         let is_up = |id: ProcessId| world.nodes.get(id.index()).is_some_and(Option::is_some);
         let is_known = world.up().any(|(_, node)| node.decision.is_some());
@@ -104,7 +105,7 @@ impl Monitor {
         }
     }
 
-    /// Whether a majority has voted for the same value, as far as the votes of these processes go.
+    /// Returns whether a majority has voted for the same value, counting only the processes for which `counts` is true.
     fn has_majority(&self, world: &Observation<'_, MajorityVote>, counts: impl Fn(ProcessId) -> bool) -> bool {
         let nodes = u16::try_from(world.nodes.len()).unwrap_or(u16::MAX);
         let mut tally: Map<i64, u16> = Map::new();

@@ -1,4 +1,4 @@
-//! What the registry knows of the majority vote: metrics.
+//! The majority vote's registry entry: defaults, conditions and metrics.
 
 use super::mutants::Mutant;
 use super::{Config, MajorityVote, properties};
@@ -15,7 +15,7 @@ impl Spec for MajorityVote {
 
     fn defaults() -> Setup<Self> {
         Setup {
-            // A client that asks a second process proposes the same there, which does no harm.
+            // A client that retries at another process proposes the same value there, which is harmless.
             policy: ClientPolicy { retry_after: 1_000 * MS, give_up_after: 4_000 * MS },
             ..calm_setup(5, Config { durable: true, repeat: 200 * MS })
         }
@@ -25,7 +25,8 @@ impl Spec for MajorityVote {
         setup.config.durable
     }
 
-    /// `voted n1`, `voted n1 7`, `voted all`, `decided any`, `decided n1`, `decided all`: of the processes that are up.
+    /// Supports `voted n1`, `voted n1 7`, `voted all`, `decided any`, `decided n1` and `decided all`, over the running
+    /// processes.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let seen = world.observation(ProcessId(0));
         let process = |name: &str| parse_process(world.node_count(), 0, name);

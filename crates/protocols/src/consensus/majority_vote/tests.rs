@@ -1,4 +1,4 @@
-//! The majority vote on the kernel; random faults and mutants are tested in `crates/lab`.
+//! The majority vote on the simulator. Random faults and mutants are tested in `crates/lab`.
 
 use super::node::Node;
 use super::properties::{AGREEMENT, INTEGRITY, ONE_VOTE, SPLIT};
@@ -21,7 +21,7 @@ struct Run {
 }
 
 impl Run {
-    /// So many processes, 10 ms apart.
+    /// Starts `nodes` processes with a latency of 10 ms.
     fn new(nodes: u16, durable: bool) -> Self {
         let mut setup = MajorityVote::defaults();
         setup.nodes = nodes;
@@ -45,7 +45,7 @@ impl Run {
         self.world.run_to(until, &mut self.journal);
     }
 
-    /// A client, numbered from 0, proposes at a process.
+    /// Has a client, numbered from 0, propose `value` at a process.
     fn propose(&mut self, client: u16, at: ProcessId, value: i64) {
         let client = ProcessId(self.world.node_count() + client);
         self.edit(&Edit::invoke(client, Propose(value), Some(at)));
@@ -81,7 +81,7 @@ fn one_value_is_decided_everywhere_after_two_delays() {
     }
 }
 
-/// Both hear of their own client's value first.
+/// Each process receives its own client's value first.
 #[test]
 fn two_of_two_do_not_decide() {
     let mut run = Run::new(2, true);
@@ -94,7 +94,7 @@ fn two_of_two_do_not_decide() {
     assert!(run.broken().is_empty());
 }
 
-/// n1 and n2 have voted for 1 and decided, and n2 restarts where only n3 reaches it.
+/// n1 and n2 vote for 1 and decide; then n2 restarts in a partition with n3.
 fn with_a_restart(durable: bool) -> Run {
     let mut run = Run::new(3, durable);
     let (c1, c2) = (ProcessId(3), ProcessId(4));
@@ -127,7 +127,7 @@ fn a_vote_that_is_forgotten_is() {
     assert_eq!(run.broken(), [AGREEMENT, INTEGRITY, ONE_VOTE]);
 }
 
-/// A crash while the disk is busy undoes the vote, the decision and the answer alike: it was never made.
+/// A crash during the disk write undoes the vote, the decision and the response.
 #[test]
 fn what_a_busy_disk_loses_was_not_decided() {
     let mut run = Run::new(1, true);

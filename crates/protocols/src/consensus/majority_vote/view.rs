@@ -1,4 +1,4 @@
-//! The picture: a process's card, the messages' glyphs, the inspector's fields.
+//! Rendering: process cards, message glyphs and inspector fields.
 
 use super::node::{Durable, Node};
 use super::{MajorityVote, Message, why};
@@ -29,7 +29,7 @@ impl Picture for MajorityVote {
             tone: shown.map_or(Tone::Neutral, tone),
             badge: shown.map_or_else(|| Text::plain(""), |value| Text::plain(value.to_string())),
             timer: timer(world, id),
-            // The votes for the number that leads.
+            // The votes for the leading value.
             dots: node.tally().into_values().max().map(|have| majority_dots(world, have)),
             strip: Some(strip(node.vote, node.decision.is_some())),
             fields: counts(node),
@@ -72,12 +72,12 @@ impl Picture for MajorityVote {
     }
 }
 
-/// Equal values have equal tints, so that votes can be followed from process to process.
+/// Returns a value's colour. Equal values have equal colours, so that votes can be followed between processes.
 fn tone(value: i64) -> Tone {
     Tone::epoch(value.unsigned_abs().saturating_add(1))
 }
 
-/// The vote; solid once its process has decided.
+/// Returns the cell that shows a vote. It is solid once the process has decided.
 fn strip(vote: Option<Proposal>, is_decided: bool) -> Strip {
     let title = |value: i64| Text::key("majority-vote.vote").with("value", Arg::Number(value));
     value_strip(vote.map(|vote| (vote.value, tone(vote.value), title(vote.value))), is_decided)
@@ -88,12 +88,12 @@ fn timer(world: &World<MajorityVote>, id: ProcessId) -> Option<TimerArc> {
     Some(arc("majority-vote.timer.remind", armed))
 }
 
-/// How many have voted for what, as far as the process has heard: a card has no room for their names.
+/// Returns the vote count for each value, as known to the process. A card has no room for the voters' names.
 fn counts(node: &Node) -> Vec<Field> {
     node.tally().into_iter().map(|(value, count)| data_field(value, format!("×{count}"))).collect()
 }
 
-/// Who has voted for what, as far as the process has heard.
+/// Returns the voters for each value, as known to the process.
 fn tally(world: &World<MajorityVote>, node: &Node) -> Vec<Field> {
     let name = |id: &ProcessId| process_name(world.node_count(), *id);
     let of = |value: i64| {

@@ -1,8 +1,8 @@
-//! Why a process has not decided, and why a client has no answer: the votes, and whether those that are missing could
-//! still decide.
+//! Explains why a process has not decided or a client has no response: the votes so far, and whether the missing ones
+//! could still make a majority.
 //!
-//! The answers look at the whole world, as no process can. That one reaches another means that both directions of the
-//! link work and that the other runs; chance and latency are left out.
+//! Explanations use global state that no process has. A process is reachable if it is running and the link works in
+//! both directions; random loss and latency are ignored.
 
 use super::mutants::Mutant;
 use super::node::{Node, majority};
@@ -13,11 +13,11 @@ use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 use core::iter::once;
 
-/// Where the rules stand.
+/// Citations for the rules.
 const GIFFORD: &str = "Gifford 1979";
 const FLP: &str = "Fischer, Lynch, Paterson 1985";
 
-/// The answers to a question about the world as it stands; none where there is no such thing.
+/// Explains the subject's current state. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<MajorityVote>, subject: Subject) -> Vec<Why> {
     match subject {
         Subject::Node(id) => of_process(world, id),
@@ -45,7 +45,7 @@ fn of_process(world: &World<MajorityVote>, id: ProcessId) -> Vec<Why> {
     answers
 }
 
-/// What a process that is down has on its disk.
+/// Describes the disk of a process that is down.
 fn stored(world: &World<MajorityVote>, id: ProcessId) -> Text {
     match world.disk(id).and_then(|disk| disk.vote) {
         Some(vote) => about("majority-vote.why.disk", id).with("value", Arg::Number(vote.value)),
@@ -58,7 +58,7 @@ fn decided(world: &World<MajorityVote>, id: ProcessId, node: &Node, value: i64) 
     answer(knows(id, value), sized(world, "majority-vote.why.rule.majority"), GIFFORD, facts)
 }
 
-/// Why a process has not decided: what it has heard, what is missing, and whether that could make a majority.
+/// Explains why a process has not decided: the votes it has, those it lacks, and whether they could make a majority.
 fn undecided(world: &World<MajorityVote>, id: ProcessId, node: &Node) -> Why {
     let mut facts = tally(world, node);
     let missing: Vec<ProcessId> = nodes(world).filter(|peer| !node.votes.contains_key(peer)).collect();
@@ -88,7 +88,7 @@ fn undecided(world: &World<MajorityVote>, id: ProcessId, node: &Node) -> Why {
     answer(claim, sized(world, "majority-vote.why.rule.majority"), FLP, facts)
 }
 
-/// For each number, who has voted for it as far as a process has heard.
+/// Describes the voters for each value, as known to a process.
 fn tally(world: &World<MajorityVote>, node: &Node) -> Vec<Text> {
     let of = |(value, count): (i64, usize)| {
         let voters = node.votes.iter().filter(|(_, vote)| vote.value == value).map(|(id, _)| *id);
@@ -99,7 +99,7 @@ fn tally(world: &World<MajorityVote>, node: &Node) -> Vec<Text> {
     node.tally().into_iter().map(of).collect()
 }
 
-/// Why a process has voted as it did.
+/// Explains a process's vote.
 fn of_vote(world: &World<MajorityVote>, id: ProcessId) -> Option<Why> {
     let vote = world.node(id).map_or_else(|| world.disk(id)?.vote, |node| node.vote)?;
     let proposed = Text::key("majority-vote.why.proposed").with("client", Arg::Process(vote.client));
@@ -113,7 +113,7 @@ fn of_vote(world: &World<MajorityVote>, id: ProcessId) -> Option<Why> {
     Some(answer(claim, sized(world, rule), GIFFORD, facts))
 }
 
-/// Why a client has no answer; nothing if it waits for none.
+/// Explains why a client has no response. Returns nothing if it is not waiting for one.
 fn of_operation(world: &World<MajorityVote>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (since, mut facts) = (waiting.since, waiting.facts.clone());

@@ -1,4 +1,4 @@
-//! Situations of votes and clients, and why they are as they are.
+//! Tests of the explanations for votes and clients.
 
 use super::MajorityVote;
 use super::why::why;

@@ -2,18 +2,18 @@
 
 use consistory_kernel::ProcessId;
 
-/// A ballot: a round, and the node whose it is. Ballots are totally ordered, and no two nodes have one in common,
-/// since "different proposers choose their numbers from disjoint sets of numbers" (Paxos Made Simple, §2.5).
+/// A ballot: a round and its owner. Ballots are totally ordered, and no two nodes share one, since "different proposers
+/// choose their numbers from disjoint sets of numbers" (Paxos Made Simple, §2.5).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
-    /// The round, from 1; it counts first.
+    /// The round, from 1. It is compared first.
     pub round: u32,
     /// The node that may propose in it.
     pub node: ProcessId,
 }
 
 impl Ballot {
-    /// Lower than every ballot that somebody begins.
+    /// The ballot that is lower than every real one.
     pub const NONE: Self = Self { round: 0, node: ProcessId(0) };
 }
 

@@ -1,4 +1,4 @@
-//! Clients' requests: the leader serves them, the others say who leads.
+//! Client requests: the leader serves them, and other nodes redirect the client.
 
 use super::MultiPaxos;
 use super::log::Command;
@@ -8,7 +8,7 @@ use crate::blocks::kv::{Key, Op, Reply};
 use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request};
 
 impl Node {
-    /// A client asks.
+    /// Handles a client request.
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, MultiPaxos>, request: &Request<MultiPaxos>) {
         let Request { client, serial, op } = *request;
         self.happened.push(Happening::Asked(Heard { client, serial, op }));
@@ -17,7 +17,7 @@ impl Node {
             cx.reply(client, serial, Answer::Redirect(self.leader));
             return;
         };
-        // What is done is answered from the session; what is under way is answered with it.
+        // An applied operation is answered from the session; one in progress is answered when it is applied.
         if let Some((last, reply)) = self.store.session(client)
             && serial <= *last
         {
@@ -39,13 +39,13 @@ impl Node {
         }
     }
 
-    /// Whether the store has everything that was ever acknowledged: nobody else can have chosen anything, and what
-    /// may have been chosen before is applied.
+    /// Returns whether the store reflects every acknowledged write: the lease rules out another leader, and everything
+    /// that earlier leaders may have chosen is applied.
     fn may_read(&self, cx: &Cx<'_, MultiPaxos>) -> bool {
         self.has_lease(cx) && self.leading().is_some_and(|leading| self.applied >= leading.recovered)
     }
 
-    /// Under the lease a read takes no place in the log.
+    /// Serves a read under the lease, without using a slot.
     fn answer_read(&mut self, cx: &mut Cx<'_, MultiPaxos>, client: ProcessId, serial: u32, key: Key) {
         let value = self.store.values().find(|(held, _)| *held == key).map(|(_, value)| value.clone());
         self.happened.push(Happening::Read);

@@ -1,5 +1,5 @@
-//! Phase 1: a candidate has one ballot promised for every slot at once, and goes on with what the others have
-//! accepted.
+//! Phase 1: a candidate collects promises for one ballot in all slots at once, then re-proposes what the acceptors
+//! report.
 
 use super::ballot::Ballot;
 use super::log::{Command, Entry, Proposal};
@@ -11,8 +11,8 @@ use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId};
 use std::collections::VecDeque;
 
 impl Node {
-    /// It has heard from no leader for too long, or somebody orders it to stand. As long as it has granted a lease,
-    /// it does not: its own promise would be one of the majority.
+    /// Handles an election timeout, whether it elapsed or was forced. A node that has granted a lease postpones its
+    /// campaign, since its own promise would count toward the majority.
     pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         if self.bound {
             self.eager = true;
@@ -23,7 +23,7 @@ impl Node {
         self.stand(cx);
     }
 
-    /// Begins a ballot above every one that it knows of, and promises it itself.
+    /// Starts a ballot higher than any that this node knows of, and promises it locally.
     pub(super) fn stand(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         let me = cx.me();
         let ballot = Ballot { round: self.highest.round.saturating_add(1), node: me };
@@ -43,7 +43,7 @@ impl Node {
         self.send_prepares(cx);
     }
 
-    /// Asks whoever has not promised yet, now and again after a heartbeat's time.
+    /// Sends `Prepare` to the nodes that have not promised yet, and schedules a retry after one heartbeat interval.
     pub(super) fn send_prepares(&self, cx: &mut Cx<'_, MultiPaxos>) {
         let Role::Candidate { from, promises, .. } = &self.role else { return };
         for peer in cx.peers().filter(|peer| !promises.contains(*peer)) {
@@ -53,7 +53,7 @@ impl Node {
         cx.set_timer(Timer::PrepareRetry, retry..=retry);
     }
 
-    /// Phase 1b: promise the ballot unless a higher one is promised, or a lease that somebody else holds still runs.
+    /// Phase 1b: promises the ballot, unless a higher one is promised or a lease is still in effect.
     pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, ballot: Ballot, first: u32) {
         if ballot < self.promised {
             self.refuse(cx, from, ballot);
@@ -79,7 +79,7 @@ impl Node {
         cx.send(from, Message::Promise { ballot, chosen: self.log.prefix(), accepted });
     }
 
-    /// Counts a promise, and keeps of what was accepted in each slot the proposal with the highest ballot.
+    /// Counts a promise, and keeps the reported proposal with the highest ballot for each slot.
     pub(super) fn on_promise(
         &mut self,
         cx: &mut Cx<'_, MultiPaxos>,
@@ -101,7 +101,7 @@ impl Node {
                 *known = entry.proposal();
             }
         }
-        // What the acceptor knows to be chosen needs no other ballot.
+        // A slot that the acceptor knows to be chosen needs no new ballot.
         for entry in accepted.iter().filter(|entry| entry.slot <= chosen) {
             self.learn(*entry);
         }
@@ -111,7 +111,7 @@ impl Node {
         }
     }
 
-    /// A higher ballot is promised somewhere: this one cannot be sure of its majority any more.
+    /// Handles a `Nack`: an acceptor has promised a higher ballot, so this node abandons its own.
     pub(super) fn on_nack(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, refused: Ballot, promised: Ballot) {
         self.highest = self.highest.max(promised);
         if refused == self.promised && refused.node == cx.me() && promised > refused {
@@ -122,7 +122,7 @@ impl Node {
         }
     }
 
-    /// Tells the sender of a ballot that is too low of the one that was promised.
+    /// Rejects a ballot that is too low, and reports the promised one.
     pub(super) fn refuse(&self, cx: &mut Cx<'_, MultiPaxos>, sender: ProcessId, refused: Ballot) {
         let [_, owner] = ballot_facts(self.promised);
         let current = ("current", number(self.promised.round));
@@ -131,7 +131,7 @@ impl Node {
         cx.send(sender, Message::Nack { refused, promised: self.promised });
     }
 
-    /// A majority has promised: phase 1 is over, for every slot.
+    /// Becomes leader once a majority has promised, which completes phase 1 for every slot.
     fn become_leader(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         let Role::Candidate { reported, .. } = core::mem::replace(&mut self.role, Role::Follower) else { return };
         cx.cancel_timer(Timer::Election);
@@ -155,8 +155,7 @@ impl Node {
         self.beat(cx);
     }
 
-    /// In each slot that may have been decided: propose again what was accepted in the highest ballot; then fill the
-    /// holes.
+    /// Re-proposes the highest-ballot value in each slot where a value may have been chosen, then fills the holes.
     fn recover(&mut self, cx: &mut Cx<'_, MultiPaxos>, last: u32, reported: &Map<u32, Proposal>) {
         let open = (self.log.prefix() + 1..=last).filter(|slot| !self.log.is_chosen(*slot));
         let open: Vec<u32> = open.collect();
@@ -196,7 +195,8 @@ impl Node {
     }
 }
 
-/// What the mutant makes of a command: one that its client has not asked for.
+/// Returns the command with the next serial number, which its client never requested. Used by
+/// [`Mutant::RenumberAdopted`].
 fn renumbered(command: Command) -> Command {
     match command {
         Command::Client { client, serial, op } => Command::Client { client, serial: serial.saturating_add(1), op },

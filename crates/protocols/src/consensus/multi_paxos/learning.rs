@@ -1,9 +1,8 @@
-//! Learning what is chosen, catching up, and the state machine.
+//! Learning chosen values, catching up, and applying commands to the state machine.
 //!
-//! Acceptors tell the leader alone what they have accepted; it is the distinguished learner (Paxos Made Simple,
-//! §2.3), and tells the others up to which slot everything is chosen, with what it sends anyway. Whoever has accepted
-//! the leader's own proposal in such a slot has the chosen value there. Whoever has none, or one of an older ballot,
-//! asks.
+//! Acceptors report only to the leader, which is the distinguished learner (Paxos Made Simple, §2.3). The leader
+//! piggybacks the end of its chosen prefix on its messages. A node that accepted the leader's own proposal in one of
+//! those slots has the chosen value. A node with no proposal there, or one from an older ballot, requests the entry.
 
 use super::ballot::Ballot;
 use super::log::{Command, Entry};
@@ -15,7 +14,7 @@ use consistory_kernel::{Answer, Cx, Digest, Fact, ProcessId};
 use core::hash::Hash;
 
 impl Node {
-    /// Remembers that a value is chosen.
+    /// Records that a value is chosen.
     pub(super) fn learn(&mut self, entry: Entry) {
         if self.log.is_chosen(entry.slot) {
             return;
@@ -25,13 +24,13 @@ impl Node {
         self.record.chosen.push(entry);
     }
 
-    /// The leader of a ballot says up to which slot everything is chosen.
+    /// Learns from the leader of `ballot` that all slots up to `chosen` are chosen.
     pub(super) fn hear_chosen(&mut self, cx: &mut Cx<'_, MultiPaxos>, ballot: Ballot, chosen: u32) {
         self.heard = self.heard.max(chosen);
         let any_ballot = cx.is_off(Mutant::LearnAnyBallot);
         for slot in self.log.prefix() + 1..=chosen.min(self.log.last()) {
-            // In its ballot the leader has proposed one value in this slot, and only because of that is the slot
-            // chosen.
+            // The leader proposed only one value in this slot and ballot, so an accepted proposal of that ballot has
+            // the chosen value.
             let held = self.log.entry(slot).filter(|held| held.ballot == ballot || any_ballot);
             if let Some(held) = held {
                 self.learn(held);
@@ -41,7 +40,7 @@ impl Node {
         self.maybe_catch_up(cx);
     }
 
-    /// Asks the leader for what this node lacks, one chunk at a time.
+    /// Requests the missing chosen entries from the leader, one batch at a time.
     fn maybe_catch_up(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         let first = self.log.prefix() + 1;
         let Some(leader) = self.leader.filter(|leader| *leader != cx.me()) else { return };
@@ -56,13 +55,13 @@ impl Node {
         cx.set_timer(Timer::CatchUp, retry..=retry);
     }
 
-    /// No answer has come: ask again, whoever leads now.
+    /// Retries a catch-up request with the current leader.
     pub(super) fn on_catch_up_timer(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         self.fetching = false;
         self.maybe_catch_up(cx);
     }
 
-    /// Somebody lacks chosen entries: send what is known of them, at most a batch.
+    /// Responds to a catch-up request with up to one batch of chosen entries.
     pub(super) fn on_catch_up(&self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, first: u32, last: u32) {
         let entries = self.log.chosen_between(first, last, cx.config().batch);
         if !entries.is_empty() {
@@ -70,7 +69,8 @@ impl Node {
         }
     }
 
-    /// The answer: what is chosen is so for ever, whoever says it. A leader and a candidate find out for themselves.
+    /// Handles a catch-up response. Chosen values are final, so any sender will do. Leaders and candidates ignore the
+    /// response, because they recover through phase 1.
     pub(super) fn on_chosen(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, entries: &[Entry]) {
         if self.is_leader() || self.stands().is_some() {
             return;
@@ -94,7 +94,7 @@ impl Node {
         self.maybe_catch_up(cx);
     }
 
-    /// Applies what is chosen, in the order of slots, up to the first that is not.
+    /// Applies chosen commands in slot order, stopping at the first slot that is not chosen.
     pub(super) fn apply_chosen(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         loop {
             let slot = self.applied + 1;
@@ -118,12 +118,12 @@ impl Node {
         }
     }
 
-    /// Whether something is known to be chosen after a slot.
+    /// Returns whether any slot after `slot` is known to be chosen.
     fn is_chosen_after(&self, slot: u32) -> bool {
         (slot + 1..=self.log.last()).any(|later| self.log.is_chosen(later))
     }
 
-    /// Performs a command on the store; a leader answers its client.
+    /// Executes a command on the store. A leader also responds to the client.
     pub(super) fn perform(&mut self, cx: &mut Cx<'_, MultiPaxos>, command: Command) {
         match command {
             Command::NoOp => {}
@@ -133,7 +133,7 @@ impl Node {
                     cx.reply(client, serial, Answer::Done(reply));
                 }
             }
-            // Of somebody whom no run has; each slot is a new operation of his.
+            // The slot number serves as the serial number, so that each slot is a new operation.
             Command::Given(op) => {
                 self.store.apply(NOBODY, self.applied, op);
             }
@@ -141,5 +141,5 @@ impl Node {
     }
 }
 
-/// Whose the operations are that a run starts with.
+/// The placeholder client of the operations in an initial log.
 const NOBODY: ProcessId = ProcessId(u16::MAX);

@@ -1,13 +1,12 @@
-//! Master leases (Paxos Made Live, §5.2; Gray and Cheriton, "Leases", 1989): reads that the leader answers by itself.
+//! Master leases (Paxos Made Live, §5.2; Gray and Cheriton, "Leases", 1989), which let the leader serve reads locally.
 //!
-//! Whoever hears the leader promises nobody else anything for as long as the lease, on a timer that starts when it
-//! hears. No other node can then have a majority for phase 1, and so nobody else can choose anything. Against clock
-//! drift, the leader's time-out is shorter than the others': it counts from when it sent the heartbeat, and on nine
-//! tenths only. Clocks may run up to 5 % fast or slow. Beyond that, or where a clock is set back while the lease
-//! runs, a read may be stale.
+//! A node that receives a heartbeat promises no other ballot for the lease duration, measured from receipt. No other
+//! node can then get a majority in phase 1, so no other node can choose a value. To tolerate clock drift, the leader's
+//! timeout is shorter: it is measured from when the heartbeat was sent, and is only nine tenths as long. Clocks may run
+//! up to 5 % fast or slow. With more drift, or if a clock is set back during the lease, a read may be stale.
 //!
-//! The end of the lease is a timer and a reading of the clock. The timer does not notice that the clock is set; after
-//! a pause it is late, and the clock tells.
+//! Expiry is checked with both a timer and the clock: the timer is unaffected when the clock is set, and the clock is
+//! right when a pause delays the timer.
 
 use super::ballot::Ballot;
 use super::message::Message;
@@ -17,24 +16,24 @@ use super::{MultiPaxos, Timer};
 use consistory_kernel::{Cx, Fact, ProcessId, Time};
 use core::cmp::Reverse;
 
-/// What of a lease the leader counts on: all but the margin ε, a tenth.
+/// Returns the part of a lease that the leader relies on: all but the margin ε, which is a tenth.
 fn counted_on(lease: Time) -> Time {
     lease - lease / 10
 }
 
 impl Leading {
-    /// Until when so many nodes, the leader included, have granted the lease, on the leader's clock; without end
-    /// where no other node is needed.
+    /// Returns the time, on the leader's clock, until which a quorum that includes the leader has granted the lease.
+    /// Returns `Time::MAX` if the leader alone is a quorum.
     pub fn lease_until(&self, quorum: usize) -> Time {
         let mut granted = self.granted.clone();
         granted.sort_unstable_by_key(|until| Reverse(*until));
-        // The leader's own entry is the least.
+        // The leader's own entry is unused and sorts last.
         quorum.checked_sub(2).map_or(Time::MAX, |place| granted.get(place).copied().unwrap_or(0))
     }
 }
 
 impl Node {
-    /// A node that has restarted may have granted a lease before. One that has never promised anything has not.
+    /// Treats a restarted node as having granted a lease, unless it has never promised a ballot.
     pub(super) fn bind_after_boot(&mut self, cx: &mut Cx<'_, MultiPaxos>, promised: Ballot) {
         let lease = cx.config().lease;
         if lease > 0 && promised > Ballot::NONE {
@@ -43,7 +42,7 @@ impl Node {
         }
     }
 
-    /// A follower that hears its leader grants the lease afresh.
+    /// Grants or renews the leader's lease.
     pub(super) fn grant(&mut self, cx: &mut Cx<'_, MultiPaxos>, leader: ProcessId, ballot: Ballot, stamp: Time) {
         let lease = cx.config().lease;
         if lease == 0 {
@@ -54,7 +53,7 @@ impl Node {
         cx.send(leader, Message::HeartbeatReply { ballot, stamp });
     }
 
-    /// What it has granted is over. If it would have stood in the meantime, it stands now.
+    /// Handles the expiry of the granted lease, and starts any campaign that it postponed.
     pub(super) fn on_grant_end(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         self.bound = false;
         if self.eager && !self.is_leader() {
@@ -62,7 +61,7 @@ impl Node {
         }
     }
 
-    /// A follower grants the lease: the leader holds it as long as so many do that no other majority is left.
+    /// Records a follower's grant. The leader holds the lease as long as a quorum's grants are valid.
     pub(super) fn on_heartbeat_reply(
         &mut self,
         cx: &mut Cx<'_, MultiPaxos>,
@@ -86,7 +85,7 @@ impl Node {
         cx.set_timer(Timer::Lease, left..=left);
     }
 
-    /// Nobody has renewed the lease in time.
+    /// Handles the expiry of a lease that was not renewed in time.
     pub(super) fn on_lease_end(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         if let Some(leading) = self.leading_mut() {
             leading.leased = false;
@@ -94,18 +93,18 @@ impl Node {
         }
     }
 
-    /// Whether it must promise nobody anything: it holds the lease, or has granted one.
+    /// Returns whether this node must not promise a new ballot, because it holds the lease or has granted one.
     pub(super) fn is_bound(&self, cx: &Cx<'_, MultiPaxos>) -> bool {
         self.bound || cx.config().lease > 0 && self.holds_lease(Self::quorum(cx), self.clock)
     }
 
-    /// Whether it leads, and answers reads by itself because nobody else can.
+    /// Returns whether this node is a leader that may serve reads locally.
     pub(super) fn has_lease(&self, cx: &Cx<'_, MultiPaxos>) -> bool {
         let ignores_expiry = self.is_leader() && cx.is_off(Mutant::IgnoreLeaseExpiry);
         cx.config().lease > 0 && (ignores_expiry || self.holds_lease(Self::quorum(cx), self.clock))
     }
 
-    /// Whether it holds the lease when its clock shows that.
+    /// Returns whether this node holds the lease when its clock reads `clock`.
     pub fn holds_lease(&self, quorum: usize, clock: Time) -> bool {
         self.leading().is_some_and(|leading| leading.leased && clock < leading.lease_until(quorum))
     }

@@ -1,5 +1,5 @@
-//! The log: slots numbered from 1, each with the proposal last accepted there, and whether it is known to be chosen.
-//! Unlike Raft's, it may have holes.
+//! The log. Slots are numbered from 1, and each has its last accepted proposal and whether it is known to be chosen.
+//! Unlike Raft's log, it may have holes.
 
 use super::ballot::Ballot;
 use crate::blocks::kv::{Key, Op};
@@ -9,34 +9,35 @@ use core::hash::Hash;
 /// A command for the state machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Command {
-    /// Nothing: what a new leader proposes in a slot in which nobody is known to have accepted anything.
+    /// The no-op that a new leader proposes in a slot for which no accepted proposal was reported.
     NoOp,
-    /// A client's operation, with what makes it apply once.
+    /// A client's operation. `client` and `serial` identify it, so that it is applied only once.
     Client {
-        /// Who asked.
+        /// The client that sent the request.
         client: ProcessId,
-        /// The number of the operation at its client.
+        /// The client's sequence number for the operation.
         serial: u32,
         /// The operation.
         op: Op,
     },
-    /// An operation that the run starts with; nobody waits for it.
+    /// An operation in a scenario's initial log. No client waits for it.
     Given(Op),
 }
 
 impl Command {
-    /// What a slot starts with, accepted in a round: `x ← 1135` for slot 135 of round 1, so that two rounds differ.
+    /// Returns the command that an initial log holds in a slot. It depends on the round: `x ← 1135` is slot 135 of
+    /// round 1.
     pub fn given(slot: u32, round: u32) -> Self {
         let key = Key([b'x', 0, 0, 0, 0, 0, 0, 0]);
         Self::Given(Op::Write(key, 1_000 * i64::from(round) + i64::from(slot)))
     }
 
-    /// Whether it is a client's operation with that serial number.
+    /// Returns whether this is the client's operation with this serial number.
     pub fn is_request(&self, client: ProcessId, serial: u32) -> bool {
         matches!(self, Self::Client { client: whose, serial: which, .. } if *whose == client && *which == serial)
     }
 
-    /// A digest of it: equal digests mean equal commands.
+    /// Returns a digest of the command. Equal digests mean equal commands.
     pub fn digest(&self) -> u64 {
         let mut digest = Digest::default();
         self.hash(&mut digest);
@@ -65,7 +66,7 @@ pub struct Entry {
 }
 
 impl Entry {
-    /// The proposal without its slot.
+    /// Returns the proposal without its slot.
     pub fn proposal(&self) -> Proposal {
         Proposal { ballot: self.ballot, command: self.command }
     }
@@ -77,7 +78,7 @@ struct Slot {
     chosen: bool,
 }
 
-/// The log.
+/// A node's log of accepted and chosen proposals.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Log {
     slots: Chunks<Slot>,
@@ -85,15 +86,15 @@ pub struct Log {
 }
 
 impl Log {
-    /// Accepts a proposal, in place of what was accepted in its slot before.
+    /// Accepts a proposal, replacing the one previously accepted in its slot.
     pub fn accept(&mut self, entry: Entry) {
         if let Some(slot) = self.reach(entry.slot) {
             slot.accepted = Some(entry.proposal());
         }
     }
 
-    /// Remembers that a value is chosen. A proposal of a higher ballot that was accepted there keeps its ballot; its
-    /// value is the same (P2b).
+    /// Records that a value is chosen. If a higher ballot was accepted in the slot, that ballot is kept; its value is
+    /// the same (P2b).
     pub fn choose(&mut self, entry: Entry) {
         if let Some(slot) = self.reach(entry.slot) {
             let ballot = slot.accepted.map_or(entry.ballot, |held| held.ballot.max(entry.ballot));
@@ -105,7 +106,7 @@ impl Log {
         }
     }
 
-    /// The slot of that number, for writing; the log grows up to it.
+    /// Returns a slot for writing, extending the log up to it.
     fn reach(&mut self, slot: u32) -> Option<&mut Slot> {
         let place = slot.checked_sub(1)? as usize;
         while self.slots.len() <= place {
@@ -114,44 +115,44 @@ impl Log {
         self.slots.get_mut(place)
     }
 
-    /// Up to this slot, everything is known to be chosen.
+    /// Returns the end of the chosen prefix: all slots up to this one are known to be chosen.
     pub fn prefix(&self) -> u32 {
         self.prefix
     }
 
-    /// The last slot in which something was accepted; 0 when the log is empty.
+    /// Returns the last slot with an accepted proposal, or 0 if the log is empty.
     pub fn last(&self) -> u32 {
         u32::try_from(self.slots.len()).unwrap_or(u32::MAX)
     }
 
-    /// What was last accepted in a slot; `None` for a hole and past the end.
+    /// Returns the proposal last accepted in a slot, or `None` for a hole and past the end.
     pub fn proposal(&self, slot: u32) -> Option<Proposal> {
         self.slots.get(slot.checked_sub(1)? as usize)?.accepted
     }
 
-    /// What was last accepted in a slot, with the slot.
+    /// Returns the proposal last accepted in a slot, together with the slot number.
     pub fn entry(&self, slot: u32) -> Option<Entry> {
         self.proposal(slot).map(|Proposal { ballot, command }| Entry { slot, ballot, command })
     }
 
-    /// Whether a slot is known to be chosen.
+    /// Returns whether a slot is known to be chosen.
     pub fn is_chosen(&self, slot: u32) -> bool {
         let place = slot.checked_sub(1).map(|place| place as usize);
         place.and_then(|place| self.slots.get(place)).is_some_and(|slot| slot.chosen)
     }
 
-    /// Everything accepted from a slot on, in order.
+    /// Returns all accepted entries from slot `first` on, in order.
     pub fn entries_from(&self, first: u32) -> Vec<Entry> {
         (first.max(1)..=self.last()).filter_map(|slot| self.entry(slot)).collect()
     }
 
-    /// Up to `most` entries that are known to be chosen, from one slot to another, both included.
+    /// Returns up to `limit` entries in `first..=last` that are known to be chosen.
     pub fn chosen_between(&self, first: u32, last: u32, most: u32) -> Vec<Entry> {
         let slots = (first.max(1)..=last.min(self.last())).filter(|slot| self.is_chosen(*slot));
         slots.filter_map(|slot| self.entry(slot)).take(most as usize).collect()
     }
 
-    /// Whether a slot holds a client's operation with that serial number.
+    /// Returns whether a slot holds the client's operation with this serial number.
     pub fn holds_request(&self, slot: u32, client: ProcessId, serial: u32) -> bool {
         self.proposal(slot).is_some_and(|held| held.command.is_request(client, serial))
     }

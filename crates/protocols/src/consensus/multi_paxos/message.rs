@@ -1,86 +1,86 @@
-//! What nodes send each other: the two phases, their refusal, the leader's heartbeat, and catching up.
+//! Messages between nodes: the two phases, rejections, heartbeats and catch-up.
 
 use super::ballot::Ballot;
 use super::log::Entry;
 use consistory_kernel::Time;
 
-/// What nodes send each other.
+/// A message between nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Phase 1a, for every slot from one on: promise this ballot, and tell what you have accepted there.
+    /// Phase 1a, for all slots starting at `from`: requests a promise and the proposals accepted in those slots.
     Prepare {
         /// The candidate's ballot.
         ballot: Ballot,
         /// The first slot that the candidate does not know to be chosen.
         from: u32,
     },
-    /// Phase 1b: no lower ballot will be accepted any more.
+    /// Phase 1b: the acceptor will not accept a lower ballot.
     Promise {
-        /// The ballot that is promised.
+        /// The promised ballot.
         ballot: Ballot,
-        /// Up to this slot the acceptor knows everything to be chosen.
+        /// The end of the acceptor's chosen prefix.
         chosen: u32,
-        /// Everything that it has accepted from the candidate's slot on.
+        /// Every proposal that the acceptor has accepted in the requested slots.
         accepted: Vec<Entry>,
     },
-    /// Phase 2a, for one slot: accept this proposal.
+    /// Phase 2a, for one slot: requests that the proposal be accepted.
     Accept {
         /// The proposal, in the leader's ballot.
         entry: Entry,
-        /// Up to this slot the leader knows everything to be chosen.
+        /// The end of the leader's chosen prefix.
         chosen: u32,
     },
     /// Phase 2b: the proposal is accepted.
     Accepted {
-        /// Its ballot.
+        /// The proposal's ballot.
         ballot: Ballot,
-        /// Its slot.
+        /// The proposal's slot.
         slot: u32,
     },
-    /// The ballot is too low: a higher one has been promised.
+    /// Rejects a ballot because a higher one has been promised.
     Nack {
-        /// The ballot that is refused.
+        /// The rejected ballot.
         refused: Ballot,
         /// The ballot that was promised.
         promised: Ballot,
     },
-    /// The leader leads on.
+    /// The leader's periodic heartbeat, which also requests the lease.
     Heartbeat {
         /// The leader's ballot.
         ballot: Ballot,
-        /// Up to this slot the leader knows everything to be chosen.
+        /// The end of the leader's chosen prefix.
         chosen: u32,
-        /// What the leader's own clock showed.
+        /// The leader's clock reading when it sent the heartbeat.
         stamp: Time,
     },
-    /// The lease that the heartbeat asked for is granted.
+    /// Grants the lease that a heartbeat requested.
     HeartbeatReply {
         /// The leader's ballot.
         ballot: Ballot,
-        /// What the leader's own clock showed when it asked.
+        /// The `stamp` of the heartbeat.
         stamp: Time,
     },
-    /// A node that lacks chosen slots asks for them.
+    /// Requests chosen entries that the sender is missing.
     CatchUp {
-        /// The first slot that it lacks.
+        /// The first missing slot.
         from: u32,
-        /// The last slot that it has heard to be chosen.
+        /// The last slot that the sender has heard is chosen.
         to: u32,
     },
-    /// The answer: entries that are chosen.
+    /// The response to `CatchUp`.
     Chosen {
-        /// Some of those that were asked for, in order.
+        /// Some or all of the requested entries, in order.
         entries: Vec<Entry>,
     },
 }
 
-/// Bytes of so many entries.
+/// Returns the wire size of the entries, in bytes.
 fn bytes(entries: &[Entry]) -> u32 {
     32 * u32::try_from(entries.len()).unwrap_or(u32::MAX / 64)
 }
 
 impl Message {
-    /// The ballot that the message is about; what is chosen is so in every ballot.
+    /// Returns the message's ballot. Catch-up messages have none, since a chosen value holds in every ballot.
     pub fn ballot(&self) -> Option<Ballot> {
         match self {
             Self::Prepare { ballot, .. }
@@ -94,7 +94,7 @@ impl Message {
         }
     }
 
-    /// Bytes on the wire: a 20-byte frame, 4 bytes a number, 8 a time or a ballot, 32 an entry.
+    /// Returns the wire size in bytes: 20 for the frame, 4 per number, 8 per time or ballot and 32 per entry.
     pub fn size(&self) -> u32 {
         match self {
             Self::Prepare { .. } | Self::Accepted { .. } => 32,

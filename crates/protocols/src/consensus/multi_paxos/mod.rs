@@ -1,14 +1,18 @@
-//! Multi-Paxos: a replicated log whose every slot is an instance of Paxos, under one distinguished proposer.
+//! Multi-Paxos: a replicated log in which every slot is an instance of Paxos, with one distinguished proposer.
 //!
 //! Sources: Lamport, "Paxos Made Simple", 2001, §3, after "The Part-Time Parliament", 1998; Chandra, Griesemer and
 //! Redstone, "Paxos Made Live", 2007 (leases, catch-up); van Renesse and Altinbuken, "Paxos Made Moderately Complex",
 //! 2015 (ballots, windows, pre-emption). Every node is replica, proposer, acceptor and learner.
 //!
-//! [`ballot`] and [`log`] are the data, [`node`] holds the state and the dispatch of events. [`election`] is phase 1,
-//! for all slots at once, and what a new leader does with what it finds; [`proposing`] is phase 2, slot by slot
-//! within the window; [`learning`] is how chosen values become known and are applied; [`lease`] guards reads;
-//! [`clients`] serves requests. [`properties`] judges with [`watch`], [`mutants`] switches rules off, [`view`] draws,
-//! [`why`] answers. Not included: changes of the set of nodes, snapshots and truncation of the log.
+//! - [`ballot`] and [`log`] define the data, and [`node`] has the state and the event dispatch.
+//! - [`election`] is phase 1, for all slots at once, and the new leader's recovery.
+//! - [`proposing`] is phase 2, slot by slot within the window.
+//! - [`learning`] propagates and applies chosen values.
+//! - [`lease`] makes local reads safe, and [`clients`] serves requests.
+//! - [`properties`] checks a run with the help of [`slot_tracker`], and [`mutants`] disables rules.
+//! - [`view`] renders the cluster, and [`why`] explains its state.
+//!
+//! Not included: reconfiguration, snapshots and log truncation.
 
 pub mod ballot;
 mod clients;
@@ -40,30 +44,31 @@ use properties::Monitor;
 
 pub use MultiPaxos as Registered;
 
-/// The protocol.
+/// The Multi-Paxos protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct MultiPaxos;
 
-/// Parameters, the same on every node.
+/// Parameters, shared by all nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// A node that has heard from no leader for so long stands as a candidate; drawn from this range, both ends
-    /// included, each time. In microseconds.
+    /// How long a node waits without hearing from a leader before it becomes a candidate, in microseconds. Each timeout
+    /// is drawn from this range, both ends included.
     pub election_timeout: (Time, Time),
-    /// How often a leader says that it leads, and how often unanswered messages are sent again, in microseconds.
+    /// The leader's heartbeat interval, and the retry interval for unanswered messages, in microseconds.
     pub heartbeat: Time,
-    /// Most chosen entries in one answer to a node that catches up.
+    /// Maximum number of chosen entries in one catch-up response.
     pub batch: u32,
-    /// The window α of "Paxos Made Simple": a new command may be proposed at most so many slots beyond the last slot
-    /// up to which everything is chosen.
+    /// The window α of "Paxos Made Simple": a new command may be proposed at most this many slots beyond the chosen
+    /// prefix of the log.
     pub window: u32,
-    /// How long a node that hears the leader promises nobody else anything, in microseconds of its own clock; 0 for
-    /// no lease. The same throughout a run, because a node that restarts must know what it may have granted.
+    /// How long a node that hears from the leader refuses to promise another ballot, in microseconds of its own clock;
+    /// 0 disables leases. It is fixed for a run, because a restarted node must know what it may have granted.
     pub lease: Time,
 }
 
 impl Config {
-    /// Raft's time-outs, so that both can be compared; a lease that ends before a follower would stand.
+    /// Returns the default parameters: Raft's timeouts, for comparability, and a lease shorter than the minimum
+    /// election timeout.
     pub fn usual() -> Self {
         Self { election_timeout: (150 * MS, 300 * MS), heartbeat: 50 * MS, batch: 16, window: 8, lease: 120 * MS }
     }
@@ -72,41 +77,41 @@ impl Config {
 /// The timers of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
-    /// A node has heard from no leader for too long.
+    /// The election timeout.
     Election,
     /// The leader's heartbeat.
     Heartbeat,
     /// The candidate's retry of `Prepare`.
     PrepareRetry,
-    /// The leader's lease ends.
+    /// The leader's lease expires.
     Lease,
-    /// What a node has granted to a leader ends.
+    /// The lease that this node granted to a leader expires.
     Grant,
-    /// A node that catches up asks again.
+    /// The retry of a catch-up request.
     CatchUp,
 }
 
-/// How a run prepares a node before its first boot.
+/// Initial persistent state that a scenario gives a node before its first boot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Directive {
-    /// What it has accepted and knows to be chosen. Its promise is at least the highest of these ballots.
+    /// The accepted and chosen entries. The node's promise is raised to at least the highest of their ballots.
     Log(Vec<Span>),
-    /// The ballot that it has promised.
+    /// The promised ballot.
     Promised(Ballot),
 }
 
-/// Consecutive slots that a run starts with.
+/// A range of slots in a node's initial log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
     /// The first slot.
     pub first: u32,
     /// The last slot, included.
     pub last: u32,
-    /// What is in each of them; `None` for holes.
+    /// The content of each slot; `None` for holes.
     pub given: Option<Given>,
 }
 
-/// What a slot starts with: a command accepted in a ballot of the first node.
+/// The initial content of a slot: a command accepted in a ballot of the first node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Given {
     /// The round of the ballot, from 1.

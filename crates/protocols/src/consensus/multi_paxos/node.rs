@@ -1,4 +1,4 @@
-//! A node's state, the record that a step forces to disk, and the dispatch of events.
+//! A node's state, the record that each step persists, and the event dispatch.
 
 use super::ballot::Ballot;
 use super::log::{Command, Entry, Log, Proposal};
@@ -10,25 +10,25 @@ use crate::blocks::kv::{Op, Store};
 use consistory_kernel::{Chunks, Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Storage, Time};
 use std::collections::VecDeque;
 
-/// What survives a crash: what an acceptor must remember, its promise and what it has accepted (Paxos Made Simple,
-/// §2.5), and as much of what is known to be chosen as has found its way to disk.
+/// Persistent state: the acceptor's promise and accepted proposals (Paxos Made Simple, §2.5), and whichever chosen
+/// marks have been written to disk.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
-    /// The highest ballot that it has promised.
+    /// The highest promised ballot.
     pub promised: Ballot,
-    /// What it has accepted.
+    /// The accepted proposals.
     pub log: Log,
 }
 
-/// What one step writes, in one forced write.
+/// Everything that one step persists, in a single forced write.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Record {
     /// A higher promise.
     pub promised: Option<Ballot>,
-    /// Proposals that are accepted.
+    /// Newly accepted proposals.
     pub accepted: Vec<Entry>,
-    /// Entries that are known to be chosen. They can be learned again, so that they force no write; they go along
-    /// with the next that is forced.
+    /// Entries known to be chosen. They can be learned again, so they do not force a write, but are added to the next
+    /// one.
     pub chosen: Vec<Entry>,
 }
 
@@ -74,102 +74,101 @@ impl Storage for Durable {
     }
 }
 
-/// A running node: what its disk has, and what a restart resets.
+/// A running node: its copy of the persistent state, and the volatile state that a restart resets.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// The highest ballot that it has promised; while it stands or leads, its own.
+    /// The highest promised ballot. For a candidate or leader, this is its own.
     pub promised: Ballot,
-    /// The highest ballot that it has heard of, promised or not.
+    /// The highest ballot seen, promised or not.
     pub highest: Ballot,
-    /// What it has accepted, and what it knows to be chosen.
+    /// The accepted proposals, and which of them are known to be chosen.
     pub log: Log,
     /// Follower, candidate or leader.
     pub role: Role,
-    /// The leader of the ballot that it has promised, as far as it knows; where clients are redirected.
+    /// The leader of the promised ballot, if known. Clients are redirected to it.
     pub leader: Option<ProcessId>,
-    /// Up to this slot the log is applied to the store.
+    /// The last slot applied to the store.
     pub applied: u32,
     /// By slot: the digest of the commands applied up to it.
     pub(super) chain: Chunks<u64>,
     /// The state machine.
     pub store: Store,
-    /// Up to this slot, as it has heard, everything is chosen.
+    /// The end of the longest chosen prefix that a leader has announced to this node.
     pub heard: u32,
-    /// Whether it has asked for slots that it lacks, and waits for the answer.
+    /// Whether a catch-up request is outstanding.
     pub fetching: bool,
-    /// Whether it has granted a lease that runs: it promises nothing to anybody but the one whom it follows.
+    /// Whether this node has granted a lease that is still in effect, and so promises no new ballot.
     pub bound: bool,
-    /// Whether its election timeout has elapsed while it was bound: it stands as soon as it is free, unless it hears
-    /// a leader before.
+    /// Whether the election timeout elapsed while `bound`. The node then campaigns when the grant expires, unless it
+    /// hears from a leader first.
     pub eager: bool,
-    /// What its own clock showed at its last step.
+    /// The local clock reading in the last step.
     pub clock: Time,
-    /// What its last step did, for the properties.
+    /// The events of the last step, for the monitor.
     pub happened: Vec<Happening>,
-    /// What this step writes.
+    /// The writes that have not been persisted yet.
     pub(super) record: Record,
 }
 
-/// Something that a step did.
+/// An event of a step, reported to the monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Happening {
-    /// A client asked for something.
+    /// A client request arrived.
     Asked(Heard<Op>),
-    /// It accepted a proposal.
+    /// The node accepted a proposal.
     Accepted(Entry),
-    /// It learned that a value is chosen.
+    /// The node learned that a value is chosen.
     Learned(Entry),
-    /// As a new leader it proposed what others had accepted.
+    /// As a new leader, the node re-proposed a value from another node's ballot.
     Adopted,
-    /// It has got the chosen slots that it lacked.
+    /// The node received the chosen slots that it was missing.
     CaughtUp,
-    /// It answered a read by itself.
+    /// The node served a read locally.
     Read,
 }
 
-/// What a node is.
+/// A node's role.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Role {
-    /// Accepts, and waits.
+    /// Acts only as an acceptor and a learner.
     Follower,
     /// In phase 1.
     Candidate {
-        /// The first slot that its ballot is about.
+        /// The first slot that the ballot covers.
         from: u32,
-        /// Who has promised; the candidate itself included.
+        /// The nodes that have promised, including the candidate.
         promises: NodeSet,
-        /// By slot, the proposal with the highest ballot that these have accepted.
+        /// By slot, the highest-ballot proposal that those nodes have accepted.
         reported: Map<u32, Proposal>,
     },
     /// In phase 2: the distinguished proposer.
     Leader(Leading),
 }
 
-/// What a leader keeps.
+/// Volatile state on the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Leading {
     /// The next free slot.
     pub next: u32,
-    /// The last slot in which anything may have been chosen before its ballot. Once it has applied it, it knows
-    /// everything that was ever acknowledged.
+    /// The last slot in which a value may have been chosen before this ballot. Once that slot is applied, the store
+    /// reflects every acknowledged write.
     pub recovered: u32,
-    /// The slots in flight: proposed and not yet chosen, each with who has accepted the proposal.
+    /// The slots that are proposed but not yet chosen, each with the nodes that have accepted the proposal.
     pub flight: Map<u32, NodeSet>,
-    /// Commands that wait until the window has room.
+    /// Commands waiting for room in the window.
     pub queue: VecDeque<Command>,
-    /// For each node, until when it has granted the lease, on the leader's clock; that of the leader itself is not
-    /// used.
+    /// For each node, when its lease grant expires, on the leader's clock. The leader's own entry is unused.
     pub granted: Vec<Time>,
-    /// Whether it holds a lease that has not been seen to end.
+    /// Whether the leader holds a lease whose timer has not fired yet.
     pub leased: bool,
-    /// The slots below were proposed before the last heartbeat: the next one sends them again.
+    /// Slots below this one were proposed before the last heartbeat, so the next heartbeat retransmits them.
     pub(super) settled: u32,
-    /// Slots that were left open; empty unless that rule is switched off.
+    /// Holes that were left unfilled. Only [`Mutant::SkipGap`] leaves any.
     pub(super) holes: Vec<u32>,
 }
 
 impl Node {
-    /// Boots from stable storage: applies what it knows to be chosen, and follows.
+    /// Boots as a follower from stable storage, and applies the entries known to be chosen.
     pub(super) fn start(cx: &mut Cx<'_, MultiPaxos>, durable: &Durable) -> Self {
         let promised = if cx.is_off(Mutant::ForgetPromise) { Ballot::NONE } else { durable.promised };
         let mut node = Self {
@@ -235,13 +234,13 @@ impl Node {
         }
     }
 
-    /// Arms the election timer afresh.
+    /// Restarts the election timer with a new random timeout.
     pub(super) fn reset_election_timer(cx: &mut Cx<'_, MultiPaxos>) {
         let (low, high) = cx.config().election_timeout;
         cx.set_timer(Timer::Election, low..=high);
     }
 
-    /// Promises a ballot, on disk before this step answers anybody.
+    /// Promises a ballot. The promise is persisted before this step's messages are sent.
     pub(super) fn promise(&mut self, cx: &mut Cx<'_, MultiPaxos>, ballot: Ballot) {
         self.promised = ballot;
         self.highest = self.highest.max(ballot);
@@ -249,7 +248,7 @@ impl Node {
         cx.epoch(u64::from(ballot.round));
     }
 
-    /// Accepts a proposal, on disk before this step answers anybody.
+    /// Accepts a proposal. It is persisted before this step's messages are sent.
     pub(super) fn accept(&mut self, cx: &Cx<'_, MultiPaxos>, entry: Entry) {
         self.log.accept(entry);
         self.happened.push(Happening::Accepted(entry));
@@ -258,7 +257,7 @@ impl Node {
         }
     }
 
-    /// Lays down its candidacy or leadership, if it has one, because of somebody with a higher ballot.
+    /// Ends this node's candidacy or leadership, if any, because `because` reported a higher ballot.
     pub(super) fn give_way(&mut self, cx: &mut Cx<'_, MultiPaxos>, because: ProcessId, ballot: Ballot) {
         let [round, owner] = ballot_facts(ballot);
         let facts = [round, owner, ("because", Fact::Process(because))];
@@ -277,18 +276,18 @@ impl Node {
         }
     }
 
-    /// How many nodes must promise or accept.
+    /// Returns how many nodes must promise or accept.
     pub(super) fn quorum(cx: &Cx<'_, MultiPaxos>) -> usize {
         let majority = usize::from(cx.nodes() / 2 + 1);
         if cx.is_off(Mutant::SmallQuorum) { (majority - 1).max(1) } else { majority }
     }
 
-    /// Whether it leads.
+    /// Returns whether this node is the leader.
     pub fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
 
-    /// What it keeps as a leader.
+    /// Returns the leader's volatile state, or `None` if this node is not the leader.
     pub fn leading(&self) -> Option<&Leading> {
         match &self.role {
             Role::Leader(leading) => Some(leading),
@@ -303,33 +302,33 @@ impl Node {
         }
     }
 
-    /// The ballot in which it stands.
+    /// Returns this node's ballot if it is a candidate.
     pub fn stands(&self) -> Option<Ballot> {
         matches!(self.role, Role::Candidate { .. }).then_some(self.promised)
     }
 
-    /// The ballot in which it leads.
+    /// Returns this node's ballot if it is the leader.
     pub fn leads(&self) -> Option<Ballot> {
         self.is_leader().then_some(self.promised)
     }
 
-    /// The digest of the commands applied up to a slot; 0 at slot 0 and past the end.
+    /// Returns the digest of the commands applied up to `slot`, or 0 at slot 0 and past the end.
     pub fn chain(&self, slot: u32) -> u64 {
         slot.checked_sub(1).and_then(|place| self.chain.get(place as usize)).copied().unwrap_or(0)
     }
 }
 
-/// The leader that a node knows, for a note.
+/// Returns the known leader as a note's fact.
 pub(super) fn leader_fact(leader: Option<ProcessId>) -> (&'static str, Fact) {
     ("leader", leader.map_or(Fact::Word("multi-paxos.nobody"), Fact::Process))
 }
 
-/// A ballot for a note: its round, and whose it is.
+/// Returns a ballot's round and owner as a note's facts.
 pub(super) fn ballot_facts(ballot: Ballot) -> [(&'static str, Fact); 2] {
     [("round", number(ballot.round)), ("owner", Fact::Process(ballot.node))]
 }
 
-/// A number for a note.
+/// Converts a number to a note's fact.
 pub(super) fn number(value: u32) -> Fact {
     Fact::Number(i64::from(value))
 }

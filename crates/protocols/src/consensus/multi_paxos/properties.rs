@@ -1,7 +1,7 @@
-//! The properties, judged after every step, and what the metrics count.
+//! The properties, checked after every step, and the counters behind the metrics.
 //!
-//! A node says what its last step did, so that each step costs what it did. Acceptors are watched as nobody in the
-//! protocol can: a value is chosen the instant a majority has accepted it.
+//! Each node reports the events of its last step, so checking costs time proportional to them. Unlike any node, the
+//! monitor sees all acceptors: a value is chosen the instant a majority has accepted it.
 
 use super::MultiPaxos;
 use super::ballot::Ballot;
@@ -24,7 +24,7 @@ const LEASES: &str = "Chandra et al. 2007, §5.2";
 const PRE_EMPTION: &str = "van Renesse, Altinbuken 2015, §2";
 const PROGRESSING: &str = "Lamport 2001, §2.4";
 const SAFETY: &str = "Lamport 2001, §2.1";
-/// Paxos Made Simple, §3, and its parts on a single decision.
+/// Paxos Made Simple: implementing a state machine.
 const STATE_MACHINES: &str = "Lamport 2001, §3";
 
 properties! { "multi-paxos.property." {
@@ -35,84 +35,83 @@ properties! { "multi-paxos.property." {
     /// (P2a, Paxos Made Simple, §2.2, which follows from P2b).
     CHOSEN_IS_STABLE = always "chosen-is-stable" from CHOOSING;
     /// "An acceptor can accept a proposal numbered n iff it has not responded to a prepare request having a number
-    /// greater than n" (P1a, Paxos Made Simple, §2.2); nor does it promise less.
+    /// greater than n" (P1a, Paxos Made Simple, §2.2). Its promise also never decreases.
     PROMISE_KEPT = always "promise-kept" from CHOOSING;
-    /// The sequences of commands that two nodes have applied are one a prefix of the other (Paxos Made Simple, §3).
+    /// Of the command sequences that any two nodes have applied, one is a prefix of the other (Paxos Made Simple, §3).
     STATE_MACHINE_SAFETY = always "state-machine-safety" from STATE_MACHINES;
-    /// "Only a value that has been proposed may be chosen" (Paxos Made Simple, §2.1): no-ops, and what clients have
-    /// asked.
+    /// "Only a value that has been proposed may be chosen" (Paxos Made Simple, §2.1): no-ops and client requests.
     VALIDITY = always "validity" from SAFETY, of(Part::Validity);
-    /// A read that a leader answers under its lease reflects every write acknowledged before (Paxos Made Live, §5.2).
+    /// A read served under the leader's lease reflects every write acknowledged before it (Paxos Made Live, §5.2).
     FRESH_READS = always "fresh-reads" from LEASES;
     /// A majority promises a candidate's ballot.
     LEADER_ELECTED = sometimes "leader-elected" from STATE_MACHINES;
     /// A value is chosen: a majority of acceptors has accepted one proposal.
     CHOSEN = sometimes "chosen" from CHOOSING;
-    /// A new leader proposes what others had accepted.
+    /// A new leader re-proposes a value from another node's ballot.
     VALUE_ADOPTED = sometimes "value-adopted" from STATE_MACHINES;
     /// A no-op that a new leader proposed in a hole is chosen.
     GAP_FILLED = sometimes "gap-filled" from STATE_MACHINES;
     /// A leader has several slots in flight at once.
     PIPELINED = sometimes "pipelined" from STATE_MACHINES;
-    /// A node has got chosen entries that it lacked.
+    /// A node receives chosen entries that it was missing.
     CAUGHT_UP = sometimes "caught-up" from CATCHING_UP;
-    /// A ballot ends without a majority, because a higher one has begun.
+    /// A ballot ends without a majority, because a higher one has started.
     BALLOT_PRE_EMPTED = sometimes "ballot-pre-empted" from PRE_EMPTION, harmful(Harm::Setback);
-    /// A leader answers a read by itself.
+    /// A leader serves a read locally.
     LOCAL_READ = sometimes "local-read" from LEASES;
-    /// A leader answers a read by itself and misses an acknowledged write.
+    /// A leader serves a read locally and misses an acknowledged write.
     STALE_READ = sometimes "stale-read" from LEASES, harmful(Harm::Damage);
-    /// One leader, known to a majority, everything that it has proposed chosen.
+    /// A majority follows one leader, and all of its proposals are chosen.
     PROGRESS = eventually "progress" from PROGRESSING, of(Part::Termination);
-    /// No node ever applies two different commands in one slot, not even after a restart.
+    /// No node ever applies two different commands in one slot, even after a restart.
     INTEGRITY = always "integrity" from STATE_MACHINES, of(Part::Integrity);
 } }
 
-/// What judges the properties along a run.
+/// Checks the properties during a run, and collects the metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
     seen: Vec<Seen>,
     slots: Slots,
     applied: Applied,
     asked: Asked,
-    /// The highest ballot that was begun, and whether it got its majority.
+    /// The highest ballot started so far; `won` says whether it got a majority.
     begun: Ballot,
     won: bool,
-    /// The highest slot with a write whose client was answered.
+    /// The highest slot with an acknowledged write.
     acknowledged: u32,
-    /// These writes, and how many of them are lost.
+    /// The acknowledged writes, and how many of them were lost.
     pub writes: Acknowledged,
-    /// Whether a clock was ever seen to run or jump beyond the margin of leases, which promise nothing then.
+    /// Whether any clock has drifted or jumped beyond the lease margin, which voids the guarantee of leases.
     clocks_drift: bool,
-    /// Ballots begun.
+    /// Number of ballots started.
     pub elections: u64,
-    /// Ballots that got no majority before a higher one was begun: what split votes are to Raft.
+    /// Number of ballots that got no majority before a higher one started: the equivalent of Raft's split votes.
     pub split_votes: u64,
-    /// How long it took in each slot from the first proposal until somebody knew what is chosen, in microseconds.
+    /// For each slot, the time from the first proposal until a node learned the chosen value, in microseconds.
     pub commit_latencies: Chunks<Time>,
     /// For each node, when it last became leader.
     pub won_at: Map<ProcessId, Time>,
 }
 
-/// A node as it was after its last step.
+/// A node's state after its last step.
 #[derive(Clone, Debug, Default, Hash)]
 struct Seen {
     up: bool,
     promised: Ballot,
-    /// The highest promise that is certainly on its disk: of the steps before the last one.
+    /// The highest promise that is certainly on disk, because it was made before the last step.
     kept: Ballot,
     stands: Option<Ballot>,
     leads: Option<Ballot>,
     applied: u32,
-    /// When that was, and what its clock showed.
+    /// The simulation time of the step; `clock` is the node's clock reading.
     time: Time,
     clock: Time,
-    /// What it accepted in its last step: a crash now may undo that, if its disk is slow.
+    /// The slots and ballots accepted in the last step, which a crash may undo if the disk is slow.
     accepted: Vec<(u32, Ballot)>,
 }
 
 impl Observer<MultiPaxos> for Monitor {
-    /// Judges the node that has just made a step.
+    /// Checks the node that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, MultiPaxos>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
@@ -160,7 +159,8 @@ impl Observer<MultiPaxos> for Monitor {
 }
 
 impl Monitor {
-    /// What its disk has is accepted, and was learned before; or else the run starts with it.
+    /// Records the accepted and chosen entries on a booting node's disk, which come from before a crash or from its
+    /// initial log.
     fn on_boot(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, ruling: &mut Ruling) {
         for entry in node.log.entries_from(1) {
             let outcome = self.slots.accept(entry, world.changed, majority(world), world.time);
@@ -205,7 +205,7 @@ impl Monitor {
         }
     }
 
-    /// Agreement, and that somebody has asked for what is chosen.
+    /// Checks Agreement and Validity for a learned entry.
     fn on_learn(&mut self, world: &Observation<'_, MultiPaxos>, entry: Entry, ruling: &mut Ruling) {
         let me = world.changed;
         let is_valid = match entry.command {
@@ -236,10 +236,10 @@ impl Monitor {
         }
     }
 
-    /// Counts ballots, and those that a higher one has pre-empted.
+    /// Counts the ballots started, and those pre-empted by a higher one.
     fn on_ballot(&mut self, world: &Observation<'_, MultiPaxos>, before: &Seen, now: &Seen, ruling: &mut Ruling) {
         let leads = now.leads.filter(|_| now.leads != before.leads);
-        // One that needs nobody else stands and wins in one step.
+        // A node that is a quorum by itself campaigns and wins in one step.
         let begun = now.stands.or(leads).filter(|ballot| before.stands != Some(*ballot));
         if let Some(ballot) = begun {
             self.elections += 1;
@@ -260,7 +260,7 @@ impl Monitor {
         }
     }
 
-    /// State machine safety, and what clients have been told.
+    /// Checks State Machine Safety and Integrity, and records acknowledged writes.
     fn on_apply(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, from: u32, ruling: &mut Ruling) {
         for slot in from + 1..=node.applied {
             let chain = node.chain(slot);
@@ -289,7 +289,7 @@ impl Monitor {
     }
 }
 
-/// What an observation of a slot means for the properties; `node` is the one that was observed.
+/// Reports the properties that an observation of a slot at `node` reached or violated.
 fn conclude(outcome: Outcome, node: ProcessId, ruling: &mut Ruling) {
     if outcome.chosen {
         ruling.reach(CHOSEN);
@@ -303,7 +303,7 @@ fn conclude(outcome: Outcome, node: ProcessId, ruling: &mut Ruling) {
     }
 }
 
-/// Whether a clock has run more than 5 % fast or slow between two steps, or was set.
+/// Returns whether a clock ran more than 5 % fast or slow between two steps, or was set.
 fn drifts(before: &Seen, now: &Seen) -> bool {
     let (real, shown) = (now.time - before.time, now.clock.saturating_sub(before.clock));
     now.clock < before.clock || real.abs_diff(shown) > real / 20 + 2

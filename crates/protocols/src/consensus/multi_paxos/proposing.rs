@@ -1,4 +1,4 @@
-//! Phase 2: a leader proposes a command in each slot within the window; what a majority has accepted is chosen.
+//! Phase 2: the leader proposes a command in each slot within the window, and a value accepted by a majority is chosen.
 
 use super::ballot::Ballot;
 use super::log::{Command, Entry};
@@ -10,7 +10,7 @@ use crate::blocks::kv::Op;
 use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Time};
 
 impl Node {
-    /// A new command: it gets the next slot now, or waits until the window has room.
+    /// Proposes a new command in the next slot, or queues it until the window has room.
     pub(super) fn propose(&mut self, cx: &mut Cx<'_, MultiPaxos>, command: Command) {
         let Role::Leader(leading) = &mut self.role else { return };
         leading.queue.push_back(command);
@@ -45,7 +45,7 @@ impl Node {
         }
     }
 
-    /// Proposes a command in a slot, in the leader's ballot; the leader is the first to accept it.
+    /// Proposes a command in a slot under the leader's ballot. The leader accepts it first.
     pub(super) fn propose_at(&mut self, cx: &mut Cx<'_, MultiPaxos>, slot: u32, command: Command) {
         let entry = Entry { slot, ballot: self.promised, command };
         self.accept(cx, entry);
@@ -58,7 +58,7 @@ impl Node {
         self.maybe_choose(cx, slot);
     }
 
-    /// Phase 2b: accept the proposal, unless a higher ballot is promised.
+    /// Phase 2b: accepts the proposal, unless a higher ballot is promised.
     pub(super) fn on_accept(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, entry: Entry, chosen: u32) {
         let Entry { slot, ballot, .. } = entry;
         if ballot < self.promised {
@@ -80,7 +80,7 @@ impl Node {
         self.hear_chosen(cx, ballot, chosen);
     }
 
-    /// Follows the leader of a ballot, which it promises if it has not done so.
+    /// Follows the leader of `ballot`, and promises that ballot if it has not already.
     fn follow(&mut self, cx: &mut Cx<'_, MultiPaxos>, leader: ProcessId, ballot: Ballot) {
         if ballot > self.promised {
             self.promise(cx, ballot);
@@ -91,7 +91,7 @@ impl Node {
         Self::reset_election_timer(cx);
     }
 
-    /// An acceptor has accepted a proposal of this ballot.
+    /// Counts an acceptor's `Accepted` for the current ballot.
     pub(super) fn on_accepted(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, ballot: Ballot, slot: u32) {
         let current = self.promised;
         let Role::Leader(leading) = &mut self.role else { return };
@@ -118,15 +118,15 @@ impl Node {
             &[("slot", number(slot)), ("round", number(entry.ballot.round))],
         );
         if slot <= self.applied {
-            // Only a replica that skips slots has already applied what follows.
+            // Only under `SkipGap` can a replica have applied later slots already.
             self.perform(cx, entry.command);
         }
         self.apply_chosen(cx);
         self.propose_queued(cx);
     }
 
-    /// The leader leads on: it says so, up to which slot everything is chosen, and sends again what was in flight at
-    /// the last heartbeat to those who have not accepted it.
+    /// Sends a heartbeat with the end of the chosen prefix. Proposals that were already in flight at the previous
+    /// heartbeat are resent to the nodes that have not accepted them.
     pub(super) fn beat(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         let (ballot, chosen, stamp) = (self.promised, self.log.prefix(), self.clock);
         let Role::Leader(leading) = &mut self.role else { return };
@@ -144,7 +144,7 @@ impl Node {
         cx.set_timer(Timer::Heartbeat, heartbeat..=heartbeat);
     }
 
-    /// A leader leads on: follow it, grant it the lease, and learn what is chosen.
+    /// Handles a heartbeat: follows the leader, grants the lease, and learns the chosen slots.
     pub(super) fn on_heartbeat(
         &mut self,
         cx: &mut Cx<'_, MultiPaxos>,

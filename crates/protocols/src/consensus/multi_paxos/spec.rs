@@ -1,4 +1,4 @@
-//! What the registry knows of Multi-Paxos: parsers, metrics.
+//! The registry entry of Multi-Paxos: defaults, directives, conditions and metrics.
 
 use super::ballot::Ballot;
 use super::mutants::Mutant;
@@ -27,7 +27,8 @@ impl Spec for MultiPaxos {
         calm_setup(5, Config::usual())
     }
 
-    /// Those of Raft, where a term is a round and committed means that everything up to the slot is chosen; and `leased n1`.
+    /// Supports `leased n1` and Raft's conditions, where a term is a round and the commit index is the end of the
+    /// chosen prefix.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let ["leased", name] = words else { return replicated_log::condition(world, words) };
         let id = names_of(world).parse(0, name)?;
@@ -82,11 +83,11 @@ impl Spec for MultiPaxos {
     }
 }
 
-/// An initial log has at most so many slots, and rounds up to that.
+/// The maximum slot and round in an initial log.
 const SLOT_MAX: u32 = 999;
 const ROUND_MAX: u32 = 1_000;
 
-/// `5:2` (slot 5 accepted in round 2), `1-134:1*` (these slots, known to be chosen), `136:-` (a hole).
+/// Parses `5:2` (slot 5 accepted in round 2), `1-134:1*` (slots known to be chosen) or `136:-` (a hole).
 fn parse_span(text: &str) -> Option<Span> {
     let (slots, what) = text.split_once(':')?;
     let number = |text: &str| text.parse::<u32>().ok();
@@ -131,7 +132,7 @@ impl ReplicatedLog for MultiPaxos {
     }
 }
 
-/// One leader, known to a majority, that has chosen everything that it has proposed or has to propose.
+/// Returns whether a majority follows one leader that has no queued or unchosen proposals.
 fn makes_progress(world: &World<MultiPaxos>) -> bool {
     let Some((id, node)) = leader(world) else { return false };
     let seen = world.observation(ProcessId(0));

@@ -1,4 +1,4 @@
-//! Multi-Paxos on the kernel; random faults and mutants are tested in `crates/lab`.
+//! Multi-Paxos on the simulator. Random faults and mutants are tested in `crates/lab`.
 
 use super::log::Command;
 use super::node::Node;
@@ -17,7 +17,7 @@ const N5: ProcessId = ProcessId(4);
 const C1: ProcessId = ProcessId(5);
 const C2: ProcessId = ProcessId(6);
 
-/// A run of five nodes that are 10 ms apart, with its journal.
+/// A run of five nodes with a latency of 10 ms.
 struct Run {
     world: World<MultiPaxos>,
     journal: Journal,
@@ -33,7 +33,7 @@ impl Run {
         Self { world, journal }
     }
 
-    /// n1 stands at once, and leads from 20 ms on.
+    /// n1 campaigns at once, and leads from 20 ms on.
     fn led(change: impl Fn(&mut Setup<MultiPaxos>)) -> Self {
         let mut run = Self::new(change);
         run.apply(&Edit::Rearm(N1, 0));
@@ -69,7 +69,7 @@ impl Run {
     }
 }
 
-/// A log in the scenario language.
+/// Parses a `log` directive.
 fn log(spans: &str) -> Directive {
     let words: Vec<&str> = spans.split(' ').collect();
     MultiPaxos::parse_directive("log", &words, Names::plain(5)).expect("a log")
@@ -109,7 +109,7 @@ fn what_is_chosen_goes_to_disk_with_the_next_forced_write() {
     let messages = run.world.counters().messages;
     run.until(385 * MS);
     assert_eq!(run.node(N2).applied, 2, "it has accepted the leader's own proposal there");
-    // One heartbeat to each of four, and as many replies: nobody had to ask.
+    // Four heartbeats and four replies: no catch-up request was needed.
     assert_eq!(run.world.counters().messages - messages, 8);
 }
 
@@ -147,7 +147,7 @@ fn a_new_leader_adopts_what_is_reported_and_fills_the_gap() {
     assert!(run.world.findings().is_empty());
 }
 
-/// An old leader's proposal that nobody else has gives way; its ballot does not tell what is chosen.
+/// A proposal that only the old leader accepted is replaced, not mistaken for the chosen value.
 #[test]
 fn a_proposal_of_an_older_ballot_is_not_taken_for_the_chosen_one() {
     let mut run = Run::led(|setup| setup.config.lease = 0);
@@ -183,13 +183,13 @@ fn the_window_bounds_what_is_in_flight() {
     assert_eq!((run.ok(), run.node(N1).log.prefix()), (3, 3));
 }
 
-/// A node that has granted a lease does not stand: its own promise would be one of the majority.
+/// A node that has granted a lease does not campaign, since its own promise would count toward the majority.
 #[test]
 fn a_grant_postpones_a_candidacy() {
     let mut run = Run::led(|_| {});
     run.apply(&Edit::Crash(N1, DiskFate::Kept));
     run.apply(&Edit::Rearm(N3, 0));
-    // The last heartbeat was sent at 70 ms and heard at 80 ms.
+    // The last heartbeat was sent at 70 ms and received at 80 ms.
     run.until(199 * MS);
     assert!(run.node(N3).eager && run.node(N3).stands().is_none());
     run.until(205 * MS);
@@ -200,7 +200,7 @@ fn a_grant_postpones_a_candidacy() {
     assert!(run.node(N1).bound, "it may have granted a lease before");
 }
 
-/// The lease of [`Run::led`] runs until 178 ms: a heartbeat was sent at 70 ms and answered, the next ones are not.
+/// Isolates the leader. Its lease lasts until 178 ms, since the heartbeat at 70 ms is the last to be acknowledged.
 fn cut_off() -> Run {
     let mut run = Run::led(|_| {});
     run.apply(&Edit::Partition(vec![vec![N1, C1], vec![N2, N3, N4, N5]]));
@@ -208,7 +208,7 @@ fn cut_off() -> Run {
     run
 }
 
-/// The timer does not notice that the clock is set.
+/// Setting the clock does not affect the timer.
 #[test]
 fn a_lease_ends_although_the_clock_is_set_back() {
     let mut run = cut_off();
@@ -226,7 +226,7 @@ fn a_lease_ends_although_the_clock_is_set_back() {
     assert_eq!(run.node(N1).log.last(), 1);
 }
 
-/// After a pause the read comes before the timer that ends the lease, and the clock tells.
+/// After a pause, the read is handled before the lease timer, so only the clock shows the expiry.
 #[test]
 fn a_lease_ends_although_its_timer_is_late() {
     let mut run = cut_off();

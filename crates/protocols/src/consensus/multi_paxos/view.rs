@@ -1,4 +1,4 @@
-//! The picture: a node's card, the messages' glyphs, the inspector's fields, the log matrix.
+//! Rendering: node cards, message glyphs, inspector fields and the log matrix.
 
 use super::ballot::Ballot;
 use super::log::{Command, Entry, Log};
@@ -19,10 +19,10 @@ use consistory_scene::{
     Arg, Board, Card, Cell, Dots, Emphasis, Field, Gauge, Matrix, Sign, Strip, Subject, Text, TimerArc, Tone, Why,
 };
 
-/// The words for a time.
+/// The translation key for a time.
 const TIME: &str = "multi-paxos.time";
 
-/// How many nodes make a majority.
+/// Returns the size of a majority.
 pub(super) fn quorum(world: &World<MultiPaxos>) -> usize {
     usize::from(world.node_count() / 2 + 1)
 }
@@ -130,7 +130,7 @@ impl Picture for MultiPaxos {
             fields.push(field("multi-paxos.field.in_flight", slots_text(leading.flight.keys())));
             fields.push(field("multi-paxos.field.queue", leading.queue.len()));
             let until = leading.lease_until(quorum(world));
-            // A lease that needs nobody has no end to show.
+            // The lease of a leader that is a quorum by itself never expires.
             if world.config().lease > 0 && until > 0 && until < Time::MAX {
                 fields.push(time_field("multi-paxos.field.lease_until", TIME, until));
             }
@@ -178,7 +178,7 @@ impl Picture for MultiPaxos {
     }
 }
 
-/// The timer that matters: a follower's and a candidate's election timeout, a leader's lease, or its heartbeat.
+/// Returns the timer shown on the card: the election timeout, or else the leader's lease or heartbeat.
 fn timer(world: &World<MultiPaxos>, id: ProcessId) -> Option<TimerArc> {
     let order = [Timer::Election, Timer::Lease, Timer::Heartbeat];
     let armed = order.iter().find_map(|timer| world.timers(id).iter().find(|armed| armed.timer == *timer))?;
@@ -196,7 +196,7 @@ fn timer_key(timer: Timer) -> &'static str {
     }
 }
 
-/// The promises of a candidate; at a leader, who has accepted its first slot in flight.
+/// Returns a candidate's promise count, or the accept count of a leader's first slot in flight.
 fn dots(world: &World<MultiPaxos>, node: &Node) -> Option<Dots> {
     let nodes = match &node.role {
         Role::Follower => return None,
@@ -206,7 +206,7 @@ fn dots(world: &World<MultiPaxos>, node: &Node) -> Option<Dots> {
     Some(majority_dots(world, nodes.count()))
 }
 
-/// A log that is applied so far; a hole is a cell without a ballot.
+/// Returns the cells of a log that is applied up to `applied`. A hole is a cell without a ballot.
 fn drawn(log: &Log, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
     let cell = move |slot: u32| {
         let (label, tone, title) = match log.proposal(slot) {
@@ -225,7 +225,7 @@ fn command_text(command: Command) -> Text {
     }
 }
 
-/// Entries in a row: slot, round, command. The last ones are those that are still open.
+/// Formats entries as slot, round and command. A long list keeps its last entries, which are the ones still open.
 fn last_entries(entries: &[Entry]) -> String {
     if entries.is_empty() {
         return "–".to_owned();
@@ -244,7 +244,7 @@ fn slots_text<'a>(slots: impl Iterator<Item = &'a u32>) -> String {
     if slots.is_empty() { "–".to_owned() } else { slots.join(" ") }
 }
 
-/// The log of a node and how far it is applied; of one that is down, what its disk has.
+/// Returns a node's log and applied index, from its disk if the node is down.
 fn log_of(world: &World<MultiPaxos>, id: ProcessId) -> Option<(&Log, u32)> {
     let running = world.node(id).map(|node| (&node.log, node.applied));
     running.or_else(|| world.disk(id).map(|disk| (&disk.log, 0)))
@@ -254,12 +254,12 @@ fn tone(ballot: Ballot) -> Tone {
     Tone::epoch(u64::from(ballot.round))
 }
 
-/// The ballot in the corner of a card, which has little room.
+/// Returns the short form of a ballot, for the corner of a card.
 fn badge(ballot: Ballot) -> Text {
     if ballot == Ballot::NONE { Text::plain("") } else { in_words("multi-paxos.badge", ballot) }
 }
 
-/// A ballot in full: its round, and whose it is.
+/// Returns the full form of a ballot: its round and owner.
 pub(super) fn ballot_text(ballot: Ballot) -> Text {
     if ballot == Ballot::NONE { Text::key("multi-paxos.no_ballot") } else { in_words("multi-paxos.ballot", ballot) }
 }
@@ -272,7 +272,7 @@ fn ballot_field(name: &'static str, ballot: Ballot) -> Field {
     text_field(name, ballot_text(ballot))
 }
 
-/// How much a leader has to do, beside what its window allows; nothing while it is idle.
+/// Returns a gauge of the leader's in-flight and queued commands against its window, or `None` while it is idle.
 fn gauge(world: &World<MultiPaxos>, node: &Node) -> Option<Gauge> {
     let Role::Leader(leading) = &node.role else { return None };
     let (flying, waiting, window) = (leading.flight.len(), leading.queue.len(), world.config().window);

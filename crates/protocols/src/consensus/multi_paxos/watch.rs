@@ -1,37 +1,36 @@
-//! What the acceptors have accepted in each slot, and what is chosen there because of it, whether anybody knows or
-//! not.
+//! Tracks what the acceptors have accepted in each slot, and so what is chosen, whether or not any node knows.
 
 use super::ballot::Ballot;
 use super::log::Entry;
 use consistory_kernel::{Chunks, NodeSet, ProcessId, Time};
 
-/// Every slot, as a witness of all acceptors sees it.
+/// The state of every slot across all acceptors.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Slots {
     watched: Chunks<Watched>,
 }
 
-/// One slot.
+/// The state of one slot.
 #[derive(Clone, Debug, Default, Hash)]
 struct Watched {
-    /// Every proposal that was ever accepted here.
+    /// Every proposal ever accepted in this slot.
     tallies: Vec<Tally>,
     chosen: Option<Chosen>,
     /// When the first proposal was accepted.
     appeared: Time,
 }
 
-/// Who has accepted a proposal.
+/// The acceptors of one proposal.
 #[derive(Clone, Copy, Debug, Hash)]
 struct Tally {
     ballot: Ballot,
     /// The digest of the command.
     command: u64,
-    /// Who has; also those that have accepted a higher proposal since.
+    /// The nodes that accepted it, including those that have since accepted a higher proposal.
     nodes: NodeSet,
 }
 
-/// The value that is chosen.
+/// The chosen value of a slot.
 #[derive(Clone, Copy, Debug, Hash)]
 struct Chosen {
     /// The lowest ballot in which it is known to be chosen.
@@ -42,22 +41,21 @@ struct Chosen {
     known: bool,
 }
 
-/// What an observation comes to.
+/// The result of one observation.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Outcome {
-    /// Something is chosen now in a slot in which nothing was.
+    /// A value was chosen in a slot that had none.
     pub(super) chosen: bool,
-    /// Something is chosen, or held to be, although something else is chosen.
+    /// A value was chosen or learned that differs from the one already chosen.
     pub(super) disagrees: bool,
-    /// Nodes that have accepted another value than the one that is chosen in a lower ballot.
+    /// The nodes that accepted a value other than the one chosen in a lower ballot.
     pub(super) unstable: NodeSet,
-    /// How long it took from the first proposal in the slot until somebody knew what is chosen, if nobody knew
-    /// before.
+    /// The time since the slot's first proposal, if this is the first node to learn the chosen value.
     pub(super) latency: Option<Time>,
 }
 
 impl Slots {
-    /// A node accepts a proposal.
+    /// Records that a node accepted a proposal.
     pub(super) fn accept(&mut self, entry: Entry, node: ProcessId, majority: u32, time: Time) -> Outcome {
         let Entry { slot, ballot, command } = entry;
         let command = command.digest();
@@ -82,7 +80,7 @@ impl Slots {
         outcome
     }
 
-    /// A node learns that a value is chosen.
+    /// Records that a node learned a chosen value.
     pub(super) fn learn(&mut self, entry: Entry, time: Time) -> Outcome {
         let mut outcome = Outcome::default();
         let watched = self.at(entry.slot);
@@ -94,8 +92,8 @@ impl Slots {
         outcome
     }
 
-    /// A node has crashed before a proposal that it had accepted was certainly on its disk; what was chosen only
-    /// because of that, and known to nobody, may not be chosen.
+    /// Retracts an acceptance, because the node crashed before it was certainly on disk. A value that depended on it,
+    /// and that no node has learned, no longer counts as chosen.
     pub(super) fn forget(&mut self, slot: u32, ballot: Ballot, node: ProcessId, majority: u32) {
         let watched = self.at(slot);
         for tally in watched.tallies.iter_mut().filter(|tally| tally.ballot == ballot) {

@@ -1,8 +1,8 @@
-//! Why a node, a slot or an operation stands as it does: the rule, the numbers, and what is missing.
+//! Explains the state of a node, a slot or an operation: the rule, the numbers, and what is missing.
 //!
-//! The answers look at the whole world, as no node can. That one reaches another means that both directions of the
-//! link work and that the other runs; chance and latency are left out. Here are the answers about nodes; [`slot`] and
-//! [`operation`] have the others, [`seen`] what they all look at.
+//! Explanations use global state that no node has. A node is reachable if it is running and the link works in both
+//! directions; random loss and latency are ignored. This module explains nodes, [`slot`] and [`operation`] explain the
+//! other subjects, and [`queries`] has the lookups that they share.
 
 mod operation;
 mod seen;
@@ -21,7 +21,7 @@ use seen::{
     in_words, knows_up_to, refusal,
 };
 
-/// The answers to a question about the world as it stands; none where there is no such thing.
+/// Explains the subject's current state. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<MultiPaxos>, subject: Subject) -> Vec<Why> {
     match subject {
         Subject::Node(id) => of_node(world, id),
@@ -60,7 +60,7 @@ fn down(world: &World<MultiPaxos>, id: ProcessId, disk: &Durable) -> Why {
     answer(about("multi-paxos.why.is_down", id), Text::key("multi-paxos.why.rule.down"), STORAGE, facts)
 }
 
-/// Why a follower does not stand.
+/// Explains why a follower has not started a ballot.
 fn follower(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     let mut facts = vec![heard(world, id, node)];
     facts.extend(bond(world, id, node));
@@ -77,7 +77,7 @@ fn follower(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     Why { since, ..answer(claim, Text::key("multi-paxos.why.rule.stands"), PROGRESS, facts) }
 }
 
-/// What became of the leader that a follower knows.
+/// Describes the state of the leader that a follower last heard from.
 fn heard(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Text {
     let text = |key| about(key, id).with("ballot", in_words(node.promised));
     let Some(leader) = node.leader else { return text("multi-paxos.why.heard.nobody") };
@@ -91,7 +91,7 @@ fn heard(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Text {
     text(key).with("leader", Arg::Process(leader))
 }
 
-/// Whether a follower would become leader if it stood now, and who would not promise.
+/// Explains whether a follower would win if it campaigned now, and which nodes would refuse to promise.
 fn outlook(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     let ballot = Ballot { round: node.highest.round.saturating_add(1), node: id };
     let (possible, reasons) = poll(world, id, ballot, NodeSet::of(id));
@@ -107,7 +107,7 @@ fn outlook(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     answer(claim, sized(world, "multi-paxos.why.rule.promises"), CHOOSING, facts)
 }
 
-/// Why a candidate does not lead, and whether it still can.
+/// Explains why a candidate has not won, and whether it still can.
 fn candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: NodeSet) -> Why {
     let (possible, reasons) = poll(world, id, node.promised, promises);
     let mut facts = vec![tally(world, "multi-paxos.why.promises", usize::from(promises.count()))];
@@ -128,13 +128,13 @@ fn candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: No
     let again = |time| about("multi-paxos.why.stands_again", id).with("time", Arg::Time(time));
     facts.extend(timeout.map(|armed| again(armed.fires_at)));
     let claim = about("multi-paxos.why.not_leader.candidate", id).with("ballot", in_words(node.promised));
-    // Standing has armed the timer.
+    // The timer was set when the campaign started.
     let since = timeout.map(|armed| armed.cause);
     Why { since, ..answer(claim, sized(world, "multi-paxos.why.rule.promises"), CHOOSING, facts) }
 }
 
-/// How many promises a ballot has or can still get, and what keeps it from the others. Promises are a set of nodes,
-/// as in [`Role::Candidate`].
+/// Returns how many promises a ballot has or can still get, and why it cannot get the others. `promises` is as in
+/// [`Role::Candidate`].
 fn poll(world: &World<MultiPaxos>, id: ProcessId, ballot: Ballot, promises: NodeSet) -> (usize, Vec<Text>) {
     let open: Vec<ProcessId> = nodes(world).filter(|peer| !promises.contains(*peer)).collect();
     let reached: Vec<ProcessId> = open.iter().copied().filter(|peer| obstacle(world, id, *peer).is_none()).collect();
@@ -144,7 +144,7 @@ fn poll(world: &World<MultiPaxos>, id: ProcessId, ballot: Ballot, promises: Node
     (possible, reasons)
 }
 
-/// What made a node leader. Its own count of promises is gone; the disks still have them.
+/// Explains why a node is the leader. It has discarded its promise count, so the promises are read from the disks.
 fn leads(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     let holders = nodes(world).filter(|peer| world.disk(*peer).is_some_and(|disk| disk.promised == node.promised));
     let holders: Vec<ProcessId> = holders.collect();
@@ -156,7 +156,7 @@ fn leads(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     answer(claim, sized(world, "multi-paxos.why.rule.promises"), CHOOSING, facts)
 }
 
-/// Whether what a leader proposes now can be chosen: whoever has promised a higher ballot refuses.
+/// Explains whether a leader's new proposals can be chosen. Nodes that promised a higher ballot reject them.
 fn chooses(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     let accepting = nodes(world).filter(|peer| *peer != id && accepts(world, id, node.promised, *peer)).count() + 1;
     let able = accepting >= quorum(world) && !is_paused(world, id);
@@ -167,7 +167,7 @@ fn chooses(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     answer(about(key, id), sized(world, "multi-paxos.why.rule.chosen"), CHOOSING, facts)
 }
 
-/// What a leader has in flight, and what waits for it.
+/// Explains a leader's in-flight slots and queued commands.
 fn pipeline(world: &World<MultiPaxos>, id: ProcessId, node: &Node, leading: &Leading) -> Option<Why> {
     let (first, _) = leading.flight.first_key_value()?;
     let slots = listed(leading.flight.keys().map(u32::to_string));
@@ -180,7 +180,7 @@ fn pipeline(world: &World<MultiPaxos>, id: ProcessId, node: &Node, leading: &Lea
     Some(answer(claim, window_rule(world), SEQUENCES, facts))
 }
 
-/// That the window has no room for more.
+/// Describes a full window.
 fn window(world: &World<MultiPaxos>, id: ProcessId, node: &Node, leading: &Leading) -> Text {
     let last = node.log.prefix().saturating_add(world.config().window);
     let text = about("multi-paxos.why.window", id).with("waiting", number(leading.queue.len()));
@@ -191,7 +191,7 @@ fn window_rule(world: &World<MultiPaxos>) -> Text {
     Text::key("multi-paxos.why.rule.window").with("window", number(world.config().window))
 }
 
-/// Whether a leader answers reads by itself: it holds the lease, and knows everything that was acknowledged before.
+/// Explains whether a leader can serve reads locally: it must hold the lease and have applied all recovered slots.
 fn reads(world: &World<MultiPaxos>, id: ProcessId, node: &Node, leading: &Leading) -> Why {
     let mut facts = lease(world, id, leading);
     if node.applied < leading.recovered {
@@ -205,7 +205,7 @@ fn reads(world: &World<MultiPaxos>, id: ProcessId, node: &Node, leading: &Leadin
     answer(about(key, id), Text::key("multi-paxos.why.rule.reads"), LEASES, facts)
 }
 
-/// Until when a leader's lease runs, and whose grants it has run out of.
+/// Describes when a leader's lease expires, and whose grants have already expired.
 fn lease(world: &World<MultiPaxos>, id: ProcessId, leading: &Leading) -> Vec<Text> {
     if world.config().lease == 0 {
         return vec![Text::key("multi-paxos.why.no_lease")];
@@ -222,7 +222,7 @@ fn lease(world: &World<MultiPaxos>, id: ProcessId, leading: &Leading) -> Vec<Tex
     core::iter::once(text).chain(ended).collect()
 }
 
-/// Why a node lacks slots that are chosen.
+/// Explains why a node is missing chosen slots.
 fn behind(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Why> {
     let first = node.log.prefix() + 1;
     if first > node.heard || node.is_leader() {
@@ -242,7 +242,7 @@ fn behind(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Why> 
 
 fn promised(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     let mut facts: Vec<Text> = bond(world, id, node).into_iter().collect();
-    // Of a leader, the answer whether it can choose says it.
+    // For a leader, `chooses` already reports this.
     facts.extend(ahead(world, node.promised).filter(|_| !node.is_leader()));
     let claim = has_promised(id, node.promised);
     answer(claim, Text::key("multi-paxos.why.rule.promise"), CHOOSING, facts)

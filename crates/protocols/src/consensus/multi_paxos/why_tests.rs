@@ -1,4 +1,4 @@
-//! Situations of ballots, slots, leases and clients, and why they are as they are.
+//! Tests of the explanations for ballots, slots, leases and clients.
 
 use super::why::why;
 use super::{Directive, MultiPaxos};
@@ -48,7 +48,7 @@ impl Run {
     }
 }
 
-/// n1 stands at once, and leads round 1 from 20 ms on.
+/// n1 campaigns at once, and leads round 1 from 20 ms on.
 fn elected(change: impl Fn(&mut Setup<MultiPaxos>)) -> Run {
     let mut run = Run::new(change);
     run.edit(&Edit::Rearm(N1, 0));
@@ -56,7 +56,7 @@ fn elected(change: impl Fn(&mut Setup<MultiPaxos>)) -> Run {
     run
 }
 
-/// As [`elected`]; then n1 is left with n2 and c1, whose write is accepted in slot 1 by both.
+/// Continues [`elected`]: n1, n2 and c1 are partitioned off, and both nodes accept c1's write in slot 1.
 fn divided() -> Run {
     let mut run = elected(|_| {});
     run.edit(&Edit::Partition(vec![vec![N1, N2, C1], vec![N3, N4, N5, C2]]));
@@ -65,7 +65,7 @@ fn divided() -> Run {
     run
 }
 
-/// As [`divided`]; then n3 leads round 2 on the other side, and c2's write is chosen there in slot 1.
+/// Continues [`divided`]: n3 leads round 2 on the majority side, where c2's write is chosen in slot 1.
 fn superseded() -> Run {
     let mut run = divided();
     run.edit(&Edit::Rearm(N3, 0));
@@ -75,7 +75,7 @@ fn superseded() -> Run {
     run
 }
 
-/// A log with a hole in slot 3, and nobody leads.
+/// n3's log has a hole in slot 3, and there is no leader.
 fn with_hole() -> Run {
     Run::new(|setup| {
         let words = ["1-2:1*", "3:-", "4:1"];
@@ -140,7 +140,7 @@ fn a_lease_keeps_everybody_from_promising() {
     assert_eq!((claim(&leads), keys(&leads)), ("leads", vec!["promised_by", "led_since"]));
     assert_eq!((claim(&chooses), keys(&chooses)), ("can_choose", vec!["reaches"]));
     assert_eq!((claim(&reads), keys(&reads)), ("reads", vec!["lease"]));
-    // Sent at 70 ms, and counted on for nine tenths of 120 ms.
+    // The heartbeat was sent at 70 ms, and the leader relies on nine tenths of 120 ms.
     assert_eq!(said(&reads, "lease", "time"), Arg::Time(178 * MS));
 }
 
@@ -155,7 +155,7 @@ fn a_candidate_needs_a_majority_of_promises() {
     assert_eq!((claim(&role), keys(&role)), ("not_leader.candidate", expected.to_vec()));
     assert_eq!(said(&role, "why.cut_off", "nodes"), names("n3, n4, n5"));
     assert_eq!(said(&role, "will_not_win", "count"), number(1));
-    // The nack has deposed it.
+    // The `Nack` has ended the candidacy.
     run.until(30 * MS);
     let [role, _, _] = run.ask(Subject::Node(N1));
     assert_eq!((claim(&role), keys(&role)[0]), ("not_leader.follower", "heard.nobody"));

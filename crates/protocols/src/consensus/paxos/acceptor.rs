@@ -1,4 +1,4 @@
-//! The acceptor: promises not to accept lower ballots, and accepts what it has not promised to refuse ("Paxos Made
+//! The acceptor: promises not to accept lower ballots, and accepts any proposal that breaks no promise ("Paxos Made
 //! Simple", §2.2, P1a).
 
 use super::message::{Ballot, Message, Vote};
@@ -8,8 +8,8 @@ use super::{Learning, Paxos};
 use consistory_kernel::{Cx, Fact, ProcessId};
 
 impl Node {
-    /// Phase 1: promises to accept no lower ballot, and reports the highest-numbered proposal that it has accepted. The
-    /// promise is on disk before anybody hears of it.
+    /// Phase 1b: promises to accept no lower ballot, and reports the highest-numbered accepted proposal. The promise is
+    /// persisted before the response is sent.
     pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot) {
         self.on_ballot(ballot);
         let promised = self.durable.promised;
@@ -34,8 +34,8 @@ impl Node {
         self.tell(cx, from, Message::Promise { ballot, accepted });
     }
 
-    /// Phase 2: accepts, unless it has promised a higher ballot, and tells those who are to learn. What it has accepted
-    /// is on disk before anybody hears of it.
+    /// Phase 2b: accepts the proposal unless a higher ballot is promised, and notifies the learners. The proposal is
+    /// persisted before they are notified.
     pub(super) fn on_accept(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, vote: Vote) {
         self.on_ballot(vote.ballot);
         if vote.ballot < self.durable.promised && !cx.is_off(Mutant::PromiseBelow) {
@@ -61,14 +61,14 @@ impl Node {
         }
     }
 
-    /// A ballot of somebody is under way.
+    /// Records that some proposer has a ballot in progress.
     fn on_ballot(&mut self, ballot: Ballot) {
         self.proposer.highest = self.proposer.highest.max(ballot.round);
         self.learner.is_quiet = false;
     }
 
-    /// Tells the proposer that a higher ballot was promised, so that it gives its own up: "This is a performance
-    /// optimization that does not affect correctness" (§2.2).
+    /// Notifies the proposer of the higher promise, so that it abandons its ballot: "This is a performance optimization
+    /// that does not affect correctness" (§2.2).
     fn refuse(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot, note: &'static str) {
         let promised = self.durable.promised;
         let [round, proposer] = ballot_facts(ballot);
@@ -79,7 +79,7 @@ impl Node {
         }
     }
 
-    /// A learner asks what was accepted; whoever knows what is chosen says that.
+    /// Responds to a learner's poll with the chosen value if it is known, and otherwise with the accepted proposal.
     pub(super) fn on_ask(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId) {
         let answer = match (self.learner.decided, self.durable.accepted) {
             (Some(value), _) => Message::Chosen { value, known: self.learner.known },

@@ -1,22 +1,24 @@
-//! The distinguished proposer: the one with the lowest id of those that seem to be up ("Paxos Made Simple", §2.4).
+//! Selects the distinguished proposer: the one with the lowest id among those that appear to be up ("Paxos Made
+//! Simple", §2.4).
 //!
-//! A reliable choice needs real time, as Fischer, Lynch and Paterson imply: proposers send each other heartbeats, and
-//! take one that is silent to be down. Two may take themselves to be distinguished; that costs time, never safety.
+//! As Fischer, Lynch and Paterson imply, a reliable election needs real time: proposers exchange heartbeats, and
+//! suspect one that is silent. Two proposers may both consider themselves distinguished, which affects liveness but
+//! never safety.
 
 use super::message::Message;
 use super::node::Node;
 use super::{Paxos, Timer};
 use consistory_kernel::{Cx, Map, ProcessId, Time};
 
-/// Which proposers a node takes to be up.
+/// Tracks which proposers appear to be up.
 #[derive(Clone, Debug, Default, Hash)]
 pub(super) struct Leadership {
-    /// For each other proposer, when it was heard last, on this node's own clock.
+    /// For each other proposer, when its last heartbeat arrived, on this node's clock.
     heard_at: Map<ProcessId, Time>,
 }
 
 impl Node {
-    /// Nothing is known of the others yet: they are taken to be up.
+    /// Starts the heartbeats. The other proposers are initially assumed to be up.
     pub(super) fn start_leadership(&mut self, cx: &mut Cx<'_, Paxos>) {
         let me = cx.me();
         if !cx.config().distinguished || !self.roles.is_proposer(me) {
@@ -44,7 +46,7 @@ impl Node {
         self.leadership.heard_at.insert(from, cx.now());
     }
 
-    /// Who is to issue proposals: this node itself, unless somebody is distinguished.
+    /// Returns the node that should issue proposals. Without a distinguished proposer, that is this node.
     pub(super) fn distinguished_proposer(&self, cx: &Cx<'_, Paxos>) -> ProcessId {
         let (me, now) = (cx.me(), cx.now());
         let seems_up = |heard_at: Time| now.saturating_sub(heard_at) < cx.config().suspect_after;

@@ -1,8 +1,9 @@
-//! The learner: how the chosen value comes to be known ("Paxos Made Simple", §2.3), until everybody knows it.
+//! The learner: finds out the chosen value and spreads it to all other learners ("Paxos Made Simple", §2.3).
 //!
-//! Who has reason to think that something may be chosen asks the acceptors, again and again, until it knows or nothing
-//! was accepted. If the answers leave it open, a proposer is to issue a proposal. Who knows tells those who are not
-//! known to know. What a learner knows is not on its disk: after a restart it asks.
+//! A learner that has seen signs that a value may be chosen polls the acceptors until it learns the value or finds that
+//! nothing was accepted. If the responses are inconclusive, it has a proposer issue a proposal. A learner that knows
+//! the value announces it until the others acknowledge it. Learner state is volatile, so a restarted learner polls
+//! again.
 
 use super::message::{Ballot, Message, Vote};
 use super::mutants::Mutant;
@@ -11,31 +12,31 @@ use super::{Learning, Paxos, Timer};
 use crate::consensus::single_value::Proposal;
 use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId};
 
-/// A learner remembers acceptances of so many ballots, the highest; lower ones were superseded long ago, and what they
-/// may have chosen is what the higher ones carry.
+/// Maximum number of ballots whose acceptances a learner keeps. It keeps the highest, which carry any value that a
+/// lower one may have chosen.
 const BALLOTS_MAX: usize = 16;
 
-/// What a node knows as a learner.
+/// A node's learner state.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Learner {
-    /// By ballot: what was accepted in it, and by whom as far as it has heard.
+    /// By ballot: the accepted value, and the acceptors known to have accepted it.
     pub heard: Map<Ballot, (Proposal, NodeSet)>,
-    /// What is chosen.
+    /// The chosen value, once learned.
     pub decided: Option<Proposal>,
-    /// Once it knows what is chosen: who is known to know it too.
+    /// Once the value is learned: the nodes known to have learned it.
     pub known: NodeSet,
-    /// Who has answered its last question; none if it has not asked.
+    /// The acceptors that responded to the last poll, or `None` if this learner is not polling.
     pub asked: Option<NodeSet>,
-    /// Whether its timer for the next question runs.
+    /// Whether the timer for the next poll is running.
     pub wonders: bool,
-    /// Whether no ballot has come by since its last question.
+    /// Whether no ballot has been seen since the last poll.
     pub is_quiet: bool,
-    /// How often it has turned to a proposer.
+    /// How often this learner has requested a proposal, which selects the next proposer to ask.
     turn: u32,
 }
 
 impl Learner {
-    /// An acceptor has accepted.
+    /// Records that an acceptor has accepted a proposal.
     pub(super) fn hear(&mut self, from: ProcessId, vote: Vote) {
         let (_, acceptors) = self.heard.entry(vote.ballot).or_insert((vote.value, NodeSet::EMPTY));
         acceptors.insert(from);
@@ -44,12 +45,12 @@ impl Learner {
         }
     }
 
-    /// An acceptor that was asked has accepted nothing.
+    /// Records that a polled acceptor has accepted nothing.
     pub(super) fn on_nothing(&mut self, from: ProcessId) {
         self.asked = self.asked.map(|asked| asked.with(from));
     }
 
-    /// The ballot that most acceptors are known to have accepted, with their number.
+    /// Returns the proposal with the most known acceptances, and their number.
     pub fn leading(&self) -> Option<(Vote, u16)> {
         let votes = self.heard.iter().map(|(ballot, (value, acceptors))| {
             let vote = Vote { ballot: *ballot, value: *value };
@@ -60,7 +61,7 @@ impl Learner {
 }
 
 impl Node {
-    /// An acceptor has accepted: a quorum of them in the same ballot chooses its value.
+    /// Handles an `Accepted` message. A value is chosen once a quorum has accepted it in the same ballot.
     pub(super) fn on_accepted(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, vote: Vote) {
         self.count_accepted(from, vote);
         self.learner.asked = self.learner.asked.map(|asked| asked.with(from));
@@ -90,7 +91,7 @@ impl Node {
         }
     }
 
-    /// Knows what is chosen.
+    /// Records the chosen value, and responds to the waiting clients.
     fn decide(&mut self, cx: &mut Cx<'_, Paxos>, value: Proposal) {
         self.learner.decided = Some(value);
         self.learner.known.insert(cx.me());
@@ -100,7 +101,7 @@ impl Node {
         self.arm_tell(cx);
     }
 
-    /// Somebody knows what is chosen.
+    /// Handles another node's announcement of the chosen value.
     pub(super) fn on_chosen(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, value: Proposal, known: NodeSet) {
         if self.learner.decided.is_none() {
             let facts = [("value", Fact::Number(value.value)), ("from", Fact::Process(from))];
@@ -118,12 +119,13 @@ impl Node {
             // The sender does not know yet that this node knows.
             self.send_chosen(cx, NodeSet::of(from));
         } else if is_new_end && known != self.learner.known {
-            // The last acknowledgement: now everybody is told that all know, and nobody need ask or tell any more.
+            // This was the last acknowledgement. Telling every node that all have learned stops their polls and
+            // announcements.
             self.send_chosen(cx, self.roles.informed().collect::<NodeSet>().without(cx.me()));
         }
     }
 
-    /// Who is not known to know.
+    /// Returns the nodes that should learn the value but are not known to have.
     fn unknown(&self) -> NodeSet {
         self.roles.informed().collect::<NodeSet>() - self.learner.known
     }
@@ -135,7 +137,7 @@ impl Node {
         }
     }
 
-    /// Some are not known to know: tells them, until they acknowledge it.
+    /// Announces the chosen value again to the nodes that have not acknowledged it.
     pub(super) fn on_tell_timer(&mut self, cx: &mut Cx<'_, Paxos>) {
         if self.learner.decided.is_some() {
             self.tell_the_others(cx);
@@ -154,7 +156,7 @@ impl Node {
         }
     }
 
-    /// Has reason to think that something may be chosen: will ask, unless it learns it before.
+    /// Schedules a poll, because a value may be chosen. Learning the value cancels the poll.
     pub(super) fn wonder(&mut self, cx: &mut Cx<'_, Paxos>) {
         let is_concerned = self.roles.is_informed(cx.me()) && self.learner.decided.is_none();
         if is_concerned && !self.learner.wonders {
@@ -168,11 +170,11 @@ impl Node {
         cx.set_timer(Timer::Ask, repeat..=repeat.saturating_mul(2));
     }
 
-    /// Asks the acceptors, after a look at what the last question brought.
+    /// Evaluates the responses to the last poll, and polls the acceptors again if needed.
     pub(super) fn on_ask_timer(&mut self, cx: &mut Cx<'_, Paxos>) {
         let me = cx.me();
         if let Some(vote) = self.durable.accepted {
-            // Its own acceptor may have told another learner only.
+            // This node's own acceptor may have notified only the distinguished learner.
             self.on_accepted(cx, me, vote);
         }
         if self.learner.decided.is_some() {
@@ -180,7 +182,7 @@ impl Node {
         }
         let have_answered = self.learner.asked.is_some_and(|asked| asked.count() >= self.quorums.phase1);
         if have_answered && self.learner.heard.is_empty() {
-            // Whatever was chosen, one of these would have accepted it.
+            // If a value were chosen, one of these acceptors would have accepted it.
             (self.learner.asked, self.learner.wonders) = (None, false);
             return;
         }
@@ -196,8 +198,8 @@ impl Node {
         Self::arm_ask(cx);
     }
 
-    /// Something was accepted, but the answers do not tell whether it is chosen: "it can have a proposer issue a
-    /// proposal" (§2.3).
+    /// Requests a new ballot when the poll cannot determine whether an accepted value is chosen: the learner "can have
+    /// a proposer issue a proposal" (§2.3).
     fn have_proposed(&mut self, cx: &mut Cx<'_, Paxos>) {
         let me = cx.me();
         let to = if self.roles.is_proposer(me) {

@@ -1,20 +1,20 @@
-//! Ballots and votes, and what nodes send each other.
+//! Ballots, votes, and the messages between nodes.
 
 use crate::consensus::single_value::Proposal;
 use consistory_kernel::{NodeSet, ProcessId};
 
-/// The number of a proposal ("Paxos Made Simple", §2.2): ordered by round, then by proposer, so that no two proposers
-/// use the same.
+/// A proposal number ("Paxos Made Simple", §2.2). Ballots are ordered by round and then by proposer, so no two
+/// proposers share one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Ballot {
     /// The round, from 1.
     pub round: u32,
-    /// Whose ballot it is.
+    /// The proposer that owns the ballot.
     pub proposer: ProcessId,
 }
 
 impl Ballot {
-    /// Below every ballot: what an acceptor has promised that has promised nothing.
+    /// The ballot that is lower than every real one: an acceptor's initial promise.
     pub const NONE: Self = Self { round: 0, proposer: ProcessId(0) };
 }
 
@@ -33,56 +33,56 @@ pub struct Vote {
     pub value: Proposal,
 }
 
-/// What nodes send each other.
+/// A message between nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Message {
-    /// Phase 1: a proposer asks for a promise.
+    /// Phase 1a: a proposer requests a promise.
     Prepare {
         /// The proposer's ballot.
         ballot: Ballot,
     },
-    /// Phase 1: an acceptor promises to accept nothing below that ballot.
+    /// Phase 1b: an acceptor promises to accept no lower ballot.
     Promise {
         /// The ballot.
         ballot: Ballot,
-        /// The highest-numbered proposal that it has accepted.
+        /// The highest-numbered proposal that the acceptor has accepted.
         accepted: Option<Vote>,
     },
-    /// Phase 2: a proposer asks to accept.
+    /// Phase 2a: a proposer requests that a proposal be accepted.
     Accept(Vote),
-    /// Phase 2: an acceptor has accepted. It also answers [`Message::Ask`].
+    /// Phase 2b: an acceptor has accepted a proposal. Also the response to [`Message::Ask`].
     Accepted(Vote),
-    /// An acceptor has promised a higher ballot.
+    /// An acceptor rejects a ballot because it has promised a higher one.
     Nack {
-        /// The ballot that it refuses.
+        /// The rejected ballot.
         ballot: Ballot,
-        /// The ballot that it has promised.
+        /// The promised ballot.
         promised: Ballot,
     },
-    /// A learner asks an acceptor what it has accepted.
+    /// A learner polls an acceptor for its accepted proposal.
     Ask,
-    /// The acceptor has accepted nothing.
+    /// The response to [`Message::Ask`] from an acceptor that has accepted nothing.
     Nothing,
-    /// A learner that cannot tell what is chosen asks a proposer to issue a proposal.
+    /// A learner that cannot determine the chosen value asks a proposer to issue a proposal.
     Urge,
-    /// Somebody knows what is chosen.
+    /// Announces or acknowledges the chosen value.
     Chosen {
         /// The value.
         value: Proposal,
-        /// Who is known to know it.
+        /// The nodes known to have learned the value.
         known: NodeSet,
     },
-    /// A proposer hands its client's value to the distinguished proposer.
+    /// A proposer forwards its client's value to the distinguished proposer.
     Forward {
         /// The value.
         value: Proposal,
     },
-    /// A proposer tells the others that it is up.
+    /// A heartbeat between proposers.
     Alive,
 }
 
 impl Message {
-    /// The ballot that it belongs to.
+    /// Returns the ballot that the message belongs to, if any.
     pub fn ballot(&self) -> Option<Ballot> {
         match self {
             Self::Prepare { ballot } | Self::Promise { ballot, .. } | Self::Nack { ballot, .. } => Some(*ballot),
@@ -91,7 +91,7 @@ impl Message {
         }
     }
 
-    /// Bytes on the wire: a 20-byte frame, 6 bytes a ballot, 14 bytes a value, 2 bytes a set of nodes.
+    /// Returns the wire size in bytes: 20 for the frame, 6 per ballot, 14 per value and 2 per set of nodes.
     pub fn size(&self) -> u32 {
         match self {
             Self::Ask | Self::Nothing | Self::Urge | Self::Alive => 20,

@@ -1,12 +1,14 @@
-//! Basic Paxos, from Lamport, "Paxos Made Simple", 2001, §2; consensus on a single value.
+//! Basic Paxos, from Lamport, "Paxos Made Simple", 2001, §2: consensus on a single value.
 //!
-//! [`proposer`] holds the two phases, [`acceptor`] promises and accepted proposals, [`learner`] how the chosen value
-//! comes to be known, [`election`] the distinguished proposer, [`message`] ballots and messages, [`roles`] who does
-//! what and the quorums, which follow Howard, Malkhi and Spiegelman, "Flexible Paxos", 2016. What is on disk is as in
-//! §2.5 and in "The Part-Time Parliament", 1998. [`node`] puts a node together, [`properties`] judges it, [`mutants`]
-//! switches rules off, [`view`] draws. Added, because links may lose messages and the paper leaves it open: learners
-//! ask acceptors again, and whoever knows the chosen value tells those who are not known to know it. Not included: the
-//! sequence of instances of §3.
+//! - [`proposer`] runs the two phases, [`acceptor`] promises and accepts, and [`learner`] finds out the chosen value.
+//! - [`election`] selects the distinguished proposer.
+//! - [`message`] defines ballots and messages.
+//! - [`roles`] assigns roles and quorums, following Howard, Malkhi and Spiegelman, "Flexible Paxos", 2016.
+//! - [`node`] combines the roles. Its persistent state is as in §2.5 and in "The Part-Time Parliament", 1998.
+//! - [`properties`] checks a run, [`mutants`] disables rules, and [`view`] renders the cluster.
+//!
+//! The paper leaves message loss open, so two things are added: learners poll the acceptors, and a node that knows the
+//! chosen value announces it until the others acknowledge it. The sequence of instances of §3 is not included.
 
 mod acceptor;
 mod election;
@@ -34,43 +36,43 @@ use properties::{CHOSEN, Monitor};
 
 pub use Paxos as Registered;
 
-/// The protocol.
+/// The basic Paxos protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Paxos;
 
-/// Parameters, the same on every node. Those that say who does what are chosen before the run starts.
+/// Parameters, shared by all nodes. Those that assign roles are fixed for a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
     /// Whether every node has all roles.
     pub placement: Placement,
-    /// How many nodes only propose, where roles stand apart.
+    /// Number of dedicated proposers, with [`Placement::Apart`].
     pub proposers: u32,
-    /// How many nodes only learn, where roles stand apart; the others accept.
+    /// Number of dedicated learners, with [`Placement::Apart`]. The remaining nodes are acceptors.
     pub learners: u32,
-    /// How many acceptors make a quorum of phase 1; 0 for a majority.
+    /// The phase 1 quorum size; 0 for a majority.
     pub phase1_quorum: u32,
-    /// How many acceptors make a quorum of phase 2; 0 for a majority.
+    /// The phase 2 quorum size; 0 for a majority.
     pub phase2_quorum: u32,
-    /// Whom acceptors tell.
+    /// Which learners the acceptors notify.
     pub learning: Learning,
-    /// How long a proposer gives its ballot before it begins a higher one, in microseconds.
+    /// The range of the backoff before a proposer starts a higher ballot, in microseconds.
     pub retry: (Time, Time),
-    /// How that time is taken from its range.
+    /// How the backoff is taken from that range.
     pub backoff: Backoff,
-    /// Whether acceptors answer what they refuse.
+    /// Whether acceptors respond to rejected requests with a `Nack`.
     pub nacks: bool,
-    /// Whether only one proposer issues proposals, as long as it seems to be up.
+    /// Whether only a distinguished proposer issues proposals, as long as it appears to be up.
     pub distinguished: bool,
-    /// How often proposers tell each other that they are up, in microseconds.
+    /// The interval between the proposers' heartbeats, in microseconds.
     pub heartbeat: Time,
-    /// After how long without a heartbeat a proposer is taken to be down, in microseconds.
+    /// The failure detection timeout for proposers, in microseconds.
     pub suspect_after: Time,
-    /// How long a learner waits at least, and half of what it waits at most, before it asks acceptors or tells others
-    /// again, in microseconds.
+    /// The minimum interval at which a learner polls the acceptors or announces the chosen value, in microseconds. The
+    /// maximum is twice as long.
     pub repeat: Time,
 }
 
-/// Where the roles are.
+/// How roles are assigned to nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Placement {
     /// Every node is a proposer, an acceptor and a learner.
@@ -84,12 +86,12 @@ choices! { Placement {
     Apart = "apart", "paxos.placement.apart";
 } }
 
-/// How the chosen value comes to be known ("Paxos Made Simple", §2.3).
+/// How learners find out the chosen value ("Paxos Made Simple", §2.3).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Learning {
-    /// Acceptors tell all learners, and the proposer of the ballot.
+    /// Acceptors notify all learners and the ballot's proposer.
     All,
-    /// Acceptors tell one learner, which tells the others.
+    /// Acceptors notify a distinguished learner, which notifies the others.
     Distinguished,
 }
 
@@ -98,12 +100,12 @@ choices! { Learning {
     Distinguished = "distinguished", "paxos.learning.distinguished";
 } }
 
-/// How long proposers wait before they try again.
+/// How long a proposer waits before it retries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Backoff {
-    /// The least time of the range, always.
+    /// Always the minimum of the range.
     Fixed,
-    /// A time drawn from the range, each time anew.
+    /// A new random time from the range for each retry.
     Random,
 }
 
@@ -117,16 +119,17 @@ choices! { Backoff {
 pub enum Timer {
     /// The proposer's next ballot.
     Retry,
-    /// The learner's next question.
+    /// The learner's next poll of the acceptors.
     Ask,
-    /// The next time that somebody who knows tells the others.
+    /// The next announcement of the chosen value.
     Tell,
     /// The proposer's next heartbeat.
     Alive,
 }
 
 impl Config {
-    /// All roles on every node, majorities, and times that suit the default network.
+    /// Returns the default parameters: all roles on every node, majority quorums, and timeouts that suit the default
+    /// network.
     pub fn usual() -> Self {
         Self {
             placement: Placement::Together,

@@ -1,9 +1,9 @@
-//! Rules that can be switched off, each with the property that must then fail.
+//! Mutants: rules that can be disabled, each with the property that must then be violated.
 
 use crate::api::metadata::mutants;
 
 mutants! { "paxos.mutant." {
-    /// An acceptor does not write its promises to disk, and so forgets them when it restarts.
+    /// An acceptor does not persist its promises, and so forgets them on restart.
     ForgetPromise = "forget-promise" breaks "promise-kept",
     /// A proposer proposes its own value, whatever the promises report.
     IgnoreAccepted = "ignore-accepted" breaks "chosen-is-kept",
@@ -11,12 +11,12 @@ mutants! { "paxos.mutant." {
     PromiseBelow = "promise-below" breaks "promise-kept",
     /// The quorums of both phases are one acceptor short of a majority.
     NonIntersectingQuorums = "non-intersecting-quorums" breaks "agreement",
-    /// A learner counts acceptors that have accepted different ballots together.
+    /// A learner adds up acceptances from different ballots.
     CountAcrossBallots = "count-across-ballots" breaks "learned-was-chosen",
-    /// Proposers leave their own number out of their ballots, so that two of them use the same.
+    /// Proposers leave their id out of their ballots, so two of them can use the same ballot.
     SharedBallots = "shared-ballots" breaks "unique-ballots",
-    /// A proposer that is free to choose proposes 0, which nobody asked for.
+    /// A proposer that is free to choose a value proposes 0, which no client requested.
     InventValue = "invent-value" breaks "validity",
-    /// A learner takes for chosen whatever was accepted last, by whomever.
+    /// A learner treats the last value that any acceptor accepted as chosen.
     FollowTheLast = "follow-the-last" breaks "integrity",
 } }

@@ -1,4 +1,4 @@
-//! A node: what is on its disk, the parts that its roles are made of, and who handles which event.
+//! A node: its persistent state, the state of each of its roles, and the event dispatch.
 
 use super::election::Leadership;
 use super::learner::Learner;
@@ -10,7 +10,7 @@ use super::{Paxos, Timer};
 use crate::consensus::single_value::Proposal;
 use consistory_kernel::{Cx, Event, Fact, Map, Never, ProcessId, Storage};
 
-/// What survives a crash ("Paxos Made Simple", §2.5).
+/// Persistent state, which survives a crash ("Paxos Made Simple", §2.5).
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Durable {
     /// The highest round that this node has used as a proposer.
@@ -19,20 +19,20 @@ pub struct Durable {
     pub promised: Ballot,
     /// The proposal with the highest ballot that it has accepted.
     pub accepted: Option<Vote>,
-    /// How often it has booted: a learner that is back asks what it has missed.
+    /// The number of boots. A learner that has restarted polls for what it missed.
     pub life: u32,
 }
 
 /// A forced write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Write {
-    /// Another life begins.
+    /// Increments the boot count.
     Boot,
-    /// The proposer uses that round.
+    /// The proposer starts this round.
     Round(u32),
-    /// The acceptor promises to accept nothing below that ballot.
+    /// The acceptor promises to accept no lower ballot.
     Promise(Ballot),
-    /// The acceptor accepts, which is a promise too.
+    /// The acceptor accepts a proposal, which also promises its ballot.
     Accept(Vote),
 }
 
@@ -53,43 +53,43 @@ impl Storage for Durable {
     }
 }
 
-/// A running node: its copy of what is on disk, and what a crash ends.
+/// A running node: its copy of the persistent state, and the volatile state that a restart resets.
 #[derive(Clone, Debug, Hash)]
 pub struct Node {
-    /// What is on disk, as this node works with it.
+    /// The in-memory copy of the persistent state.
     pub durable: Durable,
-    /// Who does what.
+    /// The roles of all nodes.
     pub roles: Roles,
-    /// How many acceptors make a quorum.
+    /// The quorum sizes.
     pub quorums: Quorums,
-    /// Its ballots.
+    /// The proposer state.
     pub proposer: Proposer,
-    /// What it knows of what is accepted and chosen.
+    /// The learner state.
     pub learner: Learner,
-    /// Which proposers it takes to be up.
+    /// Tracks which proposers appear to be up.
     pub(super) leadership: Leadership,
-    /// What clients that wait for an answer have proposed here.
+    /// The proposals of the clients that are waiting for a response from this node.
     pub waiting: Map<ProcessId, Proposal>,
-    /// What its last step did, for those who judge it.
+    /// The events of the last step, for the monitor.
     pub did: Vec<Did>,
 }
 
-/// Something that a step did.
+/// An event of a step, reported to the monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Did {
-    /// Wrote to the disk.
+    /// The node wrote to disk.
     Wrote,
-    /// Heard of a value from a client.
+    /// The node received a client's proposal.
     Heard(Proposal),
-    /// Began a ballot.
+    /// The proposer started a ballot.
     Began,
-    /// Proposed a value that another ballot had brought.
+    /// The proposer adopted a value from another ballot.
     Adopted,
-    /// Refused to accept, because of a promise to a higher ballot.
+    /// The acceptor rejected a proposal because it had promised a higher ballot.
     Preempted,
-    /// Was told that its ballot is refused.
+    /// The proposer received a `Nack` for its ballot.
     Nacked,
-    /// Learned what is chosen and answered a client that waited, so many message delays after its request.
+    /// The node learned the chosen value and responded to a waiting client, this many message delays after the request.
     Answered(u16),
 }
 
@@ -160,7 +160,7 @@ impl Node {
         }
     }
 
-    /// Sends a message; one to the node itself is no message between nodes, and is handled at once.
+    /// Sends a message. A message to this node itself bypasses the network and is handled immediately.
     pub(super) fn tell(&mut self, cx: &mut Cx<'_, Paxos>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
@@ -169,7 +169,7 @@ impl Node {
         }
     }
 
-    /// Writes to stable storage, before this step tells anybody.
+    /// Applies a write, and persists it before this step's messages are sent.
     pub(super) fn save(&mut self, cx: &mut Cx<'_, Paxos>, write: Write) {
         self.durable.write(&write);
         let is_forgotten = matches!(write, Write::Promise(_)) && cx.is_off(Mutant::ForgetPromise);
@@ -180,17 +180,17 @@ impl Node {
     }
 }
 
-/// A ballot as facts of a note.
+/// Returns a ballot as a note's facts.
 pub(super) fn ballot_facts(ballot: Ballot) -> [(&'static str, Fact); 2] {
     [("round", Fact::Number(i64::from(ballot.round))), ("proposer", Fact::Process(ballot.proposer))]
 }
 
-/// Another ballot beside the first.
+/// Returns the facts for a second ballot in the same note.
 pub(super) fn other_ballot_facts(ballot: Ballot) -> [(&'static str, Fact); 2] {
     [("other_round", Fact::Number(i64::from(ballot.round))), ("other_proposer", Fact::Process(ballot.proposer))]
 }
 
-/// A proposal as facts of a note.
+/// Returns a proposal as a note's facts.
 pub(super) fn vote_facts(vote: Vote) -> [(&'static str, Fact); 3] {
     let [round, proposer] = ballot_facts(vote.ballot);
     [round, proposer, ("value", Fact::Number(vote.value.value))]

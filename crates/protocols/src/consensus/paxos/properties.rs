@@ -1,9 +1,11 @@
-//! What the protocol promises, judged after every step by what acceptors have promised and accepted.
+//! The protocol's properties, checked after every step against what the acceptors have promised and accepted.
 //!
-//! A value is chosen when a quorum of acceptors has accepted it in the same ballot, whether anybody knows it or not
-//! ("Paxos Made Simple", §2.2); the monitor sees that at once, and the picture reads it here. What a step has written
-//! is sure only once its node makes another step, or others have heard of it: a crash while the disk is busy undoes
-//! the write, and what the step would have sent. Until then a value may count as chosen, but nobody is judged by it.
+//! A value is chosen once a quorum of acceptors has accepted it in the same ballot, whether or not any node knows
+//! ("Paxos Made Simple", §2.2). The monitor sees this immediately, and the view reads it from here.
+//!
+//! A step's write is known to be durable only once the node takes another step or another node hears of it: a crash
+//! during the write undoes it, along with the step's messages. Until then a value may count as chosen, but no violation
+//! is based on it.
 
 use super::Paxos;
 use super::message::{Ballot, Vote};
@@ -15,7 +17,7 @@ use crate::consensus::single_value::{Consensus, Proposal, Rules, Standing};
 use consistory_kernel::{Chunks, Map, NodeSet, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 
-/// Quorums that do not intersect choose two values, by design of the parameters.
+/// Quorums configured not to intersect are expected to choose two values.
 const QUORUMS: Option<&str> = Some("paxos.beyond.quorums");
 
 properties! { "paxos.property." {
@@ -27,19 +29,19 @@ properties! { "paxos.property." {
     INTEGRITY = (single_value::integrity(QUORUMS));
     /// No acceptor accepts a ballot below one that it has promised (P1a).
     PROMISE_KEPT = always "promise-kept" from "Lamport 2001, P1a";
-    /// No proposal with a higher ballot than the chosen one is issued with another value (P2b).
+    /// No proposal with a ballot higher than the chosen one is issued with a different value (P2b).
     CHOSEN_IS_KEPT = always "chosen-is-kept" from "Lamport 2001, P2b", unless(QUORUMS);
     /// No ballot has two values: different proposals have different numbers (§2.2).
     UNIQUE_BALLOTS = always "unique-ballots" from "Lamport 2001, §2.2";
-    /// What a node takes for chosen is chosen (§2.3).
+    /// A node learns only a value that is actually chosen (§2.3).
     LEARNED_WAS_CHOSEN = always "learned-was-chosen" from "Lamport 2001, §2.3";
     /// A value is chosen.
     CHOSEN = sometimes "chosen" from "Lamport 2001, §2.2";
-    /// An acceptor refuses to accept, because a higher ballot was promised meanwhile (§2.4).
+    /// An acceptor rejects a proposal because it has since promised a higher ballot (§2.4).
     DUEL = sometimes "duel" from "Lamport 2001, §2.4", harmful(Harm::Setback);
-    /// A proposer proposes a value that another ballot had brought (P2c).
+    /// A proposer adopts a value from another ballot (P2c).
     VALUE_ADOPTED = sometimes "value-adopted" from "Lamport 2001, P2c";
-    /// A proposer is told that its ballot is refused.
+    /// A proposer receives a `Nack` for its ballot.
     NACK = sometimes "nack" from "Lamport 2001, §2.2";
     /// See [`crate::consensus::single_value::termination`].
     TERMINATION = (single_value::termination(None));
@@ -47,19 +49,19 @@ properties! { "paxos.property." {
 
 const RULES: Rules = Rules { agreement: AGREEMENT, validity: VALIDITY, integrity: INTEGRITY };
 
-/// As many ballots are remembered, the highest: an acceptor that has gone on to higher ones accepts no lower one.
+/// Maximum number of ballots tracked. The highest are kept, since an acceptor that has moved on accepts no lower one.
 const BALLOTS_MAX: usize = 64;
 
-/// What judges the properties along a run.
+/// Checks the properties during a run, and collects the metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    /// Who has learned what.
+    /// The value that each node has learned.
     pub consensus: Consensus,
     /// The value that was chosen first.
     pub chosen: Option<Chosen>,
-    /// How many ballots were begun.
+    /// Number of ballots started.
     pub ballots: u64,
-    /// Message delays from a client's request to the step in which its proposer learned, for each request that waited.
+    /// For each request that waited, the message delays until its proposer learned the chosen value.
     pub delays: Chunks<u64>,
     seen: Vec<Seen>,
     tallies: Map<Ballot, Tally>,
@@ -68,44 +70,44 @@ pub struct Monitor {
 /// A chosen value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Chosen {
-    /// In which ballot.
+    /// The ballot in which it was chosen.
     pub ballot: Ballot,
     /// The value.
     pub value: Proposal,
-    /// When, in microseconds.
+    /// When it was chosen, in microseconds.
     pub at: Time,
-    /// Whether no crash can undo it any more.
+    /// Whether a crash can no longer undo the choice.
     is_sure: bool,
 }
 
-/// A node as it was after its last step.
+/// A node's state after its last step.
 #[derive(Clone, Copy, Debug, Default, Hash)]
 struct Seen {
     is_up: bool,
-    /// The highest promise that is sure, over all lives.
+    /// The highest promise known to be durable, across all restarts.
     promised: Ballot,
-    /// A promise that its last step may still be writing.
+    /// A promise that the last step may still be writing.
     promising: Option<Ballot>,
-    /// What it has accepted last.
+    /// The last accepted proposal.
     accepted: Option<Vote>,
-    /// Its ballot as a proposer.
+    /// The proposer's current ballot.
     attempt: Option<Ballot>,
 }
 
-/// What is known of a ballot.
+/// The acceptances of one ballot.
 #[derive(Clone, Copy, Debug, Hash)]
 struct Tally {
     value: Proposal,
-    /// Whether its proposer has surely issued it.
+    /// Whether the proposer has certainly issued the proposal.
     is_issued: bool,
-    /// Who has surely accepted it.
+    /// The acceptors whose acceptance is known to be durable.
     sure: NodeSet,
-    /// Whose last step has accepted it.
+    /// The acceptors that accepted in their last step, and may still be writing.
     fresh: NodeSet,
 }
 
 impl Tally {
-    /// Whether its proposal was issued, as whatever somebody has accepted was.
+    /// Returns whether the proposal was issued, which any acceptance implies.
     fn is_proposed(&self) -> bool {
         self.is_issued || self.count() > 0
     }
@@ -116,14 +118,14 @@ impl Tally {
 }
 
 impl Observer<Paxos> for Monitor {
-    /// Judges the node that has just made a step.
+    /// Checks the node that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, Paxos>, ruling: &mut Ruling) {
         if self.seen.len() < world.nodes.len() {
             self.seen.resize(world.nodes.len(), Seen::default());
         }
         let (me, now) = (world.changed, world.time);
         let Some(node) = world.node() else {
-            // What its last step was writing may be gone, or not: its disk will tell.
+            // The last step's write may or may not be lost; the disk will show which on restart.
             let seen = &mut self.seen[me.index()];
             (seen.is_up, seen.promising, seen.attempt) = (false, None, None);
             self.consensus.observe(me, None, now, RULES, ruling);
@@ -145,7 +147,7 @@ impl Observer<Paxos> for Monitor {
 }
 
 impl Monitor {
-    /// What the step did, as far as it is only counted.
+    /// Records the step's events in the metrics and reachability properties.
     fn on_deeds(&mut self, node: &Node, now: Time, ruling: &mut Ruling) {
         for did in &node.did {
             match did {
@@ -160,7 +162,7 @@ impl Monitor {
         }
     }
 
-    /// What the node's step before this one has written is sure now; of a node that was down, what its disk has kept.
+    /// Marks the writes of the node's previous step as durable. After a restart, only those that are on its disk count.
     fn on_last_step(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut Ruling) {
         let is_back = !self.seen[me.index()].is_up;
         let kept = node.durable.accepted.map(|vote| vote.ballot);
@@ -189,7 +191,7 @@ impl Monitor {
         }
     }
 
-    /// Unique Ballots, of a proposer that asks to accept. A ballot that its last step had already begun is on its disk.
+    /// Checks Unique Ballots and P2b for a proposer in phase 2. A ballot that was started before this step is durable.
     fn on_attempt(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
         let attempt = node.proposer.attempt;
         let seen = &mut self.seen[me.index()];
@@ -206,12 +208,12 @@ impl Monitor {
         }
     }
 
-    /// Whether a proposal has the value that is surely chosen, or a ballot that is no higher.
+    /// Returns whether a proposal satisfies P2b: it has the durably chosen value, or its ballot is not higher.
     fn keeps_chosen(&self, ballot: Ballot, value: Proposal) -> bool {
         self.chosen.is_none_or(|chosen| ballot <= chosen.ballot || value == chosen.value || !chosen.is_sure)
     }
 
-    /// Promise Kept, and what else is wrong with a proposal that the node has just accepted.
+    /// Checks Promise Kept, P2b and Unique Ballots for a proposal that the node has just accepted.
     fn on_accepted(&mut self, me: ProcessId, node: &Node, has_written: bool, now: Time, ruling: &mut Ruling) {
         let seen = &mut self.seen[me.index()];
         let was_up = core::mem::replace(&mut seen.is_up, true);
@@ -240,7 +242,7 @@ impl Monitor {
         }
     }
 
-    /// What the node has heard from acceptors has left them, and so is on their disks.
+    /// Marks as durable the acceptances that this node has heard of, since acceptors send only after persisting.
     fn on_hearsay(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut Ruling) {
         for (ballot, (_, acceptors)) in &node.learner.heard {
             let told = acceptors.without(me);
@@ -253,7 +255,7 @@ impl Monitor {
         }
     }
 
-    /// Agreement, Validity and P2b, of a ballot that some acceptor more has surely accepted.
+    /// Checks Agreement, Validity and P2b for a ballot that has gained a durable acceptance.
     fn on_sure(&mut self, ballot: Ballot, node: &Node, now: Time, ruling: &mut Ruling) {
         let Some(tally) = self.tallies.get(&ballot).copied() else { return };
         if tally.sure.count() < node.quorums.phase2 {
@@ -285,7 +287,7 @@ impl Monitor {
         }
     }
 
-    /// What is known of a ballot, from now on at least that.
+    /// Returns a ballot's tally, creating it if needed.
     fn tally(&mut self, ballot: Ballot, value: Proposal) -> &mut Tally {
         let chosen = self.chosen.map(|chosen| chosen.ballot);
         if self.tallies.len() >= BALLOTS_MAX && !self.tallies.contains_key(&ballot) {
@@ -300,19 +302,19 @@ impl Monitor {
         })
     }
 
-    /// Whether a value is chosen: that which was chosen first, or, where things have gone wrong, any.
+    /// Returns whether `value` is chosen: either as the first value or, after a violation, as any other.
     fn was_chosen(&self, value: Proposal, node: &Node) -> bool {
         let is_first = self.chosen.is_some_and(|chosen| chosen.value == value);
         let has_quorum = |tally: &Tally| tally.value == value && tally.count() >= node.quorums.phase2;
         is_first || self.tallies.values().any(has_quorum)
     }
 
-    /// The acceptors that are known to have accepted a ballot, as it stands.
+    /// Returns the acceptors currently known to have accepted a ballot.
     pub(super) fn acceptors_of(&self, ballot: Ballot) -> NodeSet {
         self.tallies.get(&ballot).map_or(NodeSet::EMPTY, |tally| tally.sure | tally.fresh)
     }
 
-    /// The ballot that most acceptors have accepted, with its value.
+    /// Returns the proposal with the most acceptances.
     pub(super) fn leading(&self) -> Option<Vote> {
         let leading = self.tallies.iter().filter(|(_, tally)| tally.count() > 0);
         let leading = leading.max_by_key(|(ballot, tally)| (tally.count(), **ballot));

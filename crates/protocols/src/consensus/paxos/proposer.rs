@@ -1,4 +1,4 @@
-//! The proposer: the two phases of a ballot, and what follows one that got nowhere ("Paxos Made Simple", §2.2, §2.4).
+//! The proposer: the two phases of a ballot, and retries after a failed one ("Paxos Made Simple", §2.2, §2.4).
 
 use super::message::{Ballot, Message, Vote};
 use super::mutants::Mutant;
@@ -7,54 +7,54 @@ use super::{Backoff, Paxos, Timer};
 use crate::consensus::single_value::{Decided, Proposal, Propose};
 use consistory_kernel::{Answer, Cx, Fact, MarkKind, NodeSet, ProcessId, Request};
 
-/// What a node knows as a proposer.
+/// A node's proposer state.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Proposer {
-    /// What it proposes where it is free to: the first value that a client brought.
+    /// The value to propose if free to choose: the first one received from a client.
     pub own: Option<Proposal>,
-    /// The highest round that it has heard of.
+    /// The highest round seen.
     pub highest: u32,
-    /// Its ballot.
+    /// The current ballot.
     pub attempt: Option<Attempt>,
 }
 
-/// A ballot at its proposer.
+/// A proposer's ballot in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Attempt {
-    /// Its number.
+    /// The ballot number.
     pub ballot: Ballot,
-    /// How far it has come.
+    /// The ballot's current phase.
     pub phase: Phase,
 }
 
-/// How far a ballot has come.
+/// The phase of a ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Phase {
-    /// Waits for the promises of a quorum.
+    /// Phase 1: waiting for a quorum of promises.
     Prepare {
-        /// Who has promised.
+        /// The acceptors that have promised.
         promises: NodeSet,
         /// The highest-numbered proposal that the promises report.
         highest: Option<Vote>,
     },
-    /// Waits for a quorum to accept.
+    /// Phase 2: waiting for a quorum to accept.
     Accept {
         /// The value.
         value: Proposal,
-        /// The ballot that it was adopted from; none if the proposer was free to choose.
+        /// The ballot that the value was adopted from, or `None` if the proposer was free to choose.
         adopted: Option<Ballot>,
-        /// Who is known to have accepted.
+        /// The acceptors known to have accepted.
         accepted: NodeSet,
     },
-    /// Given up: some acceptor has promised a higher ballot.
+    /// Abandoned, because an acceptor has promised a higher ballot.
     Preempted {
-        /// That ballot.
+        /// The higher ballot.
         by: Ballot,
     },
 }
 
 impl Node {
-    /// A client proposes: it is told what is chosen, once that is known here.
+    /// Handles a client's proposal, and responds once this node has learned the chosen value.
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, Paxos>, request: &Request<Paxos>) {
         let Request { client, serial, op: Propose(value) } = *request;
         if !self.roles.is_proposer(cx.me()) {
@@ -79,7 +79,7 @@ impl Node {
         }
     }
 
-    /// Begins a ballot; where another proposer is the distinguished one, hands it the value instead.
+    /// Starts a ballot, or forwards the value if another node is the distinguished proposer.
     fn pursue(&mut self, cx: &mut Cx<'_, Paxos>) {
         let leader = self.distinguished_proposer(cx);
         if leader == cx.me() {
@@ -94,7 +94,7 @@ impl Node {
         Self::arm_retry(cx);
     }
 
-    /// Another proposer hands on its client's value.
+    /// Handles a value forwarded by another proposer.
     pub(super) fn on_forward(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, value: Proposal) {
         if let Some(decided) = self.learner.decided {
             self.tell(cx, from, Message::Chosen { value: decided, known: self.learner.known });
@@ -106,7 +106,7 @@ impl Node {
         }
     }
 
-    /// Somebody cannot tell what is chosen, and will learn it from a proposal of this node (§2.3).
+    /// Handles a learner's request to issue a proposal, from which it will learn the chosen value (§2.3).
     pub(super) fn on_urge(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId) {
         if let Some(decided) = self.learner.decided {
             self.tell(cx, from, Message::Chosen { value: decided, known: self.learner.known });
@@ -115,8 +115,8 @@ impl Node {
         }
     }
 
-    /// Phase 1, with a round that is higher than any that this node has used or heard of. It is on disk before anybody
-    /// hears of it, so that no ballot is used twice (§2.5).
+    /// Starts phase 1 with a round higher than any that this node has used or seen. The round is persisted before
+    /// `Prepare` is sent, so that no ballot is used twice (§2.5).
     pub(super) fn begin_ballot(&mut self, cx: &mut Cx<'_, Paxos>) {
         let round = self.durable.round.max(self.proposer.highest).saturating_add(1);
         self.save(cx, Write::Round(round));
@@ -133,7 +133,8 @@ impl Node {
         self.tell_acceptors(cx, Message::Prepare { ballot });
     }
 
-    /// Other acceptors first: what this node does as one may go on to the next phase at once.
+    /// Sends a message to all acceptors. This node's own comes last, because its response may start the next phase
+    /// immediately.
     fn tell_acceptors(&mut self, cx: &mut Cx<'_, Paxos>, message: Message) {
         let me = cx.me();
         for acceptor in self.roles.acceptors().filter(|acceptor| *acceptor != me) {
@@ -152,7 +153,7 @@ impl Node {
         }
     }
 
-    /// The ballot has got nowhere in its time: begins a higher one.
+    /// Retries with a higher ballot after the backoff has elapsed.
     pub(super) fn on_retry(&mut self, cx: &mut Cx<'_, Paxos>) {
         let wants = self.proposer.own.is_some() || self.proposer.attempt.is_some();
         if wants && self.learner.decided.is_none() {
@@ -160,7 +161,7 @@ impl Node {
         }
     }
 
-    /// Counts a promise. A quorum of them has told of every proposal that may be chosen below this ballot.
+    /// Counts a promise. A quorum of promises reports every proposal that may be chosen in a lower ballot.
     pub(super) fn on_promise(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot, told: Option<Vote>) {
         let quorum = self.quorums.phase1;
         let Some(attempt) = self.proposer.attempt.as_mut().filter(|attempt| attempt.ballot == ballot) else { return };
@@ -201,7 +202,7 @@ impl Node {
         self.tell_acceptors(cx, Message::Accept(vote));
     }
 
-    /// What to propose, and the ballot that it is adopted from; nothing if there is nothing to propose.
+    /// Returns the value to propose and the ballot it is adopted from, or `None` if there is no value.
     fn value_of(
         &self,
         cx: &Cx<'_, Paxos>,
@@ -213,7 +214,7 @@ impl Node {
             Some(_) if own.is_some() && cx.is_off(Mutant::IgnoreAccepted) => Some((own?, None)),
             Some(Vote { ballot: from, value }) => Some((value, Some(from))),
             None if own.is_some() && cx.is_off(Mutant::InventValue) => {
-                // Different in each ballot, or else nobody could tell one invention from another.
+                // The serial number differs per ballot, so that invented proposals can be told apart.
                 let invented = Proposal { serial: ballot.round, ..Proposal::of_nobody(0) };
                 Some((invented, None))
             }
@@ -221,7 +222,7 @@ impl Node {
         }
     }
 
-    /// An acceptor has promised a higher ballot: this one is given up, and the next will be higher still.
+    /// Handles a `Nack`: abandons the ballot, and makes the next one higher than the acceptor's promise.
     pub(super) fn on_nack(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot, promised: Ballot) {
         self.proposer.highest = self.proposer.highest.max(promised.round);
         let Some(attempt) = self.proposer.attempt.as_mut().filter(|attempt| attempt.ballot == ballot) else { return };
@@ -235,8 +236,7 @@ impl Node {
         cx.note("paxos.gives_up", &[("from", Fact::Process(from)), round, proposer, other_round, other_proposer]);
     }
 
-    /// Counts an acceptor that has accepted the present ballot; for the picture, as learners do the counting that
-    /// matters.
+    /// Counts an acceptance of the current ballot. This is only for display; learners decide what is chosen.
     pub(super) fn count_accepted(&mut self, from: ProcessId, vote: Vote) {
         let attempt = self.proposer.attempt.as_mut().filter(|attempt| attempt.ballot == vote.ballot);
         if let Some(Phase::Accept { accepted, .. }) = attempt.map(|attempt| &mut attempt.phase) {
@@ -244,7 +244,7 @@ impl Node {
         }
     }
 
-    /// The value is known: nothing is left to propose, and clients have their answers.
+    /// Stops proposing once the chosen value is known, and responds to the waiting clients.
     pub(super) fn end_proposals(&mut self, cx: &mut Cx<'_, Paxos>, decided: Proposal) {
         self.proposer.attempt = None;
         self.proposer.own = None;
@@ -259,7 +259,7 @@ impl Node {
     }
 }
 
-/// Tells a client what is chosen, and whether that is its own proposal.
+/// Responds to a client with the chosen value, and whether it is the client's own proposal.
 fn answer(cx: &mut Cx<'_, Paxos>, asked: Proposal, decided: Proposal) {
     let reply = Decided { value: decided.value, own: Some(decided == asked) };
     cx.reply(asked.client, asked.serial, Answer::Done(reply));

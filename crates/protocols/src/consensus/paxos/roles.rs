@@ -1,24 +1,23 @@
-//! Who is a proposer, an acceptor or a learner, and how many acceptors make a quorum.
+//! The assignment of proposers, acceptors and learners to nodes, and the quorum sizes.
 
 use super::{Config, Placement};
 use crate::api::spec::{Group, Names};
 use consistory_kernel::ProcessId;
 
-/// The roles of all nodes. Proposers have the lowest ids, then come acceptors, then learners; or every node is all
-/// three.
+/// The roles of all nodes. Either every node has all three, or proposers have the lowest ids, followed by acceptors and
+/// then learners.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Roles {
     nodes: u16,
-    /// How many nodes only propose; 0 where every node has all roles.
+    /// Number of dedicated proposers; 0 if every node has all roles.
     proposers: u16,
-    /// How many nodes only learn; 0 where every node has all roles.
+    /// Number of dedicated learners; 0 if every node has all roles.
     learners: u16,
 }
 
 impl Roles {
-    /// The roles under these parameters. Roles stand apart only if there are three nodes at least; then at least one
-    /// node has each role: too many proposers leave room for an acceptor and a learner, and too many learners for an
-    /// acceptor.
+    /// Assigns the roles. They are separated only with at least three nodes, and each role then gets at least one node:
+    /// first the proposer count and then the learner count is clamped to leave room.
     pub fn new(nodes: u16, config: &Config) -> Self {
         if config.placement == Placement::Together || nodes < 3 {
             return Self { nodes, proposers: 0, learners: 0 };
@@ -29,12 +28,12 @@ impl Roles {
         Self { nodes, proposers, learners }
     }
 
-    /// Whether every node has all roles.
+    /// Returns whether every node has all roles.
     pub fn are_together(self) -> bool {
         self.proposers == 0
     }
 
-    /// The nodes' names: `n1`, …, or `p1`, …, `a1`, …, `l1`, ….
+    /// Returns the node names: `n1`, …, or `p1`, …, `a1`, …, `l1`, ….
     pub fn names(self) -> Names {
         if self.are_together() {
             return Names::plain(self.nodes);
@@ -47,78 +46,78 @@ impl Roles {
         ])
     }
 
-    /// The proposers.
+    /// Returns the proposers.
     pub fn proposers(self) -> impl Iterator<Item = ProcessId> + Clone {
         let end = if self.are_together() { self.nodes } else { self.proposers };
         (0..end).map(ProcessId)
     }
 
-    /// The acceptors.
+    /// Returns the acceptors.
     pub fn acceptors(self) -> impl Iterator<Item = ProcessId> + Clone {
         (self.proposers..self.nodes - self.learners).map(ProcessId)
     }
 
-    /// The learners.
+    /// Returns the learners.
     pub fn learners(self) -> impl Iterator<Item = ProcessId> + Clone {
         let start = if self.are_together() { 0 } else { self.nodes - self.learners };
         (start..self.nodes).map(ProcessId)
     }
 
-    /// Those who are to know what is chosen: learners for its own sake, and proposers, who have clients to answer.
+    /// Returns the nodes that must learn the chosen value: the learners, and the proposers, which respond to clients.
     pub fn informed(self) -> impl Iterator<Item = ProcessId> + Clone {
         (0..self.nodes).map(ProcessId).filter(move |id| self.is_informed(*id))
     }
 
-    /// Whether a node proposes.
+    /// Returns whether a node is a proposer.
     pub fn is_proposer(self, id: ProcessId) -> bool {
         self.are_together() || id.0 < self.proposers
     }
 
-    /// Whether a node accepts.
+    /// Returns whether a node is an acceptor.
     pub fn is_acceptor(self, id: ProcessId) -> bool {
         (self.proposers..self.nodes - self.learners).contains(&id.0)
     }
 
-    /// Whether a node is to know what is chosen.
+    /// Returns whether a node must learn the chosen value.
     pub fn is_informed(self, id: ProcessId) -> bool {
         self.are_together() || !self.is_acceptor(id)
     }
 
-    /// The learner that tells the others ("Paxos Made Simple", §2.3).
+    /// Returns the learner that notifies the others ("Paxos Made Simple", §2.3).
     pub fn distinguished_learner(self) -> ProcessId {
         ProcessId(if self.are_together() { 0 } else { self.nodes - self.learners })
     }
 
-    /// Where a client that has asked somebody else is sent: clients spread over the proposers.
+    /// Returns the proposer to which a client is redirected. Clients are spread across the proposers.
     pub fn proposer_of(self, client: ProcessId) -> ProcessId {
         let proposers = if self.are_together() { self.nodes } else { self.proposers };
         ProcessId(client.0.saturating_sub(self.nodes) % proposers.max(1))
     }
 
-    /// A proposer by a number that may be larger than there are proposers.
+    /// Returns the proposer with index `turn`, modulo the number of proposers.
     pub fn proposer_by_turn(self, turn: u32) -> ProcessId {
         let proposers = u32::from(if self.are_together() { self.nodes } else { self.proposers }).max(1);
         ProcessId(u16::try_from(turn % proposers).unwrap_or(0))
     }
 
-    /// How many acceptors there are.
+    /// Returns the number of acceptors.
     pub fn acceptor_count(self) -> u16 {
         self.nodes - self.proposers - self.learners
     }
 }
 
-/// How many acceptors make a quorum of each phase.
+/// The quorum size of each phase.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Quorums {
-    /// Promises that a proposer needs.
+    /// Number of promises that a proposer needs.
     pub phase1: u16,
-    /// Acceptors that choose a value by accepting it in the same ballot.
+    /// Number of acceptances in one ballot that choose a value.
     pub phase2: u16,
 }
 
 impl Quorums {
-    /// The quorums under these parameters: majorities, unless told otherwise. Any sizes are safe of which the sum
-    /// exceeds the number of acceptors (Howard, Malkhi, Spiegelman, "Flexible Paxos", 2016, §4).
+    /// Returns the configured quorum sizes, which default to majorities. Any sizes whose sum exceeds the number of
+    /// acceptors are safe (Howard, Malkhi, Spiegelman, "Flexible Paxos", 2016, §4).
     pub fn new(roles: Roles, config: &Config) -> Self {
         let acceptors = roles.acceptor_count();
         let size = |wanted: u32| match u16::try_from(wanted).unwrap_or(u16::MAX) {
@@ -128,13 +127,13 @@ impl Quorums {
         Self { phase1: size(config.phase1_quorum), phase2: size(config.phase2_quorum) }
     }
 
-    /// Quorums one acceptor short of a majority, which need not share one.
+    /// Returns quorums one acceptor short of a majority, which need not intersect.
     pub fn too_small(roles: Roles) -> Self {
         let size = (majority(roles.acceptor_count()) - 1).max(1);
         Self { phase1: size, phase2: size }
     }
 
-    /// Whether every quorum of phase 1 shares an acceptor with every quorum of phase 2.
+    /// Returns whether every phase 1 quorum intersects every phase 2 quorum.
     pub fn intersect(self, roles: Roles) -> bool {
         self.phase1 + self.phase2 > roles.acceptor_count()
     }

@@ -1,4 +1,4 @@
-//! What the registry knows of Paxos: conditions, metrics.
+//! The registry entry of Paxos: defaults, conditions and metrics.
 
 use super::mutants::Mutant;
 use super::proposer::Phase;
@@ -18,13 +18,13 @@ impl Spec for Paxos {
 
     fn defaults() -> Setup<Self> {
         Setup {
-            // A client that asks a second proposer proposes the same there, which does no harm.
+            // A client that retries at another proposer proposes the same value there, which is harmless.
             policy: ClientPolicy { retry_after: 1_000 * MS, give_up_after: 4_000 * MS },
             ..calm_setup(5, Config::usual())
         }
     }
 
-    /// Quorums must intersect.
+    /// The guarantees hold only if the quorums intersect.
     fn promises(setup: &Setup<Self>) -> bool {
         let roles = Roles::new(setup.nodes, &setup.config);
         Quorums::new(roles, &setup.config).intersect(roles)
@@ -34,8 +34,9 @@ impl Spec for Paxos {
         Roles::new(nodes, config).names()
     }
 
-    /// `chosen`, `chosen 7`, `decided any`, `decided n1`, `decided all`, `preparing n1`, `accepting n1`, `preempted n1`,
-    /// `promised n1 2` (a round), `accepted n1 7`, `round 3`: of the nodes that are up, but for `chosen`.
+    /// Supports `chosen`, `chosen 7`, `decided any`, `decided n1`, `decided all`, `preparing n1`, `accepting n1`,
+    /// `preempted n1`, `promised n1 2` (a round), `accepted n1 7` and `round 3`. All but `chosen` consider only running
+    /// nodes.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
         let seen = world.observation(ProcessId(0));
         let names = names_of(world);

@@ -1,4 +1,4 @@
-//! Paxos on the kernel; random faults and mutants are tested in `crates/lab`.
+//! Paxos on the simulator. Random faults and mutants are tested in `crates/lab`.
 
 use super::message::{Ballot, Message, Vote};
 use super::properties::{AGREEMENT, CHOSEN_IS_KEPT, PROMISE_KEPT};
@@ -26,7 +26,7 @@ struct Run {
 }
 
 impl Run {
-    /// So many nodes with all roles, 10 ms apart.
+    /// Starts `nodes` nodes with all roles and a latency of 10 ms.
     fn new(nodes: u16) -> Self {
         Self::with(nodes, |_| {})
     }
@@ -54,7 +54,7 @@ impl Run {
         self.world.run_to(until, &mut self.journal);
     }
 
-    /// A client, numbered from 0, proposes at a node.
+    /// Has a client, numbered from 0, propose `value` at a node.
     fn propose(&mut self, client: u16, at: ProcessId, value: i64) {
         let client = ProcessId(self.world.node_count() + client);
         self.edit(&Edit::invoke(client, Propose(value), Some(at)));
@@ -69,7 +69,7 @@ impl Run {
         self.edit(&Edit::Restart(node));
     }
 
-    /// What each node has learned.
+    /// Returns the value that each node has learned.
     fn learned(&self) -> Vec<Option<i64>> {
         let ids = (0..self.world.node_count()).map(ProcessId);
         ids.map(|id| self.world.node(id)?.learner.decided.map(|value| value.value)).collect()
@@ -132,7 +132,7 @@ fn a_distinguished_learner_costs_one_delay_and_saves_messages() {
     assert!(to_one < to_all, "{to_one} messages, not fewer than {to_all}");
 }
 
-/// n1 dies when three have accepted its value, of which nobody is told.
+/// n1 crashes after a quorum has accepted its value, but before any node has learned it.
 #[test]
 fn the_next_proposer_adopts_what_may_be_chosen() {
     let mut run = Run::new(5);
@@ -154,7 +154,7 @@ fn the_next_proposer_adopts_what_may_be_chosen() {
     assert!(run.broken().is_empty());
 }
 
-/// As the scenarios, for longer.
+/// Runs the duelling proposers of the scenarios for longer.
 #[test]
 fn fixed_times_can_duel_for_ever_and_random_ones_do_not() {
     let duel = |backoff| {
@@ -178,7 +178,7 @@ fn fixed_times_can_duel_for_ever_and_random_ones_do_not() {
     assert!(run.broken().is_empty());
 }
 
-/// n1 has proposed 1 to nobody but itself, n2 has promised n3's ballot, and restarts before n1's proposal arrives.
+/// Only n1 has accepted its own proposal of 1. n2 promises n3's ballot, and restarts before n1's proposal arrives.
 fn with_a_late_proposal(mutants: u32) -> Run {
     let mut setup = Paxos::defaults();
     setup.nodes = 3;
@@ -212,7 +212,8 @@ fn a_promise_that_is_not_on_disk_does_not() {
     assert_eq!(run.broken(), [AGREEMENT, PROMISE_KEPT, CHOSEN_IS_KEPT]);
 }
 
-/// With a quorum of phase 1 of one, a proposer promises and accepts in a single step, which a busy disk can lose.
+/// With a phase 1 quorum of one, a proposer promises and accepts in a single step, which a crash during the write
+/// undoes.
 #[test]
 fn what_a_busy_disk_loses_was_not_accepted() {
     let mut run = Run::with(3, |config| (config.phase1_quorum, config.phase2_quorum) = (1, 3));
@@ -230,7 +231,7 @@ fn what_a_busy_disk_loses_was_not_accepted() {
     assert!(run.broken().is_empty());
 }
 
-/// Everybody has accepted, every message about it is lost, and the proposer is gone.
+/// All acceptors have accepted, but every `Accepted` is lost and the proposer has crashed.
 #[test]
 fn learners_ask_when_nobody_tells_them() {
     let mut run = Run::new(5);
@@ -246,7 +247,7 @@ fn learners_ask_when_nobody_tells_them() {
     assert_eq!(Paxos::metric(&run.world, 1), [1], "nobody had to propose");
 }
 
-/// Only n1 has accepted, in its own ballot, and nobody proposes any more: n1 proposes to find out.
+/// Only n1 has accepted, in its own ballot, and no proposer is active: n1 starts a ballot to learn the outcome.
 #[test]
 fn a_learner_that_cannot_tell_has_a_proposal_issued() {
     let mut setup = Paxos::defaults();

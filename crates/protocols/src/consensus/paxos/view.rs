@@ -1,4 +1,4 @@
-//! The picture: a node's card, the messages' glyphs, the inspector's fields.
+//! Rendering: node cards, message glyphs and inspector fields.
 
 use super::message::{Ballot, Message, Vote};
 use super::node::{Durable, Node};
@@ -126,7 +126,7 @@ impl Picture for Paxos {
     }
 }
 
-/// What a node does as a proposer; if nothing, what it is.
+/// Returns a card's role label: the proposer's current activity, or else the node's role.
 fn role(id: ProcessId, node: &Node) -> (&'static str, Emphasis) {
     let roles = node.roles;
     match node.proposer.attempt.map(|attempt| attempt.phase) {
@@ -142,7 +142,7 @@ fn role(id: ProcessId, node: &Node) -> (&'static str, Emphasis) {
     }
 }
 
-/// The ballot that a card shows: its proposer's, its acceptor's, or that of which its learner has heard most.
+/// Returns the ballot shown on a card: the proposer's, else the promised one, else the learner's leading one.
 fn ballot_of(node: &Node) -> Ballot {
     let heard = || node.learner.leading().map(|(vote, _)| vote.ballot);
     let promised = Some(node.durable.promised).filter(|promised| *promised > Ballot::NONE);
@@ -150,7 +150,7 @@ fn ballot_of(node: &Node) -> Ballot {
     attempt.or(promised).or_else(heard).unwrap_or(Ballot::NONE)
 }
 
-/// Ballots of a round have its tint.
+/// Returns a ballot's colour, which is that of its round.
 fn tone(ballot: Ballot) -> Tone {
     Tone::epoch(u64::from(ballot.round))
 }
@@ -160,7 +160,7 @@ fn ballot_text(ballot: Ballot) -> Text {
     text.with("proposer", Arg::Process(ballot.proposer))
 }
 
-/// The ballot in the corner of a card, which has little room.
+/// Returns the short form of a ballot, for the corner of a card.
 fn badge(ballot: Ballot) -> Text {
     let text = Text::key("paxos.badge").with("round", number(ballot.round));
     text.with("proposer", Arg::Process(ballot.proposer))
@@ -172,12 +172,12 @@ fn vote_text(vote: Vote) -> Text {
     text.with("proposer", Arg::Process(vote.ballot.proposer))
 }
 
-/// What an acceptor has accepted; solid once its node knows that it is chosen.
+/// Returns the cell that shows the accepted proposal. It is solid once the node has learned the chosen value.
 fn strip(accepted: Option<Vote>, is_chosen: bool) -> Strip {
     value_strip(accepted.map(|vote| (vote.value.value, tone(vote.ballot), vote_text(vote))), is_chosen)
 }
 
-/// The proposer's next ballot; else the learner's next question or announcement.
+/// Returns the timer shown on the card: the proposer's retry, or else the learner's next poll or announcement.
 fn timer(world: &World<Paxos>, id: ProcessId) -> Option<TimerArc> {
     let shown = world.timers(id).iter().filter(|armed| armed.timer != Timer::Alive);
     let armed = shown.min_by_key(|armed| (armed.timer != Timer::Retry, armed.fires_at))?;
@@ -193,7 +193,7 @@ fn timer_name(timer: Timer) -> &'static str {
     }
 }
 
-/// Promises or acceptances of the node's ballot; of a node that only listens, the acceptances that it has heard of.
+/// Returns the promise or accept count of the node's ballot or, without one, the acceptances known to its learner.
 fn dots(node: &Node) -> Option<Dots> {
     let total = node.roles.acceptor_count();
     let (have, quorum) = match node.proposer.attempt.map(|attempt| attempt.phase) {
@@ -205,7 +205,7 @@ fn dots(node: &Node) -> Option<Dots> {
     Some(Dots { have, quorum, total })
 }
 
-/// What a card has room for: what its node wants, and what is chosen, whether the node knows it or not.
+/// Returns the fields that fit on a card: the node's own value, and the chosen one, whether or not the node knows it.
 fn brief(world: &World<Paxos>, node: &Node) -> Vec<Field> {
     let own = node.proposer.own.map(|own| field("paxos.field.own", own.value));
     let chosen = world.monitor().chosen.map(|chosen| field("paxos.field.chosen", chosen.value.value));
@@ -213,7 +213,7 @@ fn brief(world: &World<Paxos>, node: &Node) -> Vec<Field> {
     own.into_iter().chain(chosen).chain(quorums).collect()
 }
 
-/// What the node has promised, accepted, wants and knows; and what is chosen, which it may not know.
+/// Returns the fields for the node's promise, accepted proposal, own value and learned value, and for the chosen value.
 fn facts(world: &World<Paxos>, id: ProcessId, node: &Node) -> Vec<Field> {
     let mut fields = Vec::new();
     if node.roles.is_acceptor(id) && node.durable.promised > Ballot::NONE {
@@ -233,7 +233,7 @@ fn facts(world: &World<Paxos>, id: ProcessId, node: &Node) -> Vec<Field> {
     fields
 }
 
-/// What is chosen, and who knows it: nobody can see this from inside.
+/// Returns a field with the chosen value and the nodes that have learned it, which no single node can observe.
 fn chosen(world: &World<Paxos>) -> Option<Field> {
     let chosen = world.monitor().chosen?;
     let names = names_of(world);
@@ -248,19 +248,19 @@ fn chosen(world: &World<Paxos>) -> Option<Field> {
     Some(text_field("paxos.field.chosen", text.with("value", Arg::Number(chosen.value.value))))
 }
 
-/// A promise that reports an accepted proposal has a sign.
+/// Returns the sign of a promise: a plus if it reports an accepted proposal.
 fn sign(reports: bool) -> Sign {
     if reports { Sign::Plus } else { Sign::None }
 }
 
-/// The sizes of the quorums, and that they do not intersect where they do not.
+/// Describes the quorum sizes, with a warning if they do not intersect.
 fn quorums_text(node: &Node) -> Text {
     let key = if node.quorums.intersect(node.roles) { "paxos.quorums" } else { "paxos.quorums.disjoint" };
     let text = Text::key(key).with("first", number(node.quorums.phase1)).with("second", number(node.quorums.phase2));
     text.with("total", number(node.roles.acceptor_count()))
 }
 
-/// A proposal, and whose it is.
+/// Returns the fields for a proposal's value and client.
 fn value_fields(value: Proposal) -> [Field; 2] {
     let client = if value.client == ProcessId(u16::MAX) { dash() } else { process_text(value.client) };
     [field("paxos.field.value", value.value), text_field("paxos.field.client", client)]

@@ -1,7 +1,8 @@
-//! Why nothing is chosen, why a proposer took the value that it proposes, why a ballot is refused, why a client waits.
+//! Explains why no value is chosen, why a proposer picked its value, why a ballot is rejected, and why a client is
+//! waiting.
 //!
-//! The answers look at the whole world, as no node can. That one reaches another means that both directions of the link
-//! work and that the other runs; chance and latency are left out.
+//! Explanations use global state that no node has. A node is reachable if it is running and the link works in both
+//! directions; random loss and latency are ignored.
 
 use super::message::{Ballot, Vote};
 use super::node::{Durable, Node};
@@ -14,13 +15,13 @@ use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
 use core::iter::once;
 
-/// Where the rules stand.
+/// Citations for the rules.
 const PHASES: &str = "Lamport 2001, §2.2";
 const LEARNING: &str = "Lamport 2001, §2.3";
 const PROGRESS: &str = "Lamport 2001, §2.4";
 const MEMORY: &str = "Lamport 2001, §2.5";
 
-/// The answers to a question about the world as it stands; none where there is no such thing.
+/// Explains the subject's current state. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<Paxos>, subject: Subject) -> Vec<Why> {
     match subject {
         Subject::Node(id) => of_node(world, id),
@@ -48,7 +49,7 @@ fn of_node(world: &World<Paxos>, id: ProcessId) -> Vec<Why> {
     answers
 }
 
-/// What is on a disk.
+/// Describes the contents of a disk.
 fn remembered(id: ProcessId, disk: &Durable) -> Text {
     let text = match disk.accepted {
         Some(vote) => with_vote(about("paxos.why.disk.accepted", id), vote),
@@ -57,7 +58,7 @@ fn remembered(id: ProcessId, disk: &Durable) -> Text {
     with_other(text, disk.promised)
 }
 
-/// Why a proposer's ballot has not come further; nothing if it proposes nothing.
+/// Explains the progress of a proposer's ballot. Returns `None` if the node has nothing to propose.
 fn proposes(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
     let Some(attempt) = node.proposer.attempt else { return waits(world, id, node) };
     let ballot = attempt.ballot;
@@ -86,7 +87,7 @@ fn proposes(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
     Some(answer(claim, sized(node, rule), source, facts))
 }
 
-/// Why a proposer with a value has no ballot: another one proposes.
+/// Explains why a proposer with a value has no ballot: it has forwarded the value to the distinguished proposer.
 fn waits(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
     let own = node.proposer.own?;
     let facts = next_ballot(world, id).into_iter().collect();
@@ -94,7 +95,7 @@ fn waits(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
     Some(answer(claim, Text::key("paxos.why.rule.distinguished"), PROGRESS, facts))
 }
 
-/// Who has answered a ballot, who will not, who cannot, and whether a quorum still can.
+/// Describes which acceptors have responded, will reject or are unreachable, and whether a quorum is still possible.
 fn progress(
     world: &World<Paxos>,
     id: ProcessId,
@@ -123,13 +124,13 @@ fn progress(
     facts
 }
 
-/// When a proposer tries again.
+/// Describes when a proposer will retry.
 fn next_ballot(world: &World<Paxos>, id: ProcessId) -> Option<Text> {
     let armed = world.timers(id).iter().find(|armed| armed.timer == Timer::Retry)?;
     Some(about("paxos.why.tries_again", id).with("time", Arg::Time(armed.fires_at)))
 }
 
-/// What a node knows of what is chosen; nothing of a node that need not know.
+/// Explains whether a node has learned the chosen value. Returns `None` for a node that is only an acceptor.
 fn learned(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
     if !node.roles.is_informed(id) {
         return None;
@@ -149,7 +150,7 @@ fn learned(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
     Some(answer(about("paxos.why.does_not_know", id), rule, LEARNING, facts))
 }
 
-/// What an acceptor refuses, and what it would report.
+/// Explains which ballots an acceptor rejects, and which proposal it would report.
 fn accepts(id: ProcessId, disk: &Durable) -> Why {
     let facts = vec![match disk.accepted {
         Some(vote) => with_vote(about("paxos.why.reports", id), vote),
@@ -162,7 +163,7 @@ fn accepts(id: ProcessId, disk: &Durable) -> Why {
     answer(with_ballot(claim, disk.promised), rule, PHASES, facts)
 }
 
-/// Whether a value is chosen, and what speaks for and against it.
+/// Explains whether a value is chosen.
 fn choice(world: &World<Paxos>) -> Why {
     let monitor = world.monitor();
     let Some(node) = alive(world).map(|(_, node)| node).next() else {
@@ -199,7 +200,7 @@ fn choice(world: &World<Paxos>) -> Why {
     answer(Text::key("paxos.why.nothing_chosen"), rule, PHASES, facts)
 }
 
-/// Why an acceptor holds what it has accepted.
+/// Explains an acceptor's accepted proposal.
 fn of_vote(world: &World<Paxos>, id: ProcessId) -> Option<Why> {
     let vote = world.node(id).map_or_else(|| world.disk(id)?.accepted, |node| node.durable.accepted)?;
     let acceptors: Vec<ProcessId> = world.monitor().acceptors_of(vote.ballot).nodes().collect();
@@ -219,7 +220,7 @@ fn of_vote(world: &World<Paxos>, id: ProcessId) -> Option<Why> {
     Some(answer(claim, Text::key("paxos.why.rule.promise"), PHASES, facts))
 }
 
-/// Why a client has no answer; nothing if it waits for none.
+/// Explains why a client has no response. Returns nothing if it is not waiting for one.
 fn of_operation(world: &World<Paxos>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (since, mut facts) = (waiting.since, waiting.facts.clone());
@@ -239,7 +240,7 @@ fn with_ballot(text: Text, ballot: Ballot) -> Text {
     text.with("round", number(ballot.round)).with("proposer", Arg::Process(ballot.proposer))
 }
 
-/// Another ballot beside the first.
+/// Adds a second ballot to a text.
 fn with_other(text: Text, ballot: Ballot) -> Text {
     text.with("other_round", number(ballot.round)).with("other_proposer", Arg::Process(ballot.proposer))
 }
@@ -248,7 +249,7 @@ fn with_vote(text: Text, vote: Vote) -> Text {
     with_ballot(text, vote.ballot).with("value", Arg::Number(vote.value.value))
 }
 
-/// A text with the sizes of the quorums.
+/// Returns a text with the quorum sizes as arguments.
 fn sized(node: &Node, key: &'static str) -> Text {
     let text = Text::key(key).with("first", number(node.quorums.phase1)).with("second", number(node.quorums.phase2));
     text.with("total", number(node.roles.acceptor_count()))

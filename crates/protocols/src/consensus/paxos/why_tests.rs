@@ -1,4 +1,4 @@
-//! Situations of ballots, promises and clients, and why they are as they are.
+//! Tests of the explanations for ballots, promises and clients.
 
 use super::why::why;
 use super::{Config, Paxos, Placement};
@@ -118,7 +118,7 @@ fn a_value_is_chosen_and_comes_to_be_known() {
     assert_eq!(said(&choice, "known_to", "nodes"), names("n1, n2, n3, n4, n5"));
 }
 
-/// n5 begins a higher ballot while the proposal of n1 is under way.
+/// n5 starts a higher ballot while n1's proposal is in flight.
 #[test]
 fn a_ballot_is_refused_and_given_up() {
     let mut run = Run::at(25);

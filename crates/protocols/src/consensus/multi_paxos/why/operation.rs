@@ -1,4 +1,4 @@
-//! Why a client has no answer yet.
+//! Explains why a client has no response yet.
 
 use super::seen::{SEQUENCES, ahead, log_of};
 use super::slot::{Held, choice};
@@ -11,7 +11,7 @@ use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
 use core::iter::once;
 
-/// Why a client has no answer; nothing if it waits for none.
+/// Explains why a client has no response. Returns nothing if it is not waiting for one.
 pub(super) fn answers(world: &World<MultiPaxos>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
@@ -35,12 +35,12 @@ pub(super) fn answers(world: &World<MultiPaxos>, client: ProcessId) -> Vec<Why> 
     once(first).chain(blocked).collect()
 }
 
-/// What keeps a node from serving a client.
+/// Describes what prevents `target` from serving the client.
 fn unserved(world: &World<MultiPaxos>, client: ProcessId, target: ProcessId) -> Vec<Text> {
     let stops = obstacles(world, client, &[target]);
     let Some(node) = world.node(target).filter(|_| stops.is_empty()) else { return stops };
     if node.is_leader() {
-        // It may be a leader that does not know that a higher ballot has begun.
+        // The leader may not know yet that a higher ballot has started.
         return ahead(world, node.promised).into_iter().collect();
     }
     let text = match node.leader {
@@ -50,7 +50,7 @@ fn unserved(world: &World<MultiPaxos>, client: ProcessId, target: ProcessId) -> 
     vec![text.with("client", Arg::Process(client))]
 }
 
-/// The leader at which an operation waits for the window, and that the window is full.
+/// If the operation is queued at the leader, returns the leader and an explanation of its full window.
 fn queued(world: &World<MultiPaxos>, client: ProcessId, serial: u32) -> Option<(ProcessId, Why)> {
     let (leader, node) = replicated_log::leader(world)?;
     let kept = node.leading()?;
@@ -59,20 +59,20 @@ fn queued(world: &World<MultiPaxos>, client: ProcessId, serial: u32) -> Option<(
     Some((leader, answer(claim, window_rule(world), SEQUENCES, vec![window(world, leader, node, kept)])))
 }
 
-/// The slot that everything after it waits for, at a leader.
+/// Explains the leader's first unchosen slot, which blocks all later ones.
 fn first_open(world: &World<MultiPaxos>, leader: ProcessId) -> Option<Why> {
     let slot = world.node(leader)?.log.prefix() + 1;
     Held::find(world, leader, slot).map(|held| choice(&held))
 }
 
-/// Why an operation that has its slot is not applied: its slot is not chosen, or an earlier one is not.
+/// Explains why an operation in the log is not applied: its slot or an earlier one is not chosen.
 fn waits(world: &World<MultiPaxos>, held: &Held<'_>) -> Vec<Why> {
     let applied = world.node(held.at).map_or(0, |node| node.applied);
     let earlier = Held::find(world, held.at, applied + 1).filter(|first| first.slot < held.slot);
     once(choice(held)).chain(earlier.map(|first| choice(&first))).collect()
 }
 
-/// The slot that holds an operation: in the leader's log, else where the client asks, else anywhere.
+/// Finds the slot of an operation: in the leader's log, else in that of the client's target, else in any log.
 fn placed(world: &World<MultiPaxos>, client: ProcessId, target: ProcessId, serial: u32) -> Option<Held<'_>> {
     let leader = replicated_log::leader(world).map(|(id, _)| id);
     let mut order = leader.into_iter().chain([target]).chain(nodes(world));

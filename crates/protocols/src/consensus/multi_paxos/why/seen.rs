@@ -1,4 +1,4 @@
-//! What the answers look at, and how they put it: nodes, leaders, leases, obstacles, numbers.
+//! Lookups and text fragments that the explanations share.
 
 use crate::blocks::replicated_log::{Majorities, quorum};
 use crate::blocks::why::{about, alive, armed, clock, is_off, number, obstacle};
@@ -11,7 +11,7 @@ use crate::consensus::multi_paxos::{MultiPaxos, Timer};
 use consistory_kernel::{ArmedTimer, ProcessId, World};
 use consistory_scene::{Arg, Text};
 
-/// Where the rules stand: choosing and learning one value, progress, stable storage, sequences of values, leases.
+/// Citations for the rules: choosing and learning a value, progress, stable storage, sequences of values, leases.
 pub(super) const CHOOSING: &str = "Lamport 2001, §2.2";
 pub(super) const LEARNING: &str = "Lamport 2001, §2.3";
 pub(super) const PROGRESS: &str = "Lamport 2001, §2.4";
@@ -19,23 +19,23 @@ pub(super) const STORAGE: &str = "Lamport 2001, §2.5";
 pub(super) const SEQUENCES: &str = "Lamport 2001, §3";
 pub(super) const LEASES: &str = "Chandra et al. 2007, §5.2";
 
-/// The log of a node; of one that is down, what its disk has.
+/// Returns a node's log, from its disk if the node is down.
 pub(super) fn log_of(world: &World<MultiPaxos>, id: ProcessId) -> Option<&Log> {
     world.node(id).map(|node| &node.log).or_else(|| world.disk(id).map(|disk| &disk.log))
 }
 
-/// The election timeout that is still to come.
+/// Returns a node's pending election timer.
 pub(super) fn election(world: &World<MultiPaxos>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
     armed(world, id, Timer::Election)
 }
 
-/// As `Node::has_lease`, seen from outside, and now rather than at the node's last step.
+/// Mirrors `Node::has_lease`, using the node's current clock rather than the reading from its last step.
 pub(super) fn has_lease(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> bool {
     let ignores_expiry = node.is_leader() && is_off(world, Mutant::IgnoreLeaseExpiry);
     world.config().lease > 0 && (ignores_expiry || node.holds_lease(quorum(world), clock(world, id)))
 }
 
-/// Why a node promises no ballot to anybody now, if that is so.
+/// Describes the lease that prevents a node from promising a new ballot, if there is one.
 pub(super) fn bond(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Text> {
     if has_lease(world, id, node) {
         return Some(about("multi-paxos.why.holds_lease", id));
@@ -44,24 +44,24 @@ pub(super) fn bond(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Opt
     Some(about("multi-paxos.why.bound", id).with("time", until))
 }
 
-/// Why a node that hears a ballot does not promise it, by the rules of `Node::on_prepare` in their order.
+/// Returns why `peer` would not promise `ballot`, checking the rules of `Node::on_prepare` in order.
 pub(super) fn refusal(world: &World<MultiPaxos>, ballot: Ballot, peer: ProcessId) -> Option<Text> {
     let node = world.node(peer)?;
     if node.promised > ballot { Some(has_promised(peer, node.promised)) } else { bond(world, peer, node) }
 }
 
-/// Whether a node that can be reached accepts what the leader of a ballot proposes.
+/// Returns whether `peer` is reachable from the leader and would accept its proposals in `ballot`.
 pub(super) fn accepts(world: &World<MultiPaxos>, leader: ProcessId, ballot: Ballot, peer: ProcessId) -> bool {
     let is_willing = |node: &Node| node.promised <= ballot || is_off(world, Mutant::AcceptLowerBallot);
     obstacle(world, leader, peer).is_none() && world.node(peer).is_some_and(is_willing)
 }
 
-/// The ballot that a node has promised.
+/// Describes the ballot that a node has promised.
 pub(super) fn has_promised(id: ProcessId, ballot: Ballot) -> Text {
     about("multi-paxos.why.has_promised", id).with("ballot", in_words(ballot))
 }
 
-/// Whoever has promised a higher ballot; a leader rather than others.
+/// Describes a node that has promised a higher ballot, preferring a leader.
 pub(super) fn ahead(world: &World<MultiPaxos>, ballot: Ballot) -> Option<Text> {
     let higher = alive(world).filter(|(_, node)| node.promised > ballot);
     let (other, node) = higher.max_by_key(|(_, node)| (node.is_leader(), node.promised))?;
@@ -69,12 +69,12 @@ pub(super) fn ahead(world: &World<MultiPaxos>, ballot: Ballot) -> Option<Text> {
     Some(about(key, other).with("ballot", in_words(node.promised)))
 }
 
-/// A ballot in full, in a sentence.
+/// Returns the full form of a ballot as a text argument.
 pub(super) fn in_words(ballot: Ballot) -> Arg {
     Arg::Text(Box::new(ballot_text(ballot)))
 }
 
-/// Up to where a node knows everything to be chosen.
+/// Describes the end of a node's chosen prefix.
 pub(super) fn knows_up_to(id: ProcessId, log: &Log) -> Text {
     about("multi-paxos.why.knows_up_to", id).with("slot", number(log.prefix()))
 }

@@ -1,4 +1,4 @@
-//! Why a slot of a log is chosen or not, and applied or not.
+//! Explains whether a log slot is chosen and applied.
 
 use super::seen::{CHOOSING, LEARNING, SEQUENCES, accepts, has_promised, in_words, knows_up_to, log_of};
 use crate::blocks::replicated_log;
@@ -11,7 +11,7 @@ use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
 use core::iter::once;
 
-/// A slot as one node has it.
+/// A slot with an accepted proposal in one node's log.
 #[derive(Clone, Copy)]
 pub(super) struct Held<'a> {
     world: &'a World<MultiPaxos>,
@@ -31,7 +31,7 @@ impl<'a> Held<'a> {
         about(key, self.at).with("slot", number(self.slot)).with("ballot", in_words(self.proposal.ballot))
     }
 
-    /// Which nodes have the same value there.
+    /// Describes the nodes that have the same value in this slot.
     fn copies(&self) -> Text {
         let has_it = |id: &ProcessId| {
             let held = log_of(self.world, *id).and_then(|log| log.proposal(self.slot));
@@ -43,7 +43,7 @@ impl<'a> Held<'a> {
     }
 }
 
-/// Whether a slot is chosen, and whether its node has applied it.
+/// Explains whether a slot is chosen, and whether its node has applied it.
 pub(super) fn answers(world: &World<MultiPaxos>, id: ProcessId, slot: u32) -> Vec<Why> {
     let Some(log) = log_of(world, id).filter(|_| slot > 0) else { return Vec::new() };
     let first = match Held::find(world, id, slot) {
@@ -53,7 +53,7 @@ pub(super) fn answers(world: &World<MultiPaxos>, id: ProcessId, slot: u32) -> Ve
     once(first).chain(world.node(id).map(|node| application(id, slot, node))).collect()
 }
 
-/// Why a node has nothing in a slot.
+/// Explains why a node has no proposal in a slot.
 fn hole(world: &World<MultiPaxos>, id: ProcessId, slot: u32, log: &Log) -> Why {
     let has_something = |peer: &ProcessId| log_of(world, *peer).is_some_and(|log| log.proposal(slot).is_some());
     let holders: Vec<ProcessId> = nodes(world).filter(has_something).collect();
@@ -74,7 +74,7 @@ fn hole(world: &World<MultiPaxos>, id: ProcessId, slot: u32, log: &Log) -> Why {
     answer(about(key, id).with("slot", number(slot)), Text::key(rule), SEQUENCES, facts)
 }
 
-/// That a leader has not come to a slot yet.
+/// Describes the leader's next free slot, if it has not reached `slot` yet.
 fn next_slot(leader: ProcessId, node: &Node, slot: u32) -> Option<Text> {
     let next = node.leading()?.next;
     (slot >= next).then(|| about("multi-paxos.why.next_slot", leader).with("next", number(next)))
@@ -96,7 +96,7 @@ fn application(id: ProcessId, slot: u32, node: &Node) -> Why {
     answer(claim, Text::key("multi-paxos.why.rule.apply"), SEQUENCES, facts)
 }
 
-/// Whether a slot is chosen: as its node knows, as another knows, or not as far as anybody knows.
+/// Explains whether a slot is chosen, and whether its own node or only another one knows that.
 pub(super) fn choice(held: &Held<'_>) -> Why {
     if held.is_chosen {
         let rule = sized(held.world, "multi-paxos.why.rule.chosen");
@@ -108,7 +108,7 @@ pub(super) fn choice(held: &Held<'_>) -> Why {
     }
 }
 
-/// Another node knows what is chosen in the slot.
+/// Explains a slot that only another node knows to be chosen.
 fn unheard(held: &Held<'_>, other: ProcessId, informed: &Node) -> Why {
     let world = held.world;
     let chosen = informed.log.proposal(held.slot);
@@ -130,7 +130,7 @@ fn unheard(held: &Held<'_>, other: ProcessId, informed: &Node) -> Why {
     answer(held.text(key), Text::key("multi-paxos.why.rule.learn"), LEARNING, facts)
 }
 
-/// As far as anybody knows, nothing is chosen in the slot.
+/// Explains a slot that no node knows to be chosen.
 fn open(held: &Held<'_>) -> Why {
     let mut facts = vec![held.copies()];
     match replicated_log::leader(held.world) {
@@ -141,7 +141,7 @@ fn open(held: &Held<'_>) -> Why {
     answer(held.text("multi-paxos.why.unchosen"), rule, CHOOSING, facts)
 }
 
-/// What a leader lacks to have a slot chosen: who has accepted its proposal, and what keeps the others.
+/// Describes what a leader needs to get a slot chosen: which nodes have accepted, and why the others have not.
 fn missing(held: &Held<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
     let world = held.world;
     let Some(accepted) = node.leading().and_then(|leading: &Leading| leading.flight.get(&held.slot)) else {

@@ -16,5 +16,7 @@ pub mod numbers;
 pub mod register;
 pub mod replica_table;
 pub mod replicated_log;
+#[cfg(test)]
+pub(crate) mod testing;
 pub mod versions;
 pub mod why;

@@ -7,66 +7,39 @@ use super::{Backoff, Config, Learning, Paxos, Placement};
 use crate::api::message_style::Looks;
 use crate::api::scene_builder::scene_of;
 use crate::api::spec::{ClientOp, Spec};
+use crate::blocks::testing::{N1, N2, N3, Run};
 use crate::consensus::single_value::{Proposal, Propose};
-use consistory_kernel::{
-    ClientPolicy, DiskFate, Edit, Journal, Latency, MS, MessageAct, Moment, NodeSet, Payload, ProcessId, Protocol,
-    Setup, StepId, World,
-};
-
-const N1: ProcessId = ProcessId(0);
-const N2: ProcessId = ProcessId(1);
-const N3: ProcessId = ProcessId(2);
+use consistory_kernel::{ClientPolicy, DiskFate, Edit, MS, MessageAct, NodeSet, Payload, ProcessId, Protocol};
 
 /// The kind of [`Message::Accept`].
 const ACCEPT: Option<u8> = Some(2);
 
-struct Run {
-    world: World<Paxos>,
-    journal: Journal,
+/// Starts `nodes` nodes with all roles and a latency of 10 ms.
+fn start(nodes: u16) -> Run<Paxos> {
+    start_with(nodes, |_| {})
 }
 
-impl Run {
-    /// Starts `nodes` nodes with all roles and a latency of 10 ms.
-    fn new(nodes: u16) -> Self {
-        Self::with(nodes, |_| {})
-    }
-
-    fn with(nodes: u16, change: impl FnOnce(&mut Config)) -> Self {
-        let mut setup = Paxos::defaults();
+fn start_with(nodes: u16, configure: impl FnOnce(&mut Config)) -> Run<Paxos> {
+    Run::<Paxos>::with(|setup| {
         setup.nodes = nodes;
-        setup.network.latency = Latency::Constant(10 * MS);
-        change(&mut setup.config);
-        Self::of(&setup)
-    }
+        configure(&mut setup.config);
+    })
+}
 
-    fn of(setup: &Setup<Paxos>) -> Self {
-        let mut journal = Journal::from_step(StepId(0));
-        let world = World::new(setup, &mut journal).expect("a setup that can run");
-        Self { world, journal }
-    }
-
-    fn edit(&mut self, edit: &Edit) {
-        self.world.apply(edit, &mut self.journal).expect("an edit that can be made");
-    }
-
-    fn wait(&mut self, time: u64) {
-        let until = Moment::after(self.world.time() + time);
-        self.world.run_to(until, &mut self.journal);
-    }
-
+impl Run<Paxos> {
     /// Has a client, numbered from 0, propose `value` at a node.
     fn propose(&mut self, client: u16, at: ProcessId, value: i64) {
         let client = ProcessId(self.world.node_count() + client);
-        self.edit(&Edit::invoke(client, Propose(value), Some(at)));
+        self.apply(&Edit::invoke(client, Propose(value), Some(at)));
     }
 
     fn drop_accept(&mut self, from: ProcessId, to: ProcessId) {
-        self.edit(&Edit::NextMessage { from, to, kind: ACCEPT, act: MessageAct::Drop });
+        self.apply(&Edit::NextMessage { from, to, kind: ACCEPT, act: MessageAct::Drop });
     }
 
     fn bounce(&mut self, node: ProcessId) {
-        self.edit(&Edit::Crash(node, DiskFate::Kept));
-        self.edit(&Edit::Restart(node));
+        self.apply(&Edit::Crash(node, DiskFate::Kept));
+        self.apply(&Edit::Restart(node));
     }
 
     /// Returns the value that each node has learned.
@@ -78,50 +51,40 @@ impl Run {
     fn chosen(&self) -> Option<i64> {
         self.world.monitor().chosen.map(|chosen| chosen.value.value)
     }
-
-    fn broken(&self) -> Vec<u8> {
-        let mut broken: Vec<u8> = self.world.findings().iter().map(|finding| finding.property).collect();
-        broken.sort_unstable();
-        broken
-    }
-
-    fn so(&self, words: &[&str]) -> bool {
-        Paxos::condition(&self.world, words).expect("a condition")
-    }
 }
 
 /// Request at 10 ms, accepted at 40 ms, learned at 50 ms.
 #[test]
 fn a_value_is_chosen_in_one_round_and_learned_after_four_delays() {
     for nodes in [1, 2, 3, 5] {
-        let mut run = Run::new(nodes);
+        let mut run = start(nodes);
         run.propose(0, N1, 7);
-        run.wait(100 * MS);
+        run.run_for(100 * MS);
         assert_eq!(run.chosen(), Some(7));
         assert_eq!(run.learned(), vec![Some(7); usize::from(nodes)]);
         let delays = if nodes == 1 { 0 } else { 4 };
         assert_eq!(Paxos::metric(&run.world, 2), [delays]);
         assert_eq!(Paxos::metric(&run.world, 1), [1]);
         assert_eq!(run.world.counters().operations_ok, 1);
-        assert!(run.broken().is_empty());
+        assert!(run.violations().is_empty());
     }
 }
 
 #[test]
 fn stable_storage_is_written_once_a_promise_and_once_an_acceptance() {
-    let mut run = Run::new(5);
+    let mut run = start(5);
     let boots = run.world.counters().forced_writes;
     run.propose(0, N1, 7);
-    run.wait(100 * MS);
+    run.run_for(100 * MS);
     assert_eq!(run.world.counters().forced_writes - boots, 1 + 5 + 5);
 }
 
 #[test]
 fn a_distinguished_learner_costs_one_delay_and_saves_messages() {
     let messages = |learning| {
-        let mut run = Run::with(5, |config| config.learning = learning);
+        let mut run = start_with(5, |config| config.learning = learning);
         run.propose(0, N2, 7);
-        run.wait(100 * MS);
+        run.run_for(100 * MS);
         assert_eq!(run.learned(), [Some(7); 5]);
         (run.world.counters().messages, Paxos::metric(&run.world, 2))
     };
@@ -135,67 +98,66 @@ fn a_distinguished_learner_costs_one_delay_and_saves_messages() {
 /// n1 crashes after a quorum has accepted its value, but before any node has learned it.
 #[test]
 fn the_next_proposer_adopts_what_may_be_chosen() {
-    let mut run = Run::new(5);
+    let mut run = start(5);
     run.propose(0, N1, 1);
-    run.wait(40 * MS);
-    assert_eq!((run.chosen(), run.so(&["decided", "any"])), (Some(1), false));
-    run.edit(&Edit::Crash(N1, DiskFate::Kept));
-    run.edit(&Edit::Partition((1..5).map(|id| vec![ProcessId(id)]).collect()));
-    run.wait(15 * MS);
-    run.edit(&Edit::Heal);
+    run.run_for(40 * MS);
+    assert_eq!((run.chosen(), run.holds("decided any")), (Some(1), false));
+    run.apply(&Edit::Crash(N1, DiskFate::Kept));
+    run.apply(&Edit::Partition((1..5).map(|id| vec![ProcessId(id)]).collect()));
+    run.run_for(15 * MS);
+    run.apply(&Edit::Heal);
     run.propose(1, ProcessId(4), 2);
-    run.wait(100 * MS);
+    run.run_for(100 * MS);
     assert_eq!(run.learned(), [None, Some(1), Some(1), Some(1), Some(1)]);
-    assert!(run.so(&["accepted", "n5", "1"]));
-    run.edit(&Edit::Restart(N1));
-    run.wait(1_000 * MS);
+    assert!(run.holds("accepted n5 1"));
+    run.apply(&Edit::Restart(N1));
+    run.run_for(1_000 * MS);
     assert_eq!(run.learned(), [Some(1); 5]);
     assert!(Paxos::eventually(&run.world, usize::from(super::properties::TERMINATION)));
-    assert!(run.broken().is_empty());
+    assert!(run.violations().is_empty());
 }
 
 /// Runs the duelling proposers of the scenarios for longer.
 #[test]
 fn fixed_times_can_duel_for_ever_and_random_ones_do_not() {
     let duel = |backoff| {
-        let mut run = Run::with(6, |config| {
+        let mut run = start_with(6, |config| {
             config.placement = Placement::Apart;
             config.learners = 1;
             config.retry = (36 * MS, 72 * MS);
             config.backoff = backoff;
         });
         run.propose(0, N1, 1);
-        run.wait(18 * MS);
+        run.run_for(18 * MS);
         run.propose(1, N2, 2);
-        run.wait(3_000 * MS);
+        run.run_for(3_000 * MS);
         run
     };
     let run = duel(Backoff::Fixed);
     assert_eq!(run.chosen(), None);
-    assert!(run.so(&["round", "80"]), "{:?}", Paxos::metric(&run.world, 1));
+    assert!(run.holds("round 80"), "{:?}", Paxos::metric(&run.world, 1));
     let run = duel(Backoff::Random);
-    assert!(run.chosen().is_some() && run.so(&["decided", "all"]));
-    assert!(run.broken().is_empty());
+    assert!(run.chosen().is_some() && run.holds("decided all"));
+    assert!(run.violations().is_empty());
 }
 
 /// Only n1 has accepted its own proposal of 1. n2 promises n3's ballot, and restarts before n1's proposal arrives.
-fn with_a_late_proposal(mutants: u32) -> Run {
-    let mut setup = Paxos::defaults();
-    setup.nodes = 3;
-    setup.network.latency = Latency::Constant(10 * MS);
-    setup.mutants = mutants;
-    let mut run = Run::of(&setup);
-    run.edit(&Edit::NextMessage { from: N1, to: N2, kind: ACCEPT, act: MessageAct::Hold });
+fn with_a_late_proposal(mutants: u32) -> Run<Paxos> {
+    let mut run = Run::<Paxos>::with(|setup| {
+        setup.nodes = 3;
+        setup.mutants = mutants;
+    });
+    run.apply(&Edit::NextMessage { from: N1, to: N2, kind: ACCEPT, act: MessageAct::Hold });
     run.propose(0, N1, 1);
-    run.wait(25 * MS);
-    run.edit(&Edit::Cut(N1, N3));
-    run.wait(5 * MS);
+    run.run_for(25 * MS);
+    run.apply(&Edit::Cut(N1, N3));
+    run.run_for(5 * MS);
     run.propose(1, N3, 2);
-    run.wait(20 * MS);
-    assert!(run.so(&["promised", "n2", "2"]));
+    run.run_for(20 * MS);
+    assert!(run.holds("promised n2 2"));
     run.bounce(N2);
-    run.edit(&Edit::NextMessage { from: N1, to: N2, kind: ACCEPT, act: MessageAct::Release });
-    run.wait(60 * MS);
+    run.apply(&Edit::NextMessage { from: N1, to: N2, kind: ACCEPT, act: MessageAct::Release });
+    run.run_for(60 * MS);
     run
 }
 
@@ -203,46 +165,46 @@ fn with_a_late_proposal(mutants: u32) -> Run {
 fn a_promise_survives_a_restart() {
     let run = with_a_late_proposal(0);
     assert_eq!(run.chosen(), Some(2));
-    assert!(run.broken().is_empty());
+    assert!(run.violations().is_empty());
 }
 
 #[test]
 fn a_promise_that_is_not_on_disk_does_not() {
     let run = with_a_late_proposal(1 << u8::from(super::mutants::Mutant::ForgetPromise));
-    assert_eq!(run.broken(), [AGREEMENT, PROMISE_KEPT, CHOSEN_IS_KEPT]);
+    assert_eq!(run.violations(), [AGREEMENT, PROMISE_KEPT, CHOSEN_IS_KEPT]);
 }
 
 /// With a phase 1 quorum of one, a proposer promises and accepts in a single step, which a crash during the write
 /// undoes.
 #[test]
 fn what_a_busy_disk_loses_was_not_accepted() {
-    let mut run = Run::with(3, |config| (config.phase1_quorum, config.phase2_quorum) = (1, 3));
-    run.edit(&Edit::SlowDisk(N1, 50 * MS));
+    let mut run = start_with(3, |config| (config.phase1_quorum, config.phase2_quorum) = (1, 3));
+    run.apply(&Edit::SlowDisk(N1, 50 * MS));
     run.propose(0, N1, 1);
-    run.wait(20 * MS);
-    assert!(run.so(&["accepted", "n1", "1"]));
-    run.edit(&Edit::Crash(N1, DiskFate::Kept));
-    run.edit(&Edit::SlowDisk(N1, 0));
-    run.edit(&Edit::Restart(N1));
+    run.run_for(20 * MS);
+    assert!(run.holds("accepted n1 1"));
+    run.apply(&Edit::Crash(N1, DiskFate::Kept));
+    run.apply(&Edit::SlowDisk(N1, 0));
+    run.apply(&Edit::Restart(N1));
     run.propose(1, N1, 2);
-    run.wait(200 * MS);
+    run.run_for(200 * MS);
     assert_eq!(run.chosen(), Some(2));
     assert_eq!(run.learned(), [Some(2); 3]);
-    assert!(run.broken().is_empty());
+    assert!(run.violations().is_empty());
 }
 
 /// All acceptors have accepted, but every `Accepted` is lost and the proposer has crashed.
 #[test]
 fn learners_ask_when_nobody_tells_them() {
-    let mut run = Run::new(5);
+    let mut run = start(5);
     run.propose(0, N1, 7);
-    run.wait(40 * MS);
-    run.edit(&Edit::Partition((0..5).map(|id| vec![ProcessId(id)]).collect()));
-    run.wait(15 * MS);
-    run.edit(&Edit::Crash(N1, DiskFate::Kept));
-    run.edit(&Edit::Heal);
+    run.run_for(40 * MS);
+    run.apply(&Edit::Partition((0..5).map(|id| vec![ProcessId(id)]).collect()));
+    run.run_for(15 * MS);
+    run.apply(&Edit::Crash(N1, DiskFate::Kept));
+    run.apply(&Edit::Heal);
     assert_eq!(run.learned(), [None; 5]);
-    run.wait(900 * MS);
+    run.run_for(900 * MS);
     assert_eq!(run.learned(), [None, Some(7), Some(7), Some(7), Some(7)]);
     assert_eq!(Paxos::metric(&run.world, 1), [1], "nobody had to propose");
 }
@@ -250,27 +212,26 @@ fn learners_ask_when_nobody_tells_them() {
 /// Only n1 has accepted, in its own ballot, and no proposer is active: n1 starts a ballot to learn the outcome.
 #[test]
 fn a_learner_that_cannot_tell_has_a_proposal_issued() {
-    let mut setup = Paxos::defaults();
-    setup.nodes = 3;
-    setup.network.latency = Latency::Constant(10 * MS);
-    setup.policy = ClientPolicy { retry_after: 60_000 * MS, give_up_after: 60_000 * MS };
-    let mut run = Run::of(&setup);
+    let mut run = Run::<Paxos>::with(|setup| {
+        setup.nodes = 3;
+        setup.policy = ClientPolicy { retry_after: 60_000 * MS, give_up_after: 60_000 * MS };
+    });
     run.drop_accept(N1, N2);
     run.drop_accept(N1, N3);
     run.propose(0, N1, 7);
-    run.wait(35 * MS);
+    run.run_for(35 * MS);
     run.bounce(N1);
     assert_eq!(run.chosen(), None);
-    run.wait(3_000 * MS);
+    run.run_for(3_000 * MS);
     assert_eq!((run.chosen(), run.learned()), (Some(7), vec![Some(7); 3]));
-    assert!(run.broken().is_empty());
+    assert!(run.violations().is_empty());
 }
 
 #[test]
 fn a_cluster_that_has_nothing_to_decide_comes_to_rest() {
-    let mut run = Run::new(3);
+    let mut run = start(3);
     run.bounce(N2);
-    run.wait(5_000 * MS);
+    run.run_for(5_000 * MS);
     assert!(run.world.timers(N2).is_empty());
     assert!(run.world.next_time().is_none());
     let has_ended = Paxos::eventually(&run.world, usize::from(super::properties::TERMINATION));
@@ -283,12 +244,12 @@ fn lost_and_repeated_messages_do_no_harm() {
         let mut setup = Paxos::defaults();
         setup.seed = seed;
         (setup.network.loss, setup.network.duplicate) = (300_000, 300_000);
-        let mut run = Run::of(&setup);
+        let mut run = Run::new(&setup);
         run.propose(0, N1, 1);
         run.propose(1, N3, 2);
-        run.wait(20_000 * MS);
-        assert!(run.so(&["decided", "all"]), "seed {seed}: {:?}", run.learned());
-        assert!(run.broken().is_empty(), "seed {seed}");
+        run.run_for(20_000 * MS);
+        assert!(run.holds("decided all"), "seed {seed}: {:?}", run.learned());
+        assert!(run.violations().is_empty(), "seed {seed}");
     }
 }
 
@@ -355,12 +316,13 @@ fn parameters_and_messages_are_described() {
 
 #[test]
 fn every_card_shows_what_is_chosen() {
-    let mut run = Run::new(5);
+    let mut run = start(5);
     run.propose(0, N1, 7);
-    run.wait(30 * MS);
-    let dots = |run: &Run, id| scene_of(&run.world).card(id).expect("a card").dots.map(|dots| (dots.have, dots.quorum));
+    run.run_for(30 * MS);
+    let dots =
+        |run: &Run<Paxos>, id| scene_of(&run.world).card(id).expect("a card").dots.map(|dots| (dots.have, dots.quorum));
     assert_eq!(dots(&run, N1), Some((1, 3)), "its own acceptance");
-    run.wait(10 * MS);
+    run.run_for(10 * MS);
     let shown = |field: &consistory_scene::Field| field.name.key == "paxos.field.chosen";
     let scene = scene_of(&run.world);
     assert!(scene.cards.iter().all(|card| card.fields.iter().any(shown)));

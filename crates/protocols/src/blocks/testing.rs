@@ -1,0 +1,144 @@
+//! The harness of the protocols' unit tests: a simulated run, and accessors for the explanations that it gives.
+
+use crate::api::spec::{ClientOp, Spec};
+use crate::api::words;
+use consistory_kernel::{Edit, Journal, Latency, MS, Moment, ProcessId, Setup, StepId, StepRecord, Time, World};
+use consistory_scene::{Arg, Subject, Text, Why};
+
+pub(crate) const N1: ProcessId = ProcessId(0);
+pub(crate) const N2: ProcessId = ProcessId(1);
+pub(crate) const N3: ProcessId = ProcessId(2);
+pub(crate) const N4: ProcessId = ProcessId(3);
+pub(crate) const N5: ProcessId = ProcessId(4);
+
+/// A run of a protocol, with the journal of its steps.
+pub(crate) struct Run<P: Spec> {
+    pub(crate) world: World<P>,
+    journal: Journal,
+}
+
+impl<P: Spec> Run<P> {
+    /// Starts a run with exactly this setup.
+    pub(crate) fn new(setup: &Setup<P>) -> Self {
+        let mut journal = Journal::from_step(StepId(0));
+        let world = World::new(setup, &mut journal).expect("the setup is valid");
+        Self { world, journal }
+    }
+
+    /// Starts a run with the protocol's defaults and a constant latency of 10 ms, as adjusted by `configure`.
+    pub(crate) fn with(configure: impl FnOnce(&mut Setup<P>)) -> Self {
+        let mut setup = P::defaults();
+        setup.network.latency = Latency::Constant(10 * MS);
+        configure(&mut setup);
+        Self::new(&setup)
+    }
+
+    /// Applies an edit at the current time.
+    pub(crate) fn apply(&mut self, edit: &Edit) {
+        self.world.apply(edit, &mut self.journal).expect("the edit applies to the current state");
+    }
+
+    /// Has `client` send an operation, written as in a scenario, to `target`.
+    pub(crate) fn invoke(&mut self, client: ProcessId, op: &str, target: ProcessId) {
+        let op = P::Op::parse(op).expect("the operation parses");
+        self.apply(&Edit::invoke(client, op, Some(target)));
+    }
+
+    /// Processes all events up to and including `time`, in microseconds.
+    pub(crate) fn run_until(&mut self, time: Time) {
+        self.world.run_to(Moment::after(time), &mut self.journal);
+    }
+
+    /// Processes all events of the next `duration` microseconds.
+    pub(crate) fn run_for(&mut self, duration: Time) {
+        self.run_until(self.world.time() + duration);
+    }
+
+    /// Returns the state of a node, which must be up.
+    pub(crate) fn node(&self, id: ProcessId) -> &P::Node {
+        self.world.node(id).expect("the node is up")
+    }
+
+    /// Evaluates a condition, written as in a scenario.
+    pub(crate) fn holds(&self, condition: &str) -> bool {
+        let words: Vec<&str> = condition.split(' ').collect();
+        P::condition(&self.world, &words).expect("the condition parses")
+    }
+
+    /// Returns the indices of the violated properties, sorted.
+    pub(crate) fn violations(&self) -> Vec<u8> {
+        let mut properties: Vec<u8> = self.world.findings().iter().map(|finding| finding.property).collect();
+        properties.sort_unstable();
+        properties
+    }
+
+    /// Returns the explanations of a subject, of which there must be exactly `COUNT`.
+    pub(crate) fn explain<const COUNT: usize>(&self, subject: Subject) -> [Why; COUNT] {
+        P::why(&self.world, subject).try_into().unwrap_or_else(|found| panic!("{subject:?}: not {COUNT}: {found:?}"))
+    }
+
+    /// Returns the step since which an explanation has held.
+    pub(crate) fn since(&self, why: &Why) -> &StepRecord {
+        why.since.and_then(|step| self.journal.step(step)).expect("the explanation refers to a step of the run")
+    }
+
+    /// Asserts that the explanations of every process, its operation and its entries `1..=entries` are translated.
+    pub(crate) fn assert_explanations_translated(&self, entries: u64) {
+        for id in self.world.process_ids() {
+            let entries = (1..=entries).map(|index| Subject::Entry(id, index));
+            for subject in entries.chain([Subject::Node(id), Subject::Operation(id)]) {
+                for Why { claim, rule, facts, .. } in P::why(&self.world, subject) {
+                    facts.iter().chain([&claim, &rule]).for_each(assert_translated);
+                }
+            }
+        }
+    }
+}
+
+/// Reads the translation keys of explanations, without the first of these prefixes that matches. A key that matches
+/// none fails the test; the empty prefix matches every key.
+#[derive(Clone, Copy)]
+pub(crate) struct Keys(pub(crate) &'static [&'static str]);
+
+impl Keys {
+    /// Returns the key of the claim.
+    pub(crate) fn claim(self, why: &Why) -> &'static str {
+        self.strip(why.claim.key)
+    }
+
+    /// Returns the keys of the facts, in order.
+    pub(crate) fn facts(self, why: &Why) -> Vec<&'static str> {
+        why.facts.iter().map(|fact| self.strip(fact.key)).collect()
+    }
+
+    /// Returns the argument `name` of the first fact with this key.
+    pub(crate) fn arg(self, why: &Why, key: &str, name: &str) -> Arg {
+        let fact = why.facts.iter().find(|fact| self.strip(fact.key) == key).expect("a fact has the key");
+        let (_, arg) = fact.args.iter().find(|(other, _)| *other == name).expect("the fact has the argument");
+        arg.clone()
+    }
+
+    fn strip(self, key: &'static str) -> &'static str {
+        self.0.iter().find_map(|prefix| key.strip_prefix(prefix)).unwrap_or_else(|| panic!("unexpected key {key}"))
+    }
+}
+
+/// Returns the argument for a number.
+pub(crate) fn number(value: i64) -> Arg {
+    Arg::Number(value)
+}
+
+/// Returns the argument for a list of node names, such as `n1, n2`.
+pub(crate) fn names(names: &str) -> Arg {
+    Arg::Plain(names.to_owned())
+}
+
+/// Asserts that a text has a template in both languages, and an argument for each placeholder.
+pub(crate) fn assert_translated(text: &Text) {
+    for language in ["en", "zh"] {
+        let template = words::template(language, text.key).unwrap_or_else(|| panic!("{}: {language}", text.key));
+        for (placeholder, _) in template.split("%{").skip(1).filter_map(|rest| rest.split_once('}')) {
+            assert!(text.args.iter().any(|(name, _)| *name == placeholder), "{}: {placeholder}", text.key);
+        }
+    }
+}

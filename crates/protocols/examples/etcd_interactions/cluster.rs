@@ -2,7 +2,7 @@
 //! it.
 
 use crate::Fallible;
-use crate::record::{Aspect, Command, numbers};
+use crate::testdata::{Aspect, Command, numbers};
 use consistory_kernel::{
     Body, Edit, Journal, Latency, MS, MessageAct, MessageId, Moment, NodeSet, Order, ProcessId, Protocol, Setting,
     Time, World,
@@ -76,7 +76,7 @@ impl Cluster {
         Ok(cluster)
     }
 
-    pub(crate) fn perform(&mut self, command: &Command<'_>) -> Fallible<()> {
+    pub(crate) fn execute(&mut self, command: &Command<'_>) -> Fallible<()> {
         self.received.clear();
         match (command.verb, &command.numbers()[..]) {
             ("add-nodes", [count]) => self.added += count,
@@ -117,19 +117,19 @@ impl Cluster {
     }
 
     /// Formats one aspect of a server's state as etcd's files do.
-    pub(crate) fn shows(&self, number: u16, aspect: Aspect) -> Fallible<String> {
+    pub(crate) fn format_aspect(&self, number: u16, aspect: Aspect) -> Fallible<String> {
         let node = self.node(number)?;
         let (log, members) = (&node.durable.log, node.members_at(node.commit));
         let name = |id: Option<ProcessId>| id.map_or(0, |id| id.0 + 1).to_string();
         let entry = |index| format!("{}/{}", log.term(index).unwrap_or(0), self.base + index);
-        let set = |before: &str, these: NodeSet| {
-            let listed: Vec<_> = these.nodes().map(Some).map(name).collect();
-            if these.is_empty() { String::new() } else { format!("{before}({})", listed.join(" ")) }
+        let set = |before: &str, servers: NodeSet| {
+            let listed: Vec<_> = servers.nodes().map(Some).map(name).collect();
+            if servers.is_empty() { String::new() } else { format!("{before}({})", listed.join(" ")) }
         };
         Ok(match aspect {
             Aspect::Role => match node.role {
                 Role::Follower => "follower",
-                Role::Candidate { .. } if node.is_trying() => "precandidate",
+                Role::Candidate { .. } if node.is_pre_candidate() => "precandidate",
                 Role::Candidate { .. } => "candidate",
                 Role::Leader(_) => "leader",
             }
@@ -144,7 +144,7 @@ impl Cluster {
                 set("voters=", members.voters) + &set("&&", members.outgoing) + &set(" learners=", members.learners)
             }
             Aspect::Votes => if members.voting().contains(id(number)) { "(Voter)" } else { "(Non-Voter)" }.to_owned(),
-            Aspect::Match(of) => match node.office().and_then(|office| office.progress.get(id(of).index())) {
+            Aspect::Match(peer) => match node.leader_state().and_then(|state| state.progress.get(id(peer).index())) {
                 Some(known) if known.matched > 0 => (self.base + known.matched).to_string(),
                 _ => "0".to_owned(),
             },
@@ -161,11 +161,11 @@ impl Cluster {
 
     fn apply(&mut self, edit: &Edit) -> Fallible<()> {
         self.world.apply(edit, &mut Journal::off()).map_err(|error| format!("{error:?}"))?;
-        self.pass(0);
+        self.advance(0);
         Ok(())
     }
 
-    fn pass(&mut self, time: Time) {
+    fn advance(&mut self, time: Time) {
         let until = Moment::after(self.world.time() + time);
         self.world.run_to(until, &mut Journal::off());
     }
@@ -198,8 +198,9 @@ impl Cluster {
             _ => Changes::Single,
         };
         if !members.is_joint() {
-            let dial = RaftProduction::PARAMETERS.iter().position(|dial| dial.name == "changes").ok_or("no dial")?;
-            self.apply(&Edit::Tune(dial.try_into()?, Setting::Number(changes as u32)))?;
+            let parameter =
+                RaftProduction::PARAMETERS.iter().position(|parameter| parameter.name == "changes").ok_or("no dial")?;
+            self.apply(&Edit::Tune(parameter.try_into()?, Setting::Number(changes as u32)))?;
         }
         let mut voters = members.voters;
         for step in steps {
@@ -224,7 +225,7 @@ impl Cluster {
             self.apply(&Edit::Rearm(other, left + time))?;
         }
         self.apply(&Edit::Skew(id(node), SKEW))?;
-        self.pass(time);
+        self.advance(time);
         self.apply(&Edit::Skew(id(node), -SKEW))
     }
 
@@ -245,7 +246,7 @@ impl Cluster {
         for (to, message) in &due {
             let flight = self.world.flights().find(|flight| flight.id == *message).ok_or("a message is gone")?;
             if let (Body::Peer { message, .. }, MessageAct::Deliver) = (&flight.body, act) {
-                self.received.extend(of_election(flight.from, message.get()).map(|text| (*to, text)));
+                self.received.extend(format_election_message(flight.from, message.get()).map(|text| (*to, text)));
             }
             self.apply(&Edit::Message(*message, act))?;
         }
@@ -262,7 +263,7 @@ impl Cluster {
 }
 
 /// Formats an election message with etcd's message type. Returns `None` for other messages.
-fn of_election(from: ProcessId, message: &Message) -> Option<String> {
+fn format_election_message(from: ProcessId, message: &Message) -> Option<String> {
     let (kind, granted) = match *message {
         Message::PreVote(..) => ("MsgPreVote", true),
         Message::PreVoted(_, granted) => ("MsgPreVoteResp", granted),

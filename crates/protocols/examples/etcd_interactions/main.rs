@@ -6,15 +6,15 @@
 //! [`known_differences`], or if a listed one no longer occurs.
 
 mod cluster;
-mod record;
-mod rules;
+mod known_differences;
+mod testdata;
 
 use cluster::Cluster;
 use consistory_protocols::Spec;
 use consistory_protocols::consensus::raft_production::RaftProduction;
-use record::Aspect;
 use std::error::Error;
 use std::path::PathBuf;
+use testdata::Aspect;
 
 type Fallible<T> = Result<T, Box<dyn Error>>;
 
@@ -29,13 +29,13 @@ struct Difference {
 
 /// Replays one file. Returns the number of values compared, and the differences.
 fn replay(text: &str, mutants: u32) -> Fallible<(usize, Vec<Difference>)> {
-    let commands = record::commands(text);
+    let commands = testdata::commands(text);
     let mut cluster = Cluster::new(&commands, mutants)?;
     let (mut compared, mut differences) = (0, Vec::new());
     for command in &commands {
-        cluster.perform(command).map_err(|error| format!("line {}: {error}", command.line))?;
+        cluster.execute(command).map_err(|error| format!("line {}: {error}", command.line))?;
         for ((node, aspect), theirs) in command.recorded() {
-            let ours = cluster.shows(node, aspect)?;
+            let ours = cluster.format_aspect(node, aspect)?;
             compared += 1;
             if ours != theirs {
                 differences.push(Difference { line: command.line, node, aspect, theirs, ours });
@@ -53,12 +53,12 @@ fn main() -> Fallible<()> {
         None => 0,
     };
     let mut files = std::fs::read_dir(directory)?.map(|file| Ok(file?.path())).collect::<Fallible<Vec<PathBuf>>>()?;
-    files.retain(|file| file.extension().is_some_and(|ending| ending == "txt"));
+    files.retain(|file| file.extension().is_some_and(|extension| extension == "txt"));
     files.sort();
     if files.is_empty() {
         return Err("the directory has no .txt files".into());
     }
-    let (mut same, mut values, mut differing, mut surprises) = (0, 0, 0, 0);
+    let (mut same, mut values, mut differing, mut unexpected) = (0, 0, 0, 0);
     for file in &files {
         let name = file.file_stem().unwrap_or_default().to_string_lossy();
         let (compared, differences) =
@@ -68,11 +68,11 @@ fn main() -> Fallible<()> {
             "{name}: {compared} values, {}",
             if count == 0 { "same".to_owned() } else { format!("{count} differ") }
         );
-        surprises += rules::explain(&name, differences);
+        unexpected += known_differences::explain(&name, differences);
         same += usize::from(count == 0);
         values += compared;
         differing += count;
     }
     println!("{same} of {} files the same; {differing} of {values} values differ", files.len());
-    if surprises > 0 { Err(format!("{surprises} results are unexplained").into()) } else { Ok(()) }
+    if unexpected > 0 { Err(format!("{unexpected} results are unexplained").into()) } else { Ok(()) }
 }

@@ -40,7 +40,7 @@ pub struct Proposal {
 
 impl Proposal {
     /// Returns a proposal that no client made. Only mutants create these.
-    pub fn of_nobody(value: i64) -> Self {
+    pub fn unattributed(value: i64) -> Self {
         Self { value, client: ProcessId(u16::MAX), serial: 0 }
     }
 }
@@ -130,7 +130,7 @@ pub const fn termination(beyond: Option<&'static str>) -> Property {
 
 /// The indices, in a protocol's property table, of the properties that [`Consensus`] checks.
 #[derive(Clone, Copy, Debug)]
-pub struct Rules {
+pub struct PropertyIds {
     /// The index of [`agreement`].
     pub agreement: u8,
     /// The index of [`validity`].
@@ -161,7 +161,7 @@ pub struct Consensus {
 
 /// A process's decision state after a step.
 #[derive(Clone, Copy, Debug)]
-pub struct Standing {
+pub struct DecisionStatus {
     /// The value decided since its last boot.
     pub decided: Option<i64>,
     /// Whether the step wrote to the disk.
@@ -177,34 +177,41 @@ impl Consensus {
 
     /// Checks a process after its step. `status` is `None` if the process is down; a recorded decision is kept even
     /// then.
-    pub fn observe(&mut self, id: ProcessId, seen: Option<Standing>, now: Time, rules: Rules, ruling: &mut Ruling) {
+    pub fn observe(
+        &mut self,
+        id: ProcessId,
+        status: Option<DecisionStatus>,
+        now: Time,
+        ids: PropertyIds,
+        ruling: &mut Ruling,
+    ) {
         let pending = self.pending.remove(&id);
-        let Some(Standing { decided, has_written }) = seen else { return };
+        let Some(DecisionStatus { decided, has_written }) = status else { return };
         if let Some(value) = pending {
-            self.judge(id, Decision { value, at: now }, rules, ruling);
+            self.check(id, Decision { value, at: now }, ids, ruling);
         }
         let Some(value) = decided else { return };
         if has_written {
             self.pending.insert(id, value);
         } else {
-            self.judge(id, Decision { value, at: now }, rules, ruling);
+            self.check(id, Decision { value, at: now }, ids, ruling);
         }
     }
 
-    fn judge(&mut self, id: ProcessId, decision: Decision, rules: Rules, ruling: &mut Ruling) {
+    fn check(&mut self, id: ProcessId, decision: Decision, ids: PropertyIds, ruling: &mut Ruling) {
         let value = decision.value;
         let first = *self.decisions.entry(id).or_insert(decision);
         if first == decision || first.value != value {
             if !self.proposed.contains(&value) {
-                ruling.violate(rules.validity, &[id]);
+                ruling.violate(ids.validity, &[id]);
             }
-            let other = self.decisions.iter().find(|(other, made)| **other != id && made.value != value);
+            let other = self.decisions.iter().find(|(other, recorded)| **other != id && recorded.value != value);
             if let Some((other, _)) = other {
-                ruling.violate(rules.agreement, &[*other, id]);
+                ruling.violate(ids.agreement, &[*other, id]);
             }
         }
         if first.value != value {
-            ruling.violate(rules.integrity, &[id]);
+            ruling.violate(ids.integrity, &[id]);
         }
     }
 
@@ -225,7 +232,7 @@ impl Consensus {
 
     /// Returns whether some process has decided and every running process has. `up` yields, for each running process,
     /// whether it has decided.
-    pub fn has_ended(&self, mut up: impl Iterator<Item = bool>) -> bool {
+    pub fn has_terminated(&self, mut up: impl Iterator<Item = bool>) -> bool {
         !self.decisions.is_empty() && up.all(|has_decided| has_decided)
     }
 }
@@ -237,15 +244,15 @@ pub fn knows(id: ProcessId, value: i64) -> Text {
 
 #[cfg(test)]
 mod tests {
-    use super::{Consensus, Decided, Propose, Rules, Standing};
+    use super::{Consensus, Decided, DecisionStatus, PropertyIds, Propose};
     use crate::api::spec::{ClientOp, Part};
     use consistory_checks::{Call, Value};
     use consistory_kernel::{ProcessId, Ruling};
 
-    const RULES: Rules = Rules { agreement: 0, validity: 1, integrity: 2 };
+    const PROPERTY_IDS: PropertyIds = PropertyIds { agreement: 0, validity: 1, integrity: 2 };
 
     /// Has processes decide in turn, without disk writes, and returns whether the last decision violates a property.
-    fn breaks(proposed: &[i64], decided: &[(u16, i64)]) -> bool {
+    fn violates(proposed: &[i64], decided: &[(u16, i64)]) -> bool {
         let mut consensus = Consensus::default();
         for value in proposed {
             consensus.propose(*value, 0);
@@ -253,31 +260,31 @@ mod tests {
         let mut last = String::new();
         for (id, value) in decided {
             let mut ruling = Ruling::default();
-            let seen = Some(Standing { decided: Some(*value), has_written: false });
-            consensus.observe(ProcessId(*id), seen, 1, RULES, &mut ruling);
+            let status = Some(DecisionStatus { decided: Some(*value), has_written: false });
+            consensus.observe(ProcessId(*id), status, 1, PROPERTY_IDS, &mut ruling);
             last = format!("{ruling:?}");
         }
         last != format!("{:?}", Ruling::default())
     }
 
     #[test]
-    fn decisions_are_judged() {
-        assert!(!breaks(&[1, 2], &[(0, 2), (1, 2), (0, 2)]));
-        assert!(breaks(&[1, 2], &[(0, 3)]), "nobody proposed 3");
-        assert!(breaks(&[1, 2], &[(0, 1), (1, 2)]), "two decide differently");
-        assert!(breaks(&[1, 2], &[(0, 1), (0, 2)]), "one decides differently");
+    fn violations_are_detected() {
+        assert!(!violates(&[1, 2], &[(0, 2), (1, 2), (0, 2)]));
+        assert!(violates(&[1, 2], &[(0, 3)]), "3 was never proposed");
+        assert!(violates(&[1, 2], &[(0, 1), (1, 2)]), "two processes disagree");
+        assert!(violates(&[1, 2], &[(0, 1), (0, 2)]), "one process decides twice");
     }
 
     #[test]
-    fn a_crash_undoes_only_what_the_disk_was_busy_with() {
-        let decides = |value, has_written| Some(Standing { decided: Some(value), has_written });
-        let after = |steps: &[(u16, Option<Standing>)]| {
+    fn a_crash_undoes_only_a_decision_that_is_being_written() {
+        let decides = |value, has_written| Some(DecisionStatus { decided: Some(value), has_written });
+        let after = |steps: &[(u16, Option<DecisionStatus>)]| {
             let mut consensus = Consensus::default();
             consensus.propose(1, 0);
             consensus.propose(2, 0);
             let mut ruling = Ruling::default();
-            for (id, seen) in steps {
-                consensus.observe(ProcessId(*id), *seen, 1, RULES, &mut ruling);
+            for (id, status) in steps {
+                consensus.observe(ProcessId(*id), *status, 1, PROPERTY_IDS, &mut ruling);
             }
             (consensus.decisions().count(), format!("{ruling:?}") == format!("{:?}", Ruling::default()))
         };
@@ -287,16 +294,16 @@ mod tests {
     }
 
     #[test]
-    fn processes_end_when_all_have_decided() {
+    fn consensus_terminates_when_all_have_decided() {
         let mut consensus = Consensus::default();
-        assert!(!consensus.has_ended([false, false].into_iter()));
-        assert!(!consensus.has_ended([].into_iter()), "nobody is up, and nobody ever decided");
+        assert!(!consensus.has_terminated([false, false].into_iter()));
+        assert!(!consensus.has_terminated([].into_iter()), "no process is up, and none has decided");
         consensus.propose(1, 0);
-        assert!(!consensus.has_ended([false, false].into_iter()));
-        let seen = Some(Standing { decided: Some(1), has_written: false });
-        consensus.observe(ProcessId(0), seen, 1, RULES, &mut Ruling::default());
-        assert!(!consensus.has_ended([true, false].into_iter()));
-        assert!(consensus.has_ended([true, true].into_iter()));
+        assert!(!consensus.has_terminated([false, false].into_iter()));
+        let status = Some(DecisionStatus { decided: Some(1), has_written: false });
+        consensus.observe(ProcessId(0), status, 1, PROPERTY_IDS, &mut Ruling::default());
+        assert!(!consensus.has_terminated([true, false].into_iter()));
+        assert!(consensus.has_terminated([true, true].into_iter()));
     }
 
     #[test]
@@ -321,16 +328,16 @@ mod tests {
     }
 
     #[test]
-    fn every_consensus_protocol_promises_all_of_it() {
+    fn every_consensus_protocol_checks_all_four_properties() {
         let all = [Part::Validity, Part::Agreement, Part::Integrity, Part::Termination];
         let parts = crate::SPECS.iter().map(|spec| (spec.id, parts(spec)));
-        let solving: Vec<&str> = parts
+        let consensus_protocols: Vec<&str> = parts
             .filter(|(_, parts)| !parts.is_empty())
             .map(|(id, parts)| {
                 assert_eq!(parts, all, "{id}");
                 id
             })
             .collect();
-        assert_eq!(solving, ["raft", "majority-vote", "paxos", "multi-paxos"]);
+        assert_eq!(consensus_protocols, ["raft", "majority-vote", "paxos", "multi-paxos"]);
     }
 }

@@ -90,20 +90,20 @@ impl Node {
     /// for this value.
     fn on_request(&mut self, cx: &mut Cx<'_, MajorityVote>, request: &Request<MajorityVote>) {
         let Request { client, serial, op: Propose(value) } = *request;
-        let asked = Proposal { value, client, serial };
-        self.asked = Some(asked);
+        let requested = Proposal { value, client, serial };
+        self.asked = Some(requested);
         if let Some(decision) = self.decision {
-            answer(cx, asked, decision);
+            respond(cx, requested, decision);
             return;
         }
-        if self.waiting.get(&client).is_some_and(|later| later.serial > serial) {
+        if self.waiting.get(&client).is_some_and(|pending_request| pending_request.serial > serial) {
             return;
         }
-        self.waiting.insert(client, asked);
+        self.waiting.insert(client, requested);
         if self.vote.is_none() {
             let facts = [("client", Fact::Process(client)), ("value", Fact::Number(value))];
             cx.note("majority-vote.votes.client", &facts);
-            self.cast(cx, asked);
+            self.cast_vote(cx, requested);
         }
     }
 
@@ -115,13 +115,13 @@ impl Node {
         match (self.vote, message) {
             (None, _) => {
                 cx.note("majority-vote.votes.other", &[sender, value]);
-                self.cast(cx, theirs);
+                self.cast_vote(cx, theirs);
                 return;
             }
             (Some(own), _) if own.value != theirs.value && self.may_vote_again(cx) => {
                 self.has_voted_again = true;
                 cx.note("majority-vote.votes.again", &[sender, value, ("own", Fact::Number(own.value))]);
-                self.cast(cx, theirs);
+                self.cast_vote(cx, theirs);
                 return;
             }
             (Some(own), Message::Reminder(_)) => cx.send(from, Message::Vote(own)),
@@ -136,7 +136,7 @@ impl Node {
 
     /// Casts a vote. With `durable`, it is persisted before it is sent, so that a crash cannot make the process vote
     /// twice.
-    fn cast(&mut self, cx: &mut Cx<'_, MajorityVote>, vote: Proposal) {
+    fn cast_vote(&mut self, cx: &mut Cx<'_, MajorityVote>, vote: Proposal) {
         self.vote = Some(vote);
         self.votes.insert(cx.me(), vote);
         if cx.config().durable {
@@ -146,7 +146,7 @@ impl Node {
         for peer in cx.peers() {
             cx.send(peer, Message::Vote(vote));
         }
-        Self::arm(cx);
+        Self::set_reminder_timer(cx);
         self.count(cx);
     }
 
@@ -158,14 +158,14 @@ impl Node {
         if missing.is_empty() {
             return;
         }
-        cx.note("majority-vote.reminds", &[("missing", fact(missing.len()))]);
+        cx.note("majority-vote.reminds", &[("missing", count_fact(missing.len()))]);
         for peer in missing {
             cx.send(peer, Message::Reminder(vote));
         }
-        Self::arm(cx);
+        Self::set_reminder_timer(cx);
     }
 
-    fn arm(cx: &mut Cx<'_, MajorityVote>) {
+    fn set_reminder_timer(cx: &mut Cx<'_, MajorityVote>) {
         let repeat = cx.config().repeat;
         cx.set_timer(Timer::Remind, repeat..=repeat.saturating_mul(2));
     }
@@ -188,7 +188,7 @@ impl Node {
         let Some((value, count)) = leading.map(|(value, count)| (*value, *count)) else { return };
         let has_quorum = self.votes.len() >= majority;
         let decided = if count >= majority || has_quorum && cx.is_off(Mutant::DecideOnPlurality) {
-            Some(Decision { value, proposal: self.source(value) })
+            Some(Decision { value, proposal: self.unique_proposal(value) })
         } else if has_quorum && cx.is_off(Mutant::AddUp) {
             let sum = self.votes.values().fold(0_i64, |sum, vote| sum.saturating_add(vote.value));
             Some(Decision { value: sum, proposal: None })
@@ -205,32 +205,32 @@ impl Node {
     }
 
     /// Returns the proposal behind all votes for `value`, or `None` if there are several.
-    fn source(&self, value: i64) -> Option<Proposal> {
+    fn unique_proposal(&self, value: i64) -> Option<Proposal> {
         let mut votes = self.votes.values().filter(|vote| vote.value == value);
         let first = votes.next()?;
         votes.all(|vote| vote == first).then_some(*first)
     }
 
     fn decide(&mut self, cx: &mut Cx<'_, MajorityVote>, decision: Decision, count: usize) {
-        let (count, votes) = (("count", fact(count)), ("votes", fact(self.votes.len())));
+        let (count, votes) = (("count", count_fact(count)), ("votes", count_fact(self.votes.len())));
         let facts = [("value", Fact::Number(decision.value)), count, votes];
         cx.mark(MarkKind::Commit, "majority-vote.decides", &facts);
         self.decision = Some(decision);
-        for asked in core::mem::take(&mut self.waiting).into_values() {
+        for requested in core::mem::take(&mut self.waiting).into_values() {
             self.answered_after = Some(cx.delays());
-            answer(cx, asked, decision);
+            respond(cx, requested, decision);
         }
     }
 }
 
 /// Responds to a client with the decided value, and whether it is the client's own proposal.
-fn answer(cx: &mut Cx<'_, MajorityVote>, asked: Proposal, decision: Decision) {
+fn respond(cx: &mut Cx<'_, MajorityVote>, requested: Proposal, decision: Decision) {
     let own = match decision.proposal {
-        Some(proposal) => Some(proposal == asked),
-        None if decision.value == asked.value => None,
+        Some(proposal) => Some(proposal == requested),
+        None if decision.value == requested.value => None,
         None => Some(false),
     };
-    cx.reply(asked.client, asked.serial, Answer::Done(Decided { value: decision.value, own }));
+    cx.reply(requested.client, requested.serial, Answer::Done(Decided { value: decision.value, own }));
 }
 
 /// Returns the size of a majority.
@@ -238,6 +238,6 @@ pub(super) fn majority(nodes: u16) -> u16 {
     nodes / 2 + 1
 }
 
-fn fact(count: usize) -> Fact {
+fn count_fact(count: usize) -> Fact {
     Fact::Number(i64::try_from(count).unwrap_or(i64::MAX))
 }

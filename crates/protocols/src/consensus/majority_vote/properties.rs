@@ -4,23 +4,23 @@ use super::MajorityVote;
 use super::node::{Node, majority};
 use crate::api::metadata::properties;
 use crate::consensus::single_value;
-use crate::consensus::single_value::{Consensus, Rules, Standing};
+use crate::consensus::single_value::{Consensus, DecisionStatus, PropertyIds};
 use consistory_kernel::{Chunks, Map, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 
 const FLP: &str = "Fischer, Lynch, Paterson 1985";
 /// Without durable votes, a process is expected to vote twice.
-const FORGETS: Option<&str> = Some("majority-vote.beyond.durable");
+const UNLESS_VOLATILE: Option<&str> = Some("majority-vote.beyond.durable");
 
 properties! { "majority-vote.property." {
     /// See [`crate::consensus::single_value::agreement`].
-    AGREEMENT = (single_value::agreement(FORGETS));
+    AGREEMENT = (single_value::agreement(UNLESS_VOLATILE));
     /// See [`crate::consensus::single_value::validity`].
     VALIDITY = (single_value::validity(None));
     /// See [`crate::consensus::single_value::integrity`].
-    INTEGRITY = (single_value::integrity(FORGETS));
+    INTEGRITY = (single_value::integrity(UNLESS_VOLATILE));
     /// No process votes for two values, even after a restart.
-    ONE_VOTE = always "one-vote" from "Gifford 1979", unless(FORGETS);
+    ONE_VOTE = always "one-vote" from "Gifford 1979", unless(UNLESS_VOLATILE);
     /// A process decides.
     DECIDED = sometimes "decided" from FLP;
     /// All processes have voted, and no value has a majority.
@@ -32,7 +32,7 @@ properties! { "majority-vote.property." {
     TERMINATION = (single_value::termination(Some("majority-vote.beyond.termination")));
 } }
 
-const RULES: Rules = Rules { agreement: AGREEMENT, validity: VALIDITY, integrity: INTEGRITY };
+const PROPERTY_IDS: PropertyIds = PropertyIds { agreement: AGREEMENT, validity: VALIDITY, integrity: INTEGRITY };
 
 /// Checks the properties during a run, and collects the metrics.
 #[derive(Clone, Debug, Default, Hash)]
@@ -55,15 +55,16 @@ impl Observer<MajorityVote> for Monitor {
         let me = world.changed;
         let pending = self.pending.remove(&me);
         let Some(node) = world.node() else {
-            self.consensus.observe(me, None, world.time, RULES, ruling);
+            self.consensus.observe(me, None, world.time, PROPERTY_IDS, ruling);
             self.on_crash(world, ruling);
             return;
         };
         if let Some(asked) = node.asked {
             self.consensus.propose(asked.value, world.time);
         }
-        let standing = Standing { decided: node.decision.map(|made| made.value), has_written: node.has_written };
-        self.consensus.observe(me, Some(standing), world.time, RULES, ruling);
+        let status =
+            DecisionStatus { decided: node.decision.map(|decision| decision.value), has_written: node.has_written };
+        self.consensus.observe(me, Some(status), world.time, PROPERTY_IDS, ruling);
         if node.decision.is_some() {
             self.decided_at.get_or_insert(world.time);
             ruling.reach(DECIDED);
@@ -83,14 +84,14 @@ impl Monitor {
     fn on_votes(&mut self, me: ProcessId, node: &Node, pending: Option<i64>, ruling: &mut Ruling) {
         let others = node.votes.iter().filter(|(id, _)| **id != me).map(|(id, vote)| (*id, vote.value));
         let own = node.vote.map(|vote| vote.value);
-        let is_sure = !node.has_written;
-        let sure = pending.into_iter().chain(own.filter(|_| is_sure)).map(|value| (me, value));
-        for (id, value) in others.chain(sure) {
+        let is_durable = !node.has_written;
+        let durable = pending.into_iter().chain(own.filter(|_| is_durable)).map(|value| (me, value));
+        for (id, value) in others.chain(durable) {
             if *self.votes.entry(id).or_insert(value) != value {
                 ruling.violate(ONE_VOTE, &[id]);
             }
         }
-        if let Some(value) = own.filter(|_| !is_sure) {
+        if let Some(value) = own.filter(|_| !is_durable) {
             self.pending.insert(me, value);
         }
     }

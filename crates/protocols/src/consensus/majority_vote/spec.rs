@@ -28,35 +28,39 @@ impl Spec for MajorityVote {
     /// Supports `voted n1`, `voted n1 7`, `voted all`, `decided any`, `decided n1` and `decided all`, over the running
     /// processes.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
-        let seen = world.observation(ProcessId(0));
+        let observation = world.observation(ProcessId(0));
         let process = |name: &str| parse_process(world.node_count(), 0, name);
-        let so = match words {
-            ["voted", "all"] => seen.up().all(|(_, node)| node.vote.is_some()),
+        let holds = match words {
+            ["voted", "all"] => observation.up().all(|(_, node)| node.vote.is_some()),
             ["voted", name] => world.node(process(name)?).is_some_and(|node| node.vote.is_some()),
             ["voted", name, value] => {
                 let value = value.parse::<i64>().ok()?;
                 world.node(process(name)?).is_some_and(|node| node.vote.is_some_and(|vote| vote.value == value))
             }
-            ["decided", "any"] => seen.up().any(|(_, node)| node.decision.is_some()),
-            ["decided", "all"] => seen.up().all(|(_, node)| node.decision.is_some()),
+            ["decided", "any"] => observation.up().any(|(_, node)| node.decision.is_some()),
+            ["decided", "all"] => observation.up().all(|(_, node)| node.decision.is_some()),
             ["decided", name] => world.node(process(name)?).is_some_and(|node| node.decision.is_some()),
             _ => return None,
         };
-        Some(so)
+        Some(holds)
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {
-        let seen = world.observation(ProcessId(0));
-        let decided = seen.up().map(|(_, node)| node.decision.is_some());
-        property == usize::from(properties::TERMINATION) && world.monitor().consensus.has_ended(decided)
+        let observation = world.observation(ProcessId(0));
+        let decided = observation.up().map(|(_, node)| node.decision.is_some());
+        property == usize::from(properties::TERMINATION) && world.monitor().consensus.has_terminated(decided)
     }
 
     fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
         let monitor = world.monitor();
         match metric {
             0 => {
-                let (begun, decided) = (monitor.consensus.first_proposed_at(), monitor.decided_at);
-                begun.zip(decided).map(|(begun, decided)| decided.saturating_sub(begun)).into_iter().collect()
+                let (proposed_at, decided) = (monitor.consensus.first_proposed_at(), monitor.decided_at);
+                proposed_at
+                    .zip(decided)
+                    .map(|(proposed_at, decided)| decided.saturating_sub(proposed_at))
+                    .into_iter()
+                    .collect()
             }
             _ => monitor.delays.iter().copied().collect(),
         }

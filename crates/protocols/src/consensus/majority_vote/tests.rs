@@ -70,7 +70,7 @@ fn with_a_restart(durable: bool) -> Run<MajorityVote> {
 }
 
 #[test]
-fn a_vote_that_is_on_disk_is_not_cast_twice() {
+fn a_durable_vote_is_not_cast_twice() {
     let mut run = with_a_restart(true);
     assert_eq!(run.node(N2).vote.map(|vote| vote.value), Some(1));
     assert!(run.violations().is_empty());
@@ -81,7 +81,7 @@ fn a_vote_that_is_on_disk_is_not_cast_twice() {
 }
 
 #[test]
-fn a_vote_that_is_forgotten_is() {
+fn a_volatile_vote_is_cast_twice() {
     let run = with_a_restart(false);
     assert_eq!(run.decisions(), [Some(1), Some(2), Some(2)]);
     assert_eq!(run.violations(), [AGREEMENT, INTEGRITY, ONE_VOTE]);
@@ -89,7 +89,7 @@ fn a_vote_that_is_forgotten_is() {
 
 /// A crash during the disk write undoes the vote, the decision and the response.
 #[test]
-fn what_a_busy_disk_loses_was_not_decided() {
+fn a_crash_during_the_write_undoes_the_decision() {
     let mut run = start(1, true);
     run.apply(&Edit::SlowDisk(N1, 50 * MS));
     run.propose(0, N1, 1);
@@ -105,7 +105,7 @@ fn what_a_busy_disk_loses_was_not_decided() {
 }
 
 #[test]
-fn lost_votes_are_asked_for() {
+fn lost_votes_are_requested_again() {
     let mut run = start(3, true);
     let alone = Edit::Partition(vec![vec![N1, ProcessId(3)], vec![N2, N3]]);
     run.apply(&alone);
@@ -119,7 +119,7 @@ fn lost_votes_are_asked_for() {
 }
 
 #[test]
-fn equal_numbers_count_together_and_belong_to_nobody() {
+fn equal_values_count_together_and_have_no_unique_proposal() {
     let mut run = start(3, true);
     run.propose(0, N1, 7);
     run.propose(1, N2, 7);

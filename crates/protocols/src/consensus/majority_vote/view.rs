@@ -96,9 +96,9 @@ fn counts(node: &Node) -> Vec<Field> {
 /// Returns the voters for each value, as known to the process.
 fn tally(world: &World<MajorityVote>, node: &Node) -> Vec<Field> {
     let name = |id: &ProcessId| process_name(world.node_count(), *id);
-    let of = |value: i64| {
+    let voters_for = |value: i64| {
         let voters = node.votes.iter().filter(|(_, vote)| vote.value == value).map(|(id, _)| name(id));
         voters.collect::<Vec<_>>().join(" ")
     };
-    node.tally().into_keys().map(|value| data_field(value, of(value))).collect()
+    node.tally().into_keys().map(|value| data_field(value, voters_for(value))).collect()
 }

@@ -20,33 +20,38 @@ const FLP: &str = "Fischer, Lynch, Paterson 1985";
 /// Explains the subject's current state. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<MajorityVote>, subject: Subject) -> Vec<Why> {
     match subject {
-        Subject::Node(id) => of_process(world, id),
-        Subject::Entry(id, index) => (index == 1).then(|| of_vote(world, id)).flatten().into_iter().collect(),
-        Subject::Operation(client) => of_operation(world, client),
+        Subject::Node(id) => explain_process(world, id),
+        Subject::Entry(id, index) => (index == 1).then(|| explain_vote(world, id)).flatten().into_iter().collect(),
+        Subject::Operation(client) => explain_operation(world, client),
     }
 }
 
-fn of_process(world: &World<MajorityVote>, id: ProcessId) -> Vec<Why> {
+fn explain_process(world: &World<MajorityVote>, id: ProcessId) -> Vec<Why> {
     if id.0 >= world.node_count() {
         return Vec::new();
     }
     let Some(node) = world.node(id) else {
-        let (claim, rule) = (about("majority-vote.why.is_down", id), sized(world, "majority-vote.why.rule.down"));
-        return vec![answer(claim, rule, "", vec![stored(world, id)])];
+        let (claim, rule) = (about("majority-vote.why.is_down", id), with_quorum(world, "majority-vote.why.rule.down"));
+        return vec![answer(claim, rule, "", vec![disk_contents(world, id)])];
     };
-    let mut answers = Vec::new();
+    let mut explanations = Vec::new();
     if is_paused(world, id) {
-        answers.push(answer(about("why.is_paused", id), sized(world, "majority-vote.why.rule.paused"), "", Vec::new()));
+        explanations.push(answer(
+            about("why.is_paused", id),
+            with_quorum(world, "majority-vote.why.rule.paused"),
+            "",
+            Vec::new(),
+        ));
     }
-    answers.push(match node.decision {
+    explanations.push(match node.decision {
         Some(decision) => decided(world, id, node, decision.value),
         None => undecided(world, id, node),
     });
-    answers
+    explanations
 }
 
 /// Describes the disk of a process that is down.
-fn stored(world: &World<MajorityVote>, id: ProcessId) -> Text {
+fn disk_contents(world: &World<MajorityVote>, id: ProcessId) -> Text {
     match world.disk(id).and_then(|disk| disk.vote) {
         Some(vote) => about("majority-vote.why.disk", id).with("value", Arg::Number(vote.value)),
         None => about("majority-vote.why.disk.empty", id),
@@ -55,7 +60,7 @@ fn stored(world: &World<MajorityVote>, id: ProcessId) -> Text {
 
 fn decided(world: &World<MajorityVote>, id: ProcessId, node: &Node, value: i64) -> Why {
     let facts = tally(world, node);
-    answer(knows(id, value), sized(world, "majority-vote.why.rule.majority"), GIFFORD, facts)
+    answer(knows(id, value), with_quorum(world, "majority-vote.why.rule.majority"), GIFFORD, facts)
 }
 
 /// Explains why a process has not decided: the votes it has, those it lacks, and whether they could make a majority.
@@ -70,37 +75,37 @@ fn undecided(world: &World<MajorityVote>, id: ProcessId, node: &Node) -> Why {
         facts.push(about("majority-vote.why.missing", id).with("nodes", names(world, &missing_others)));
         facts.extend(obstacles(world, id, &missing_others));
     }
-    let due = missing.iter().filter(|peer| **peer == id || obstacle(world, id, **peer).is_none()).count();
+    let reachable = missing.iter().filter(|peer| **peer == id || obstacle(world, id, **peer).is_none()).count();
     let leading = node.tally().into_values().max().unwrap_or(0);
     let quorum = usize::from(majority(world.node_count()));
     let outlook = if leading + missing.len() < quorum {
         "majority-vote.why.never"
-    } else if leading + due < quorum {
+    } else if leading + reachable < quorum {
         "majority-vote.why.not_now"
     } else {
         "majority-vote.why.may"
     };
-    facts.push(sized(world, outlook).with("count", number(leading)).with("missing", number(missing.len())));
+    facts.push(with_quorum(world, outlook).with("count", number(leading)).with("missing", number(missing.len())));
     let reminder = world.timers(id).iter().find(|armed| armed.timer == Timer::Remind);
     let reminder = reminder.filter(|_| !missing_others.is_empty());
     facts.extend(reminder.map(|armed| about("majority-vote.why.reminds", id).with("time", Arg::Time(armed.fires_at))));
     let claim = about("majority-vote.why.undecided", id);
-    answer(claim, sized(world, "majority-vote.why.rule.majority"), FLP, facts)
+    answer(claim, with_quorum(world, "majority-vote.why.rule.majority"), FLP, facts)
 }
 
 /// Describes the voters for each value, as known to a process.
 fn tally(world: &World<MajorityVote>, node: &Node) -> Vec<Text> {
-    let of = |(value, count): (i64, usize)| {
+    let voters_for = |(value, count): (i64, usize)| {
         let voters = node.votes.iter().filter(|(_, vote)| vote.value == value).map(|(id, _)| *id);
         let voters: Vec<ProcessId> = voters.collect();
-        let text = sized(world, "majority-vote.why.votes").with("value", Arg::Number(value));
+        let text = with_quorum(world, "majority-vote.why.votes").with("value", Arg::Number(value));
         text.with("count", number(count)).with("nodes", names(world, &voters))
     };
-    node.tally().into_iter().map(of).collect()
+    node.tally().into_iter().map(voters_for).collect()
 }
 
 /// Explains a process's vote.
-fn of_vote(world: &World<MajorityVote>, id: ProcessId) -> Option<Why> {
+fn explain_vote(world: &World<MajorityVote>, id: ProcessId) -> Option<Why> {
     let vote = world.node(id).map_or_else(|| world.disk(id)?.vote, |node| node.vote)?;
     let proposed = Text::key("majority-vote.why.proposed").with("client", Arg::Process(vote.client));
     let facts = vec![proposed.with("value", Arg::Number(vote.value))];
@@ -110,11 +115,11 @@ fn of_vote(world: &World<MajorityVote>, id: ProcessId) -> Option<Why> {
         "majority-vote.why.rule.votes_once"
     };
     let claim = about("majority-vote.why.has_voted", id).with("value", Arg::Number(vote.value));
-    Some(answer(claim, sized(world, rule), GIFFORD, facts))
+    Some(answer(claim, with_quorum(world, rule), GIFFORD, facts))
 }
 
 /// Explains why a client has no response. Returns nothing if it is not waiting for one.
-fn of_operation(world: &World<MajorityVote>, client: ProcessId) -> Vec<Why> {
+fn explain_operation(world: &World<MajorityVote>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (since, mut facts) = (waiting.since, waiting.facts.clone());
     facts.extend(obstacles(world, client, &[waiting.state.target]));
@@ -124,12 +129,12 @@ fn of_operation(world: &World<MajorityVote>, client: ProcessId) -> Vec<Why> {
         facts.push(Text::key("majority-vote.why.waits_at").with("nodes", names(world, &holders)));
     }
     facts.push(waiting.patience("consensus.why.patience"));
-    let first = Why { since, ..answer(waiting.claim, sized(world, "majority-vote.why.rule.answer"), FLP, facts) };
+    let first = Why { since, ..answer(waiting.claim, with_quorum(world, "majority-vote.why.rule.answer"), FLP, facts) };
     let stuck = holders.into_iter().filter_map(|id| Some(undecided(world, id, world.node(id)?)));
     once(first).chain(stuck).collect()
 }
 
-fn sized(world: &World<MajorityVote>, key: &'static str) -> Text {
+fn with_quorum(world: &World<MajorityVote>, key: &'static str) -> Text {
     let quorum = majority(world.node_count());
     Text::key(key).with("total", number(world.node_count())).with("quorum", number(quorum))
 }

@@ -47,7 +47,7 @@ fn a_process_lacks_votes() {
 }
 
 #[test]
-fn a_split_vote_is_for_ever() {
+fn a_split_vote_is_permanent() {
     let mut run = split();
     run.run_until(100 * MS);
     let [undecided] = run.explain(Subject::Node(N2));
@@ -58,7 +58,7 @@ fn a_split_vote_is_for_ever() {
 }
 
 #[test]
-fn those_who_are_down_may_have_voted() {
+fn crashed_processes_may_have_voted() {
     let mut run = start();
     run.apply(&Edit::Crash(N3, DiskFate::Kept));
     run.apply(&Edit::Crash(N4, DiskFate::Kept));

@@ -2,7 +2,7 @@
 
 use super::MultiPaxos;
 use super::log::Command;
-use super::node::{Happening, Node, leader_fact, number};
+use super::node::{MonitorEvent, Node, leader_fact, number};
 use crate::blocks::applied_log::Heard;
 use crate::blocks::kv::{Key, Op, Reply};
 use consistory_kernel::{Answer, Cx, Fact, ProcessId, Request};
@@ -11,8 +11,8 @@ impl Node {
     /// Handles a client request.
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, MultiPaxos>, request: &Request<MultiPaxos>) {
         let Request { client, serial, op } = *request;
-        self.happened.push(Happening::Asked(Heard { client, serial, op }));
-        let Some(leading) = self.leading() else {
+        self.happened.push(MonitorEvent::Asked(Heard { client, serial, op }));
+        let Some(state) = self.leader_state() else {
             cx.note("multi-paxos.redirected", &[("client", Fact::Process(client)), leader_fact(self.leader)]);
             cx.reply(client, serial, Answer::Redirect(self.leader));
             return;
@@ -26,13 +26,13 @@ impl Node {
             }
             return;
         }
-        let waits = leading.queue.iter().any(|command| command.is_request(client, serial));
+        let is_queued = state.queue.iter().any(|command| command.is_request(client, serial));
         let mut open = self.applied + 1..=self.log.last();
-        if waits || open.any(|slot| self.log.holds_request(slot, client, serial)) {
+        if is_queued || open.any(|slot| self.log.holds_request(slot, client, serial)) {
             return;
         }
         match op {
-            Op::Read(key) if self.may_read(cx) => self.answer_read(cx, client, serial, key),
+            Op::Read(key) if self.may_read(cx) => self.serve_read(cx, client, serial, key),
             Op::Read(_) | Op::Write(..) | Op::CompareAndSet(..) | Op::Append(..) => {
                 self.propose(cx, Command::Client { client, serial, op });
             }
@@ -42,13 +42,17 @@ impl Node {
     /// Returns whether the store reflects every acknowledged write: the lease rules out another leader, and everything
     /// that earlier leaders may have chosen is applied.
     fn may_read(&self, cx: &Cx<'_, MultiPaxos>) -> bool {
-        self.has_lease(cx) && self.leading().is_some_and(|leading| self.applied >= leading.recovered)
+        self.has_lease(cx) && self.leader_state().is_some_and(|state| self.applied >= state.recovered)
     }
 
     /// Serves a read under the lease, without using a slot.
-    fn answer_read(&mut self, cx: &mut Cx<'_, MultiPaxos>, client: ProcessId, serial: u32, key: Key) {
-        let value = self.store.values().find(|(held, _)| *held == key).map(|(_, value)| value.clone());
-        self.happened.push(Happening::Read);
+    fn serve_read(&mut self, cx: &mut Cx<'_, MultiPaxos>, client: ProcessId, serial: u32, key: Key) {
+        let value = self
+            .store
+            .values()
+            .find(|(accepted_proposal, _)| *accepted_proposal == key)
+            .map(|(_, value)| value.clone());
+        self.happened.push(MonitorEvent::Read);
         let facts = [("client", Fact::Process(client)), ("key", key.fact()), ("slot", number(self.applied))];
         cx.note("multi-paxos.reads", &facts);
         cx.reply(client, serial, Answer::Done(Reply::Read(value)));

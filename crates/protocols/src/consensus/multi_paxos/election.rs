@@ -5,7 +5,7 @@ use super::ballot::Ballot;
 use super::log::{Command, Entry, Proposal};
 use super::message::Message;
 use super::mutants::Mutant;
-use super::node::{Happening, Leading, Node, Role, ballot_facts, leader_fact, number};
+use super::node::{LeaderState, MonitorEvent, Node, Role, ballot_facts, leader_fact, number};
 use super::{MultiPaxos, Timer};
 use consistory_kernel::{Cx, Fact, Map, MarkKind, NodeSet, ProcessId};
 use std::collections::VecDeque;
@@ -20,11 +20,11 @@ impl Node {
             Self::reset_election_timer(cx);
             return;
         }
-        self.stand(cx);
+        self.campaign(cx);
     }
 
     /// Starts a ballot higher than any that this node knows of, and promises it locally.
-    pub(super) fn stand(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn campaign(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         let me = cx.me();
         let ballot = Ballot { round: self.highest.round.saturating_add(1), node: me };
         self.leader = None;
@@ -56,18 +56,18 @@ impl Node {
     /// Phase 1b: promises the ballot, unless a higher one is promised or a lease is still in effect.
     pub(super) fn on_prepare(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, ballot: Ballot, first: u32) {
         if ballot < self.promised {
-            self.refuse(cx, from, ballot);
+            self.reject(cx, from, ballot);
             return;
         }
         let [round, _] = ballot_facts(ballot);
         let candidate = ("candidate", Fact::Process(from));
         if ballot > self.promised {
-            if self.is_bound(cx) {
+            if self.is_lease_active(cx) {
                 cx.note("multi-paxos.prepare.bound", &[candidate, round, leader_fact(self.leader)]);
                 return;
             }
             self.promise(cx, ballot);
-            self.give_way(cx, from, ballot);
+            self.step_down(cx, from, ballot);
             self.leader = None;
         }
         self.eager = false;
@@ -94,7 +94,7 @@ impl Node {
             return;
         }
         promises.insert(from);
-        let enough = usize::from(promises.count()) >= Self::quorum(cx);
+        let has_quorum = usize::from(promises.count()) >= Self::quorum(cx);
         for entry in accepted {
             let known = reported.entry(entry.slot).or_insert_with(|| entry.proposal());
             if entry.ballot > known.ballot {
@@ -106,7 +106,7 @@ impl Node {
             self.learn(*entry);
         }
         self.apply_chosen(cx);
-        if enough {
+        if has_quorum {
             self.become_leader(cx);
         }
     }
@@ -115,7 +115,7 @@ impl Node {
     pub(super) fn on_nack(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, refused: Ballot, promised: Ballot) {
         self.highest = self.highest.max(promised);
         if refused == self.promised && refused.node == cx.me() && promised > refused {
-            self.give_way(cx, from, promised);
+            self.step_down(cx, from, promised);
             if self.leader == Some(cx.me()) {
                 self.leader = None;
             }
@@ -123,7 +123,7 @@ impl Node {
     }
 
     /// Rejects a ballot that is too low, and reports the promised one.
-    pub(super) fn refuse(&self, cx: &mut Cx<'_, MultiPaxos>, sender: ProcessId, refused: Ballot) {
+    pub(super) fn reject(&self, cx: &mut Cx<'_, MultiPaxos>, sender: ProcessId, refused: Ballot) {
         let [_, owner] = ballot_facts(self.promised);
         let current = ("current", number(self.promised.round));
         let facts = [("sender", Fact::Process(sender)), ("round", number(refused.round)), current, owner];
@@ -138,21 +138,21 @@ impl Node {
         cx.cancel_timer(Timer::PrepareRetry);
         let reported_last = reported.last_key_value().map_or(0, |(slot, _)| *slot);
         let last = reported_last.max(self.log.last());
-        self.role = Role::Leader(Leading {
+        self.role = Role::Leader(LeaderState {
             next: last + 1,
             recovered: last,
             flight: Map::new(),
             queue: VecDeque::new(),
             granted: vec![0; usize::from(cx.nodes())],
             leased: Self::quorum(cx) == 1,
-            settled: 0,
+            retransmit_below: 0,
             holes: Vec::new(),
         });
         self.leader = Some(cx.me());
         let facts = [("round", number(self.promised.round)), ("slot", number(last + 1))];
         cx.mark(MarkKind::Leader, "multi-paxos.leader", &facts);
         self.recover(cx, last, &reported);
-        self.beat(cx);
+        self.send_heartbeat(cx);
     }
 
     /// Re-proposes the highest-ballot value in each slot where a value may have been chosen, then fills the holes.
@@ -168,7 +168,7 @@ impl Node {
                 continue;
             };
             if ballot.node != cx.me() {
-                self.happened.push(Happening::Adopted);
+                self.happened.push(MonitorEvent::Adopted);
             }
             let [round, owner] = ballot_facts(ballot);
             cx.note("multi-paxos.adopts", &[("slot", number(slot)), round, owner]);
@@ -176,17 +176,17 @@ impl Node {
             self.propose_at(cx, slot, if is_renumbered { renumbered(command) } else { command });
         }
         for slot in holes {
-            self.fill(cx, slot);
+            self.fill_hole(cx, slot);
         }
         self.apply_chosen(cx);
     }
 
     /// "We let it fill the gap immediately by proposing, as commands 136 and 137, a special no-op command that leaves
     /// the state unchanged" (Paxos Made Simple, §3).
-    fn fill(&mut self, cx: &mut Cx<'_, MultiPaxos>, slot: u32) {
+    fn fill_hole(&mut self, cx: &mut Cx<'_, MultiPaxos>, slot: u32) {
         if cx.is_off(Mutant::SkipGap) {
-            if let Role::Leader(leading) = &mut self.role {
-                leading.holes.push(slot);
+            if let Role::Leader(state) = &mut self.role {
+                state.holes.push(slot);
             }
             return;
         }

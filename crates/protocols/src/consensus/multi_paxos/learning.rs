@@ -8,7 +8,7 @@ use super::ballot::Ballot;
 use super::log::{Command, Entry};
 use super::message::Message;
 use super::mutants::Mutant;
-use super::node::{Happening, Node, number};
+use super::node::{MonitorEvent, Node, number};
 use super::{MultiPaxos, Timer};
 use consistory_kernel::{Answer, Cx, Digest, Fact, ProcessId};
 use core::hash::Hash;
@@ -20,20 +20,20 @@ impl Node {
             return;
         }
         self.log.choose(entry);
-        self.happened.push(Happening::Learned(entry));
+        self.happened.push(MonitorEvent::Learned(entry));
         self.record.chosen.push(entry);
     }
 
     /// Learns from the leader of `ballot` that all slots up to `chosen` are chosen.
-    pub(super) fn hear_chosen(&mut self, cx: &mut Cx<'_, MultiPaxos>, ballot: Ballot, chosen: u32) {
+    pub(super) fn learn_up_to(&mut self, cx: &mut Cx<'_, MultiPaxos>, ballot: Ballot, chosen: u32) {
         self.heard = self.heard.max(chosen);
         let any_ballot = cx.is_off(Mutant::LearnAnyBallot);
         for slot in self.log.prefix() + 1..=chosen.min(self.log.last()) {
             // The leader proposed only one value in this slot and ballot, so an accepted proposal of that ballot has
             // the chosen value.
-            let held = self.log.entry(slot).filter(|held| held.ballot == ballot || any_ballot);
-            if let Some(held) = held {
-                self.learn(held);
+            let stored = self.log.entry(slot).filter(|stored| stored.ballot == ballot || any_ballot);
+            if let Some(stored) = stored {
+                self.learn(stored);
             }
         }
         self.apply_chosen(cx);
@@ -72,7 +72,7 @@ impl Node {
     /// Handles a catch-up response. Chosen values are final, so any sender will do. Leaders and candidates ignore the
     /// response, because they recover through phase 1.
     pub(super) fn on_chosen(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, entries: &[Entry]) {
-        if self.is_leader() || self.stands().is_some() {
+        if self.is_leader() || self.candidate_ballot().is_some() {
             return;
         }
         let before = self.log.prefix();
@@ -89,7 +89,7 @@ impl Node {
         self.fetching = false;
         cx.cancel_timer(Timer::CatchUp);
         if prefix >= self.heard {
-            self.happened.push(Happening::CaughtUp);
+            self.happened.push(MonitorEvent::CaughtUp);
         }
         self.maybe_catch_up(cx);
     }
@@ -107,7 +107,7 @@ impl Node {
                     entry.command.hash(&mut digest);
                     self.chain.push(digest.value());
                     self.applied = slot;
-                    self.perform(cx, entry.command);
+                    self.execute(cx, entry.command);
                 }
                 None if cx.is_off(Mutant::SkipGap) && self.is_chosen_after(slot) => {
                     self.chain.push(before);
@@ -124,7 +124,7 @@ impl Node {
     }
 
     /// Executes a command on the store. A leader also responds to the client.
-    pub(super) fn perform(&mut self, cx: &mut Cx<'_, MultiPaxos>, command: Command) {
+    pub(super) fn execute(&mut self, cx: &mut Cx<'_, MultiPaxos>, command: Command) {
         match command {
             Command::NoOp => {}
             Command::Client { client, serial, op } => {
@@ -135,11 +135,11 @@ impl Node {
             }
             // The slot number serves as the serial number, so that each slot is a new operation.
             Command::Given(op) => {
-                self.store.apply(NOBODY, self.applied, op);
+                self.store.apply(NO_CLIENT, self.applied, op);
             }
         }
     }
 }
 
 /// The placeholder client of the operations in an initial log.
-const NOBODY: ProcessId = ProcessId(u16::MAX);
+const NO_CLIENT: ProcessId = ProcessId(u16::MAX);

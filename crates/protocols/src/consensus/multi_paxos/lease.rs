@@ -11,30 +11,30 @@
 use super::ballot::Ballot;
 use super::message::Message;
 use super::mutants::Mutant;
-use super::node::{Leading, Node};
+use super::node::{LeaderState, Node};
 use super::{MultiPaxos, Timer};
 use consistory_kernel::{Cx, Fact, ProcessId, Time};
 use core::cmp::Reverse;
 
 /// Returns the part of a lease that the leader relies on: all but the margin ε, which is a tenth.
-fn counted_on(lease: Time) -> Time {
+fn usable_lease(lease: Time) -> Time {
     lease - lease / 10
 }
 
-impl Leading {
+impl LeaderState {
     /// Returns the time, on the leader's clock, until which a quorum that includes the leader has granted the lease.
     /// Returns `Time::MAX` if the leader alone is a quorum.
     pub fn lease_until(&self, quorum: usize) -> Time {
         let mut granted = self.granted.clone();
         granted.sort_unstable_by_key(|until| Reverse(*until));
         // The leader's own entry is unused and sorts last.
-        quorum.checked_sub(2).map_or(Time::MAX, |place| granted.get(place).copied().unwrap_or(0))
+        quorum.checked_sub(2).map_or(Time::MAX, |index| granted.get(index).copied().unwrap_or(0))
     }
 }
 
 impl Node {
     /// Treats a restarted node as having granted a lease, unless it has never promised a ballot.
-    pub(super) fn bind_after_boot(&mut self, cx: &mut Cx<'_, MultiPaxos>, promised: Ballot) {
+    pub(super) fn assume_lease_granted(&mut self, cx: &mut Cx<'_, MultiPaxos>, promised: Ballot) {
         let lease = cx.config().lease;
         if lease > 0 && promised > Ballot::NONE {
             self.bound = true;
@@ -43,7 +43,7 @@ impl Node {
     }
 
     /// Grants or renews the leader's lease.
-    pub(super) fn grant(&mut self, cx: &mut Cx<'_, MultiPaxos>, leader: ProcessId, ballot: Ballot, stamp: Time) {
+    pub(super) fn grant_lease(&mut self, cx: &mut Cx<'_, MultiPaxos>, leader: ProcessId, ballot: Ballot, stamp: Time) {
         let lease = cx.config().lease;
         if lease == 0 {
             return;
@@ -54,10 +54,10 @@ impl Node {
     }
 
     /// Handles the expiry of the granted lease, and starts any campaign that it postponed.
-    pub(super) fn on_grant_end(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn on_grant_expired(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         self.bound = false;
         if self.eager && !self.is_leader() {
-            self.stand(cx);
+            self.campaign(cx);
         }
     }
 
@@ -70,15 +70,15 @@ impl Node {
         stamp: Time,
     ) {
         let (clock, current, quorum) = (self.clock, self.promised, Self::quorum(cx));
-        let granted = stamp.saturating_add(counted_on(cx.config().lease));
-        let Some(leading) = self.leading_mut().filter(|_| ballot == current) else { return };
-        let known = &mut leading.granted[from.index()];
+        let granted = stamp.saturating_add(usable_lease(cx.config().lease));
+        let Some(state) = self.leader_state_mut().filter(|_| ballot == current) else { return };
+        let known = &mut state.granted[from.index()];
         *known = granted.max(*known);
-        let until = leading.lease_until(quorum);
+        let until = state.lease_until(quorum);
         if until <= clock || until == Time::MAX {
             return;
         }
-        if !core::mem::replace(&mut leading.leased, true) {
+        if !core::mem::replace(&mut state.leased, true) {
             cx.note("multi-paxos.lease.held", &[("until", Fact::Time(until))]);
         }
         let left = until - clock;
@@ -86,15 +86,15 @@ impl Node {
     }
 
     /// Handles the expiry of a lease that was not renewed in time.
-    pub(super) fn on_lease_end(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
-        if let Some(leading) = self.leading_mut() {
-            leading.leased = false;
+    pub(super) fn on_lease_expired(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+        if let Some(state) = self.leader_state_mut() {
+            state.leased = false;
             cx.note("multi-paxos.lease.over", &[]);
         }
     }
 
     /// Returns whether this node must not promise a new ballot, because it holds the lease or has granted one.
-    pub(super) fn is_bound(&self, cx: &Cx<'_, MultiPaxos>) -> bool {
+    pub(super) fn is_lease_active(&self, cx: &Cx<'_, MultiPaxos>) -> bool {
         self.bound || cx.config().lease > 0 && self.holds_lease(Self::quorum(cx), self.clock)
     }
 
@@ -106,6 +106,6 @@ impl Node {
 
     /// Returns whether this node holds the lease when its clock reads `clock`.
     pub fn holds_lease(&self, quorum: usize, clock: Time) -> bool {
-        self.leading().is_some_and(|leading| leading.leased && clock < leading.lease_until(quorum))
+        self.leader_state().is_some_and(|state| state.leased && clock < state.lease_until(quorum))
     }
 }

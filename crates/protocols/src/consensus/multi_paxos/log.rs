@@ -34,7 +34,7 @@ impl Command {
 
     /// Returns whether this is the client's operation with this serial number.
     pub fn is_request(&self, client: ProcessId, serial: u32) -> bool {
-        matches!(self, Self::Client { client: whose, serial: which, .. } if *whose == client && *which == serial)
+        matches!(*self, Self::Client { client: sender, serial: number, .. } if (sender, number) == (client, serial))
     }
 
     /// Returns a digest of the command. Equal digests mean equal commands.
@@ -88,7 +88,7 @@ pub struct Log {
 impl Log {
     /// Accepts a proposal, replacing the one previously accepted in its slot.
     pub fn accept(&mut self, entry: Entry) {
-        if let Some(slot) = self.reach(entry.slot) {
+        if let Some(slot) = self.slot_mut(entry.slot) {
             slot.accepted = Some(entry.proposal());
         }
     }
@@ -96,8 +96,8 @@ impl Log {
     /// Records that a value is chosen. If a higher ballot was accepted in the slot, that ballot is kept; its value is
     /// the same (P2b).
     pub fn choose(&mut self, entry: Entry) {
-        if let Some(slot) = self.reach(entry.slot) {
-            let ballot = slot.accepted.map_or(entry.ballot, |held| held.ballot.max(entry.ballot));
+        if let Some(slot) = self.slot_mut(entry.slot) {
+            let ballot = slot.accepted.map_or(entry.ballot, |stored| stored.ballot.max(entry.ballot));
             slot.accepted = Some(Proposal { ballot, command: entry.command });
             slot.chosen = true;
         }
@@ -107,12 +107,12 @@ impl Log {
     }
 
     /// Returns a slot for writing, extending the log up to it.
-    fn reach(&mut self, slot: u32) -> Option<&mut Slot> {
-        let place = slot.checked_sub(1)? as usize;
-        while self.slots.len() <= place {
+    fn slot_mut(&mut self, slot: u32) -> Option<&mut Slot> {
+        let index = slot.checked_sub(1)? as usize;
+        while self.slots.len() <= index {
             self.slots.push(Slot::default());
         }
-        self.slots.get_mut(place)
+        self.slots.get_mut(index)
     }
 
     /// Returns the end of the chosen prefix: all slots up to this one are known to be chosen.
@@ -137,8 +137,8 @@ impl Log {
 
     /// Returns whether a slot is known to be chosen.
     pub fn is_chosen(&self, slot: u32) -> bool {
-        let place = slot.checked_sub(1).map(|place| place as usize);
-        place.and_then(|place| self.slots.get(place)).is_some_and(|slot| slot.chosen)
+        let index = slot.checked_sub(1).map(|index| index as usize);
+        index.and_then(|index| self.slots.get(index)).is_some_and(|slot| slot.chosen)
     }
 
     /// Returns all accepted entries from slot `first` on, in order.
@@ -147,14 +147,14 @@ impl Log {
     }
 
     /// Returns up to `limit` entries in `first..=last` that are known to be chosen.
-    pub fn chosen_between(&self, first: u32, last: u32, most: u32) -> Vec<Entry> {
+    pub fn chosen_between(&self, first: u32, last: u32, limit: u32) -> Vec<Entry> {
         let slots = (first.max(1)..=last.min(self.last())).filter(|slot| self.is_chosen(*slot));
-        slots.filter_map(|slot| self.entry(slot)).take(most as usize).collect()
+        slots.filter_map(|slot| self.entry(slot)).take(limit as usize).collect()
     }
 
     /// Returns whether a slot holds the client's operation with this serial number.
     pub fn holds_request(&self, slot: u32, client: ProcessId, serial: u32) -> bool {
-        self.proposal(slot).is_some_and(|held| held.command.is_request(client, serial))
+        self.proposal(slot).is_some_and(|stored| stored.command.is_request(client, serial))
     }
 }
 

@@ -25,11 +25,11 @@ pub mod mutants;
 pub mod node;
 pub mod properties;
 mod proposing;
+mod slot_tracker;
 mod spec;
 #[cfg(test)]
 mod tests;
 mod view;
-mod watch;
 mod why;
 #[cfg(test)]
 mod why_tests;
@@ -69,7 +69,7 @@ pub struct Config {
 impl Config {
     /// Returns the default parameters: Raft's timeouts, for comparability, and a lease shorter than the minimum
     /// election timeout.
-    pub fn usual() -> Self {
+    pub fn standard() -> Self {
         Self { election_timeout: (150 * MS, 300 * MS), heartbeat: 50 * MS, batch: 16, window: 8, lease: 120 * MS }
     }
 }
@@ -108,12 +108,12 @@ pub struct Span {
     /// The last slot, included.
     pub last: u32,
     /// The content of each slot; `None` for holes.
-    pub given: Option<Given>,
+    pub given: Option<InitialSlot>,
 }
 
 /// The initial content of a slot: a command accepted in a ballot of the first node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Given {
+pub struct InitialSlot {
     /// The round of the ballot, from 1.
     pub round: u32,
     /// Whether the node knows it to be chosen.

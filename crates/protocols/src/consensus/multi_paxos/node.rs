@@ -4,7 +4,7 @@ use super::ballot::Ballot;
 use super::log::{Command, Entry, Log, Proposal};
 use super::message::Message;
 use super::mutants::Mutant;
-use super::{Directive, Given, MultiPaxos, Timer};
+use super::{Directive, InitialSlot, MultiPaxos, Timer};
 use crate::blocks::applied_log::Heard;
 use crate::blocks::kv::{Op, Store};
 use consistory_kernel::{Chunks, Cx, Event, Fact, Map, MarkKind, NodeSet, ProcessId, Storage, Time};
@@ -56,7 +56,7 @@ impl Storage for Durable {
         match directive {
             Directive::Log(spans) => {
                 for span in spans {
-                    let Some(Given { round, chosen }) = span.given else { continue };
+                    let Some(InitialSlot { round, chosen }) = span.given else { continue };
                     let ballot = Ballot { round, node: ProcessId(0) };
                     self.promised = self.promised.max(ballot);
                     for slot in span.first..=span.last {
@@ -105,14 +105,14 @@ pub struct Node {
     /// The local clock reading in the last step.
     pub clock: Time,
     /// The events of the last step, for the monitor.
-    pub happened: Vec<Happening>,
+    pub happened: Vec<MonitorEvent>,
     /// The writes that have not been persisted yet.
     pub(super) record: Record,
 }
 
 /// An event of a step, reported to the monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Happening {
+pub enum MonitorEvent {
     /// A client request arrived.
     Asked(Heard<Op>),
     /// The node accepted a proposal.
@@ -142,12 +142,12 @@ pub enum Role {
         reported: Map<u32, Proposal>,
     },
     /// In phase 2: the distinguished proposer.
-    Leader(Leading),
+    Leader(LeaderState),
 }
 
 /// Volatile state on the leader.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct Leading {
+pub struct LeaderState {
     /// The next free slot.
     pub next: u32,
     /// The last slot in which a value may have been chosen before this ballot. Once that slot is applied, the store
@@ -162,7 +162,7 @@ pub struct Leading {
     /// Whether the leader holds a lease whose timer has not fired yet.
     pub leased: bool,
     /// Slots below this one were proposed before the last heartbeat, so the next heartbeat retransmits them.
-    pub(super) settled: u32,
+    pub(super) retransmit_below: u32,
     /// Holes that were left unfilled. Only [`Mutant::SkipGap`] leaves any.
     pub(super) holes: Vec<u32>,
 }
@@ -190,7 +190,7 @@ impl Node {
         };
         cx.epoch(u64::from(promised.round));
         node.apply_chosen(cx);
-        node.bind_after_boot(cx, durable.promised);
+        node.assume_lease_granted(cx, durable.promised);
         Self::reset_election_timer(cx);
         node
     }
@@ -226,10 +226,10 @@ impl Node {
     fn on_timer(&mut self, cx: &mut Cx<'_, MultiPaxos>, timer: Timer) {
         match timer {
             Timer::Election => self.on_election_timeout(cx),
-            Timer::Heartbeat => self.beat(cx),
+            Timer::Heartbeat => self.send_heartbeat(cx),
             Timer::PrepareRetry => self.send_prepares(cx),
-            Timer::Lease => self.on_lease_end(cx),
-            Timer::Grant => self.on_grant_end(cx),
+            Timer::Lease => self.on_lease_expired(cx),
+            Timer::Grant => self.on_grant_expired(cx),
             Timer::CatchUp => self.on_catch_up_timer(cx),
         }
     }
@@ -251,16 +251,16 @@ impl Node {
     /// Accepts a proposal. It is persisted before this step's messages are sent.
     pub(super) fn accept(&mut self, cx: &Cx<'_, MultiPaxos>, entry: Entry) {
         self.log.accept(entry);
-        self.happened.push(Happening::Accepted(entry));
+        self.happened.push(MonitorEvent::Accepted(entry));
         if !cx.is_off(Mutant::ForgetAccepted) {
             self.record.accepted.push(entry);
         }
     }
 
-    /// Ends this node's candidacy or leadership, if any, because `because` reported a higher ballot.
-    pub(super) fn give_way(&mut self, cx: &mut Cx<'_, MultiPaxos>, because: ProcessId, ballot: Ballot) {
+    /// Ends this node's candidacy or leadership, if any, because `sender` reported a higher ballot.
+    pub(super) fn step_down(&mut self, cx: &mut Cx<'_, MultiPaxos>, sender: ProcessId, ballot: Ballot) {
         let [round, owner] = ballot_facts(ballot);
-        let facts = [round, owner, ("because", Fact::Process(because))];
+        let facts = [round, owner, ("because", Fact::Process(sender))];
         match core::mem::replace(&mut self.role, Role::Follower) {
             Role::Follower => {}
             Role::Candidate { .. } => {
@@ -288,33 +288,33 @@ impl Node {
     }
 
     /// Returns the leader's volatile state, or `None` if this node is not the leader.
-    pub fn leading(&self) -> Option<&Leading> {
+    pub fn leader_state(&self) -> Option<&LeaderState> {
         match &self.role {
-            Role::Leader(leading) => Some(leading),
+            Role::Leader(state) => Some(state),
             Role::Follower | Role::Candidate { .. } => None,
         }
     }
 
-    pub(super) fn leading_mut(&mut self) -> Option<&mut Leading> {
+    pub(super) fn leader_state_mut(&mut self) -> Option<&mut LeaderState> {
         match &mut self.role {
-            Role::Leader(leading) => Some(leading),
+            Role::Leader(state) => Some(state),
             Role::Follower | Role::Candidate { .. } => None,
         }
     }
 
     /// Returns this node's ballot if it is a candidate.
-    pub fn stands(&self) -> Option<Ballot> {
+    pub fn candidate_ballot(&self) -> Option<Ballot> {
         matches!(self.role, Role::Candidate { .. }).then_some(self.promised)
     }
 
     /// Returns this node's ballot if it is the leader.
-    pub fn leads(&self) -> Option<Ballot> {
+    pub fn leader_ballot(&self) -> Option<Ballot> {
         self.is_leader().then_some(self.promised)
     }
 
     /// Returns the digest of the commands applied up to `slot`, or 0 at slot 0 and past the end.
     pub fn chain(&self, slot: u32) -> u64 {
-        slot.checked_sub(1).and_then(|place| self.chain.get(place as usize)).copied().unwrap_or(0)
+        slot.checked_sub(1).and_then(|index| self.chain.get(index as usize)).copied().unwrap_or(0)
     }
 }
 

@@ -6,8 +6,8 @@
 use super::MultiPaxos;
 use super::ballot::Ballot;
 use super::log::{Command, Entry};
-use super::node::{Happening, Node};
-use super::watch::{Outcome, Slots};
+use super::node::{MonitorEvent, Node};
+use super::slot_tracker::{Outcome, SlotTracker};
 use crate::api::metadata::{Part, properties};
 use crate::blocks::acknowledged_writes::Acknowledged;
 use crate::blocks::applied_log::{Applied, Asked, Heard};
@@ -70,10 +70,10 @@ properties! { "multi-paxos.property." {
 /// Checks the properties during a run, and collects the metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    seen: Vec<Seen>,
-    slots: Slots,
+    states: Vec<NodeState>,
+    slots: SlotTracker,
     applied: Applied,
-    asked: Asked,
+    requests: Asked,
     /// The highest ballot started so far; `won` says whether it got a majority.
     begun: Ballot,
     won: bool,
@@ -95,13 +95,13 @@ pub struct Monitor {
 
 /// A node's state after its last step.
 #[derive(Clone, Debug, Default, Hash)]
-struct Seen {
+struct NodeState {
     up: bool,
     promised: Ballot,
     /// The highest promise that is certainly on disk, because it was made before the last step.
-    kept: Ballot,
-    stands: Option<Ballot>,
-    leads: Option<Ballot>,
+    durable_promise: Ballot,
+    candidate_ballot: Option<Ballot>,
+    leader_ballot: Option<Ballot>,
     applied: u32,
     /// The simulation time of the step; `clock` is the node's clock reading.
     time: Time,
@@ -113,24 +113,24 @@ struct Seen {
 impl Observer<MultiPaxos> for Monitor {
     /// Checks the node that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, MultiPaxos>, ruling: &mut Ruling) {
-        if self.seen.len() < world.nodes.len() {
-            self.seen.resize(world.nodes.len(), Seen::default());
+        if self.states.len() < world.nodes.len() {
+            self.states.resize(world.nodes.len(), NodeState::default());
         }
         let me = world.changed;
-        let before = core::mem::take(&mut self.seen[me.index()]);
+        let before = core::mem::take(&mut self.states[me.index()]);
         let Some(node) = world.node() else {
             for (slot, ballot) in before.accepted {
                 self.slots.forget(slot, ballot, me, majority(world));
             }
-            self.seen[me.index()] = Seen { kept: before.kept, ..Seen::default() };
+            self.states[me.index()] = NodeState { durable_promise: before.durable_promise, ..NodeState::default() };
             return;
         };
-        let mut now = Seen {
+        let mut now = NodeState {
             up: true,
             promised: node.promised,
-            kept: before.kept.max(before.promised),
-            stands: node.stands(),
-            leads: node.leads(),
+            durable_promise: before.durable_promise.max(before.promised),
+            candidate_ballot: node.candidate_ballot(),
+            leader_ballot: node.leader_ballot(),
             applied: node.applied,
             time: world.made_at,
             clock: node.clock,
@@ -138,11 +138,11 @@ impl Observer<MultiPaxos> for Monitor {
         };
         if before.up {
             self.clocks_drift |= drifts(&before, &now);
-            if now.promised != before.promised && now.promised < now.kept {
+            if now.promised != before.promised && now.promised < now.durable_promise {
                 ruling.violate(PROMISE_KEPT, &[me]);
             }
-            for happening in &node.happened {
-                self.on_happening(world, node, *happening, &mut now, ruling);
+            for event in &node.happened {
+                self.on_event(world, node, *event, &mut now, ruling);
             }
         } else {
             self.on_boot(world, node, ruling);
@@ -151,10 +151,10 @@ impl Observer<MultiPaxos> for Monitor {
         if node.applied > before.applied {
             self.on_apply(world, node, before.applied, ruling);
         }
-        if node.leading().is_some_and(|leading| leading.flight.len() > 1) {
+        if node.leader_state().is_some_and(|state| state.flight.len() > 1) {
             ruling.reach(PIPELINED);
         }
-        self.seen[me.index()] = now;
+        self.states[me.index()] = now;
     }
 }
 
@@ -164,36 +164,36 @@ impl Monitor {
     fn on_boot(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, ruling: &mut Ruling) {
         for entry in node.log.entries_from(1) {
             let outcome = self.slots.accept(entry, world.changed, majority(world), world.time);
-            conclude(outcome, world.changed, ruling);
+            report(outcome, world.changed, ruling);
             if node.log.is_chosen(entry.slot) {
                 let outcome = self.slots.learn(entry, world.time);
-                conclude(outcome, world.changed, ruling);
+                report(outcome, world.changed, ruling);
             }
         }
     }
 
-    fn on_happening(
+    fn on_event(
         &mut self,
         world: &Observation<'_, MultiPaxos>,
         node: &Node,
-        happening: Happening,
-        now: &mut Seen,
+        event: MonitorEvent,
+        now: &mut NodeState,
         ruling: &mut Ruling,
     ) {
         let me = world.changed;
-        match happening {
-            Happening::Asked(heard) => self.asked.hear(&heard),
-            Happening::Accepted(entry) => {
-                if entry.ballot < now.kept {
+        match event {
+            MonitorEvent::Asked(heard) => self.requests.hear(&heard),
+            MonitorEvent::Accepted(entry) => {
+                if entry.ballot < now.durable_promise {
                     ruling.violate(PROMISE_KEPT, &[me]);
                 }
                 now.accepted.push((entry.slot, entry.ballot));
-                conclude(self.slots.accept(entry, me, majority(world), world.time), me, ruling);
+                report(self.slots.accept(entry, me, majority(world), world.time), me, ruling);
             }
-            Happening::Learned(entry) => self.on_learn(world, entry, ruling),
-            Happening::Adopted => ruling.reach(VALUE_ADOPTED),
-            Happening::CaughtUp => ruling.reach(CAUGHT_UP),
-            Happening::Read => {
+            MonitorEvent::Learned(entry) => self.on_learn(world, entry, ruling),
+            MonitorEvent::Adopted => ruling.reach(VALUE_ADOPTED),
+            MonitorEvent::CaughtUp => ruling.reach(CAUGHT_UP),
+            MonitorEvent::Read => {
                 ruling.reach(LOCAL_READ);
                 if self.acknowledged > node.applied {
                     ruling.reach(STALE_READ);
@@ -210,7 +210,7 @@ impl Monitor {
         let me = world.changed;
         let is_valid = match entry.command {
             Command::NoOp | Command::Given(_) => true,
-            Command::Client { client, serial, op } => self.asked.has(&Heard { client, serial, op }),
+            Command::Client { client, serial, op } => self.requests.has(&Heard { client, serial, op }),
         };
         if !is_valid {
             ruling.violate(VALIDITY, &[me]);
@@ -219,7 +219,7 @@ impl Monitor {
         if outcome.disagrees {
             let differs = |node: &Node| {
                 node.log.is_chosen(entry.slot)
-                    && node.log.proposal(entry.slot).is_some_and(|held| held.command != entry.command)
+                    && node.log.proposal(entry.slot).is_some_and(|stored| stored.command != entry.command)
             };
             let other = world.up().find(|(id, node)| *id != me && differs(node));
             let mut nodes = vec![me];
@@ -227,7 +227,7 @@ impl Monitor {
             nodes.sort_unstable();
             ruling.violate(AGREEMENT, &nodes);
         }
-        conclude(Outcome { disagrees: false, ..outcome }, me, ruling);
+        report(Outcome { disagrees: false, ..outcome }, me, ruling);
         if let Some(latency) = outcome.latency {
             self.commit_latencies.push(latency);
             if entry.command == Command::NoOp {
@@ -237,10 +237,16 @@ impl Monitor {
     }
 
     /// Counts the ballots started, and those pre-empted by a higher one.
-    fn on_ballot(&mut self, world: &Observation<'_, MultiPaxos>, before: &Seen, now: &Seen, ruling: &mut Ruling) {
-        let leads = now.leads.filter(|_| now.leads != before.leads);
+    fn on_ballot(
+        &mut self,
+        world: &Observation<'_, MultiPaxos>,
+        before: &NodeState,
+        now: &NodeState,
+        ruling: &mut Ruling,
+    ) {
+        let leader_ballot = now.leader_ballot.filter(|_| now.leader_ballot != before.leader_ballot);
         // A node that is a quorum by itself campaigns and wins in one step.
-        let begun = now.stands.or(leads).filter(|ballot| before.stands != Some(*ballot));
+        let begun = now.candidate_ballot.or(leader_ballot).filter(|ballot| before.candidate_ballot != Some(*ballot));
         if let Some(ballot) = begun {
             self.elections += 1;
             let pre_empts = self.begun > Ballot::NONE && !self.won;
@@ -253,7 +259,7 @@ impl Monitor {
                 self.won = false;
             }
         }
-        if let Some(ballot) = leads {
+        if let Some(ballot) = leader_ballot {
             ruling.reach(LEADER_ELECTED);
             self.won |= ballot == self.begun;
             self.won_at.insert(world.changed, world.time);
@@ -264,7 +270,7 @@ impl Monitor {
     fn on_apply(&mut self, world: &Observation<'_, MultiPaxos>, node: &Node, from: u32, ruling: &mut Ruling) {
         for slot in from + 1..=node.applied {
             let chain = node.chain(slot);
-            let command = node.log.proposal(slot).map(|held| held.command);
+            let command = node.log.proposal(slot).map(|stored| stored.command);
             let is_write = matches!(command, Some(Command::Client { op, .. }) if !matches!(op, Op::Read(_)));
             if node.is_leader() {
                 let mut digest = Digest::default();
@@ -290,7 +296,7 @@ impl Monitor {
 }
 
 /// Reports the properties that an observation of a slot at `node` reached or violated.
-fn conclude(outcome: Outcome, node: ProcessId, ruling: &mut Ruling) {
+fn report(outcome: Outcome, node: ProcessId, ruling: &mut Ruling) {
     if outcome.chosen {
         ruling.reach(CHOSEN);
     }
@@ -304,9 +310,9 @@ fn conclude(outcome: Outcome, node: ProcessId, ruling: &mut Ruling) {
 }
 
 /// Returns whether a clock ran more than 5 % fast or slow between two steps, or was set.
-fn drifts(before: &Seen, now: &Seen) -> bool {
-    let (real, shown) = (now.time - before.time, now.clock.saturating_sub(before.clock));
-    now.clock < before.clock || real.abs_diff(shown) > real / 20 + 2
+fn drifts(before: &NodeState, now: &NodeState) -> bool {
+    let (elapsed, measured) = (now.time - before.time, now.clock.saturating_sub(before.clock));
+    now.clock < before.clock || elapsed.abs_diff(measured) > elapsed / 20 + 2
 }
 
 fn majority(world: &Observation<'_, MultiPaxos>) -> u32 {

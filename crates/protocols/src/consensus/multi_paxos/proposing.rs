@@ -12,14 +12,14 @@ use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Time};
 impl Node {
     /// Proposes a new command in the next slot, or queues it until the window has room.
     pub(super) fn propose(&mut self, cx: &mut Cx<'_, MultiPaxos>, command: Command) {
-        let Role::Leader(leading) = &mut self.role else { return };
-        leading.queue.push_back(command);
+        let Role::Leader(state) = &mut self.role else { return };
+        state.queue.push_back(command);
         self.propose_queued(cx);
         let prefix = self.log.prefix();
-        if let Role::Leader(leading) = &self.role
-            && !leading.queue.is_empty()
+        if let Role::Leader(state) = &self.role
+            && !state.queue.is_empty()
         {
-            let waiting = ("waiting", number(u32::try_from(leading.queue.len()).unwrap_or(u32::MAX)));
+            let waiting = ("waiting", number(u32::try_from(state.queue.len()).unwrap_or(u32::MAX)));
             let facts = [waiting, ("window", number(cx.config().window)), ("slot", number(prefix))];
             cx.note("multi-paxos.window_full", &facts);
         }
@@ -29,16 +29,16 @@ impl Node {
     fn propose_queued(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         loop {
             let open = self.log.prefix().saturating_add(cx.config().window);
-            let Role::Leader(leading) = &mut self.role else { return };
-            let slot = leading.holes.first().copied().unwrap_or(leading.next);
+            let Role::Leader(state) = &mut self.role else { return };
+            let slot = state.holes.first().copied().unwrap_or(state.next);
             if slot > open {
                 return;
             }
-            let Some(command) = leading.queue.pop_front() else { return };
-            if slot == leading.next {
-                leading.next += 1;
+            let Some(command) = state.queue.pop_front() else { return };
+            if slot == state.next {
+                state.next += 1;
             } else {
-                leading.holes.remove(0);
+                state.holes.remove(0);
             }
             note_proposal(cx, command, slot, self.promised);
             self.propose_at(cx, slot, command);
@@ -49,8 +49,8 @@ impl Node {
     pub(super) fn propose_at(&mut self, cx: &mut Cx<'_, MultiPaxos>, slot: u32, command: Command) {
         let entry = Entry { slot, ballot: self.promised, command };
         self.accept(cx, entry);
-        let Role::Leader(leading) = &mut self.role else { return };
-        leading.flight.insert(slot, NodeSet::of(cx.me()));
+        let Role::Leader(state) = &mut self.role else { return };
+        state.flight.insert(slot, NodeSet::of(cx.me()));
         let chosen = self.log.prefix();
         for peer in cx.peers() {
             cx.send(peer, Message::Accept { entry, chosen });
@@ -63,7 +63,7 @@ impl Node {
         let Entry { slot, ballot, .. } = entry;
         if ballot < self.promised {
             if !cx.is_off(Mutant::AcceptLowerBallot) {
-                self.refuse(cx, from, ballot);
+                self.reject(cx, from, ballot);
                 return;
             }
             self.accept(cx, entry);
@@ -71,13 +71,13 @@ impl Node {
             return;
         }
         self.follow(cx, from, ballot);
-        if self.log.proposal(slot).is_none_or(|held| held.ballot < ballot) {
+        if self.log.proposal(slot).is_none_or(|stored| stored.ballot < ballot) {
             self.accept(cx, entry);
             let facts = [("slot", number(slot)), ("round", number(ballot.round)), ("leader", Fact::Process(from))];
             cx.note("multi-paxos.accepts", &facts);
         }
         cx.send(from, Message::Accepted { ballot, slot });
-        self.hear_chosen(cx, ballot, chosen);
+        self.learn_up_to(cx, ballot, chosen);
     }
 
     /// Follows the leader of `ballot`, and promises that ballot if it has not already.
@@ -85,7 +85,7 @@ impl Node {
         if ballot > self.promised {
             self.promise(cx, ballot);
         }
-        self.give_way(cx, leader, ballot);
+        self.step_down(cx, leader, ballot);
         self.leader = Some(leader);
         self.eager = false;
         Self::reset_election_timer(cx);
@@ -94,8 +94,8 @@ impl Node {
     /// Counts an acceptor's `Accepted` for the current ballot.
     pub(super) fn on_accepted(&mut self, cx: &mut Cx<'_, MultiPaxos>, from: ProcessId, ballot: Ballot, slot: u32) {
         let current = self.promised;
-        let Role::Leader(leading) = &mut self.role else { return };
-        let Some(nodes) = leading.flight.get_mut(&slot).filter(|_| ballot == current) else { return };
+        let Role::Leader(state) = &mut self.role else { return };
+        let Some(nodes) = state.flight.get_mut(&slot).filter(|_| ballot == current) else { return };
         nodes.insert(from);
         self.maybe_choose(cx, slot);
     }
@@ -104,12 +104,12 @@ impl Node {
     /// majority, in one ballot.
     fn maybe_choose(&mut self, cx: &mut Cx<'_, MultiPaxos>, slot: u32) {
         let quorum = Self::quorum(cx);
-        let Role::Leader(leading) = &mut self.role else { return };
-        let accepted = leading.flight.get(&slot).map_or(0, |nodes| usize::from(nodes.count()));
+        let Role::Leader(state) = &mut self.role else { return };
+        let accepted = state.flight.get(&slot).map_or(0, |nodes| usize::from(nodes.count()));
         if accepted < quorum {
             return;
         }
-        leading.flight.remove(&slot);
+        state.flight.remove(&slot);
         let Some(entry) = self.log.entry(slot) else { return };
         self.learn(entry);
         cx.mark(
@@ -119,7 +119,7 @@ impl Node {
         );
         if slot <= self.applied {
             // Only under `SkipGap` can a replica have applied later slots already.
-            self.perform(cx, entry.command);
+            self.execute(cx, entry.command);
         }
         self.apply_chosen(cx);
         self.propose_queued(cx);
@@ -127,11 +127,11 @@ impl Node {
 
     /// Sends a heartbeat with the end of the chosen prefix. Proposals that were already in flight at the previous
     /// heartbeat are resent to the nodes that have not accepted them.
-    pub(super) fn beat(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
+    pub(super) fn send_heartbeat(&mut self, cx: &mut Cx<'_, MultiPaxos>) {
         let (ballot, chosen, stamp) = (self.promised, self.log.prefix(), self.clock);
-        let Role::Leader(leading) = &mut self.role else { return };
-        let settled = core::mem::replace(&mut leading.settled, leading.next);
-        let old = leading.flight.range(..settled);
+        let Role::Leader(state) = &mut self.role else { return };
+        let retransmit_below = core::mem::replace(&mut state.retransmit_below, state.next);
+        let old = state.flight.range(..retransmit_below);
         let unanswered = old.filter_map(|(slot, nodes)| Some((self.log.entry(*slot)?, *nodes)));
         let unanswered: Vec<(Entry, NodeSet)> = unanswered.collect();
         for peer in cx.peers() {
@@ -154,12 +154,12 @@ impl Node {
         stamp: Time,
     ) {
         if ballot < self.promised {
-            self.refuse(cx, from, ballot);
+            self.reject(cx, from, ballot);
             return;
         }
         self.follow(cx, from, ballot);
-        self.grant(cx, from, ballot, stamp);
-        self.hear_chosen(cx, ballot, chosen);
+        self.grant_lease(cx, from, ballot, stamp);
+        self.learn_up_to(cx, ballot, chosen);
     }
 }
 

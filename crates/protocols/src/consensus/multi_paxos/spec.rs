@@ -3,7 +3,7 @@
 use super::ballot::Ballot;
 use super::mutants::Mutant;
 use super::node::Node;
-use super::{Config, Directive, Given, MultiPaxos, Span, properties, view};
+use super::{Config, Directive, InitialSlot, MultiPaxos, Span, properties, view};
 use crate::api::metadata::folder;
 use crate::api::spec::{Metric, MutantInfo, Names, Property, Spec, calm_setup, names_of, process_name};
 use crate::blocks::replicated_log;
@@ -24,7 +24,7 @@ impl Spec for MultiPaxos {
     ];
 
     fn defaults() -> Setup<Self> {
-        calm_setup(5, Config::usual())
+        calm_setup(5, Config::standard())
     }
 
     /// Supports `leased n1` and Raft's conditions, where a term is a round and the commit index is the end of the
@@ -40,8 +40,8 @@ impl Spec for MultiPaxos {
         match (keyword, arguments) {
             ("log", spans) => {
                 let spans: Vec<Span> = spans.iter().map(|span| parse_span(span)).collect::<Option<_>>()?;
-                let rises = spans.windows(2).all(|pair| pair[0].last < pair[1].first);
-                rises.then_some(Directive::Log(spans))
+                let is_ascending = spans.windows(2).all(|pair| pair[0].last < pair[1].first);
+                is_ascending.then_some(Directive::Log(spans))
             }
             ("promised", [round, node]) => {
                 let round = round.parse::<u32>().ok().filter(|round| (1..=ROUND_MAX).contains(round))?;
@@ -89,16 +89,16 @@ const ROUND_MAX: u32 = 1_000;
 
 /// Parses `5:2` (slot 5 accepted in round 2), `1-134:1*` (slots known to be chosen) or `136:-` (a hole).
 fn parse_span(text: &str) -> Option<Span> {
-    let (slots, what) = text.split_once(':')?;
+    let (slots, content) = text.split_once(':')?;
     let number = |text: &str| text.parse::<u32>().ok();
     let (first, last) = match slots.split_once('-') {
         Some((first, last)) => (number(first)?, number(last)?),
         None => (number(slots)?, number(slots)?),
     };
-    let given = match what.strip_suffix('*') {
-        _ if what == "-" => None,
-        Some(round) => Some(Given { round: number(round)?, chosen: true }),
-        None => Some(Given { round: number(what)?, chosen: false }),
+    let given = match content.strip_suffix('*') {
+        _ if content == "-" => None,
+        Some(round) => Some(InitialSlot { round: number(round)?, chosen: true }),
+        None => Some(InitialSlot { round: number(content)?, chosen: false }),
     };
     let fits = (1..=SLOT_MAX).contains(&first) && (first..=SLOT_MAX).contains(&last);
     let is_round = given.is_none_or(|given| (1..=ROUND_MAX).contains(&given.round));
@@ -110,7 +110,7 @@ fn span_text(span: &Span) -> String {
     let slots = if first == last { first.to_string() } else { format!("{first}-{last}") };
     match given {
         None => format!("{slots}:-"),
-        Some(Given { round, chosen }) => format!("{slots}:{round}{}", if *chosen { "*" } else { "" }),
+        Some(InitialSlot { round, chosen }) => format!("{slots}:{round}{}", if *chosen { "*" } else { "" }),
     }
 }
 
@@ -135,8 +135,8 @@ impl ReplicatedLog for MultiPaxos {
 /// Returns whether a majority follows one leader that has no queued or unchosen proposals.
 fn makes_progress(world: &World<MultiPaxos>) -> bool {
     let Some((id, node)) = leader(world) else { return false };
-    let seen = world.observation(ProcessId(0));
-    let followers = seen.up().filter(|(_, other)| other.leader == Some(id) && other.promised == node.promised);
-    let waits = node.leading().is_some_and(|leading| !leading.queue.is_empty());
-    followers.count() > usize::from(world.node_count() / 2) && node.log.prefix() == node.log.last() && !waits
+    let observation = world.observation(ProcessId(0));
+    let followers = observation.up().filter(|(_, other)| other.leader == Some(id) && other.promised == node.promised);
+    let is_queued = node.leader_state().is_some_and(|state| !state.queue.is_empty());
+    followers.count() > usize::from(world.node_count() / 2) && node.log.prefix() == node.log.last() && !is_queued
 }

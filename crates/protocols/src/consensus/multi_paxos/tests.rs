@@ -52,7 +52,7 @@ fn a_command_is_one_forced_write_at_each_node() {
 }
 
 #[test]
-fn what_is_chosen_goes_to_disk_with_the_next_forced_write() {
+fn chosen_marks_are_persisted_with_the_next_forced_write() {
     let mut run = elected(|_| {});
     run.invoke(C1, "write x 1", N1);
     run.run_until(250 * MS);
@@ -88,14 +88,14 @@ fn a_new_leader_adopts_what_is_reported_and_fills_the_gap() {
     run.apply(&Edit::Crash(N1, DiskFate::Kept));
     run.apply(&Edit::Rearm(N2, 0));
     run.run_until(25 * MS);
-    let leading = run.node(N2).leading().expect("n2 leads");
-    assert_eq!(leading.flight.keys().copied().collect::<Vec<_>>(), [135, 136, 137, 140]);
-    assert_eq!((leading.next, run.node(N2).applied), (141, 134));
+    let state = run.node(N2).leader_state().expect("n2 leads");
+    assert_eq!(state.flight.keys().copied().collect::<Vec<_>>(), [135, 136, 137, 140]);
+    assert_eq!((state.next, run.node(N2).applied), (141, 134));
     run.run_until(45 * MS);
     let node = run.node(N2);
     assert_eq!((node.log.prefix(), node.applied), (140, 140));
     let commands: Vec<Command> =
-        (135..=140).filter_map(|slot| node.log.proposal(slot)).map(|held| held.command).collect();
+        (135..=140).filter_map(|slot| node.log.proposal(slot)).map(|stored| stored.command).collect();
     let given = |slot| Command::given(slot, 1);
     assert_eq!(commands, [given(135), Command::NoOp, Command::NoOp, given(138), given(139), given(140)]);
     run.apply(&Edit::Restart(N1));
@@ -106,7 +106,7 @@ fn a_new_leader_adopts_what_is_reported_and_fills_the_gap() {
 
 /// A proposal that only the old leader accepted is replaced, not mistaken for the chosen value.
 #[test]
-fn a_proposal_of_an_older_ballot_is_not_taken_for_the_chosen_one() {
+fn a_proposal_of_an_older_ballot_is_not_learned() {
     let mut run = elected(|setup| setup.config.lease = 0);
     run.apply(&Edit::Partition(vec![vec![N1, C1], vec![N2, N3, N4, N5, C2]]));
     run.invoke(C1, "write x 1", N1);
@@ -115,7 +115,7 @@ fn a_proposal_of_an_older_ballot_is_not_taken_for_the_chosen_one() {
     run.invoke(C2, "write x 2", N2);
     run.run_until(200 * MS);
     assert!(run.holds("leader n1") && run.holds("leader n2") && run.completed() == 1);
-    let command = |run: &Run<MultiPaxos>, id| run.node(id).log.proposal(1).map(|held| held.command);
+    let command = |run: &Run<MultiPaxos>, id| run.node(id).log.proposal(1).map(|stored| stored.command);
     assert_ne!(command(&run, N1), command(&run, N2));
     run.apply(&Edit::Partition(vec![vec![N1, N2, N3, N4, N5], vec![C1]]));
     run.run_until(300 * MS);
@@ -134,8 +134,8 @@ fn the_window_bounds_what_is_in_flight() {
         run.invoke(client, "write x 1", N1);
     }
     run.run_until(115 * MS);
-    let leading = run.node(N1).leading().expect("n1 leads");
-    assert_eq!((leading.flight.len(), leading.queue.len()), (1, 2));
+    let state = run.node(N1).leader_state().expect("n1 leads");
+    assert_eq!((state.flight.len(), state.queue.len()), (1, 2));
     run.run_until(200 * MS);
     assert_eq!((run.completed(), run.node(N1).log.prefix()), (3, 3));
 }
@@ -148,9 +148,9 @@ fn a_grant_postpones_a_candidacy() {
     run.apply(&Edit::Rearm(N3, 0));
     // The last heartbeat was sent at 70 ms and received at 80 ms.
     run.run_until(199 * MS);
-    assert!(run.node(N3).eager && run.node(N3).stands().is_none());
+    assert!(run.node(N3).eager && run.node(N3).candidate_ballot().is_none());
     run.run_until(205 * MS);
-    assert!(run.node(N3).stands().is_some());
+    assert!(run.node(N3).candidate_ballot().is_some());
     run.run_until(230 * MS);
     assert!(run.node(N3).is_leader());
     run.apply(&Edit::Restart(N1));
@@ -174,12 +174,12 @@ fn a_lease_ends_although_the_clock_is_set_back() {
     run.run_until(140 * MS);
     run.invoke(C1, "read x", N1);
     run.run_until(165 * MS);
-    assert_eq!(run.completed(), 1, "it still runs");
+    assert_eq!(run.completed(), 1, "the lease is still valid");
     run.run_until(190 * MS);
     assert!(run.node(N1).clock < 178 * MS && !run.holds("leased n1"));
     run.invoke(C1, "read x", N1);
     run.run_until(240 * MS);
-    assert_eq!(run.completed(), 1, "the read takes its place in the log");
+    assert_eq!(run.completed(), 1, "the read goes through the log");
     assert_eq!(run.node(N1).log.last(), 1);
 }
 
@@ -193,12 +193,12 @@ fn a_lease_ends_although_its_timer_is_late() {
     run.run_until(210 * MS);
     run.apply(&Edit::Resume(N1));
     run.run_until(240 * MS);
-    assert_eq!(run.completed(), 0, "the read takes its place in the log");
+    assert_eq!(run.completed(), 0, "the read goes through the log");
     assert_eq!(run.node(N1).log.last(), 1);
 }
 
 #[test]
-fn directives_are_read_as_they_are_written() {
+fn directives_round_trip() {
     for (keyword, text) in [("log", "1-134:1* 135:2 136-137:- 999:1000"), ("log", "3:-"), ("promised", "7 n5")] {
         let words: Vec<&str> = text.split(' ').collect();
         let directive = MultiPaxos::parse_directive(keyword, &words, Names::plain(5)).expect(text);
@@ -225,7 +225,7 @@ fn directives_are_read_as_they_are_written() {
 }
 
 #[test]
-fn a_node_that_is_down_shows_what_its_disk_has() {
+fn a_crashed_node_shows_its_disk() {
     let mut run = Run::<MultiPaxos>::with(|setup| {
         setup.directives.push((N2, log("1:1* 3:2")));
         setup.directives.push((N3, log("1:1*")));
@@ -234,7 +234,7 @@ fn a_node_that_is_down_shows_what_its_disk_has() {
     run.apply(&Edit::Crash(N3, DiskFate::Lost));
     let scene = scene_of(&run.world);
     let shown = |id| {
-        let strip = scene.card(id).and_then(|card| card.strip.as_ref()).expect("a log of every node");
+        let strip = scene.card(id).and_then(|card| card.strip.as_ref()).expect("every card shows a log");
         strip.cells.iter().map(|cell| (cell.label.as_str(), cell.committed)).collect::<Vec<_>>()
     };
     assert_eq!(shown(N2), [("1", true), ("·", false), ("2", false)]);

@@ -54,14 +54,14 @@ impl Picture for MultiPaxos {
             timer: timer(world, id),
             dots: dots(world, node),
             gauge: gauge(world, node),
-            strip: Some(drawn(&node.log, node.applied).strip()),
+            strip: Some(log_cells(&node.log, node.applied).strip()),
             fields: store_fields(&node.store),
             ..plain_card(world, id, role, emphasis)
         }
     }
 
     fn stored(disk: &Durable) -> Option<Strip> {
-        Some(drawn(&disk.log, 0).strip())
+        Some(log_cells(&disk.log, 0).strip())
     }
 
     fn glyph(message: &Message) -> Glyph {
@@ -126,10 +126,10 @@ impl Picture for MultiPaxos {
             field("multi-paxos.field.applied", node.applied),
             field("multi-paxos.field.last", node.log.last()),
         ];
-        if let Some(leading) = node.leading() {
-            fields.push(field("multi-paxos.field.in_flight", slots_text(leading.flight.keys())));
-            fields.push(field("multi-paxos.field.queue", leading.queue.len()));
-            let until = leading.lease_until(quorum(world));
+        if let Some(state) = node.leader_state() {
+            fields.push(field("multi-paxos.field.in_flight", slots_text(state.flight.keys())));
+            fields.push(field("multi-paxos.field.queue", state.queue.len()));
+            let until = state.lease_until(quorum(world));
             // The lease of a leader that is a quorum by itself never expires.
             if world.config().lease > 0 && until > 0 && until < Time::MAX {
                 fields.push(time_field("multi-paxos.field.lease_until", TIME, until));
@@ -142,11 +142,11 @@ impl Picture for MultiPaxos {
     fn board(world: &World<Self>) -> Option<Board> {
         let says = "multi-paxos.says.queue";
         let row = |(id, node): (ProcessId, &Node)| {
-            let Role::Leader(leading) = &node.role else { return None };
-            let cells = leading.queue.iter().enumerate().map(|(place, command)| {
-                Cell::new((place + 1).to_string(), Tone::Client, command_text(*command)).open()
+            let Role::Leader(state) = &node.role else { return None };
+            let cells = state.queue.iter().enumerate().map(|(index, command)| {
+                Cell::new((index + 1).to_string(), Tone::Client, command_text(*command)).open()
             });
-            (!leading.queue.is_empty()).then(|| (id, vec![Strip::queue(says, cells)]))
+            (!state.queue.is_empty()).then(|| (id, vec![Strip::queue(says, cells)]))
         };
         let rows: Vec<_> = alive(world).filter_map(row).collect();
         (!rows.is_empty()).then(|| Board {
@@ -171,7 +171,7 @@ impl Picture for MultiPaxos {
             let promised = promised.filter(|ballot| *ballot > Ballot::NONE);
             let promised = promised.map(|ballot| format!("{} {}", ballot.round, names.name(ballot.node)));
             let chosen = log.map(|(log, _)| log.prefix());
-            (log.map(|(log, applied)| drawn(log, applied)), [or_dash(promised), or_dash(chosen)])
+            (log.map(|(log, applied)| log_cells(log, applied)), [or_dash(promised), or_dash(chosen)])
         };
         let lengths = nodes(world).filter_map(|id| log_of(world, id)).map(|(log, _)| log.last());
         Some(log_view::matrix(world, lengths, ["multi-paxos.promised", "multi-paxos.chosen_up_to"], row))
@@ -201,17 +201,17 @@ fn dots(world: &World<MultiPaxos>, node: &Node) -> Option<Dots> {
     let nodes = match &node.role {
         Role::Follower => return None,
         Role::Candidate { promises, .. } => *promises,
-        Role::Leader(leading) => leading.flight.first_key_value().map(|(_, nodes)| *nodes)?,
+        Role::Leader(state) => state.flight.first_key_value().map(|(_, nodes)| *nodes)?,
     };
     Some(majority_dots(world, nodes.count()))
 }
 
 /// Returns the cells of a log that is applied up to `applied`. A hole is a cell without a ballot.
-fn drawn(log: &Log, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
+fn log_cells(log: &Log, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
     let cell = move |slot: u32| {
         let (label, tone, title) = match log.proposal(slot) {
             None => ("·".to_owned(), Tone::Muted, Text::key("multi-paxos.hole")),
-            Some(held) => (held.ballot.round.to_string(), tone(held.ballot), command_text(held.command)),
+            Some(stored) => (stored.ballot.round.to_string(), tone(stored.ballot), command_text(stored.command)),
         };
         Cell { index: slot, label, tone, committed: log.is_chosen(slot), applied: slot <= applied, title }
     };
@@ -256,15 +256,19 @@ fn tone(ballot: Ballot) -> Tone {
 
 /// Returns the short form of a ballot, for the corner of a card.
 fn badge(ballot: Ballot) -> Text {
-    if ballot == Ballot::NONE { Text::plain("") } else { in_words("multi-paxos.badge", ballot) }
+    if ballot == Ballot::NONE { Text::plain("") } else { ballot_with_key("multi-paxos.badge", ballot) }
 }
 
 /// Returns the full form of a ballot: its round and owner.
 pub(super) fn ballot_text(ballot: Ballot) -> Text {
-    if ballot == Ballot::NONE { Text::key("multi-paxos.no_ballot") } else { in_words("multi-paxos.ballot", ballot) }
+    if ballot == Ballot::NONE {
+        Text::key("multi-paxos.no_ballot")
+    } else {
+        ballot_with_key("multi-paxos.ballot", ballot)
+    }
 }
 
-fn in_words(key: &'static str, ballot: Ballot) -> Text {
+fn ballot_with_key(key: &'static str, ballot: Ballot) -> Text {
     Text::key(key).with("round", number(ballot.round)).with("owner", Arg::Process(ballot.node))
 }
 
@@ -274,10 +278,10 @@ fn ballot_field(name: &'static str, ballot: Ballot) -> Field {
 
 /// Returns a gauge of the leader's in-flight and queued commands against its window, or `None` while it is idle.
 fn gauge(world: &World<MultiPaxos>, node: &Node) -> Option<Gauge> {
-    let Role::Leader(leading) = &node.role else { return None };
-    let (flying, waiting, window) = (leading.flight.len(), leading.queue.len(), world.config().window);
-    let have = u32::try_from(flying + waiting).ok().filter(|have| *have > 0)?;
-    let says = Text::key("multi-paxos.gauge").with("flying", number(flying)).with("waiting", number(waiting));
+    let Role::Leader(state) = &node.role else { return None };
+    let (in_flight, waiting, window) = (state.flight.len(), state.queue.len(), world.config().window);
+    let have = u32::try_from(in_flight + waiting).ok().filter(|have| *have > 0)?;
+    let says = Text::key("multi-paxos.gauge").with("flying", number(in_flight)).with("waiting", number(waiting));
     Some(Gauge {
         says: says.with("window", number(window)),
         have,

@@ -5,69 +5,69 @@
 //! other subjects, and [`queries`] has the lookups that they share.
 
 mod operation;
-mod seen;
+mod queries;
 mod slot;
 
 use super::MultiPaxos;
 use super::ballot::Ballot;
-use super::node::{Durable, Leading, Node, Role};
+use super::node::{Durable, LeaderState, Node, Role};
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::{quorum, running, sized, tally};
 use crate::blocks::why::{about, answer, clock, is_paused, listed, names, nodes, number, obstacle, obstacles};
 use consistory_kernel::{NodeSet, ProcessId, Time, World};
 use consistory_scene::{Arg, Subject, Text, Why};
-use seen::{
-    CHOOSING, LEARNING, LEASES, PROGRESS, SEQUENCES, STORAGE, accepts, ahead, bond, election, has_lease, has_promised,
-    in_words, knows_up_to, refusal,
+use queries::{
+    CHOOSING, LEARNING, LEASES, PROGRESS, SEQUENCES, STORAGE, accepts, ballot_arg, blocking_lease, chosen_prefix,
+    election_timer, has_lease, has_promised, higher_promise, refusal,
 };
 
 /// Explains the subject's current state. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<MultiPaxos>, subject: Subject) -> Vec<Why> {
     match subject {
-        Subject::Node(id) => of_node(world, id),
+        Subject::Node(id) => explain_node(world, id),
         Subject::Entry(id, index) => {
-            u32::try_from(index).map(|index| slot::answers(world, id, index)).unwrap_or_default()
+            u32::try_from(index).map(|index| slot::explain(world, id, index)).unwrap_or_default()
         }
-        Subject::Operation(client) => operation::answers(world, client),
+        Subject::Operation(client) => operation::explain(world, client),
     }
 }
 
-fn of_node(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Why> {
+fn explain_node(world: &World<MultiPaxos>, id: ProcessId) -> Vec<Why> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
-    let Some(node) = world.node(id) else { return vec![down(world, id, disk)] };
-    let mut answers = Vec::new();
+    let Some(node) = world.node(id) else { return vec![explain_down(world, id, disk)] };
+    let mut explanations = Vec::new();
     if is_paused(world, id) {
         let facts = vec![running(world, "multi-paxos.why.running")];
-        answers.push(answer(about("why.is_paused", id), Text::key("multi-paxos.why.rule.paused"), "", facts));
+        explanations.push(answer(about("why.is_paused", id), Text::key("multi-paxos.why.rule.paused"), "", facts));
     }
     match &node.role {
-        Role::Follower => answers.extend([follower(world, id, node), outlook(world, id, node)]),
-        Role::Candidate { promises, .. } => answers.push(candidate(world, id, node, *promises)),
-        Role::Leader(leading) => {
-            answers.extend([leads(world, id, node), chooses(world, id, node)]);
-            answers.extend(pipeline(world, id, node, leading));
-            answers.push(reads(world, id, node, leading));
+        Role::Follower => explanations.extend([explain_follower(world, id, node), explain_outlook(world, id, node)]),
+        Role::Candidate { promises, .. } => explanations.push(explain_candidate(world, id, node, *promises)),
+        Role::Leader(state) => {
+            explanations.extend([explain_leader(world, id, node), explain_ability_to_choose(world, id, node)]);
+            explanations.extend(explain_pipeline(world, id, node, state));
+            explanations.push(explain_local_reads(world, id, node, state));
         }
     }
-    answers.extend(behind(world, id, node));
-    answers.push(promised(world, id, node));
-    answers
+    explanations.extend(explain_lag(world, id, node));
+    explanations.push(explain_promise(world, id, node));
+    explanations
 }
 
-fn down(world: &World<MultiPaxos>, id: ProcessId, disk: &Durable) -> Why {
-    let kept = has_promised(id, disk.promised);
-    let facts = vec![kept, knows_up_to(id, &disk.log), running(world, "multi-paxos.why.running")];
+fn explain_down(world: &World<MultiPaxos>, id: ProcessId, disk: &Durable) -> Why {
+    let promise = has_promised(id, disk.promised);
+    let facts = vec![promise, chosen_prefix(id, &disk.log), running(world, "multi-paxos.why.running")];
     answer(about("multi-paxos.why.is_down", id), Text::key("multi-paxos.why.rule.down"), STORAGE, facts)
 }
 
 /// Explains why a follower has not started a ballot.
-fn follower(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
-    let mut facts = vec![heard(world, id, node)];
-    facts.extend(bond(world, id, node));
+fn explain_follower(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
+    let mut facts = vec![known_leader(world, id, node)];
+    facts.extend(blocking_lease(world, id, node));
     if node.eager {
         facts.push(about("multi-paxos.why.eager", id));
     }
-    let timeout = election(world, id);
+    let timeout = election_timer(world, id);
     facts.extend(timeout.map(|armed| {
         let text = about("multi-paxos.why.timeout", id).with("since", Arg::Time(armed.armed_at));
         text.with("time", Arg::Time(armed.fires_at))
@@ -78,10 +78,10 @@ fn follower(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
 }
 
 /// Describes the state of the leader that a follower last heard from.
-fn heard(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Text {
-    let text = |key| about(key, id).with("ballot", in_words(node.promised));
+fn known_leader(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Text {
+    let text = |key| about(key, id).with("ballot", ballot_arg(node.promised));
     let Some(leader) = node.leader else { return text("multi-paxos.why.heard.nobody") };
-    let leads = world.node(leader).is_some_and(|other| other.leads() == Some(node.promised));
+    let leads = world.node(leader).is_some_and(|other| other.leader_ballot() == Some(node.promised));
     let arrives = !is_paused(world, leader) && world.network().passes(leader, id);
     let key = match (leads, arrives) {
         (true, true) => "multi-paxos.why.heard",
@@ -92,10 +92,10 @@ fn heard(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Text {
 }
 
 /// Explains whether a follower would win if it campaigned now, and which nodes would refuse to promise.
-fn outlook(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
+fn explain_outlook(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     let ballot = Ballot { round: node.highest.round.saturating_add(1), node: id };
-    let (possible, reasons) = poll(world, id, ballot, NodeSet::of(id));
-    let own = bond(world, id, node);
+    let (possible, reasons) = possible_promises(world, id, ballot, NodeSet::of(id));
+    let own = blocking_lease(world, id, node);
     let wins = possible >= quorum(world) && own.is_none() && !is_paused(world, id);
     let key = if wins { "multi-paxos.why.could_win" } else { "multi-paxos.why.could_not_win" };
     let mut facts = vec![tally(world, "multi-paxos.why.promises_possible", possible)];
@@ -103,13 +103,13 @@ fn outlook(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     facts.extend(reasons);
     // The follower itself may be paused.
     facts.extend(obstacles(world, id, &[id]));
-    let claim = about(key, id).with("ballot", in_words(ballot));
+    let claim = about(key, id).with("ballot", ballot_arg(ballot));
     answer(claim, sized(world, "multi-paxos.why.rule.promises"), CHOOSING, facts)
 }
 
 /// Explains why a candidate has not won, and whether it still can.
-fn candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: NodeSet) -> Why {
-    let (possible, reasons) = poll(world, id, node.promised, promises);
+fn explain_candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: NodeSet) -> Why {
+    let (possible, reasons) = possible_promises(world, id, node.promised, promises);
     let mut facts = vec![tally(world, "multi-paxos.why.promises", usize::from(promises.count()))];
     facts.extend(reasons);
     let is_due = |peer: &ProcessId| {
@@ -124,10 +124,10 @@ fn candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: No
     let may_win = possible >= quorum(world);
     let key = if may_win { "multi-paxos.why.may_win" } else { "multi-paxos.why.will_not_win" };
     facts.push(tally(world, key, possible));
-    let timeout = election(world, id);
+    let timeout = election_timer(world, id);
     let again = |time| about("multi-paxos.why.stands_again", id).with("time", Arg::Time(time));
     facts.extend(timeout.map(|armed| again(armed.fires_at)));
-    let claim = about("multi-paxos.why.not_leader.candidate", id).with("ballot", in_words(node.promised));
+    let claim = about("multi-paxos.why.not_leader.candidate", id).with("ballot", ballot_arg(node.promised));
     // The timer was set when the campaign started.
     let since = timeout.map(|armed| armed.cause);
     Why { since, ..answer(claim, sized(world, "multi-paxos.why.rule.promises"), CHOOSING, facts) }
@@ -135,7 +135,12 @@ fn candidate(world: &World<MultiPaxos>, id: ProcessId, node: &Node, promises: No
 
 /// Returns how many promises a ballot has or can still get, and why it cannot get the others. `promises` is as in
 /// [`Role::Candidate`].
-fn poll(world: &World<MultiPaxos>, id: ProcessId, ballot: Ballot, promises: NodeSet) -> (usize, Vec<Text>) {
+fn possible_promises(
+    world: &World<MultiPaxos>,
+    id: ProcessId,
+    ballot: Ballot,
+    promises: NodeSet,
+) -> (usize, Vec<Text>) {
     let open: Vec<ProcessId> = nodes(world).filter(|peer| !promises.contains(*peer)).collect();
     let reached: Vec<ProcessId> = open.iter().copied().filter(|peer| obstacle(world, id, *peer).is_none()).collect();
     let mut reasons: Vec<Text> = reached.iter().filter_map(|peer| refusal(world, ballot, *peer)).collect();
@@ -145,46 +150,47 @@ fn poll(world: &World<MultiPaxos>, id: ProcessId, ballot: Ballot, promises: Node
 }
 
 /// Explains why a node is the leader. It has discarded its promise count, so the promises are read from the disks.
-fn leads(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
+fn explain_leader(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     let holders = nodes(world).filter(|peer| world.disk(*peer).is_some_and(|disk| disk.promised == node.promised));
     let holders: Vec<ProcessId> = holders.collect();
-    let held = tally(world, "multi-paxos.why.promised_by", holders.len()).with("nodes", names(world, &holders));
-    let mut facts = vec![held.with("ballot", in_words(node.promised))];
+    let accepted_proposal =
+        tally(world, "multi-paxos.why.promised_by", holders.len()).with("nodes", names(world, &holders));
+    let mut facts = vec![accepted_proposal.with("ballot", ballot_arg(node.promised))];
     let won_at = world.monitor().won_at.get(&id);
     facts.extend(won_at.map(|time| about("multi-paxos.why.led_since", id).with("time", Arg::Time(*time))));
-    let claim = about("multi-paxos.why.leads", id).with("ballot", in_words(node.promised));
+    let claim = about("multi-paxos.why.leads", id).with("ballot", ballot_arg(node.promised));
     answer(claim, sized(world, "multi-paxos.why.rule.promises"), CHOOSING, facts)
 }
 
 /// Explains whether a leader's new proposals can be chosen. Nodes that promised a higher ballot reject them.
-fn chooses(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
+fn explain_ability_to_choose(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
     let accepting = nodes(world).filter(|peer| *peer != id && accepts(world, id, node.promised, *peer)).count() + 1;
     let able = accepting >= quorum(world) && !is_paused(world, id);
     let mut facts = vec![tally(world, "multi-paxos.why.reaches", accepting)];
     facts.extend(obstacles(world, id, &nodes(world).collect::<Vec<_>>()));
-    facts.extend(ahead(world, node.promised));
+    facts.extend(higher_promise(world, node.promised));
     let key = if able { "multi-paxos.why.can_choose" } else { "multi-paxos.why.cannot_choose" };
     answer(about(key, id), sized(world, "multi-paxos.why.rule.chosen"), CHOOSING, facts)
 }
 
 /// Explains a leader's in-flight slots and queued commands.
-fn pipeline(world: &World<MultiPaxos>, id: ProcessId, node: &Node, leading: &Leading) -> Option<Why> {
-    let (first, _) = leading.flight.first_key_value()?;
-    let slots = listed(leading.flight.keys().map(u32::to_string));
+fn explain_pipeline(world: &World<MultiPaxos>, id: ProcessId, node: &Node, state: &LeaderState) -> Option<Why> {
+    let (first, _) = state.flight.first_key_value()?;
+    let slots = listed(state.flight.keys().map(u32::to_string));
     let mut facts = vec![about("multi-paxos.why.in_flight", id).with("slots", slots)];
-    facts.push(knows_up_to(id, &node.log));
-    if !leading.queue.is_empty() {
-        facts.push(window(world, id, node, leading));
+    facts.push(chosen_prefix(id, &node.log));
+    if !state.queue.is_empty() {
+        facts.push(window(world, id, node, state));
     }
     let claim = about("multi-paxos.why.pipeline", id).with("slot", number(*first));
     Some(answer(claim, window_rule(world), SEQUENCES, facts))
 }
 
 /// Describes a full window.
-fn window(world: &World<MultiPaxos>, id: ProcessId, node: &Node, leading: &Leading) -> Text {
+fn window(world: &World<MultiPaxos>, id: ProcessId, node: &Node, state: &LeaderState) -> Text {
     let last = node.log.prefix().saturating_add(world.config().window);
-    let text = about("multi-paxos.why.window", id).with("waiting", number(leading.queue.len()));
-    text.with("slot", number(leading.next)).with("last", number(last))
+    let text = about("multi-paxos.why.window", id).with("waiting", number(state.queue.len()));
+    text.with("slot", number(state.next)).with("last", number(last))
 }
 
 fn window_rule(world: &World<MultiPaxos>) -> Text {
@@ -192,45 +198,45 @@ fn window_rule(world: &World<MultiPaxos>) -> Text {
 }
 
 /// Explains whether a leader can serve reads locally: it must hold the lease and have applied all recovered slots.
-fn reads(world: &World<MultiPaxos>, id: ProcessId, node: &Node, leading: &Leading) -> Why {
-    let mut facts = lease(world, id, leading);
-    if node.applied < leading.recovered {
-        let text = about("multi-paxos.why.recovering", id).with("slot", number(leading.recovered));
+fn explain_local_reads(world: &World<MultiPaxos>, id: ProcessId, node: &Node, state: &LeaderState) -> Why {
+    let mut facts = lease(world, id, state);
+    if node.applied < state.recovered {
+        let text = about("multi-paxos.why.recovering", id).with("slot", number(state.recovered));
         facts.push(text.with("applied", number(node.applied)));
     }
     // The leader itself may be paused.
     facts.extend(obstacles(world, id, &[id]));
-    let able = has_lease(world, id, node) && node.applied >= leading.recovered && !is_paused(world, id);
+    let able = has_lease(world, id, node) && node.applied >= state.recovered && !is_paused(world, id);
     let key = if able { "multi-paxos.why.reads" } else { "multi-paxos.why.no_reads" };
     answer(about(key, id), Text::key("multi-paxos.why.rule.reads"), LEASES, facts)
 }
 
 /// Describes when a leader's lease expires, and whose grants have already expired.
-fn lease(world: &World<MultiPaxos>, id: ProcessId, leading: &Leading) -> Vec<Text> {
+fn lease(world: &World<MultiPaxos>, id: ProcessId, state: &LeaderState) -> Vec<Text> {
     if world.config().lease == 0 {
         return vec![Text::key("multi-paxos.why.no_lease")];
     }
-    let until = leading.lease_until(quorum(world));
+    let until = state.lease_until(quorum(world));
     if until == Time::MAX {
         return Vec::new();
     }
-    let shows = clock(world, id);
-    let text = about("multi-paxos.why.lease", id).with("time", Arg::Time(until)).with("clock", Arg::Time(shows));
-    let over = nodes(world).zip(&leading.granted).filter(|(peer, granted)| *peer != id && **granted <= shows);
-    let over: Vec<ProcessId> = over.map(|(peer, _)| peer).collect();
-    let ended = (until <= shows).then(|| about("multi-paxos.why.grants_over", id).with("nodes", names(world, &over)));
+    let now = clock(world, id);
+    let text = about("multi-paxos.why.lease", id).with("time", Arg::Time(until)).with("clock", Arg::Time(now));
+    let expired = nodes(world).zip(&state.granted).filter(|(peer, granted)| *peer != id && **granted <= now);
+    let expired: Vec<ProcessId> = expired.map(|(peer, _)| peer).collect();
+    let ended = (until <= now).then(|| about("multi-paxos.why.grants_over", id).with("nodes", names(world, &expired)));
     core::iter::once(text).chain(ended).collect()
 }
 
 /// Explains why a node is missing chosen slots.
-fn behind(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Why> {
+fn explain_lag(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Why> {
     let first = node.log.prefix() + 1;
     if first > node.heard || node.is_leader() {
         return None;
     }
-    let mut facts = vec![knows_up_to(id, &node.log)];
+    let mut facts = vec![chosen_prefix(id, &node.log)];
     if let Some((leader, other)) = replicated_log::leader(world) {
-        facts.push(knows_up_to(leader, &other.log));
+        facts.push(chosen_prefix(leader, &other.log));
         facts.extend(obstacles(world, id, &[leader]));
     }
     if node.fetching {
@@ -240,10 +246,10 @@ fn behind(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Why> 
     Some(answer(claim, Text::key("multi-paxos.why.rule.catch_up"), LEARNING, facts))
 }
 
-fn promised(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
-    let mut facts: Vec<Text> = bond(world, id, node).into_iter().collect();
-    // For a leader, `chooses` already reports this.
-    facts.extend(ahead(world, node.promised).filter(|_| !node.is_leader()));
+fn explain_promise(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Why {
+    let mut facts: Vec<Text> = blocking_lease(world, id, node).into_iter().collect();
+    // For a leader, `explain_ability_to_choose` already reports this.
+    facts.extend(higher_promise(world, node.promised).filter(|_| !node.is_leader()));
     let claim = has_promised(id, node.promised);
     answer(claim, Text::key("multi-paxos.why.rule.promise"), CHOOSING, facts)
 }

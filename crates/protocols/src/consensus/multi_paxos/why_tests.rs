@@ -29,7 +29,7 @@ fn elected(configure: impl Fn(&mut Setup<MultiPaxos>)) -> Run<MultiPaxos> {
 }
 
 /// Continues [`elected`]: n1, n2 and c1 are partitioned off, and both nodes accept c1's write in slot 1.
-fn divided() -> Run<MultiPaxos> {
+fn partitioned() -> Run<MultiPaxos> {
     let mut run = elected(|_| {});
     run.apply(&Edit::Partition(vec![vec![N1, N2, C1], vec![N3, N4, N5, C2]]));
     run.invoke(C1, "write x 9", N1);
@@ -37,9 +37,9 @@ fn divided() -> Run<MultiPaxos> {
     run
 }
 
-/// Continues [`divided`]: n3 leads round 2 on the majority side, where c2's write is chosen in slot 1.
+/// Continues [`partitioned`]: n3 leads round 2 on the majority side, where c2's write is chosen in slot 1.
 fn superseded() -> Run<MultiPaxos> {
-    let mut run = divided();
+    let mut run = partitioned();
     run.apply(&Edit::Rearm(N3, 0));
     run.run_until(160 * MS);
     run.invoke(C2, "write x 8", N3);
@@ -68,7 +68,7 @@ fn a_follower_hears_its_leader_and_could_win_where_there_are_no_leases() {
 }
 
 #[test]
-fn a_lease_keeps_everybody_from_promising() {
+fn a_lease_blocks_all_promises() {
     let run = elected(|setup| setup.config.lease = 120 * MS);
     let [role, outlook, _] = run.explain(Subject::Node(N3));
     assert_eq!(KEYS.facts(&role), ["heard", "bound", "timeout"]);
@@ -106,7 +106,7 @@ fn promised(round: u32) -> Directive {
 
 #[test]
 fn a_slot_that_two_of_five_have_accepted_is_not_chosen() {
-    let run = divided();
+    let run = partitioned();
     let [slot, applied] = run.explain(Subject::Entry(N2, 1));
     assert_eq!((KEYS.claim(&slot), KEYS.facts(&slot)), ("unchosen", vec!["copies", "accepted", "why.cut_off"]));
     assert_eq!(KEYS.arg(&slot, "copies", "nodes"), names("n1, n2"));
@@ -122,7 +122,7 @@ fn a_slot_that_two_of_five_have_accepted_is_not_chosen() {
 }
 
 #[test]
-fn another_value_may_be_chosen_where_nobody_knows() {
+fn another_value_may_be_chosen_across_a_partition() {
     let run = superseded();
     let [slot, _] = run.explain(Subject::Entry(N2, 1));
     let expected = ["knows_chosen", "knows_up_to", "older_ballot", "why.cut_off"];
@@ -147,8 +147,8 @@ fn an_operation_waits_for_the_window() {
     let [operation, window, slot] = run.explain(Subject::Operation(C2));
     assert_eq!(KEYS.facts(&operation), ["why.asked", "queued", "patience"]);
     assert_eq!((KEYS.claim(&window), KEYS.facts(&window)), ("queued", vec!["window"]));
-    let of_window = |name| KEYS.arg(&window, "window", name);
-    assert_eq!((of_window("waiting"), of_window("slot"), of_window("last")), (number(1), number(2), number(1)));
+    let window_arg = |name| KEYS.arg(&window, "window", name);
+    assert_eq!((window_arg("waiting"), window_arg("slot"), window_arg("last")), (number(1), number(2), number(1)));
     assert_eq!(KEYS.claim(&slot), "unchosen");
 }
 
@@ -165,7 +165,7 @@ fn a_hole_keeps_what_follows_from_being_applied() {
 }
 
 #[test]
-fn a_client_asks_a_follower_or_nobody() {
+fn a_client_contacts_a_follower_or_a_crashed_node() {
     let mut run = elected(|_| {});
     run.invoke(C1, "write x 9", N2);
     run.run_until(105 * MS);
@@ -200,7 +200,7 @@ fn nonexistent_subjects_have_no_explanation() {
 #[test]
 fn every_explanation_is_translated() {
     let leased = elected(|setup| setup.config.lease = 120 * MS);
-    for run in [elected(|_| {}), leased, divided(), superseded(), with_hole()] {
+    for run in [elected(|_| {}), leased, partitioned(), superseded(), with_hole()] {
         run.assert_explanations_translated(5);
     }
 }

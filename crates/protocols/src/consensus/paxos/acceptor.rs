@@ -3,7 +3,7 @@
 
 use super::message::{Ballot, Message, Vote};
 use super::mutants::Mutant;
-use super::node::{Did, Node, Write, ballot_facts, other_ballot_facts, vote_facts};
+use super::node::{MonitorEvent, Node, Write, ballot_facts, other_ballot_facts, vote_facts};
 use super::{Learning, Paxos};
 use consistory_kernel::{Cx, Fact, ProcessId};
 
@@ -14,11 +14,11 @@ impl Node {
         self.on_ballot(ballot);
         let promised = self.durable.promised;
         if ballot < promised && !cx.is_off(Mutant::PromiseBelow) {
-            self.refuse(cx, from, ballot, "paxos.refused.prepare");
+            self.reject(cx, from, ballot, "paxos.refused.prepare");
             return;
         }
         if ballot > promised {
-            self.save(cx, Write::Promise(ballot));
+            self.persist(cx, Write::Promise(ballot));
             cx.epoch(u64::from(ballot.round));
         }
         let accepted = self.durable.accepted;
@@ -31,7 +31,7 @@ impl Node {
             }
             None => cx.note("paxos.promised", &ballot_facts(ballot)),
         }
-        self.tell(cx, from, Message::Promise { ballot, accepted });
+        self.deliver(cx, from, Message::Promise { ballot, accepted });
     }
 
     /// Phase 2b: accepts the proposal unless a higher ballot is promised, and notifies the learners. The proposal is
@@ -39,24 +39,24 @@ impl Node {
     pub(super) fn on_accept(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, vote: Vote) {
         self.on_ballot(vote.ballot);
         if vote.ballot < self.durable.promised && !cx.is_off(Mutant::PromiseBelow) {
-            self.did.push(Did::Preempted);
-            self.refuse(cx, from, vote.ballot, "paxos.refused.accept");
+            self.did.push(MonitorEvent::Preempted);
+            self.reject(cx, from, vote.ballot, "paxos.refused.accept");
             return;
         }
         if self.durable.accepted != Some(vote) {
-            self.save(cx, Write::Accept(vote));
+            self.persist(cx, Write::Accept(vote));
             cx.note("paxos.accepted", &vote_facts(vote));
         }
-        self.wonder(cx);
+        self.schedule_poll(cx);
         match cx.config().learning {
             Learning::All => {
                 for learner in self.roles.learners().filter(|learner| *learner != from) {
-                    self.tell(cx, learner, Message::Accepted(vote));
+                    self.deliver(cx, learner, Message::Accepted(vote));
                 }
-                self.tell(cx, from, Message::Accepted(vote));
+                self.deliver(cx, from, Message::Accepted(vote));
             }
             Learning::Distinguished => {
-                self.tell(cx, self.roles.distinguished_learner(), Message::Accepted(vote));
+                self.deliver(cx, self.roles.distinguished_learner(), Message::Accepted(vote));
             }
         }
     }
@@ -69,23 +69,23 @@ impl Node {
 
     /// Notifies the proposer of the higher promise, so that it abandons its ballot: "This is a performance optimization
     /// that does not affect correctness" (§2.2).
-    fn refuse(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot, note: &'static str) {
+    fn reject(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot, note: &'static str) {
         let promised = self.durable.promised;
         let [round, proposer] = ballot_facts(ballot);
         let [other_round, other_proposer] = other_ballot_facts(promised);
         cx.note(note, &[round, proposer, other_round, other_proposer]);
         if cx.config().nacks {
-            self.tell(cx, from, Message::Nack { ballot, promised });
+            self.deliver(cx, from, Message::Nack { ballot, promised });
         }
     }
 
     /// Responds to a learner's poll with the chosen value if it is known, and otherwise with the accepted proposal.
     pub(super) fn on_ask(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId) {
-        let answer = match (self.learner.decided, self.durable.accepted) {
+        let response = match (self.learner.decided, self.durable.accepted) {
             (Some(value), _) => Message::Chosen { value, known: self.learner.known },
             (None, Some(vote)) => Message::Accepted(vote),
             (None, None) => Message::Nothing,
         };
-        self.tell(cx, from, answer);
+        self.deliver(cx, from, response);
     }
 }

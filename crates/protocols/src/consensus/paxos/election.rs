@@ -12,45 +12,50 @@ use consistory_kernel::{Cx, Map, ProcessId, Time};
 
 /// Tracks which proposers appear to be up.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Leadership {
+pub(super) struct FailureDetector {
     /// For each other proposer, when its last heartbeat arrived, on this node's clock.
-    heard_at: Map<ProcessId, Time>,
+    last_heartbeat: Map<ProcessId, Time>,
 }
 
 impl Node {
     /// Starts the heartbeats. The other proposers are initially assumed to be up.
-    pub(super) fn start_leadership(&mut self, cx: &mut Cx<'_, Paxos>) {
+    pub(super) fn start_failure_detector(&mut self, cx: &mut Cx<'_, Paxos>) {
         let me = cx.me();
         if !cx.config().distinguished || !self.roles.is_proposer(me) {
             return;
         }
         let now = cx.now();
         let others = self.roles.proposers().filter(|proposer| *proposer != me);
-        self.leadership.heard_at = others.map(|proposer| (proposer, now)).collect();
-        Self::arm_alive(cx);
+        self.failure_detector.last_heartbeat = others.map(|proposer| (proposer, now)).collect();
+        Self::set_heartbeat_timer(cx);
     }
 
-    fn arm_alive(cx: &mut Cx<'_, Paxos>) {
+    fn set_heartbeat_timer(cx: &mut Cx<'_, Paxos>) {
         let heartbeat = cx.config().heartbeat;
         cx.set_timer(Timer::Alive, heartbeat..=heartbeat);
     }
 
-    pub(super) fn on_alive_timer(&self, cx: &mut Cx<'_, Paxos>) {
-        for proposer in self.leadership.heard_at.keys() {
+    pub(super) fn on_heartbeat_timer(&self, cx: &mut Cx<'_, Paxos>) {
+        for proposer in self.failure_detector.last_heartbeat.keys() {
             cx.send(*proposer, Message::Alive);
         }
-        Self::arm_alive(cx);
+        Self::set_heartbeat_timer(cx);
     }
 
     pub(super) fn on_alive(&mut self, cx: &Cx<'_, Paxos>, from: ProcessId) {
-        self.leadership.heard_at.insert(from, cx.now());
+        self.failure_detector.last_heartbeat.insert(from, cx.now());
     }
 
     /// Returns the node that should issue proposals. Without a distinguished proposer, that is this node.
     pub(super) fn distinguished_proposer(&self, cx: &Cx<'_, Paxos>) -> ProcessId {
         let (me, now) = (cx.me(), cx.now());
-        let seems_up = |heard_at: Time| now.saturating_sub(heard_at) < cx.config().suspect_after;
-        let up = self.leadership.heard_at.iter().filter(|(_, heard_at)| seems_up(**heard_at)).map(|(id, _)| *id);
+        let seems_up = |last_heartbeat: Time| now.saturating_sub(last_heartbeat) < cx.config().suspect_after;
+        let up = self
+            .failure_detector
+            .last_heartbeat
+            .iter()
+            .filter(|(_, last_heartbeat)| seems_up(**last_heartbeat))
+            .map(|(id, _)| *id);
         up.chain([me]).min().unwrap_or(me)
     }
 }

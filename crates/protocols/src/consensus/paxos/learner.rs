@@ -32,12 +32,12 @@ pub struct Learner {
     /// Whether no ballot has been seen since the last poll.
     pub is_quiet: bool,
     /// How often this learner has requested a proposal, which selects the next proposer to ask.
-    turn: u32,
+    proposal_requests: u32,
 }
 
 impl Learner {
     /// Records that an acceptor has accepted a proposal.
-    pub(super) fn hear(&mut self, from: ProcessId, vote: Vote) {
+    pub(super) fn record_accepted(&mut self, from: ProcessId, vote: Vote) {
         let (_, acceptors) = self.heard.entry(vote.ballot).or_insert((vote.value, NodeSet::EMPTY));
         acceptors.insert(from);
         if self.heard.len() > BALLOTS_MAX {
@@ -65,7 +65,7 @@ impl Node {
     pub(super) fn on_accepted(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, vote: Vote) {
         self.count_accepted(from, vote);
         self.learner.asked = self.learner.asked.map(|asked| asked.with(from));
-        self.learner.hear(from, vote);
+        self.learner.record_accepted(from, vote);
         let acceptors = if cx.is_off(Mutant::CountAcrossBallots) {
             self.learner.heard.values().fold(NodeSet::EMPTY, |all, (_, acceptors)| all | *acceptors)
         } else {
@@ -78,7 +78,7 @@ impl Node {
             return;
         }
         if acceptors.count() < self.quorums.phase2 {
-            self.wonder(cx);
+            self.schedule_poll(cx);
             return;
         }
         let [round, proposer] = ballot_facts(vote.ballot);
@@ -87,7 +87,7 @@ impl Node {
         cx.mark(MarkKind::Commit, "paxos.learns", &[value, round, proposer, count]);
         self.decide(cx, vote.value);
         if cx.config().learning == Learning::Distinguished {
-            self.tell_the_others(cx);
+            self.announce_chosen(cx);
         }
     }
 
@@ -98,7 +98,7 @@ impl Node {
         (self.learner.asked, self.learner.wonders) = (None, false);
         cx.cancel_timer(Timer::Ask);
         self.end_proposals(cx, value);
-        self.arm_tell(cx);
+        self.set_announce_timer(cx);
     }
 
     /// Handles another node's announcement of the chosen value.
@@ -110,15 +110,15 @@ impl Node {
         }
         let before = self.learner.known;
         self.learner.known |= known.with(from);
-        let am_known = known.contains(cx.me());
-        let is_new_end = self.unknown().is_empty() && self.learner.known != before;
-        if self.unknown().is_empty() {
+        let sender_knows = known.contains(cx.me());
+        let is_last_ack = self.unacknowledged().is_empty() && self.learner.known != before;
+        if self.unacknowledged().is_empty() {
             cx.cancel_timer(Timer::Tell);
         }
-        if !am_known {
+        if !sender_knows {
             // The sender does not know yet that this node knows.
             self.send_chosen(cx, NodeSet::of(from));
-        } else if is_new_end && known != self.learner.known {
+        } else if is_last_ack && known != self.learner.known {
             // This was the last acknowledgement. Telling every node that all have learned stops their polls and
             // announcements.
             self.send_chosen(cx, self.roles.informed().collect::<NodeSet>().without(cx.me()));
@@ -126,27 +126,27 @@ impl Node {
     }
 
     /// Returns the nodes that should learn the value but are not known to have.
-    fn unknown(&self) -> NodeSet {
+    fn unacknowledged(&self) -> NodeSet {
         self.roles.informed().collect::<NodeSet>() - self.learner.known
     }
 
-    fn arm_tell(&self, cx: &mut Cx<'_, Paxos>) {
-        if !self.unknown().is_empty() {
+    fn set_announce_timer(&self, cx: &mut Cx<'_, Paxos>) {
+        if !self.unacknowledged().is_empty() {
             let repeat = cx.config().repeat;
             cx.set_timer(Timer::Tell, repeat..=repeat.saturating_mul(2));
         }
     }
 
     /// Announces the chosen value again to the nodes that have not acknowledged it.
-    pub(super) fn on_tell_timer(&mut self, cx: &mut Cx<'_, Paxos>) {
+    pub(super) fn on_announce_timer(&mut self, cx: &mut Cx<'_, Paxos>) {
         if self.learner.decided.is_some() {
-            self.tell_the_others(cx);
+            self.announce_chosen(cx);
         }
     }
 
-    fn tell_the_others(&self, cx: &mut Cx<'_, Paxos>) {
-        self.send_chosen(cx, self.unknown());
-        self.arm_tell(cx);
+    fn announce_chosen(&self, cx: &mut Cx<'_, Paxos>) {
+        self.send_chosen(cx, self.unacknowledged());
+        self.set_announce_timer(cx);
     }
 
     fn send_chosen(&self, cx: &mut Cx<'_, Paxos>, to: NodeSet) {
@@ -157,21 +157,21 @@ impl Node {
     }
 
     /// Schedules a poll, because a value may be chosen. Learning the value cancels the poll.
-    pub(super) fn wonder(&mut self, cx: &mut Cx<'_, Paxos>) {
-        let is_concerned = self.roles.is_informed(cx.me()) && self.learner.decided.is_none();
-        if is_concerned && !self.learner.wonders {
+    pub(super) fn schedule_poll(&mut self, cx: &mut Cx<'_, Paxos>) {
+        let needs_value = self.roles.is_informed(cx.me()) && self.learner.decided.is_none();
+        if needs_value && !self.learner.wonders {
             self.learner.wonders = true;
-            Self::arm_ask(cx);
+            Self::set_poll_timer(cx);
         }
     }
 
-    fn arm_ask(cx: &mut Cx<'_, Paxos>) {
+    fn set_poll_timer(cx: &mut Cx<'_, Paxos>) {
         let repeat = cx.config().repeat;
         cx.set_timer(Timer::Ask, repeat..=repeat.saturating_mul(2));
     }
 
     /// Evaluates the responses to the last poll, and polls the acceptors again if needed.
-    pub(super) fn on_ask_timer(&mut self, cx: &mut Cx<'_, Paxos>) {
+    pub(super) fn on_poll_timer(&mut self, cx: &mut Cx<'_, Paxos>) {
         let me = cx.me();
         if let Some(vote) = self.durable.accepted {
             // This node's own acceptor may have notified only the distinguished learner.
@@ -180,14 +180,14 @@ impl Node {
         if self.learner.decided.is_some() {
             return;
         }
-        let have_answered = self.learner.asked.is_some_and(|asked| asked.count() >= self.quorums.phase1);
-        if have_answered && self.learner.heard.is_empty() {
+        let has_quorum = self.learner.asked.is_some_and(|asked| asked.count() >= self.quorums.phase1);
+        if has_quorum && self.learner.heard.is_empty() {
             // If a value were chosen, one of these acceptors would have accepted it.
             (self.learner.asked, self.learner.wonders) = (None, false);
             return;
         }
-        if have_answered && self.learner.is_quiet {
-            self.have_proposed(cx);
+        if has_quorum && self.learner.is_quiet {
+            self.request_proposal(cx);
         }
         self.learner.asked = Some(if self.roles.is_acceptor(me) { NodeSet::of(me) } else { NodeSet::EMPTY });
         self.learner.is_quiet = true;
@@ -195,18 +195,18 @@ impl Node {
         for acceptor in self.roles.acceptors().filter(|acceptor| *acceptor != me) {
             cx.send(acceptor, Message::Ask);
         }
-        Self::arm_ask(cx);
+        Self::set_poll_timer(cx);
     }
 
     /// Requests a new ballot when the poll cannot determine whether an accepted value is chosen: the learner "can have
     /// a proposer issue a proposal" (§2.3).
-    fn have_proposed(&mut self, cx: &mut Cx<'_, Paxos>) {
+    fn request_proposal(&mut self, cx: &mut Cx<'_, Paxos>) {
         let me = cx.me();
         let to = if self.roles.is_proposer(me) {
             self.distinguished_proposer(cx)
         } else {
-            self.learner.turn = self.learner.turn.wrapping_add(1);
-            self.roles.proposer_by_turn(self.learner.turn)
+            self.learner.proposal_requests = self.learner.proposal_requests.wrapping_add(1);
+            self.roles.nth_proposer(self.learner.proposal_requests)
         };
         cx.note("paxos.cannot_tell", &[("to", Fact::Process(to))]);
         if to != me {

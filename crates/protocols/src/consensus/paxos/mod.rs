@@ -130,7 +130,7 @@ pub enum Timer {
 impl Config {
     /// Returns the default parameters: all roles on every node, majority quorums, and timeouts that suit the default
     /// network.
-    pub fn usual() -> Self {
+    pub fn standard() -> Self {
         Self {
             placement: Placement::Together,
             proposers: 2,

@@ -1,6 +1,6 @@
 //! A node: its persistent state, the state of each of its roles, and the event dispatch.
 
-use super::election::Leadership;
+use super::election::FailureDetector;
 use super::learner::Learner;
 use super::message::{Ballot, Message, Vote};
 use super::mutants::Mutant;
@@ -67,16 +67,16 @@ pub struct Node {
     /// The learner state.
     pub learner: Learner,
     /// Tracks which proposers appear to be up.
-    pub(super) leadership: Leadership,
+    pub(super) failure_detector: FailureDetector,
     /// The proposals of the clients that are waiting for a response from this node.
     pub waiting: Map<ProcessId, Proposal>,
     /// The events of the last step, for the monitor.
-    pub did: Vec<Did>,
+    pub did: Vec<MonitorEvent>,
 }
 
 /// An event of a step, reported to the monitor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-pub enum Did {
+pub enum MonitorEvent {
     /// The node wrote to disk.
     Wrote,
     /// The node received a client's proposal.
@@ -108,16 +108,16 @@ impl Node {
             quorums,
             proposer: Proposer::default(),
             learner: Learner::default(),
-            leadership: Leadership::default(),
+            failure_detector: FailureDetector::default(),
             waiting: Map::new(),
             did: Vec::new(),
         };
         node.proposer.highest = node.durable.promised.round;
-        node.save(cx, Write::Boot);
+        node.persist(cx, Write::Boot);
         cx.epoch(u64::from(node.durable.promised.round));
-        node.start_leadership(cx);
+        node.start_failure_detector(cx);
         if let Some(vote) = node.durable.accepted {
-            node.learner.hear(cx.me(), vote);
+            node.learner.record_accepted(cx.me(), vote);
         }
         if node.durable.life > 1 {
             if node.durable.promised > Ballot::NONE {
@@ -126,7 +126,7 @@ impl Node {
                 let [round, proposer] = ballot_facts(node.durable.promised);
                 cx.note("paxos.remembers", &[round, proposer, ("value", accepted)]);
             }
-            node.wonder(cx);
+            node.schedule_poll(cx);
         }
         node
     }
@@ -137,9 +137,9 @@ impl Node {
         match event {
             Event::Message { from, message } => self.on_message(cx, from, message),
             Event::Timer(Timer::Retry) => self.on_retry(cx),
-            Event::Timer(Timer::Ask) => self.on_ask_timer(cx),
-            Event::Timer(Timer::Tell) => self.on_tell_timer(cx),
-            Event::Timer(Timer::Alive) => self.on_alive_timer(cx),
+            Event::Timer(Timer::Ask) => self.on_poll_timer(cx),
+            Event::Timer(Timer::Tell) => self.on_announce_timer(cx),
+            Event::Timer(Timer::Alive) => self.on_heartbeat_timer(cx),
             Event::Client(request) => self.on_request(cx, &request),
         }
     }
@@ -161,7 +161,7 @@ impl Node {
     }
 
     /// Sends a message. A message to this node itself bypasses the network and is handled immediately.
-    pub(super) fn tell(&mut self, cx: &mut Cx<'_, Paxos>, to: ProcessId, message: Message) {
+    pub(super) fn deliver(&mut self, cx: &mut Cx<'_, Paxos>, to: ProcessId, message: Message) {
         if to == cx.me() {
             self.on_message(cx, to, message);
         } else {
@@ -170,12 +170,12 @@ impl Node {
     }
 
     /// Applies a write, and persists it before this step's messages are sent.
-    pub(super) fn save(&mut self, cx: &mut Cx<'_, Paxos>, write: Write) {
+    pub(super) fn persist(&mut self, cx: &mut Cx<'_, Paxos>, write: Write) {
         self.durable.write(&write);
         let is_forgotten = matches!(write, Write::Promise(_)) && cx.is_off(Mutant::ForgetPromise);
         if !is_forgotten {
             cx.persist(write);
-            self.did.push(Did::Wrote);
+            self.did.push(MonitorEvent::Wrote);
         }
     }
 }

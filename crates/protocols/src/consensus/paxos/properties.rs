@@ -9,28 +9,29 @@
 
 use super::Paxos;
 use super::message::{Ballot, Vote};
-use super::node::{Did, Node};
+use super::node::{MonitorEvent, Node};
 use super::proposer::Phase;
 use crate::api::metadata::properties;
 use crate::consensus::single_value;
-use crate::consensus::single_value::{Consensus, Proposal, Rules, Standing};
+use crate::consensus::single_value::{Consensus, DecisionStatus, PropertyIds, Proposal};
 use consistory_kernel::{Chunks, Map, NodeSet, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 
 /// Quorums configured not to intersect are expected to choose two values.
-const QUORUMS: Option<&str> = Some("paxos.beyond.quorums");
+const UNLESS_DISJOINT: Option<&str> = Some("paxos.beyond.quorums");
 
 properties! { "paxos.property." {
-    /// At most one value is chosen, and no two nodes learn different ones; see [`crate::consensus::single_value::agreement`].
-    AGREEMENT = (single_value::agreement(QUORUMS));
+    /// At most one value is chosen, and no two nodes learn different ones; see
+    /// [`crate::consensus::single_value::agreement`].
+    AGREEMENT = (single_value::agreement(UNLESS_DISJOINT));
     /// See [`crate::consensus::single_value::validity`].
     VALIDITY = (single_value::validity(None));
     /// See [`crate::consensus::single_value::integrity`].
-    INTEGRITY = (single_value::integrity(QUORUMS));
+    INTEGRITY = (single_value::integrity(UNLESS_DISJOINT));
     /// No acceptor accepts a ballot below one that it has promised (P1a).
     PROMISE_KEPT = always "promise-kept" from "Lamport 2001, P1a";
     /// No proposal with a ballot higher than the chosen one is issued with a different value (P2b).
-    CHOSEN_IS_KEPT = always "chosen-is-kept" from "Lamport 2001, P2b", unless(QUORUMS);
+    CHOSEN_IS_KEPT = always "chosen-is-kept" from "Lamport 2001, P2b", unless(UNLESS_DISJOINT);
     /// No ballot has two values: different proposals have different numbers (§2.2).
     UNIQUE_BALLOTS = always "unique-ballots" from "Lamport 2001, §2.2";
     /// A node learns only a value that is actually chosen (§2.3).
@@ -47,7 +48,7 @@ properties! { "paxos.property." {
     TERMINATION = (single_value::termination(None));
 } }
 
-const RULES: Rules = Rules { agreement: AGREEMENT, validity: VALIDITY, integrity: INTEGRITY };
+const PROPERTY_IDS: PropertyIds = PropertyIds { agreement: AGREEMENT, validity: VALIDITY, integrity: INTEGRITY };
 
 /// Maximum number of ballots tracked. The highest are kept, since an acceptor that has moved on accepts no lower one.
 const BALLOTS_MAX: usize = 64;
@@ -63,7 +64,7 @@ pub struct Monitor {
     pub ballots: u64,
     /// For each request that waited, the message delays until its proposer learned the chosen value.
     pub delays: Chunks<u64>,
-    seen: Vec<Seen>,
+    states: Vec<NodeState>,
     tallies: Map<Ballot, Tally>,
 }
 
@@ -77,17 +78,17 @@ pub struct Chosen {
     /// When it was chosen, in microseconds.
     pub at: Time,
     /// Whether a crash can no longer undo the choice.
-    is_sure: bool,
+    is_durable: bool,
 }
 
 /// A node's state after its last step.
 #[derive(Clone, Copy, Debug, Default, Hash)]
-struct Seen {
+struct NodeState {
     is_up: bool,
     /// The highest promise known to be durable, across all restarts.
     promised: Ballot,
     /// A promise that the last step may still be writing.
-    promising: Option<Ballot>,
+    pending_promise: Option<Ballot>,
     /// The last accepted proposal.
     accepted: Option<Vote>,
     /// The proposer's current ballot.
@@ -101,9 +102,9 @@ struct Tally {
     /// Whether the proposer has certainly issued the proposal.
     is_issued: bool,
     /// The acceptors whose acceptance is known to be durable.
-    sure: NodeSet,
+    confirmed: NodeSet,
     /// The acceptors that accepted in their last step, and may still be writing.
-    fresh: NodeSet,
+    unconfirmed: NodeSet,
 }
 
 impl Tally {
@@ -113,33 +114,33 @@ impl Tally {
     }
 
     fn count(&self) -> u16 {
-        (self.sure | self.fresh).count()
+        (self.confirmed | self.unconfirmed).count()
     }
 }
 
 impl Observer<Paxos> for Monitor {
     /// Checks the node that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, Paxos>, ruling: &mut Ruling) {
-        if self.seen.len() < world.nodes.len() {
-            self.seen.resize(world.nodes.len(), Seen::default());
+        if self.states.len() < world.nodes.len() {
+            self.states.resize(world.nodes.len(), NodeState::default());
         }
         let (me, now) = (world.changed, world.time);
         let Some(node) = world.node() else {
             // The last step's write may or may not be lost; the disk will show which on restart.
-            let seen = &mut self.seen[me.index()];
-            (seen.is_up, seen.promising, seen.attempt) = (false, None, None);
-            self.consensus.observe(me, None, now, RULES, ruling);
+            let states = &mut self.states[me.index()];
+            (states.is_up, states.pending_promise, states.attempt) = (false, None, None);
+            self.consensus.observe(me, None, now, PROPERTY_IDS, ruling);
             return;
         };
-        self.on_deeds(node, now, ruling);
-        let has_written = node.did.contains(&Did::Wrote);
+        self.on_events(node, now, ruling);
+        let has_written = node.did.contains(&MonitorEvent::Wrote);
         self.on_last_step(me, node, now, ruling);
         self.on_attempt(me, node, ruling);
         self.on_accepted(me, node, has_written, now, ruling);
-        self.on_hearsay(me, node, now, ruling);
+        self.on_reported_accepts(me, node, now, ruling);
         let decided = node.learner.decided;
-        let standing = Standing { decided: decided.map(|value| value.value), has_written };
-        self.consensus.observe(me, Some(standing), now, RULES, ruling);
+        let status = DecisionStatus { decided: decided.map(|value| value.value), has_written };
+        self.consensus.observe(me, Some(status), now, PROPERTY_IDS, ruling);
         if decided.is_some_and(|value| !self.was_chosen(value, node)) {
             ruling.violate(LEARNED_WAS_CHOSEN, &[me]);
         }
@@ -148,54 +149,54 @@ impl Observer<Paxos> for Monitor {
 
 impl Monitor {
     /// Records the step's events in the metrics and reachability properties.
-    fn on_deeds(&mut self, node: &Node, now: Time, ruling: &mut Ruling) {
-        for did in &node.did {
-            match did {
-                Did::Wrote => {}
-                Did::Heard(asked) => self.consensus.propose(asked.value, now),
-                Did::Began => self.ballots += 1,
-                Did::Adopted => ruling.reach(VALUE_ADOPTED),
-                Did::Preempted => ruling.reach(DUEL),
-                Did::Nacked => ruling.reach(NACK),
-                Did::Answered(delays) => self.delays.push(u64::from(*delays)),
+    fn on_events(&mut self, node: &Node, now: Time, ruling: &mut Ruling) {
+        for event in &node.did {
+            match event {
+                MonitorEvent::Wrote => {}
+                MonitorEvent::Heard(proposal) => self.consensus.propose(proposal.value, now),
+                MonitorEvent::Began => self.ballots += 1,
+                MonitorEvent::Adopted => ruling.reach(VALUE_ADOPTED),
+                MonitorEvent::Preempted => ruling.reach(DUEL),
+                MonitorEvent::Nacked => ruling.reach(NACK),
+                MonitorEvent::Answered(delays) => self.delays.push(u64::from(*delays)),
             }
         }
     }
 
     /// Marks the writes of the node's previous step as durable. After a restart, only those that are on its disk count.
     fn on_last_step(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut Ruling) {
-        let is_back = !self.seen[me.index()].is_up;
-        let kept = node.durable.accepted.map(|vote| vote.ballot);
-        let seen = &mut self.seen[me.index()];
-        let promising = seen.promising.take().unwrap_or(Ballot::NONE);
-        seen.promised = seen.promised.max(promising);
-        let mut made_sure = Vec::new();
-        for (ballot, tally) in self.tallies.iter_mut().filter(|(_, tally)| tally.fresh.contains(me)) {
-            tally.fresh.remove(me);
-            if !is_back || kept == Some(*ballot) {
-                tally.sure.insert(me);
-                made_sure.push(*ballot);
+        let has_restarted = !self.states[me.index()].is_up;
+        let on_disk = node.durable.accepted.map(|vote| vote.ballot);
+        let states = &mut self.states[me.index()];
+        let pending_promise = states.pending_promise.take().unwrap_or(Ballot::NONE);
+        states.promised = states.promised.max(pending_promise);
+        let mut newly_durable = Vec::new();
+        for (ballot, tally) in self.tallies.iter_mut().filter(|(_, tally)| tally.unconfirmed.contains(me)) {
+            tally.unconfirmed.remove(me);
+            if !has_restarted || on_disk == Some(*ballot) {
+                tally.confirmed.insert(me);
+                newly_durable.push(*ballot);
             }
         }
-        if is_back {
-            self.tallies.retain(|_, tally| tally.is_issued || !(tally.sure | tally.fresh).is_empty());
+        if has_restarted {
+            self.tallies.retain(|_, tally| tally.is_issued || !(tally.confirmed | tally.unconfirmed).is_empty());
             let quorum = node.quorums.phase2;
             let is_undone = |chosen: &Chosen| {
                 let count = self.tallies.get(&chosen.ballot).map_or(0, Tally::count);
-                !chosen.is_sure && count < quorum
+                !chosen.is_durable && count < quorum
             };
             self.chosen = self.chosen.filter(|chosen| !is_undone(chosen));
         }
-        for ballot in made_sure {
-            self.on_sure(ballot, node, now, ruling);
+        for ballot in newly_durable {
+            self.on_durable(ballot, node, now, ruling);
         }
     }
 
     /// Checks Unique Ballots and P2b for a proposer in phase 2. A ballot that was started before this step is durable.
     fn on_attempt(&mut self, me: ProcessId, node: &Node, ruling: &mut Ruling) {
         let attempt = node.proposer.attempt;
-        let seen = &mut self.seen[me.index()];
-        let before = core::mem::replace(&mut seen.attempt, attempt.map(|attempt| attempt.ballot));
+        let states = &mut self.states[me.index()];
+        let before = core::mem::replace(&mut states.attempt, attempt.map(|attempt| attempt.ballot));
         let Some(attempt) = attempt.filter(|attempt| before == Some(attempt.ballot)) else { return };
         let Phase::Accept { value, .. } = attempt.phase else { return };
         let tally = self.tally(attempt.ballot, value);
@@ -203,81 +204,82 @@ impl Monitor {
         if tally.value != value {
             ruling.violate(UNIQUE_BALLOTS, &[me]);
         }
-        if !self.keeps_chosen(attempt.ballot, value) {
+        if !self.preserves_chosen(attempt.ballot, value) {
             ruling.violate(CHOSEN_IS_KEPT, &[me]);
         }
     }
 
     /// Returns whether a proposal satisfies P2b: it has the durably chosen value, or its ballot is not higher.
-    fn keeps_chosen(&self, ballot: Ballot, value: Proposal) -> bool {
-        self.chosen.is_none_or(|chosen| ballot <= chosen.ballot || value == chosen.value || !chosen.is_sure)
+    fn preserves_chosen(&self, ballot: Ballot, value: Proposal) -> bool {
+        self.chosen.is_none_or(|chosen| ballot <= chosen.ballot || value == chosen.value || !chosen.is_durable)
     }
 
     /// Checks Promise Kept, P2b and Unique Ballots for a proposal that the node has just accepted.
     fn on_accepted(&mut self, me: ProcessId, node: &Node, has_written: bool, now: Time, ruling: &mut Ruling) {
-        let seen = &mut self.seen[me.index()];
-        let was_up = core::mem::replace(&mut seen.is_up, true);
-        let before = core::mem::replace(&mut seen.accepted, node.durable.accepted);
-        let floor = seen.promised;
+        let states = &mut self.states[me.index()];
+        let was_up = core::mem::replace(&mut states.is_up, true);
+        let before = core::mem::replace(&mut states.accepted, node.durable.accepted);
+        let floor = states.promised;
         if has_written && was_up {
-            seen.promising = Some(node.durable.promised);
+            states.pending_promise = Some(node.durable.promised);
         } else {
-            seen.promised = floor.max(node.durable.promised);
+            states.promised = floor.max(node.durable.promised);
         }
         let Some(vote) = node.durable.accepted.filter(|vote| before != Some(*vote) && was_up) else { return };
         if vote.ballot < floor {
             ruling.violate(PROMISE_KEPT, &[me]);
         }
-        if !self.keeps_chosen(vote.ballot, vote.value) {
+        if !self.preserves_chosen(vote.ballot, vote.value) {
             ruling.violate(CHOSEN_IS_KEPT, &[vote.ballot.proposer]);
         }
         let tally = self.tally(vote.ballot, vote.value);
-        tally.fresh.insert(me);
+        tally.unconfirmed.insert(me);
         if tally.value != vote.value {
             ruling.violate(UNIQUE_BALLOTS, &[vote.ballot.proposer]);
         }
         if tally.count() >= node.quorums.phase2 && self.chosen.is_none() {
-            self.chosen = Some(Chosen { ballot: vote.ballot, value: vote.value, at: now, is_sure: false });
+            self.chosen = Some(Chosen { ballot: vote.ballot, value: vote.value, at: now, is_durable: false });
             ruling.reach(CHOSEN);
         }
     }
 
     /// Marks as durable the acceptances that this node has heard of, since acceptors send only after persisting.
-    fn on_hearsay(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut Ruling) {
+    fn on_reported_accepts(&mut self, me: ProcessId, node: &Node, now: Time, ruling: &mut Ruling) {
         for (ballot, (_, acceptors)) in &node.learner.heard {
-            let told = acceptors.without(me);
-            let Some(tally) = self.tallies.get_mut(ballot).filter(|tally| !(tally.fresh & told).is_empty()) else {
+            let reported = acceptors.without(me);
+            let Some(tally) = self.tallies.get_mut(ballot).filter(|tally| !(tally.unconfirmed & reported).is_empty())
+            else {
                 continue;
             };
-            tally.sure |= tally.fresh & told;
-            tally.fresh = tally.fresh - told;
-            self.on_sure(*ballot, node, now, ruling);
+            tally.confirmed |= tally.unconfirmed & reported;
+            tally.unconfirmed = tally.unconfirmed - reported;
+            self.on_durable(*ballot, node, now, ruling);
         }
     }
 
     /// Checks Agreement, Validity and P2b for a ballot that has gained a durable acceptance.
-    fn on_sure(&mut self, ballot: Ballot, node: &Node, now: Time, ruling: &mut Ruling) {
+    fn on_durable(&mut self, ballot: Ballot, node: &Node, now: Time, ruling: &mut Ruling) {
         let Some(tally) = self.tallies.get(&ballot).copied() else { return };
-        if tally.sure.count() < node.quorums.phase2 {
+        if tally.confirmed.count() < node.quorums.phase2 {
             return;
         }
-        let acceptors: Vec<ProcessId> = tally.sure.nodes().collect();
+        let acceptors: Vec<ProcessId> = tally.confirmed.nodes().collect();
         let other = self.chosen.filter(|chosen| chosen.ballot != ballot);
-        if let Some(other) = other.filter(|other| other.is_sure) {
+        if let Some(other) = other.filter(|other| other.is_durable) {
             if other.value != tally.value {
                 ruling.violate(AGREEMENT, &acceptors);
             }
             return;
         }
         let first = self.chosen.filter(|chosen| chosen.ballot == ballot);
-        if first.is_some_and(|chosen| chosen.is_sure) {
+        if first.is_some_and(|chosen| chosen.is_durable) {
             return;
         }
         if !self.consensus.has_proposed(tally.value.value) {
             ruling.violate(VALIDITY, &[ballot.proposer]);
         }
         let at = first.or(other).map_or(now, |chosen| chosen.at);
-        self.chosen = Some(Chosen { ballot, value: tally.value, at, is_sure: true });
+        self.chosen = Some(Chosen { ballot, value: tally.value, at, is_durable: true });
         let later = self.tallies.iter().filter(|(later, _)| **later > ballot);
         for (later, changed) in later.filter(|(_, later)| later.value != tally.value && later.is_proposed()) {
             ruling.violate(CHOSEN_IS_KEPT, &[later.proposer]);
@@ -297,8 +299,8 @@ impl Monitor {
         self.tallies.entry(ballot).or_insert(Tally {
             value,
             is_issued: false,
-            sure: NodeSet::EMPTY,
-            fresh: NodeSet::EMPTY,
+            confirmed: NodeSet::EMPTY,
+            unconfirmed: NodeSet::EMPTY,
         })
     }
 
@@ -311,7 +313,7 @@ impl Monitor {
 
     /// Returns the acceptors currently known to have accepted a ballot.
     pub(super) fn acceptors_of(&self, ballot: Ballot) -> NodeSet {
-        self.tallies.get(&ballot).map_or(NodeSet::EMPTY, |tally| tally.sure | tally.fresh)
+        self.tallies.get(&ballot).map_or(NodeSet::EMPTY, |tally| tally.confirmed | tally.unconfirmed)
     }
 
     /// Returns the proposal with the most acceptances.

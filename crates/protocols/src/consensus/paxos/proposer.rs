@@ -2,7 +2,7 @@
 
 use super::message::{Ballot, Message, Vote};
 use super::mutants::Mutant;
-use super::node::{Did, Node, Write, ballot_facts, other_ballot_facts, vote_facts};
+use super::node::{MonitorEvent, Node, Write, ballot_facts, other_ballot_facts, vote_facts};
 use super::{Backoff, Paxos, Timer};
 use crate::consensus::single_value::{Decided, Proposal, Propose};
 use consistory_kernel::{Answer, Cx, Fact, MarkKind, NodeSet, ProcessId, Request};
@@ -63,24 +63,24 @@ impl Node {
             cx.reply(client, serial, Answer::Redirect(Some(to)));
             return;
         }
-        let asked = Proposal { value, client, serial };
-        self.did.push(Did::Heard(asked));
+        let requested = Proposal { value, client, serial };
+        self.did.push(MonitorEvent::Heard(requested));
         if let Some(decided) = self.learner.decided {
-            answer(cx, asked, decided);
+            respond(cx, requested, decided);
             return;
         }
-        if self.waiting.get(&client).is_some_and(|later| later.serial > serial) {
+        if self.waiting.get(&client).is_some_and(|pending_request| pending_request.serial > serial) {
             return;
         }
-        self.waiting.insert(client, asked);
-        self.proposer.own.get_or_insert(asked);
+        self.waiting.insert(client, requested);
+        self.proposer.own.get_or_insert(requested);
         if self.proposer.attempt.is_none() {
-            self.pursue(cx);
+            self.propose_or_forward(cx);
         }
     }
 
     /// Starts a ballot, or forwards the value if another node is the distinguished proposer.
-    fn pursue(&mut self, cx: &mut Cx<'_, Paxos>) {
+    fn propose_or_forward(&mut self, cx: &mut Cx<'_, Paxos>) {
         let leader = self.distinguished_proposer(cx);
         if leader == cx.me() {
             self.begin_ballot(cx);
@@ -91,25 +91,25 @@ impl Node {
         let facts = [("leader", Fact::Process(leader)), ("value", Fact::Number(value.value))];
         cx.note("paxos.forwarded", &facts);
         cx.send(leader, Message::Forward { value });
-        Self::arm_retry(cx);
+        Self::set_retry_timer(cx);
     }
 
     /// Handles a value forwarded by another proposer.
     pub(super) fn on_forward(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, value: Proposal) {
         if let Some(decided) = self.learner.decided {
-            self.tell(cx, from, Message::Chosen { value: decided, known: self.learner.known });
+            self.deliver(cx, from, Message::Chosen { value: decided, known: self.learner.known });
             return;
         }
         self.proposer.own.get_or_insert(value);
         if self.proposer.attempt.is_none() {
-            self.pursue(cx);
+            self.propose_or_forward(cx);
         }
     }
 
     /// Handles a learner's request to issue a proposal, from which it will learn the chosen value (§2.3).
     pub(super) fn on_urge(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId) {
         if let Some(decided) = self.learner.decided {
-            self.tell(cx, from, Message::Chosen { value: decided, known: self.learner.known });
+            self.deliver(cx, from, Message::Chosen { value: decided, known: self.learner.known });
         } else if self.proposer.attempt.is_none() && self.distinguished_proposer(cx) == cx.me() {
             self.begin_ballot(cx);
         }
@@ -119,33 +119,33 @@ impl Node {
     /// `Prepare` is sent, so that no ballot is used twice (§2.5).
     pub(super) fn begin_ballot(&mut self, cx: &mut Cx<'_, Paxos>) {
         let round = self.durable.round.max(self.proposer.highest).saturating_add(1);
-        self.save(cx, Write::Round(round));
+        self.persist(cx, Write::Round(round));
         self.proposer.highest = round;
         let proposer = if cx.is_off(Mutant::SharedBallots) { ProcessId(0) } else { cx.me() };
         let ballot = Ballot { round, proposer };
         self.proposer.attempt =
             Some(Attempt { ballot, phase: Phase::Prepare { promises: NodeSet::EMPTY, highest: None } });
-        self.did.push(Did::Began);
+        self.did.push(MonitorEvent::Began);
         self.learner.is_quiet = false;
         cx.epoch(u64::from(round));
         cx.mark(MarkKind::Milestone, "paxos.prepares", &ballot_facts(ballot));
-        Self::arm_retry(cx);
-        self.tell_acceptors(cx, Message::Prepare { ballot });
+        Self::set_retry_timer(cx);
+        self.send_to_acceptors(cx, Message::Prepare { ballot });
     }
 
     /// Sends a message to all acceptors. This node's own comes last, because its response may start the next phase
     /// immediately.
-    fn tell_acceptors(&mut self, cx: &mut Cx<'_, Paxos>, message: Message) {
+    fn send_to_acceptors(&mut self, cx: &mut Cx<'_, Paxos>, message: Message) {
         let me = cx.me();
         for acceptor in self.roles.acceptors().filter(|acceptor| *acceptor != me) {
             cx.send(acceptor, message);
         }
         if self.roles.is_acceptor(me) {
-            self.tell(cx, me, message);
+            self.deliver(cx, me, message);
         }
     }
 
-    fn arm_retry(cx: &mut Cx<'_, Paxos>) {
+    fn set_retry_timer(cx: &mut Cx<'_, Paxos>) {
         let (low, high) = cx.config().retry;
         match cx.config().backoff {
             Backoff::Fixed => cx.set_timer(Timer::Retry, low..=low),
@@ -155,19 +155,25 @@ impl Node {
 
     /// Retries with a higher ballot after the backoff has elapsed.
     pub(super) fn on_retry(&mut self, cx: &mut Cx<'_, Paxos>) {
-        let wants = self.proposer.own.is_some() || self.proposer.attempt.is_some();
-        if wants && self.learner.decided.is_none() {
-            self.pursue(cx);
+        let has_proposal = self.proposer.own.is_some() || self.proposer.attempt.is_some();
+        if has_proposal && self.learner.decided.is_none() {
+            self.propose_or_forward(cx);
         }
     }
 
     /// Counts a promise. A quorum of promises reports every proposal that may be chosen in a lower ballot.
-    pub(super) fn on_promise(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot, told: Option<Vote>) {
+    pub(super) fn on_promise(
+        &mut self,
+        cx: &mut Cx<'_, Paxos>,
+        from: ProcessId,
+        ballot: Ballot,
+        accepted: Option<Vote>,
+    ) {
         let quorum = self.quorums.phase1;
         let Some(attempt) = self.proposer.attempt.as_mut().filter(|attempt| attempt.ballot == ballot) else { return };
         let Phase::Prepare { promises, highest } = &mut attempt.phase else { return };
         promises.insert(from);
-        *highest = (*highest).max(told);
+        *highest = (*highest).max(accepted);
         let (promises, highest) = (*promises, *highest);
         if promises.count() >= quorum {
             self.begin_accept(cx, ballot, highest);
@@ -177,7 +183,7 @@ impl Node {
     /// Phase 2: proposes the value of the highest-numbered proposal that the promises report, or the proposer's own if
     /// they report none (P2c).
     fn begin_accept(&mut self, cx: &mut Cx<'_, Paxos>, ballot: Ballot, highest: Option<Vote>) {
-        let Some((value, adopted)) = self.value_of(cx, ballot, highest) else {
+        let Some((value, adopted)) = self.select_value(cx, ballot, highest) else {
             cx.note("paxos.has_no_value", &ballot_facts(ballot));
             self.proposer.attempt = None;
             cx.cancel_timer(Timer::Retry);
@@ -186,24 +192,24 @@ impl Node {
         let vote = Vote { ballot, value };
         match highest {
             Some(reported) => {
-                let [round, proposer, of_value] = vote_facts(vote);
+                let [round, proposer, value_fact] = vote_facts(vote);
                 let [other_round, other_proposer] = other_ballot_facts(reported.ballot);
                 let note = if adopted.is_some() { "paxos.adopts" } else { "paxos.ignores" };
-                cx.mark(MarkKind::Leader, note, &[round, proposer, of_value, other_round, other_proposer]);
+                cx.mark(MarkKind::Leader, note, &[round, proposer, value_fact, other_round, other_proposer]);
             }
             None => cx.mark(MarkKind::Leader, "paxos.is_free", &vote_facts(vote)),
         }
         if adopted.is_some() && self.proposer.own != Some(value) {
-            self.did.push(Did::Adopted);
+            self.did.push(MonitorEvent::Adopted);
         }
         self.proposer.attempt =
             Some(Attempt { ballot, phase: Phase::Accept { value, adopted, accepted: NodeSet::EMPTY } });
-        self.wonder(cx);
-        self.tell_acceptors(cx, Message::Accept(vote));
+        self.schedule_poll(cx);
+        self.send_to_acceptors(cx, Message::Accept(vote));
     }
 
     /// Returns the value to propose and the ballot it is adopted from, or `None` if there is no value.
-    fn value_of(
+    fn select_value(
         &self,
         cx: &Cx<'_, Paxos>,
         ballot: Ballot,
@@ -215,7 +221,7 @@ impl Node {
             Some(Vote { ballot: from, value }) => Some((value, Some(from))),
             None if own.is_some() && cx.is_off(Mutant::InventValue) => {
                 // The serial number differs per ballot, so that invented proposals can be told apart.
-                let invented = Proposal { serial: ballot.round, ..Proposal::of_nobody(0) };
+                let invented = Proposal { serial: ballot.round, ..Proposal::unattributed(0) };
                 Some((invented, None))
             }
             None => Some((own?, None)),
@@ -226,7 +232,7 @@ impl Node {
     pub(super) fn on_nack(&mut self, cx: &mut Cx<'_, Paxos>, from: ProcessId, ballot: Ballot, promised: Ballot) {
         self.proposer.highest = self.proposer.highest.max(promised.round);
         let Some(attempt) = self.proposer.attempt.as_mut().filter(|attempt| attempt.ballot == ballot) else { return };
-        self.did.push(Did::Nacked);
+        self.did.push(MonitorEvent::Nacked);
         if matches!(attempt.phase, Phase::Preempted { .. }) {
             return;
         }
@@ -249,18 +255,18 @@ impl Node {
         self.proposer.attempt = None;
         self.proposer.own = None;
         cx.cancel_timer(Timer::Retry);
-        for asked in core::mem::take(&mut self.waiting).into_values() {
+        for requested in core::mem::take(&mut self.waiting).into_values() {
             let delays = cx.delays();
-            let (client, value) = (("client", Fact::Process(asked.client)), ("value", Fact::Number(decided.value)));
+            let (client, value) = (("client", Fact::Process(requested.client)), ("value", Fact::Number(decided.value)));
             cx.note("paxos.answers", &[client, value, ("delays", Fact::Number(i64::from(delays)))]);
-            self.did.push(Did::Answered(delays));
-            answer(cx, asked, decided);
+            self.did.push(MonitorEvent::Answered(delays));
+            respond(cx, requested, decided);
         }
     }
 }
 
 /// Responds to a client with the chosen value, and whether it is the client's own proposal.
-fn answer(cx: &mut Cx<'_, Paxos>, asked: Proposal, decided: Proposal) {
-    let reply = Decided { value: decided.value, own: Some(decided == asked) };
-    cx.reply(asked.client, asked.serial, Answer::Done(reply));
+fn respond(cx: &mut Cx<'_, Paxos>, requested: Proposal, decided: Proposal) {
+    let reply = Decided { value: decided.value, own: Some(decided == requested) };
+    cx.reply(requested.client, requested.serial, Answer::Done(reply));
 }

@@ -29,13 +29,13 @@ impl Roles {
     }
 
     /// Returns whether every node has all roles.
-    pub fn are_together(self) -> bool {
+    pub fn are_colocated(self) -> bool {
         self.proposers == 0
     }
 
     /// Returns the node names: `n1`, …, or `p1`, …, `a1`, …, `l1`, ….
     pub fn names(self) -> Names {
-        if self.are_together() {
+        if self.are_colocated() {
             return Names::plain(self.nodes);
         }
         let acceptors = self.nodes - self.proposers - self.learners;
@@ -48,7 +48,7 @@ impl Roles {
 
     /// Returns the proposers.
     pub fn proposers(self) -> impl Iterator<Item = ProcessId> + Clone {
-        let end = if self.are_together() { self.nodes } else { self.proposers };
+        let end = if self.are_colocated() { self.nodes } else { self.proposers };
         (0..end).map(ProcessId)
     }
 
@@ -59,7 +59,7 @@ impl Roles {
 
     /// Returns the learners.
     pub fn learners(self) -> impl Iterator<Item = ProcessId> + Clone {
-        let start = if self.are_together() { 0 } else { self.nodes - self.learners };
+        let start = if self.are_colocated() { 0 } else { self.nodes - self.learners };
         (start..self.nodes).map(ProcessId)
     }
 
@@ -70,7 +70,7 @@ impl Roles {
 
     /// Returns whether a node is a proposer.
     pub fn is_proposer(self, id: ProcessId) -> bool {
-        self.are_together() || id.0 < self.proposers
+        self.are_colocated() || id.0 < self.proposers
     }
 
     /// Returns whether a node is an acceptor.
@@ -80,23 +80,23 @@ impl Roles {
 
     /// Returns whether a node must learn the chosen value.
     pub fn is_informed(self, id: ProcessId) -> bool {
-        self.are_together() || !self.is_acceptor(id)
+        self.are_colocated() || !self.is_acceptor(id)
     }
 
     /// Returns the learner that notifies the others ("Paxos Made Simple", §2.3).
     pub fn distinguished_learner(self) -> ProcessId {
-        ProcessId(if self.are_together() { 0 } else { self.nodes - self.learners })
+        ProcessId(if self.are_colocated() { 0 } else { self.nodes - self.learners })
     }
 
     /// Returns the proposer to which a client is redirected. Clients are spread across the proposers.
     pub fn proposer_of(self, client: ProcessId) -> ProcessId {
-        let proposers = if self.are_together() { self.nodes } else { self.proposers };
+        let proposers = if self.are_colocated() { self.nodes } else { self.proposers };
         ProcessId(client.0.saturating_sub(self.nodes) % proposers.max(1))
     }
 
     /// Returns the proposer with index `turn`, modulo the number of proposers.
-    pub fn proposer_by_turn(self, turn: u32) -> ProcessId {
-        let proposers = u32::from(if self.are_together() { self.nodes } else { self.proposers }).max(1);
+    pub fn nth_proposer(self, turn: u32) -> ProcessId {
+        let proposers = u32::from(if self.are_colocated() { self.nodes } else { self.proposers }).max(1);
         ProcessId(u16::try_from(turn % proposers).unwrap_or(0))
     }
 

@@ -20,7 +20,7 @@ impl Spec for Paxos {
         Setup {
             // A client that retries at another proposer proposes the same value there, which is harmless.
             policy: ClientPolicy { retry_after: 1_000 * MS, give_up_after: 4_000 * MS },
-            ..calm_setup(5, Config::usual())
+            ..calm_setup(5, Config::standard())
         }
     }
 
@@ -38,15 +38,15 @@ impl Spec for Paxos {
     /// `preempted n1`, `promised n1 2` (a round), `accepted n1 7` and `round 3`. All but `chosen` consider only running
     /// nodes.
     fn condition(world: &World<Self>, words: &[&str]) -> Option<bool> {
-        let seen = world.observation(ProcessId(0));
+        let observation = world.observation(ProcessId(0));
         let names = names_of(world);
         let node = |name: &str| names.parse(0, name).map(|id| world.node(id));
-        let phase = |name: &str, is_meant: fn(Phase) -> bool| {
+        let phase = |name: &str, predicate: fn(Phase) -> bool| {
             let attempt = node(name)?.and_then(|node| node.proposer.attempt);
-            Some(attempt.is_some_and(|attempt| is_meant(attempt.phase)))
+            Some(attempt.is_some_and(|attempt| predicate(attempt.phase)))
         };
-        let mut informed = seen.up().filter(|(id, node)| node.roles.is_informed(*id)).map(|(_, node)| node);
-        let so = match words {
+        let mut informed = observation.up().filter(|(id, node)| node.roles.is_informed(*id)).map(|(_, node)| node);
+        let holds = match words {
             ["chosen"] => world.monitor().chosen.is_some(),
             ["chosen", value] => {
                 let value = value.parse::<i64>().ok()?;
@@ -68,26 +68,30 @@ impl Spec for Paxos {
             }
             ["round", round] => {
                 let round = round.parse::<u32>().ok()?;
-                seen.up().any(|(_, node)| node.durable.round >= round)
+                observation.up().any(|(_, node)| node.durable.round >= round)
             }
             _ => return None,
         };
-        Some(so)
+        Some(holds)
     }
 
     fn eventually(world: &World<Self>, property: usize) -> bool {
-        let seen = world.observation(ProcessId(0));
-        let informed = seen.up().filter(|(id, node)| node.roles.is_informed(*id));
+        let observation = world.observation(ProcessId(0));
+        let informed = observation.up().filter(|(id, node)| node.roles.is_informed(*id));
         let decided = informed.map(|(_, node)| node.learner.decided.is_some());
-        property == usize::from(properties::TERMINATION) && world.monitor().consensus.has_ended(decided)
+        property == usize::from(properties::TERMINATION) && world.monitor().consensus.has_terminated(decided)
     }
 
     fn metric(world: &World<Self>, metric: usize) -> Vec<u64> {
         let monitor = world.monitor();
         match metric {
             0 => {
-                let (begun, chosen) = (monitor.consensus.first_proposed_at(), monitor.chosen);
-                begun.zip(chosen).map(|(begun, chosen)| chosen.at.saturating_sub(begun)).into_iter().collect()
+                let (proposed_at, chosen) = (monitor.consensus.first_proposed_at(), monitor.chosen);
+                proposed_at
+                    .zip(chosen)
+                    .map(|(proposed_at, chosen)| chosen.at.saturating_sub(proposed_at))
+                    .into_iter()
+                    .collect()
             }
             1 => vec![monitor.ballots],
             _ => monitor.delays.iter().copied().collect(),

@@ -71,7 +71,7 @@ fn a_value_is_chosen_in_one_round_and_learned_after_four_delays() {
 }
 
 #[test]
-fn stable_storage_is_written_once_a_promise_and_once_an_acceptance() {
+fn each_promise_and_acceptance_is_one_forced_write() {
     let mut run = start(5);
     let boots = run.world.counters().forced_writes;
     run.propose(0, N1, 7);
@@ -119,7 +119,7 @@ fn the_next_proposer_adopts_what_may_be_chosen() {
 
 /// Runs the duelling proposers of the scenarios for longer.
 #[test]
-fn fixed_times_can_duel_for_ever_and_random_ones_do_not() {
+fn fixed_backoff_can_livelock_and_random_backoff_does_not() {
     let duel = |backoff| {
         let mut run = start_with(6, |config| {
             config.placement = Placement::Apart;
@@ -169,7 +169,7 @@ fn a_promise_survives_a_restart() {
 }
 
 #[test]
-fn a_promise_that_is_not_on_disk_does_not() {
+fn a_volatile_promise_is_lost_on_restart() {
     let run = with_a_late_proposal(1 << u8::from(super::mutants::Mutant::ForgetPromise));
     assert_eq!(run.violations(), [AGREEMENT, PROMISE_KEPT, CHOSEN_IS_KEPT]);
 }
@@ -177,7 +177,7 @@ fn a_promise_that_is_not_on_disk_does_not() {
 /// With a phase 1 quorum of one, a proposer promises and accepts in a single step, which a crash during the write
 /// undoes.
 #[test]
-fn what_a_busy_disk_loses_was_not_accepted() {
+fn a_crash_during_the_write_undoes_the_acceptance() {
     let mut run = start_with(3, |config| (config.phase1_quorum, config.phase2_quorum) = (1, 3));
     run.apply(&Edit::SlowDisk(N1, 50 * MS));
     run.propose(0, N1, 1);
@@ -195,7 +195,7 @@ fn what_a_busy_disk_loses_was_not_accepted() {
 
 /// All acceptors have accepted, but every `Accepted` is lost and the proposer has crashed.
 #[test]
-fn learners_ask_when_nobody_tells_them() {
+fn learners_poll_when_notifications_are_lost() {
     let mut run = start(5);
     run.propose(0, N1, 7);
     run.run_for(40 * MS);
@@ -206,12 +206,12 @@ fn learners_ask_when_nobody_tells_them() {
     assert_eq!(run.learned(), [None; 5]);
     run.run_for(900 * MS);
     assert_eq!(run.learned(), [None, Some(7), Some(7), Some(7), Some(7)]);
-    assert_eq!(Paxos::metric(&run.world, 1), [1], "nobody had to propose");
+    assert_eq!(Paxos::metric(&run.world, 1), [1], "no second ballot was needed");
 }
 
 /// Only n1 has accepted, in its own ballot, and no proposer is active: n1 starts a ballot to learn the outcome.
 #[test]
-fn a_learner_that_cannot_tell_has_a_proposal_issued() {
+fn an_inconclusive_poll_triggers_a_proposal() {
     let mut run = Run::<Paxos>::with(|setup| {
         setup.nodes = 3;
         setup.policy = ClientPolicy { retry_after: 60_000 * MS, give_up_after: 60_000 * MS };
@@ -228,18 +228,18 @@ fn a_learner_that_cannot_tell_has_a_proposal_issued() {
 }
 
 #[test]
-fn a_cluster_that_has_nothing_to_decide_comes_to_rest() {
+fn a_cluster_with_nothing_to_decide_becomes_idle() {
     let mut run = start(3);
     run.bounce(N2);
     run.run_for(5_000 * MS);
     assert!(run.world.timers(N2).is_empty());
     assert!(run.world.next_time().is_none());
-    let has_ended = Paxos::eventually(&run.world, usize::from(super::properties::TERMINATION));
-    assert!(!has_ended, "nobody has decided");
+    let has_terminated = Paxos::eventually(&run.world, usize::from(super::properties::TERMINATION));
+    assert!(!has_terminated, "no node has decided");
 }
 
 #[test]
-fn lost_and_repeated_messages_do_no_harm() {
+fn lost_and_duplicated_messages_are_tolerated() {
     for seed in 1..=20 {
         let mut setup = Paxos::defaults();
         setup.seed = seed;
@@ -256,7 +256,7 @@ fn lost_and_repeated_messages_do_no_harm() {
 #[test]
 fn every_role_has_a_node() {
     let roles = |nodes, proposers, learners| {
-        let config = Config { placement: Placement::Apart, proposers, learners, ..Config::usual() };
+        let config = Config { placement: Placement::Apart, proposers, learners, ..Config::standard() };
         let roles = Roles::new(nodes, &config);
         (roles.proposers().count(), roles.acceptors().count(), roles.learners().count())
     };
@@ -265,7 +265,7 @@ fn every_role_has_a_node() {
     assert_eq!(roles(4, 2, 4), (2, 1, 1));
     assert_eq!(roles(3, 1, 1), (1, 1, 1));
     assert_eq!(roles(2, 1, 1), (2, 2, 2), "two nodes have all roles");
-    let names = Paxos::names(6, &Config { placement: Placement::Apart, ..Config::usual() });
+    let names = Paxos::names(6, &Config { placement: Placement::Apart, ..Config::standard() });
     let names: Vec<String> = (0..6).map(|id| names.name(ProcessId(id))).collect();
     assert_eq!(names, ["p1", "p2", "a1", "a2", "a3", "l1"]);
 }
@@ -273,7 +273,7 @@ fn every_role_has_a_node() {
 #[test]
 fn quorums_intersect_if_they_add_up() {
     for (phase1, phase2, are_safe) in [(0, 0, true), (4, 2, true), (2, 4, true), (2, 3, false), (1, 0, false)] {
-        let config = Config { phase1_quorum: phase1, phase2_quorum: phase2, ..Config::usual() };
+        let config = Config { phase1_quorum: phase1, phase2_quorum: phase2, ..Config::standard() };
         let roles = Roles::new(5, &config);
         assert_eq!(Quorums::new(roles, &config).intersect(roles), are_safe, "{phase1}, {phase2}");
         assert!(!Quorums::too_small(roles).intersect(roles));
@@ -285,13 +285,13 @@ fn quorums_intersect_if_they_add_up() {
 
 #[test]
 fn parameters_and_messages_are_described() {
-    let mut config = Config::usual();
+    let mut config = Config::standard();
     for parameter in Paxos::PARAMETERS {
         let setting = parameter.get(&config);
         assert!(parameter.kind.accepts(&setting), "{}", parameter.name);
         assert!(parameter.set(&mut config, &setting), "{}", parameter.name);
     }
-    assert_eq!(config, Config::usual());
+    assert_eq!(config, Config::standard());
     let value = Proposal { value: 7, client: ProcessId(5), serial: 1 };
     let ballot = Ballot { round: 1, proposer: N1 };
     let vote = Vote { ballot, value };

@@ -39,7 +39,7 @@ impl Picture for Paxos {
             timer: timer(world, id),
             dots: dots(node),
             strip: node.roles.is_acceptor(id).then(|| strip(node.durable.accepted, node.learner.decided.is_some())),
-            fields: brief(world, node),
+            fields: card_fields(world, node),
             ..plain_card(world, id, role, emphasis)
         }
     }
@@ -88,7 +88,7 @@ impl Picture for Paxos {
             let listed: Vec<String> = set.nodes().map(|member| names.name(member)).collect();
             if listed.is_empty() { "–".to_owned() } else { listed.join(" ") }
         };
-        let mut fields = facts(world, id, node);
+        let mut fields = state_fields(world, id, node);
         if node.roles.is_proposer(id) {
             fields.push(field("paxos.field.round", node.durable.round));
             fields.push(field("paxos.field.waiting", node.waiting.len()));
@@ -135,7 +135,7 @@ fn role(id: ProcessId, node: &Node) -> (&'static str, Emphasis) {
         Some(Phase::Preempted { .. }) => ("paxos.role.preempted", Emphasis::Tentative),
         None if node.learner.decided.is_some() => ("paxos.role.knows", Emphasis::Plain),
         None if node.proposer.own.is_some() => ("paxos.role.waiting", Emphasis::Plain),
-        None if roles.are_together() => ("paxos.role.node", Emphasis::Plain),
+        None if roles.are_colocated() => ("paxos.role.node", Emphasis::Plain),
         None if roles.is_acceptor(id) => ("paxos.role.acceptor", Emphasis::Plain),
         None if roles.is_proposer(id) => ("paxos.role.proposer", Emphasis::Plain),
         None => ("paxos.role.learner", Emphasis::Plain),
@@ -206,7 +206,7 @@ fn dots(node: &Node) -> Option<Dots> {
 }
 
 /// Returns the fields that fit on a card: the node's own value, and the chosen one, whether or not the node knows it.
-fn brief(world: &World<Paxos>, node: &Node) -> Vec<Field> {
+fn card_fields(world: &World<Paxos>, node: &Node) -> Vec<Field> {
     let own = node.proposer.own.map(|own| field("paxos.field.own", own.value));
     let chosen = world.monitor().chosen.map(|chosen| field("paxos.field.chosen", chosen.value.value));
     let quorums = (!node.quorums.intersect(node.roles)).then(|| text_field("paxos.field.quorums", quorums_text(node)));
@@ -214,7 +214,7 @@ fn brief(world: &World<Paxos>, node: &Node) -> Vec<Field> {
 }
 
 /// Returns the fields for the node's promise, accepted proposal, own value and learned value, and for the chosen value.
-fn facts(world: &World<Paxos>, id: ProcessId, node: &Node) -> Vec<Field> {
+fn state_fields(world: &World<Paxos>, id: ProcessId, node: &Node) -> Vec<Field> {
     let mut fields = Vec::new();
     if node.roles.is_acceptor(id) && node.durable.promised > Ballot::NONE {
         fields.push(text_field("paxos.field.promised", ballot_text(node.durable.promised)));
@@ -237,13 +237,13 @@ fn facts(world: &World<Paxos>, id: ProcessId, node: &Node) -> Vec<Field> {
 fn chosen(world: &World<Paxos>) -> Option<Field> {
     let chosen = world.monitor().chosen?;
     let names = names_of(world);
-    let seen = world.observation(ProcessId(0));
-    let knowing = seen.up().filter(|(_, node)| node.learner.decided == Some(chosen.value));
-    let knowing: Vec<String> = knowing.map(|(id, _)| names.name(id)).collect();
-    let text = if knowing.is_empty() {
+    let observation = world.observation(ProcessId(0));
+    let learned_by = observation.up().filter(|(_, node)| node.learner.decided == Some(chosen.value));
+    let learned_by: Vec<String> = learned_by.map(|(id, _)| names.name(id)).collect();
+    let text = if learned_by.is_empty() {
         Text::key("paxos.chosen_unknown")
     } else {
-        Text::key("paxos.chosen_known").with("nodes", Arg::Plain(knowing.join(", ")))
+        Text::key("paxos.chosen_known").with("nodes", Arg::Plain(learned_by.join(", ")))
     };
     Some(text_field("paxos.field.chosen", text.with("value", Arg::Number(chosen.value.value))))
 }

@@ -19,38 +19,38 @@ use core::iter::once;
 const PHASES: &str = "Lamport 2001, §2.2";
 const LEARNING: &str = "Lamport 2001, §2.3";
 const PROGRESS: &str = "Lamport 2001, §2.4";
-const MEMORY: &str = "Lamport 2001, §2.5";
+const STORAGE: &str = "Lamport 2001, §2.5";
 
 /// Explains the subject's current state. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<Paxos>, subject: Subject) -> Vec<Why> {
     match subject {
-        Subject::Node(id) => of_node(world, id),
-        Subject::Entry(id, index) => (index == 1).then(|| of_vote(world, id)).flatten().into_iter().collect(),
-        Subject::Operation(client) => of_operation(world, client),
+        Subject::Node(id) => explain_node(world, id),
+        Subject::Entry(id, index) => (index == 1).then(|| explain_vote(world, id)).flatten().into_iter().collect(),
+        Subject::Operation(client) => explain_operation(world, client),
     }
 }
 
-fn of_node(world: &World<Paxos>, id: ProcessId) -> Vec<Why> {
+fn explain_node(world: &World<Paxos>, id: ProcessId) -> Vec<Why> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
     let Some(node) = world.node(id) else {
         let (claim, rule) = (about("paxos.why.is_down", id), Text::key("paxos.why.rule.down"));
-        return vec![answer(claim, rule, MEMORY, vec![remembered(id, disk)]), choice(world)];
+        return vec![answer(claim, rule, STORAGE, vec![disk_contents(id, disk)]), explain_choice(world)];
     };
-    let mut answers = Vec::new();
+    let mut explanations = Vec::new();
     if is_paused(world, id) {
-        answers.push(answer(about("why.is_paused", id), Text::key("paxos.why.rule.paused"), "", Vec::new()));
+        explanations.push(answer(about("why.is_paused", id), Text::key("paxos.why.rule.paused"), "", Vec::new()));
     }
-    answers.extend(proposes(world, id, node));
-    answers.extend(learned(world, id, node));
+    explanations.extend(explain_proposer(world, id, node));
+    explanations.extend(explain_learner(world, id, node));
     if node.roles.is_acceptor(id) {
-        answers.push(accepts(id, disk));
+        explanations.push(explain_acceptor(id, disk));
     }
-    answers.push(choice(world));
-    answers
+    explanations.push(explain_choice(world));
+    explanations
 }
 
 /// Describes the contents of a disk.
-fn remembered(id: ProcessId, disk: &Durable) -> Text {
+fn disk_contents(id: ProcessId, disk: &Durable) -> Text {
     let text = match disk.accepted {
         Some(vote) => with_vote(about("paxos.why.disk.accepted", id), vote),
         None => with_ballot(about("paxos.why.disk", id), disk.promised),
@@ -59,15 +59,15 @@ fn remembered(id: ProcessId, disk: &Durable) -> Text {
 }
 
 /// Explains the progress of a proposer's ballot. Returns `None` if the node has nothing to propose.
-fn proposes(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
-    let Some(attempt) = node.proposer.attempt else { return waits(world, id, node) };
+fn explain_proposer(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
+    let Some(attempt) = node.proposer.attempt else { return explain_forwarding(world, id, node) };
     let ballot = attempt.ballot;
-    let of_ballot = |key| with_ballot(about(key, id), ballot);
+    let ballot_claim = |key| with_ballot(about(key, id), ballot);
     let (claim, rule, source, facts) = match attempt.phase {
         Phase::Prepare { promises, highest } => {
             let mut facts = progress(world, id, node, attempt, (promises, node.quorums.phase1));
             facts.extend(highest.map(|vote| with_vote(about("paxos.why.reported", id), vote)));
-            (of_ballot("paxos.why.preparing"), "paxos.why.rule.prepare", PHASES, facts)
+            (ballot_claim("paxos.why.preparing"), "paxos.why.rule.prepare", PHASES, facts)
         }
         Phase::Accept { value, adopted, accepted } => {
             let mut facts = vec![match adopted {
@@ -75,20 +75,20 @@ fn proposes(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
                 None => about("paxos.why.free", id).with("client", Arg::Process(value.client)),
             }];
             facts.extend(progress(world, id, node, attempt, (accepted, node.quorums.phase2)));
-            let claim = of_ballot("paxos.why.accepting").with("value", Arg::Number(value.value));
+            let claim = ballot_claim("paxos.why.accepting").with("value", Arg::Number(value.value));
             (claim, "paxos.why.rule.accept", PHASES, facts)
         }
         Phase::Preempted { by } => {
             let facts = next_ballot(world, id).into_iter().collect();
-            let claim = with_other(of_ballot("paxos.why.preempted"), by);
+            let claim = with_other(ballot_claim("paxos.why.preempted"), by);
             (claim, "paxos.why.rule.preempted", PROGRESS, facts)
         }
     };
-    Some(answer(claim, sized(node, rule), source, facts))
+    Some(answer(claim, with_quorum(node, rule), source, facts))
 }
 
 /// Explains why a proposer with a value has no ballot: it has forwarded the value to the distinguished proposer.
-fn waits(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
+fn explain_forwarding(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
     let own = node.proposer.own?;
     let facts = next_ballot(world, id).into_iter().collect();
     let claim = about("paxos.why.hands_on", id).with("value", Arg::Number(own.value));
@@ -104,13 +104,13 @@ fn progress(
     (answered, quorum): (NodeSet, u16),
 ) -> Vec<Text> {
     let ballot = attempt.ballot;
-    let has: Vec<ProcessId> = answered.nodes().collect();
+    let responded: Vec<ProcessId> = answered.nodes().collect();
     let tally = |key, count: usize| {
         let text = Text::key(key).with("count", number(count)).with("quorum", number(quorum));
         text.with("total", number(node.roles.acceptor_count()))
     };
-    let mut facts = vec![tally("paxos.why.answered", has.len()).with("nodes", names(world, &has))];
-    let missing = node.roles.acceptors().filter(|acceptor| !has.contains(acceptor));
+    let mut facts = vec![tally("paxos.why.answered", responded.len()).with("nodes", names(world, &responded))];
+    let missing = node.roles.acceptors().filter(|acceptor| !responded.contains(acceptor));
     let (refusing, missing): (Vec<ProcessId>, Vec<ProcessId>) =
         missing.partition(|acceptor| world.disk(*acceptor).is_some_and(|disk| disk.promised > ballot));
     if !refusing.is_empty() {
@@ -118,8 +118,8 @@ fn progress(
     }
     facts.extend(obstacles(world, id, &missing));
     let reachable = missing.iter().filter(|acceptor| obstacle(world, id, **acceptor).is_none()).count();
-    let key = if has.len() + reachable >= usize::from(quorum) { "paxos.why.may" } else { "paxos.why.will_not" };
-    facts.push(tally(key, has.len() + reachable));
+    let key = if responded.len() + reachable >= usize::from(quorum) { "paxos.why.may" } else { "paxos.why.will_not" };
+    facts.push(tally(key, responded.len() + reachable));
     facts.extend(next_ballot(world, id));
     facts
 }
@@ -131,7 +131,7 @@ fn next_ballot(world: &World<Paxos>, id: ProcessId) -> Option<Text> {
 }
 
 /// Explains whether a node has learned the chosen value. Returns `None` for a node that is only an acceptor.
-fn learned(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
+fn explain_learner(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
     if !node.roles.is_informed(id) {
         return None;
     }
@@ -141,7 +141,7 @@ fn learned(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
         text.with("count", number(count)).with("quorum", quorum)
     });
     let mut facts: Vec<Text> = heard.into_iter().collect();
-    let rule = sized(node, "paxos.why.rule.learn");
+    let rule = with_quorum(node, "paxos.why.rule.learn");
     if let Some(value) = node.learner.decided {
         return Some(answer(knows(id, value.value), rule, LEARNING, facts));
     }
@@ -151,7 +151,7 @@ fn learned(world: &World<Paxos>, id: ProcessId, node: &Node) -> Option<Why> {
 }
 
 /// Explains which ballots an acceptor rejects, and which proposal it would report.
-fn accepts(id: ProcessId, disk: &Durable) -> Why {
+fn explain_acceptor(id: ProcessId, disk: &Durable) -> Why {
     let facts = vec![match disk.accepted {
         Some(vote) => with_vote(about("paxos.why.reports", id), vote),
         None => about("paxos.why.reports.nothing", id),
@@ -164,19 +164,19 @@ fn accepts(id: ProcessId, disk: &Durable) -> Why {
 }
 
 /// Explains whether a value is chosen.
-fn choice(world: &World<Paxos>) -> Why {
+fn explain_choice(world: &World<Paxos>) -> Why {
     let monitor = world.monitor();
     let Some(node) = alive(world).map(|(_, node)| node).next() else {
         return answer(Text::key("paxos.why.all_down"), Text::key("paxos.why.rule.choose.any"), PHASES, Vec::new());
     };
-    let rule = sized(node, "paxos.why.rule.choose");
+    let rule = with_quorum(node, "paxos.why.rule.choose");
     if let Some(Chosen { ballot, value, .. }) = monitor.chosen {
         let acceptors: Vec<ProcessId> = monitor.acceptors_of(ballot).nodes().collect();
-        let knowing = alive(world).filter(|(_, node)| node.learner.decided == Some(value)).map(|(id, _)| id);
-        let knowing: Vec<ProcessId> = knowing.collect();
+        let learned_by = alive(world).filter(|(_, node)| node.learner.decided == Some(value)).map(|(id, _)| id);
+        let learned_by: Vec<ProcessId> = learned_by.collect();
         let facts = vec![
             Text::key("paxos.why.accepted_by").with("nodes", names(world, &acceptors)),
-            Text::key("paxos.why.known_to").with("nodes", names(world, &knowing)),
+            Text::key("paxos.why.known_to").with("nodes", names(world, &learned_by)),
         ];
         return answer(with_vote(Text::key("paxos.why.is_chosen"), Vote { ballot, value }), rule, PHASES, facts);
     }
@@ -185,23 +185,23 @@ fn choice(world: &World<Paxos>) -> Why {
         let acceptors = monitor.acceptors_of(vote.ballot);
         let text = with_vote(Text::key("paxos.why.leads"), vote).with("count", number(acceptors.count()));
         facts.push(text.with("nodes", names(world, &acceptors.nodes().collect::<Vec<_>>())));
-        let has_gone_on = |id: &ProcessId| world.disk(*id).is_some_and(|disk| disk.promised > vote.ballot);
-        let beyond: Vec<ProcessId> = node.roles.acceptors().filter(has_gone_on).collect();
-        if !beyond.is_empty() {
-            facts.push(Text::key("paxos.why.gone_on").with("nodes", names(world, &beyond)));
+        let has_higher_promise = |id: &ProcessId| world.disk(*id).is_some_and(|disk| disk.promised > vote.ballot);
+        let preempting: Vec<ProcessId> = node.roles.acceptors().filter(has_higher_promise).collect();
+        if !preempting.is_empty() {
+            facts.push(Text::key("paxos.why.gone_on").with("nodes", names(world, &preempting)));
         }
     }
     let proposing = alive(world).filter(|(_, node)| node.proposer.attempt.is_some()).map(|(id, _)| id);
     let proposing: Vec<ProcessId> = proposing.collect();
     facts.push(Text::key("paxos.why.proposing").with("nodes", names(world, &proposing)));
     if !node.quorums.intersect(node.roles) {
-        facts.push(sized(node, "paxos.why.disjoint"));
+        facts.push(with_quorum(node, "paxos.why.disjoint"));
     }
     answer(Text::key("paxos.why.nothing_chosen"), rule, PHASES, facts)
 }
 
 /// Explains an acceptor's accepted proposal.
-fn of_vote(world: &World<Paxos>, id: ProcessId) -> Option<Why> {
+fn explain_vote(world: &World<Paxos>, id: ProcessId) -> Option<Why> {
     let vote = world.node(id).map_or_else(|| world.disk(id)?.accepted, |node| node.durable.accepted)?;
     let acceptors: Vec<ProcessId> = world.monitor().acceptors_of(vote.ballot).nodes().collect();
     let mut facts = vec![Text::key("paxos.why.accepted_by").with("nodes", names(world, &acceptors))];
@@ -221,7 +221,7 @@ fn of_vote(world: &World<Paxos>, id: ProcessId) -> Option<Why> {
 }
 
 /// Explains why a client has no response. Returns nothing if it is not waiting for one.
-fn of_operation(world: &World<Paxos>, client: ProcessId) -> Vec<Why> {
+fn explain_operation(world: &World<Paxos>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (since, mut facts) = (waiting.since, waiting.facts.clone());
     facts.extend(obstacles(world, client, &[waiting.state.target]));
@@ -232,8 +232,8 @@ fn of_operation(world: &World<Paxos>, client: ProcessId) -> Vec<Why> {
     }
     facts.push(waiting.patience("consensus.why.patience"));
     let first = Why { since, ..answer(waiting.claim, Text::key("paxos.why.rule.answer"), LEARNING, facts) };
-    let ballots = holders.into_iter().filter_map(|id| proposes(world, id, world.node(id)?));
-    once(first).chain(ballots).chain(once(choice(world))).collect()
+    let ballots = holders.into_iter().filter_map(|id| explain_proposer(world, id, world.node(id)?));
+    once(first).chain(ballots).chain(once(explain_choice(world))).collect()
 }
 
 fn with_ballot(text: Text, ballot: Ballot) -> Text {
@@ -250,7 +250,7 @@ fn with_vote(text: Text, vote: Vote) -> Text {
 }
 
 /// Returns a text with the quorum sizes as arguments.
-fn sized(node: &Node, key: &'static str) -> Text {
+fn with_quorum(node: &Node, key: &'static str) -> Text {
     let text = Text::key(key).with("first", number(node.quorums.phase1)).with("second", number(node.quorums.phase2));
     text.with("total", number(node.roles.acceptor_count()))
 }

@@ -21,7 +21,7 @@ fn start(config: Config) -> Run<Paxos> {
 
 /// Continues [`start`], with the default parameters, until `time_ms`.
 fn at(time_ms: Time) -> Run<Paxos> {
-    let mut run = start(Config::usual());
+    let mut run = start(Config::standard());
     run.run_until(time_ms * MS);
     run
 }
@@ -54,7 +54,7 @@ fn a_proposer_was_free_to_choose() {
 }
 
 #[test]
-fn a_value_is_chosen_and_comes_to_be_known() {
+fn a_value_is_chosen_and_then_learned() {
     let run = at(45);
     let [learner, acceptor, choice] = run.explain(Subject::Node(N5));
     assert_eq!((KEYS.claim(&learner), KEYS.claim(&acceptor)), ("does_not_know", "refuses"));
@@ -73,7 +73,7 @@ fn a_value_is_chosen_and_comes_to_be_known() {
 
 /// n5 starts a higher ballot while n1's proposal is in flight.
 #[test]
-fn a_ballot_is_refused_and_given_up() {
+fn a_ballot_is_rejected_and_abandoned() {
     let mut run = at(25);
     run.apply(&Edit::Cut(N1, N5));
     run.apply(&Edit::invoke(C2, Propose(9), Some(N5)));
@@ -92,7 +92,7 @@ fn a_ballot_is_refused_and_given_up() {
 }
 
 #[test]
-fn who_is_down_remembers() {
+fn a_crashed_acceptor_keeps_its_disk() {
     let mut run = at(45);
     run.apply(&Edit::Crash(N2, DiskFate::Kept));
     let [down, _] = run.explain(Subject::Node(N2));
@@ -108,12 +108,12 @@ fn a_client_waits_for_its_proposer() {
     let [operation, preparing, choice] = run.explain(Subject::Operation(C1));
     assert_eq!((KEYS.claim(&operation), KEYS.facts(&operation)), ("no_answer", vec!["asked", "waits_at", "patience"]));
     assert_eq!((KEYS.claim(&preparing), KEYS.claim(&choice)), ("preparing", "nothing_chosen"));
-    assert!(why(&run.world, Subject::Operation(C2)).is_empty(), "it has asked nothing");
+    assert!(why(&run.world, Subject::Operation(C2)).is_empty(), "c2 has sent no request");
 }
 
 #[test]
-fn quorums_that_do_not_intersect_are_told() {
-    let mut run = start(Config { phase1_quorum: 2, phase2_quorum: 2, ..Config::usual() });
+fn disjoint_quorums_are_reported() {
+    let mut run = start(Config { phase1_quorum: 2, phase2_quorum: 2, ..Config::standard() });
     run.run_until(15 * MS);
     let [.., choice] = run.explain::<4>(Subject::Node(N1));
     assert_eq!(KEYS.facts(&choice), ["proposing", "disjoint"]);
@@ -129,8 +129,8 @@ fn nonexistent_subjects_have_no_explanation() {
 
 #[test]
 fn every_explanation_is_translated() {
-    let apart = Config { placement: Placement::Apart, distinguished: true, ..Config::usual() };
-    for config in [Config::usual(), apart, Config { phase1_quorum: 1, phase2_quorum: 1, ..Config::usual() }] {
+    let apart = Config { placement: Placement::Apart, distinguished: true, ..Config::standard() };
+    for config in [Config::standard(), apart, Config { phase1_quorum: 1, phase2_quorum: 1, ..Config::standard() }] {
         for time in [5, 15, 35, 45, 60, 500] {
             let mut run = start(config.clone());
             run.apply(&Edit::invoke(C2, Propose(9), Some(N2)));

@@ -93,14 +93,14 @@ impl Node {
             self.write_log(cx, Write::Truncate { from: self.commit + 1 });
         }
         let next = self.durable.log.last_index() + 1;
-        let left = self.commit + 1..next;
-        let progress = Progress { next, matched: 0, awaiting: false, repeated: Aside(0) };
+        let uncommitted = self.commit + 1..next;
+        let progress = Progress { next, matched: 0, awaiting: false, stalled_responses: Aside(0) };
         self.role = Role::Leader { progress: vec![progress; usize::from(cx.nodes())] };
         self.leader = Some(me);
         cx.mark(MarkKind::Leader, "raft.leader", &[("term", number(self.durable.term))]);
         self.append_as_leader(cx, Command::NoOp);
         if cx.is_off(Mutant::RenumberAdopted) {
-            for index in left {
+            for index in uncommitted {
                 let command = self.durable.log.entry(index).map(|entry| entry.command);
                 if let Some(Command::Client { client, serial, op }) = command {
                     self.append_as_leader(cx, Command::Client { client, serial: serial + 1, op });

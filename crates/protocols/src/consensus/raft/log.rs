@@ -30,6 +30,13 @@ pub enum Command {
     },
 }
 
+impl Command {
+    /// Returns whether this is the client's operation with this serial number.
+    pub(crate) fn is_request(&self, client: ProcessId, serial: u32) -> bool {
+        matches!(*self, Self::Client { client: sender, serial: number, .. } if (sender, number) == (client, serial))
+    }
+}
+
 /// The index and term of an entry. Index 0 with term 0 is the position before the first entry.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Position {
@@ -109,13 +116,13 @@ impl<C: Copy + Hash> Log<C> {
     ///
     /// # Panics
     /// If `index` is 0 or the entry there has been compacted.
-    pub fn entries_from(&self, index: u32, most: u32) -> Vec<Rc<Entry<C>>> {
+    pub fn entries_from(&self, index: u32, limit: u32) -> Vec<Rc<Entry<C>>> {
         assert!(index > self.base, "a discarded entry cannot be sent");
         if index > self.last_index() {
             return Vec::new();
         }
         let start = index.max(1) as usize - 1;
-        self.slots.iter_from(start).take(most as usize).map(|slot| Rc::clone(&slot.entry)).collect()
+        self.slots.iter_from(start).take(limit as usize).map(|slot| Rc::clone(&slot.entry)).collect()
     }
 
     /// Returns the first index of the run of entries that have the same term as the entry at `index`.
@@ -135,8 +142,7 @@ impl<C: Copy + Hash> Log<C> {
 impl Log {
     /// Returns whether the entry at `index` is the client's operation with this serial number.
     pub fn holds_request(&self, index: u32, client: ProcessId, serial: u32) -> bool {
-        let held = self.entry(index).map(|entry| entry.command);
-        matches!(held, Some(Command::Client { client: whose, serial: which, .. }) if whose == client && which == serial)
+        self.entry(index).is_some_and(|entry| entry.command.is_request(client, serial))
     }
 }
 
@@ -163,7 +169,7 @@ mod tests {
     }
 
     #[test]
-    fn the_chain_tells_prefixes_apart() {
+    fn the_digest_distinguishes_prefixes() {
         let (one, other) = (log(&[1, 1, 4]), log(&[1, 2, 4]));
         assert_eq!(one.chain(1), other.chain(1));
         assert_ne!(one.chain(2), other.chain(2));

@@ -103,9 +103,9 @@ pub struct Node {
     /// The `lastIncludedIndex` of the snapshot being received, and the data received so far.
     pub(super) incoming: Option<(u32, Store)>,
     /// Log writes that were acknowledged but not yet persisted. Only [`Mutant::AcknowledgeBeforePersisting`] fills it.
-    pub(super) unforced: Vec<Write>,
+    pub(super) unpersisted: Vec<Write>,
     /// The client request handled in the last step, for the monitor.
-    pub(super) heard: Aside<Option<Heard<Op>>>,
+    pub(super) last_request: Aside<Option<Heard<Op>>>,
 }
 
 /// A server's role in its current term.
@@ -137,7 +137,7 @@ pub struct Progress {
     /// Whether entries are in flight. Further entries wait for the response or the next heartbeat.
     pub awaiting: bool,
     /// Responses that did not advance `matched` since the server was last fully up to date.
-    pub(super) repeated: Aside<u8>,
+    pub(super) stalled_responses: Aside<u8>,
 }
 
 impl Node {
@@ -156,9 +156,9 @@ impl Node {
             store: Store::clone(&durable.snapshot),
             durable,
             incoming: None,
-            unforced: Vec::new(),
+            unpersisted: Vec::new(),
             outgoing: Vec::new(),
-            heard: Aside::default(),
+            last_request: Aside::default(),
         };
         if cx.is_off(Mutant::TrustLogOnRestart) {
             node.commit = node.durable.log.last_index();
@@ -170,11 +170,11 @@ impl Node {
 
     /// Handles one event.
     pub(super) fn step(&mut self, cx: &mut Cx<'_, Raft>, event: Event<Raft>) {
-        self.heard = Aside(None);
+        self.last_request = Aside(None);
         match event {
             Event::Message { from, message } => self.on_message(cx, from, message),
             Event::Timer(timer) => {
-                for write in core::mem::take(&mut self.unforced) {
+                for write in core::mem::take(&mut self.unpersisted) {
                     cx.persist(write);
                 }
                 match timer {
@@ -208,7 +208,7 @@ impl Node {
     /// Handles a client request: the leader appends the command, and other servers redirect the client.
     fn on_request(&mut self, cx: &mut Cx<'_, Raft>, request: &Request<Raft>) {
         let Request { client, serial, op } = *request;
-        self.heard = Aside(Some(Heard { client, serial, op }));
+        self.last_request = Aside(Some(Heard { client, serial, op }));
         if !matches!(self.role, Role::Leader { .. }) {
             cx.note("raft.redirected", &[("client", Fact::Process(client)), leader_fact(self.leader)]);
             cx.reply(client, serial, Answer::Redirect(self.leader));
@@ -237,7 +237,7 @@ impl Node {
     }
 
     /// Converts to follower in a higher term. A running election timer is not reset; a leader has none and starts one.
-    fn step_down(&mut self, cx: &mut Cx<'_, Raft>, term: u32, because: ProcessId) {
+    fn step_down(&mut self, cx: &mut Cx<'_, Raft>, term: u32, sender: ProcessId) {
         let was = core::mem::replace(&mut self.role, Role::Follower);
         self.leader = None;
         self.outgoing.clear();
@@ -248,7 +248,7 @@ impl Node {
             Role::Leader { .. } => {
                 cx.cancel_timer(Timer::Heartbeat);
                 Self::reset_election_timer(cx);
-                let facts = [("term", Fact::Number(i64::from(term))), ("because", Fact::Process(because))];
+                let facts = [("term", Fact::Number(i64::from(term))), ("because", Fact::Process(sender))];
                 cx.mark(consistory_kernel::MarkKind::Milestone, "raft.stepped_down", &facts);
             }
         }
@@ -266,7 +266,7 @@ impl Node {
     pub(super) fn write_log(&mut self, cx: &mut Cx<'_, Raft>, write: Write) {
         self.durable.write(&write);
         if cx.is_off(Mutant::AcknowledgeBeforePersisting) {
-            self.unforced.push(write);
+            self.unpersisted.push(write);
         } else {
             cx.persist(write);
         }

@@ -17,7 +17,8 @@ properties! { "raft.property." {
     ELECTION_SAFETY = always "election-safety" from "§5.2";
     /// "A leader never overwrites or deletes entries in its log; it only appends new entries" (§5.3).
     LEADER_APPEND_ONLY = always "leader-append-only" from "§5.3";
-    /// "If two logs contain an entry with the same index and term, then the logs are identical in all entries up through the given index" (§5.3).
+    /// "If two logs contain an entry with the same index and term, then the logs are identical in all entries up
+    /// through the given index" (§5.3).
     LOG_MATCHING = always "log-matching" from "§5.3";
     /// "If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all
     /// higher-numbered terms" (§5.4).
@@ -25,7 +26,8 @@ properties! { "raft.property." {
     /// An entry counts as committed once a majority has stored it or a later entry while being in that entry's term,
     /// whether or not the leader knows yet. It also counts once a leader considers it committed, rightly or not.
     LEADER_COMPLETENESS = always "leader-completeness" from "§5.4";
-    /// "If a server has applied a log entry at a given index, no other server will ever apply a different log entry for the same index" (§5.4.3).
+    /// "If a server has applied a log entry at a given index, no other server will ever apply a different log entry for
+    /// the same index" (§5.4.3).
     STATE_MACHINE_SAFETY = always "state-machine-safety" from "§5.4.3", of(Part::Agreement);
     /// A leader is elected.
     LEADER_ELECTED = sometimes "leader-elected" from "§5.2";
@@ -48,10 +50,10 @@ properties! { "raft.property." {
 /// Checks the properties during a run, and collects the metrics.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    seen: Vec<Seen>,
+    states: Vec<ServerState>,
     leaders: Map<u32, ProcessId>,
     /// By index: the term and prefix digest of the first entry ever seen there, and when it appeared.
-    entries: Chunks<Known>,
+    entries: Chunks<KnownEntry>,
     /// By index and term: the prefix digests of entries whose term differs from the one in `entries`.
     others: Map<(u32, u32), u64>,
     committed: Chunks<Committed>,
@@ -60,7 +62,7 @@ pub struct Monitor {
     applied: Applied,
     /// The writes that leaders acknowledged, and how many of them were lost.
     pub writes: Acknowledged,
-    asked: Asked,
+    requests: Asked,
     /// For each server, the index of its last snapshot and the state that replaying the log up to there produces.
     replayed: Vec<(u32, Store)>,
     election: Election,
@@ -76,10 +78,10 @@ pub struct Monitor {
 
 /// A server's state after its last step.
 #[derive(Clone, Copy, Debug, Default, Hash)]
-struct Seen {
+struct ServerState {
     up: bool,
     term: u32,
-    standing: Standing,
+    role_kind: RoleKind,
     length: u32,
     chain: u64,
     commit: u32,
@@ -87,7 +89,7 @@ struct Seen {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-enum Standing {
+enum RoleKind {
     #[default]
     Follower,
     Candidate,
@@ -95,7 +97,7 @@ enum Standing {
 }
 
 #[derive(Clone, Copy, Debug, Hash)]
-struct Known {
+struct KnownEntry {
     term: u32,
     chain: u64,
     appeared: Time,
@@ -119,41 +121,41 @@ struct Election {
 impl Observer<Raft> for Monitor {
     /// Checks the server that has just taken a step.
     fn observe(&mut self, world: &Observation<'_, Raft>, ruling: &mut Ruling) {
-        if self.seen.len() < world.nodes.len() {
-            self.seen.resize(world.nodes.len(), Seen::default());
+        if self.states.len() < world.nodes.len() {
+            self.states.resize(world.nodes.len(), ServerState::default());
             self.replayed.resize_with(world.nodes.len(), Default::default);
         }
         let me = world.changed;
-        let before = self.seen[me.index()];
+        let before = self.states[me.index()];
         let Some(node) = world.node() else {
-            self.seen[me.index()] = Seen::default();
+            self.states[me.index()] = ServerState::default();
             return;
         };
-        if let Some(heard) = &node.heard.0 {
-            self.asked.hear(heard);
+        if let Some(last_request) = &node.last_request.0 {
+            self.requests.hear(last_request);
         }
         let log = &node.durable.log;
-        let now = Seen {
+        let now = ServerState {
             up: true,
             term: node.term(),
-            standing: standing(node),
+            role_kind: role_kind(node),
             length: log.last_index(),
             chain: log.chain(log.last_index()),
             commit: node.commit,
             applied: node.applied,
         };
-        self.seen[me.index()] = now;
+        self.states[me.index()] = now;
         if (now.length, now.chain) != (before.length, before.chain) {
             self.on_log_change(world, node, before, now, ruling);
             self.on_store(world, node, ruling);
         }
-        if now.standing == Standing::Candidate && (before.standing, before.term) != (now.standing, now.term) {
+        if now.role_kind == RoleKind::Candidate && (before.role_kind, before.term) != (now.role_kind, now.term) {
             self.on_candidate(now.term, ruling);
         }
-        if now.standing == Standing::Leader && (before.standing != Standing::Leader || before.term != now.term) {
+        if now.role_kind == RoleKind::Leader && (before.role_kind != RoleKind::Leader || before.term != now.term) {
             self.on_leader(world, node, now.term, before.term, ruling);
         }
-        if now.commit > before.commit && now.standing == Standing::Leader {
+        if now.commit > before.commit && now.role_kind == RoleKind::Leader {
             self.on_commit(world, node, ruling);
         }
         if log.base != self.replayed[me.index()].0 {
@@ -171,17 +173,17 @@ impl Monitor {
         &mut self,
         world: &Observation<'_, Raft>,
         node: &Node,
-        before: Seen,
-        now: Seen,
+        before: ServerState,
+        now: ServerState,
         ruling: &mut Ruling,
     ) {
         let me = world.changed;
         let log = &node.durable.log;
-        let kept = now.length >= before.length && log.chain(before.length) == before.chain;
-        if before.up && !kept {
+        let is_extension = now.length >= before.length && log.chain(before.length) == before.chain;
+        if before.up && !is_extension {
             // A candidate that won in this step already counts as the leader of its term.
-            let leads = now.standing == Standing::Leader && now.term == before.term;
-            if leads && before.standing != Standing::Follower {
+            let leads = now.role_kind == RoleKind::Leader && now.term == before.term;
+            if leads && before.role_kind != RoleKind::Follower {
                 ruling.violate(LEADER_APPEND_ONLY, &[me]);
             }
             ruling.reach(ENTRY_OVERWRITTEN);
@@ -201,7 +203,7 @@ impl Monitor {
                     ruling.violate(LOG_MATCHING, &[me.min(other), me.max(other)]);
                 }
             }
-            self.register(index, Known { term, chain, appeared: world.time });
+            self.register(index, KnownEntry { term, chain, appeared: world.time });
         }
     }
 
@@ -226,7 +228,7 @@ impl Monitor {
         if known.term == term { Some(known.chain) } else { self.others.get(&(index, term)).copied() }
     }
 
-    fn register(&mut self, index: u32, entry: Known) {
+    fn register(&mut self, index: u32, entry: KnownEntry) {
         match self.entries.get_mut(index as usize - 1) {
             None => self.entries.push(entry),
             Some(known) if known.term == entry.term => known.chain = entry.chain,
@@ -295,8 +297,8 @@ impl Monitor {
         }
         let own = self.stored.entry((last.term, world.changed)).or_default();
         *own = last.index.max(*own);
-        let of = |(id, _)| self.stored.get(&(last.term, ProcessId(id))).copied().unwrap_or(0);
-        let mut stored: Vec<u32> = (0..).zip(world.nodes).map(of).collect();
+        let stored_by = |(id, _)| self.stored.get(&(last.term, ProcessId(id))).copied().unwrap_or(0);
+        let mut stored: Vec<u32> = (0..).zip(world.nodes).map(stored_by).collect();
         stored.sort_unstable();
         // A majority has stored at least the median index.
         let index = stored[(stored.len() - 1) / 2].min(last.index);
@@ -340,7 +342,7 @@ impl Monitor {
         for index in from + 1..=node.applied {
             let command = log.entry(index).map(|entry| entry.command);
             if let Some(Command::Client { client, serial, op }) = command
-                && !self.asked.has(&Heard { client, serial, op })
+                && !self.requests.has(&Heard { client, serial, op })
             {
                 ruling.violate(VALIDITY, &[world.changed]);
             }
@@ -365,11 +367,11 @@ impl Monitor {
     }
 }
 
-fn standing(node: &Node) -> Standing {
+fn role_kind(node: &Node) -> RoleKind {
     match node.role {
-        Role::Follower => Standing::Follower,
-        Role::Candidate { .. } => Standing::Candidate,
-        Role::Leader { .. } => Standing::Leader,
+        Role::Follower => RoleKind::Follower,
+        Role::Candidate { .. } => RoleKind::Candidate,
+        Role::Leader { .. } => RoleKind::Leader,
     }
 }
 

@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 /// Maximum number of responses without progress that trigger another send. Without a limit, each heartbeat would start
 /// one more endless exchange with a server that is never fully up to date.
-const REPEATED_MAX: u8 = 64;
+const STALLED_RESPONSES_MAX: u8 = 64;
 
 impl Node {
     /// "If command received from client: append entry to local log, respond after entry applied to state machine."
@@ -22,24 +22,24 @@ impl Node {
         note_append(cx, entry, self.durable.log.last_index());
         self.maybe_advance_commit(cx);
         for peer in cx.peers() {
-            self.send_entries(cx, peer, Sending::UnlessAwaiting);
+            self.send_entries(cx, peer, SendPolicy::UnlessAwaiting);
         }
     }
 
     /// Sends `AppendEntries` to every peer, with any entries it lacks: "send heartbeats during idle periods".
     pub(super) fn on_heartbeat(&mut self, cx: &mut Cx<'_, Raft>) {
         for peer in cx.peers() {
-            self.send_entries(cx, peer, Sending::Always);
+            self.send_entries(cx, peer, SendPolicy::Always);
         }
         let heartbeat = cx.config().heartbeat;
         cx.set_timer(Timer::Heartbeat, heartbeat..=heartbeat);
     }
 
     /// Sends `AppendEntries` "with log entries starting at nextIndex".
-    fn send_entries(&mut self, cx: &mut Cx<'_, Raft>, peer: ProcessId, sending: Sending) {
+    fn send_entries(&mut self, cx: &mut Cx<'_, Raft>, peer: ProcessId, policy: SendPolicy) {
         let Role::Leader { progress } = &mut self.role else { return };
         let Progress { next, awaiting, .. } = &mut progress[peer.index()];
-        if *awaiting && sending == Sending::UnlessAwaiting {
+        if *awaiting && policy == SendPolicy::UnlessAwaiting {
             return;
         }
         let log = &self.durable.log;
@@ -69,13 +69,13 @@ impl Node {
             cx.send(from, Message::Appended { term: self.durable.term, outcome: Outcome::Stale });
             return;
         }
-        self.recognise(cx, from, term);
+        self.follow(cx, from, term);
         let outcome = self.append_entries(cx, AppendRequest { leader: from, previous, entries, leader_commit: commit });
         cx.send(from, Message::Appended { term, outcome });
     }
 
     /// Accepts `from` as the leader of the current term, and resets the election timer.
-    pub(super) fn recognise(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32) {
+    pub(super) fn follow(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32) {
         if let Role::Candidate { .. } = self.role {
             cx.cancel_timer(Timer::VoteRetry);
             cx.note("raft.recognised", &[("leader", Fact::Process(from)), ("term", number(term))]);
@@ -116,34 +116,35 @@ impl Node {
         if term != self.durable.term {
             return;
         }
-        let about = &mut progress[from.index()];
+        let replica = &mut progress[from.index()];
         match outcome {
             Outcome::Accepted { matched } => {
-                let grows = matched > about.matched;
-                about.matched = about.matched.max(matched);
-                about.next = about.next.max(about.matched + 1);
-                let more = log.last_index() >= about.next;
-                about.repeated.0 = if more { about.repeated.0.saturating_add(u8::from(!grows)) } else { 0 };
-                if !grows && about.repeated.0 > REPEATED_MAX {
+                let has_advanced = matched > replica.matched;
+                replica.matched = replica.matched.max(matched);
+                replica.next = replica.next.max(replica.matched + 1);
+                let has_more = log.last_index() >= replica.next;
+                replica.stalled_responses.0 =
+                    if has_more { replica.stalled_responses.0.saturating_add(u8::from(!has_advanced)) } else { 0 };
+                if !has_advanced && replica.stalled_responses.0 > STALLED_RESPONSES_MAX {
                     return;
                 }
-                about.awaiting = false;
-                if grows {
+                replica.awaiting = false;
+                if has_advanced {
                     self.maybe_advance_commit(cx);
                 }
-                if more {
-                    self.send_entries(cx, from, Sending::Always);
+                if has_more {
+                    self.send_entries(cx, from, SendPolicy::Always);
                 }
             }
             Outcome::Rejected { previous, conflict, first } => {
                 // A response to an older request says nothing about the current nextIndex.
-                if previous + 1 != about.next {
+                if previous + 1 != replica.next {
                     return;
                 }
-                about.next = rules::backtrack(log, previous, conflict, first);
-                let facts = [("follower", Fact::Process(from)), ("next", number(about.next))];
+                replica.next = rules::backtrack(log, previous, conflict, first);
+                let facts = [("follower", Fact::Process(from)), ("next", number(replica.next))];
                 cx.note("raft.backed_up", &facts);
-                self.send_entries(cx, from, Sending::Always);
+                self.send_entries(cx, from, SendPolicy::Always);
             }
             Outcome::Stale => {}
         }
@@ -155,7 +156,7 @@ impl Node {
         let log = &self.durable.log;
         progress[cx.me().index()].matched = log.last_index();
         let quorum = Self::quorum(cx);
-        let is_on_quorum = |index: u32| progress.iter().filter(|about| about.matched >= index).count() >= quorum;
+        let is_on_quorum = |index: u32| progress.iter().filter(|replica| replica.matched >= index).count() >= quorum;
         match rules::next_commit(log, self.commit, self.durable.term, is_on_quorum) {
             Commit::Unchanged => {}
             Commit::OldTerm(Position { index, term }) if !cx.is_off(Mutant::CountOldTerms) => {
@@ -215,7 +216,7 @@ impl Follower<Raft> for Node {
 
 /// Whether to send while earlier entries are still unacknowledged.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum Sending {
+enum SendPolicy {
     Always,
     UnlessAwaiting,
 }

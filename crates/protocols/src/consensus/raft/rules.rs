@@ -166,8 +166,8 @@ pub(crate) enum Commit {
     Advance(Position),
 }
 
-/// "If there exists an N such that N > commitIndex, a majority of matchIndex\[i\] ≥ N, and log\[N\].term == currentTerm:
-/// set commitIndex = N."
+/// "If there exists an N such that N > commitIndex, a majority of matchIndex\[i\] ≥ N, and log\[N\].term ==
+/// currentTerm: set commitIndex = N."
 pub(crate) fn next_commit<C: Copy + Hash>(
     log: &Log<C>,
     commit: u32,

@@ -53,9 +53,9 @@ impl Node {
     /// Sends a snapshot chunk when "the leader has already discarded the next log entry that it needs to send to a
     /// follower".
     pub(super) fn send_chunk(&mut self, cx: &mut Cx<'_, Raft>, to: ProcessId, next: u32) {
-        let begun = self.take_transfer(to).filter(|transfer| transfer.last.index >= next);
+        let in_progress = self.take_transfer(to).filter(|transfer| transfer.last.index >= next);
         let log = &self.durable.log;
-        let transfer = begun.unwrap_or_else(|| {
+        let transfer = in_progress.unwrap_or_else(|| {
             let last = Position { index: log.base, term: log.term(log.base).unwrap_or(0) };
             Transfer { to, last, store: Rc::clone(&self.durable.snapshot), offset: 0 }
         });
@@ -63,8 +63,8 @@ impl Node {
     }
 
     fn take_transfer(&mut self, to: ProcessId) -> Option<Transfer> {
-        let place = self.outgoing.iter().position(|transfer| transfer.to == to)?;
-        Some(self.outgoing.swap_remove(place))
+        let index = self.outgoing.iter().position(|transfer| transfer.to == to)?;
+        Some(self.outgoing.swap_remove(index))
     }
 
     fn send_next(&mut self, cx: &mut Cx<'_, Raft>, transfer: Transfer) {
@@ -82,7 +82,7 @@ impl Node {
     pub(super) fn on_install_snapshot(&mut self, cx: &mut Cx<'_, Raft>, from: ProcessId, term: u32, chunk: Rc<Chunk>) {
         let (index, mut wanted) = (chunk.last.index, Some(0));
         if term == self.term() {
-            self.recognise(cx, from, term);
+            self.follow(cx, from, term);
             wanted = self.receive(cx, chunk);
         }
         cx.send(from, Message::Installed { term: self.term(), index, wanted });
@@ -96,21 +96,21 @@ impl Node {
             return None;
         }
         let (_, mut store) = self.incoming.take().filter(|(last, _)| *last == index).unwrap_or_default();
-        let fits = store.keys() == chunk.offset;
-        if fits {
+        let is_next_chunk = store.keys() == chunk.offset;
+        if is_next_chunk {
             store.extend(&chunk.data);
         }
-        if !(fits && chunk.done) {
-            if fits {
+        if !(is_next_chunk && chunk.done) {
+            if is_next_chunk {
                 cx.note("raft.snapshot.part", &[]);
             }
             return Some(self.incoming.insert((index, store)).1.keys());
         }
-        let retains = self.durable.log.term(index) == Some(term);
-        if !retains || self.applied < index {
+        let keeps_log = self.durable.log.term(index) == Some(term);
+        if !keeps_log || self.applied < index {
             (self.store, self.commit, self.applied) = (store.clone(), index, index);
         }
-        self.write_log(cx, Write::Snapshot(index, Rc::new(store), (!retains).then_some(chunk)));
+        self.write_log(cx, Write::Snapshot(index, Rc::new(store), (!keeps_log).then_some(chunk)));
         cx.mark(MarkKind::Milestone, "raft.snapshot.installed", &[("index", number(index))]);
         None
     }
@@ -127,10 +127,10 @@ impl Node {
         let Some(offset) = wanted else {
             return self.on_appended(cx, from, term, Outcome::Accepted { matched: index });
         };
-        let is_news =
+        let has_new_offset =
             |transfer: &Transfer| (transfer.to, transfer.last.index) == (from, index) && transfer.offset != offset;
         if term == self.term()
-            && self.outgoing.iter().any(is_news)
+            && self.outgoing.iter().any(has_new_offset)
             && let Some(transfer) = self.take_transfer(from)
         {
             self.send_next(cx, Transfer { offset, ..transfer });

@@ -95,7 +95,7 @@ impl ReplicatedLog for Raft {
 /// Returns whether a majority follows one leader whose commit index has reached the end of its log.
 fn makes_progress(world: &World<Raft>) -> bool {
     let Some((leader, node)) = leader(world) else { return false };
-    let seen = world.observation(ProcessId(0));
-    let followers = seen.up().filter(|(_, other)| other.leader == Some(leader) && other.term() == node.term());
+    let observation = world.observation(ProcessId(0));
+    let followers = observation.up().filter(|(_, other)| other.leader == Some(leader) && other.term() == node.term());
     followers.count() > usize::from(world.node_count() / 2) && node.commit == node.durable.log.last_index()
 }

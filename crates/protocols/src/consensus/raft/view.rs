@@ -47,7 +47,7 @@ impl Picture for Raft {
             badge: TERM.of(u64::from(node.term())),
             timer: timer(world, id),
             dots: dots(world, node),
-            strip: Some(drawn(&node.durable.log, node.commit, node.applied).strip()),
+            strip: Some(log_cells(&node.durable.log, node.commit, node.applied).strip()),
             fields: store_fields(&node.store),
             ..plain_card(world, id, role, emphasis)
         }
@@ -55,7 +55,7 @@ impl Picture for Raft {
 
     /// The commit index is volatile, so no entry on disk is shown as committed.
     fn stored(disk: &Durable) -> Option<Strip> {
-        Some(drawn(&disk.log, 0, 0).strip())
+        Some(log_cells(&disk.log, 0, 0).strip())
     }
 
     fn glyph(message: &Message) -> Glyph {
@@ -138,11 +138,11 @@ impl Picture for Raft {
         };
         let row = |id: ProcessId| {
             let log = match world.node(id) {
-                Some(node) => Some(drawn(&node.durable.log, node.commit, node.applied)),
-                None => world.disk(id).map(|disk| drawn(&disk.log, 0, 0)),
+                Some(node) => Some(log_cells(&node.durable.log, node.commit, node.applied)),
+                None => world.disk(id).map(|disk| log_cells(&disk.log, 0, 0)),
             };
             let progress = progress(id);
-            (log, [or_dash(progress.map(|about| about.next)), or_dash(progress.map(|about| about.matched))])
+            (log, [or_dash(progress.map(|replica| replica.next)), or_dash(progress.map(|replica| replica.matched))])
         };
         let lengths = nodes(world).filter_map(|id| world.disk(id)).map(|disk| disk.log.last_index());
         Some(log_view::matrix(world, lengths, ["raft.next_index", "raft.match_index"], row))
@@ -169,7 +169,7 @@ fn dots(world: &World<Raft>, node: &Node) -> Option<Dots> {
 }
 
 /// Returns the cells of a log with the given commit and applied indices.
-fn drawn(log: &Log, commit: u32, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
+fn log_cells(log: &Log, commit: u32, applied: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
         if index <= log.base {
             let label = if index == log.base { "S" } else { "·" };

@@ -6,7 +6,7 @@
 
 mod entry;
 mod operation;
-mod seen;
+mod queries;
 
 use super::Raft;
 use super::mutants::Mutant;
@@ -16,51 +16,53 @@ use crate::blocks::replicated_log::{quorum, running, sized, tally};
 use crate::blocks::why::{about, alive, answer, is_off, is_paused, names, nodes, number, obstacle, obstacles};
 use consistory_kernel::{NodeSet, ProcessId, World};
 use consistory_scene::{Arg, Subject, Text, Why};
-use seen::{at_position, log_of, timeout};
+use queries::{at_position, election_timer, log_of};
 
 /// Explains the subject's current state. Returns nothing if the subject does not exist.
 pub(super) fn why(world: &World<Raft>, subject: Subject) -> Vec<Why> {
     match subject {
-        Subject::Node(id) => of_server(world, id),
+        Subject::Node(id) => explain_server(world, id),
         Subject::Entry(id, index)
             if log_of(world, id).is_some_and(|log| (1..=u64::from(log.base)).contains(&index)) =>
         {
             vec![answer(Text::key("raft.snapshot.cell"), Text::key("raft.why.rule.snapshot"), "§7", Vec::new())]
         }
         Subject::Entry(id, index) => {
-            u32::try_from(index).map(|index| entry::answers(world, id, index)).unwrap_or_default()
+            u32::try_from(index).map(|index| entry::explain(world, id, index)).unwrap_or_default()
         }
-        Subject::Operation(client) => operation::answers(world, client),
+        Subject::Operation(client) => operation::explain(world, client),
     }
 }
 
-fn of_server(world: &World<Raft>, id: ProcessId) -> Vec<Why> {
+fn explain_server(world: &World<Raft>, id: ProcessId) -> Vec<Why> {
     let Some(disk) = world.disk(id) else { return Vec::new() };
-    let Some(node) = world.node(id) else { return vec![down(world, id, disk)] };
-    let mut answers = Vec::new();
+    let Some(node) = world.node(id) else { return vec![explain_down(world, id, disk)] };
+    let mut explanations = Vec::new();
     if is_paused(world, id) {
         let facts = vec![running(world, "raft.why.running")];
-        answers.push(answer(about("why.is_paused", id), Text::key("raft.why.rule.paused"), "", facts));
+        explanations.push(answer(about("why.is_paused", id), Text::key("raft.why.rule.paused"), "", facts));
     }
     match &node.role {
-        Role::Follower => answers.extend([follower(world, id, node), election(world, id, node)]),
-        Role::Candidate { votes, answered } => answers.push(candidate(world, id, node, *votes, *answered)),
-        Role::Leader { .. } => answers.extend([leader(world, id, node), commits(world, id, node)]),
+        Role::Follower => explanations.extend([explain_follower(world, id, node), explain_outlook(world, id, node)]),
+        Role::Candidate { votes, answered } => explanations.push(explain_candidate(world, id, node, *votes, *answered)),
+        Role::Leader { .. } => {
+            explanations.extend([explain_leader(world, id, node), explain_ability_to_commit(world, id, node)]);
+        }
     }
-    answers.push(in_term(world, id, node));
-    answers
+    explanations.push(explain_term(world, id, node));
+    explanations
 }
 
-fn down(world: &World<Raft>, id: ProcessId, disk: &Durable) -> Why {
-    let kept = at_position("raft.why.disk", id, disk.log.last()).with("term", number(disk.term));
-    let facts = vec![kept, running(world, "raft.why.running")];
+fn explain_down(world: &World<Raft>, id: ProcessId, disk: &Durable) -> Why {
+    let on_disk = at_position("raft.why.disk", id, disk.log.last()).with("term", number(disk.term));
+    let facts = vec![on_disk, running(world, "raft.why.running")];
     answer(about("raft.why.is_down", id), Text::key("raft.why.rule.down"), "§5.5", facts)
 }
 
 /// Explains why a follower has not started an election.
-fn follower(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
-    let mut facts = vec![heard(world, id, node)];
-    let timeout = timeout(world, id);
+fn explain_follower(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
+    let mut facts = vec![known_leader(world, id, node)];
+    let timeout = election_timer(world, id);
     facts.extend(timeout.map(|armed| {
         let text = about("raft.why.timeout", id).with("since", Arg::Time(armed.armed_at));
         text.with("time", Arg::Time(armed.fires_at))
@@ -71,7 +73,7 @@ fn follower(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
 }
 
 /// Describes the state of the leader that a follower last heard from.
-fn heard(world: &World<Raft>, id: ProcessId, node: &Node) -> Text {
+fn known_leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Text {
     let text = |key| about(key, id).with("term", number(node.term()));
     let Some(leader) = node.leader else { return text("raft.why.heard.nobody") };
     let leads = world.node(leader).is_some_and(|other| other.is_leader() && other.term() == node.term());
@@ -85,9 +87,9 @@ fn heard(world: &World<Raft>, id: ProcessId, node: &Node) -> Text {
 }
 
 /// Explains whether a follower would win an election now, and which servers would deny their vote.
-fn election(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
+fn explain_outlook(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     let term = node.term().saturating_add(1);
-    let (votes, reasons) = poll(world, id, term, NodeSet::of(id), NodeSet::of(id));
+    let (votes, reasons) = possible_votes(world, id, term, NodeSet::of(id), NodeSet::of(id));
     let wins = votes >= quorum(world) && !is_paused(world, id);
     let claim = about(if wins { "raft.why.could_win" } else { "raft.why.could_not_win" }, id);
     let mut facts = vec![tally(world, "raft.why.votes_possible", votes)];
@@ -98,8 +100,8 @@ fn election(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
 }
 
 /// Explains why a candidate has not won, and whether it still can.
-fn candidate(world: &World<Raft>, id: ProcessId, node: &Node, votes: NodeSet, answered: NodeSet) -> Why {
-    let (possible, reasons) = poll(world, id, node.term(), votes, answered);
+fn explain_candidate(world: &World<Raft>, id: ProcessId, node: &Node, votes: NodeSet, answered: NodeSet) -> Why {
+    let (possible, reasons) = possible_votes(world, id, node.term(), votes, answered);
     let mut facts = vec![tally(world, "raft.why.votes", usize::from(votes.count()))];
     facts.extend(reasons);
     let mut due = outstanding(world, id, answered);
@@ -109,7 +111,7 @@ fn candidate(world: &World<Raft>, id: ProcessId, node: &Node, votes: NodeSet, an
     }
     let outlook = if possible >= quorum(world) { "raft.why.may_win" } else { "raft.why.will_not_win" };
     facts.push(tally(world, outlook, possible));
-    let timeout = timeout(world, id);
+    let timeout = election_timer(world, id);
     facts.extend(timeout.map(|armed| {
         let text = about("raft.why.stands_again", id).with("time", Arg::Time(armed.fires_at));
         text.with("term", number(node.term().saturating_add(1)))
@@ -122,14 +124,20 @@ fn candidate(world: &World<Raft>, id: ProcessId, node: &Node, votes: NodeSet, an
 
 /// Returns how many votes a candidate in `term` has or can still get, and why it cannot get the others. `votes` and
 /// `answered` are as in [`Role::Candidate`].
-fn poll(world: &World<Raft>, id: ProcessId, term: u32, votes: NodeSet, answered: NodeSet) -> (usize, Vec<Text>) {
+fn possible_votes(
+    world: &World<Raft>,
+    id: ProcessId,
+    term: u32,
+    votes: NodeSet,
+    answered: NodeSet,
+) -> (usize, Vec<Text>) {
     let outstanding = outstanding(world, id, answered);
     let reached = |peer: ProcessId| obstacle(world, id, peer).is_none();
     let grants = |peer: &&ProcessId| reached(**peer) && refusal(world, id, term, **peer).is_none();
     let possible = usize::from(votes.count()) + outstanding.iter().filter(grants).count();
     let withheld = nodes(world).filter(|peer| *peer != id && !votes.contains(*peer));
-    let spoken = withheld.filter(|peer| answered.contains(*peer) || reached(*peer));
-    let mut reasons: Vec<Text> = spoken.filter_map(|peer| refusal(world, id, term, peer)).collect();
+    let reachable = withheld.filter(|peer| answered.contains(*peer) || reached(*peer));
+    let mut reasons: Vec<Text> = reachable.filter_map(|peer| refusal(world, id, term, peer)).collect();
     reasons.extend(obstacles(world, id, &outstanding));
     (possible, reasons)
 }
@@ -146,20 +154,20 @@ fn refusal(world: &World<Raft>, candidate: ProcessId, term: u32, peer: ProcessId
     if node.term() > term {
         return Some(text("raft.why.refuses.term").with("higher", number(node.term())));
     }
-    let taken = node.durable.vote.filter(|vote| *vote != candidate && node.term() == term);
-    if let Some(vote) = taken.filter(|_| !is_off(world, Mutant::VoteTwice)) {
+    let other_vote = node.durable.vote.filter(|vote| *vote != candidate && node.term() == term);
+    if let Some(vote) = other_vote.filter(|_| !is_off(world, Mutant::VoteTwice)) {
         return Some(text("raft.why.refuses.voted").with("vote", Arg::Process(vote)));
     }
-    let (own, asking) = (node.durable.log.last(), log_of(world, candidate)?.last());
-    if !is_behind(asking, own) || is_off(world, Mutant::SkipLogCheck) {
+    let (own, theirs) = (node.durable.log.last(), log_of(world, candidate)?.last());
+    if !is_behind(theirs, own) || is_off(world, Mutant::SkipLogCheck) {
         return None;
     }
     let text = text("raft.why.refuses.log").with("my_index", number(own.index)).with("my_term", number(own.term));
-    Some(text.with("index", number(asking.index)).with("log_term", number(asking.term)))
+    Some(text.with("index", number(theirs.index)).with("log_term", number(theirs.term)))
 }
 
 /// Explains why a server is the leader. It has discarded its vote count, so the votes are read from the disks.
-fn leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
+fn explain_leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     let elects = |disk: &Durable| disk.term == node.term() && disk.vote == Some(id);
     let voters: Vec<ProcessId> = nodes(world).filter(|peer| world.disk(*peer).is_some_and(elects)).collect();
     let cast = tally(world, "raft.why.voters", voters.len()).with("nodes", names(world, &voters));
@@ -174,21 +182,21 @@ fn leader(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
 }
 
 /// Explains whether a leader can commit. Servers in a higher term reject its entries.
-fn commits(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
+fn explain_ability_to_commit(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     let accepts = |peer: &ProcessId| {
-        let obeys = world.node(*peer).is_some_and(|other| other.term() <= node.term());
-        obeys && obstacle(world, id, *peer).is_none()
+        let is_not_ahead = world.node(*peer).is_some_and(|other| other.term() <= node.term());
+        is_not_ahead && obstacle(world, id, *peer).is_none()
     };
     let accepting = nodes(world).filter(|peer| *peer != id).filter(accepts).count() + 1;
     let able = accepting >= quorum(world) && !is_paused(world, id);
     let mut facts = vec![tally(world, "raft.why.reaches", accepting)];
     facts.extend(obstacles(world, id, &nodes(world).collect::<Vec<_>>()));
-    facts.extend(ahead(world, node.term()));
+    facts.extend(higher_term(world, node.term()));
     let claim = about(if able { "raft.why.can_commit" } else { "raft.why.cannot_commit" }, id);
     answer(claim, Text::key("raft.why.rule.commit"), "§5.3", facts)
 }
 
-fn in_term(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
+fn explain_term(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     let mut facts = vec![match node.durable.vote {
         Some(vote) if vote == id => about("raft.why.voted.itself", id),
         Some(vote) => about("raft.why.voted", id).with("vote", Arg::Process(vote)),
@@ -196,16 +204,16 @@ fn in_term(world: &World<Raft>, id: ProcessId, node: &Node) -> Why {
     }];
     let since = match node.role {
         Role::Follower | Role::Leader { .. } => None,
-        Role::Candidate { .. } => timeout(world, id).map(|armed| armed.cause),
+        Role::Candidate { .. } => election_timer(world, id).map(|armed| armed.cause),
     };
-    // For a leader, `commits` already reports this.
-    facts.extend(ahead(world, node.term()).filter(|_| !node.is_leader()));
+    // For a leader, `explain_ability_to_commit` already reports this.
+    facts.extend(higher_term(world, node.term()).filter(|_| !node.is_leader()));
     let claim = about("raft.why.in_term", id).with("term", number(node.term()));
     Why { since, ..answer(claim, Text::key("raft.why.rule.terms"), "§5.1", facts) }
 }
 
 /// Describes a server in a higher term, preferring a leader.
-fn ahead(world: &World<Raft>, term: u32) -> Option<Text> {
+fn higher_term(world: &World<Raft>, term: u32) -> Option<Text> {
     let higher = alive(world).filter(|(_, node)| node.term() > term);
     let (other, node) = higher.max_by_key(|(_, node)| (node.is_leader(), node.term()))?;
     let key = if node.is_leader() { "raft.why.leads_higher" } else { "raft.why.in_higher" };

@@ -32,7 +32,7 @@ fn elected() -> Run<Raft> {
 }
 
 /// Continues [`elected`]: n1, n2 and c1 are partitioned off, and c1's write is entry 2 on both servers.
-fn divided() -> Run<Raft> {
+fn partitioned() -> Run<Raft> {
     let mut run = elected();
     run.apply(&Edit::Partition(vec![vec![N1, N2, C1], vec![N3, N4, N5]]));
     run.invoke(C1, "write x 9", N1);
@@ -40,9 +40,9 @@ fn divided() -> Run<Raft> {
     run
 }
 
-/// Continues [`divided`]: n3 leads term 2 on the majority side and has committed its own entry 2.
+/// Continues [`partitioned`]: n3 leads term 2 on the majority side and has committed its own entry 2.
 fn deposed() -> Run<Raft> {
-    let mut run = divided();
+    let mut run = partitioned();
     run.apply(&Edit::Rearm(N3, 0));
     run.run_until(180 * MS);
     run
@@ -158,7 +158,7 @@ fn a_stale_leader_cannot_commit() {
 
 #[test]
 fn an_entry_on_two_of_five_is_not_committed() {
-    let run = divided();
+    let run = partitioned();
     let [entry, applied] = run.explain(Subject::Entry(N2, 2));
     assert_eq!((entry.claim.key, entry.source), ("raft.why.uncommitted", "§5.3"));
     assert_eq!(KEYS.facts(&entry), ["raft.why.copies", "why.cut_off"]);
@@ -170,7 +170,7 @@ fn an_entry_on_two_of_five_is_not_committed() {
 }
 
 #[test]
-fn an_entry_of_an_old_term_is_not_committed_by_its_copies() {
+fn an_entry_of_an_old_term_is_not_committed_by_counting_replicas() {
     let run = figure_8();
     let [entry, _] = run.explain(Subject::Entry(N1, 2));
     assert_eq!((entry.claim.key, entry.source), ("raft.why.uncommitted", "§5.4.2"));
@@ -185,7 +185,7 @@ fn an_entry_of_an_old_term_is_not_committed_by_its_copies() {
 }
 
 #[test]
-fn an_entry_that_conflicts_with_the_leader_gives_way() {
+fn an_entry_that_conflicts_with_the_leader_will_be_overwritten() {
     let run = deposed();
     let [entry, _] = run.explain(Subject::Entry(N2, 2));
     assert_eq!(entry.claim.key, "raft.why.gives_way");
@@ -219,7 +219,7 @@ fn nothing_is_committed_without_a_leader() {
 #[test]
 fn a_client_waits_for_a_leader_that_cannot_commit() {
     let expected = ["why.asked", "raft.why.holds", "raft.why.patience"];
-    let [operation, entry] = divided().explain(Subject::Operation(C1));
+    let [operation, entry] = partitioned().explain(Subject::Operation(C1));
     assert_eq!((operation.claim.key, KEYS.facts(&operation)), ("why.no_answer", expected.to_vec()));
     assert_eq!(KEYS.arg(&operation, "why.asked", "attempts"), number(1));
     assert_eq!(KEYS.arg(&operation, "raft.why.holds", "index"), number(2));
@@ -229,7 +229,7 @@ fn a_client_waits_for_a_leader_that_cannot_commit() {
 }
 
 #[test]
-fn a_client_asks_a_follower_or_nobody() {
+fn a_client_contacts_a_follower_or_a_crashed_server() {
     let mut run = elected();
     run.invoke(C1, "write x 9", N2);
     run.run_until(105 * MS);
@@ -283,7 +283,7 @@ fn nonexistent_subjects_have_no_explanation() {
 
 #[test]
 fn every_explanation_is_translated() {
-    for run in [elected(), divided(), deposed(), figure_8(), with_logs([&[1], &[1, 1], &[1, 1], &[2], &[1]])] {
+    for run in [elected(), partitioned(), deposed(), figure_8(), with_logs([&[1], &[1, 1], &[1, 1], &[2], &[1]])] {
         run.assert_explanations_translated(4);
     }
 }

@@ -1,9 +1,9 @@
 //! Client requests. Writes go through the log exactly once (§6.3); reads may bypass it with a read index (§6.4) or a
 //! lease (§6.4.1).
 
-use super::disk::Content;
 use super::node::{Node, Role};
-use super::properties::Deed;
+use super::properties::MonitorEvent;
+use super::storage::Content;
 use super::{Config, Mutant, RaftProduction, Reads};
 use crate::blocks::kv::Op;
 use crate::consensus::raft::log::Command;
@@ -22,18 +22,21 @@ pub(super) struct Read {
 impl Node {
     pub(super) fn on_request(&mut self, cx: &mut Cx<'_, RaftProduction>, request: &Request<RaftProduction>) {
         let Request { client, serial, op } = *request;
-        let Some(office) = self.office() else { return self.redirect(cx, client, serial) };
+        let Some(state) = self.leader_state() else { return self.redirect(cx, client, serial) };
         if matches!(op, Op::Read(_)) && cx.config().reads != Reads::Log {
-            return self.on_read(cx, Read { client, serial, round: office.round + 1, op });
+            return self.on_read(cx, Read { client, serial, round: state.round + 1, op });
         }
-        if let Some(successor) = office.successor {
-            cx.note("raft-production.sends_on", &[("client", Fact::Process(client)), ("to", Fact::Process(successor))]);
-            return cx.reply(client, serial, Answer::Redirect(Some(successor)));
+        if let Some(transferee) = state.transferee {
+            cx.note(
+                "raft-production.sends_on",
+                &[("client", Fact::Process(client)), ("to", Fact::Process(transferee))],
+            );
+            return cx.reply(client, serial, Answer::Redirect(Some(transferee)));
         }
         match self.store.session(client) {
             Some((last, reply)) if *last == serial => cx.reply(client, serial, Answer::Done(reply.clone())),
             Some((last, _)) if *last > serial => {}
-            _ if self.open_request(client, serial).is_some() => {}
+            _ if self.uncommitted_request(client, serial).is_some() => {}
             _ => self.append_as_leader(cx, Content::Command(Command::Client { client, serial, op })),
         }
     }
@@ -41,17 +44,17 @@ impl Node {
     /// Redirects a client to the leader. A non-voter may never hear from a leader, and a candidate may have been
     /// removed without knowing it, so without a known leader these suggest their known voters in round-robin order.
     fn redirect(&mut self, cx: &mut Cx<'_, RaftProduction>, client: ProcessId, serial: u32) {
-        let (voters, asker) = (self.members().voting(), ("client", Fact::Process(client)));
+        let (voters, client_fact) = (self.members().voting(), ("client", Fact::Process(client)));
         let expects_leader = self.leader.is_some() || matches!(self.role, Role::Follower) && voters.contains(cx.me());
         let others = || voters.without(cx.me()).nodes();
-        let next = others().find(|id| *id > self.referred).or_else(|| others().next()).filter(|_| !expects_leader);
+        let next = others().find(|id| *id > self.last_redirect).or_else(|| others().next()).filter(|_| !expects_leader);
         if let Some(to) = next {
-            self.referred = to;
-            cx.note("raft-production.refers", &[asker, ("to", Fact::Process(to))]);
+            self.last_redirect = to;
+            cx.note("raft-production.refers", &[client_fact, ("to", Fact::Process(to))]);
         } else {
             cx.note(
                 "raft.redirected",
-                &[asker, ("leader", self.leader.map_or(Fact::Word("raft.nobody"), Fact::Process))],
+                &[client_fact, ("leader", self.leader.map_or(Fact::Word("raft.nobody"), Fact::Process))],
             );
         }
         cx.reply(client, serial, Answer::Redirect(next.or(self.leader)));
@@ -59,19 +62,19 @@ impl Node {
 
     fn on_read(&mut self, cx: &mut Cx<'_, RaftProduction>, read: Read) {
         let (is_leased, client) = (self.holds_lease(cx.config(), cx.now()), read.client);
-        let Role::Leader(office) = &mut self.role else { return };
-        if office.reads.iter().any(|known| known.client == client && known.serial >= read.serial) {
+        let Role::Leader(state) = &mut self.role else { return };
+        if state.reads.iter().any(|pending| pending.client == client && pending.serial >= read.serial) {
             return;
         }
-        office.reads.retain(|known| known.client != client);
-        self.deeds.0.push(Deed::IsAsked(client));
+        state.reads.retain(|pending| pending.client != client);
+        self.events.0.push(MonitorEvent::ReadReceived(client));
         if is_leased {
-            self.deeds.0.push(Deed::ReadsLeased(client));
-            return self.answer_read(cx, read, "raft-production.read.leased");
+            self.events.0.push(MonitorEvent::LeaseReadServed(client));
+            return self.respond_to_read(cx, read, "raft-production.read.leased");
         }
-        office.reads.push(read);
+        state.reads.push(read);
         if !cx.is_off(Mutant::SkipReadRound) {
-            office.round = read.round;
+            state.round = read.round;
             cx.note("raft-production.read.round", &[("client", Fact::Process(client)), ("round", number(read.round))]);
             self.broadcast(cx);
         }
@@ -80,47 +83,49 @@ impl Node {
 
     /// Responds to the confirmed reads. The state machine is at the commit index, and so at or past their read index.
     pub(super) fn serve_reads(&mut self, cx: &mut Cx<'_, RaftProduction>) {
-        if !self.is_established() && !cx.is_off(Mutant::ReadBeforeCommit) {
+        if !self.has_committed_in_term() && !cx.is_off(Mutant::ReadBeforeCommit) {
             return;
         }
         let members = self.members();
-        while let Role::Leader(office) = &mut self.role
-            && let Some(&read) = office.reads.first()
-            && (members.is_quorum(office.those(&|about| about.beat.round >= read.round))
+        while let Role::Leader(state) = &mut self.role
+            && let Some(&read) = state.reads.first()
+            && (members.is_quorum(state.nodes_where(&|replica| replica.context.round >= read.round))
                 || cx.is_off(Mutant::SkipReadRound))
         {
-            office.reads.remove(0);
-            self.deeds.0.push(Deed::Reads(read.client));
-            self.answer_read(cx, read, "raft-production.read.served");
+            state.reads.remove(0);
+            self.events.0.push(MonitorEvent::IndexReadServed(read.client));
+            self.respond_to_read(cx, read, "raft-production.read.served");
         }
     }
 
-    fn answer_read(&mut self, cx: &mut Cx<'_, RaftProduction>, read: Read, note: &'static str) {
+    fn respond_to_read(&mut self, cx: &mut Cx<'_, RaftProduction>, read: Read, note: &'static str) {
         cx.note(note, &[("client", Fact::Process(read.client)), ("index", number(self.commit))]);
         cx.reply(read.client, read.serial, Answer::Done(self.store.execute(read.op)));
     }
 
     /// Returns whether this server may serve reads locally when its clock reads `clock`.
     pub(super) fn holds_lease(&self, config: &Config, clock: Time) -> bool {
-        let Some(office) = self.office().filter(|office| config.reads == Reads::Lease && !office.waived) else {
+        let Some(state) = self.leader_state().filter(|state| config.reads == Reads::Lease && !state.lease_revoked)
+        else {
             return false;
         };
-        self.is_established() && self.members().is_quorum(office.those(&|about| about.beat.until > clock))
+        self.has_committed_in_term()
+            && self.members().is_quorum(state.nodes_where(&|replica| replica.context.until > clock))
     }
 
     /// Returns the index of the uncommitted entry that holds a client's request.
-    pub(super) fn open_request(&self, client: ProcessId, serial: u32) -> Option<u32> {
+    pub(super) fn uncommitted_request(&self, client: ProcessId, serial: u32) -> Option<u32> {
         let log = &self.durable.log;
         (self.commit + 1..=log.last_index()).find(|index| {
             let Some(Content::Command(command)) = log.entry(*index).map(|entry| entry.command) else { return false };
-            matches!(command, Command::Client { client: whose, serial: which, .. } if (whose, which) == (client, serial))
+            command.is_request(client, serial)
         })
     }
 }
 
 /// Returns the expiry of a lease requested now, or 0 without leases. A tenth is reserved for clock drift of up to 5 %
 /// either way.
-pub(super) fn lease_end(cx: &Cx<'_, RaftProduction>) -> Time {
+pub(super) fn lease_expiry(cx: &Cx<'_, RaftProduction>) -> Time {
     let Config { reads, lease, .. } = *cx.config();
     if reads == Reads::Lease { cx.now() + lease - lease / 10 } else { 0 }
 }

@@ -1,9 +1,9 @@
 //! Elections (§3.4), with Pre-Vote (§9.6), leader stickiness (§4.2.3) and Check Quorum (§6.2).
 
-use super::disk::Content;
-use super::message::{Beat, Campaign, Message};
-use super::node::{Node, Office, Progress, Role};
-use super::properties::Deed;
+use super::message::{Campaign, EchoContext, Message};
+use super::node::{LeaderState, Node, Progress, Role};
+use super::properties::MonitorEvent;
+use super::storage::Content;
 use super::{Config, Mutant, RaftProduction, Reads, Timer};
 use crate::consensus::raft::log::{Command, Position};
 use crate::consensus::raft::rules;
@@ -11,19 +11,19 @@ use crate::consensus::raft::rules::{VoteRequest, Voter, note_vote, number};
 use consistory_kernel::{Cx, Fact, MarkKind, NodeSet, ProcessId, Time};
 
 impl Node {
-    pub(super) fn on_timeout(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn on_election_timeout(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         if self.has_granted_lease(cx.config()) {
             cx.note("raft-production.bound", &[]);
             Self::reset_election_timer(cx);
-        } else if self.may_stand(cx.me()) {
-            self.stand(cx, if cx.config().pre_vote { Campaign::Trial } else { Campaign::Election });
+        } else if self.may_campaign(cx.me()) {
+            self.campaign(cx, if cx.config().pre_vote { Campaign::Trial } else { Campaign::Election });
         } else {
             self.leader = None;
             Self::reset_election_timer(cx);
         }
     }
 
-    pub(super) fn stand(&mut self, cx: &mut Cx<'_, RaftProduction>, campaign: Campaign) {
+    pub(super) fn campaign(&mut self, cx: &mut Cx<'_, RaftProduction>, campaign: Campaign) {
         let (me, term) = (cx.me(), self.term() + 1);
         self.become_follower(cx);
         let facts = [("term", number(term))];
@@ -38,19 +38,22 @@ impl Node {
         self.role = Role::Candidate { campaign, votes: NodeSet::of(me), refused: NodeSet::EMPTY };
         Self::reset_election_timer(cx);
         let last = self.durable.log.last();
-        let request =
-            if self.is_trying() { Message::PreVote(term, last) } else { Message::RequestVote(term, last, campaign) };
+        let request = if self.is_pre_candidate() {
+            Message::PreVote(term, last)
+        } else {
+            Message::RequestVote(term, last, campaign)
+        };
         for voter in self.members().voting().without(me).nodes() {
             cx.send(voter, request.clone());
         }
-        self.tally(cx, me, true);
+        self.record_vote(cx, me, true);
     }
 
     /// Handles a pre-vote request. A pre-vote is not binding: nothing is persisted and no timer is reset.
     pub(super) fn on_pre_vote(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, term: u32, last: Position) {
         let granted = self.should_grant_vote(cx, VoteRequest { candidate: from, term, last_log: last });
         if granted {
-            self.deeds.0.push(Deed::Backs(from, term));
+            self.events.0.push(MonitorEvent::PreVoteGranted(from, term));
             cx.note("raft-production.would_vote", &[("candidate", Fact::Process(from)), ("term", number(term))]);
         }
         cx.send(from, Message::PreVoted(if granted { term } else { self.term() }, granted));
@@ -91,7 +94,7 @@ impl Node {
     }
 
     /// Counts a response to the current campaign.
-    pub(super) fn tally(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, granted: bool) {
+    pub(super) fn record_vote(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, granted: bool) {
         let members = self.members();
         let Role::Candidate { campaign, votes, refused } = &mut self.role else { return };
         if granted {
@@ -101,7 +104,7 @@ impl Node {
         }
         if members.is_quorum(*votes) {
             if *campaign == Campaign::Trial {
-                self.stand(cx, Campaign::Election);
+                self.campaign(cx, Campaign::Election);
             } else {
                 self.become_leader(cx);
             }
@@ -118,10 +121,10 @@ impl Node {
         let next = self.durable.log.last_index() + 1;
         let mut progress = vec![Progress { next, ..Progress::default() }; usize::from(cx.nodes())];
         // The leader counts as having acknowledged every round and granted every lease.
-        progress[cx.me().index()].beat = Beat { round: u32::MAX, until: Time::MAX };
-        self.role = Role::Leader(Office { progress, recent: next, ..Office::default() });
-        (self.leader, self.loyal) = (Some(cx.me()), false);
-        self.deeds.0.push(Deed::Wins);
+        progress[cx.me().index()].context = EchoContext { round: u32::MAX, until: Time::MAX };
+        self.role = Role::Leader(LeaderState { progress, catch_up_index: next, ..LeaderState::default() });
+        (self.leader, self.is_sticky) = (Some(cx.me()), false);
+        self.events.0.push(MonitorEvent::Elected);
         cx.mark(MarkKind::Leader, "raft.leader", &[("term", number(self.term()))]);
         cx.wake_in(Timer::Heartbeat, cx.config().heartbeat);
         cx.wake_in(Timer::Check, cx.config().election_timeout.1);
@@ -131,24 +134,24 @@ impl Node {
     /// Steps down if no quorum has responded for an election timeout.
     pub(super) fn check_quorum(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         let members = self.members();
-        let Role::Leader(office) = &mut self.role else { return };
-        if cx.config().check_quorum && !members.is_quorum(office.heard.with(cx.me())) {
+        let Role::Leader(state) = &mut self.role else { return };
+        if cx.config().check_quorum && !members.is_quorum(state.heard.with(cx.me())) {
             cx.mark(MarkKind::Milestone, "raft-production.out_of_touch", &[]);
             return self.become_follower(cx);
         }
         if !cx.is_off(Mutant::CountOldContact) {
-            office.heard = NodeSet::EMPTY;
+            state.heard = NodeSet::EMPTY;
         }
-        office.recent = self.durable.log.last_index();
-        self.deeds.0.push(Deed::Stays);
+        state.catch_up_index = self.durable.log.last_index();
+        self.events.0.push(MonitorEvent::QuorumChecked);
         cx.wake_in(Timer::Check, cx.config().election_timeout.1);
     }
 
     /// Starts the period in which this server supports no other candidate: the minimum election timeout, or the lease
     /// if that is longer.
-    pub(super) fn pledge(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+    pub(super) fn start_stickiness(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         let lease = if cx.config().reads == Reads::Lease { cx.config().lease } else { 0 };
-        self.loyal = true;
+        self.is_sticky = true;
         cx.wake_in(Timer::Loyalty, cx.config().election_timeout.0.max(lease));
     }
 
@@ -157,28 +160,28 @@ impl Node {
     pub(super) fn forget_leader(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         if self.has_granted_lease(cx.config()) {
             cx.note("raft-production.bound", &[]);
-        } else if self.office().is_none() && self.leader.take().is_some() {
+        } else if self.leader_state().is_none() && self.leader.take().is_some() {
             cx.note("raft-production.forgets", &[]);
         }
     }
 
-    pub(super) fn disregards_candidates(&self, config: &Config) -> bool {
-        let knows_leader = self.office().is_some() || self.loyal && self.leader.is_some();
+    pub(super) fn ignores_candidates(&self, config: &Config) -> bool {
+        let knows_leader = self.leader_state().is_some() || self.is_sticky && self.leader.is_some();
         config.sticky && knows_leader || self.has_granted_lease(config)
     }
 
     fn has_granted_lease(&self, config: &Config) -> bool {
-        self.loyal && config.reads == Reads::Lease
+        self.is_sticky && config.reads == Reads::Lease
     }
 
     /// Returns whether `me` may start an election. Until its removal is committed, a voter may be the only server that
     /// can win (§4.2.2).
-    pub(super) fn may_stand(&self, me: ProcessId) -> bool {
-        (self.members().voting() | self.former().voting()).contains(me)
+    pub(super) fn may_campaign(&self, me: ProcessId) -> bool {
+        (self.members().voting() | self.previous_members().voting()).contains(me)
     }
 
     /// Returns whether the server is collecting pre-votes.
-    pub fn is_trying(&self) -> bool {
+    pub fn is_pre_candidate(&self) -> bool {
         matches!(self.role, Role::Candidate { campaign: Campaign::Trial, .. })
     }
 }

@@ -42,8 +42,8 @@ impl Members {
     }
 
     /// Returns whether `nodes` contains a majority of the voters and, in a joint configuration, of the outgoing voters.
-    pub fn is_quorum(self, these: NodeSet) -> bool {
-        let is_majority = |of: NodeSet| (these & of).count() > of.count() / 2;
+    pub fn is_quorum(self, nodes: NodeSet) -> bool {
+        let is_majority = |voters: NodeSet| (nodes & voters).count() > voters.count() / 2;
         is_majority(self.voters) && (!self.is_joint() || is_majority(self.outgoing))
     }
 }
@@ -53,17 +53,17 @@ impl Members {
 impl fmt::Display for Members {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.is_joint() {
-            write!(formatter, "{} & ", spelled(self.outgoing))?;
+            write!(formatter, "{} & ", format_nodes(self.outgoing))?;
         }
-        formatter.write_str(&spelled(self.voters))?;
+        formatter.write_str(&format_nodes(self.voters))?;
         if !self.learners.is_empty() {
-            write!(formatter, " + {}", spelled(self.learners))?;
+            write!(formatter, " + {}", format_nodes(self.learners))?;
         }
         Ok(())
     }
 }
 
 /// Formats a set of servers as space-separated names, as in scenario statements.
-pub(super) fn spelled(these: NodeSet) -> String {
-    these.nodes().map(|id| Names::plain(NodeSet::MOST).name(id)).collect::<Vec<_>>().join(" ")
+pub(super) fn format_nodes(nodes: NodeSet) -> String {
+    nodes.nodes().map(|id| Names::plain(NodeSet::MOST).name(id)).collect::<Vec<_>>().join(" ")
 }

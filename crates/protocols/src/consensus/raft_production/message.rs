@@ -1,6 +1,6 @@
 //! Messages between servers, and operator commands.
 
-use super::disk::Content;
+use super::storage::Content;
 use crate::consensus::raft::log::{Entry, Position};
 use crate::consensus::raft::message::Outcome;
 use consistory_kernel::{NodeSet, ProcessId, Time};
@@ -18,9 +18,9 @@ pub enum Message {
     /// The response to `RequestVote`: whether the vote is granted.
     Vote(u32, bool),
     /// `AppendEntries`.
-    AppendEntries(u32, Append),
+    AppendEntries(u32, AppendArgs),
     /// The response to `AppendEntries`, which echoes the request's context.
-    Appended(u32, Outcome, Beat),
+    Appended(u32, Outcome, EchoContext),
     /// The leader tells its successor to start an election immediately.
     TimeoutNow(u32),
     /// An operator command.
@@ -40,16 +40,16 @@ pub enum Campaign {
 
 /// The arguments of `AppendEntries`.
 #[derive(Clone, Debug, Hash)]
-pub struct Append {
+pub struct AppendArgs {
     pub(super) previous: Position,
     pub(super) entries: Vec<Rc<Entry<Content>>>,
     pub(super) commit: u32,
-    pub(super) beat: Beat,
+    pub(super) context: EchoContext,
 }
 
 /// Context that an `AppendEntries` response echoes, so that the leader knows how recent the response is.
 #[derive(Clone, Copy, Debug, Default, Hash)]
-pub struct Beat {
+pub struct EchoContext {
     /// The leader's latest read index round.
     pub(super) round: u32,
     /// When the lease that the responder grants expires, on the leader's clock; 0 without leases.
@@ -108,7 +108,7 @@ impl Message {
     }
 }
 
-impl Append {
+impl AppendArgs {
     pub(super) fn count(&self) -> u32 {
         u32::try_from(self.entries.len()).expect("a batch is small")
     }

@@ -11,16 +11,16 @@
 //! - `transfer`: leadership transfer (§3.10)
 //! - `reconfiguration`: learners and membership changes (chapter 4)
 
-mod changes;
 mod clients;
-pub mod disk;
 mod election;
 pub mod members;
 pub mod message;
 pub mod node;
 pub mod properties;
+mod reconfiguration;
 mod replication;
 mod spec;
+pub mod storage;
 #[cfg(test)]
 mod tests;
 mod transfer;
@@ -38,7 +38,7 @@ pub struct RaftProduction;
 
 /// Parameters, shared by all servers. Times are in microseconds.
 #[derive(Clone, Debug)]
-#[expect(clippy::struct_excessive_bools, reason = "each is a switch of its own")]
+#[expect(clippy::struct_excessive_bools, reason = "the switches are independent")]
 pub struct Config {
     /// Whether a server runs a Pre-Vote round before it increments its term.
     pub pre_vote: bool,
@@ -145,7 +145,7 @@ mutants! { "raft-production.mutant." {
 impl Protocol for RaftProduction {
     type Config = Config;
     type Node = node::Node;
-    type Durable = disk::Durable;
+    type Durable = storage::Durable;
     type Message = message::Message;
     type Timer = Timer;
     type Op = crate::blocks::kv::Op;

@@ -1,10 +1,10 @@
 //! A server's state, and the dispatch of events.
 
 use super::clients::Read;
-use super::disk::{Durable, Write};
 use super::members::Members;
-use super::message::{Beat, Campaign, Change, Message, Order};
-use super::properties::Deed;
+use super::message::{Campaign, Change, EchoContext, Message, Order};
+use super::properties::MonitorEvent;
+use super::storage::{Durable, Write};
 use super::{Mutant, RaftProduction, Reads, Timer};
 use crate::blocks::applied_log::Aside;
 use crate::blocks::kv::Store;
@@ -26,16 +26,16 @@ pub struct Node {
     /// The configuration in effect before the first one in the log.
     first: Members,
     /// Whether the server heard from a leader so recently that it supports no other candidate.
-    pub(super) loyal: bool,
+    pub(super) is_sticky: bool,
     /// The operator's latest membership change. A leader keeps it until it is complete. Other servers drop it when they
     /// hear from a leader, which received the command too.
-    pub(super) wanted: Option<Change>,
+    pub(super) requested_change: Option<Change>,
     /// The voter to which a client was last redirected because no leader was known.
-    pub(super) referred: ProcessId,
+    pub(super) last_redirect: ProcessId,
     /// The local clock reading in the last step.
     pub(super) clock: Aside<Time>,
     /// The events of the last step, for the monitor.
-    pub(super) deeds: Aside<Vec<Deed>>,
+    pub(super) events: Aside<Vec<MonitorEvent>>,
 }
 
 /// A server's role in its current term.
@@ -53,12 +53,12 @@ pub enum Role {
         refused: NodeSet,
     },
     /// Serves client requests.
-    Leader(Office),
+    Leader(LeaderState),
 }
 
 /// Volatile state on the leader.
 #[derive(Clone, Debug, Default, Hash)]
-pub struct Office {
+pub struct LeaderState {
     /// The replication progress of each server, including the leader.
     pub progress: Vec<Progress>,
     /// The servers that have responded since the last quorum check.
@@ -67,11 +67,11 @@ pub struct Office {
     pub(super) round: u32,
     pub(super) reads: Vec<Read>,
     /// The target of the leadership transfer in progress.
-    pub(super) successor: Option<ProcessId>,
+    pub(super) transferee: Option<ProcessId>,
     /// Whether the leader has given up leases for this term, because a `TimeoutNow` may arrive arbitrarily late.
-    pub(super) waived: bool,
+    pub(super) lease_revoked: bool,
     /// A learner that has this index has caught up: it was the last index less than an election timeout ago.
-    pub(super) recent: u32,
+    pub(super) catch_up_index: u32,
 }
 
 /// The leader's view of one server's log.
@@ -80,29 +80,29 @@ pub struct Progress {
     /// `matchIndex`.
     pub matched: u32,
     pub(super) next: u32,
-    pub(super) flow: Flow,
+    pub(super) flow: ProgressState,
     /// The commit index last sent to the server.
-    pub(super) told: u32,
+    pub(super) sent_commit: u32,
     /// The latest context that the server has echoed.
-    pub(super) beat: Beat,
+    pub(super) context: EchoContext,
 }
 
 /// How the leader sends entries to a server.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
-pub(super) enum Flow {
+pub(super) enum ProgressState {
     /// The match index is unknown, and one probe may be sent.
     #[default]
     Probe,
     /// The probe is in flight.
-    Wait,
+    ProbeSent,
     /// The logs match, and entries are pipelined without waiting for responses.
-    Stream,
+    Replicate,
 }
 
-impl Office {
+impl LeaderState {
     /// Returns the servers whose progress satisfies `predicate`.
-    pub(super) fn those(&self, so: &dyn Fn(&Progress) -> bool) -> NodeSet {
-        (0..).zip(&self.progress).filter(|(_, about)| so(about)).map(|(id, _)| ProcessId(id)).collect()
+    pub(super) fn nodes_where(&self, predicate: &dyn Fn(&Progress) -> bool) -> NodeSet {
+        (0..).zip(&self.progress).filter(|(_, replica)| predicate(replica)).map(|(id, _)| ProcessId(id)).collect()
     }
 }
 
@@ -116,47 +116,47 @@ impl Node {
             leader: None,
             store: Store::default(),
             first: Members::first(cx.nodes(), cx.config()),
-            loyal: false,
-            wanted: None,
-            referred: cx.me(),
+            is_sticky: false,
+            requested_change: None,
+            last_redirect: cx.me(),
             clock: Aside(cx.now()),
-            deeds: Aside::default(),
+            events: Aside::default(),
         };
         // The server may have granted a lease just before it crashed.
         if cx.config().reads == Reads::Lease && durable.term > 0 {
-            node.pledge(cx);
+            node.start_stickiness(cx);
         }
         Self::reset_election_timer(cx);
         node
     }
 
     pub(super) fn step(&mut self, cx: &mut Cx<'_, RaftProduction>, event: Event<RaftProduction>) {
-        self.deeds.0.clear();
+        self.events.0.clear();
         self.clock = Aside(cx.now());
         match event {
             Event::Client(request) => return self.on_request(cx, &request),
             Event::Message { from, message } => self.on_message(cx, from, message),
-            Event::Timer(Timer::Election) => self.on_timeout(cx),
+            Event::Timer(Timer::Election) => self.on_election_timeout(cx),
             Event::Timer(Timer::Heartbeat) => self.on_heartbeat(cx),
-            Event::Timer(Timer::Loyalty) => self.loyal = false,
+            Event::Timer(Timer::Loyalty) => self.is_sticky = false,
             Event::Timer(Timer::Check) => self.check_quorum(cx),
             Event::Timer(Timer::Transfer) => self.abandon_transfer(cx),
         }
         self.serve_reads(cx);
-        self.pursue_change(cx);
+        self.advance_change(cx);
     }
 
     fn on_message(&mut self, cx: &mut Cx<'_, RaftProduction>, from: ProcessId, message: Message) {
         let term = message.term();
         if term > self.term() {
             let is_challenge = matches!(message, Message::PreVote(..) | Message::RequestVote(_, _, Campaign::Election));
-            if is_challenge && self.disregards_candidates(cx.config()) {
+            if is_challenge && self.ignores_candidates(cx.config()) {
                 return cx.note("raft-production.disregards", &[("candidate", Fact::Process(from))]);
             }
             let is_future = matches!(message, Message::PreVoted(_, true))
                 || matches!(message, Message::PreVote(..)) && !cx.is_off(Mutant::AdoptPreVoteTerm);
             if !is_future {
-                if self.office().is_some() {
+                if self.leader_state().is_some() {
                     cx.mark(
                         MarkKind::Milestone,
                         "raft.stepped_down",
@@ -170,14 +170,18 @@ impl Node {
         match message {
             Message::PreVote(_, last) => self.on_pre_vote(cx, from, term, last),
             Message::RequestVote(_, last, _) => self.on_request_vote(cx, from, term, last),
-            Message::PreVoted(_, granted) if self.is_trying() && (!granted || term == self.term() + 1) => {
-                self.tally(cx, from, granted);
+            Message::PreVoted(_, granted) if self.is_pre_candidate() && (!granted || term == self.term() + 1) => {
+                self.record_vote(cx, from, granted);
             }
-            Message::Vote(_, granted) if !self.is_trying() && term == self.term() => self.tally(cx, from, granted),
+            Message::Vote(_, granted) if !self.is_pre_candidate() && term == self.term() => {
+                self.record_vote(cx, from, granted);
+            }
             Message::AppendEntries(_, append) => self.on_append_entries(cx, from, term, &append),
-            Message::Appended(_, outcome, beat) if term == self.term() => self.on_appended(cx, from, outcome, beat),
-            Message::TimeoutNow(_) if term == self.term() && self.may_stand(cx.me()) => {
-                self.stand(cx, Campaign::Succession);
+            Message::Appended(_, outcome, context) if term == self.term() => {
+                self.on_appended(cx, from, outcome, context);
+            }
+            Message::TimeoutNow(_) if term == self.term() && self.may_campaign(cx.me()) => {
+                self.campaign(cx, Campaign::Succession);
             }
             Message::Order(Order::Transfer(to)) => self.begin_transfer(cx, to),
             Message::Order(Order::Change(change)) => self.on_change(cx, change),
@@ -191,11 +195,11 @@ impl Node {
         self.leader = None;
         match core::mem::replace(&mut self.role, Role::Follower) {
             Role::Follower | Role::Candidate { .. } => {}
-            Role::Leader(office) => {
+            Role::Leader(state) => {
                 for timer in [Timer::Heartbeat, Timer::Check, Timer::Transfer] {
                     cx.cancel_timer(timer);
                 }
-                for read in office.reads {
+                for read in state.reads {
                     cx.reply(read.client, read.serial, Answer::Redirect(None));
                 }
                 Self::reset_election_timer(cx);
@@ -219,8 +223,8 @@ impl Node {
     }
 
     /// Returns the leader's volatile state, or `None` if this server is not the leader.
-    pub fn office(&self) -> Option<&Office> {
-        if let Role::Leader(office) = &self.role { Some(office) } else { None }
+    pub fn leader_state(&self) -> Option<&LeaderState> {
+        if let Role::Leader(state) = &self.role { Some(state) } else { None }
     }
 
     /// Returns the configuration in effect: the latest in the log.
@@ -234,17 +238,17 @@ impl Node {
     }
 
     /// Returns the index of the latest configuration, unless it is known to be committed.
-    pub(super) fn open_change(&self) -> Option<u32> {
+    pub(super) fn uncommitted_change(&self) -> Option<u32> {
         self.durable.changes.last().map(|(index, _)| *index).filter(|index| *index > self.commit)
     }
 
     /// Returns the configuration before the latest if the latest is uncommitted, and otherwise the latest.
-    pub(super) fn former(&self) -> Members {
-        self.members_at(self.open_change().map_or(u32::MAX, |index| index - 1))
+    pub(super) fn previous_members(&self) -> Members {
+        self.members_at(self.uncommitted_change().map_or(u32::MAX, |index| index - 1))
     }
 
     /// Returns whether an entry of the current term is committed.
-    pub(super) fn is_established(&self) -> bool {
+    pub(super) fn has_committed_in_term(&self) -> bool {
         self.durable.log.term(self.commit) == Some(self.term())
     }
 }

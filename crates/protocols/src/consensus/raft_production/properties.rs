@@ -8,23 +8,23 @@ use crate::api::spec::Property;
 use crate::blocks::acknowledged_writes::Acknowledged;
 use crate::blocks::applied_log::{Applied, Aside};
 use crate::consensus::raft::log::Position;
-use crate::consensus::raft::properties as plain;
+use crate::consensus::raft::properties as basic;
 use crate::consensus::raft::rules::is_behind;
 use consistory_kernel::{Map, NodeSet, Observation, Observer, ProcessId, Ruling, Time};
 use consistory_scene::Harm;
 
 /// Returns a property of basic Raft, citing a section of the dissertation instead of the paper.
 const fn inherited(number: u8, source: &'static str) -> Property {
-    Property { source, part: None, ..plain::ROWS[number as usize] }
+    Property { source, part: None, ..basic::ROWS[number as usize] }
 }
 
 properties! { "raft-production.property." {
     /// A term has at most one leader.
-    ELECTION_SAFETY = (inherited(plain::ELECTION_SAFETY, "§3.4"));
+    ELECTION_SAFETY = (inherited(basic::ELECTION_SAFETY, "§3.4"));
     /// Every committed entry is in the logs of all later leaders.
-    LEADER_COMPLETENESS = (inherited(plain::LEADER_COMPLETENESS, "§3.6"));
+    LEADER_COMPLETENESS = (inherited(basic::LEADER_COMPLETENESS, "§3.6"));
     /// No two servers apply different entries at one index.
-    STATE_MACHINE_SAFETY = (inherited(plain::STATE_MACHINE_SAFETY, "§3.6.3"));
+    STATE_MACHINE_SAFETY = (inherited(basic::STATE_MACHINE_SAFETY, "§3.6.3"));
     /// With Pre-Vote, a new term is started only by a server that a quorum would vote for, or by a transfer target.
     BACKED_TERMS = always "backed-terms" from "§9.6";
     /// With Check Quorum, a leader stays in power only if a quorum has responded since the last check.
@@ -49,32 +49,38 @@ properties! { "raft-production.property." {
     /// A learner becomes a voter.
     PROMOTED = sometimes "promoted" from "§4.2.1";
     /// One leader, known to a quorum, has committed its whole log.
-    PROGRESS = (inherited(plain::PROGRESS, "§3.9"));
+    PROGRESS = (inherited(basic::PROGRESS, "§3.9"));
 } }
 
 /// An event of a step that the monitor cannot infer from the server's state afterwards.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Deed {
+pub(super) enum MonitorEvent {
     /// The server granted a pre-vote to this candidate for this term.
-    Backs(ProcessId, u32),
-    Wins,
-    Hears(ProcessId),
+    PreVoteGranted(ProcessId, u32),
+    /// The server won an election.
+    Elected,
+    /// The leader received an `AppendEntries` response from this server.
+    ResponseReceived(ProcessId),
     /// The leader stayed in power after a quorum check.
-    Stays,
-    HandsOver(ProcessId),
-    Commits(u32),
+    QuorumChecked,
+    /// The leader sent `TimeoutNow` to this server.
+    TimeoutNowSent(ProcessId),
+    /// The leader committed the entries up to this index.
+    Committed(u32),
     /// The leader responded to the write at this index.
-    Acknowledges(u32),
+    WriteAcknowledged(u32),
     /// A read from this client arrived.
-    IsAsked(ProcessId),
-    Reads(ProcessId),
-    ReadsLeased(ProcessId),
+    ReadReceived(ProcessId),
+    /// The leader served this client's read by read index.
+    IndexReadServed(ProcessId),
+    /// The leader served this client's read under its lease.
+    LeaseReadServed(ProcessId),
 }
 
 /// Checks the properties during a run.
 #[derive(Clone, Debug, Default, Hash)]
 pub struct Monitor {
-    seen: Vec<Seen>,
+    states: Vec<ServerState>,
     /// The highest term that any server has reached.
     term: u32,
     /// The highest term that had a leader, and when that leader was elected.
@@ -86,7 +92,7 @@ pub struct Monitor {
     /// The highest index of an acknowledged write.
     acknowledged: u32,
     /// By server and client: the value of `acknowledged` when the read arrived.
-    owed: Map<(ProcessId, ProcessId), u32>,
+    read_floors: Map<(ProcessId, ProcessId), u32>,
     /// Whether any clock has drifted by more than 5 % between two steps.
     clocks_drift: bool,
     pub(super) writes: Acknowledged,
@@ -94,7 +100,7 @@ pub struct Monitor {
 
 /// A server's state after its last step, even if it has crashed since.
 #[derive(Clone, Copy, Debug, Default, Hash)]
-struct Seen {
+struct ServerState {
     term: u32,
     last: Position,
     members: Members,
@@ -102,49 +108,49 @@ struct Seen {
     /// The simulation time, and the server's clock reading.
     times: Aside<(Time, Time)>,
     /// The servers that granted it a pre-vote for a term that has not started yet.
-    backers: NodeSet,
+    pre_votes: NodeSet,
     /// The last term that a leader told it to start with `TimeoutNow`.
-    named_for: u32,
+    transfer_term: u32,
     heard: NodeSet,
 }
 
 impl Observer<RaftProduction> for Monitor {
     fn observe(&mut self, world: &Observation<'_, RaftProduction>, ruling: &mut Ruling) {
-        self.seen.resize(world.nodes.len(), Seen::default());
+        self.states.resize(world.nodes.len(), ServerState::default());
         let (me, Some(node)) = (world.changed, world.node()) else { return };
-        let (before, log, members) = (self.seen[me.index()], &node.durable.log, node.members());
+        let (before, log, members) = (self.states[me.index()], &node.durable.log, node.members());
         let (time, clock) = before.times.0;
         let passed = world.made_at.saturating_sub(time);
         // Clocks round to microseconds.
         self.clocks_drift |= node.clock.0.abs_diff(clock + passed) > passed / 20 + 2;
         if node.term() > self.term {
-            let is_backed = before.named_for == node.term() || before.members.is_quorum(before.backers.with(me));
+            let is_backed = before.transfer_term == node.term() || before.members.is_quorum(before.pre_votes.with(me));
             if world.config.pre_vote && !is_backed {
                 ruling.violate(BACKED_TERMS, &[me]);
             }
             self.term = node.term();
-            for seen in &mut self.seen {
-                seen.backers = NodeSet::EMPTY;
+            for states in &mut self.states {
+                states.pre_votes = NodeSet::EMPTY;
             }
         }
-        let seen = &mut self.seen[me.index()];
-        *seen = Seen {
+        let states = &mut self.states[me.index()];
+        *states = ServerState {
             term: node.term(),
             last: log.last(),
             members,
             commit: node.commit,
             times: Aside((world.made_at, node.clock.0)),
-            ..*seen
+            ..*states
         };
-        for deed in &node.deeds.0 {
-            self.on_deed(world, node, before.members, *deed, ruling);
+        for event in &node.events.0 {
+            self.on_event(world, node, before.members, *event, ruling);
         }
         for index in before.commit + 1..=node.commit {
             if self.applied.apply(me, index, log.chain(index)).from_first.is_some() {
                 ruling.violate(STATE_MACHINE_SAFETY, &[me]);
             }
         }
-        if node.office().is_some() && !(before.members.learners & members.voters).is_empty() {
+        if node.leader_state().is_some() && !(before.members.learners & members.voters).is_empty() {
             ruling.reach(PROMOTED);
         }
         let is_superseded = self.won.0 > node.term() && self.won.1.0 <= world.made_at;
@@ -156,45 +162,47 @@ impl Observer<RaftProduction> for Monitor {
 
 impl Monitor {
     /// Checks one event of a server whose configuration was `members` at the start of the step.
-    fn on_deed(
+    fn on_event(
         &mut self,
         world: &Observation<'_, RaftProduction>,
         node: &Node,
         members: Members,
-        deed: Deed,
+        event: MonitorEvent,
         ruling: &mut Ruling,
     ) {
         let (me, log) = (world.changed, &node.durable.log);
-        match deed {
-            Deed::Backs(candidate, term) if term > self.term => self.seen[candidate.index()].backers.insert(me),
-            Deed::Backs(..) => {}
-            Deed::Wins => self.on_leader(world, node, ruling),
-            Deed::Hears(from) => self.seen[me.index()].heard.insert(from),
-            Deed::Stays => {
-                let heard = core::mem::take(&mut self.seen[me.index()].heard);
+        match event {
+            MonitorEvent::PreVoteGranted(candidate, term) if term > self.term => {
+                self.states[candidate.index()].pre_votes.insert(me);
+            }
+            MonitorEvent::PreVoteGranted(..) => {}
+            MonitorEvent::Elected => self.on_leader(world, node, ruling),
+            MonitorEvent::ResponseReceived(from) => self.states[me.index()].heard.insert(from),
+            MonitorEvent::QuorumChecked => {
+                let heard = core::mem::take(&mut self.states[me.index()].heard);
                 if world.config.check_quorum && !members.is_quorum(heard.with(me)) {
                     ruling.violate(LEADER_IN_TOUCH, &[me]);
                 }
             }
-            Deed::HandsOver(to) => {
-                let successor = &mut self.seen[to.index()];
-                successor.named_for = successor.named_for.max(node.term() + 1);
-                if successor.term <= node.term() && successor.last != log.last() {
+            MonitorEvent::TimeoutNowSent(to) => {
+                let transferee = &mut self.states[to.index()];
+                transferee.transfer_term = transferee.transfer_term.max(node.term() + 1);
+                if transferee.term <= node.term() && transferee.last != log.last() {
                     ruling.violate(SUCCESSOR_READY, &[me.min(to), me.max(to)]);
                 }
             }
-            Deed::Commits(index) => self.on_commit(world, node, index, ruling),
-            Deed::Acknowledges(index) => {
+            MonitorEvent::Committed(index) => self.on_commit(world, node, index, ruling),
+            MonitorEvent::WriteAcknowledged(index) => {
                 self.acknowledged = self.acknowledged.max(index);
                 self.writes.acknowledge(index, log.chain(index), ruling);
             }
-            Deed::IsAsked(client) => {
-                self.owed.insert((me, client), self.acknowledged);
+            MonitorEvent::ReadReceived(client) => {
+                self.read_floors.insert((me, client), self.acknowledged);
             }
-            Deed::Reads(client) | Deed::ReadsLeased(client) => {
-                let is_leased = matches!(deed, Deed::ReadsLeased(_));
+            MonitorEvent::IndexReadServed(client) | MonitorEvent::LeaseReadServed(client) => {
+                let is_leased = matches!(event, MonitorEvent::LeaseReadServed(_));
                 ruling.reach(if is_leased { LEASE_READ } else { INDEX_READ });
-                if self.owed.get(&(me, client)).is_some_and(|owed| *owed > node.commit) {
+                if self.read_floors.get(&(me, client)).is_some_and(|read_floors| *read_floors > node.commit) {
                     ruling.reach(STALE_READ);
                     if !(is_leased && self.clocks_drift) {
                         ruling.violate(FRESH_READS, &[me]);
@@ -206,8 +214,8 @@ impl Monitor {
 
     fn on_leader(&mut self, world: &Observation<'_, RaftProduction>, node: &Node, ruling: &mut Ruling) {
         let (me, term, log) = (world.changed, node.term(), &node.durable.log);
-        self.seen[me.index()].heard = NodeSet::EMPTY;
-        if self.seen[me.index()].named_for == term {
+        self.states[me.index()].heard = NodeSet::EMPTY;
+        if self.states[me.index()].transfer_term == term {
             ruling.reach(TRANSFERRED);
         }
         let first = *self.leaders.entry(term).or_insert(me);
@@ -218,7 +226,7 @@ impl Monitor {
             ruling.violate(LEADER_COMPLETENESS, &[me]);
         }
         for (id, other) in world.up().filter(|(_, other)| other.term() < term && !self.clocks_drift) {
-            let (time, clock) = self.seen[id.index()].times.0;
+            let (time, clock) = self.states[id.index()].times.0;
             if other.holds_lease(world.config, clock + (world.time - time)) {
                 ruling.violate(EXCLUSIVE_LEASE, &[id]);
             }
@@ -234,11 +242,11 @@ impl Monitor {
         let (term, chain) = (node.term(), node.durable.log.chain(index));
         self.committed.insert(term, (index, chain));
         for (id, other) in world.up() {
-            if other.office().is_some() && other.term() > term && other.durable.log.chain(index) != chain {
+            if other.leader_state().is_some() && other.term() > term && other.durable.log.chain(index) != chain {
                 ruling.violate(LEADER_COMPLETENESS, &[id]);
             }
         }
-        let servers = || (0..).map(ProcessId).zip(&self.seen);
+        let servers = || (0..).map(ProcessId).zip(&self.states);
         for (id, rival) in servers().filter(|(_, rival)| is_behind(rival.last, Position { index, term })) {
             let willing = servers().filter(|(_, voter)| !is_behind(rival.last, voter.last)).map(|(id, _)| id);
             if rival.members.voting().contains(id) && rival.members.is_quorum(willing.collect()) {

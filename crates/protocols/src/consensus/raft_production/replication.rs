@@ -1,9 +1,9 @@
 //! Log replication (§3.5), pipelined (§10.2.2), and commitment by the quorums of the latest configuration.
 
-use super::disk::{Content, Write};
-use super::message::{Append, Beat, Message};
-use super::node::{Flow, Node, Role};
-use super::properties::Deed;
+use super::message::{AppendArgs, EchoContext, Message};
+use super::node::{Node, ProgressState, Role};
+use super::properties::MonitorEvent;
+use super::storage::{Content, Write};
 use super::{Mutant, RaftProduction, Timer, clients};
 use crate::blocks::kv::Op;
 use crate::consensus::raft::log::{Command, Entry, Log, Position};
@@ -30,43 +30,45 @@ impl Node {
 
     /// Sends `AppendEntries` to every peer, even if it is up to date.
     pub(super) fn broadcast(&mut self, cx: &mut Cx<'_, RaftProduction>) {
-        for peer in self.audience().without(cx.me()).nodes() {
+        for peer in self.recipients().without(cx.me()).nodes() {
             self.send_entries(cx, peer);
         }
     }
 
     /// Returns the servers that receive the log. A removed server is included until its removal is committed, so that
     /// it usually learns of the removal.
-    fn audience(&self) -> NodeSet {
-        self.members().all() | self.former().all()
+    fn recipients(&self) -> NodeSet {
+        self.members().all() | self.previous_members().all()
     }
 
     /// Advances the commit index, and sends each peer any new entries or new commit index.
     fn replicate(&mut self, cx: &mut Cx<'_, RaftProduction>) {
-        let audience = self.audience().without(cx.me());
+        let recipients = self.recipients().without(cx.me());
         self.maybe_advance_commit(cx);
-        for peer in audience.nodes() {
-            let Some(about) = self.office().map(|office| office.progress[peer.index()]) else { return };
-            if about.flow != Flow::Wait && (about.next <= self.durable.log.last_index() || about.told < self.commit) {
+        for peer in recipients.nodes() {
+            let Some(replica) = self.leader_state().map(|state| state.progress[peer.index()]) else { return };
+            if replica.flow != ProgressState::ProbeSent
+                && (replica.next <= self.durable.log.last_index() || replica.sent_commit < self.commit)
+            {
                 self.send_entries(cx, peer);
             }
         }
     }
 
     fn send_entries(&mut self, cx: &mut Cx<'_, RaftProduction>, peer: ProcessId) {
-        let Role::Leader(office) = &mut self.role else { return };
-        let (log, about) = (&self.durable.log, &mut office.progress[peer.index()]);
-        let append = Append {
-            previous: Position { index: about.next - 1, term: log.term(about.next - 1).unwrap_or(0) },
-            entries: log.entries_from(about.next, cx.config().batch),
+        let Role::Leader(state) = &mut self.role else { return };
+        let (log, replica) = (&self.durable.log, &mut state.progress[peer.index()]);
+        let append = AppendArgs {
+            previous: Position { index: replica.next - 1, term: log.term(replica.next - 1).unwrap_or(0) },
+            entries: log.entries_from(replica.next, cx.config().batch),
             commit: self.commit,
-            beat: Beat { round: office.round, until: clients::lease_end(cx) },
+            context: EchoContext { round: state.round, until: clients::lease_expiry(cx) },
         };
-        about.told = self.commit;
-        if about.flow == Flow::Stream {
-            about.next += append.count();
+        replica.sent_commit = self.commit;
+        if replica.flow == ProgressState::Replicate {
+            replica.next += append.count();
         } else {
-            about.flow = Flow::Wait;
+            replica.flow = ProgressState::ProbeSent;
         }
         cx.send(peer, Message::AppendEntries(self.durable.term, append));
     }
@@ -76,19 +78,19 @@ impl Node {
         cx: &mut Cx<'_, RaftProduction>,
         from: ProcessId,
         term: u32,
-        append: &Append,
+        append: &AppendArgs,
     ) {
         let facts = [("leader", Fact::Process(from)), ("term", number(term))];
         if term < self.term() {
             cx.note("raft.append.stale", &facts);
-            return cx.send(from, Message::Appended(self.term(), Outcome::Stale, append.beat));
+            return cx.send(from, Message::Appended(self.term(), Outcome::Stale, append.context));
         }
         if let Role::Candidate { .. } = self.role {
             cx.note("raft.recognised", &facts);
         }
         self.become_follower(cx);
-        (self.leader, self.wanted) = (Some(from), None);
-        self.pledge(cx);
+        (self.leader, self.requested_change) = (Some(from), None);
+        self.start_stickiness(cx);
         Self::reset_election_timer(cx);
         let request = AppendRequest {
             leader: from,
@@ -97,7 +99,7 @@ impl Node {
             leader_commit: append.commit,
         };
         let outcome = rules::append_entries(cx, self, request);
-        cx.send(from, Message::Appended(term, outcome, append.beat));
+        cx.send(from, Message::Appended(term, outcome, append.context));
     }
 
     pub(super) fn on_appended(
@@ -105,48 +107,53 @@ impl Node {
         cx: &mut Cx<'_, RaftProduction>,
         from: ProcessId,
         outcome: Outcome,
-        beat: Beat,
+        context: EchoContext,
     ) {
-        let Role::Leader(office) = &mut self.role else { return };
-        let about = &mut office.progress[from.index()];
+        let Role::Leader(state) = &mut self.role else { return };
+        let replica = &mut state.progress[from.index()];
         match outcome {
             // This responds to a request from an earlier term, whose read rounds do not apply to the current one.
             Outcome::Stale => return,
             Outcome::Accepted { matched } => {
-                about.matched = about.matched.max(matched);
-                if matched + 1 >= about.next {
-                    (about.next, about.flow) = (matched + 1, Flow::Stream);
+                replica.matched = replica.matched.max(matched);
+                if matched + 1 >= replica.next {
+                    (replica.next, replica.flow) = (matched + 1, ProgressState::Replicate);
                 }
             }
             Outcome::Rejected { previous, conflict, first } => {
-                if previous + 1 == about.next || about.flow == Flow::Stream && previous > about.matched {
-                    about.next = rules::backtrack(&self.durable.log, previous, conflict, first);
-                    about.flow = Flow::Probe;
-                    cx.note("raft.backed_up", &[("follower", Fact::Process(from)), ("next", number(about.next))]);
+                if previous + 1 == replica.next
+                    || replica.flow == ProgressState::Replicate && previous > replica.matched
+                {
+                    replica.next = rules::backtrack(&self.durable.log, previous, conflict, first);
+                    replica.flow = ProgressState::Probe;
+                    cx.note("raft.backed_up", &[("follower", Fact::Process(from)), ("next", number(replica.next))]);
                 }
             }
         }
-        about.beat = Beat { round: about.beat.round.max(beat.round), until: about.beat.until.max(beat.until) };
-        office.heard.insert(from);
-        self.deeds.0.push(Deed::Hears(from));
+        replica.context = EchoContext {
+            round: replica.context.round.max(context.round),
+            until: replica.context.until.max(context.until),
+        };
+        state.heard.insert(from);
+        self.events.0.push(MonitorEvent::ResponseReceived(from));
         self.replicate(cx);
-        self.maybe_hand_over(cx, from);
+        self.maybe_send_timeout_now(cx, from);
     }
 
     /// Advances the commit index as far as a quorum allows. A leader that is not a voter does not count itself
     /// (§4.2.2).
     fn maybe_advance_commit(&mut self, cx: &mut Cx<'_, RaftProduction>) {
         let (members, term, log) = (self.members(), self.term(), &self.durable.log);
-        let Role::Leader(office) = &mut self.role else { return };
-        office.progress[cx.me().index()].matched = log.last_index();
+        let Role::Leader(state) = &mut self.role else { return };
+        state.progress[cx.me().index()].matched = log.last_index();
         let is_on_quorum = |index: u32| {
-            let holders = office.those(&|about| about.matched >= index);
+            let holders = state.nodes_where(&|replica| replica.matched >= index);
             members.is_quorum(holders)
                 || cx.is_off(Mutant::CountLearners) && (holders & members.all()).count() > members.voting().count() / 2
         };
         let Commit::Advance(entry) = rules::next_commit(log, self.commit, term, is_on_quorum) else { return };
         mark_commit(cx, entry);
-        self.deeds.0.push(Deed::Commits(entry.index));
+        self.events.0.push(MonitorEvent::Committed(entry.index));
         self.commit_up_to(cx, entry.index);
     }
 }
@@ -174,10 +181,10 @@ impl Follower<RaftProduction> for Node {
             let content = self.durable.log.entry(self.commit).map(|entry| entry.command);
             if let Some(Content::Command(Command::Client { client, serial, op })) = content
                 && let Some(reply) = self.store.apply(client, serial, op)
-                && self.office().is_some()
+                && self.leader_state().is_some()
             {
                 if !matches!(op, Op::Read(_)) {
-                    self.deeds.0.push(Deed::Acknowledges(self.commit));
+                    self.events.0.push(MonitorEvent::WriteAcknowledged(self.commit));
                 }
                 cx.reply(client, serial, Answer::Done(reply));
             }

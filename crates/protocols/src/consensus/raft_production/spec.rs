@@ -87,7 +87,7 @@ impl Spec for RaftProduction {
         let node = world.node(id);
         Some(match (*what, rest) {
             ("leased", []) => node.is_some_and(|node| node.holds_lease(world.config(), clock(world, id))),
-            ("pre-candidate", []) => node.is_some_and(Node::is_trying),
+            ("pre-candidate", []) => node.is_some_and(Node::is_pre_candidate),
             ("entries", [count]) => node.map(|node| node.durable.log.last_index()) == Some(count.parse().ok()?),
             ("members", ["are", members @ ..]) => {
                 node.is_some_and(|node| node.members().to_string() == members.join(" "))
@@ -108,10 +108,11 @@ impl Spec for RaftProduction {
     fn dispensable(world: &World<Self>) -> Vec<ProcessId> {
         let Some((id, node)) = leader(world) else { return Vec::new() };
         let members = node.members();
-        let is_wanted = alive(world).any(|(id, other)| members.voters.contains(id) && other.wanted.is_some());
+        let is_requested =
+            alive(world).any(|(id, other)| members.voters.contains(id) && other.requested_change.is_some());
         let mut messages = world.flights().filter_map(|flight| flight.body.message());
-        let is_ordered = messages.any(|message| matches!(message.get(), Message::Order(Order::Change(_))));
-        if is_wanted || is_ordered || members.is_joint() || node.open_change().is_some() {
+        let is_in_flight = messages.any(|message| matches!(message.get(), Message::Order(Order::Change(_))));
+        if is_requested || is_in_flight || members.is_joint() || node.uncommitted_change().is_some() {
             return Vec::new();
         }
         [id].into_iter()
@@ -127,7 +128,7 @@ impl Spec for RaftProduction {
 
 impl ReplicatedLog for RaftProduction {
     fn is_leader(node: &Node) -> bool {
-        node.office().is_some()
+        node.leader_state().is_some()
     }
 
     fn epoch(node: &Node) -> (u32, ProcessId) {

@@ -18,11 +18,11 @@ const C1: ProcessId = ProcessId(5);
 struct Run(World<RaftProduction>);
 
 impl Run {
-    fn new(tune: fn(&mut Config)) -> Self {
+    fn new(configure: fn(&mut Config)) -> Self {
         let mut setup = RaftProduction::defaults();
         (setup.config.learners, setup.config.spares) = (1, 1);
         setup.network.latency = Latency::Constant(10 * MS);
-        tune(&mut setup.config);
+        configure(&mut setup.config);
         let mut run = Self(World::new(&setup, &mut Journal::off()).unwrap());
         run.edit(&Edit::Rearm(N1, 0), 75);
         run
@@ -39,11 +39,11 @@ impl Run {
         self.edit(&Edit::Order(Rc::new(Order { text: text.to_owned(), whom, body: Body::of(message) })), then_ms);
     }
 
-    fn ask(&mut self, op: &str, node: ProcessId, then_ms: Time) {
+    fn invoke(&mut self, op: &str, node: ProcessId, then_ms: Time) {
         self.edit(&Edit::invoke(C1, Op::parse(op).unwrap(), Some(node)), then_ms);
     }
 
-    fn is(&self, condition: &str) -> bool {
+    fn holds(&self, condition: &str) -> bool {
         RaftProduction::condition(&self.0, &words(condition)).expect(condition)
     }
 
@@ -59,18 +59,18 @@ fn words(text: &str) -> Vec<&str> {
 }
 
 #[test]
-fn somebody_always_votes() {
+fn there_is_always_a_voter() {
     assert_eq!(
         Members::first(3, &Config { learners: 8, spares: 1, ..RaftProduction::defaults().config }).to_string(),
         "n1 + n2"
     );
     let mut run = Run::new(|config| config.spares = 8);
     run.order("remove n1", 100);
-    assert!(run.is("members n1 are n1"));
+    assert!(run.holds("members n1 are n1"));
 }
 
 #[test]
-fn malformed_orders_are_none() {
+fn malformed_operator_commands_are_rejected() {
     for text in ["voters", "add", "add n6", "add c1", "remove n1 n2", "finish n1"] {
         assert!(RaftProduction::order(&words(text), Names::plain(5)).is_none(), "{text}");
     }
@@ -80,14 +80,14 @@ fn malformed_orders_are_none() {
 fn a_transfer_that_fails_ends_and_leaves_no_lease() {
     let mut run = Run::new(|config| config.reads = Reads::Lease);
     run.edit(&Edit::Crash(N2, DiskFate::Kept), 0);
-    assert!(run.is("leased n1"));
+    assert!(run.holds("leased n1"));
     run.order("transfer n2", 310);
-    run.ask("write x 1", N1, 45);
-    assert!(run.is("committed 2") && !run.is("leased n1"));
+    run.invoke("write x 1", N1, 45);
+    assert!(run.holds("committed 2") && !run.holds("leased n1"));
 }
 
 #[test]
-fn a_restart_does_not_take_a_lease_back() {
+fn a_restart_does_not_revoke_a_lease() {
     let mut run = Run::new(|config| config.reads = Reads::Lease);
     for id in [N2, N3] {
         run.edit(&Edit::Cut(N1, id), 0);
@@ -95,25 +95,25 @@ fn a_restart_does_not_take_a_lease_back() {
         run.edit(&Edit::Restart(id), 0);
     }
     run.edit(&Edit::Rearm(N2, 0), 50);
-    assert!(run.is("leased n1") && !run.is("term 2"));
+    assert!(run.holds("leased n1") && !run.holds("term 2"));
 }
 
 /// Of two voters, only the one being removed has the entry that removes it (§4.2.2).
 #[test]
-fn a_removed_server_stands_while_it_is_needed() {
+fn a_removed_server_campaigns_while_it_is_needed() {
     let mut run = Run::new(|config| config.spares = 2);
     run.edit(&Edit::Cut(N1, N2), 0);
     run.order("remove n1", 1_000);
-    assert!(!run.is("leader"));
+    assert!(!run.holds("leader"));
     run.edit(&Edit::Heal, 2_000);
-    assert!(run.is("leader n2") && run.is("members n2 are n2 + n3"));
+    assert!(run.holds("leader n2") && run.holds("members n2 are n2 + n3"));
 }
 
 #[test]
 fn a_server_outside_sends_clients_to_the_cluster() {
     let mut run = Run::new(|_| {});
-    run.ask("write x 1", ProcessId(4), 90);
-    assert!(run.is("committed 2"));
+    run.invoke("write x 1", ProcessId(4), 90);
+    assert!(run.holds("committed 2"));
 }
 
 #[test]
@@ -124,19 +124,19 @@ fn every_button_has_an_effect() {
     for (_, statement) in offers {
         let mut run = Run::new(|_| {});
         run.order(statement, 200);
-        assert!(run.is("committed 2"), "{statement}");
+        assert!(run.holds("committed 2"), "{statement}");
     }
 }
 
 #[test]
-fn answers_count_both_majorities_of_a_joint_configuration() {
+fn explanations_count_both_majorities_of_a_joint_configuration() {
     let mut run = Run::new(|config| config.changes = Changes::Manual);
     run.order("voters n1 n4", 100);
     assert_eq!(run.why(Subject::Node(N1)), ["changing", "change", "waits"]);
     assert_eq!(run.why(Subject::Node(N2)), ["not_leader", "follower", "follows", "loyal"]);
     assert_eq!(run.why(Subject::Node(ProcessId(4))), ["not_leader", "no_voter", "configuration"]);
     run.edit(&Edit::Crash(ProcessId(3), DiskFate::Kept), 0);
-    run.ask("read x", N1, 50);
+    run.invoke("read x", N1, 50);
     assert_eq!(run.why(Subject::Operation(C1)), ["no_answer", "read", "asked", "tally", "tally", "down"]);
     run.order("finish", 30);
     assert_eq!(run.why(Subject::Entry(N2, 3)), ["open", "commit", "commit", "tally", "down"]);

@@ -2,7 +2,7 @@
 
 use super::message::Message;
 use super::node::{Node, Role};
-use super::properties::Deed;
+use super::properties::MonitorEvent;
 use super::{Mutant, RaftProduction, Timer};
 use consistory_kernel::{Cx, Fact, MarkKind, ProcessId};
 
@@ -10,7 +10,7 @@ impl Node {
     /// Starts a transfer. The leader stops appending entries, so that the target can catch up.
     pub(super) fn begin_transfer(&mut self, cx: &mut Cx<'_, RaftProduction>, to: ProcessId) {
         let (others, facts) = (self.members().voters.without(cx.me()), [("to", Fact::Process(to))]);
-        let Role::Leader(office) = &mut self.role else { return };
+        let Role::Leader(state) = &mut self.role else { return };
         if !others.contains(to) {
             return cx.note("raft-production.handover.refused", &facts);
         }
@@ -18,27 +18,27 @@ impl Node {
             cx.mark(MarkKind::Milestone, "raft-production.handover.resigns", &[]);
             return self.become_follower(cx);
         }
-        office.successor = Some(to);
+        state.transferee = Some(to);
         cx.note("raft-production.handover.begins", &facts);
         cx.wake_in(Timer::Transfer, cx.config().election_timeout.1);
-        self.maybe_hand_over(cx, to);
+        self.maybe_send_timeout_now(cx, to);
     }
 
     /// Sends `TimeoutNow` to `to` if it is the transfer target and has the whole log.
-    pub(super) fn maybe_hand_over(&mut self, cx: &mut Cx<'_, RaftProduction>, to: ProcessId) {
-        let Role::Leader(office) = &mut self.role else { return };
-        let is_ready = office.progress[to.index()].matched == self.durable.log.last_index();
-        if office.successor == Some(to) && (is_ready || cx.is_off(Mutant::TransferAtOnce)) {
-            office.waived |= !cx.is_off(Mutant::KeepLease);
-            self.deeds.0.push(Deed::HandsOver(to));
+    pub(super) fn maybe_send_timeout_now(&mut self, cx: &mut Cx<'_, RaftProduction>, to: ProcessId) {
+        let Role::Leader(state) = &mut self.role else { return };
+        let is_ready = state.progress[to.index()].matched == self.durable.log.last_index();
+        if state.transferee == Some(to) && (is_ready || cx.is_off(Mutant::TransferAtOnce)) {
+            state.lease_revoked |= !cx.is_off(Mutant::KeepLease);
+            self.events.0.push(MonitorEvent::TimeoutNowSent(to));
             cx.note("raft-production.handover.now", &[("to", Fact::Process(to))]);
             cx.send(to, Message::TimeoutNow(self.term()));
         }
     }
 
     pub(super) fn abandon_transfer(&mut self, cx: &mut Cx<'_, RaftProduction>) {
-        if let Role::Leader(office) = &mut self.role
-            && let Some(to) = office.successor.take()
+        if let Role::Leader(state) = &mut self.role
+            && let Some(to) = state.transferee.take()
         {
             cx.note("raft-production.handover.abandoned", &[("to", Fact::Process(to))]);
         }

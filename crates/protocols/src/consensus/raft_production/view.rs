@@ -1,9 +1,9 @@
 //! Rendering: cards, messages, logs, and each server's view of the membership.
 
-use super::disk::{Content, Durable};
-use super::members::{Members, spelled};
+use super::members::{Members, format_nodes};
 use super::message::{Campaign, Message};
 use super::node::{Node, Role};
+use super::storage::{Content, Durable};
 use super::{RaftProduction, Timer, why};
 use crate::api::message_style::{Looks, MessageLook};
 use crate::api::metadata::messages;
@@ -47,9 +47,9 @@ impl Picture for RaftProduction {
             Role::Follower if members.voting().contains(id) => ("raft.role.follower", Emphasis::Plain),
             Role::Follower if members.learners.contains(id) => ("raft-production.role.learner", Emphasis::Plain),
             Role::Follower => ("raft-production.role.outside", Emphasis::Plain),
-            Role::Candidate { .. } if node.is_trying() => ("raft-production.role.trying", Emphasis::Tentative),
+            Role::Candidate { .. } if node.is_pre_candidate() => ("raft-production.role.trying", Emphasis::Tentative),
             Role::Candidate { .. } => ("raft.role.candidate", Emphasis::Tentative),
-            Role::Leader(office) if office.successor.is_some() => ("raft-production.role.handing", Emphasis::Strong),
+            Role::Leader(state) if state.transferee.is_some() => ("raft-production.role.handing", Emphasis::Strong),
             Role::Leader(_) if node.holds_lease(world.config(), clock(world, id)) => {
                 ("raft-production.role.leased", Emphasis::Strong)
             }
@@ -59,16 +59,16 @@ impl Picture for RaftProduction {
         Card {
             tone: if members.all().contains(id) { Tone::epoch(u64::from(node.term())) } else { Tone::Muted },
             badge: TERM.of(u64::from(node.term())),
-            timer: timer.filter(|_| node.may_stand(id)).map(|armed| arc(timer_key(armed.timer), armed)),
+            timer: timer.filter(|_| node.may_campaign(id)).map(|armed| arc(timer_key(armed.timer), armed)),
             dots: dots(node),
-            strip: Some(drawn(&node.durable, node.commit).strip()),
+            strip: Some(log_cells(&node.durable, node.commit).strip()),
             fields: store_fields(&node.store),
             ..plain_card(world, id, role, emphasis)
         }
     }
 
     fn stored(disk: &Durable) -> Option<Strip> {
-        Some(drawn(disk, 0).strip())
+        Some(log_cells(disk, 0).strip())
     }
 
     fn glyph(message: &Message) -> Glyph {
@@ -106,12 +106,12 @@ impl Picture for RaftProduction {
                     field("raft.field.previous", position(append.previous.index, append.previous.term)),
                     field("raft.field.entries", format!("{}: {listed}", append.previous.index + 1)),
                     field("raft.field.leader_commit", append.commit),
-                    field("raft-production.field.round", append.beat.round),
+                    field("raft-production.field.round", append.context.round),
                 ]
             }
-            Message::Appended(_, outcome, beat) => {
+            Message::Appended(_, outcome, context) => {
                 let mut fields = outcome_fields(term, outcome);
-                fields.push(field("raft-production.field.round", beat.round));
+                fields.push(field("raft-production.field.round", context.round));
                 fields
             }
             Message::TimeoutNow(_) => vec![term],
@@ -129,10 +129,10 @@ impl Picture for RaftProduction {
             field("raft.field.commit", node.commit),
             field("raft-production.field.members", node.members().to_string()),
         ];
-        if let Some(office) = node.office() {
-            fields.push(field("raft-production.field.heard", spelled(office.heard.with(id))));
-            fields.push(field("raft-production.field.round", office.round));
-            fields.push(field("raft-production.field.successor", name(office.successor)));
+        if let Some(state) = node.leader_state() {
+            fields.push(field("raft-production.field.heard", format_nodes(state.heard.with(id))));
+            fields.push(field("raft-production.field.round", state.round));
+            fields.push(field("raft-production.field.successor", name(state.transferee)));
         }
         fields.extend(timer_fields(world, id, "raft.at_time", timer_key));
         fields
@@ -147,26 +147,26 @@ impl Picture for RaftProduction {
             ["raft-production.says.voters", "raft-production.says.outgoing", "raft-production.says.learners"];
         let row = |id| {
             let members = world.node(id).map(Node::members).unwrap_or_default();
-            let committed = world.node(id).and_then(Node::open_change).is_none();
-            let strip = |(key, these): (&'static str, NodeSet)| {
+            let committed = world.node(id).and_then(Node::uncommitted_change).is_none();
+            let strip = |(key, set): (&'static str, NodeSet)| {
                 let cell = |id| Cell { committed, ..Cell::new(names_of(world).name(id), tone_of(id), Text::key(key)) };
-                Strip::set(key, these.to_vec().into_iter().map(cell))
+                Strip::set(key, set.to_vec().into_iter().map(cell))
             };
             COLUMNS.into_iter().zip([members.voters, members.outgoing, members.learners]).map(strip).collect()
         };
         let mut board =
             replica_table::table("raft-production.says.board", world.node_count(), COLUMNS.map(Text::key).into(), &row);
-        board.exhibits.extend(leader(world).map(|(id, node)| offers(world, id, node.members())));
+        board.exhibits.extend(leader(world).map(|(id, node)| operator_actions(world, id, node.members())));
         Some(board)
     }
 
     fn matrix(world: &World<Self>) -> Option<Matrix> {
         let row = |id: ProcessId| {
-            let log = world.node(id).map(|node| drawn(&node.durable, node.commit));
+            let log = world.node(id).map(|node| log_cells(&node.durable, node.commit));
             let leader = leader(world).filter(|(leader, node)| node.members().all().without(*leader).contains(id));
-            let known = leader.and_then(|(_, node)| node.office()).map(|office| office.progress[id.index()]);
-            let extra = [or_dash(known.map(|known| known.next)), or_dash(known.map(|known| known.matched))];
-            (log.or_else(|| world.disk(id).map(|disk| drawn(disk, 0))), extra)
+            let replica = leader.and_then(|(_, node)| node.leader_state()).map(|state| state.progress[id.index()]);
+            let extra = [or_dash(replica.map(|replica| replica.next)), or_dash(replica.map(|replica| replica.matched))];
+            (log.or_else(|| world.disk(id).map(|disk| log_cells(disk, 0))), extra)
         };
         let lengths = nodes(world).filter_map(|id| world.disk(id)).map(|disk| disk.log.last_index());
         Some(log_view::matrix(world, lengths, ["raft.next_index", "raft.match_index"], row))
@@ -174,8 +174,8 @@ impl Picture for RaftProduction {
 }
 
 /// Returns the buttons for the operator commands that this leader can carry out.
-fn offers(world: &World<RaftProduction>, leader: ProcessId, members: Members) -> Exhibit {
-    let one = |these: NodeSet| these.nodes().last().map(NodeSet::of).unwrap_or_default();
+fn operator_actions(world: &World<RaftProduction>, leader: ProcessId, members: Members) -> Exhibit {
+    let one = |set: NodeSet| set.nodes().last().map(NodeSet::of).unwrap_or_default();
     let (follower, others) = (one(members.voters.without(leader)), nodes(world).collect::<NodeSet>() - members.voters);
     let possible = [
         ("raft-production.says.transfer", "transfer", follower),
@@ -187,7 +187,7 @@ fn offers(world: &World<RaftProduction>, leader: ProcessId, members: Members) ->
         ("raft-production.says.replace", "voters", if others.is_empty() { others } else { others.with(leader) }),
     ];
     let possible = possible.into_iter().filter(|(_, _, named)| !named.is_empty());
-    let offers = possible.map(|(key, keyword, named)| (key, format!("{keyword} {}", spelled(named))));
+    let offers = possible.map(|(key, keyword, named)| (key, format!("{keyword} {}", format_nodes(named))));
     Exhibit::Offers(
         offers.chain(members.is_joint().then(|| ("raft-production.says.finish", "finish".to_owned()))).collect(),
     )
@@ -196,8 +196,7 @@ fn offers(world: &World<RaftProduction>, leader: ProcessId, members: Members) ->
 /// Returns a candidate's vote count among the new voters or, once it has their majority, among the old ones.
 fn dots(node: &Node) -> Option<Dots> {
     let Role::Candidate { votes, .. } = node.role else { return None };
-    let among =
-        |these: NodeSet| Dots { have: (votes & these).count(), quorum: these.count() / 2 + 1, total: these.count() };
+    let among = |set: NodeSet| Dots { have: (votes & set).count(), quorum: set.count() / 2 + 1, total: set.count() };
     let new = among(node.members().voters);
     Some(if new.have < new.quorum { new } else { among(node.members().outgoing) })
 }
@@ -217,7 +216,7 @@ fn last_field(last: Position) -> Field {
 }
 
 /// Returns the cells of a log with the given commit index. Configurations are labelled `C`, joint ones `J`.
-fn drawn(disk: &Durable, commit: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
+fn log_cells(disk: &Durable, commit: u32) -> DrawnLog<impl Fn(u32) -> Cell> {
     let cell = move |index: u32| {
         let term = disk.log.term(index).unwrap_or(0);
         let (label, title) = match disk.log.entry(index).map(|entry| entry.command) {

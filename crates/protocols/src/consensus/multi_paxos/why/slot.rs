@@ -1,19 +1,19 @@
 //! Explains whether a log slot is chosen and applied.
 
-use super::seen::{CHOOSING, LEARNING, SEQUENCES, accepts, has_promised, in_words, knows_up_to, log_of};
+use super::queries::{CHOOSING, LEARNING, SEQUENCES, accepts, ballot_arg, chosen_prefix, has_promised, log_of};
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::{leaderless, quorum, sized, tally};
 use crate::blocks::why::{about, alive, answer, names, nodes, number, obstacle, obstacles};
 use crate::consensus::multi_paxos::MultiPaxos;
 use crate::consensus::multi_paxos::log::{Log, Proposal};
-use crate::consensus::multi_paxos::node::{Leading, Node};
+use crate::consensus::multi_paxos::node::{LeaderState, Node};
 use consistory_kernel::{ProcessId, World};
 use consistory_scene::{Arg, Text, Why};
 use core::iter::once;
 
 /// A slot with an accepted proposal in one node's log.
 #[derive(Clone, Copy)]
-pub(super) struct Held<'a> {
+pub(super) struct SlotView<'a> {
     world: &'a World<MultiPaxos>,
     pub(super) at: ProcessId,
     pub(super) slot: u32,
@@ -21,21 +21,21 @@ pub(super) struct Held<'a> {
     is_chosen: bool,
 }
 
-impl<'a> Held<'a> {
+impl<'a> SlotView<'a> {
     pub(super) fn find(world: &'a World<MultiPaxos>, at: ProcessId, slot: u32) -> Option<Self> {
         let log = log_of(world, at)?;
         Some(Self { world, at, slot, proposal: log.proposal(slot)?, is_chosen: log.is_chosen(slot) })
     }
 
     pub(super) fn text(&self, key: &'static str) -> Text {
-        about(key, self.at).with("slot", number(self.slot)).with("ballot", in_words(self.proposal.ballot))
+        about(key, self.at).with("slot", number(self.slot)).with("ballot", ballot_arg(self.proposal.ballot))
     }
 
     /// Describes the nodes that have the same value in this slot.
-    fn copies(&self) -> Text {
+    fn replicas(&self) -> Text {
         let has_it = |id: &ProcessId| {
-            let held = log_of(self.world, *id).and_then(|log| log.proposal(self.slot));
-            held.is_some_and(|held| held.command == self.proposal.command)
+            let entry = log_of(self.world, *id).and_then(|log| log.proposal(self.slot));
+            entry.is_some_and(|entry| entry.command == self.proposal.command)
         };
         let holders: Vec<ProcessId> = nodes(self.world).filter(has_it).collect();
         let text = tally(self.world, "multi-paxos.why.copies", holders.len()).with("slot", number(self.slot));
@@ -44,17 +44,17 @@ impl<'a> Held<'a> {
 }
 
 /// Explains whether a slot is chosen, and whether its node has applied it.
-pub(super) fn answers(world: &World<MultiPaxos>, id: ProcessId, slot: u32) -> Vec<Why> {
+pub(super) fn explain(world: &World<MultiPaxos>, id: ProcessId, slot: u32) -> Vec<Why> {
     let Some(log) = log_of(world, id).filter(|_| slot > 0) else { return Vec::new() };
-    let first = match Held::find(world, id, slot) {
-        Some(held) => choice(&held),
-        None => hole(world, id, slot, log),
+    let first = match SlotView::find(world, id, slot) {
+        Some(entry) => explain_choice(&entry),
+        None => explain_hole(world, id, slot, log),
     };
-    once(first).chain(world.node(id).map(|node| application(id, slot, node))).collect()
+    once(first).chain(world.node(id).map(|node| explain_application(id, slot, node))).collect()
 }
 
 /// Explains why a node has no proposal in a slot.
-fn hole(world: &World<MultiPaxos>, id: ProcessId, slot: u32, log: &Log) -> Why {
+fn explain_hole(world: &World<MultiPaxos>, id: ProcessId, slot: u32, log: &Log) -> Why {
     let has_something = |peer: &ProcessId| log_of(world, *peer).is_some_and(|log| log.proposal(slot).is_some());
     let holders: Vec<ProcessId> = nodes(world).filter(has_something).collect();
     let at = about("multi-paxos.why.accepted_by", id).with("slot", number(slot)).with("nodes", names(world, &holders));
@@ -76,14 +76,14 @@ fn hole(world: &World<MultiPaxos>, id: ProcessId, slot: u32, log: &Log) -> Why {
 
 /// Describes the leader's next free slot, if it has not reached `slot` yet.
 fn next_slot(leader: ProcessId, node: &Node, slot: u32) -> Option<Text> {
-    let next = node.leading()?.next;
+    let next = node.leader_state()?.next;
     (slot >= next).then(|| about("multi-paxos.why.next_slot", leader).with("next", number(next)))
 }
 
-fn application(id: ProcessId, slot: u32, node: &Node) -> Why {
+fn explain_application(id: ProcessId, slot: u32, node: &Node) -> Why {
     let is_applied = slot <= node.applied;
     let key = if is_applied { "multi-paxos.why.applied" } else { "multi-paxos.why.not_applied" };
-    let mut facts = vec![knows_up_to(id, &node.log)];
+    let mut facts = vec![chosen_prefix(id, &node.log)];
     let first = node.applied + 1;
     if !is_applied && first < slot {
         let key = match node.log.proposal(first) {
@@ -97,60 +97,60 @@ fn application(id: ProcessId, slot: u32, node: &Node) -> Why {
 }
 
 /// Explains whether a slot is chosen, and whether its own node or only another one knows that.
-pub(super) fn choice(held: &Held<'_>) -> Why {
-    if held.is_chosen {
-        let rule = sized(held.world, "multi-paxos.why.rule.chosen");
-        return answer(held.text("multi-paxos.why.chosen"), rule, CHOOSING, vec![held.copies()]);
+pub(super) fn explain_choice(entry: &SlotView<'_>) -> Why {
+    if entry.is_chosen {
+        let rule = sized(entry.world, "multi-paxos.why.rule.chosen");
+        return answer(entry.text("multi-paxos.why.chosen"), rule, CHOOSING, vec![entry.replicas()]);
     }
-    match alive(held.world).find(|(_, node)| node.log.is_chosen(held.slot)) {
-        Some((other, node)) => unheard(held, other, node),
-        None => open(held),
+    match alive(entry.world).find(|(_, node)| node.log.is_chosen(entry.slot)) {
+        Some((other, node)) => explain_unannounced(entry, other, node),
+        None => explain_unchosen(entry),
     }
 }
 
 /// Explains a slot that only another node knows to be chosen.
-fn unheard(held: &Held<'_>, other: ProcessId, informed: &Node) -> Why {
-    let world = held.world;
-    let chosen = informed.log.proposal(held.slot);
-    let is_same = chosen.is_some_and(|chosen| chosen.command == held.proposal.command);
+fn explain_unannounced(entry: &SlotView<'_>, other: ProcessId, informed: &Node) -> Why {
+    let world = entry.world;
+    let chosen = informed.log.proposal(entry.slot);
+    let is_same = chosen.is_some_and(|chosen| chosen.command == entry.proposal.command);
     let key = if is_same { "multi-paxos.why.chosen_unheard" } else { "multi-paxos.why.superseded" };
-    let mut facts = vec![about("multi-paxos.why.knows_chosen", other).with("slot", number(held.slot))];
-    facts.extend(log_of(world, held.at).map(|log| knows_up_to(held.at, log)));
+    let mut facts = vec![about("multi-paxos.why.knows_chosen", other).with("slot", number(entry.slot))];
+    facts.extend(log_of(world, entry.at).map(|log| chosen_prefix(entry.at, log)));
     match replicated_log::leader(world) {
         None => facts.extend(leaderless(world)),
-        Some((leader, node)) if leader == held.at => facts.extend(missing(held, leader, node)),
+        Some((leader, node)) if leader == entry.at => facts.extend(missing_acks(entry, leader, node)),
         Some((leader, node)) => {
-            if held.proposal.ballot != node.promised {
-                let text = held.text("multi-paxos.why.older_ballot").with("leader", Arg::Process(leader));
-                facts.push(text.with("current", in_words(node.promised)));
+            if entry.proposal.ballot != node.promised {
+                let text = entry.text("multi-paxos.why.older_ballot").with("leader", Arg::Process(leader));
+                facts.push(text.with("current", ballot_arg(node.promised)));
             }
-            facts.extend(obstacles(world, leader, &[held.at]));
+            facts.extend(obstacles(world, leader, &[entry.at]));
         }
     }
-    answer(held.text(key), Text::key("multi-paxos.why.rule.learn"), LEARNING, facts)
+    answer(entry.text(key), Text::key("multi-paxos.why.rule.learn"), LEARNING, facts)
 }
 
 /// Explains a slot that no node knows to be chosen.
-fn open(held: &Held<'_>) -> Why {
-    let mut facts = vec![held.copies()];
-    match replicated_log::leader(held.world) {
-        None => facts.extend(leaderless(held.world)),
-        Some((leader, node)) => facts.extend(missing(held, leader, node)),
+fn explain_unchosen(entry: &SlotView<'_>) -> Why {
+    let mut facts = vec![entry.replicas()];
+    match replicated_log::leader(entry.world) {
+        None => facts.extend(leaderless(entry.world)),
+        Some((leader, node)) => facts.extend(missing_acks(entry, leader, node)),
     }
-    let rule = sized(held.world, "multi-paxos.why.rule.chosen");
-    answer(held.text("multi-paxos.why.unchosen"), rule, CHOOSING, facts)
+    let rule = sized(entry.world, "multi-paxos.why.rule.chosen");
+    answer(entry.text("multi-paxos.why.unchosen"), rule, CHOOSING, facts)
 }
 
 /// Describes what a leader needs to get a slot chosen: which nodes have accepted, and why the others have not.
-fn missing(held: &Held<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
-    let world = held.world;
-    let Some(accepted) = node.leading().and_then(|leading: &Leading| leading.flight.get(&held.slot)) else {
-        let text = about("multi-paxos.why.not_proposed", leader).with("slot", number(held.slot));
-        return vec![text.with("ballot", in_words(node.promised))];
+fn missing_acks(entry: &SlotView<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
+    let world = entry.world;
+    let Some(accepted) = node.leader_state().and_then(|state: &LeaderState| state.flight.get(&entry.slot)) else {
+        let text = about("multi-paxos.why.not_proposed", leader).with("slot", number(entry.slot));
+        return vec![text.with("ballot", ballot_arg(node.promised))];
     };
     let known = tally(world, "multi-paxos.why.accepted", usize::from(accepted.count()));
-    let known = known.with("leader", Arg::Process(leader)).with("slot", number(held.slot));
-    let mut facts = vec![known.with("ballot", in_words(node.promised))];
+    let known = known.with("leader", Arg::Process(leader)).with("slot", number(entry.slot));
+    let mut facts = vec![known.with("ballot", ballot_arg(node.promised))];
     let behind: Vec<ProcessId> = nodes(world).filter(|id| !accepted.contains(*id)).collect();
     // The leader itself may be paused.
     facts.extend(obstacles(world, leader, &[leader]));
@@ -164,7 +164,7 @@ fn missing(held: &Held<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
     let due = behind.iter().copied().filter(|id| accepts(world, leader, node.promised, *id));
     let due: Vec<ProcessId> = due.collect();
     if !due.is_empty() && usize::from(accepted.count()) < quorum(world) {
-        let text = about("multi-paxos.why.unanswered", leader).with("slot", number(held.slot));
+        let text = about("multi-paxos.why.unanswered", leader).with("slot", number(entry.slot));
         facts.push(text.with("nodes", names(world, &due)));
     }
     facts

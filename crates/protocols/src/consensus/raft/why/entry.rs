@@ -1,6 +1,6 @@
 //! Explains whether a log entry is committed and applied.
 
-use super::seen::{at_position, commit_index, log_of};
+use super::queries::{at_position, commit_index, log_of};
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::{leaderless, quorum, tally};
 use crate::blocks::why::{about, alive, answer, is_off, names, nodes, number, obstacle, obstacles};
@@ -14,7 +14,7 @@ use core::iter::once;
 
 /// An entry in one server's log.
 #[derive(Clone, Copy)]
-pub(super) struct Stored<'a> {
+pub(super) struct EntryView<'a> {
     world: &'a World<Raft>,
     pub(super) at: ProcessId,
     pub(super) index: u32,
@@ -22,7 +22,7 @@ pub(super) struct Stored<'a> {
     chain: u64,
 }
 
-impl<'a> Stored<'a> {
+impl<'a> EntryView<'a> {
     pub(super) fn find(world: &'a World<Raft>, at: ProcessId, index: u32) -> Option<Self> {
         let log = log_of(world, at)?;
         Some(Self { world, at, index, term: log.entry(index)?.term, chain: log.chain(index) })
@@ -41,7 +41,7 @@ impl<'a> Stored<'a> {
         about(key, self.at).with("index", number(self.index)).with("term", number(self.term))
     }
 
-    fn copies(&self, key: &'static str) -> Text {
+    fn replicas(&self, key: &'static str) -> Text {
         let holders = self.holders();
         let text = tally(self.world, key, holders.len()).with("nodes", names(self.world, &holders));
         text.with("index", number(self.index)).with("term", number(self.term))
@@ -49,13 +49,15 @@ impl<'a> Stored<'a> {
 }
 
 /// Explains whether an entry is committed, and whether its server has applied it.
-pub(super) fn answers(world: &World<Raft>, id: ProcessId, index: u32) -> Vec<Why> {
+pub(super) fn explain(world: &World<Raft>, id: ProcessId, index: u32) -> Vec<Why> {
     let Some(log) = log_of(world, id).filter(|_| index > 0) else { return Vec::new() };
-    let Some(entry) = Stored::find(world, id, index) else { return vec![absent(world, id, index, log.last())] };
-    once(commitment(&entry)).chain(world.node(id).map(|node| application(&entry, node))).collect()
+    let Some(entry) = EntryView::find(world, id, index) else {
+        return vec![explain_absent(world, id, index, log.last())];
+    };
+    once(explain_commitment(&entry)).chain(world.node(id).map(|node| explain_application(&entry, node))).collect()
 }
 
-fn absent(world: &World<Raft>, id: ProcessId, index: u32, last: Position) -> Why {
+fn explain_absent(world: &World<Raft>, id: ProcessId, index: u32, last: Position) -> Why {
     let mut facts = vec![at_position("raft.why.log_ends", id, last)];
     match replicated_log::leader(world) {
         None => facts.extend(leaderless(world)),
@@ -69,7 +71,7 @@ fn absent(world: &World<Raft>, id: ProcessId, index: u32, last: Position) -> Why
     answer(claim, Text::key("raft.why.rule.append"), "§5.3", facts)
 }
 
-fn application(entry: &Stored<'_>, node: &Node) -> Why {
+fn explain_application(entry: &EntryView<'_>, node: &Node) -> Why {
     let claim = if entry.index <= node.applied { "raft.why.applied" } else { "raft.why.not_applied" };
     let indices = entry.text("raft.why.indices").with("applied", number(node.applied));
     let facts = vec![indices.with("commit", number(node.commit))];
@@ -77,33 +79,33 @@ fn application(entry: &Stored<'_>, node: &Node) -> Why {
 }
 
 /// Explains whether an entry is committed, and whether its own server or only another one knows that.
-pub(super) fn commitment(entry: &Stored<'_>) -> Why {
+pub(super) fn explain_commitment(entry: &EntryView<'_>) -> Why {
     let world = entry.world;
     if let Some(node) = world.node(entry.at).filter(|node| node.commit >= entry.index) {
-        let facts = vec![entry.copies("raft.why.copies"), commit_index(entry.at, node)];
+        let facts = vec![entry.replicas("raft.why.copies"), commit_index(entry.at, node)];
         return answer(entry.text("raft.why.committed"), Text::key("raft.why.rule.commit"), "§5.3", facts);
     }
     let knows = |node: &Node| node.commit >= entry.index && entry.is_in(&node.durable.log);
     match alive(world).find(|(_, node)| knows(node)) {
-        Some((other, node)) => unheard(entry, commit_index(other, node)),
-        None => uncommitted(entry),
+        Some((other, node)) => explain_unannounced(entry, commit_index(other, node)),
+        None => explain_uncommitted(entry),
     }
 }
 
-fn unheard(entry: &Stored<'_>, informed: Text) -> Why {
+fn explain_unannounced(entry: &EntryView<'_>, informed: Text) -> Why {
     let world = entry.world;
     let mut facts = vec![informed];
     facts.extend(world.node(entry.at).map(|node| commit_index(entry.at, node)));
     match replicated_log::leader(world) {
         None => facts.extend(leaderless(world)),
-        Some((leader, node)) if leader == entry.at => facts.extend(missing(entry, leader, node)),
+        Some((leader, node)) if leader == entry.at => facts.extend(missing_acks(entry, leader, node)),
         Some((leader, _)) => facts.extend(obstacles(world, leader, &[entry.at])),
     }
     answer(entry.text("raft.why.commit_unheard"), Text::key("raft.why.rule.commit_index"), "§5.3", facts)
 }
 
-fn uncommitted(entry: &Stored<'_>) -> Why {
-    let mut facts = vec![entry.copies("raft.why.copies")];
+fn explain_uncommitted(entry: &EntryView<'_>) -> Why {
+    let mut facts = vec![entry.replicas("raft.why.copies")];
     let claim = entry.text("raft.why.uncommitted");
     let Some((leader, node)) = replicated_log::leader(entry.world) else {
         facts.extend(leaderless(entry.world));
@@ -115,7 +117,7 @@ fn uncommitted(entry: &Stored<'_>) -> Why {
         } else {
             ("raft.why.rule.commit", "§5.3")
         };
-        facts.extend(missing(entry, leader, node));
+        facts.extend(missing_acks(entry, leader, node));
         return answer(claim, Text::key(rule), source, facts);
     }
     let log = &node.durable.log;
@@ -130,16 +132,16 @@ fn uncommitted(entry: &Stored<'_>) -> Why {
 
 /// Describes what a leader needs to commit an entry: acknowledgements of it or, if it is from an earlier term, of the
 /// first entry of the current term.
-fn missing(entry: &Stored<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
+fn missing_acks(entry: &EntryView<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
     let (world, log) = (entry.world, &node.durable.log);
     let mut facts = Vec::new();
     let mut decisive = *entry;
     if is_of_old_term(entry, node) {
         let text = entry.text("raft.why.old_term").with("leader", Arg::Process(leader));
         facts.push(text.with("current", number(node.term())));
-        let first = Stored::find(world, leader, log.first_of_term_at(log.last_index()));
+        let first = EntryView::find(world, leader, log.first_of_term_at(log.last_index()));
         let Some(first) = first.filter(|first| first.term == node.term()) else { return facts };
-        facts.push(first.copies("raft.why.own_entry"));
+        facts.push(first.replicas("raft.why.own_entry"));
         decisive = first;
     }
     let Role::Leader { progress } = &node.role else { return facts };
@@ -162,6 +164,6 @@ fn missing(entry: &Stored<'_>, leader: ProcessId, node: &Node) -> Vec<Text> {
 }
 
 /// Returns whether the entry is from an earlier term, so that the leader may not commit it by counting replicas.
-fn is_of_old_term(entry: &Stored<'_>, leader: &Node) -> bool {
+fn is_of_old_term(entry: &EntryView<'_>, leader: &Node) -> bool {
     entry.term < leader.term() && !is_off(entry.world, Mutant::CountOldTerms)
 }

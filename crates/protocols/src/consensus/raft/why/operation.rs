@@ -1,7 +1,7 @@
 //! Explains why a client has no response yet.
 
-use super::entry::{Stored, commitment};
-use super::seen::log_of;
+use super::entry::{EntryView, explain_commitment};
+use super::queries::log_of;
 use crate::blocks::replicated_log;
 use crate::blocks::replicated_log::leaderless;
 use crate::blocks::why::{about, answer, nodes, obstacles, waiting};
@@ -11,12 +11,12 @@ use consistory_scene::{Arg, Text, Why};
 use core::iter::once;
 
 /// Explains why a client has no response. Returns nothing if it is not waiting for one.
-pub(super) fn answers(world: &World<Raft>, client: ProcessId) -> Vec<Why> {
+pub(super) fn explain(world: &World<Raft>, client: ProcessId) -> Vec<Why> {
     let Some(waiting) = waiting(world, client) else { return Vec::new() };
     let (state, since, mut facts) = (waiting.state, waiting.since, waiting.facts.clone());
-    facts.extend(unserved(world, client, state.target));
-    let entry = placed(world, client, state.target, state.serial);
-    let is_done = |entry: &Stored<'_>| world.node(entry.at).is_some_and(|node| node.applied >= entry.index);
+    facts.extend(service_obstacles(world, client, state.target));
+    let entry = locate(world, client, state.target, state.serial);
+    let is_done = |entry: &EntryView<'_>| world.node(entry.at).is_some_and(|node| node.applied >= entry.index);
     match entry {
         Some(entry) if is_done(&entry) => facts.push(entry.text("raft.why.done")),
         Some(entry) => facts.push(entry.text("raft.why.holds")),
@@ -25,14 +25,14 @@ pub(super) fn answers(world: &World<Raft>, client: ProcessId) -> Vec<Why> {
     }
     facts.push(waiting.patience("raft.why.patience"));
     let first = Why { since, ..answer(waiting.claim, Text::key("raft.why.rule.answer"), "§8", facts) };
-    once(first).chain(entry.filter(|entry| !is_done(entry)).map(|entry| commitment(&entry))).collect()
+    once(first).chain(entry.filter(|entry| !is_done(entry)).map(|entry| explain_commitment(&entry))).collect()
 }
 
 /// Describes what prevents `target` from serving the client.
-fn unserved(world: &World<Raft>, client: ProcessId, target: ProcessId) -> Vec<Text> {
-    let stops = obstacles(world, client, &[target]);
-    let idle = world.node(target).filter(|node| stops.is_empty() && !node.is_leader());
-    let Some(node) = idle else { return stops };
+fn service_obstacles(world: &World<Raft>, client: ProcessId, target: ProcessId) -> Vec<Text> {
+    let blockers = obstacles(world, client, &[target]);
+    let idle = world.node(target).filter(|node| blockers.is_empty() && !node.is_leader());
+    let Some(node) = idle else { return blockers };
     let text = match node.leader {
         Some(leader) => about("raft.why.redirects", target).with("leader", Arg::Process(leader)),
         None => about("raft.why.redirects.nowhere", target),
@@ -41,12 +41,12 @@ fn unserved(world: &World<Raft>, client: ProcessId, target: ProcessId) -> Vec<Te
 }
 
 /// Finds the entry of an operation: in the leader's log, else in that of the client's target, else in any log.
-fn placed(world: &World<Raft>, client: ProcessId, target: ProcessId, serial: u32) -> Option<Stored<'_>> {
+fn locate(world: &World<Raft>, client: ProcessId, target: ProcessId, serial: u32) -> Option<EntryView<'_>> {
     let leader = replicated_log::leader(world).map(|(id, _)| id);
     let mut order = leader.into_iter().chain([target]).chain(nodes(world));
     order.find_map(|id| {
         let log = log_of(world, id)?;
         let index = (1..=log.last_index()).rev().find(|index| log.holds_request(*index, client, serial))?;
-        Stored::find(world, id, index)
+        EntryView::find(world, id, index)
     })
 }

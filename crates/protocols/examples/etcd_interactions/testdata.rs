@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 /// The messages that are compared individually. Appends are not, since each implementation batches entries differently.
-const OF_ELECTIONS: [&str; 5] = ["MsgPreVote", "MsgPreVoteResp", "MsgVote", "MsgVoteResp", "MsgTimeoutNow"];
+const ELECTION_MESSAGES: [&str; 5] = ["MsgPreVote", "MsgPreVoteResp", "MsgVote", "MsgVoteResp", "MsgTimeoutNow"];
 
 /// An aspect of a server's state that the files record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -50,7 +50,7 @@ pub(crate) fn commands(text: &str) -> Vec<Command<'_>> {
 
 /// Returns the numbers in a text.
 pub(crate) fn numbers(text: &str) -> Vec<u16> {
-    text.split(|letter: char| !letter.is_ascii_digit()).filter_map(|number| number.parse().ok()).collect()
+    text.split(|character: char| !character.is_ascii_digit()).filter_map(|number| number.parse().ok()).collect()
 }
 
 fn after<'a>(words: &[&'a str], name: &str) -> Option<&'a str> {
@@ -82,7 +82,7 @@ impl Command<'_> {
                 *known = if is_list { format!("{known}, {value}") } else { value.to_owned() };
             };
             match (section, &words[..]) {
-                (_, [">", _, doing, ..]) => (node, section) = (first, doing),
+                (_, [">", _, activity, ..]) => (node, section) = (first, activity),
                 (_, [heading @ ("Entries:" | "CommittedEntries:" | "Messages:")]) => section = heading,
                 ("Entries:", [entry, ..]) if entry.contains('/') => set(node, Aspect::Last, entry),
                 ("raft-log", [entry, ..]) if entry.contains('/') => set(node, Aspect::Log, entry),
@@ -93,7 +93,7 @@ impl Command<'_> {
                     set(first, Aspect::Term, field("Term:"));
                     set(first, Aspect::Leader, field("Lead:"));
                 }
-                ("receiving" | "deliver-msgs", [_, kind, ..]) if OF_ELECTIONS.contains(kind) => {
+                ("receiving" | "deliver-msgs", [_, kind, ..]) if ELECTION_MESSAGES.contains(kind) => {
                     if let Some(to) = ids.get(1).filter(|to| **to != first) {
                         let refusal = if words.contains(&"Rejected") { " refused" } else { "" };
                         set(*to, Aspect::Received, &format!("n{first} {kind} {}{refusal}", field("Term:")));

@@ -34,19 +34,19 @@ const KNOWN: &[(&str, &[usize], usize, &str)] = &[
 
 /// Prints a file's differences, grouped by reason. Returns the number of unexpected results.
 pub(crate) fn explain(file: &str, mut differences: Vec<Difference>) -> usize {
-    let mut surprises = 0;
+    let mut unexpected = 0;
     for (_, lines, count, rule) in KNOWN.iter().filter(|(name, ..)| *name == file) {
         let found: Vec<_> = differences.extract_if(.., |difference| lines.contains(&difference.line)).collect();
         print(rule, &found);
         if found.len() != *count {
             println!("  UNEXPLAINED: that rule accounts for {count} values");
-            surprises += 1;
+            unexpected += 1;
         }
     }
     if !differences.is_empty() {
         print("UNEXPLAINED", &differences);
     }
-    surprises + differences.len()
+    unexpected + differences.len()
 }
 
 fn print(heading: &str, differences: &[Difference]) {

@@ -6,18 +6,18 @@ use consistory_kernel::{Chunks, NodeSet, ProcessId, Time};
 
 /// The state of every slot across all acceptors.
 #[derive(Clone, Debug, Default, Hash)]
-pub(super) struct Slots {
-    watched: Chunks<Watched>,
+pub(super) struct SlotTracker {
+    slots: Chunks<SlotState>,
 }
 
 /// The state of one slot.
 #[derive(Clone, Debug, Default, Hash)]
-struct Watched {
+struct SlotState {
     /// Every proposal ever accepted in this slot.
     tallies: Vec<Tally>,
     chosen: Option<Chosen>,
     /// When the first proposal was accepted.
-    appeared: Time,
+    first_accepted_at: Time,
 }
 
 /// The acceptors of one proposal.
@@ -54,28 +54,28 @@ pub(super) struct Outcome {
     pub(super) latency: Option<Time>,
 }
 
-impl Slots {
+impl SlotTracker {
     /// Records that a node accepted a proposal.
     pub(super) fn accept(&mut self, entry: Entry, node: ProcessId, majority: u32, time: Time) -> Outcome {
         let Entry { slot, ballot, command } = entry;
         let command = command.digest();
         let mut outcome = Outcome::default();
-        let watched = self.at(slot);
-        if watched.tallies.is_empty() {
-            watched.appeared = time;
+        let state = self.slot_mut(slot);
+        if state.tallies.is_empty() {
+            state.first_accepted_at = time;
         }
-        if watched.chosen.is_some_and(|chosen| ballot > chosen.ballot && command != chosen.command) {
+        if state.chosen.is_some_and(|chosen| ballot > chosen.ballot && command != chosen.command) {
             outcome.unstable.insert(node);
         }
-        let known = watched.tallies.iter().position(|tally| tally.ballot == ballot && tally.command == command);
-        let place = known.unwrap_or(watched.tallies.len());
+        let known = state.tallies.iter().position(|tally| tally.ballot == ballot && tally.command == command);
+        let index = known.unwrap_or(state.tallies.len());
         if known.is_none() {
-            watched.tallies.push(Tally { ballot, command, nodes: NodeSet::EMPTY });
+            state.tallies.push(Tally { ballot, command, nodes: NodeSet::EMPTY });
         }
-        let tally = &mut watched.tallies[place];
+        let tally = &mut state.tallies[index];
         tally.nodes.insert(node);
         if u32::from(tally.nodes.count()) >= majority {
-            watched.choose(Chosen { ballot, command, known: false }, &mut outcome);
+            state.choose(Chosen { ballot, command, known: false }, &mut outcome);
         }
         outcome
     }
@@ -83,39 +83,40 @@ impl Slots {
     /// Records that a node learned a chosen value.
     pub(super) fn learn(&mut self, entry: Entry, time: Time) -> Outcome {
         let mut outcome = Outcome::default();
-        let watched = self.at(entry.slot);
-        if watched.chosen.is_none_or(|chosen| !chosen.known) {
-            outcome.latency = Some(time - watched.appeared);
+        let state = self.slot_mut(entry.slot);
+        if state.chosen.is_none_or(|chosen| !chosen.known) {
+            outcome.latency = Some(time - state.first_accepted_at);
         }
         let chosen = Chosen { ballot: entry.ballot, command: entry.command.digest(), known: true };
-        watched.choose(chosen, &mut outcome);
+        state.choose(chosen, &mut outcome);
         outcome
     }
 
     /// Retracts an acceptance, because the node crashed before it was certainly on disk. A value that depended on it,
     /// and that no node has learned, no longer counts as chosen.
     pub(super) fn forget(&mut self, slot: u32, ballot: Ballot, node: ProcessId, majority: u32) {
-        let watched = self.at(slot);
-        for tally in watched.tallies.iter_mut().filter(|tally| tally.ballot == ballot) {
+        let state = self.slot_mut(slot);
+        for tally in state.tallies.iter_mut().filter(|tally| tally.ballot == ballot) {
             tally.nodes.remove(node);
         }
-        let Some(chosen) = watched.chosen.filter(|chosen| !chosen.known && chosen.ballot == ballot) else { return };
-        let still = |tally: &Tally| tally.command == chosen.command && u32::from(tally.nodes.count()) >= majority;
-        if !watched.tallies.iter().any(still) {
-            watched.chosen = None;
+        let Some(chosen) = state.chosen.filter(|chosen| !chosen.known && chosen.ballot == ballot) else { return };
+        let has_majority =
+            |tally: &Tally| tally.command == chosen.command && u32::from(tally.nodes.count()) >= majority;
+        if !state.tallies.iter().any(has_majority) {
+            state.chosen = None;
         }
     }
 
-    fn at(&mut self, slot: u32) -> &mut Watched {
-        let place = slot.saturating_sub(1) as usize;
-        while self.watched.len() <= place {
-            self.watched.push(Watched::default());
+    fn slot_mut(&mut self, slot: u32) -> &mut SlotState {
+        let index = slot.saturating_sub(1) as usize;
+        while self.slots.len() <= index {
+            self.slots.push(SlotState::default());
         }
-        self.watched.get_mut(place).expect("the slots have just been made up to this one")
+        self.slots.get_mut(index).expect("the slots were just extended to this index")
     }
 }
 
-impl Watched {
+impl SlotState {
     fn choose(&mut self, new: Chosen, outcome: &mut Outcome) {
         if let Some(old) = &mut self.chosen {
             outcome.disagrees |= old.command != new.command;

@@ -25,7 +25,7 @@ pub(super) fn log_of(world: &World<MultiPaxos>, id: ProcessId) -> Option<&Log> {
 }
 
 /// Returns a node's pending election timer.
-pub(super) fn election(world: &World<MultiPaxos>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
+pub(super) fn election_timer(world: &World<MultiPaxos>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
     armed(world, id, Timer::Election)
 }
 
@@ -36,7 +36,7 @@ pub(super) fn has_lease(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -
 }
 
 /// Describes the lease that prevents a node from promising a new ballot, if there is one.
-pub(super) fn bond(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Text> {
+pub(super) fn blocking_lease(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Option<Text> {
     if has_lease(world, id, node) {
         return Some(about("multi-paxos.why.holds_lease", id));
     }
@@ -47,7 +47,7 @@ pub(super) fn bond(world: &World<MultiPaxos>, id: ProcessId, node: &Node) -> Opt
 /// Returns why `peer` would not promise `ballot`, checking the rules of `Node::on_prepare` in order.
 pub(super) fn refusal(world: &World<MultiPaxos>, ballot: Ballot, peer: ProcessId) -> Option<Text> {
     let node = world.node(peer)?;
-    if node.promised > ballot { Some(has_promised(peer, node.promised)) } else { bond(world, peer, node) }
+    if node.promised > ballot { Some(has_promised(peer, node.promised)) } else { blocking_lease(world, peer, node) }
 }
 
 /// Returns whether `peer` is reachable from the leader and would accept its proposals in `ballot`.
@@ -58,24 +58,24 @@ pub(super) fn accepts(world: &World<MultiPaxos>, leader: ProcessId, ballot: Ball
 
 /// Describes the ballot that a node has promised.
 pub(super) fn has_promised(id: ProcessId, ballot: Ballot) -> Text {
-    about("multi-paxos.why.has_promised", id).with("ballot", in_words(ballot))
+    about("multi-paxos.why.has_promised", id).with("ballot", ballot_arg(ballot))
 }
 
 /// Describes a node that has promised a higher ballot, preferring a leader.
-pub(super) fn ahead(world: &World<MultiPaxos>, ballot: Ballot) -> Option<Text> {
+pub(super) fn higher_promise(world: &World<MultiPaxos>, ballot: Ballot) -> Option<Text> {
     let higher = alive(world).filter(|(_, node)| node.promised > ballot);
     let (other, node) = higher.max_by_key(|(_, node)| (node.is_leader(), node.promised))?;
     let key = if node.is_leader() { "multi-paxos.why.leads_higher" } else { "multi-paxos.why.has_promised" };
-    Some(about(key, other).with("ballot", in_words(node.promised)))
+    Some(about(key, other).with("ballot", ballot_arg(node.promised)))
 }
 
 /// Returns the full form of a ballot as a text argument.
-pub(super) fn in_words(ballot: Ballot) -> Arg {
+pub(super) fn ballot_arg(ballot: Ballot) -> Arg {
     Arg::Text(Box::new(ballot_text(ballot)))
 }
 
 /// Describes the end of a node's chosen prefix.
-pub(super) fn knows_up_to(id: ProcessId, log: &Log) -> Text {
+pub(super) fn chosen_prefix(id: ProcessId, log: &Log) -> Text {
     about("multi-paxos.why.knows_up_to", id).with("slot", number(log.prefix()))
 }
 

@@ -1,10 +1,10 @@
 //! Membership changes: one server at a time (§4.1) or by joint consensus (§4.3). New servers catch up as learners
 //! (§4.2.1).
 
-use super::disk::Content;
 use super::members::Members;
 use super::message::Change;
-use super::node::{Node, Office, Role};
+use super::node::{LeaderState, Node, Role};
+use super::storage::Content;
 use super::{Changes, Config, Mutant, RaftProduction, Timer};
 use crate::consensus::raft::rules::number;
 use consistory_kernel::{Cx, Fact, MarkKind, NodeSet};
@@ -12,20 +12,21 @@ use consistory_kernel::{Cx, Fact, MarkKind, NodeSet};
 /// The leader's next step in a membership change.
 pub(super) enum Plan {
     /// Nothing is left to do.
-    Rest,
+    Done,
     /// The change must wait. Holds the translation key of the reason.
     Wait(&'static str),
+    /// The leader appends this configuration.
     Append(Members),
 }
 
 impl Change {
     /// Returns the configuration that results once this change is complete.
-    fn goal(self, Members { voters, learners, .. }: Members) -> Members {
+    fn target(self, Members { voters, learners, .. }: Members) -> Members {
         let (voters, learners) = match self {
             Self::Add(id) => (voters.with(id), learners),
             Self::Learner(id) => (voters.without(id), learners.with(id)),
             Self::Remove(id) => (voters.without(id), learners.without(id)),
-            Self::Voters(these) => (these, learners),
+            Self::Voters(set) => (set, learners),
             Self::Finish => (voters, learners),
         };
         Members { voters, outgoing: NodeSet::EMPTY, learners: learners - voters }
@@ -34,27 +35,27 @@ impl Change {
 
 impl Node {
     pub(super) fn on_change(&mut self, cx: &mut Cx<'_, RaftProduction>, change: Change) {
-        self.wanted = Some(change);
-        let Some(office) = self.office() else { return };
-        match self.plan(office, cx.config(), &|rule| cx.is_off(rule)) {
-            Plan::Rest => cx.note("raft-production.change.refused", &[]),
+        self.requested_change = Some(change);
+        let Some(state) = self.leader_state() else { return };
+        match self.plan(state, cx.config(), &|rule| cx.is_off(rule)) {
+            Plan::Done => cx.note("raft-production.change.refused", &[]),
             Plan::Wait(reason) => cx.note("raft-production.change.waits", &[("reason", Fact::Word(reason))]),
             Plan::Append(_) => {}
         }
     }
 
     /// Advances the requested membership change as far as is currently safe.
-    pub(super) fn pursue_change(&mut self, cx: &mut Cx<'_, RaftProduction>) {
-        while let Some(office) = self.office() {
-            if !self.may_stand(cx.me()) {
+    pub(super) fn advance_change(&mut self, cx: &mut Cx<'_, RaftProduction>) {
+        while let Some(state) = self.leader_state() {
+            if !self.may_campaign(cx.me()) {
                 cx.mark(MarkKind::Milestone, "raft-production.change.retires", &[]);
                 return self.become_follower(cx);
             }
-            match self.plan(office, cx.config(), &|rule| cx.is_off(rule)) {
+            match self.plan(state, cx.config(), &|rule| cx.is_off(rule)) {
                 Plan::Append(members) => self.append_members(cx, members),
                 Plan::Wait(_) => return,
-                Plan::Rest => {
-                    self.wanted = None;
+                Plan::Done => {
+                    self.requested_change = None;
                     return;
                 }
             }
@@ -62,9 +63,9 @@ impl Node {
     }
 
     fn append_members(&mut self, cx: &mut Cx<'_, RaftProduction>, members: Members) {
-        let Role::Leader(office) = &mut self.role else { return };
-        office.recent = self.durable.log.last_index() + 1;
-        let count = |these: NodeSet| Fact::count(these.count());
+        let Role::Leader(state) = &mut self.role else { return };
+        state.catch_up_index = self.durable.log.last_index() + 1;
+        let count = |set: NodeSet| Fact::count(set.count());
         let (key, others) = if members.is_joint() {
             ("raft-production.change.joint", ("outgoing", count(members.outgoing)))
         } else {
@@ -73,51 +74,53 @@ impl Node {
         cx.mark(
             MarkKind::Milestone,
             key,
-            &[("index", number(office.recent)), ("voters", count(members.voters)), others],
+            &[("index", number(state.catch_up_index)), ("voters", count(members.voters)), others],
         );
         // New voters get a full election timeout to respond.
         cx.wake_in(Timer::Check, cx.config().election_timeout.1);
         self.append_as_leader(cx, Content::Members(members));
     }
 
-    pub(super) fn plan(&self, office: &Office, config: &Config, is_off: &dyn Fn(Mutant) -> bool) -> Plan {
-        let now = self.members();
-        let goal = self.wanted.filter(|_| !now.is_joint()).unwrap_or(Change::Finish).goal(now);
-        if goal == now || goal.voters.is_empty() {
-            return Plan::Rest;
+    pub(super) fn plan(&self, state: &LeaderState, config: &Config, is_off: &dyn Fn(Mutant) -> bool) -> Plan {
+        let current = self.members();
+        let target = self.requested_change.filter(|_| !current.is_joint()).unwrap_or(Change::Finish).target(current);
+        if target == current || target.voters.is_empty() {
+            return Plan::Done;
         }
-        if office.successor.is_some() {
+        if state.transferee.is_some() {
             return Plan::Wait("raft-production.waits.transfer");
         }
         // An earlier leader may have appended a change that this one has never seen. Once an entry of this term is
         // committed, no server with that change can be elected.
-        if !self.is_established() && !is_off(Mutant::ChangeBeforeCommit) {
+        if !self.has_committed_in_term() && !is_off(Mutant::ChangeBeforeCommit) {
             return Plan::Wait("raft-production.waits.term");
         }
-        if self.open_change().is_some() && !is_off(Mutant::OverlapChanges) {
+        if self.uncommitted_change().is_some() && !is_off(Mutant::OverlapChanges) {
             return Plan::Wait("raft-production.waits.change");
         }
-        if now.is_joint() {
-            let is_held = config.changes == Changes::Manual && self.wanted != Some(Change::Finish);
-            return if is_held { Plan::Wait("raft-production.waits.operator") } else { Plan::Append(goal) };
+        if current.is_joint() {
+            let is_held = config.changes == Changes::Manual && self.requested_change != Some(Change::Finish);
+            return if is_held { Plan::Wait("raft-production.waits.operator") } else { Plan::Append(target) };
         }
-        let (joining, leaving) = (goal.voters - now.voters, now.voters - goal.voters);
-        if config.catch_up && !(joining - now.learners).is_empty() {
-            return Plan::Append(Members { learners: now.learners | joining, ..now });
+        let (joining, leaving) = (target.voters - current.voters, current.voters - target.voters);
+        if config.catch_up && !(joining - current.learners).is_empty() {
+            return Plan::Append(Members { learners: current.learners | joining, ..current });
         }
-        if config.catch_up && !(joining - office.those(&|about| about.matched >= office.recent)).is_empty() {
+        if config.catch_up
+            && !(joining - state.nodes_where(&|replica| replica.matched >= state.catch_up_index)).is_empty()
+        {
             return Plan::Wait("raft-production.waits.learner");
         }
-        if goal.voters == now.voters || is_off(Mutant::SwitchDirectly) {
-            return Plan::Append(goal);
+        if target.voters == current.voters || is_off(Mutant::SwitchDirectly) {
+            return Plan::Append(target);
         }
         if config.changes != Changes::Single {
-            return Plan::Append(Members { outgoing: now.voters, ..goal });
+            return Plan::Append(Members { outgoing: current.voters, ..target });
         }
         // Additions come first, so that no replica is dropped early. The leader is removed last, since it knows the
         // target.
         let removal = leaving.nodes().find(|id| leaving.count() > 1 && Some(*id) != self.leader);
         let step = joining.nodes().next().map(Change::Add).or(removal.map(Change::Remove));
-        Plan::Append(step.map_or(goal, |step| step.goal(now)))
+        Plan::Append(step.map_or(target, |step| step.target(current)))
     }
 }

@@ -15,7 +15,7 @@ pub(super) fn log_of(world: &World<Raft>, id: ProcessId) -> Option<&Log> {
 }
 
 /// Returns a server's pending election timer.
-pub(super) fn timeout(world: &World<Raft>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
+pub(super) fn election_timer(world: &World<Raft>, id: ProcessId) -> Option<&ArmedTimer<Timer>> {
     armed(world, id, Timer::Election)
 }
 

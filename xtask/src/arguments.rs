@@ -1,4 +1,4 @@
-//! What can be asked of `cargo xtask`, and how it is typed.
+//! Parses the command line of `cargo xtask`.
 
 use std::ffi::OsString;
 
@@ -14,9 +14,9 @@ cargo xtask COMMAND
   serve [--port N] [--dev]        build the page and serve it at 127.0.0.1 (port 8080, or the next free one)
   build [--dev]                   build the page into dist/ and print its download sizes
   release                         pack the page as an archive for static hosts, and as a single file
-  test [--fast] [--only STEP]     run every check, in order, up to the first failure
+  test [--fast] [--only STEP]     run every check, in order, stopping at the first failure
        [--only STEP -- ARGUMENT…] run one step; native, wasm and browsers pass the arguments to the test runner
-  tidy                            check the repository's own rules, without building anything
+  tidy                            check the repository rules, without building anything
   bench [NAME]                    run all benchmarks, or those whose names start with NAME
   soak [--seeds A..B]             run many seeds with random faults
   new-protocol NAME [--family F]  create and register a protocol from the template [default family: replication]
@@ -29,7 +29,7 @@ Steps of test: tools format tidy scripts clippy clippy-wasm native template wasm
 Tools are installed once into ${CONSISTORY_TOOLS:-~/.cache/consistory/tools}.
 ";
 
-/// How much the compiler is asked to optimise the page.
+/// The build profile of the page.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Profile {
     Release,
@@ -43,12 +43,12 @@ pub(crate) enum Selection {
     Fast,
     Only {
         step: &'static str,
-        /// For the test runner of that step.
+        /// Arguments passed to the step's test runner.
         arguments: Vec<OsString>,
     },
 }
 
-/// One command with everything that it needs.
+/// A parsed command and its options.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Command {
     Serve { port: u16, profile: Profile },
@@ -63,7 +63,7 @@ pub(crate) enum Command {
 }
 
 const DEFAULT_PORT: u16 = 8080;
-/// The family of the template, which is a primary with backups.
+/// The family of the template, which implements primary-backup replication.
 const DEFAULT_FAMILY: &str = "replication";
 
 pub(crate) fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Command> {
@@ -83,7 +83,7 @@ pub(crate) fn parse(arguments: impl IntoIterator<Item = OsString>) -> Result<Com
         "soak" => Ok(Command::Soak { arguments: parser.raw_args()?.collect() }),
         "new-protocol" => new_protocol(&mut parser),
         "help" => without_arguments(&mut parser, Command::Help),
-        other => bail!("there is no command `{other}`"),
+        other => bail!("unknown command `{other}`"),
     }
 }
 
@@ -115,36 +115,35 @@ fn build(parser: &mut lexopt::Parser) -> Result<Command> {
 
 fn test(parser: &mut lexopt::Parser) -> Result<Command> {
     let mut selection = Selection::All;
-    let mut for_the_runner = Vec::new();
+    let mut runner_arguments = Vec::new();
     while let Some(argument) = parser.next()? {
-        let chosen = match argument {
+        let requested = match argument {
             Long("fast") => Selection::Fast,
             Long("only") => Selection::Only { step: step_name(&parser.value()?.string()?)?, arguments: Vec::new() },
-            // lexopt gives what follows `--` as plain values.
+            // lexopt returns the arguments after `--` as plain values.
             Value(value) => {
-                for_the_runner.push(value);
+                runner_arguments.push(value);
                 continue;
             }
             other => return Err(other.unexpected().into()),
         };
-        ensure!(selection == Selection::All, "--fast and --only are given once, and not together");
-        selection = chosen;
+        ensure!(selection == Selection::All, "only one --fast or --only option is allowed");
+        selection = requested;
     }
     match &mut selection {
         Selection::Only { step, arguments } if steps::takes_arguments(step) => {
-            *arguments = for_the_runner;
+            *arguments = runner_arguments;
         }
-        Selection::All | Selection::Fast | Selection::Only { .. } => ensure!(
-            for_the_runner.is_empty(),
-            "arguments for the test runner need --only native, wasm or browsers before them"
-        ),
+        Selection::All | Selection::Fast | Selection::Only { .. } => {
+            ensure!(runner_arguments.is_empty(), "test runner arguments require --only native, wasm or browsers");
+        }
     }
     Ok(Command::Test(selection))
 }
 
-fn step_name(typed: &str) -> Result<&'static str> {
+fn step_name(input: &str) -> Result<&'static str> {
     let mut names = steps::STEPS.iter().map(|step| step.name);
-    names.find(|name| *name == typed).with_context(|| format!("there is no step `{typed}`"))
+    names.find(|name| *name == input).with_context(|| format!("unknown step `{input}`"))
 }
 
 fn bench(parser: &mut lexopt::Parser) -> Result<Command> {
@@ -167,7 +166,7 @@ fn new_protocol(parser: &mut lexopt::Parser) -> Result<Command> {
             other => return Err(other.unexpected().into()),
         }
     }
-    Ok(Command::NewProtocol { name: name.context("new-protocol takes the name of the protocol")?, family })
+    Ok(Command::NewProtocol { name: name.context("new-protocol requires a protocol name")?, family })
 }
 
 fn without_arguments(parser: &mut lexopt::Parser, command: Command) -> Result<Command> {
@@ -186,13 +185,13 @@ mod tests {
         assert_eq!(&parsed.unwrap(), expect, "{line}");
     }
 
-    fn check_refused(line: &str, expect: &str) {
+    fn check_error(line: &str, expect: &str) {
         let error = parse(line.split_whitespace().map(OsString::from)).unwrap_err();
         assert!(format!("{error:#}").contains(expect), "{line}: {error:#}");
     }
 
     #[test]
-    fn every_command_is_understood() {
+    fn parses_every_command() {
         let (release, dev) = (Profile::Release, Profile::Dev);
         check("", &Command::Help);
         check("help", &Command::Help);
@@ -226,22 +225,22 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_are_named() {
-        check_refused("fly", "there is no command `fly`");
-        check_refused("serve --port many", "--port takes a number");
-        check_refused("build --fast", "--fast");
-        check_refused("tidy up", "up");
-        check_refused("bench a b", "b");
-        check_refused("new-protocol", "takes the name");
-        check_refused("new-protocol a b", "b");
-        check_refused("test --only nothing", "there is no step `nothing`");
-        check_refused("test --only tidy --fast", "not together");
-        check_refused("test a_test", "need --only");
-        check_refused("test --only tidy -- a_test", "need --only");
+    fn reports_usage_errors() {
+        check_error("fly", "unknown command `fly`");
+        check_error("serve --port many", "--port takes a number");
+        check_error("build --fast", "--fast");
+        check_error("tidy up", "up");
+        check_error("bench a b", "b");
+        check_error("new-protocol", "requires a protocol name");
+        check_error("new-protocol a b", "b");
+        check_error("test --only nothing", "unknown step `nothing`");
+        check_error("test --only tidy --fast", "only one --fast or --only");
+        check_error("test a_test", "require --only");
+        check_error("test --only tidy -- a_test", "require --only");
     }
 
     #[test]
-    fn help_names_every_step() {
+    fn help_lists_every_step() {
         for step in &steps::STEPS {
             assert!(HELP.contains(step.name), "{}", step.name);
         }

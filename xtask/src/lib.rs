@@ -1,4 +1,4 @@
-//! The project's own commands, run as `cargo xtask COMMAND`; `cargo xtask help` lists them.
+//! Development commands, run as `cargo xtask COMMAND`. `cargo xtask help` lists them.
 
 mod arguments;
 mod bench;
@@ -23,7 +23,7 @@ use arguments::{Command, Profile};
 
 use consistory_site::{repository, server};
 
-/// Runs one command. The exit status is 0 when it succeeded, 1 when it failed and 2 when it was not understood.
+/// Runs one command. The exit status is 0 on success, 1 on failure and 2 on a usage error.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     let command = match arguments::parse(arguments) {
         Ok(command) => command,

@@ -1,4 +1,4 @@
-//! The binary behind `cargo xtask`; everything is in the library, so that the browser suite can use the file server too.
+//! The entry point of `cargo xtask`. The commands are implemented in the library.
 
 use std::process::ExitCode;
 

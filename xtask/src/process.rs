@@ -1,4 +1,4 @@
-//! Starting other programs: what they print is never hidden, and an error names the command to repeat.
+//! Runs external programs. Their diagnostics stay visible, and an error includes the command line to rerun.
 
 use std::ffi::OsStr;
 use std::path::{Path, PathBuf};
@@ -8,38 +8,37 @@ use anyhow::{Context, Result, bail, ensure};
 
 use crate::repository;
 
-/// `cargo` with these arguments, in the root of the workspace.
+/// Returns a `cargo` command with these arguments that runs in the workspace root.
 pub(crate) fn cargo<S: AsRef<OsStr>>(arguments: impl IntoIterator<Item = S>) -> Command {
     let mut command = Command::new("cargo");
     command.args(arguments).current_dir(repository::root());
     command
 }
 
-/// Runs to the end with the output shown as it comes; an unsuccessful end is an error.
+/// Runs the command with inherited output. Fails if it exits unsuccessfully.
 pub(crate) fn run(command: &mut Command) -> Result<()> {
-    let status = command.stdin(Stdio::null()).status().with_context(|| could_not_start(command))?;
-    ensure!(status.success(), "`{}` ended with {status}", describe(command));
+    let status = command.stdin(Stdio::null()).status().with_context(|| spawn_error(command))?;
+    ensure!(status.success(), "`{}` failed with {status}", describe(command));
     Ok(())
 }
 
-/// Runs to the end and returns what was written to standard output; standard error is shown as it comes.
+/// Runs the command and returns its standard output. Standard error is inherited.
 pub(crate) fn capture(command: &mut Command) -> Result<String> {
     let output =
-        command.stdin(Stdio::null()).stderr(Stdio::inherit()).output().with_context(|| could_not_start(command))?;
+        command.stdin(Stdio::null()).stderr(Stdio::inherit()).output().with_context(|| spawn_error(command))?;
     if !output.status.success() {
-        bail!("`{}` ended with {}", describe(command), output.status);
+        bail!("`{}` failed with {}", describe(command), output.status);
     }
-    String::from_utf8(output.stdout)
-        .with_context(|| format!("`{}` printed something other than text", describe(command)))
+    String::from_utf8(output.stdout).with_context(|| format!("`{}` printed invalid UTF-8", describe(command)))
 }
 
-/// Asks a program something without showing its output; `None` when it cannot be started or is unsuccessful.
-pub(crate) fn ask(command: &mut Command) -> Option<String> {
+/// Runs the command silently and returns its standard output, or `None` if it cannot start or exits unsuccessfully.
+pub(crate) fn try_capture(command: &mut Command) -> Option<String> {
     let output: Output = command.stdin(Stdio::null()).output().ok()?;
     output.status.success().then(|| String::from_utf8_lossy(&output.stdout).into_owned())
 }
 
-/// The file that a program's name stands for, as the shell would find it.
+/// Searches `PATH` for a program, as a shell does.
 pub(crate) fn find_on_path(program: &str) -> Option<PathBuf> {
     let path = std::env::var_os("PATH")?;
     let names = file_names(program, cfg!(windows));
@@ -47,37 +46,37 @@ pub(crate) fn find_on_path(program: &str) -> Option<PathBuf> {
     files.into_iter().find(|file| is_executable(file))
 }
 
-/// What the file of a program may be called. On Windows npm and what it installs are scripts, which are started only by
-/// their whole name.
+/// Returns the possible file names of a program. On Windows, npm and the programs it installs are `.cmd` scripts, which
+/// can be started only with their extension.
 fn file_names(program: &str, is_windows: bool) -> Vec<String> {
-    let endings: &[&str] = if is_windows { &[".exe", ".cmd"] } else { &[""] };
-    endings.iter().map(|ending| format!("{program}{ending}")).collect()
+    let extensions: &[&str] = if is_windows { &[".exe", ".cmd"] } else { &[""] };
+    extensions.iter().map(|extension| format!("{program}{extension}")).collect()
 }
 
-/// The command as somebody would type it; environment variables come first.
+/// Formats the command as a shell command line, environment variables first.
 pub(crate) fn describe(command: &Command) -> String {
     let mut words = Vec::new();
     for (name, value) in command.get_envs() {
-        // A PATH that only has a folder put in front says nothing and is very long.
+        // `PATH` is omitted: it is long, and differs from the inherited value only by a prepended folder.
         if let Some(value) = value.filter(|_| name != "PATH") {
-            words.push(format!("{}={}", name.display(), quoted(value)));
+            words.push(format!("{}={}", name.display(), shell_quote(value)));
         }
     }
-    words.push(quoted(command.get_program()));
-    words.extend(command.get_args().map(quoted));
+    words.push(shell_quote(command.get_program()));
+    words.extend(command.get_args().map(shell_quote));
     words.join(" ")
 }
 
-fn quoted(word: &OsStr) -> String {
+fn shell_quote(word: &OsStr) -> String {
     let word = word.to_string_lossy();
-    let plain = |letter: char| letter.is_ascii_alphanumeric() || "-_./=:,@+%".contains(letter);
-    if !word.is_empty() && word.chars().all(plain) {
+    let is_safe = |ch: char| ch.is_ascii_alphanumeric() || "-_./=:,@+%".contains(ch);
+    if !word.is_empty() && word.chars().all(is_safe) {
         return word.into_owned();
     }
     format!("'{}'", word.replace('\'', r"'\''"))
 }
 
-fn could_not_start(command: &Command) -> String {
+fn spawn_error(command: &Command) -> String {
     format!("could not start `{}`; is {} installed and on PATH?", describe(command), command.get_program().display())
 }
 
@@ -97,27 +96,27 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_command_is_described_as_it_would_be_typed() {
+    fn describes_a_command_in_shell_syntax() {
         let mut command = Command::new("cargo");
         command.args(["test", "a b", "it's", ""]).env("CI", "true").env("PATH", "/long");
         assert_eq!(describe(&command), r"CI=true cargo test 'a b' 'it'\''s' ''");
     }
 
     #[test]
-    fn an_unsuccessful_end_names_the_command() {
+    fn a_failure_includes_the_command_line() {
         let mut command = cargo(["--no-such-option"]);
         let error = run(command.stderr(Stdio::null())).unwrap_err();
-        assert!(error.to_string().starts_with("`cargo --no-such-option` ended with"), "{error}");
+        assert!(error.to_string().starts_with("`cargo --no-such-option` failed with"), "{error}");
     }
 
     #[test]
-    fn a_program_has_the_names_that_its_system_gives_it() {
+    fn executable_names_depend_on_the_platform() {
         assert_eq!(file_names("npm", false), ["npm"]);
         assert_eq!(file_names("npm", true), ["npm.exe", "npm.cmd"]);
     }
 
     #[test]
-    fn a_missing_program_is_said_to_be_missing() {
+    fn reports_a_missing_program() {
         let error = run(&mut Command::new("no-such-program-here")).unwrap_err();
         assert!(error.to_string().contains("installed and on PATH?"), "{error}");
         assert!(find_on_path("no-such-program-here").is_none());

@@ -1,4 +1,4 @@
-//! `cargo xtask serve`: the built page on this machine only.
+//! `cargo xtask serve`: builds the page and serves it on the loopback interface.
 
 use std::net::{Ipv4Addr, TcpListener};
 
@@ -9,8 +9,8 @@ use crate::server::Site;
 use crate::trunk;
 use crate::{page, repository};
 
-/// How many ports to try from the one asked for on.
-const PORTS_TRIED: u16 = 20;
+/// How many consecutive ports to try, starting with the requested one.
+const PORT_ATTEMPTS: u16 = 20;
 
 /// Builds and serves until interrupted.
 pub(crate) fn run(port: u16, profile: Profile) -> Result<()> {
@@ -21,14 +21,14 @@ pub(crate) fn run(port: u16, profile: Profile) -> Result<()> {
     }
     page::build()?;
     let server = on_free_port(port, |port| Site::new(repository::dist()).start_at(port))?;
-    println!("Consistory is at {} (Ctrl-C ends)", server.address());
+    println!("Serving Consistory at {} (press Ctrl-C to stop)", server.address());
     server.wait();
     Ok(())
 }
 
 /// Calls `listen` with `port` and its successors until one is not in use.
 fn on_free_port<T>(port: u16, listen: impl Fn(u16) -> std::io::Result<T>) -> Result<T> {
-    for candidate in port..port.saturating_add(PORTS_TRIED) {
+    for candidate in port..=port.saturating_add(PORT_ATTEMPTS) {
         match listen(candidate) {
             Ok(server) => return Ok(server),
             Err(error) if error.kind() == std::io::ErrorKind::AddrInUse => {}
@@ -37,5 +37,5 @@ fn on_free_port<T>(port: u16, listen: impl Fn(u16) -> std::io::Result<T>) -> Res
             }
         }
     }
-    bail!("ports {port} and the next {PORTS_TRIED} are all taken; choose another with --port")
+    bail!("all {PORT_ATTEMPTS} ports starting at {port} are in use; choose another with --port")
 }

@@ -1,4 +1,4 @@
-//! `cargo xtask soak`: many seeds of random faults, in the optimised command line.
+//! `cargo xtask soak`: runs many seeds with random faults, using a release build of the CLI.
 
 use std::ffi::OsString;
 
@@ -6,7 +6,7 @@ use anyhow::Result;
 
 use crate::process;
 
-/// Hands the arguments on to `consistory soak`.
+/// Forwards the arguments to `consistory soak`.
 pub(crate) fn run(arguments: &[OsString]) -> Result<()> {
     let mut command = process::cargo(["run", "--release", "--package=consistory-cli", "--", "soak"]);
     process::run(command.args(arguments))

@@ -28,7 +28,7 @@ fn trunk(subcommand: &str) -> Result<Command> {
     ensure_tools()?;
     // Trunk downloads wasm-bindgen only if it does not find the right version on the PATH.
     let inherited = std::env::var_os("PATH").unwrap_or_default();
-    let folders = std::iter::once(tools::WASM_BINDGEN.programs()).chain(std::env::split_paths(&inherited));
+    let folders = std::iter::once(tools::WASM_BINDGEN.bin_dir()).chain(std::env::split_paths(&inherited));
     let path = std::env::join_paths(folders).context("the path of the tools folder contains a path separator")?;
     let mut command = Command::new(tools::TRUNK.program("trunk"));
     command.args(["--skip-version-check", subcommand]).env("PATH", path).current_dir(repository::root());

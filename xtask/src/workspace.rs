@@ -1,4 +1,4 @@
-//! The packages of this workspace, as `cargo metadata` tells them.
+//! Lists the workspace's packages with `cargo metadata`.
 
 use anyhow::{Context, Result};
 use serde_json::Value;
@@ -9,22 +9,22 @@ use crate::process;
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Package {
     pub(crate) name: String,
-    /// Names of its direct dependencies of every kind, our own and other people's.
+    /// Names of its direct dependencies of every kind, both workspace and third-party.
     pub(crate) dependencies: Vec<String>,
     /// Names of its test binaries.
     pub(crate) tests: Vec<String>,
 }
 
-/// Reads the manifests; needs no network.
+/// Returns the workspace's packages. Needs no network access.
 pub(crate) fn packages() -> Result<Vec<Package>> {
     let mut command = process::cargo(["metadata", "--no-deps", "--offline", "--format-version=1"]);
     let text = process::capture(&mut command)?;
-    parse(&text).context("`cargo metadata` printed something that xtask does not understand")
+    parse(&text).context("could not parse the output of `cargo metadata`")
 }
 
 fn parse(text: &str) -> Result<Vec<Package>> {
     let metadata: Value = serde_json::from_str(text)?;
-    let packages = metadata["packages"].as_array().context("it has no list of packages")?;
+    let packages = metadata["packages"].as_array().context("the package list is missing")?;
     packages.iter().map(package).collect()
 }
 
@@ -51,7 +51,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn metadata_gives_names_dependencies_and_tests() {
+    fn parses_names_dependencies_and_tests() {
         let text = r#"{"packages":[{"name":"a","dependencies":[{"name":"b"}],
             "targets":[{"kind":["lib"],"name":"a"},{"kind":["test"],"name":"wasm"}]}]}"#;
         let package = Package { name: "a".into(), dependencies: vec!["b".into()], tests: vec!["wasm".into()] };
@@ -59,7 +59,7 @@ mod tests {
     }
 
     #[test]
-    fn metadata_of_another_shape_is_an_error() {
+    fn malformed_metadata_is_an_error() {
         assert!(parse("{}").is_err());
         assert!(parse(r#"{"packages":[{}]}"#).is_err());
     }

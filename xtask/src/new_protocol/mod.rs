@@ -1,7 +1,7 @@
-//! `cargo xtask new-protocol NAME`: a folder with a sketch that works, registered, for somebody to replace.
+//! `cargo xtask new-protocol NAME`: creates and registers a working protocol to use as a starting point.
 //!
-//! The sketch is `crates/protocols/template`, which compiles and is tested under the name `newcomer` there; here its files
-//! are copied under another name.
+//! The command copies `crates/protocols/template`, which is compiled and tested as `newcomer`, and substitutes the
+//! name.
 
 mod names;
 #[cfg(test)]
@@ -17,71 +17,71 @@ use crate::repository;
 use crate::tidy;
 use names::Name;
 
-/// Where the protocols are.
+/// The source folder of the protocols crate.
 const SOURCES: &str = "crates/protocols/src";
-/// What is copied.
+/// The folder of the template.
 const TEMPLATE: &str = "crates/protocols/template";
-/// What begins the list of the protocols.
-const REGISTRY: &str = "        $to! {";
+/// The line that opens the list of protocols in `registry.rs`.
+const REGISTRY_LIST_START: &str = "        $to! {";
 
-/// Makes the protocol, and says what to do next.
+/// Creates the protocol and prints the next steps.
 pub(crate) fn run(name: &str, family: &str) -> Result<()> {
     let folder = create(repository::root(), name, family)?;
     let folder = folder.strip_prefix(repository::root()).unwrap_or(&folder);
     println!(
-        "{folder} is registered: a sketch of a primary with backups that runs and is tested. Next:
+        "Created and registered {folder}, a working primary-backup protocol. Next steps:
 
   UPDATE_EXPECT=1 cargo test -p consistory-protocols --lib bibliography
                               adds the references of its documentation to the bibliography
   UPDATE_EXPECT=1 cargo test -p consistory-session --test session gallery::
-                              writes the transcript of its scenario; read it
+                              writes the transcript of its scenario, for you to review
   cargo test -p consistory-protocols -p consistory-session -p consistory-lab
-                              every generic test, of the sketch as well
-  docs/adding-a-protocol.md   what each file is for: replace the sketch file by file",
+                              runs the generic tests, which now include the new protocol
+  docs/adding-a-protocol.md   explains each file; replace the template code one file at a time",
         folder = folder.display()
     );
     Ok(())
 }
 
-/// Copies the sketch below `root` under that name and registers it; returns its folder. Nothing is written if it may not
-/// have that name.
+/// Copies the template to a new protocol folder under `root`, registers it, and returns the folder. Writes nothing if
+/// the name or the family is rejected.
 fn create(root: &Path, name: &str, family: &str) -> Result<PathBuf> {
     let name = Name::parse(name)?;
     let sources = root.join(SOURCES);
     let registry = sources.join("registry.rs");
     let registry_text = read(&registry)?;
     let families = families(&registry_text);
-    ensure!(families.contains(&family), "there is no family `{family}`; choose one of {}", families.join(", "));
+    ensure!(families.contains(&family), "unknown family `{family}`; choose one of {}", families.join(", "));
     let registered = register(&registry_text, &name)
         .with_context(|| format!("could not find the list of protocols in {}", registry.display()))?;
     let family_module = sources.join(family).join("mod.rs");
     let declared = declare(&read(&family_module)?, &name)
         .with_context(|| format!("could not find the modules in {}", family_module.display()))?;
-    let sketch = sketch(root)?;
-    name.must_be_free(root, &sketch)?;
+    let template = read_template(root)?;
+    name.ensure_unused(root, &template)?;
     let folder = sources.join(family).join(name.module());
-    for (path, text) in sketch {
+    for (path, text) in template {
         let file = folder.join(path);
         let parent = file.parent().unwrap_or(&folder);
-        std::fs::create_dir_all(parent).with_context(|| format!("could not make {}", parent.display()))?;
-        write(&file, &name.instead_of_the_template_s(&text))?;
+        std::fs::create_dir_all(parent).with_context(|| format!("could not create {}", parent.display()))?;
+        write(&file, &name.substitute(&text))?;
     }
     write(&registry, &registered)?;
     write(&family_module, &declared)?;
-    // Another name gives another order of names and other lengths of lines.
+    // Sorts the new module declaration into place.
     process::run(Command::new("rustfmt").args(["--edition", "2024"]).arg(&family_module))?;
     Ok(folder)
 }
 
-/// The files of the sketch, by their paths in its folder.
-fn sketch(root: &Path) -> Result<Vec<(String, String)>> {
+/// Returns the template's files as pairs of relative path and contents.
+fn read_template(root: &Path) -> Result<Vec<(String, String)>> {
     let folder = root.join(TEMPLATE);
     let paths = tidy::paths_below(&folder)?;
     ensure!(!paths.is_empty(), "{} is empty", folder.display());
     paths.into_iter().map(|path| Ok((path.clone(), read(&folder.join(path))?))).collect()
 }
 
-/// The families whose folders the registry imports.
+/// Returns the families that the registry imports.
 fn families(registry: &str) -> Vec<&str> {
     registry
         .lines()
@@ -91,9 +91,9 @@ fn families(registry: &str) -> Vec<&str> {
 
 /// Appends the protocol to the registry's list. Returns `None` if the list is not found.
 fn register(registry: &str, name: &Name) -> Option<String> {
-    let (before, list) = registry.split_once(&format!("\n{REGISTRY}"))?;
+    let (before, list) = registry.split_once(&format!("\n{REGISTRY_LIST_START}"))?;
     let (list, after) = list.split_once("\n        }")?;
-    Some(format!("{before}\n{REGISTRY}{list}\n            {}\n        }}{after}", name.module()))
+    Some(format!("{before}\n{REGISTRY_LIST_START}{list}\n            {}\n        }}{after}", name.module()))
 }
 
 /// Declares the protocol's module in its family. The position does not matter, since rustfmt sorts modules.

@@ -1,4 +1,4 @@
-//! The command in a copy of the checkout: what it writes, and what it refuses.
+//! Runs `new-protocol` in a copy of the checkout, and checks the files it writes and the names it rejects.
 
 use std::path::Path;
 use std::process::Command;
@@ -8,10 +8,10 @@ use crate::process;
 use crate::repository;
 use crate::tidy;
 
-/// A copy of some folders and files of the checkout.
-fn copy_of(wanted: impl Fn(&str) -> bool) -> tempfile::TempDir {
+/// Copies the checkout's files that match the filter to a temporary folder.
+fn copy_checkout(filter: impl Fn(&str) -> bool) -> tempfile::TempDir {
     let copy = tempfile::tempdir().unwrap();
-    for path in tidy::paths_below(repository::root()).unwrap().iter().filter(|path| wanted(path)) {
+    for path in tidy::paths_below(repository::root()).unwrap().iter().filter(|path| filter(path)) {
         let to = copy.path().join(path);
         std::fs::create_dir_all(to.parent().unwrap()).unwrap();
         std::fs::copy(repository::root().join(path), to).unwrap();
@@ -19,31 +19,31 @@ fn copy_of(wanted: impl Fn(&str) -> bool) -> tempfile::TempDir {
     copy
 }
 
-/// As much of it as the command needs.
-fn protocols() -> tempfile::TempDir {
-    copy_of(|path| path.starts_with("crates/protocols/") || path.ends_with("words.yml") || path == "rustfmt.toml")
+/// Copies the part of the checkout that the command needs.
+fn copy_protocols() -> tempfile::TempDir {
+    copy_checkout(|path| path.starts_with("crates/protocols/") || path.ends_with("words.yml") || path == "rustfmt.toml")
 }
 
 fn read(root: &Path, path: &str) -> String {
     std::fs::read_to_string(root.join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
-/// Formatting is also a proof that everything parses: rustfmt follows the modules from the library on.
+/// Checks the formatting, which also proves that every file parses: rustfmt follows the modules from `lib.rs`.
 fn assert_formatted(root: &Path) {
     let library = root.join(SOURCES).join("lib.rs");
     process::run(Command::new("rustfmt").args(["--edition", "2024", "--check"]).arg(library)).unwrap();
 }
 
 #[test]
-fn the_sketch_is_copied_under_the_new_name_and_registered() {
-    let copy = protocols();
+fn copies_and_registers_the_template() {
+    let copy = copy_protocols();
     let root = copy.path();
-    // One name before and one behind the others, in the order of letters.
+    // One name sorts after the existing modules, the other near the start.
     for (name, type_name) in [("zero_phase", "ZeroPhase"), ("abd2", "Abd2")] {
         let folder = create(root, name, "replication").unwrap();
-        let made = tidy::paths_below(&folder).unwrap();
-        assert_eq!(made, tidy::paths_below(&root.join(TEMPLATE)).unwrap());
-        for path in &made {
+        let created = tidy::paths_below(&folder).unwrap();
+        assert_eq!(created, tidy::paths_below(&root.join(TEMPLATE)).unwrap());
+        for path in &created {
             let text = read(&folder, path);
             assert!(!text.to_lowercase().contains("newcomer"), "{name}: {path} still names the template");
         }
@@ -57,44 +57,44 @@ fn the_sketch_is_copied_under_the_new_name_and_registered() {
     let family = read(root, "crates/protocols/src/replication/mod.rs");
     assert!(family.contains("\npub mod zero_phase;\n") && family.contains("\npub mod abd2;\n"), "{family}");
     let library = read(root, "crates/protocols/src/registry.rs");
-    let (_, registry) = library.rsplit_once("$to! {\n").expect("a list");
+    let (_, registry) = library.rsplit_once("$to! {\n").expect("the registry has a list of protocols");
     let new = "\n            zero_phase\n            abd2\n        }\n";
     assert!(registry.starts_with("            raft\n") && registry.contains(new), "{library}");
 }
 
 #[test]
-fn names_that_are_malformed_or_taken_are_refused_and_nothing_is_written() {
-    let copy = protocols();
+fn rejects_invalid_or_used_names_without_writing() {
+    let copy = copy_protocols();
     let before = tidy::paths_below(copy.path()).unwrap();
-    for (name, because) in [
-        ("", "give small letters"),
-        ("Paxos", "give small letters"),
-        ("2pc", "give small letters"),
-        ("two-phase", "give small letters"),
-        ("two__phase", "give small letters"),
-        ("paxos_", "give small letters"),
-        ("../paxos", "give small letters"),
-        ("паксос", "give small letters"),
-        ("a_name_that_nobody_wants_to_type", "24 are the most"),
-        ("match", "a word of Rust"),
-        ("core", "a word of Rust"),
-        ("raft", "there is a `raft`"),
-        // Modules beside it, parts of the sketch, and types in it.
-        ("kv", "is called so"),
-        ("newcomer", "is called so"),
-        ("view", "is called so"),
-        ("node", "is called so"),
-        ("timer_arc", "is called so"),
-        // Words of the kernel and of the session.
-        ("kernel", "begin with `kernel.`"),
-        ("problem", "begin with `problem.`"),
+    for (name, reason) in [
+        ("", "use lowercase letters"),
+        ("Paxos", "use lowercase letters"),
+        ("2pc", "use lowercase letters"),
+        ("two-phase", "use lowercase letters"),
+        ("two__phase", "use lowercase letters"),
+        ("paxos_", "use lowercase letters"),
+        ("../paxos", "use lowercase letters"),
+        ("паксос", "use lowercase letters"),
+        ("a_name_that_is_far_too_long_to_type", "the maximum is 24"),
+        ("match", "reserved in Rust"),
+        ("core", "reserved in Rust"),
+        ("raft", "`raft`: it already exists"),
+        // Modules of the crate, and modules and types of the template.
+        ("kv", "conflicts with a module or type"),
+        ("newcomer", "conflicts with a module or type"),
+        ("view", "conflicts with a module or type"),
+        ("node", "conflicts with a module or type"),
+        ("timer_arc", "conflicts with a module or type"),
+        // Word key prefixes of the kernel and the session.
+        ("kernel", "start with `kernel.`"),
+        ("problem", "start with `problem.`"),
     ] {
         let error = create(copy.path(), name, "replication").unwrap_err().to_string();
-        assert!(error.starts_with('`') || error.starts_with("there is"), "{name}: {error}");
-        assert!(error.contains(because), "{name}: {error}");
+        assert!(error.starts_with("invalid protocol name `"), "{name}: {error}");
+        assert!(error.contains(reason), "{name}: {error}");
     }
     let error = create(copy.path(), "zab", "blocks").unwrap_err().to_string();
-    assert!(error.starts_with("there is no family `blocks`; choose one of compute, consensus, "), "{error}");
+    assert!(error.starts_with("unknown family `blocks`; choose one of compute, consensus, "), "{error}");
     assert_eq!(tidy::paths_below(copy.path()).unwrap(), before);
     assert_eq!(
         read(copy.path(), "crates/protocols/src/registry.rs"),
@@ -106,7 +106,7 @@ fn names_that_are_malformed_or_taken_are_refused_and_nothing_is_written() {
 #[test]
 #[ignore = "compiles a copy of the checkout; `cargo xtask test` runs it as its step `template`"]
 fn a_new_protocol_passes_the_generic_tests_and_the_lints() {
-    let copy = copy_of(|_| true);
+    let copy = copy_checkout(|_| true);
     create(copy.path(), "zero_phase", "replication").unwrap();
     let target = std::env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| repository::root().join("target").into());
     let cargo = |arguments: &str| {
@@ -122,7 +122,7 @@ fn a_new_protocol_passes_the_generic_tests_and_the_lints() {
     let packages = "--offline --package=consistory-protocols --package=consistory-session --package=consistory-lab";
     let test = |arguments: &str| cargo(&format!("test {packages} {arguments}"));
     process::run(&mut test("--test=words")).unwrap();
-    process::run(&mut test("--test=folders --test=generic -- every_folder storms:: replays:: extremes::")).unwrap();
+    process::run(&mut test("--test=folders --test=generic -- every_folder random_faults:: replays:: extremes::")).unwrap();
     process::run(test("--test=session -- gallery::").env("UPDATE_EXPECT", "1")).unwrap();
     let scenario = read(copy.path(), "crates/protocols/src/replication/zero_phase/scenarios/01-first.scn");
     assert!(scenario.contains(" end events="), "the transcript was not written:\n{scenario}");

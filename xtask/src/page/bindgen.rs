@@ -1,4 +1,4 @@
-//! The page's script: wasm-bindgen writes it for the part that is loaded at once, and `wasm-opt` makes every part smaller.
+//! Runs wasm-bindgen on the main module, and `wasm-opt` on the main module and every chunk.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -9,48 +9,51 @@ use wasm_bindgen_cli_support::Bindgen;
 use crate::page::split;
 use crate::{process, repository, tools};
 
-/// What both files are called until they are named by what is in them.
+/// The file stem of the script and the wasm file until they get content-hashed names.
 const NAME: &str = "page";
 
-/// The page as the compiler, wasm-bindgen and `wasm-opt` leave it.
-pub(crate) struct Bound {
-    /// Loads the first part.
+/// The output of wasm-bindgen and `wasm-opt`.
+pub(crate) struct Output {
+    /// The JavaScript glue, which instantiates the main module.
     pub(crate) script: String,
-    /// What is loaded at once.
+    /// The main module, which is part of the first load.
     pub(crate) wasm: Vec<u8>,
-    /// What is loaded later: names and contents.
+    /// The file names and contents of the lazily loaded chunks.
     pub(crate) chunks: Vec<(String, Vec<u8>)>,
 }
 
-/// Binds what [`split::run`] left.
-pub(crate) fn run() -> Result<Bound> {
+/// Generates bindings for the output of [`split::run`] and optimises it.
+pub(crate) fn run() -> Result<Output> {
     let folder = repository::root().join("target/page-bound");
     let mut bindgen = Bindgen::new();
     bindgen.web(true)?.out_name(NAME).typescript(false).input_path(split::main());
-    // The parts that are loaded later share the table of functions.
+    // The chunks share the main module's function table, so it must stay exported.
     bindgen.keep_lld_exports(true).generate(&folder)?;
     let script = repository::read_text(&folder.join(format!("{NAME}.js")))?;
     let main = folder.join(format!("{NAME}_bg.wasm"));
     let chunks = split::chunks()?;
-    let main = if tools::BINARYEN.is_obtainable() { optimised(&main, &chunks)? } else { main };
+    let main = if tools::BINARYEN.is_obtainable() { optimise(&main, &chunks)? } else { main };
     let chunk = |path: &PathBuf| Ok((file_name(path), read(path)?));
     let chunks = chunks.iter().map(chunk).collect::<Result<_>>()?;
-    Ok(Bound { script, wasm: read(&main)?, chunks })
+    Ok(Output { script, wasm: read(&main)?, chunks })
 }
 
-/// Makes the main file smaller, which gets a name of its own, and meanwhile the others.
-fn optimised(main: &Path, chunks: &[PathBuf]) -> Result<PathBuf> {
-    let smaller = main.with_extension("small");
-    let mut of_main = Command::new(tools::BINARYEN.program("wasm-opt"));
-    of_main.arg("-O3").arg(main).arg("-o").arg(&smaller);
-    let mut of_chunks = Command::new("node");
-    of_chunks.arg(repository::root().join("xtask/src/optimise.js")).arg(tools::BINARYEN.file("index.js")).args(chunks);
+/// Optimises the main module and, in parallel, the chunks in place. Returns the path of the optimised main module.
+fn optimise(main: &Path, chunks: &[PathBuf]) -> Result<PathBuf> {
+    let optimised = main.with_extension("small");
+    let mut main_command = Command::new(tools::BINARYEN.program("wasm-opt"));
+    main_command.arg("-O3").arg(main).arg("-o").arg(&optimised);
+    let mut chunks_command = Command::new("node");
+    chunks_command
+        .arg(repository::root().join("xtask/src/optimise.js"))
+        .arg(tools::BINARYEN.file("index.js"))
+        .args(chunks);
     std::thread::scope(|threads| {
-        let main = threads.spawn(|| process::run(&mut of_main));
-        process::run(&mut of_chunks)?;
-        main.join().map_err(|_| anyhow!("a thread ended early"))?
+        let main = threads.spawn(|| process::run(&mut main_command));
+        process::run(&mut chunks_command)?;
+        main.join().map_err(|_| anyhow!("the wasm-opt thread panicked"))?
     })?;
-    Ok(smaller)
+    Ok(optimised)
 }
 
 fn read(wasm: &Path) -> Result<Vec<u8>> {

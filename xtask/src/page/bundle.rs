@@ -8,7 +8,7 @@ use std::process::Command;
 use anyhow::{Context, Result, ensure};
 
 use crate::page::PROTOCOL_PREFIX;
-use crate::page::html::Plan;
+use crate::page::html::HtmlTemplate;
 use crate::page::loader::ChunkUsers;
 use crate::page::webkit::pad_results;
 use crate::page::{bindgen, split};
@@ -18,21 +18,21 @@ use crate::{process, repository, tools};
 /// The service worker, in `src/` and in `dist/`.
 pub(super) const SERVICE_WORKER: &str = "offline.js";
 
-/// Makes the page's files of what the compiler left, and puts them into `dist/`. Tells who loads which of them later.
+/// Builds the page's files from the compiled wasm into `dist/`. Returns the split points that load each chunk.
 pub(crate) fn run(compiled: &Path) -> Result<ChunkUsers> {
     let chunk_users = split::run(compiled)?;
-    let bindgen::Bound { script, wasm, mut chunks } = bindgen::run()?;
+    let bindgen::Output { script, wasm, mut chunks } = bindgen::run()?;
     let wasm = pad_results(&wasm)?;
     for (_, bytes) in &mut chunks {
         *bytes = pad_results(bytes)?;
     }
     let bundle = Bundle { script, link: read_text(&split::folder().join(split::LINK_SCRIPT))? };
-    let digest = digest(&[&wasm, bundle.script.as_bytes(), bundle.link.as_bytes()], &chunks);
-    let name = |end: &str| format!("consistory-{digest:016x}{end}");
+    let hash = content_hash(&[&wasm, bundle.script.as_bytes(), bundle.link.as_bytes()], &chunks);
+    let name = |suffix: &str| format!("consistory-{hash:016x}{suffix}");
     let (script_name, wasm_name, link_name) = (name(".js"), name("_bg.wasm"), name("-link.js"));
     let bundle = bundle.renamed(&script_name, &link_name, &chunks, &name);
 
-    // Beside `dist/`, which goes on being served meanwhile.
+    // The files are staged outside `dist/`, which may be being served during the build.
     let folder = repository::root().join("target/page-files");
     repository::empty(&folder)?;
     for (old, bytes) in &chunks {
@@ -41,20 +41,20 @@ pub(crate) fn run(compiled: &Path) -> Result<ChunkUsers> {
     write(&folder.join(&wasm_name), &wasm)?;
     write(&folder.join(&script_name), bundle.script.as_bytes())?;
     write(&folder.join(&link_name), bundle.link.as_bytes())?;
-    Plan::read()?.assemble(repository::root(), &folder, &script_name, &wasm_name)?;
+    HtmlTemplate::read()?.assemble(repository::root(), &folder, &script_name, &wasm_name)?;
     write(&folder.join(SERVICE_WORKER), read_text(&repository::root().join("src").join(SERVICE_WORKER))?.as_bytes())?;
     if tools::ESBUILD.is_obtainable() {
         minify(&folder, &script_name, &link_name)?;
     }
-    let chunk_users = chunk_users.into_iter().map(|(old, readers)| (name(&format!("-{old}")), readers)).collect();
-    list_for_offline(&folder, &chunk_users)?;
+    let chunk_users = chunk_users.into_iter().map(|(old, users)| (name(&format!("-{old}")), users)).collect();
+    write_precache_list(&folder, &chunk_users)?;
     publish(&folder, &repository::dist())?;
     Ok(chunk_users)
 }
 
-/// Replaces the files of `dist`: the new ones come before the start page that names them, and the old ones go after it.
+/// Replaces the contents of `dist`. Writes the new assets before `index.html`, and removes the stale files last.
 fn publish(folder: &Path, dist: &Path) -> Result<()> {
-    std::fs::create_dir_all(dist).with_context(|| format!("could not make {}", dist.display()))?;
+    std::fs::create_dir_all(dist).with_context(|| format!("could not create {}", dist.display()))?;
     let mut files = repository::files(folder)?;
     files.sort_by_key(|(name, _)| name == "index.html");
     for (name, bytes) in &files {
@@ -72,26 +72,26 @@ fn publish(folder: &Path, dist: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Whether something is loaded only when somebody opens a protocol.
-fn is_of_protocols(readers: &BTreeSet<String>) -> bool {
-    readers.iter().all(|split_point| split_point.starts_with(PROTOCOL_PREFIX))
+/// Returns whether a chunk is loaded only when the user opens a protocol.
+fn is_protocol_only(users: &BTreeSet<String>) -> bool {
+    users.iter().all(|split_point| split_point.starts_with(PROTOCOL_PREFIX))
 }
 
-/// Tells the script that keeps the page for visits without a network what there is to keep of it, whatever is opened.
-fn list_for_offline(dist: &Path, chunk_users: &ChunkUsers) -> Result<()> {
+/// Fills in the service worker's version and precache list: every file except the chunks that only protocols use.
+fn write_precache_list(dist: &Path, chunk_users: &ChunkUsers) -> Result<()> {
     let script = dist.join(SERVICE_WORKER);
     let mut contents = repository::files(dist)?;
-    contents.retain(|(name, _)| name != SERVICE_WORKER && !chunk_users.get(name).is_some_and(is_of_protocols));
-    // The page itself is what its folder answers with.
+    contents.retain(|(name, _)| name != SERVICE_WORKER && !chunk_users.get(name).is_some_and(is_protocol_only));
+    // `index.html` is requested by its folder's URL.
     let names = contents.iter().map(|(name, _)| if name == "index.html" { "./" } else { name.as_str() });
     let names = names.collect::<Vec<_>>().join("\",\"");
     let text = read_text(&script)?;
-    ensure!(text.contains("FILES") && text.contains("VERSION"), "src/offline.js has no place for the files");
-    let version = format!("{:016x}", digest(&[], &contents));
+    ensure!(text.contains("FILES") && text.contains("VERSION"), "src/offline.js has no FILES or VERSION placeholder");
+    let version = format!("{:016x}", content_hash(&[], &contents));
     write(&script, text.replace("VERSION", &version).replace("FILES", &names).as_bytes())
 }
 
-/// The page's script and the one that loads the later files; each imports the other.
+/// The wasm-bindgen script and the link script that loads the chunks. They import each other.
 struct Bundle {
     script: String,
     link: String,
@@ -105,7 +105,7 @@ impl Bundle {
         chunks: &[(String, Vec<u8>)],
         name: &impl Fn(&str) -> String,
     ) -> Self {
-        // The same name as a key stands for what the wasm calls it, and stays.
+        // Only the import path changes. The same string is also a key of the wasm import object, and must stay.
         let imported = |file: &str| format!("from \"./{file}\"");
         let script = self.script.replace(&imported(split::LINK_SCRIPT), &imported(link_name));
         let mut link = self.link.replace(split::PAGE_SCRIPT, &format!("./{script_name}"));
@@ -116,27 +116,27 @@ impl Bundle {
     }
 }
 
-/// Tells one content from another.
-pub(crate) fn digest(pieces: &[&[u8]], chunks: &[(String, Vec<u8>)]) -> u64 {
-    // Only to tell one version of a file from another in a cache; the standard hasher starts from the same state each time.
+/// Returns a content hash for use in file names and cache versions.
+pub(crate) fn content_hash(parts: &[&[u8]], chunks: &[(String, Vec<u8>)]) -> u64 {
+    // The hash is used only for cache busting. `DefaultHasher::new` always starts from the same state.
     let mut hasher = DefaultHasher::new();
-    for piece in pieces.iter().copied().chain(chunks.iter().map(|(_, bytes)| bytes.as_slice())) {
-        hasher.write(piece);
+    for part in parts.iter().copied().chain(chunks.iter().map(|(_, bytes)| bytes.as_slice())) {
+        hasher.write(part);
     }
     hasher.finish()
 }
 
-/// What scripts and style sheets are written for; `src/boot.js` says the same to older browsers.
-const OLDEST_BROWSERS: &str = "--target=chrome111,firefox115,safari16.4";
+/// The esbuild target for scripts and style sheets. `src/boot.js` reports the same minimum versions to older browsers.
+const ESBUILD_TARGET: &str = "--target=chrome111,firefox115,safari16.4";
 
-/// The two scripts become one, and every script and style sheet loses comments, spaces and long names.
+/// Bundles the two scripts into one, and minifies every script and style sheet.
 fn minify(dist: &Path, script: &str, link: &str) -> Result<()> {
     let esbuild = |arguments: &[&str], input: &Path| {
         let mut command = Command::new(tools::ESBUILD.program("esbuild"));
-        // Each function that loads something is an import of its own, from the same script: the warning is of that.
+        // Each loader function is a separate import from the same script, which causes the duplicate key warning.
         let options =
             ["--log-override:duplicate-object-key=silent", "--log-level=warning", "--minify", "--allow-overwrite"];
-        command.args(options).arg(OLDEST_BROWSERS).args(arguments).arg(input);
+        command.args(options).arg(ESBUILD_TARGET).args(arguments).arg(input);
         process::run(command.arg(format!("--outfile={}", input.display())))
     };
     esbuild(&["--bundle", "--format=esm"], &dist.join(script))?;
@@ -144,7 +144,7 @@ fn minify(dist: &Path, script: &str, link: &str) -> Result<()> {
     let entries = std::fs::read_dir(dist).with_context(|| format!("could not read {}", dist.display()))?;
     for entry in entries {
         let path = entry?.path();
-        match path.extension().and_then(|end| end.to_str()) {
+        match path.extension().and_then(|extension| extension.to_str()) {
             Some("js") if file_name(&path) != script => esbuild(&[], &path)?,
             Some("css") => esbuild(&[], &path)?,
             Some(_) | None => {}
@@ -162,13 +162,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_folder_holds_the_new_page_and_nothing_of_the_old_one() {
+    fn publishing_removes_stale_files() {
         let (folder, dist) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
         std::fs::create_dir(dist.path().join("old")).unwrap();
-        for (place, name, text) in
+        for (parent, name, text) in
             [(&dist, "old/a.js", "1"), (&dist, "index.html", "old"), (&folder, "index.html", "new")]
         {
-            std::fs::write(place.path().join(name), text).unwrap();
+            std::fs::write(parent.path().join(name), text).unwrap();
         }
         publish(folder.path(), dist.path()).unwrap();
         assert_eq!(repository::files(dist.path()).unwrap(), [("index.html".to_owned(), b"new".to_vec())]);

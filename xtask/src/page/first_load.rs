@@ -1,7 +1,7 @@
-//! What a first visit downloads: the start page and every file that it names, weighed raw and compressed.
+//! Measures what a first visit downloads: `index.html` and every file that it references, raw and compressed.
 //!
-//! Followed are the names in the page itself, static imports of scripts, and `url(…)` of style sheets. What a script
-//! loads later (a worker, a chart library) is not part of the first load and is not followed.
+//! References in the HTML, static imports in scripts, and `url(…)` in style sheets are followed. Files that a script
+//! loads dynamically, such as a worker or a chart library, are not part of the first load.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -12,21 +12,21 @@ use anyhow::{Context, Result, ensure};
 
 /// Sizes in bytes.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
-pub(crate) struct Weight {
+pub(crate) struct Sizes {
     pub(crate) raw: usize,
     pub(crate) gzip: usize,
     pub(crate) brotli: usize,
 }
 
-/// The files of a first visit, by their path below `dist/`.
+/// The files of a first visit, keyed by their path relative to `dist/`.
 #[derive(Debug, Default)]
 pub(crate) struct FirstLoad {
-    files: BTreeMap<PathBuf, Weight>,
+    files: BTreeMap<PathBuf, Sizes>,
 }
 
 impl FirstLoad {
-    pub(crate) fn total(&self) -> Weight {
-        self.files.values().fold(Weight::default(), |sum, file| Weight {
+    pub(crate) fn total(&self) -> Sizes {
+        self.files.values().fold(Sizes::default(), |sum, file| Sizes {
             raw: sum.raw + file.raw,
             gzip: sum.gzip + file.gzip,
             brotli: sum.brotli + file.brotli,
@@ -38,44 +38,44 @@ impl fmt::Display for FirstLoad {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (title, raw, gzip, brotli) = ("first load, bytes", "raw", "gzip", "brotli");
         writeln!(out, "{title:<40} {raw:>9} {gzip:>9} {brotli:>9}")?;
-        let mut line = |name: &str, weight: Weight| {
-            let Weight { raw, gzip, brotli } = weight;
+        let mut line = |name: &str, sizes: Sizes| {
+            let Sizes { raw, gzip, brotli } = sizes;
             writeln!(out, "{name:<40} {raw:>9} {gzip:>9} {brotli:>9}")
         };
-        for (path, weight) in &self.files {
-            line(&path.to_string_lossy(), *weight)?;
+        for (path, sizes) in &self.files {
+            line(&path.to_string_lossy(), *sizes)?;
         }
         line("total", self.total())?;
         Ok(())
     }
 }
 
-/// Reads `index.html` of a built page and weighs everything that it loads.
-pub(crate) fn weigh(dist: &Path) -> Result<FirstLoad> {
+/// Measures the `index.html` of a built page and everything that it loads.
+pub(crate) fn measure(dist: &Path) -> Result<FirstLoad> {
     let mut load = FirstLoad::default();
-    let mut waiting = vec![PathBuf::from("index.html")];
-    while let Some(path) = waiting.pop() {
+    let mut pending = vec![PathBuf::from("index.html")];
+    while let Some(path) = pending.pop() {
         if load.files.contains_key(&path) {
             continue;
         }
         let file = dist.join(&path);
         let content =
             std::fs::read(&file).with_context(|| format!("could not read {}; was the page built?", file.display()))?;
-        load.files.insert(path.clone(), weight(&content)?);
+        load.files.insert(path.clone(), measure_file(&content)?);
         let folder = path.parent().unwrap_or(Path::new(""));
-        let names = names_loaded_by(&path, &String::from_utf8_lossy(&content));
+        let names = references(&path, &String::from_utf8_lossy(&content));
         let loaded = names.iter().filter_map(|name| resolve(folder, name));
-        waiting.extend(loaded.filter(|path| dist.join(path).is_file()));
+        pending.extend(loaded.filter(|path| dist.join(path).is_file()));
     }
     let has_wasm = load.files.keys().any(|path| extension(path) == "wasm");
     ensure!(
         has_wasm,
-        "index.html names no .wasm file, so its weight would be wrong; teach xtask/src/page/first_load.rs how the page finds it"
+        "index.html references no .wasm file, so the measured size would be wrong; update xtask/src/page/first_load.rs"
     );
     Ok(load)
 }
 
-/// How many bytes are left after brotli.
+/// Returns the brotli-compressed size in bytes.
 pub(crate) fn brotli_size(content: &[u8]) -> Result<usize> {
     let mut brotli = Vec::new();
     let parameters = brotli::enc::BrotliEncoderParams::default();
@@ -83,54 +83,55 @@ pub(crate) fn brotli_size(content: &[u8]) -> Result<usize> {
     Ok(brotli.len())
 }
 
-fn weight(content: &[u8]) -> Result<Weight> {
-    /// What gzip puts around a deflated stream.
+fn measure_file(content: &[u8]) -> Result<Sizes> {
+    /// The size in bytes of the gzip header and trailer.
     const GZIP_FRAME: usize = 18;
     const BEST: u8 = 9;
-    Ok(Weight {
+    Ok(Sizes {
         raw: content.len(),
         gzip: miniz_oxide::deflate::compress_to_vec(content, BEST).len() + GZIP_FRAME,
         brotli: brotli_size(content)?,
     })
 }
 
-fn names_loaded_by(path: &Path, text: &str) -> Vec<String> {
+fn references(path: &Path, text: &str) -> Vec<String> {
     match extension(path) {
-        "html" => names_in_page(text),
-        "js" | "mjs" => names_in_script(text),
-        "css" => names_in_style(text),
+        "html" => html_references(text),
+        "js" | "mjs" => script_references(text),
+        "css" => css_references(text),
         _ => Vec::new(),
     }
 }
 
-/// Everything in quotes that is not the target of a link to follow by hand.
-fn names_in_page(text: &str) -> Vec<String> {
+/// Returns every quoted string except those in `<a>` elements, whose targets are not loaded automatically.
+fn html_references(text: &str) -> Vec<String> {
     let mut names = Vec::new();
-    for (index, piece) in text.split('<').enumerate() {
-        let is_link = piece.starts_with("a ") || piece.starts_with("a\n");
+    for (index, tag) in text.split('<').enumerate() {
+        let is_link = tag.starts_with("a ") || tag.starts_with("a\n");
         let is_text_before_the_first_tag = index == 0;
         if !is_link && !is_text_before_the_first_tag {
-            names.extend(quoted(piece));
+            names.extend(quoted_strings(tag));
         }
     }
     names
 }
 
-/// `import "x"`, `import … from "x"` and `export … from "x"`; not `import("x")`, which loads later.
-fn names_in_script(text: &str) -> Vec<String> {
+/// Returns the targets of `import "x"`, `import … from "x"` and `export … from "x"`, but not of a dynamic
+/// `import("x")`.
+fn script_references(text: &str) -> Vec<String> {
     let mut names = Vec::new();
     for keyword in ["from", "import"] {
         for (position, _) in text.match_indices(keyword) {
             let after = text[position + keyword.len()..].trim_start();
             if after.starts_with(['"', '\'']) {
-                names.extend(quoted(after).into_iter().next());
+                names.extend(quoted_strings(after).into_iter().next());
             }
         }
     }
     names
 }
 
-fn names_in_style(text: &str) -> Vec<String> {
+fn css_references(text: &str) -> Vec<String> {
     let mut names = Vec::new();
     for (position, opening) in text.match_indices("url(") {
         let inside = &text[position + opening.len()..];
@@ -138,13 +139,13 @@ fn names_in_style(text: &str) -> Vec<String> {
         names.push(inside.trim().trim_matches(['"', '\'']).to_owned());
     }
     for (position, keyword) in text.match_indices("@import") {
-        names.extend(quoted(&text[position + keyword.len()..]).into_iter().next());
+        names.extend(quoted_strings(&text[position + keyword.len()..]).into_iter().next());
     }
     names
 }
 
-/// The texts between quotes of either kind, on one line each.
-fn quoted(text: &str) -> Vec<String> {
+/// Returns the contents of the single- and double-quoted strings that do not span lines.
+fn quoted_strings(text: &str) -> Vec<String> {
     let mut found = Vec::new();
     let mut rest = text;
     while let Some(start) = rest.find(['"', '\'']) {
@@ -155,18 +156,18 @@ fn quoted(text: &str) -> Vec<String> {
                 found.push(inside[..end].to_owned());
                 rest = &inside[end + 1..];
             }
-            // An apostrophe in a sentence: go on after it.
+            // An unmatched quote, such as an apostrophe in prose, is skipped.
             _ => rest = inside,
         }
     }
     found
 }
 
-/// The path below `dist/` that a name in a file of `folder` stands for; nothing for another host or what lies outside.
+/// Resolves a reference from a file in `folder` to a path relative to `dist/`. Returns `None` if it points outside.
 fn resolve(folder: &Path, name: &str) -> Option<PathBuf> {
     let name = name.split(['?', '#']).next().unwrap_or(name);
-    let is_elsewhere = name.is_empty() || name.contains(':') || name.starts_with('/');
-    if is_elsewhere {
+    let is_external = name.is_empty() || name.contains(':') || name.starts_with('/');
+    if is_external {
         return None;
     }
     let mut path = PathBuf::new();
@@ -194,7 +195,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_page_and_what_it_names_are_weighed_and_nothing_else() {
+    fn measures_only_statically_referenced_files() {
         let dist = tempfile::tempdir().unwrap();
         let write = |name: &str, text: &str| {
             let path = dist.path().join(name);
@@ -212,10 +213,10 @@ mod tests {
         write("snippets/a.js", r#"import { x } from "../b.js"; const later = () => import("./later.js");"#);
         write("b.js", "export default 1");
         write("a_bg.wasm", &"a".repeat(1000));
-        for later in ["guide.html", "later.js", "snippets/later.js", "other.wasm"] {
-            write(later, "");
+        for unreferenced in ["guide.html", "later.js", "snippets/later.js", "other.wasm"] {
+            write(unreferenced, "");
         }
-        let load = weigh(dist.path()).unwrap();
+        let load = measure(dist.path()).unwrap();
         let paths: Vec<_> = load.files.keys().map(|path| path.to_str().unwrap()).collect();
         let expect = ["a.css", "a_bg.wasm", "b.css", "b.js", "index.html", "picture.svg", "snippets/a.js"];
         assert_eq!(paths, expect);
@@ -227,20 +228,20 @@ mod tests {
     }
 
     #[test]
-    fn a_page_without_wasm_is_not_believed() {
+    fn a_page_without_wasm_is_an_error() {
         let dist = tempfile::tempdir().unwrap();
-        assert!(format!("{:#}", weigh(dist.path()).unwrap_err()).contains("was the page built?"));
+        assert!(format!("{:#}", measure(dist.path()).unwrap_err()).contains("was the page built?"));
         std::fs::write(dist.path().join("index.html"), "<html>").unwrap();
-        assert!(weigh(dist.path()).unwrap_err().to_string().contains("no .wasm"));
+        assert!(measure(dist.path()).unwrap_err().to_string().contains("no .wasm"));
     }
 
     #[test]
-    fn names_elsewhere_are_left_out() {
+    fn external_references_are_ignored() {
         let folder = Path::new("folder");
         assert_eq!(resolve(folder, "./a.js?v=1#x"), Some("folder/a.js".into()));
         assert_eq!(resolve(folder, "../a.js"), Some("a.js".into()));
-        for elsewhere in ["../../a.js", "https://example.org/a.js", "/a.js", "#top", ""] {
-            assert_eq!(resolve(folder, elsewhere), None, "{elsewhere}");
+        for external in ["../../a.js", "https://example.org/a.js", "/a.js", "#top", ""] {
+            assert_eq!(resolve(folder, external), None, "{external}");
         }
     }
 }

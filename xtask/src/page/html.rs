@@ -7,56 +7,60 @@ use std::path::Path;
 use anyhow::{Context, Result, bail};
 use toml::Table;
 
-use crate::page::bundle::digest;
+use crate::page::bundle::content_hash;
 use crate::repository;
 use crate::repository::{read_text, write};
 
-/// How a link begins that is for whoever puts the page together, and not for a browser.
-const LINK: &str = "<link data-trunk ";
-/// Where the links that load the page ahead of its script go.
+/// The start of a link that is an instruction to the bundler rather than to the browser.
+const TRUNK_LINK_PREFIX: &str = "<link data-trunk ";
+/// The style sheet and preload links are inserted before this tag.
 const END_OF_HEAD: &str = "</head>";
 
-/// How the page is written, from `Trunk.toml`.
-pub(crate) struct Plan {
-    /// What comes before the name of each file.
+/// The settings from `Trunk.toml` that determine the generated HTML.
+pub(crate) struct HtmlTemplate {
+    /// The URL prefix of every file (`public_url`).
     base: String,
     script: String,
     preload: String,
 }
 
-impl Plan {
+impl HtmlTemplate {
     /// Reads `Trunk.toml`.
     pub(crate) fn read() -> Result<Self> {
         let path = repository::root().join("Trunk.toml");
-        Self::parse(&read_text(&path)?).with_context(|| format!("could not understand {}", path.display()))
+        Self::parse(&read_text(&path)?).with_context(|| format!("could not parse {}", path.display()))
     }
 
     fn parse(text: &str) -> Result<Self> {
         let file: Table = text.parse()?;
-        let word = |name: &str| {
-            let word = file.get("build").and_then(|build| build.get(name)).and_then(|word| word.as_str());
-            word.map(str::to_owned).with_context(|| format!("[build] needs the text {name}"))
+        let setting = |name: &str| {
+            let setting = file.get("build").and_then(|build| build.get(name)).and_then(|setting| setting.as_str());
+            setting.map(str::to_owned).with_context(|| format!("[build] needs a string value for {name}"))
         };
-        Ok(Self { base: word("public_url")?, script: word("pattern_script")?, preload: word("pattern_preload")? })
+        Ok(Self {
+            base: setting("public_url")?,
+            script: setting("pattern_script")?,
+            preload: setting("pattern_preload")?,
+        })
     }
 
-    fn filled(&self, pattern: &str, script: &str, wasm: &str) -> String {
+    fn fill(&self, pattern: &str, script: &str, wasm: &str) -> String {
         pattern.replace("{base}", &self.base).replace("{js}", script).replace("{wasm}", wasm)
     }
 
-    /// Writes into `folder` the start page, which names `script` and `wasm`, and what its links ask for from `root`.
+    /// Writes an `index.html` that loads `script` and `wasm` into `folder`, along with the linked assets from `root`.
     pub(crate) fn assemble(&self, root: &Path, folder: &Path, script: &str, wasm: &str) -> Result<()> {
         let text = read_text(&root.join("index.html"))?;
         let mut page = String::with_capacity(text.len());
         let mut styles = Vec::new();
         for line in text.lines() {
-            let Some(link) = line.trim_start().strip_prefix(LINK) else {
+            let Some(link) = line.trim_start().strip_prefix(TRUNK_LINK_PREFIX) else {
                 page.push_str(line);
                 page.push('\n');
                 continue;
             };
             let indent = &line[..line.len() - line.trim_start().len()];
-            let written = match attribute(link, "rel")? {
+            let replacement = match attribute(link, "rel")? {
                 "css" => {
                     styles.extend(read(root, attribute(link, "href")?)?);
                     continue;
@@ -66,15 +70,15 @@ impl Plan {
                     continue;
                 }
                 // `src/boot.js` registers a service worker only if its own element has this attribute.
-                "rust" => self.filled(&self.script, script, wasm).replacen("></script>", " data-offline></script>", 1),
-                other => bail!("index.html asks for rel=\"{other}\", which nobody has needed yet: {line}"),
+                "rust" => self.fill(&self.script, script, wasm).replacen("></script>", " data-offline></script>", 1),
+                other => bail!("unsupported rel=\"{other}\" in index.html: {line}"),
             };
             page.push_str(indent);
-            page.push_str(&written);
+            page.push_str(&replacement);
             page.push('\n');
         }
-        let preload = self.filled(&self.preload, script, wasm);
-        let sheet = format!("styles-{:016x}.css", digest(&[&styles], &[]));
+        let preload = self.fill(&self.preload, script, wasm);
+        let sheet = format!("styles-{:016x}.css", content_hash(&[&styles], &[]));
         write(&folder.join(&sheet), &styles)?;
         let link = format!("<link rel=\"stylesheet\" href=\"{}{sheet}\">", self.base);
         let page = page.replacen(END_OF_HEAD, &format!("{link}{preload}{END_OF_HEAD}"), 1);
@@ -88,11 +92,11 @@ fn attribute<'link>(link: &'link str, name: &str) -> Result<&'link str> {
 }
 
 fn read(root: &Path, file: &str) -> Result<Vec<u8>> {
-    std::fs::read(root.join(file)).with_context(|| format!("could not read {file}, which index.html asks for"))
+    std::fs::read(root.join(file)).with_context(|| format!("could not read {file}, which index.html links to"))
 }
 
 fn copy(root: &Path, folder: &Path, file: &str) -> Result<()> {
-    let name = Path::new(file).file_name().with_context(|| format!("{file} is no file"))?;
+    let name = Path::new(file).file_name().with_context(|| format!("{file} has no file name"))?;
     write(&folder.join(name), &read(root, file)?)
 }
 
@@ -100,57 +104,57 @@ fn copy(root: &Path, folder: &Path, file: &str) -> Result<()> {
 mod tests {
     use super::*;
 
-    const PLAN: &str = "[build]\npublic_url = './'\npattern_script = '<script src=\"{base}boot.js\" data-js=\"{base}{js}\" \
+    const TRUNK_TOML: &str = "[build]\npublic_url = './'\npattern_script = '<script src=\"{base}boot.js\" data-js=\"{base}{js}\" \
         data-wasm=\"{base}{wasm}\"></script>'\npattern_preload = '<link rel=\"modulepreload\" href=\"{base}{js}\">'\n";
 
     type Files = Vec<(String, Vec<u8>)>;
 
-    fn assembled(links: &str) -> Result<(String, Files)> {
+    fn assemble_with(links: &str) -> Result<(String, Files)> {
         let (root, folder) = (tempfile::tempdir()?, tempfile::tempdir()?);
         std::fs::create_dir(root.path().join("styles"))?;
         std::fs::write(root.path().join("styles/base.css"), "a { color: red }")?;
         std::fs::write(root.path().join("boot.js"), "start()")?;
         let page = format!("<head>\n  <title>T</title>\n  {links}\n</head>\n");
         std::fs::write(root.path().join("index.html"), page)?;
-        Plan::parse(PLAN)?.assemble(root.path(), folder.path(), "a.js", "a.wasm")?;
+        HtmlTemplate::parse(TRUNK_TOML)?.assemble(root.path(), folder.path(), "a.js", "a.wasm")?;
         let mut files = repository::files(folder.path())?;
-        let place = files.iter().position(|(name, _)| name == "index.html").context("no start page")?;
-        let (_, text) = files.remove(place);
+        let index = files.iter().position(|(name, _)| name == "index.html").context("index.html was not written")?;
+        let (_, text) = files.remove(index);
         Ok((String::from_utf8(text)?, files))
     }
 
     #[test]
-    fn each_link_becomes_what_a_browser_reads() {
+    fn expands_each_trunk_link() {
         let link = "<link data-trunk rel=\"css\" href=\"styles/base.css\">";
-        let (page, files) = assembled(&[link, link].join("\n")).unwrap();
+        let (page, files) = assemble_with(&[link, link].join("\n")).unwrap();
         let [(style, text)] = files.as_slice() else { panic!("{files:?}") };
         assert_eq!(*text, b"a { color: red }".repeat(2));
         assert!(page.contains(&format!("<link rel=\"stylesheet\" href=\"./{style}\">")), "{page}");
         assert!(page.contains("<link rel=\"modulepreload\" href=\"./a.js\"></head>"), "{page}");
 
-        let (page, files) = assembled("<link data-trunk rel=\"copy-file\" href=\"boot.js\">").unwrap();
+        let (page, files) = assemble_with("<link data-trunk rel=\"copy-file\" href=\"boot.js\">").unwrap();
         assert!(files.contains(&("boot.js".to_owned(), b"start()".to_vec())), "{files:?}");
         assert!(!page.contains("boot.js"), "{page}");
 
-        let (page, _) = assembled("<link data-trunk rel=\"rust\">").unwrap();
+        let (page, _) = assemble_with("<link data-trunk rel=\"rust\">").unwrap();
         let script = "<script src=\"./boot.js\" data-js=\"./a.js\" data-wasm=\"./a.wasm\" data-offline></script>";
         assert!(page.contains(script), "{page}");
     }
 
     #[test]
-    fn what_cannot_be_done_is_said() {
-        let said = |links: &str| format!("{:#}", assembled(links).unwrap_err());
-        assert!(said("<link data-trunk rel=\"sass\" href=\"a.scss\">").contains("sass"));
-        assert!(said("<link data-trunk rel=\"css\">").contains("needs href"));
-        assert!(said("<link data-trunk rel=\"css\" href=\"none.css\">").contains("could not read none.css"));
-        let error = Plan::parse("[build]\npublic_url = './'\n").err().map(|error| error.to_string());
+    fn reports_invalid_links_and_settings() {
+        let error_for = |links: &str| format!("{:#}", assemble_with(links).unwrap_err());
+        assert!(error_for("<link data-trunk rel=\"sass\" href=\"a.scss\">").contains("sass"));
+        assert!(error_for("<link data-trunk rel=\"css\">").contains("needs href"));
+        assert!(error_for("<link data-trunk rel=\"css\" href=\"none.css\">").contains("could not read none.css"));
+        let error = HtmlTemplate::parse("[build]\npublic_url = './'\n").err().map(|error| error.to_string());
         assert!(error.is_some_and(|error| error.contains("pattern_script")));
     }
 
     #[test]
-    fn the_page_and_its_plan_fit() {
+    fn the_real_index_html_assembles() {
         let folder = tempfile::tempdir().unwrap();
-        Plan::read().unwrap().assemble(repository::root(), folder.path(), "a.js", "a.wasm").unwrap();
+        HtmlTemplate::read().unwrap().assemble(repository::root(), folder.path(), "a.js", "a.wasm").unwrap();
         let page = std::fs::read_to_string(folder.path().join("index.html")).unwrap();
         assert!(page.contains("data-js=\"./a.js\"") && !page.contains("data-trunk") && !page.contains('{'), "{page}");
     }

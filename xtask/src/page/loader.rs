@@ -11,81 +11,84 @@ use crate::page::merge::{self, merge};
 use crate::page::split::LINK_SCRIPT;
 use crate::repository::{read_text, write};
 
-/// By the name of each border, the pieces that are loaded when it is crossed, as the splitter tells them.
-pub(crate) type Needs = BTreeMap<String, Vec<String>>;
+/// The modules that each split point needs, as reported by the splitter, keyed by split point.
+pub(crate) type Dependencies = BTreeMap<String, Vec<String>>;
 
 /// Defines `fetchChunk`.
 const FETCH_CHUNK: &str = include_str!("fetch_chunk.js");
 
-/// By the names of files, the borders at which they are loaded.
+/// The split points that load each chunk, keyed by file name.
 pub(crate) type ChunkUsers = BTreeMap<String, BTreeSet<String>>;
 
-/// Packs the pieces in a folder, and writes the script that loads them. Tells who loads which file.
-pub(crate) fn run(folder: &Path, needs: &Needs) -> Result<ChunkUsers> {
-    let read = |piece: &str| {
-        let file = folder.join(format!("{piece}.wasm"));
+/// Merges the modules in `folder` and rewrites the link script. Returns the split points that load each chunk.
+pub(crate) fn run(folder: &Path, dependencies: &Dependencies) -> Result<ChunkUsers> {
+    let read = |module: &str| {
+        let file = folder.join(format!("{module}.wasm"));
         std::fs::read(&file).with_context(|| format!("could not read {}", file.display()))
     };
-    let (mut pieces, mut contents) = (Vec::new(), BTreeMap::new());
-    for (piece, readers) in readers(needs) {
-        let bytes = read(piece)?;
-        pieces.push(Chunk { modules: vec![piece], users: readers, size: merge::payload_size(&bytes)? });
-        contents.insert(piece, bytes);
+    let (mut unmerged, mut contents) = (Vec::new(), BTreeMap::new());
+    for (module, users) in users_by_module(dependencies) {
+        let bytes = read(module)?;
+        unmerged.push(Chunk { modules: vec![module], users, size: merge::payload_size(&bytes)? });
+        contents.insert(module, bytes);
     }
-    let files = chunks::group(pieces);
-    let mut of = BTreeMap::new();
+    let files = chunks::group(unmerged);
+    let mut file_by_module = BTreeMap::new();
     for (file, names) in &files {
         let bytes: Vec<Vec<u8>> = names.iter().filter_map(|name| contents.remove(name)).collect();
         let merged = merge(&bytes)?;
         for name in names {
-            of.insert(*name, file.as_str());
+            file_by_module.insert(*name, file.as_str());
             let old = folder.join(format!("{name}.wasm"));
             std::fs::remove_file(&old).with_context(|| format!("could not remove {}", old.display()))?;
         }
         write(&folder.join(format!("{file}.wasm")), &merged)?;
     }
     let script = folder.join(LINK_SCRIPT);
-    write(&script, loading(&read_text(&script)?, needs, &of)?.as_bytes())?;
+    write(&script, rewrite_link_script(&read_text(&script)?, dependencies, &file_by_module)?.as_bytes())?;
     let mut chunk_users = ChunkUsers::new();
-    for (border, pieces) in needs {
-        for piece in pieces {
-            let file = of.get(piece.as_str()).map_or(piece.as_str(), |file| file);
-            chunk_users.entry(format!("{file}.wasm")).or_default().insert(border.clone());
+    for (split_point, modules) in dependencies {
+        for module in modules {
+            let file = file_by_module.get(module.as_str()).map_or(module.as_str(), |file| file);
+            chunk_users.entry(format!("{file}.wasm")).or_default().insert(split_point.clone());
         }
     }
     Ok(chunk_users)
 }
 
-/// The pieces with their readers.
-fn readers(needs: &Needs) -> BTreeMap<&str, BTreeSet<&str>> {
-    let mut readers: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
-    for (border, pieces) in needs {
-        for piece in pieces {
-            readers.entry(piece).or_default().insert(border);
+/// Returns the split points that use each module.
+fn users_by_module(dependencies: &Dependencies) -> BTreeMap<&str, BTreeSet<&str>> {
+    let mut users: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
+    for (split_point, modules) in dependencies {
+        for module in modules {
+            users.entry(module).or_default().insert(split_point);
         }
     }
-    readers
+    users
 }
 
-/// The link script with other files: what it imports and how it remembers stays, how it loads is ours.
-fn loading(script: &str, needs: &Needs, files: &BTreeMap<&str, &str>) -> Result<String> {
-    let begin = [script.find("\n/* "), script.find("\nexport const ")].into_iter().flatten().min();
-    let (kept, _) = script.split_at(begin.context("the link script exports nothing")?);
+/// Rewrites the link script to load the merged files. Keeps its imports and helper functions, and replaces its loaders.
+fn rewrite_link_script(script: &str, dependencies: &Dependencies, files: &BTreeMap<&str, &str>) -> Result<String> {
+    let loaders_start = [script.find("\n/* "), script.find("\nexport const ")].into_iter().flatten().min();
+    let (prelude, _) = script.split_at(loaders_start.context("the link script exports nothing")?);
     for function in ["makeLoad(fetcher, deps)", "wrapAsyncCb(callee)", "getSharedImports()"] {
-        ensure!(kept.contains(function), "the link script has no {function} any more; see what it has instead");
+        ensure!(
+            prelude.contains(function),
+            "the link script no longer defines {function}; update xtask/src/page/loader.rs"
+        );
     }
-    let mut text = format!("{kept}\n{FETCH_CHUNK}");
+    let mut text = format!("{prelude}\n{FETCH_CHUNK}");
     let shared: BTreeSet<&str> = files.values().copied().collect();
     for file in &shared {
-        // Writing to a string cannot fail, here and below.
+        // Writing to a `String` cannot fail, here or below.
         let _ = writeln!(text, "const load_{file} = makeLoad(fetchChunk(\"./{file}.wasm\"), []);");
     }
-    for (border, pieces) in needs {
-        let of_border: BTreeSet<&str> = pieces.iter().filter_map(|piece| files.get(piece.as_str()).copied()).collect();
-        let of_border = of_border.iter().map(|file| format!("load_{file}")).collect::<Vec<_>>().join(", ");
+    for (split_point, modules) in dependencies {
+        let loaders: BTreeSet<&str> = modules.iter().filter_map(|module| files.get(module.as_str()).copied()).collect();
+        let loaders = loaders.iter().map(|file| format!("load_{file}")).collect::<Vec<_>>().join(", ");
         let _ = writeln!(
             text,
-            "export const __wasm_split_load_{border} = wrapAsyncCb(makeLoad(() => async () => ({{}}), [{of_border}]));"
+            "export const __wasm_split_load_{split_point} = wrapAsyncCb(makeLoad(() => async () => ({{}}), [{loaders}]));"
         );
     }
     Ok(text)
@@ -95,39 +98,40 @@ fn loading(script: &str, needs: &Needs, files: &BTreeMap<&str, &str>) -> Result<
 mod tests {
     use super::*;
 
-    fn needs() -> Needs {
-        let of = |pieces: &[&str]| pieces.iter().map(|piece| (*piece).to_owned()).collect();
+    fn dependencies() -> Dependencies {
+        let names = |modules: &[&str]| modules.iter().map(|module| (*module).to_owned()).collect();
         BTreeMap::from([
-            ("abd".to_owned(), of(&["chunk_1", "split_abd"])),
-            ("paxos".to_owned(), of(&["chunk_1", "chunk_2", "chunk_3", "split_paxos"])),
-            ("multi_paxos".to_owned(), of(&["chunk_1", "chunk_2", "chunk_3"])),
+            ("abd".to_owned(), names(&["chunk_1", "split_abd"])),
+            ("paxos".to_owned(), names(&["chunk_1", "chunk_2", "chunk_3", "split_paxos"])),
+            ("multi_paxos".to_owned(), names(&["chunk_1", "chunk_2", "chunk_3"])),
         ])
     }
 
     #[test]
-    fn each_border_waits_for_all_that_it_needs() {
+    fn each_split_point_awaits_all_its_files() {
         let script = "import { initSync } from \"./page.js\";\nfunction getSharedImports() {}\nfunction makeLoad(fetcher, deps) \
                       {}\nfunction wrapAsyncCb(callee) {}\n/* abd, raft */\nconst __chunk_1 = obsolete;\n";
-        let pieces = [
+        let modules = [
             ("chunk_1", "shared"),
             ("chunk_2", "chunk_2"),
             ("chunk_3", "chunk_2"),
             ("split_abd", "split_abd"),
             ("split_paxos", "chunk_2"),
         ];
-        let files = BTreeMap::from(pieces);
-        let written = loading(script, &needs(), &files).unwrap();
-        let awaited = |border: &str| {
-            let line = written.lines().find(|line| line.contains(&format!("_load_{border} = wrapAsyncCb("))).unwrap();
+        let files = BTreeMap::from(modules);
+        let rewritten = rewrite_link_script(script, &dependencies(), &files).unwrap();
+        let awaited = |split_point: &str| {
+            let line =
+                rewritten.lines().find(|line| line.contains(&format!("_load_{split_point} = wrapAsyncCb("))).unwrap();
             line[line.rfind('[').unwrap()..].to_owned()
         };
         assert_eq!(awaited("abd"), "[load_shared, load_split_abd]));");
         assert_eq!(awaited("paxos"), "[load_chunk_2, load_shared]));");
         assert_eq!(awaited("multi_paxos"), "[load_chunk_2, load_shared]));");
         assert!(
-            written.contains("const load_shared = makeLoad(fetchChunk(\"./shared.wasm\"), []);")
-                && !written.contains("obsolete")
+            rewritten.contains("const load_shared = makeLoad(fetchChunk(\"./shared.wasm\"), []);")
+                && !rewritten.contains("obsolete")
         );
-        assert!(loading("import x", &needs(), &files).is_err());
+        assert!(rewrite_link_script("import x", &dependencies(), &files).is_err());
     }
 }

@@ -1,7 +1,7 @@
-//! Several wasm modules that the splitter made become one.
+//! Merges several of the splitter's wasm modules into one.
 //!
-//! They import the same memory, table and stack, export nothing, and call each other through the table: so it is enough to
-//! put their sections behind each other, and to count on.
+//! The modules import the same memory, table and stack pointer, export nothing, and call each other through the table.
+//! It is therefore enough to concatenate their sections and renumber the indices.
 
 use anyhow::{Context, Result, anyhow, bail, ensure};
 use wasm_encoder::reencode::{self, Reencode};
@@ -9,7 +9,7 @@ use wasm_encoder::{CodeSection, DataCountSection, DataSection, ElementSection, F
 use wasm_encoder::{EntityType, Module, TypeSection};
 use wasmparser::{Parser, Payload, TypeRef};
 
-/// The modules as one.
+/// Merges the modules into one.
 pub(crate) fn merge(modules: &[Vec<u8>]) -> Result<Vec<u8>> {
     let mut merged = Merged::default();
     for module in modules {
@@ -22,7 +22,7 @@ pub(crate) fn merge(modules: &[Vec<u8>]) -> Result<Vec<u8>> {
 pub(crate) fn payload_size(module: &[u8]) -> Result<usize> {
     let mut size = 0;
     for payload in Parser::new(0).parse_all(module) {
-        size += match payload.context("could not read a part of the page")? {
+        size += match payload.context("could not parse a split module")? {
             Payload::CodeSectionStart { range, .. } => range.end - range.start,
             Payload::DataSection(section) => section.range().end - section.range().start,
             _ => 0,
@@ -33,11 +33,11 @@ pub(crate) fn payload_size(module: &[u8]) -> Result<usize> {
 
 #[derive(Default)]
 struct Merged {
-    /// The first module's types, as they are written: all have the same.
-    written_types: Vec<u8>,
+    /// The raw type section of the first module. All modules must have the same one.
+    raw_types: Vec<u8>,
     types: TypeSection,
     imports: ImportSection,
-    /// What is imported, in order: by module and name, and whether it is a global.
+    /// The imports in order: module and name, and whether the import is a global.
     imported: Vec<((String, String), bool)>,
     functions: FunctionSection,
     elements: ElementSection,
@@ -46,7 +46,8 @@ struct Merged {
     offsets: Offsets,
 }
 
-/// What the modules before the present one have, and which of all globals its own are.
+/// Maps the current module's indices to the merged module's: offsets for functions, elements and data, and a table for
+/// globals.
 #[derive(Default)]
 struct Offsets {
     functions: u32,
@@ -58,25 +59,25 @@ struct Offsets {
 impl Reencode for Offsets {
     type Error = std::convert::Infallible;
 
-    fn function_index(&mut self, own: u32) -> Result<u32, reencode::Error<Self::Error>> {
-        Ok(self.functions + own)
+    fn function_index(&mut self, index: u32) -> Result<u32, reencode::Error<Self::Error>> {
+        Ok(self.functions + index)
     }
 
-    fn element_index(&mut self, own: u32) -> Result<u32, reencode::Error<Self::Error>> {
-        Ok(self.elements + own)
+    fn element_index(&mut self, index: u32) -> Result<u32, reencode::Error<Self::Error>> {
+        Ok(self.elements + index)
     }
 
-    fn data_index(&mut self, own: u32) -> Result<u32, reencode::Error<Self::Error>> {
-        Ok(self.data + own)
+    fn data_index(&mut self, index: u32) -> Result<u32, reencode::Error<Self::Error>> {
+        Ok(self.data + index)
     }
 
-    fn global_index(&mut self, own: u32) -> Result<u32, reencode::Error<Self::Error>> {
-        Ok(self.globals[own as usize])
+    fn global_index(&mut self, index: u32) -> Result<u32, reencode::Error<Self::Error>> {
+        Ok(self.globals[index as usize])
     }
 }
 
-fn unwritable(error: &reencode::Error) -> anyhow::Error {
-    anyhow!("could not write a part of the page with others: {error}")
+fn reencode_error(error: &reencode::Error) -> anyhow::Error {
+    anyhow!("could not merge a split module: {error}")
 }
 
 impl Merged {
@@ -84,15 +85,15 @@ impl Merged {
         self.offsets.globals.clear();
         for payload in Parser::new(0).parse_all(module) {
             let Self { offsets, types, functions, elements, code, data, .. } = self;
-            match payload.context("could not read a part of the page")? {
+            match payload.context("could not parse a split module")? {
                 Payload::TypeSection(section) => {
                     let range = section.range();
-                    let written = &module[usize::try_from(range.start)?..usize::try_from(range.end)?];
-                    if self.written_types.is_empty() {
-                        written.clone_into(&mut self.written_types);
-                        offsets.parse_type_section(types, section).map_err(|error| unwritable(&error))?;
+                    let raw = &module[usize::try_from(range.start)?..usize::try_from(range.end)?];
+                    if self.raw_types.is_empty() {
+                        raw.clone_into(&mut self.raw_types);
+                        offsets.parse_type_section(types, section).map_err(|error| reencode_error(&error))?;
                     }
-                    ensure!(self.written_types == written, "the parts of the page have different types");
+                    ensure!(self.raw_types == raw, "the split modules have different type sections");
                 }
                 Payload::ImportSection(section) => {
                     for import in section.into_imports() {
@@ -100,26 +101,26 @@ impl Merged {
                     }
                 }
                 Payload::FunctionSection(section) => {
-                    offsets.parse_function_section(functions, section).map_err(|error| unwritable(&error))?;
+                    offsets.parse_function_section(functions, section).map_err(|error| reencode_error(&error))?;
                 }
                 Payload::ElementSection(section) => {
-                    offsets.parse_element_section(elements, section).map_err(|error| unwritable(&error))?;
+                    offsets.parse_element_section(elements, section).map_err(|error| reencode_error(&error))?;
                 }
                 Payload::CodeSectionEntry(body) => {
-                    offsets.parse_function_body(code, body).map_err(|error| unwritable(&error))?;
+                    offsets.parse_function_body(code, body).map_err(|error| reencode_error(&error))?;
                 }
                 Payload::DataSection(section) => {
-                    offsets.parse_data_section(data, section).map_err(|error| unwritable(&error))?;
+                    offsets.parse_data_section(data, section).map_err(|error| reencode_error(&error))?;
                 }
                 Payload::ExportSection(section) => {
-                    ensure!(section.count() == 0, "a part of the page exports something");
+                    ensure!(section.count() == 0, "a split module has exports");
                 }
                 Payload::Version { .. }
                 | Payload::DataCountSection { .. }
                 | Payload::CodeSectionStart { .. }
                 | Payload::CustomSection(_)
                 | Payload::End(_) => {}
-                other => bail!("a part of the page has what the splitter did not write so far: {other:?}"),
+                other => bail!("unsupported section in a split module: {other:?}"),
             }
         }
         self.offsets.functions = self.functions.len();
@@ -130,17 +131,17 @@ impl Merged {
 
     fn import(&mut self, import: wasmparser::Import<'_>) -> Result<()> {
         let name = (import.module.to_owned(), import.name.to_owned());
-        let kind = EntityType::try_from(import.ty).map_err(|error| unwritable(&error))?;
-        let is_global = |kind: &EntityType| matches!(kind, EntityType::Global(_));
-        ensure!(!matches!(import.ty, TypeRef::Func(_)), "a part of the page imports the function {}", import.name);
-        let known = self.imported.iter().position(|(other, _)| *other == name);
-        let place = known.unwrap_or(self.imported.len());
-        if known.is_none() {
-            self.imports.import(import.module, import.name, kind);
-            self.imported.push((name, is_global(&kind)));
+        let ty = EntityType::try_from(import.ty).map_err(|error| reencode_error(&error))?;
+        let is_global = |ty: &EntityType| matches!(ty, EntityType::Global(_));
+        ensure!(!matches!(import.ty, TypeRef::Func(_)), "a split module imports the function {}", import.name);
+        let existing = self.imported.iter().position(|(other, _)| *other == name);
+        let index = existing.unwrap_or(self.imported.len());
+        if existing.is_none() {
+            self.imports.import(import.module, import.name, ty);
+            self.imported.push((name, is_global(&ty)));
         }
-        if is_global(&kind) {
-            let globals = self.imported[..place].iter().filter(|(_, is_global)| *is_global);
+        if is_global(&ty) {
+            let globals = self.imported[..index].iter().filter(|(_, is_global)| *is_global);
             self.offsets.globals.push(u32::try_from(globals.count())?);
         }
         Ok(())
@@ -164,9 +165,9 @@ mod tests {
     };
     use wasmparser::{Operator, Parser, Payload};
 
-    /// A module as the splitter writes them: two functions, the first calls the second, which reads the last global; both
-    /// are in the table from a place on.
-    fn part(globals: &[&str], place: i32) -> Vec<u8> {
+    /// Builds a module like the splitter's. Its first function calls the second, which reads the last global. Both are
+    /// placed in the table at `offset`.
+    fn split_module(globals: &[&str], offset: i32) -> Vec<u8> {
         let mut types = TypeSection::new();
         types.ty().function([], [ValType::I32]);
         let mut imports = ImportSection::new();
@@ -181,24 +182,29 @@ mod tests {
         let mut functions = FunctionSection::new();
         functions.function(0).function(0);
         let mut elements = ElementSection::new();
-        elements.active(None, &ConstExpr::i32_const(place), Elements::Functions([0, 1][..].into()));
+        elements.active(None, &ConstExpr::i32_const(offset), Elements::Functions([0, 1][..].into()));
         let (mut caller, mut reader) = (Function::new([]), Function::new([]));
         caller.instructions().call(1).end();
         reader.instructions().global_get(u32::try_from(globals.len()).unwrap() - 1).end();
         let mut code = CodeSection::new();
         code.function(&caller).function(&reader);
         let mut data = DataSection::new();
-        data.active(0, &ConstExpr::i32_const(place), *b"text");
+        data.active(0, &ConstExpr::i32_const(offset), *b"text");
         let mut module = Module::new();
         module.section(&types).section(&imports).section(&functions).section(&elements).section(&code).section(&data);
         module.finish()
     }
 
     #[test]
-    fn each_part_calls_and_reads_its_own() {
-        let merged = merge(&[part(&["stack"], 1), part(&["other", "stack"], 3), part(&["stack", "third"], 5)]).unwrap();
+    fn renumbers_functions_and_globals() {
+        let merged = merge(&[
+            split_module(&["stack"], 1),
+            split_module(&["other", "stack"], 3),
+            split_module(&["stack", "third"], 5),
+        ])
+        .unwrap();
         wasmparser::validate(&merged).unwrap();
-        let (mut calls, mut globals, mut listed, mut texts) = (Vec::new(), Vec::new(), Vec::new(), 0);
+        let (mut calls, mut globals, mut table_entries, mut data_segments) = (Vec::new(), Vec::new(), Vec::new(), 0);
         for payload in Parser::new(0).parse_all(&merged) {
             match payload.unwrap() {
                 Payload::CodeSectionEntry(body) => {
@@ -212,27 +218,27 @@ mod tests {
                 }
                 Payload::ElementSection(section) => {
                     for element in section {
-                        let wasmparser::ElementItems::Functions(own) = element.unwrap().items else {
-                            panic!("functions")
+                        let wasmparser::ElementItems::Functions(indices) = element.unwrap().items else {
+                            panic!("expected function indices")
                         };
-                        listed.extend(own.into_iter().map(Result::unwrap));
+                        table_entries.extend(indices.into_iter().map(Result::unwrap));
                     }
                 }
-                Payload::DataSection(section) => texts = section.count(),
+                Payload::DataSection(section) => data_segments = section.count(),
                 _ => {}
             }
         }
-        assert_eq!((calls, globals, texts), (vec![1, 3, 5], vec![0, 0, 2], 3));
-        assert_eq!(listed, [0, 1, 2, 3, 4, 5]);
+        assert_eq!((calls, globals, data_segments), (vec![1, 3, 5], vec![0, 0, 2], 3));
+        assert_eq!(table_entries, [0, 1, 2, 3, 4, 5]);
     }
 
     #[test]
-    fn what_does_not_fit_together_is_refused() {
+    fn rejects_modules_with_different_types() {
         let mut module = Module::new();
         let mut types = TypeSection::new();
         types.ty().function([ValType::I64], []);
         module.section(&types);
-        let error = merge(&[part(&["stack"], 1), module.finish()]).unwrap_err().to_string();
-        assert_eq!(error, "the parts of the page have different types");
+        let error = merge(&[split_module(&["stack"], 1), module.finish()]).unwrap_err().to_string();
+        assert_eq!(error, "the split modules have different type sections");
     }
 }

@@ -42,15 +42,15 @@ pub(crate) fn is_built() -> bool {
     repository::dist().join(bundle::SERVICE_WORKER).is_file()
 }
 
-/// Installs what the build needs, where it is missing.
+/// Installs any missing build tools.
 pub(crate) fn ensure_tools() -> Result<()> {
     tools::ensure_wasm_target()?;
-    for (tool, loss) in [(&tools::BINARYEN, "wasm-opt"), (&tools::ESBUILD, "esbuild")] {
+    for (tool, program) in [(&tools::BINARYEN, "wasm-opt"), (&tools::ESBUILD, "esbuild")] {
         if tool.is_obtainable() {
             tool.ensure()?;
         } else {
             progress::note(&format!(
-                "npm is not installed, so {loss} is left out: the page works and is somewhat larger."
+                "npm is not installed, so {program} is skipped: the page will work but be somewhat larger."
             ));
         }
     }
@@ -61,8 +61,8 @@ pub(crate) fn ensure_tools() -> Result<()> {
 pub(crate) fn build_and_measure() -> Result<(FirstLoad, LazyLoads)> {
     let chunk_users = build()?;
     let dist = repository::dist();
-    let first = first_load::weigh(&dist).context("could not measure the first load")?;
-    let lazy = lazy_loads::weigh(&dist, &chunk_users).context("could not measure the lazily loaded files")?;
+    let first = first_load::measure(&dist).context("could not measure the first load")?;
+    let lazy = lazy_loads::measure(&dist, &chunk_users).context("could not measure the lazily loaded files")?;
     Ok((first, lazy))
 }
 
@@ -77,17 +77,17 @@ pub(crate) fn build() -> Result<ChunkUsers> {
 fn compile() -> Result<PathBuf> {
     let mut command = process::cargo(["build", "--package", PAGE, "--target=wasm32-unknown-unknown"]);
     command.args(["--features=split", "--profile=page", "--message-format=json-render-diagnostics"]);
-    let told = process::capture(&mut command)?;
-    told.lines().find_map(wasm).context("cargo names no wasm file of the page")
+    let messages = process::capture(&mut command)?;
+    messages.lines().find_map(wasm_artifact).context("cargo did not report a wasm file for the page")
 }
 
-/// The page's wasm, in the line in which cargo tells of it.
-fn wasm(line: &str) -> Option<PathBuf> {
+/// Returns the path of the page's wasm file if `line` is the cargo JSON message that reports it.
+fn wasm_artifact(line: &str) -> Option<PathBuf> {
     let message: Value = serde_json::from_str(line).ok()?;
     let is_page = message["reason"] == "compiler-artifact" && message["target"]["name"] == PAGE;
     let files = message["filenames"].as_array().filter(|_| is_page)?;
     let mut names = files.iter().filter_map(Value::as_str).map(PathBuf::from);
-    names.find(|name| name.extension().is_some_and(|end| end == "wasm"))
+    names.find(|name| name.extension().is_some_and(|extension| extension == "wasm"))
 }
 
 #[cfg(test)]
@@ -95,15 +95,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn cargo_tells_where_the_page_is() {
+    fn finds_the_wasm_artifact_in_cargo_messages() {
         let line = |target: &str, file: &str| {
             format!(
                 "{{\"reason\":\"compiler-artifact\",\"target\":{{\"name\":\"{target}\"}},\"filenames\":[\"{file}\"]}}"
             )
         };
-        assert_eq!(wasm(&line(PAGE, "/t/page/consistory-web.wasm")), Some("/t/page/consistory-web.wasm".into()));
-        assert_eq!(wasm(&line(PAGE, "/t/libpage.rlib")), None);
-        assert_eq!(wasm(&line("yew", "/t/yew.wasm")), None);
-        assert_eq!(wasm("{\"reason\":\"build-finished\",\"success\":true}"), None);
+        assert_eq!(
+            wasm_artifact(&line(PAGE, "/t/page/consistory-web.wasm")),
+            Some("/t/page/consistory-web.wasm".into())
+        );
+        assert_eq!(wasm_artifact(&line(PAGE, "/t/libpage.rlib")), None);
+        assert_eq!(wasm_artifact(&line("yew", "/t/yew.wasm")), None);
+        assert_eq!(wasm_artifact("{\"reason\":\"build-finished\",\"success\":true}"), None);
     }
 }

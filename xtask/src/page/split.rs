@@ -1,6 +1,6 @@
-//! Splits the compiled page: what the first screen does not need goes into files of its own, which the page loads later.
+//! Splits the compiled wasm, moving code that the first screen does not need into lazily loaded chunks.
 //!
-//! The functions marked `wasm_split` in the page are the borders.
+//! The split points are the page's functions marked `wasm_split`.
 
 use std::path::{Path, PathBuf};
 
@@ -10,24 +10,24 @@ use crate::page::loader;
 use crate::page::loader::ChunkUsers;
 use crate::repository;
 
-/// The part that is loaded at once.
+/// The file name of the main module, which is part of the first load.
 const MAIN: &str = "main.wasm";
-/// The script that loads the others.
+/// The file name of the link script, which loads the chunks.
 pub(crate) const LINK_SCRIPT: &str = "__wasm_split.js";
-/// The name by which the link script imports the page's script.
+/// The path under which the link script imports the wasm-bindgen script.
 pub(crate) const PAGE_SCRIPT: &str = "./page.js";
 
-/// Where the pieces are put.
+/// Returns the splitter's output folder.
 pub(crate) fn folder() -> PathBuf {
     repository::root().join("target/page-split")
 }
 
-/// The part that is loaded at once, for wasm-bindgen.
+/// Returns the path of the main module, which is the input of wasm-bindgen.
 pub(crate) fn main() -> PathBuf {
     folder().join(MAIN)
 }
 
-/// Splits one file into [`folder`], and tells who loads which part.
+/// Splits `input` into [`folder`]. Returns the split points that load each chunk.
 pub(crate) fn run(input: &Path) -> Result<ChunkUsers> {
     let folder = folder();
     repository::empty(&folder)?;
@@ -37,19 +37,20 @@ pub(crate) fn run(input: &Path) -> Result<ChunkUsers> {
     options.output_dir = &folder;
     options.main_out_path = &main;
     options.main_module = PAGE_SCRIPT;
-    // Its errors are of another kind than ours, and only their text matters.
+    // The splitter's error type is not `anyhow`'s, so only its message is kept.
     let split = wasm_split_cli_support::transform(options)
         .map_err(|error| anyhow!("{error:#}"))
         .with_context(|| format!("could not split {}", input.display()))?;
     loader::run(&folder, &split.prefetch_map.into_iter().collect())
 }
 
-/// The files that are loaded later, in the order of their names.
+/// Returns the paths of the chunks, sorted.
 pub(crate) fn chunks() -> Result<Vec<PathBuf>> {
     let folder = folder();
     let entries = std::fs::read_dir(&folder).with_context(|| format!("could not read {}", folder.display()))?;
     let files = entries.map(|entry| Ok(entry?.path())).collect::<Result<Vec<_>>>()?;
-    let is_chunk = |path: &PathBuf| path.extension().is_some_and(|end| end == "wasm") && !path.ends_with(MAIN);
+    let is_chunk =
+        |path: &PathBuf| path.extension().is_some_and(|extension| extension == "wasm") && !path.ends_with(MAIN);
     let mut chunks: Vec<PathBuf> = files.into_iter().filter(is_chunk).collect();
     chunks.sort();
     Ok(chunks)

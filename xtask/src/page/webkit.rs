@@ -1,121 +1,126 @@
-//! Rewrites wasm so that no function takes many more values than it gives back; without that the page dies now and then in
-//! `WebKit` on Linux.
+//! Works around an intermittent crash in `WebKit` on Linux by padding the results of wasm functions with many
+//! parameters.
 //!
-//! When a call returns, the wasm interpreter of `WebKitGTK` 2.50 on x86-64 first moves the stack pointer above the arguments
-//! and only then reads what it had saved below them: where it goes on, and where its variables are (`WebKit` bug 308691,
-//! mended in February 2026). Its compiler threads interrupt the page by signals, each time that a function is ready, and
-//! Linux lets a signal overwrite whatever lies more than 128 bytes below the stack pointer. What follows is `Out of bounds
-//! memory access`, or anything else. An argument lifts the stack pointer by 16 bytes and a result lowers it again, so that a
-//! function with [`MOST`] more arguments than results is safe. Wider ones get further results, which nobody reads.
+//! When a call returns, the wasm interpreter of `WebKitGTK` 2.50 on x86-64 first moves the stack pointer above the
+//! arguments, and only then reads the return address and the pointer to the locals that it saved below them (`WebKit`
+//! bug 308691, fixed in February 2026). Its compiler threads send the page's thread a signal whenever a function has
+//! been compiled, and on Linux a signal handler may overwrite anything beyond the 128-byte red zone below the stack
+//! pointer. The result is `Out of bounds memory access` or other undefined behaviour.
+//!
+//! Each argument raises the stack pointer by 16 bytes and each result lowers it again, so a function with at most
+//! [`EXCESS_PARAMS_MAX`] more parameters than results is safe. Wider functions get dummy results, which their callers
+//! drop.
 
 use anyhow::{Context, Result, anyhow, ensure};
 use wasm_encoder::reencode::{self, Reencode};
 use wasm_encoder::{BlockType, CodeSection, FuncType, Instruction, ValType};
 use wasmparser::{ExternalKind, FunctionBody, Operator, Parser, Payload, TypeRef};
 
-/// How many more values a function may take than it gives back: 24 + 6 × 16 bytes are within 128.
-const MOST: usize = 6;
+/// The maximum number of parameters in excess of results: 24 + 6 × 16 bytes fit in the 128-byte red zone.
+const EXCESS_PARAMS_MAX: usize = 6;
 
-/// The same module with narrow functions only.
+/// Returns the module with dummy results added to every function that is too wide.
 pub(crate) fn pad_results(wasm: &[u8]) -> Result<Vec<u8>> {
-    let mut narrowing = Narrowing::read(wasm)?;
+    let mut padder = ResultPadder::read(wasm)?;
     let mut module = wasm_encoder::Module::new();
-    narrowing
+    padder
         .parse_core_module(&mut module, Parser::new(0), wasm)
-        .map_err(|error| anyhow!("could not write the wasm with narrow functions: {error}"))?;
+        .map_err(|error| anyhow!("could not pad the wasm function results: {error}"))?;
     Ok(module.finish())
 }
 
-/// How many results a function of that type needs beyond its own.
-fn further(kind: &wasmparser::FuncType) -> usize {
-    kind.params().len().saturating_sub(kind.results().len() + MOST)
+/// Returns the number of dummy results that a function of this type needs.
+fn padding_for(ty: &wasmparser::FuncType) -> usize {
+    ty.params().len().saturating_sub(ty.results().len() + EXCESS_PARAMS_MAX)
 }
 
-struct Narrowing {
+struct ResultPadder {
     types: Vec<wasmparser::FuncType>,
-    /// The type of each function, the imported ones first.
+    /// The type index of each function, imported functions first.
     functions: Vec<u32>,
-    /// The function whose body is next.
+    /// The index of the function whose body is parsed next.
     next: usize,
 }
 
-impl Narrowing {
+impl ResultPadder {
     fn read(wasm: &[u8]) -> Result<Self> {
-        let mut read = Self { types: Vec::new(), functions: Vec::new(), next: 0 };
+        let mut padder = Self { types: Vec::new(), functions: Vec::new(), next: 0 };
         for payload in Parser::new(0).parse_all(wasm) {
-            match payload.context("could not read the wasm")? {
+            match payload.context("could not parse the wasm")? {
                 Payload::TypeSection(section) => {
-                    read.types = section.into_iter_err_on_gc_types().collect::<Result<_, _>>()?;
+                    padder.types = section.into_iter_err_on_gc_types().collect::<Result<_, _>>()?;
                 }
                 Payload::ImportSection(section) => {
                     for import in section.into_imports() {
                         let import = import?;
-                        if let TypeRef::Func(kind) = import.ty {
-                            read.functions.push(kind);
-                            read.ensure_narrow(read.next, import.name)?;
-                            read.next += 1;
+                        if let TypeRef::Func(ty) = import.ty {
+                            padder.functions.push(ty);
+                            padder.ensure_no_padding(padder.next, import.name)?;
+                            padder.next += 1;
                         }
                     }
                 }
                 Payload::FunctionSection(section) => {
-                    for kind in section {
-                        read.functions.push(kind?);
+                    for ty in section {
+                        padder.functions.push(ty?);
                     }
                 }
                 Payload::ExportSection(section) => {
                     for export in section {
                         let export = export?;
                         if export.kind == ExternalKind::Func {
-                            read.ensure_narrow(export.index as usize, export.name)?;
+                            padder.ensure_no_padding(export.index as usize, export.name)?;
                         }
                     }
                 }
                 _ => {}
             }
         }
-        Ok(read)
+        Ok(padder)
     }
 
-    /// What scripts call, or what calls scripts, has to stay as it is.
-    fn ensure_narrow(&self, function: usize, name: &str) -> Result<()> {
+    /// Fails if the function needs padding. Imports and exports are shared with JavaScript, so their signatures cannot
+    /// change.
+    fn ensure_no_padding(&self, function: usize, name: &str) -> Result<()> {
         ensure!(
-            self.further_of(function) == 0,
-            "{name} passes more than {MOST} values between wasm and scripts, which is not safe in WebKit on Linux \
-             (xtask/src/page/webkit.rs says why): pass fewer at once"
+            self.function_padding(function) == 0,
+            "{name} passes more than {EXCESS_PARAMS_MAX} values between wasm and JavaScript, which is not safe in \
+             WebKit on Linux (see xtask/src/page/webkit.rs): pass fewer at once"
         );
         Ok(())
     }
 
-    fn further_of(&self, function: usize) -> usize {
-        self.functions.get(function).map_or(0, |kind| self.further_in(*kind))
+    fn function_padding(&self, function: usize) -> usize {
+        self.functions.get(function).map_or(0, |ty| self.type_padding(*ty))
     }
 
-    fn further_in(&self, kind: u32) -> usize {
-        self.types.get(kind as usize).map_or(0, further)
+    fn type_padding(&self, ty: u32) -> usize {
+        self.types.get(ty as usize).map_or(0, padding_for)
     }
 
-    /// What the whole body of a wide function is put into, so that a jump to its end meets the results that it knows.
+    /// Returns the type of the block that wraps a padded function's body, so that a branch to the end sees the original
+    /// results.
     fn block(&mut self, function: usize) -> Result<BlockType, reencode::Error<anyhow::Error>> {
-        let results = self.functions.get(function).and_then(|kind| self.types.get(*kind as usize));
-        match results.map_or_else(Vec::new, |kind| kind.results().to_vec())[..] {
+        let results = self.functions.get(function).and_then(|ty| self.types.get(*ty as usize));
+        match results.map_or_else(Vec::new, |ty| ty.results().to_vec())[..] {
             [] => Ok(BlockType::Empty),
             [only] => Ok(BlockType::Result(self.val_type(only)?)),
-            _ => Err(unexpected("a wide function with several results")),
+            _ => Err(unsupported("a wide function with several results")),
         }
     }
 }
 
-fn unexpected(what: &str) -> reencode::Error<anyhow::Error> {
-    reencode::Error::UserError(anyhow!("{what}, which the compiler did not write so far"))
+fn unsupported(what: &str) -> reencode::Error<anyhow::Error> {
+    reencode::Error::UserError(anyhow!("{what} is not supported"))
 }
 
-impl Reencode for Narrowing {
+impl Reencode for ResultPadder {
     type Error = anyhow::Error;
 
-    fn func_type(&mut self, kind: wasmparser::FuncType) -> Result<FuncType, reencode::Error<Self::Error>> {
-        let further = std::iter::repeat_n(ValType::I32, further(&kind));
-        let narrow = reencode::utils::func_type(self, kind)?;
-        Ok(FuncType::new(narrow.params().to_vec(), narrow.results().iter().copied().chain(further)))
+    fn func_type(&mut self, ty: wasmparser::FuncType) -> Result<FuncType, reencode::Error<Self::Error>> {
+        let padding = std::iter::repeat_n(ValType::I32, padding_for(&ty));
+        let converted = reencode::utils::func_type(self, ty)?;
+        Ok(FuncType::new(converted.params().to_vec(), converted.results().iter().copied().chain(padding)))
     }
 
     fn parse_function_body(
@@ -123,39 +128,39 @@ impl Reencode for Narrowing {
         code: &mut CodeSection,
         body: FunctionBody<'_>,
     ) -> Result<(), reencode::Error<Self::Error>> {
-        let further = self.further_of(self.next);
+        let padding = self.function_padding(self.next);
         let mut function = self.new_function_with_parsed_locals(&body)?;
-        let unread = |function: &mut wasm_encoder::Function| {
-            for _ in 0..further {
+        let push_dummy_results = |function: &mut wasm_encoder::Function| {
+            for _ in 0..padding {
                 function.instruction(&Instruction::I32Const(0));
             }
         };
-        if further > 0 {
+        if padding > 0 {
             function.instruction(&Instruction::Block(self.block(self.next)?));
         }
         let mut reader = body.get_operators_reader()?;
         while !reader.eof() {
             let operator = reader.read()?;
-            let called = match &operator {
-                Operator::Call { function_index } => self.further_of(*function_index as usize),
-                Operator::CallIndirect { type_index, .. } => self.further_in(*type_index),
+            let results_to_drop = match &operator {
+                Operator::Call { function_index } => self.function_padding(*function_index as usize),
+                Operator::CallIndirect { type_index, .. } => self.type_padding(*type_index),
                 Operator::Return => {
-                    unread(&mut function);
+                    push_dummy_results(&mut function);
                     0
                 }
                 Operator::ReturnCall { .. } | Operator::ReturnCallIndirect { .. } => {
-                    return Err(unexpected("a tail call"));
+                    return Err(unsupported("a tail call"));
                 }
                 _ => 0,
             };
             function.instruction(&self.instruction(operator)?);
-            for _ in 0..called {
+            for _ in 0..results_to_drop {
                 function.instruction(&Instruction::Drop);
             }
         }
-        if further > 0 {
-            // The body's own end has closed the block.
-            unread(&mut function);
+        if padding > 0 {
+            // The original body's final `end` has closed the wrapping block.
+            push_dummy_results(&mut function);
             function.instruction(&Instruction::End);
         }
         code.function(&function);
@@ -172,8 +177,8 @@ mod tests {
         FunctionSection, ImportSection, Module, RefType, TableSection, TableType, TypeSection,
     };
 
-    /// A module whose second function calls the first, directly and by the table; the first takes `arguments` values, gives
-    /// back their first, and has every way out.
+    /// Builds a module whose second function calls the first, both directly and through the table. The first takes
+    /// `arguments` parameters, returns the first of them, and exits by branch, by `return` and by reaching its end.
     fn module(arguments: usize) -> Vec<u8> {
         let mut types = TypeSection::new();
         types.ty().function(vec![ValType::I32; arguments], [ValType::I32]);
@@ -215,32 +220,32 @@ mod tests {
         module.finish()
     }
 
-    fn widest(wasm: &[u8]) -> usize {
-        Narrowing::read(wasm).unwrap().types.iter().map(further).max().unwrap_or(0)
+    fn max_padding(wasm: &[u8]) -> usize {
+        ResultPadder::read(wasm).unwrap().types.iter().map(padding_for).max().unwrap_or(0)
     }
 
     #[test]
-    fn wide_functions_become_narrow_and_stay_valid() {
+    fn padded_modules_are_valid() {
         for arguments in 3..20 {
             let wasm = module(arguments);
             wasmparser::validate(&wasm).unwrap();
-            assert_eq!(widest(&wasm), arguments.saturating_sub(1 + MOST));
-            let narrow = pad_results(&wasm).unwrap();
-            wasmparser::validate(&narrow).unwrap();
-            assert_eq!(widest(&narrow), 0, "{arguments} arguments");
+            assert_eq!(max_padding(&wasm), arguments.saturating_sub(1 + EXCESS_PARAMS_MAX));
+            let padded = pad_results(&wasm).unwrap();
+            wasmparser::validate(&padded).unwrap();
+            assert_eq!(max_padding(&padded), 0, "{arguments} arguments");
         }
     }
 
     #[test]
-    fn a_narrow_module_stays_as_it_is() {
-        let wasm = module(1 + MOST);
+    fn a_module_without_wide_functions_is_unchanged() {
+        let wasm = module(1 + EXCESS_PARAMS_MAX);
         assert_eq!(pad_results(&wasm).unwrap(), wasm);
     }
 
     #[test]
-    fn what_scripts_are_given_cannot_be_wide() {
+    fn rejects_a_wide_import() {
         let mut types = TypeSection::new();
-        types.ty().function(vec![ValType::F64; 1 + MOST], []);
+        types.ty().function(vec![ValType::F64; 1 + EXCESS_PARAMS_MAX], []);
         let mut imports = ImportSection::new();
         imports.import("./page.js", "setTransform", EntityType::Function(0));
         let mut module = Module::new();

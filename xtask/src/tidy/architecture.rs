@@ -1,46 +1,45 @@
-//! The map of the code stays short and true: what it names exists.
+//! Checks that `ARCHITECTURE.md` stays short and that the paths it mentions exist.
 
 use std::collections::BTreeSet;
 
-use super::{Finding, NOT_OURS, TEXTS, extension, numbered};
+use super::{IGNORED_FOLDERS, TEXT_EXTENSIONS, Violation, extension, numbered};
 
 pub(super) const PATH: &str = "ARCHITECTURE.md";
 const LINES_MAX: usize = 150;
 
-/// Judges the map by the paths of the repository's files.
-pub(super) fn check(text: &str, paths: &BTreeSet<String>) -> Vec<Finding> {
-    let mut findings = Vec::new();
+/// Checks the document against the repository's file paths.
+pub(super) fn check(text: &str, paths: &BTreeSet<String>) -> Vec<Violation> {
+    let mut violations = Vec::new();
     let lines = text.lines().count();
     if lines > LINES_MAX {
-        let problem = format!("{lines} lines; at most {LINES_MAX}, or nobody reads it");
-        findings.push(Finding::new(PATH, 0, problem));
+        let message = format!("{lines} lines; the maximum is {LINES_MAX}");
+        violations.push(Violation::new(PATH, 0, message));
     }
     for (number, line) in numbered(text) {
-        // Every second piece stands between backticks.
+        // Every second segment is between backticks.
         for name in line.split('`').skip(1).step_by(2) {
             if looks_like_a_path(name, paths) && !exists(name, paths) {
-                let problem = format!("there is no `{name}`");
-                findings.push(Finding::new(PATH, number, problem));
+                let message = format!("`{name}` does not exist");
+                violations.push(Violation::new(PATH, number, message));
             }
         }
     }
-    findings
+    violations
 }
 
-/// A folder with its slash, a file with a known ending, or something below a folder of the root.
+/// Returns whether `name` ends with a slash, has a known file extension, or starts with a top-level folder.
 fn looks_like_a_path(name: &str, paths: &BTreeSet<String>) -> bool {
-    let has_only_path_letters = name.chars().all(|letter| letter.is_alphanumeric() || "-_./".contains(letter));
+    let has_only_path_chars = name.chars().all(|ch| ch.is_alphanumeric() || "-_./".contains(ch));
     let first = name.split('/').next().unwrap_or(name);
-    if name.is_empty() || !has_only_path_letters || name.starts_with('/') || NOT_OURS.contains(&first) {
+    if name.is_empty() || !has_only_path_chars || name.starts_with('/') || IGNORED_FOLDERS.contains(&first) {
         return false;
     }
-    let is_file_name = TEXTS.contains(&extension(name)) || extension(name) == "md";
-    let is_below_a_folder_of_ours =
-        name.contains('/') && paths.iter().any(|path| path.starts_with(&format!("{first}/")));
-    name.ends_with('/') || is_file_name || is_below_a_folder_of_ours
+    let is_file_name = TEXT_EXTENSIONS.contains(&extension(name)) || extension(name) == "md";
+    let is_in_top_level_folder = name.contains('/') && paths.iter().any(|path| path.starts_with(&format!("{first}/")));
+    name.ends_with('/') || is_file_name || is_in_top_level_folder
 }
 
-/// Whether a file or folder has this path, or one that ends with it: `raft/node.rs`, `node.rs`.
+/// Returns whether the path of a file or folder equals `name` or ends with it, as with `raft/node.rs` or `node.rs`.
 fn exists(name: &str, paths: &BTreeSet<String>) -> bool {
     let name = name.trim_end_matches('/');
     let with_slashes = format!("/{name}/");
@@ -59,12 +58,12 @@ mod tests {
     }
 
     #[test]
-    fn names_that_exist_are_fine() {
+    fn accepts_existing_paths() {
         check_lines("`src/`, `src/main.rs`, `raft/node.rs`, `node.rs`, `.ci/run`, `crates/protocols`", &[]);
     }
 
     #[test]
-    fn names_that_do_not_exist_are_found() {
+    fn reports_missing_paths() {
         check_lines("`src/gone.rs`\n\n`gone/` and `view.rs`", &[1, 3, 3]);
         check_lines("`crates/gone`\n`Gone.toml`", &[1, 2]);
     }
@@ -76,7 +75,7 @@ mod tests {
     }
 
     #[test]
-    fn the_map_stays_short() {
+    fn limits_the_line_count() {
         check_lines(&"\n".repeat(150), &[]);
         check_lines(&"\n".repeat(151), &[0]);
     }

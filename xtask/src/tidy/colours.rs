@@ -1,37 +1,37 @@
-//! Raw colours stand in `styles/tokens.css` and nowhere else in the page.
+//! Checks that the page has no colour literals outside `styles/tokens.css`.
 
-use super::{Finding, extension, layers, numbered};
+use super::{Violation, extension, lexer, numbered};
 
 const TOKENS: &str = "styles/tokens.css";
 const FOLDERS: [&str; 2] = ["src/", "styles/"];
 const FUNCTIONS: [&str; 11] =
     ["rgb(", "rgba(", "hsl(", "hsla(", "hwb(", "lab(", "lch(", "oklab(", "oklch(", "color(", "device-cmyk("];
 
-pub(super) fn check(path: &str, text: &str) -> Vec<Finding> {
-    let is_judged = FOLDERS.iter().any(|folder| path.starts_with(folder)) && path != TOKENS;
-    if !is_judged {
+pub(super) fn check(path: &str, text: &str) -> Vec<Violation> {
+    let is_checked = FOLDERS.iter().any(|folder| path.starts_with(folder)) && path != TOKENS;
+    if !is_checked {
         return Vec::new();
     }
-    let searched = if extension(path) == "rs" { layers::of_rust(text).strings } else { without_comments(text) };
-    let mut findings = Vec::new();
+    let searched = if extension(path) == "rs" { lexer::classify(text).strings } else { without_comments(text) };
+    let mut violations = Vec::new();
     for (number, line) in numbered(&searched) {
         if let Some(colour) = first_colour(line) {
-            let problem = format!("the colour {colour} belongs into {TOKENS}, with a name");
-            findings.push(Finding::new(path, number, problem));
+            let message = format!("colour literal {colour}: define a custom property in {TOKENS}");
+            violations.push(Violation::new(path, number, message));
         }
     }
-    findings
+    violations
 }
 
 fn first_colour(line: &str) -> Option<&str> {
     let positions = line.char_indices().map(|(position, _)| position);
     positions.map(|position| line.split_at(position)).find_map(|(before, rest)| {
-        let is_in_word = before.ends_with(|letter: char| letter.is_alphanumeric() || "-_&".contains(letter));
+        let is_in_word = before.ends_with(|ch: char| ch.is_alphanumeric() || "-_&".contains(ch));
         if is_in_word {
             return None;
         }
         let function = FUNCTIONS.iter().find(|function| starts_with_ignoring_case(rest, function));
-        hexadecimal(rest).or_else(|| function.map(|function| &rest[..function.len()]))
+        hex_colour(rest).or_else(|| function.map(|function| &rest[..function.len()]))
     })
 }
 
@@ -39,17 +39,16 @@ fn starts_with_ignoring_case(text: &str, start: &str) -> bool {
     text.get(..start.len()).is_some_and(|found| found.eq_ignore_ascii_case(start))
 }
 
-/// `#fff`, `#ffff`, `#ffffff` or `#ffffffff` at the start of the text.
-fn hexadecimal(text: &str) -> Option<&str> {
+/// Returns the hex colour (`#fff`, `#ffff`, `#ffffff` or `#ffffffff`) at the start of `text`, if there is one.
+fn hex_colour(text: &str) -> Option<&str> {
     let digits = text.strip_prefix('#')?;
-    let length =
-        digits.find(|letter: char| !(letter.is_alphanumeric() || "-_".contains(letter))).unwrap_or(digits.len());
+    let length = digits.find(|ch: char| !(ch.is_alphanumeric() || "-_".contains(ch))).unwrap_or(digits.len());
     let word = &digits[..length];
-    let is_colour = [3, 4, 6, 8].contains(&length) && word.chars().all(|letter| letter.is_ascii_hexdigit());
+    let is_colour = [3, 4, 6, 8].contains(&length) && word.chars().all(|ch| ch.is_ascii_hexdigit());
     is_colour.then(|| &text[..=length])
 }
 
-/// A style sheet with spaces instead of comments, on the same lines.
+/// Replaces the comments of a style sheet with spaces, preserving line numbers.
 pub(super) fn without_comments(text: &str) -> String {
     let mut result = String::with_capacity(text.len());
     let mut rest = text;
@@ -57,7 +56,7 @@ pub(super) fn without_comments(text: &str) -> String {
         let (before, comment) = rest.split_at(start);
         let end = comment.find("*/").map_or(comment.len(), |end| end + 2);
         result.push_str(before);
-        result.extend(comment[..end].chars().map(|letter| if letter == '\n' { '\n' } else { ' ' }));
+        result.extend(comment[..end].chars().map(|ch| if ch == '\n' { '\n' } else { ' ' }));
         rest = &comment[end..];
     }
     result + rest
@@ -89,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn raw_colours_are_found_in_texts_of_the_page() {
+    fn raw_colours_are_found_in_string_literals() {
         check_lines("src/a.rs", "let a = \"#a1b2c3\";\nlet b = format!(\"rgb({c})\");", &[1, 2]);
         check_lines("src/a.rs", "// #fff\nself.lab(); let a = \"&#160; #/p/raft #1\"; rgb(1);", &[]);
         check_lines("crates/a/src/a.rs", "let a = \"#fff\";", &[]);

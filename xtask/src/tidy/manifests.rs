@@ -1,11 +1,11 @@
-//! Every dependency on other people's work says in its `Cargo.toml` why it is there.
+//! Checks that every third-party dependency in a `Cargo.toml` has a comment that says why it is needed.
 
-use super::{Finding, numbered};
+use super::{Violation, numbered};
 
-pub(super) fn check(path: &str, text: &str) -> Vec<Finding> {
-    let mut findings = Vec::new();
+pub(super) fn check(path: &str, text: &str) -> Vec<Violation> {
+    let mut violations = Vec::new();
     let mut is_in_dependencies = false;
-    // Inside a list of features that goes over several lines.
+    // Non-zero inside a multi-line array, such as a feature list.
     let mut open_brackets = 0;
     let mut previous = "";
     for (number, line) in numbered(text) {
@@ -17,12 +17,12 @@ pub(super) fn check(path: &str, text: &str) -> Vec<Finding> {
                 is_in_dependencies = is_dependency_table(table);
                 let has_reason = has_reason(line, previous) || next_line(text, number).starts_with('#');
                 let lacks_reason = names_a_dependency(table) && !has_reason;
-                findings.extend(lacks_reason.then(|| Finding::new(path, number, problem(table))));
+                violations.extend(lacks_reason.then(|| Violation::new(path, number, message(table))));
             } else if is_in_dependencies && let Some((name, value)) = code.split_once('=') {
-                let is_ours =
+                let is_internal =
                     name.contains(".workspace") || value.contains("workspace = true") || value.contains("path =");
-                let lacks_reason = !is_ours && !has_reason(line, previous);
-                findings.extend(lacks_reason.then(|| Finding::new(path, number, problem(name))));
+                let lacks_reason = !is_internal && !has_reason(line, previous);
+                violations.extend(lacks_reason.then(|| Violation::new(path, number, message(name))));
             }
         }
         open_brackets += brackets(code);
@@ -31,39 +31,39 @@ pub(super) fn check(path: &str, text: &str) -> Vec<Finding> {
         }
         previous = line;
     }
-    findings
+    violations
 }
 
-fn problem(name: &str) -> String {
-    format!("say in a comment why {} is needed", name.trim())
+fn message(name: &str) -> String {
+    format!("add a comment that explains why {} is needed", name.trim())
 }
 
 fn has_reason(line: &str, previous: &str) -> bool {
     without_comment(line).len() < line.len() || previous.starts_with('#')
 }
 
-/// The line after the one with this number.
+/// Returns the line after line `number` (1-based), trimmed.
 fn next_line(text: &str, number: usize) -> &str {
     text.lines().nth(number).unwrap_or("").trim()
 }
 
-/// `dependencies`, `dev-dependencies`, `workspace.dependencies`, `target.'cfg(unix)'.dependencies`.
+/// Matches `dependencies`, `dev-dependencies`, `workspace.dependencies` and `target.'cfg(unix)'.dependencies`.
 fn is_dependency_table(table: &str) -> bool {
     table.ends_with("dependencies")
 }
 
-/// `dependencies.serde`: a table for one dependency.
+/// Matches a table for a single dependency, such as `dependencies.serde`.
 fn names_a_dependency(table: &str) -> bool {
     table.rsplit_once('.').is_some_and(|(before, _)| is_dependency_table(before))
 }
 
 fn without_comment(line: &str) -> &str {
     let mut quote = None;
-    for (position, letter) in line.char_indices() {
-        match (letter, quote) {
+    for (position, ch) in line.char_indices() {
+        match (ch, quote) {
             ('#', None) => return &line[..position],
-            ('"' | '\'', None) => quote = Some(letter),
-            (_, Some(open)) if letter == open => quote = None,
+            ('"' | '\'', None) => quote = Some(ch),
+            (_, Some(open)) if ch == open => quote = None,
             _ => {}
         }
     }
@@ -72,7 +72,7 @@ fn without_comment(line: &str) -> &str {
 
 fn brackets(code: &str) -> i32 {
     code.chars()
-        .map(|letter| match letter {
+        .map(|ch| match ch {
             '[' => 1,
             ']' => -1,
             _ => 0,
@@ -112,7 +112,7 @@ mod tests {
     }
 
     #[test]
-    fn our_own_and_other_tables_need_none() {
+    fn internal_dependencies_and_other_tables_need_no_reason() {
         check_lines("[dependencies]\na.workspace = true\nb = { workspace = true }\nc = { path = \"c\" }", &[]);
         check_lines("[package]\nname = \"a\"\n[lints]\nworkspace = true", &[]);
     }

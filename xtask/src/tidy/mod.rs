@@ -1,12 +1,12 @@
-//! Rules of this repository that no compiler or linter knows. Each is a pure function of a path and a text.
+//! `cargo xtask tidy`: checks the repository rules that the compiler and linters do not cover.
 
 mod architecture;
-mod arrows;
+mod browser_support;
 mod colours;
-mod layers;
+mod dependency_order;
+mod lexer;
 mod manifests;
-mod oldest;
-mod packages;
+mod packaging;
 mod rust;
 
 use std::collections::BTreeSet;
@@ -18,155 +18,176 @@ use anyhow::{Context, Result, bail};
 use crate::repository;
 use crate::workspace;
 
-/// Folders that hold what was built or fetched, or what git keeps.
-const NOT_OURS: [&str; 4] = [".git", "dist", "node_modules", "target"];
-/// Files whose text can be judged.
-const TEXTS: [&str; 7] = ["rs", "css", "js", "html", "toml", "scn", "yml"];
-/// Marks of work that somebody meant to come back to.
-const LEFT_BEHIND: [&str; 2] = ["TODO", "FIXME"];
+/// Folders that hold build output, downloaded packages or git's data.
+const IGNORED_FOLDERS: [&str; 4] = [".git", "dist", "node_modules", "target"];
+/// The extensions of the files whose contents are checked.
+const TEXT_EXTENSIONS: [&str; 7] = ["rs", "css", "js", "html", "toml", "scn", "yml"];
+/// Comment markers for unfinished work.
+const TODO_MARKERS: [&str; 2] = ["TODO", "FIXME"];
 
-/// One broken rule, and where.
+/// A broken rule and its location.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Finding {
+pub(crate) struct Violation {
     path: String,
-    /// Counted from 1; 0 where it is about the whole file.
+    /// The 1-based line number, or 0 if the violation applies to the whole file.
     line: usize,
-    problem: String,
+    message: String,
 }
 
-impl Finding {
-    fn new(path: &str, line: usize, problem: impl Into<String>) -> Self {
-        Self { path: path.to_owned(), line, problem: problem.into() }
+impl Violation {
+    fn new(path: &str, line: usize, message: impl Into<String>) -> Self {
+        Self { path: path.to_owned(), line, message: message.into() }
     }
 }
 
-impl fmt::Display for Finding {
+impl fmt::Display for Violation {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.line {
-            0 => write!(out, "{}: {}", self.path, self.problem),
-            line => write!(out, "{}:{line}: {}", self.path, self.problem),
+            0 => write!(out, "{}: {}", self.path, self.message),
+            line => write!(out, "{}:{line}: {}", self.path, self.message),
         }
     }
 }
 
-/// Checks the checkout and prints every finding.
+/// Checks the checkout and prints every violation.
 pub(crate) fn run() -> Result<()> {
     let root = repository::root();
-    let paths = paths_below(root)?;
-    let mut findings = Vec::new();
+    let Listing { files: paths, symlinks } = list(root)?;
+    let mut violations = check_symlinks(&symlinks);
     for path in &paths {
         if !is_text(path) {
             continue;
         }
-        // Somebody may have removed it since it was listed, and a file of bytes has no lines to judge.
+        // Skips a file that was deleted after it was listed, or that is not UTF-8.
         if let Ok(text) = std::fs::read_to_string(root.join(path)) {
-            findings.extend(check_text(path, &text));
+            violations.extend(check_text(path, &text));
         }
     }
     if let Ok(text) = std::fs::read_to_string(root.join(architecture::PATH)) {
-        findings.extend(architecture::check(&text, &paths));
+        violations.extend(architecture::check(&text, &paths));
     }
-    findings.extend(arrows::check(&workspace::packages()?));
-    for finding in &findings {
-        println!("{finding}");
+    violations.extend(dependency_order::check(&workspace::packages()?));
+    for violation in &violations {
+        println!("{violation}");
     }
-    if !findings.is_empty() {
-        bail!("{} broken rules, printed above", findings.len());
+    if !violations.is_empty() {
+        bail!("found {} violations, listed above", violations.len());
     }
-    println!("    {} files, no broken rule", paths.len());
+    println!("    checked {} files, no violations", paths.len());
     Ok(())
 }
 
-/// Every rule about the text of one file.
-fn check_text(path: &str, text: &str) -> Vec<Finding> {
-    let mut findings = left_behind(path, text);
+/// Applies every rule for the contents of one file.
+fn check_text(path: &str, text: &str) -> Vec<Violation> {
+    let mut violations = check_todo_markers(path, text);
     match extension(path) {
         "rs" => {
-            findings.extend(rust::check(path, text));
-            findings.extend(packages::check_rust(path, text));
-            findings.extend(colours::check(path, text));
+            violations.extend(rust::check(path, text));
+            violations.extend(packaging::check_rust(path, text));
+            violations.extend(colours::check(path, text));
         }
         "css" => {
-            findings.extend(colours::check(path, text));
-            findings.extend(oldest::check(path, text));
+            violations.extend(colours::check(path, text));
+            violations.extend(browser_support::check(path, text));
         }
         "toml" if path.ends_with("Cargo.toml") => {
-            findings.extend(manifests::check(path, text));
-            findings.extend(packages::check_manifest(path, text));
+            violations.extend(manifests::check(path, text));
+            violations.extend(packaging::check_manifest(path, text));
         }
         _ => {}
     }
-    findings
+    violations
 }
 
-fn left_behind(path: &str, text: &str) -> Vec<Finding> {
-    let layers;
-    // In Rust a mark is looked for where somebody would leave one, so that a text may name it.
+/// Reports every symbolic link. By default, git on Windows checks one out as a text file that holds the target's path.
+fn check_symlinks(symlinks: &BTreeSet<String>) -> Vec<Violation> {
+    let message = "symbolic links break on Windows: use a regular file or folder";
+    symlinks.iter().map(|path| Violation::new(path, 0, message)).collect()
+}
+
+fn check_todo_markers(path: &str, text: &str) -> Vec<Violation> {
+    let views;
+    // In Rust only comments are searched, so that a string literal may contain a marker.
     let searched = if extension(path) == "rs" {
-        layers = layers::of_rust(text);
-        layers.comments.as_str()
+        views = lexer::classify(text);
+        views.comments.as_str()
     } else {
         text
     };
-    let mut findings = Vec::new();
+    let mut violations = Vec::new();
     for (number, line) in numbered(searched) {
-        for mark in LEFT_BEHIND {
-            let mut words = line.split(|letter: char| !letter.is_alphanumeric());
-            if words.any(|word| word == mark) {
-                findings.push(Finding::new(path, number, format!("{mark}: do it, or open an issue")));
+        for marker in TODO_MARKERS {
+            let mut words = line.split(|ch: char| !ch.is_alphanumeric());
+            if words.any(|word| word == marker) {
+                violations.push(Violation::new(path, number, format!("{marker}: resolve it, or open an issue")));
             }
         }
     }
-    findings
+    violations
 }
 
-/// Lines with their numbers, from 1.
+/// Returns the lines with their 1-based numbers.
 fn numbered(text: &str) -> impl Iterator<Item = (usize, &str)> {
     text.lines().enumerate().map(|(index, line)| (index + 1, line))
 }
 
 fn is_text(path: &str) -> bool {
-    TEXTS.contains(&extension(path))
+    TEXT_EXTENSIONS.contains(&extension(path))
 }
 
 fn extension(path: &str) -> &str {
     path.rsplit_once('.').map_or("", |(_, extension)| extension)
 }
 
-/// The files below `root` as paths with `/`, without what is not ours.
+/// Returns the regular files under `root` as `/`-separated relative paths, skipping [`IGNORED_FOLDERS`].
 pub(crate) fn paths_below(root: &Path) -> Result<BTreeSet<String>> {
-    let mut paths = BTreeSet::new();
-    let mut waiting = vec![String::new()];
-    while let Some(folder) = waiting.pop() {
+    Ok(list(root)?.files)
+}
+
+/// The contents of a folder tree, as `/`-separated relative paths.
+#[derive(Default)]
+struct Listing {
+    files: BTreeSet<String>,
+    symlinks: BTreeSet<String>,
+}
+
+/// Lists the tree under `root`, skipping [`IGNORED_FOLDERS`] even if they are links to another location.
+fn list(root: &Path) -> Result<Listing> {
+    let mut listing = Listing::default();
+    let mut pending = vec![String::new()];
+    while let Some(folder) = pending.pop() {
         let absolute = root.join(&folder);
         let entries = std::fs::read_dir(&absolute).with_context(|| format!("could not list {}", absolute.display()))?;
         for entry in entries {
             let entry = entry?;
             let name = entry.file_name().to_string_lossy().into_owned();
             let path = if folder.is_empty() { name.clone() } else { format!("{folder}/{name}") };
-            // A symbolic link is neither, and its target is judged where it stands.
+            // `file_type` does not follow symbolic links.
             let kind = entry.file_type()?;
-            if kind.is_dir() && !NOT_OURS.contains(&name.as_str()) {
-                waiting.push(path);
+            let is_ignored = IGNORED_FOLDERS.contains(&name.as_str());
+            if kind.is_dir() && !is_ignored {
+                pending.push(path);
             } else if kind.is_file() {
-                paths.insert(path);
+                listing.files.insert(path);
+            } else if kind.is_symlink() && !is_ignored {
+                listing.symlinks.insert(path);
             }
         }
     }
-    Ok(paths)
+    Ok(listing)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    /// The lines with findings.
-    pub(super) fn lines(findings: &[Finding]) -> Vec<usize> {
-        findings.iter().map(|finding| finding.line).collect()
+    /// Returns the line numbers of the violations.
+    pub(super) fn lines(violations: &[Violation]) -> Vec<usize> {
+        violations.iter().map(|violation| violation.line).collect()
     }
 
     #[test]
-    fn what_was_left_behind_is_found() {
+    fn reports_todo_markers() {
         let text = "//! A file.\n// TODO: more\nconst NAME: &str = \"TODO\"; // FIXME\n// TODOS are fine\n";
         assert_eq!(lines(&check_text("src/a.rs", text)), [2, 3]);
         assert_eq!(lines(&check_text("index.html", "<p>\n<!-- FIXME -->")), [2]);
@@ -174,7 +195,7 @@ mod tests {
     }
 
     #[test]
-    fn rules_are_chosen_by_the_name_of_the_file() {
+    fn rules_depend_on_the_file_name() {
         assert_eq!(lines(&check_text("crates/a/src/a.rs", "fn a() {}\n")), [1]);
         assert_eq!(lines(&check_text("styles/a.css", "a { color: #fff }")), [1]);
         assert_eq!(lines(&check_text("crates/a/Cargo.toml", "[dependencies]\na = \"1\"")), [2]);
@@ -182,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn only_our_files_are_listed() {
+    fn ignored_folders_are_not_listed() {
         let folder = tempfile::tempdir().unwrap();
         for path in ["a/b.rs", "c.rs", "target/d.rs", "a/node_modules/e.js", ".ci/run"] {
             let path = folder.path().join(path);
@@ -193,9 +214,33 @@ mod tests {
         assert_eq!(paths, [".ci/run", "a/b.rs", "c.rs"]);
     }
 
+    #[cfg(unix)]
     #[test]
-    fn a_finding_names_its_place() {
-        assert_eq!(Finding::new("a.rs", 3, "bad").to_string(), "a.rs:3: bad");
-        assert_eq!(Finding::new("a.rs", 0, "bad").to_string(), "a.rs: bad");
+    fn reports_symlinks_outside_ignored_folders() {
+        let folder = tempfile::tempdir().unwrap();
+        let root = folder.path();
+        std::fs::create_dir(root.join("a")).unwrap();
+        std::fs::create_dir(root.join("node_modules")).unwrap();
+        std::fs::write(root.join("a/file.css"), "").unwrap();
+        for (link, target) in [
+            ("a/link.css", "file.css"),
+            ("dangling", "missing"),
+            ("folder", "a"),
+            ("node_modules/link", "../a"),
+            ("target", "a"),
+        ] {
+            std::os::unix::fs::symlink(target, root.join(link)).unwrap();
+        }
+        let listing = list(root).unwrap();
+        let reported: Vec<String> =
+            check_symlinks(&listing.symlinks).into_iter().map(|violation| violation.path).collect();
+        assert_eq!(reported, ["a/link.css", "dangling", "folder"]);
+        assert_eq!(Vec::from_iter(listing.files), ["a/file.css"]);
+    }
+
+    #[test]
+    fn a_violation_displays_its_location() {
+        assert_eq!(Violation::new("a.rs", 3, "bad").to_string(), "a.rs:3: bad");
+        assert_eq!(Violation::new("a.rs", 0, "bad").to_string(), "a.rs: bad");
     }
 }

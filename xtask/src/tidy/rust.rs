@@ -1,85 +1,85 @@
-//! Rules about Rust files.
+//! Rules for Rust source files.
 
-use super::{Finding, layers, numbered};
+use super::{Violation, lexer, numbered};
 
 const LINES_MAX: usize = 500;
-/// Crates that are the same source natively and in a page.
-const BOTH_TARGETS: [&str; 6] = ["checks", "kernel", "lab", "protocols", "scene", "session"];
+/// Crates that compile the same source for native and wasm targets.
+const PORTABLE_CRATES: [&str; 6] = ["checks", "kernel", "lab", "protocols", "scene", "session"];
 
-/// A text in code that is not wanted, and what to do instead.
-struct Unwanted {
+/// A forbidden code pattern, and what to do instead.
+struct Forbidden {
     code: &'static str,
     instead: &'static str,
 }
 
-const UNWANTED: [Unwanted; 6] = [
-    Unwanted { code: "#[allow(", instead: "use #[expect(…, reason = \"…\")]" },
-    Unwanted { code: "#![allow(", instead: "use #![expect(…, reason = \"…\")]" },
-    Unwanted { code: "todo!", instead: "finish it" },
-    Unwanted { code: "unimplemented!", instead: "finish it" },
-    Unwanted { code: "dbg!", instead: "remove it" },
-    Unwanted { code: "unsafe ", instead: "there is a safe way" },
+const FORBIDDEN: [Forbidden; 6] = [
+    Forbidden { code: "#[allow(", instead: "use #[expect(…, reason = \"…\")]" },
+    Forbidden { code: "#![allow(", instead: "use #![expect(…, reason = \"…\")]" },
+    Forbidden { code: "todo!", instead: "implement it" },
+    Forbidden { code: "unimplemented!", instead: "implement it" },
+    Forbidden { code: "dbg!", instead: "remove it" },
+    Forbidden { code: "unsafe ", instead: "use safe code" },
 ];
 
 const SLEEPS: [&str; 2] = ["thread::sleep", "time::sleep"];
 
-pub(super) fn check(path: &str, text: &str) -> Vec<Finding> {
-    let code = layers::of_rust(text).code;
-    let mut findings = Vec::new();
+pub(super) fn check(path: &str, text: &str) -> Vec<Violation> {
+    let code = lexer::classify(text).code;
+    let mut violations = Vec::new();
     let lines = text.lines().count();
     if lines > LINES_MAX {
-        let problem = format!("{lines} lines; at most {LINES_MAX}: split it by what it holds");
-        findings.push(Finding::new(path, 0, problem));
+        let message = format!("{lines} lines; the maximum is {LINES_MAX}: split the file by responsibility");
+        violations.push(Violation::new(path, 0, message));
     }
     if !text.starts_with("//!") {
-        findings.push(Finding::new(path, 1, "the first line is `//!` and says what the file is for"));
+        violations.push(Violation::new(path, 1, "start the file with a `//!` comment that describes it"));
     }
     for (number, line) in numbered(&code) {
-        for unwanted in UNWANTED.iter().filter(|unwanted| has_word(line, unwanted.code)) {
-            let problem = format!("{}: {}", unwanted.code, unwanted.instead);
-            findings.push(Finding::new(path, number, problem));
+        for forbidden in FORBIDDEN.iter().filter(|forbidden| has_word(line, forbidden.code)) {
+            let message = format!("{}: {}", forbidden.code, forbidden.instead);
+            violations.push(Violation::new(path, number, message));
         }
     }
-    findings.extend(sleeps(path, &code));
-    findings.extend(targets(path, &code));
-    findings
+    violations.extend(check_sleeps(path, &code));
+    violations.extend(check_target_cfgs(path, &code));
+    violations
 }
 
-/// Tests that sleep are slow on a fast machine and fail on a slow one.
-fn sleeps(path: &str, code: &str) -> Vec<Finding> {
+/// Reports sleeps in tests, which waste time on a fast machine and are flaky on a slow one.
+fn check_sleeps(path: &str, code: &str) -> Vec<Violation> {
     let is_test_file = path.starts_with("tests/") || path.contains("/tests/") || path.ends_with("tests.rs");
     let mut is_test = is_test_file;
-    let mut findings = Vec::new();
+    let mut violations = Vec::new();
     for (number, line) in numbered(code) {
-        // By custom the tests are the last thing in a file.
+        // By convention, tests come last in a file.
         is_test |= line.contains("#[cfg(test)]");
         if is_test && SLEEPS.iter().any(|sleep| line.contains(sleep)) {
-            let problem = "a sleep in a test: wait for a state, or step virtual time";
-            findings.push(Finding::new(path, number, problem));
+            let message = "a sleep in a test: wait for a state, or step virtual time";
+            violations.push(Violation::new(path, number, message));
         }
     }
-    findings
+    violations
 }
 
-fn targets(path: &str, code: &str) -> Vec<Finding> {
-    let is_for_both = BOTH_TARGETS.iter().any(|name| path.starts_with(&format!("crates/{name}/src/")));
-    if !is_for_both {
+fn check_target_cfgs(path: &str, code: &str) -> Vec<Violation> {
+    let is_portable = PORTABLE_CRATES.iter().any(|name| path.starts_with(&format!("crates/{name}/src/")));
+    if !is_portable {
         return Vec::new();
     }
     numbered(code)
         .filter(|(_, line)| line.contains("target_arch") || line.contains("target_family"))
         .map(|(number, _)| {
-            let problem = "this crate is the same source natively and in a page: take the difference as an argument";
-            Finding::new(path, number, problem)
+            let message = "target-specific code in a portable crate: pass the difference as an argument";
+            Violation::new(path, number, message)
         })
         .collect()
 }
 
-/// Whether the text stands there and is not the end of a longer word.
+/// Returns whether `line` contains `word` other than as the end of a longer identifier.
 fn has_word(line: &str, word: &str) -> bool {
     line.match_indices(word).any(|(position, _)| {
         let before = line[..position].chars().next_back();
-        !before.is_some_and(|letter| letter.is_alphanumeric() || letter == '_')
+        !before.is_some_and(|ch| ch.is_alphanumeric() || ch == '_')
     })
 }
 
@@ -99,14 +99,14 @@ mod tests {
     }
 
     #[test]
-    fn a_file_says_first_what_it_is_for() {
+    fn a_file_starts_with_a_module_comment() {
         check_lines("a.rs", "//! A.\nuse b;", &[]);
         check_lines("a.rs", "use b;\n//! A.", &[1]);
         check_lines("a.rs", "", &[1]);
     }
 
     #[test]
-    fn unwanted_code_is_found_and_text_about_it_is_not() {
+    fn forbidden_patterns_are_reported_only_in_code() {
         check_lines("a.rs", "//! A.\n#[allow(dead_code)]\n#![allow(dead_code)]", &[2, 3]);
         check_lines("a.rs", "//! A.\na();\ntodo!();\nunimplemented!()\nlet b = dbg!(c);", &[3, 4, 5]);
         check_lines("a.rs", "//! No todo!\n// nor #[allow(x)]\nlet a = \"dbg!\"; my_todo!();", &[]);
@@ -129,7 +129,7 @@ mod tests {
     }
 
     #[test]
-    fn crates_for_both_targets_do_not_ask_which() {
+    fn portable_crates_have_no_target_cfgs() {
         let text = "//! A.\n#[cfg(target_arch = \"wasm32\")]\nif cfg!(not(target_family = \"wasm\")) {}";
         check_lines("crates/kernel/src/a.rs", text, &[2, 3]);
         check_lines("crates/kernel/tests/wasm.rs", text, &[]);

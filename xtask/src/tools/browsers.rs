@@ -1,4 +1,4 @@
-//! What the browser suite is given: drivers, browsers, the built page, and a display for the engine that needs one.
+//! Sets up the browser suite's environment: drivers, browsers, the built page, and a virtual display for `WebKit`.
 
 use std::ffi::OsString;
 use std::io::{BufRead, BufReader};
@@ -10,39 +10,39 @@ use anyhow::{Context, Result};
 use crate::tools::debian;
 use crate::{process, repository, tools};
 
-/// The package of the suite.
+/// The package name of the browser suite.
 pub(crate) const PACKAGE: &str = "consistory-browser-tests";
 
-/// Everything that a run of the suite needs; the display ends when this is dropped.
+/// The environment for one run of the suite. Dropping it stops the virtual display.
 pub(crate) struct Browsers {
     environment: Vec<(&'static str, OsString)>,
     _display: Display,
 }
 
-/// Installs what the suite needs, where it is missing.
+/// Installs any missing tools that the suite needs.
 pub(crate) fn ensure_tools() -> Result<()> {
     debian::ensure()?;
     tools::GECKODRIVER.ensure()?;
     tools::AXE.ensure()
 }
 
-/// Where the suite finds the page as Trunk builds it.
+/// Returns the folder in which the suite expects the Trunk build.
 pub(crate) fn trunk_dist() -> PathBuf {
     repository::root().join("target/trunk-dist")
 }
 
-/// Chromium's driver; also for the wasm tests.
+/// Returns the path of Chromium's driver, which the wasm tests also use.
 pub(crate) fn chromedriver() -> Result<PathBuf> {
     on_path("chromedriver")
 }
 
-/// Chromium itself.
+/// Returns the path of Chromium.
 pub(crate) fn chromium() -> Result<PathBuf> {
     on_path("chromium")
 }
 
 impl Browsers {
-    /// Installs what is missing, finds everything, and starts the display.
+    /// Installs missing tools, locates the browsers and drivers, and starts the virtual display.
     pub(crate) fn start() -> Result<Self> {
         ensure_tools()?;
         let display = Display::start()?;
@@ -57,19 +57,20 @@ impl Browsers {
             ("CONSISTORY_DIST", repository::dist().into()),
             ("CONSISTORY_TRUNK_DIST", trunk_dist().into()),
             ("DISPLAY", display.name.clone().into()),
-            // WebKit in a virtual display, as root: neither a graphics card nor a sandbox of its own is to be had.
+            // Running as root in a virtual display, WebKit has no GPU and cannot use its sandbox.
             ("WEBKIT_DISABLE_COMPOSITING_MODE", "1".into()),
             ("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1".into()),
-            // `WebKitGTK` 2.50 on x86-64 lifts the stack pointer above a function's variables for one instruction after each
-            // call in compiled wasm, and a signal in that moment overwrites them. Its compiler sends one for each function
-            // that is ready; where the page waits for the compiler, it gets them only while it waits.
+            // In compiled wasm, WebKitGTK 2.50 on x86-64 moves the stack pointer above a function's locals for one
+            // instruction after each call, and a signal at that moment overwrites them. The JIT sends a signal for each
+            // compiled function. Without concurrent JIT, the signals arrive only while the page is waiting for the
+            // compiler.
             ("JSC_useConcurrentJIT", "0".into()),
         ];
         Ok(Self { environment, _display: display })
     }
 
-    /// Tells a command where everything is.
-    pub(crate) fn prepare(&self, command: &mut Command) {
+    /// Sets the suite's environment variables on `command`.
+    pub(crate) fn set_env(&self, command: &mut Command) {
         let variables = self.environment.iter();
         command.envs(variables.map(|(name, value)| (name, value)));
     }
@@ -79,7 +80,8 @@ fn on_path(program: &str) -> Result<PathBuf> {
     process::find_on_path(program).with_context(|| format!("{program} is not on PATH"))
 }
 
-/// The small browser of `WebKitGTK`, which its driver starts; packages put it in a folder named for machine and version.
+/// Finds `MiniBrowser`, which the `WebKitGTK` driver launches. Its folder depends on the architecture and the API
+/// version.
 fn mini_browser() -> Result<PathBuf> {
     let folders = ["/usr/lib", "/usr/lib64", "/usr/libexec"].map(Path::new);
     let mut found: Vec<PathBuf> = folders
@@ -94,9 +96,9 @@ fn mini_browser() -> Result<PathBuf> {
         .filter(|program| program.is_file())
         .collect();
     found.sort();
-    // The newest interface version sorts last.
+    // The newest API version sorts last.
     found.pop().context(
-        "WebKitGTK's MiniBrowser is not below /usr/lib; it comes with the driver (Debian package webkit2gtk-driver)",
+        "WebKitGTK's MiniBrowser was not found under /usr/lib; it comes with the driver (Debian package webkit2gtk-driver)",
     )
 }
 
@@ -107,16 +109,16 @@ fn subfolders(folder: &Path) -> Vec<PathBuf> {
     entries.filter_map(|entry| Some(entry.ok()?.path())).filter(|path| path.is_dir()).collect()
 }
 
-/// A virtual display, ended when dropped.
+/// A virtual X display, stopped on drop.
 struct Display {
     server: Child,
-    /// What goes into DISPLAY: `:1`.
+    /// The value for `DISPLAY`, such as `:1`.
     name: String,
 }
 
 impl Display {
     fn start() -> Result<Self> {
-        // `-displayfd 1`: the server picks a free number and prints it once it takes connections.
+        // With `-displayfd 1`, the server picks a free display number and prints it once it accepts connections.
         let mut server = Command::new("Xvfb")
             .args(["-displayfd", "1", "-screen", "0", "1440x1000x24"])
             .args(["-nolisten", "tcp"])
@@ -126,14 +128,14 @@ impl Display {
             .spawn()
             .context("could not start Xvfb, the virtual display that WebKit needs")?;
         let output = server.stdout.take();
-        // From here on the server ends with this value, also on an early return.
+        // Constructed here so that `Drop` also stops the server on an early return.
         let mut display = Self { server, name: String::new() };
         let mut number = String::new();
         BufReader::new(output.context("Xvfb has no standard output")?)
             .read_line(&mut number)
-            .context("Xvfb did not say which display it serves")?;
+            .context("Xvfb did not report its display number")?;
         let number: u32 =
-            number.trim().parse().context("Xvfb ended before it served a display; `Xvfb -displayfd 1` shows why")?;
+            number.trim().parse().context("Xvfb exited during startup; run `Xvfb -displayfd 1` to see why")?;
         display.name = format!(":{number}");
         Ok(display)
     }
@@ -141,7 +143,7 @@ impl Display {
 
 impl Drop for Display {
     fn drop(&mut self) {
-        // It may have ended already, and then there is nothing to end or wait for.
+        // Errors are ignored because the server may already have exited.
         let _ = self.server.kill();
         let _ = self.server.wait();
     }

@@ -1,4 +1,4 @@
-//! What the browser checks need from the system: browsers, drivers, a virtual display and fonts.
+//! Installs the system packages that the browser tests need: browsers, drivers, a virtual display and fonts.
 
 use std::fmt::Write;
 use std::path::Path;
@@ -17,7 +17,7 @@ enum Probe {
     Font(&'static str),
 }
 
-/// A Debian package, and what shows that its content is there, whoever installed it.
+/// A Debian package, and a probe that detects its contents however they were installed.
 #[derive(Debug)]
 struct Package {
     name: &'static str,
@@ -31,7 +31,7 @@ const PACKAGES: [Package; 9] = [
     package("webkit2gtk-driver", Probe::Program("WebKitWebDriver")),
     package("xvfb", Probe::Program("Xvfb")),
     package("xauth", Probe::Program("xauth")),
-    // Answers the two probes after it.
+    // Provides `fc-list`, which the two font probes below use.
     package("fontconfig", Probe::Program("fc-list")),
     package("fonts-noto-cjk", Probe::Font("Noto Sans CJK SC")),
     package("fonts-noto-color-emoji", Probe::Font("Noto Color Emoji")),
@@ -41,19 +41,19 @@ const fn package(name: &'static str, probe: Probe) -> Package {
     Package { name, probe }
 }
 
-/// Installs what is missing where that is possible (root on Debian); elsewhere says what to install.
+/// Installs the missing packages when running as root on Debian. Otherwise fails with installation instructions.
 pub(crate) fn ensure() -> Result<()> {
     let missing = missing();
     if missing.is_empty() {
         return Ok(());
     }
     if !(is_debian() && is_root()) {
-        bail!("{}", how_to_install(&missing));
+        bail!("{}", install_instructions(&missing));
     }
     let title = format!("install Debian packages: {}", missing.join(" "));
     progress::step(&title, || install(&missing))?;
     let still_missing = self::missing();
-    ensure!(still_missing.is_empty(), "apt-get succeeded and these are still not found: {}", still_missing.join(" "));
+    ensure!(still_missing.is_empty(), "apt-get succeeded, but these are still missing: {}", still_missing.join(" "));
     Ok(())
 }
 
@@ -79,7 +79,7 @@ fn is_present(probe: &Probe) -> bool {
         Probe::Program(name) => process::find_on_path(name).is_some(),
         Probe::Font(family) => {
             let mut command = Command::new("fc-list");
-            process::ask(command.arg(family)).is_some_and(|fonts| !fonts.trim().is_empty())
+            process::try_capture(command.arg(family)).is_some_and(|fonts| !fonts.trim().is_empty())
         }
     }
 }
@@ -89,11 +89,11 @@ fn is_debian() -> bool {
 }
 
 fn is_root() -> bool {
-    process::ask(Command::new("id").arg("-u")).is_some_and(|user| user.trim() == "0")
+    process::try_capture(Command::new("id").arg("-u")).is_some_and(|user| user.trim() == "0")
 }
 
-fn how_to_install(missing: &[&str]) -> String {
-    let mut text = String::from("the browser checks need what is not here:");
+fn install_instructions(missing: &[&str]) -> String {
+    let mut text = String::from("missing dependencies of the browser tests:");
     for package in PACKAGES.iter().filter(|package| missing.contains(&package.name)) {
         let (Probe::Program(what) | Probe::Font(what)) = package.probe;
         // Writing to a `String` cannot fail.
@@ -112,8 +112,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_missing_comes_with_the_line_that_installs_it() {
-        let text = how_to_install(&["xvfb", "fonts-noto-cjk"]);
+    fn missing_packages_come_with_an_install_command() {
+        let text = install_instructions(&["xvfb", "fonts-noto-cjk"]);
         assert!(text.contains("Xvfb (Debian package xvfb)"), "{text}");
         assert!(text.contains("Noto Sans CJK SC (Debian package fonts-noto-cjk)."), "{text}");
         assert!(text.contains("apt-get install --no-install-recommends xvfb fonts-noto-cjk."), "{text}");
@@ -121,7 +121,7 @@ mod tests {
     }
 
     #[test]
-    fn absent_things_are_found_absent() {
+    fn detects_missing_programs_and_fonts() {
         assert!(!is_present(&Probe::Program("no-such-program-here")));
         assert!(!is_present(&Probe::Font("No Such Font Here")));
     }

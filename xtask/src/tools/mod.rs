@@ -1,6 +1,7 @@
-//! The programs that the build and the checks need: their exact versions, where they are kept, and how they get there.
+//! Pins, installs and locates the external tools that the build and the checks need.
 //!
-//! They live outside the checkout and outside `target/`, so that a fresh clone or a `cargo clean` does not cost ten minutes.
+//! Tools are cached outside the checkout and `target/`, so that a fresh clone or `cargo clean` does not cost ten
+//! minutes.
 
 pub(crate) mod browsers;
 mod debian;
@@ -14,18 +15,18 @@ use anyhow::{Context, Result, ensure};
 use crate::process;
 use crate::progress;
 
-/// One program in one version.
+/// An external tool at a pinned version.
 #[derive(Debug)]
 pub(crate) struct Tool {
     name: &'static str,
     version: &'static str,
     source: Source,
-    proof: Proof,
+    install_check: InstallCheck,
 }
 
 #[derive(Debug)]
 enum Source {
-    /// `cargo install` with these further arguments.
+    /// `cargo install` with these extra arguments.
     Cargo(&'static [&'static str]),
     /// `npm install`.
     Npm,
@@ -33,21 +34,22 @@ enum Source {
     Conda,
 }
 
-/// What shows that an installation was finished, and is the version asked for.
+/// How to verify that an installation is complete and has the pinned version.
 #[derive(Debug)]
-enum Proof {
-    /// `PROGRAM --version` prints this.
-    Prints { program: &'static str, text: &'static str },
-    /// The package has this file, and its `package.json` names the version.
-    Has { file: &'static str },
+enum InstallCheck {
+    /// The output of `PROGRAM --version` contains `text`.
+    VersionOutput { program: &'static str, text: &'static str },
+    /// The npm package contains this file, and its `package.json` has the pinned version.
+    PackageFile { file: &'static str },
 }
 
-/// Equal to the `wasm-bindgen` crate to the digit. Not `--locked`: a dependency that its lock file names can no longer be had.
+/// Must match the version of the `wasm-bindgen` crate exactly. Not `--locked`, because a dependency in its lock file is
+/// no longer available.
 pub(crate) const WASM_BINDGEN: Tool = Tool {
     name: "wasm-bindgen-cli",
     version: "0.2.130",
     source: Source::Cargo(&[]),
-    proof: Proof::Prints { program: "wasm-bindgen", text: "wasm-bindgen 0.2.130" },
+    install_check: InstallCheck::VersionOutput { program: "wasm-bindgen", text: "wasm-bindgen 0.2.130" },
 };
 
 /// Builds the unsplit page and serves it with live reload. 0.22 needs a newer Rust.
@@ -55,7 +57,7 @@ pub(crate) const TRUNK: Tool = Tool {
     name: "trunk",
     version: "0.21.14",
     source: Source::Cargo(&["--locked", "--no-default-features", "--features=rustls"]),
-    proof: Proof::Prints { program: "trunk", text: "trunk 0.21.14" },
+    install_check: InstallCheck::VersionOutput { program: "trunk", text: "trunk 0.21.14" },
 };
 
 /// Checks the GitHub workflows.
@@ -63,23 +65,23 @@ pub(crate) const ACTIONLINT: Tool = Tool {
     name: "actionlint",
     version: "1.7.12",
     source: Source::Conda,
-    proof: Proof::Prints { program: "actionlint", text: "1.7.12" },
+    install_check: InstallCheck::VersionOutput { program: "actionlint", text: "1.7.12" },
 };
 
-/// `wasm-opt`. Debian's is too old to read what today's compiler writes.
+/// Provides `wasm-opt`. Debian's version is too old to read the current compiler's output.
 pub(crate) const BINARYEN: Tool = Tool {
     name: "binaryen",
     version: "132.0.0",
     source: Source::Npm,
-    proof: Proof::Prints { program: "wasm-opt", text: "wasm-opt version 132" },
+    install_check: InstallCheck::VersionOutput { program: "wasm-opt", text: "wasm-opt version 132" },
 };
 
-/// Makes scripts and style sheets small.
+/// Minifies scripts and style sheets.
 pub(crate) const ESBUILD: Tool = Tool {
     name: "esbuild",
     version: "0.28.2",
     source: Source::Npm,
-    proof: Proof::Prints { program: "esbuild", text: "0.28.2" },
+    install_check: InstallCheck::VersionOutput { program: "esbuild", text: "0.28.2" },
 };
 
 /// Firefox's driver, which Debian does not package.
@@ -87,104 +89,109 @@ pub(crate) const GECKODRIVER: Tool = Tool {
     name: "geckodriver",
     version: "0.37.1",
     source: Source::Cargo(&["--locked"]),
-    proof: Proof::Prints { program: "geckodriver", text: "geckodriver 0.37.1" },
+    install_check: InstallCheck::VersionOutput { program: "geckodriver", text: "geckodriver 0.37.1" },
 };
 
-/// The accessibility rules that the browser suite runs inside each page.
-pub(crate) const AXE: Tool =
-    Tool { name: "axe-core", version: "4.14.1", source: Source::Npm, proof: Proof::Has { file: "axe.min.js" } };
+/// The accessibility checker that the browser suite runs in each page.
+pub(crate) const AXE: Tool = Tool {
+    name: "axe-core",
+    version: "4.14.1",
+    source: Source::Npm,
+    install_check: InstallCheck::PackageFile { file: "axe.min.js" },
+};
 
-/// Google's judgement of a page on a phone.
+/// Google's page quality audit.
 pub(crate) const LIGHTHOUSE: Tool = Tool {
     name: "lighthouse",
     version: "12.8.2",
     source: Source::Npm,
-    proof: Proof::Prints { program: "lighthouse", text: "12.8.2" },
+    install_check: InstallCheck::VersionOutput { program: "lighthouse", text: "12.8.2" },
 };
 
-/// Licences, bans and sources of the dependencies.
+/// Checks the licences, bans and sources of dependencies.
 pub(crate) const CARGO_DENY: Tool = Tool {
     name: "cargo-deny",
     version: "0.20.2",
     source: Source::Cargo(&["--locked"]),
-    proof: Proof::Prints { program: "cargo-deny", text: "cargo-deny 0.20.2" },
+    install_check: InstallCheck::VersionOutput { program: "cargo-deny", text: "cargo-deny 0.20.2" },
 };
 
-/// Dependencies that nothing uses.
+/// Finds unused dependencies.
 pub(crate) const CARGO_MACHETE: Tool = Tool {
     name: "cargo-machete",
     version: "0.9.2",
     source: Source::Cargo(&["--locked"]),
-    proof: Proof::Prints { program: "cargo-machete", text: "0.9.2" },
+    install_check: InstallCheck::VersionOutput { program: "cargo-machete", text: "0.9.2" },
 };
 
 impl Tool {
-    /// Installs the tool unless a complete installation of this version is there.
+    /// Installs the tool unless this version is already in the cache or on `PATH`.
     pub(crate) fn ensure(&self) -> Result<()> {
-        if self.is_complete() || self.is_on_path() {
+        if self.is_installed() || self.is_on_path() {
             return Ok(());
         }
         progress::step(&format!("install {} {}", self.name, self.version), || self.install())
     }
 
-    /// The folder of its programs.
-    pub(crate) fn programs(&self) -> PathBuf {
+    /// Returns the folder that holds the tool's executables.
+    pub(crate) fn bin_dir(&self) -> PathBuf {
         match self.source {
             Source::Cargo(_) | Source::Conda => self.folder().join("bin"),
             Source::Npm => self.folder().join("node_modules/.bin"),
         }
     }
 
-    /// A program of this tool.
+    /// Returns the path with which to run one of the tool's executables.
     pub(crate) fn program(&self, name: &str) -> PathBuf {
         match self.source {
             Source::Cargo(_) | Source::Conda if self.is_on_path() => name.into(),
-            Source::Cargo(_) | Source::Conda | Source::Npm => self.installed(name),
+            Source::Cargo(_) | Source::Conda | Source::Npm => self.installed_path(name),
         }
     }
 
-    /// A program where [`Tool::install`] puts it.
-    fn installed(&self, name: &str) -> PathBuf {
+    /// Returns the path at which [`Tool::install`] puts an executable.
+    fn installed_path(&self, name: &str) -> PathBuf {
         let is_script = cfg!(windows) && matches!(self.source, Source::Npm);
-        self.programs().join(if is_script { format!("{name}.cmd") } else { name.to_owned() })
+        self.bin_dir().join(if is_script { format!("{name}.cmd") } else { name.to_owned() })
     }
 
-    /// Whether somebody has installed this very version already: compiling it again would take minutes.
+    /// Returns whether this exact version is on `PATH`, which saves minutes of compilation.
     fn is_on_path(&self) -> bool {
-        match (&self.source, &self.proof) {
-            (Source::Cargo(_) | Source::Conda, Proof::Prints { program, text }) => {
-                process::ask(Command::new(program).arg("--version")).is_some_and(|output| output.contains(text))
+        match (&self.source, &self.install_check) {
+            (Source::Cargo(_) | Source::Conda, InstallCheck::VersionOutput { program, text }) => {
+                process::try_capture(Command::new(program).arg("--version")).is_some_and(|output| output.contains(text))
             }
             _ => false,
         }
     }
 
-    /// A file of this tool's npm package.
+    /// Returns the path of a file in the tool's npm package.
     pub(crate) fn file(&self, name: &str) -> PathBuf {
         self.folder().join("node_modules").join(self.name).join(name)
     }
 
-    /// Whether the tool is there or could be installed: npm, unlike cargo, may be missing.
+    /// Returns whether the tool is installed or its installer is available. Unlike cargo, npm and micromamba may be
+    /// missing.
     pub(crate) fn is_obtainable(&self) -> bool {
         let installer = match self.source {
             Source::Cargo(_) => "cargo",
             Source::Npm => "npm",
             Source::Conda => "micromamba",
         };
-        process::find_on_path(installer).is_some() || self.is_complete() || self.is_on_path()
+        process::find_on_path(installer).is_some() || self.is_installed() || self.is_on_path()
     }
 
     fn folder(&self) -> PathBuf {
-        cache().join(format!("{}-{}", self.name, self.version))
+        cache_dir().join(format!("{}-{}", self.name, self.version))
     }
 
-    fn is_complete(&self) -> bool {
-        match self.proof {
-            Proof::Prints { program, text } => {
-                let mut command = Command::new(self.installed(program));
-                process::ask(command.arg("--version")).is_some_and(|output| output.contains(text))
+    fn is_installed(&self) -> bool {
+        match self.install_check {
+            InstallCheck::VersionOutput { program, text } => {
+                let mut command = Command::new(self.installed_path(program));
+                process::try_capture(command.arg("--version")).is_some_and(|output| output.contains(text))
             }
-            Proof::Has { file } => {
+            InstallCheck::PackageFile { file } => {
                 let manifest = std::fs::read_to_string(self.file("package.json"));
                 let version = format!("\"version\": \"{}\"", self.version);
                 manifest.is_ok_and(|text| text.contains(&version)) && self.file(file).is_file()
@@ -194,15 +201,15 @@ impl Tool {
 
     fn install(&self) -> Result<()> {
         let folder = self.folder();
-        std::fs::create_dir_all(&folder).with_context(|| format!("could not make {}", folder.display()))?;
+        std::fs::create_dir_all(&folder).with_context(|| format!("could not create {}", folder.display()))?;
         match self.source {
             Source::Cargo(arguments) => self.install_with_cargo(arguments, &folder)?,
             Source::Npm => self.install_with_npm(&folder)?,
             Source::Conda => self.install_with_micromamba(&folder)?,
         }
         ensure!(
-            self.is_complete(),
-            "{} {} was installed and still does not answer with its version; remove {} and try again",
+            self.is_installed(),
+            "{} {} was installed but failed its version check; remove {} and try again",
             self.name,
             self.version,
             folder.display()
@@ -211,8 +218,8 @@ impl Tool {
     }
 
     fn install_with_cargo(&self, arguments: &[&str], folder: &Path) -> Result<()> {
-        // Unoptimised: compiling takes half as long, and these programs are as quick at their work.
-        // `--force`, because an interrupted installation may already be on cargo's list.
+        // A debug build compiles in half the time, and these tools run about as fast. `--force` is needed because cargo
+        // may already list an interrupted installation.
         let mut command = process::cargo(["install", self.name, "--version", self.version]);
         command.args(["--debug", "--force", "--root"]).arg(folder).args(arguments).env("CARGO_PROFILE_DEV_DEBUG", "0");
         process::run(&mut command)
@@ -227,7 +234,7 @@ impl Tool {
     }
 
     fn install_with_npm(&self, folder: &Path) -> Result<()> {
-        // npm takes an interrupted installation for a finished one.
+        // npm treats an interrupted installation as complete.
         let modules = folder.join("node_modules");
         if modules.is_dir() {
             std::fs::remove_dir_all(&modules).with_context(|| format!("could not remove {}", modules.display()))?;
@@ -243,11 +250,11 @@ impl Tool {
     }
 }
 
-/// Adds the compiler's part for wasm32 when it is missing.
+/// Installs Rust's wasm32 target if it is missing.
 pub(crate) fn ensure_wasm_target() -> Result<()> {
     const TARGET: &str = "wasm32-unknown-unknown";
     let mut rustc = Command::new("rustc");
-    let libraries = process::ask(rustc.args(["--print=target-libdir", "--target", TARGET]));
+    let libraries = process::try_capture(rustc.args(["--print=target-libdir", "--target", TARGET]));
     if libraries.is_some_and(|folder| Path::new(folder.trim()).is_dir()) {
         return Ok(());
     }
@@ -257,17 +264,17 @@ pub(crate) fn ensure_wasm_target() -> Result<()> {
     })
 }
 
-fn cache() -> PathBuf {
-    cache_from(|name| std::env::var_os(name).filter(|value| !value.is_empty()))
+fn cache_dir() -> PathBuf {
+    cache_dir_from(|name| std::env::var_os(name).filter(|value| !value.is_empty()))
 }
 
-fn cache_from(variable: impl Fn(&str) -> Option<OsString>) -> PathBuf {
+fn cache_dir_from(variable: impl Fn(&str) -> Option<OsString>) -> PathBuf {
     if let Some(folder) = variable("CONSISTORY_TOOLS") {
         return std::path::absolute(&folder).unwrap_or_else(|_| folder.into());
     }
     let home = || Some(PathBuf::from(variable("HOME")?).join(".cache"));
     let base = variable("XDG_CACHE_HOME").map(PathBuf::from).or_else(home);
-    // Windows has neither.
+    // Windows sets neither variable.
     let base = base.or_else(|| variable("LOCALAPPDATA").map(PathBuf::from));
     base.unwrap_or_default().join("consistory/tools")
 }
@@ -278,7 +285,7 @@ mod tests {
     use crate::repository;
 
     fn check_cache(variables: &[(&str, &str)], expect: &str) {
-        let folder = cache_from(|name| {
+        let folder = cache_dir_from(|name| {
             let found = variables.iter().find(|(key, _)| *key == name);
             found.map(|(_, value)| (*value).into())
         });
@@ -286,7 +293,7 @@ mod tests {
     }
 
     #[test]
-    fn the_cache_is_where_the_environment_says() {
+    fn the_cache_location_follows_the_environment() {
         check_cache(&[("HOME", "/h")], "/h/.cache/consistory/tools");
         let with_base = [("HOME", "/h"), ("XDG_CACHE_HOME", "/x")];
         check_cache(&with_base, "/x/consistory/tools");
@@ -300,13 +307,13 @@ mod tests {
             name: "no-such-tool",
             version: "1.0.0",
             source: Source::Cargo(&[]),
-            proof: Proof::Prints { program: "no-such-tool", text: "1.0.0" },
+            install_check: InstallCheck::VersionOutput { program: "no-such-tool", text: "1.0.0" },
         };
-        assert!(!tool.is_complete());
+        assert!(!tool.is_installed());
     }
 
     #[test]
-    fn the_locked_wasm_bindgen_is_the_one_of_this_table() {
+    fn the_wasm_bindgen_version_matches_the_lock_file() {
         let lock = std::fs::read_to_string(repository::root().join("Cargo.lock")).unwrap();
         let mut lines = lock.lines();
         if lines.any(|line| line == "name = \"wasm-bindgen\"") {

@@ -1,4 +1,4 @@
-//! `cargo xtask test`: runs steps up to the first that fails, and says how long each took.
+//! `cargo xtask test`: runs the steps in order until one fails, and prints how long each took.
 
 pub(crate) mod steps;
 
@@ -18,14 +18,14 @@ pub(crate) fn run(selection: &Selection) -> Result<()> {
     for (index, step) in steps.iter().enumerate() {
         let step_started = Instant::now();
         let title = format!("[{}/{}] {}: {}", index + 1, steps.len(), step.name, step.title);
-        let outcome = progress::step(&title, || perform(step, selection));
+        let outcome = progress::step(&title, || run_step(step, selection));
         times.push((step.name, step_started.elapsed()));
         if let Err(error) = outcome {
-            summarise(&times);
-            bail!("step {} failed: {error:#}. To repeat it: cargo xtask test --only {}", step.name, step.name);
+            print_timings(&times);
+            bail!("step {} failed: {error:#}. To rerun it: cargo xtask test --only {}", step.name, step.name);
         }
     }
-    summarise(&times);
+    print_timings(&times);
     println!("xtask test: {} steps passed in {}", steps.len(), progress::seconds(started.elapsed()));
     Ok(())
 }
@@ -38,7 +38,7 @@ fn is_selected(step: &Step, selection: &Selection) -> bool {
     }
 }
 
-fn perform(step: &Step, selection: &Selection) -> Result<()> {
+fn run_step(step: &Step, selection: &Selection) -> Result<()> {
     match (&step.action, selection) {
         (Action::Plain(action), _) => action(),
         (Action::Runner(action), Selection::Only { arguments, .. }) => action(arguments),
@@ -46,7 +46,7 @@ fn perform(step: &Step, selection: &Selection) -> Result<()> {
     }
 }
 
-fn summarise(times: &[(&str, Duration)]) {
+fn print_timings(times: &[(&str, Duration)]) {
     for (name, time) in times {
         println!("{name:<14} {:>10}", progress::seconds(*time));
     }
@@ -62,7 +62,7 @@ mod tests {
     }
 
     #[test]
-    fn selections_are_what_help_says() {
+    fn selections_match_the_help_text() {
         assert_eq!(names(&Selection::All).len(), STEPS.len());
         assert_eq!(names(&Selection::Fast), ["format", "tidy", "clippy", "clippy-wasm", "native"]);
         let only = Selection::Only { step: "tidy", arguments: Vec::new() };

@@ -1,4 +1,4 @@
-//! The steps of `cargo xtask test`, in their order: what is cheap and fails often comes first.
+//! The steps of `cargo xtask test`. Steps that are cheap and fail often come first.
 
 use std::ffi::OsString;
 use std::process::Command;
@@ -13,25 +13,26 @@ use crate::trunk;
 use crate::workspace::Package;
 use crate::{page, process, progress, repository, tidy, tools, workspace};
 
-/// What a first visit may cost over the wire.
+/// The size limit of the first load.
 const FIRST_LOAD_BROTLI_BYTES_MAX: usize = 450_000;
-/// What every visitor downloads after that, unasked.
+/// The size limit of the tools, which every visitor downloads after the first load.
 const TOOLS_BROTLI_BYTES_MAX: usize = 350_000;
-/// The most that opening a protocol may download, shared files included.
+/// The size limit of opening a protocol, shared files included.
 const PROTOCOL_BROTLI_BYTES_MAX: usize = 150_000;
-/// The test binary of a package that runs inside a browser.
+/// The name of the test target that runs in a browser.
 const WASM_TEST: &str = "wasm";
 const WASM_TARGET: &str = "--target=wasm32-unknown-unknown";
-/// What never runs in a page.
-const NATIVE_ONLY: [&str; 5] = ["consistory-cli", "consistory-compat-tests", "consistory-site", browsers::PACKAGE, OWN];
-/// This package.
-const OWN: &str = "xtask";
+/// Packages that are never compiled to wasm.
+const NATIVE_ONLY: [&str; 5] =
+    ["consistory-cli", "consistory-compat-tests", "consistory-site", browsers::PACKAGE, XTASK];
+/// The name of this package.
+const XTASK: &str = "xtask";
 
 /// One step of `test`.
 pub(crate) struct Step {
     pub(crate) name: &'static str,
     pub(crate) title: &'static str,
-    /// Part of `test --fast`.
+    /// Whether `test --fast` includes the step.
     pub(crate) is_fast: bool,
     pub(crate) action: Action,
 }
@@ -45,16 +46,16 @@ pub(crate) enum Action {
 
 /// All steps, in order.
 pub(crate) const STEPS: [Step; 13] = [
-    slow("tools", "programs that later steps need", Action::Plain(every_tool)),
+    slow("tools", "install the tools that later steps need", Action::Plain(install_tools)),
     fast("format", "formatting", Action::Plain(format)),
-    fast("tidy", "the repository's own rules", Action::Plain(tidy::run)),
+    fast("tidy", "repository rules", Action::Plain(tidy::run)),
     slow("scripts", "lints and types of JavaScript, lints of workflows", Action::Plain(scripts)),
     fast("clippy", "lints, native", Action::Plain(clippy)),
     fast("clippy-wasm", "lints, wasm32", Action::Plain(clippy_wasm)),
     fast("native", "native tests", Action::Runner(native_tests)),
     slow("template", "a protocol made by new-protocol passes its tests", Action::Plain(template)),
     slow("wasm", "tests inside headless Chromium", Action::Runner(wasm_tests)),
-    slow("build", "release build and the weight of its first load", Action::Plain(build_within_budget)),
+    slow("build", "release build and download size limits", Action::Plain(build_within_budget)),
     slow("trunk", "development build with Trunk", Action::Plain(trunk_build)),
     slow("supply-chain", "licences, bans, sources, unused dependencies, packages", Action::Plain(supply_chain)),
     slow("browsers", "the built page in three browsers", Action::Runner(browser_tests)),
@@ -68,15 +69,15 @@ const fn slow(name: &'static str, title: &'static str, action: Action) -> Step {
     Step { name, title, is_fast: false, action }
 }
 
-/// Whether the step of this name hands arguments on to a test runner.
+/// Returns whether the named step forwards arguments to a test runner.
 pub(crate) fn takes_arguments(name: &str) -> bool {
     let mut steps = STEPS.iter().filter(|step| step.name == name);
     steps.any(|step| matches!(step.action, Action::Runner(_)))
 }
 
-/// Ten minutes on two cores the first time, seconds after that. Here at the start, so that a missing browser is reported
-/// before the tests have run.
-fn every_tool() -> Result<()> {
+/// Installs the tools, which takes ten minutes on two cores the first time and seconds afterwards. This is the first
+/// step so that a missing browser is reported before any tests run.
+fn install_tools() -> Result<()> {
     browsers::ensure_tools()?;
     page::ensure_tools()?;
     trunk::ensure_tools()?;
@@ -104,7 +105,7 @@ fn scripts() -> Result<()> {
 }
 
 fn template() -> Result<()> {
-    process::run(&mut process::cargo(["test", "--package", OWN, "--lib", "--", "--ignored", "new_protocol::"]))
+    process::run(&mut process::cargo(["test", "--package", XTASK, "--lib", "--", "--ignored", "new_protocol::"]))
 }
 
 fn trunk_build() -> Result<()> {
@@ -118,9 +119,9 @@ fn clippy() -> Result<()> {
 fn clippy_wasm() -> Result<()> {
     tools::ensure_wasm_target()?;
     let packages = workspace::packages()?;
-    let in_pages = packages.iter().filter(|package| !NATIVE_ONLY.contains(&package.name.as_str()));
+    let wasm_packages = packages.iter().filter(|package| !NATIVE_ONLY.contains(&package.name.as_str()));
     let mut command = process::cargo(["clippy", WASM_TARGET]);
-    select(&mut command, in_pages);
+    select(&mut command, wasm_packages);
     // The native lints cover the page without this feature.
     command.arg("--features=consistory-web/split");
     process::run(command.args(["--", "-D", "warnings"]))?;
@@ -138,17 +139,18 @@ fn native_tests(arguments: &[OsString]) -> Result<()> {
     if !arguments.is_empty() {
         return native_tests_of(&all, arguments);
     }
-    // This package by itself takes what was compiled to run it; among others, its dependencies would have their features.
-    native_tests_of(&["--package", OWN], &[])?;
-    native_tests_of(&[&all[..], &["--exclude", OWN]].concat(), &[])
+    // Tested on its own, xtask reuses the dependencies that were compiled to run it. With other packages, feature
+    // unification would rebuild them.
+    native_tests_of(&["--package", XTASK], &[])?;
+    native_tests_of(&[&all[..], &["--exclude", XTASK]].concat(), &[])
 }
 
 fn native_tests_of(packages: &[&str], arguments: &[OsString]) -> Result<()> {
-    if process::ask(&mut process::cargo(["nextest", "--version"])).is_none() {
+    if process::try_capture(&mut process::cargo(["nextest", "--version"])).is_none() {
         return process::run(process::cargo(["test"]).args(packages).args(arguments));
     }
     process::run(process::cargo(["nextest", "run"]).args(packages).args(arguments))?;
-    // nextest leaves out the examples in the documentation.
+    // nextest does not run doctests.
     if arguments.is_empty() {
         process::run(process::cargo(["test", "--doc"]).args(packages))?;
     }
@@ -161,14 +163,14 @@ fn wasm_tests(arguments: &[OsString]) -> Result<()> {
         progress::note("no package has a tests/wasm.rs.");
         return Ok(());
     }
-    let mut command = in_headless_chromium()?;
+    let mut command = wasm_test_command()?;
     command.args(["--test", WASM_TEST]);
     select(&mut command, packages.iter().filter(|package| has_wasm_test(package)));
     process::run(command.arg("--").args(arguments))
 }
 
-/// `cargo test` for wasm32, which Chromium runs.
-pub(crate) fn in_headless_chromium() -> Result<Command> {
+/// Returns a `cargo test` command for wasm32 that runs the tests in headless Chromium.
+pub(crate) fn wasm_test_command() -> Result<Command> {
     page::ensure_tools()?;
     browsers::ensure_tools()?;
     tools::WASM_BINDGEN.ensure()?;
@@ -178,11 +180,11 @@ pub(crate) fn in_headless_chromium() -> Result<Command> {
         .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner)
         .env("CHROMEDRIVER", browsers::chromedriver()?)
         .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", repository::root().join("xtask/webdriver.json"))
-        // Where a test file does not choose for itself.
+        // The default for test files that do not configure where they run.
         .env("WASM_BINDGEN_USE_BROWSER", "1")
-        // Otherwise it takes half a minute a file to bind what describes the lines.
+        // With debug info, wasm-bindgen takes half a minute per test file.
         .env("CARGO_PROFILE_TEST_DEBUG", "0")
-        // The test's own message is what matters, not the runner's call stack after it.
+        // The runner's own backtrace would only obscure the test's failure message.
         .env("RUST_BACKTRACE", "0")
         // The defaults, 20 s for all tests of a file and 5 s for the driver, are short for a loaded machine.
         .env("WASM_BINDGEN_TEST_TIMEOUT", "300")
@@ -191,27 +193,30 @@ pub(crate) fn in_headless_chromium() -> Result<Command> {
 }
 
 fn build_within_budget() -> Result<()> {
-    let (load, LazyLoads(later)) = page::build_and_measure()?;
-    print!("{load}\n{}", LazyLoads(later.clone()));
+    let (load, LazyLoads(lazy)) = page::build_and_measure()?;
+    print!("{load}\n{}", LazyLoads(lazy.clone()));
     let brotli = load.total().brotli;
     ensure!(
         brotli <= FIRST_LOAD_BROTLI_BYTES_MAX,
-        "the first load is {brotli} bytes after brotli and may be {FIRST_LOAD_BROTLI_BYTES_MAX}; \
-         load something later, or leave it out"
+        "the first load is {brotli} bytes after brotli, over the limit of {FIRST_LOAD_BROTLI_BYTES_MAX}; \
+         move code behind a split point, or remove it"
     );
-    for (border, Load { bytes, .. }) in later {
-        let most = match border.as_str() {
+    for (split_point, Load { bytes, .. }) in lazy {
+        let limit = match split_point.as_str() {
             TOOLS => TOOLS_BROTLI_BYTES_MAX,
-            _ if border.starts_with(PROTOCOL_PREFIX) => PROTOCOL_BROTLI_BYTES_MAX,
+            _ if split_point.starts_with(PROTOCOL_PREFIX) => PROTOCOL_BROTLI_BYTES_MAX,
             _ => continue,
         };
-        ensure!(bytes <= most, "{border} takes {bytes} bytes after brotli and may take {most}; load some of it later");
+        ensure!(
+            bytes <= limit,
+            "{split_point} is {bytes} bytes after brotli, over the limit of {limit}; split it further"
+        );
     }
     Ok(())
 }
 
-/// Measured on two cores: cargo-deny installs in 1.7 minutes and cargo-machete in half a minute, so they need no
-/// separate command.
+/// Installs cargo-deny and cargo-machete. On two cores that takes 1.7 minutes and half a minute, which does not justify
+/// a separate command.
 fn supply_chain_tools() -> Result<()> {
     tools::CARGO_DENY.ensure()?;
     tools::CARGO_MACHETE.ensure()
@@ -219,13 +224,13 @@ fn supply_chain_tools() -> Result<()> {
 
 fn supply_chain() -> Result<()> {
     supply_chain_tools()?;
-    // Offline, cargo-deny can only judge what was fetched. Advisories are left out: their database is a git repository
-    // that not every machine may reach.
+    // Offline, cargo-deny can check only crates that have been fetched. Advisories are skipped because their database
+    // is a git repository that not every machine can reach.
     process::run(&mut process::cargo(["fetch"]))?;
     let mut deny = Command::new(tools::CARGO_DENY.program("cargo-deny"));
     deny.args(["--offline", "check", "licenses", "bans", "sources"]);
     process::run(deny.current_dir(repository::root()))?;
-    // That the packages build is left to whoever sends them anywhere; that they can be made is not.
+    // Checks only that the crates can be packaged. Building the packages is left to publishing.
     let package = ["package", "--workspace", "--no-verify", "--offline", "--allow-dirty", "--quiet"];
     process::run(&mut process::cargo(package))?;
     let mut machete = Command::new(tools::CARGO_MACHETE.program("cargo-machete"));
@@ -234,7 +239,7 @@ fn supply_chain() -> Result<()> {
 
 fn browser_tests(arguments: &[OsString]) -> Result<()> {
     if page::is_built() {
-        progress::note("dist/ is tested as it was last built; `cargo xtask build` renews it.");
+        progress::note("testing the existing dist/; run `cargo xtask build` to rebuild it.");
     } else {
         page::run()?;
     }
@@ -243,7 +248,7 @@ fn browser_tests(arguments: &[OsString]) -> Result<()> {
     }
     let browsers = Browsers::start()?;
     let mut command = process::cargo(["test", "--package", browsers::PACKAGE]);
-    browsers.prepare(&mut command);
+    browsers.set_env(&mut command);
     process::run(command.args(arguments))
 }
 

@@ -1,0 +1,46 @@
+//! Checks that style sheets avoid features missing from the oldest supported browsers: Chrome 111, Firefox 115 and
+//! Safari 16.4.
+//!
+//! Browsers silently ignore unsupported rules. Only features whose absence would harm the page are listed.
+
+use super::colours::without_comments;
+use super::{Violation, numbered};
+
+const FOLDER: &str = "styles/";
+const UNSUPPORTED: [(&str, &str); 7] = [
+    (":has(", "Firefox 115"),
+    (":popover-open", "all three"),
+    ("light-dark(", "all three"),
+    ("subgrid", "Chrome 111"),
+    ("1lh", "Firefox 115"),
+    ("@scope", "all three"),
+    // CSS nesting. Lazily loaded styles are not transpiled as the initial ones are.
+    ("&", "all three"),
+];
+
+pub(super) fn check(path: &str, text: &str) -> Vec<Violation> {
+    if !path.starts_with(FOLDER) {
+        return Vec::new();
+    }
+    let searched = without_comments(text);
+    let found = numbered(&searched).flat_map(|(number, line)| {
+        let unsupported = UNSUPPORTED.iter().filter(|(feature, _)| line.contains(feature));
+        unsupported.map(move |(feature, browsers)| {
+            (number, format!("{feature} is missing from the oldest supported browsers: {browsers}"))
+        })
+    });
+    found.map(|(number, message)| Violation::new(path, number, message)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::tests::lines;
+    use super::*;
+
+    #[test]
+    fn reports_unsupported_css_features() {
+        let text = "a:has(b) { top: 0 }\n/* :has(c) */\nd { height: 1lh }\ne { &:hover { top: 0 } }";
+        assert_eq!(lines(&check("styles/a.css", text)), [1, 3, 4]);
+        assert_eq!(lines(&check("src/a.rs", text)), [0; 0]);
+    }
+}

@@ -1,0 +1,83 @@
+//! Checks that dependencies between workspace packages follow the layering in `ARCHITECTURE.md`.
+
+use super::Violation;
+use crate::workspace::Package;
+
+/// The layers from the bottom up. A package may depend on those before it.
+const ORDER: [&str; 6] = [
+    "consistory-kernel",
+    "consistory-scene",
+    "consistory-protocols",
+    "consistory-session",
+    "consistory-lab",
+    "consistory-cli",
+];
+/// Depends on no workspace package, and the kernel does not depend on it.
+const CHECKS: &str = "consistory-checks";
+/// Depends only on the checks crate. Packages that display or check a recorded history may depend on it.
+const HISTORIES: &str = "consistory-histories";
+const NOT_FOR_HISTORIES: [&str; 3] = ["consistory-kernel", "consistory-scene", "consistory-protocols"];
+/// The page works with sessions and scenes, and never names a protocol.
+const PAGE: &str = "consistory-web";
+const NOT_FOR_THE_PAGE: [&str; 2] = ["consistory-protocols", "consistory-cli"];
+
+pub(super) fn check(packages: &[Package]) -> Vec<Violation> {
+    let mut violations = Vec::new();
+    for package in packages {
+        for dependency in &package.dependencies {
+            if is_forbidden(&package.name, dependency) {
+                let message =
+                    format!("{} must not depend on {dependency}; see the layering in ARCHITECTURE.md", package.name);
+                violations.push(Violation::new("Cargo.toml", 0, message));
+            }
+        }
+    }
+    violations
+}
+
+fn is_forbidden(from: &str, to: &str) -> bool {
+    let rank = |name: &str| ORDER.iter().position(|ordered| *ordered == name);
+    match (rank(from), rank(to)) {
+        (Some(below), Some(above)) => above >= below,
+        (Some(_), None) => {
+            to == PAGE || (from == ORDER[0] && to == CHECKS) || (NOT_FOR_HISTORIES.contains(&from) && to == HISTORIES)
+        }
+        (None, Some(_)) => from == CHECKS || from == HISTORIES || (from == PAGE && NOT_FOR_THE_PAGE.contains(&to)),
+        (None, None) => (from == CHECKS && [HISTORIES, PAGE].contains(&to)) || (from == HISTORIES && to == PAGE),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn check_dependency(from: &str, to: &str, is_allowed: bool) {
+        let package =
+            Package { name: from.to_owned(), dependencies: vec!["serde".to_owned(), to.to_owned()], tests: Vec::new() };
+        assert_eq!(check(&[package]).is_empty(), is_allowed, "{from} → {to}");
+    }
+
+    #[test]
+    fn accepts_dependencies_on_lower_layers() {
+        check_dependency("consistory-scene", "consistory-kernel", true);
+        check_dependency("consistory-cli", "consistory-lab", true);
+        check_dependency("consistory-protocols", "consistory-checks", true);
+        check_dependency("consistory-web", "consistory-session", true);
+        check_dependency("consistory-histories", "consistory-checks", true);
+        check_dependency("consistory-session", "consistory-histories", true);
+        check_dependency("consistory-browser-tests", "consistory-site", true);
+    }
+
+    #[test]
+    fn reports_forbidden_dependencies() {
+        check_dependency("consistory-kernel", "consistory-scene", false);
+        check_dependency("consistory-session", "consistory-lab", false);
+        check_dependency("consistory-kernel", "consistory-checks", false);
+        check_dependency("consistory-checks", "consistory-kernel", false);
+        check_dependency("consistory-web", "consistory-protocols", false);
+        check_dependency("consistory-cli", "consistory-web", false);
+        check_dependency("consistory-checks", "consistory-histories", false);
+        check_dependency("consistory-histories", "consistory-session", false);
+        check_dependency("consistory-protocols", "consistory-histories", false);
+    }
+}

@@ -1,15 +1,15 @@
-//! Compiles the words of this crate into a table, and keeps what splitting the page needs.
+//! Compiles the translations of this crate into tables, and keeps the relocations that code splitting needs.
 
 use std::error::Error;
 use std::path::PathBuf;
 
 fn main() -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
-    // The tool that splits the page needs to know what refers to what.
-    if std::env::var("CARGO_CFG_TARGET_FAMILY")? == "wasm" {
+    // The splitter follows relocations to find what each chunk reaches.
+    if cfg!(feature = "split") && std::env::var("CARGO_CFG_TARGET_FAMILY")? == "wasm" {
         println!("cargo::rustc-link-arg-bins=--emit-relocs");
     }
-    consistory_words::compile(&["src/words.yml", "src/stage/words.yml"], &out.join("words.rs"))?;
-    consistory_words::compile(&["src/later/words.yml"], &out.join("later.rs"))?;
+    consistory_words::compile(&["src/i18n/words.yml", "src/cluster/words.yml"], &out.join("words.rs"))?;
+    consistory_words::compile(&["src/i18n/lazy/words.yml"], &out.join("lazy_words.rs"))?;
     Ok(())
 }

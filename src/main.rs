@@ -1,38 +1,25 @@
 //! The Consistory page: opens the run that the address names and shows it.
 
 mod app;
-mod bounds;
-mod caption;
-mod clock;
-mod crowd;
-mod dress;
-mod embed;
-mod focus;
-mod kept;
-mod keys;
-mod later;
-mod listeners;
-mod measure;
-mod menus;
-mod order;
-mod pace;
+mod browser;
+mod cluster;
+mod comparison;
+mod dialogs;
+mod i18n;
+mod large_cluster;
 mod panels;
-mod part;
-mod printing;
-mod router;
-mod screen;
-mod settings;
-mod stage;
+mod split_points;
 mod store;
-mod versus;
-mod view;
-mod words;
+mod timeline;
+mod ui;
 
-use crate::later::Library;
-use crate::settings::Settings;
+use crate::app::AppProps;
+use crate::browser::url;
+use crate::split_points::{COMPONENT_LOADER, LOADER};
 use crate::store::Store;
+use crate::store::loader::{Library, open_fragment, restore_fragment};
+use crate::store::settings::Settings;
 use consistory_session::{Opened, Problem, needs_more};
-use gloo::timers::callback::Timeout;
 use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Window;
@@ -44,55 +31,54 @@ fn main() {
         return;
     };
     let settings = Settings::load(&window);
-    settings.show(&window);
+    settings.apply(&window);
     spawn_local(async move {
-        // In a task of its own, as what follows.
+        // Startup is split into short tasks.
         TimeoutFuture::new(0).await;
-        // Where the words cannot be had, English is better than nothing.
-        later::learn_words(settings.language).await;
-        let needs_more = needs_more(&router::fragment()) || router::key().is_some();
-        let library = if needs_more { later::library().await } else { None };
+        // If the download fails, the page falls back to English.
+        LOADER.load_language(settings.language).await;
+        let needs_more = needs_more(&url::fragment()) || url::history_key().is_some();
+        let library = if needs_more { LOADER.load_library().await } else { None };
         start(&window, library, settings).await;
     });
 }
 
 /// Opens the run that the address names, and shows it.
 async fn start(window: &Window, library: Option<Library>, settings: Settings) {
-    let fragment = router::fragment();
+    let fragment = url::fragment();
     let (opened, problem) = match open_or_default(&fragment, library).await {
         Ok(found) => found,
         Err(problem) => {
-            report(&words::text(settings.language, &[], &problem.text));
+            report(&i18n::text(settings.language, &[], &problem.text));
             return;
         }
     };
-    let store = Store::new(opened, library, settings, app::layout_of(window));
+    let store = Store::new(opened, library, settings, app::layout_of(window), LOADER);
     match problem {
-        Some(problem) => store.tell_problem(problem),
-        None => store.change(store::ViewChange::Play(store.plays_at_once(&fragment))),
+        Some(problem) => store.show_problem(problem),
+        None => store.update_view(store::ViewChange::Play(store.should_autoplay(&fragment))),
     }
-    store.open_guide_if_asked();
-    store.start_keeper();
-    let window = window.clone();
-    soon(move || {
-        app::mount(&window, store.clone());
-        later::fetch_soon(&store);
+    store.open_guide_if_requested();
+    store.start_autosave();
+    // Mount in a separate task, so that the browser can handle input in between.
+    TimeoutFuture::new(0).await;
+    let on_ready = store.callback(|store, ()| {
+        if store.settings().embedded {
+            spawn_local(split_points::connect_to_host(store.clone()));
+        }
     });
+    app::mount(window, AppProps { store: store.clone(), loader: COMPONENT_LOADER, on_ready });
+    split_points::preload_tools(store);
 }
 
 /// The run of the address; where that cannot be opened the default one, with the reason.
 async fn open_or_default(fragment: &str, library: Option<Library>) -> Result<(Opened, Option<Problem>), Problem> {
-    match later::with_protocols(|| later::reopen_by(fragment, library)).await {
+    match LOADER.with_protocols(|| restore_fragment(fragment, library)).await {
         Ok(opened) => Ok((opened, None)),
         Err(problem) => {
-            later::with_protocols(|| later::open_by("", library)).await.map(|opened| (opened, Some(problem)))
+            LOADER.with_protocols(|| open_fragment("", library)).await.map(|opened| (opened, Some(problem)))
         }
     }
-}
-
-/// Does the next part of the start in a task of its own, so that the browser can answer its user in between.
-pub(crate) fn soon(part: impl FnOnce() + 'static) {
-    Timeout::new(0, part).forget();
 }
 
 /// Hands what went wrong to `boot.js`, which shows it with the run's link: after a panic nothing here may be trusted.

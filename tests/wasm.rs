@@ -1,13 +1,13 @@
 //! A frame allocates nothing: what paints it, inside a browser and with an allocator that counts.
 #![cfg(target_family = "wasm")]
 
+use cluster::geometry::Plan;
+use cluster::painter::{Highlights, Painter};
+use cluster::palette::Palette;
 use consistory_kernel::{MessageId, ProcessId, StepId, Time};
 use consistory_scene::{
     Card, Emphasis, Fate, Flight, Health, Scene, Shape, Sign, Status, Text, TimerArc, Tone, layout::Point,
 };
-use stage::geometry::Plan;
-use stage::painter::{Emphasised, Painter};
-use stage::palette::Palette;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 use web_sys::{HtmlCanvasElement, HtmlElement};
@@ -16,18 +16,14 @@ wasm_bindgen_test_configure!(run_in_browser);
 
 // The page is a program and no library, so what paints is compiled here once more.
 
-#[path = "../src/bounds.rs"]
-mod bounds;
-
-#[path = "../src/stage"]
+#[path = "../src/cluster"]
 #[expect(dead_code, reason = "the page uses more of these files than a frame does")]
-mod stage {
+mod cluster {
     pub(crate) mod canvas;
-    pub(crate) mod figures;
     pub(crate) mod geometry;
     pub(crate) mod painter;
     pub(crate) mod palette;
-    pub(crate) mod seats;
+    pub(crate) mod placement;
     pub(crate) mod variant;
 }
 
@@ -106,10 +102,10 @@ fn check(flights: u16, reduced_motion: bool) {
     let plan = Plan::new(&scene, 832.0, 697.0, 1.0);
     let mut painter = painter();
     let dragged = Some((ProcessId(1), Point { x: 5.0, y: 5.0 }));
-    let emphasised = Emphasised { message: Some(MessageId(2)), dragged, reduced_motion, cone: None };
+    let highlights = Highlights { message: Some(MessageId(2)), dragged, reduced_motion, cone: None };
     let mut paint_all = || {
         for frame in 0..=FRAMES {
-            painter.paint(&scene, &plan, frame * TRAVEL / FRAMES, emphasised, 1.5);
+            painter.paint(&scene, &plan, frame * TRAVEL / FRAMES, highlights, 1.5);
         }
     };
     paint_all();

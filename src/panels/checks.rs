@@ -1,9 +1,10 @@
 //! The named properties, each with its state, its source and, where it is broken, the way to the step that broke it.
 
-use super::pieces::{button, empty, subtitle};
 use super::sources::works;
-use crate::part::{Act, Page, Part, Reads, class};
-use crate::words::process_name;
+use crate::store::Store;
+use crate::store::action::Action;
+use crate::ui::elements::{button, empty, subtitle};
+use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Check, CheckState, Expectation, Harm, Text};
 use consistory_session::Topics;
 use yew::prelude::*;
@@ -25,9 +26,9 @@ fn state(check: &Check) -> (&'static str, &'static str, &'static str) {
 }
 
 /// Which nodes broke it, and when; the way to the step that did.
-fn broken(page: &Page, state: &CheckState) -> Html {
+fn broken(store: &Store, state: &CheckState) -> Html {
     let CheckState::Violated { step, time, nodes } = state else { return Html::default() };
-    let names: Vec<String> = nodes.iter().map(|id| process_name(page, *id)).collect();
+    let names: Vec<String> = nodes.iter().map(|id| store.process_name(*id)).collect();
     let sentence = if names.is_empty() {
         Text::key("safety.broken")
     } else {
@@ -35,8 +36,8 @@ fn broken(page: &Page, state: &CheckState) -> Html {
     };
     html! {
         <>
-            <p class="check-broken">{ page.text(&sentence.with("time", Arg::Time(*time))) }</p>
-            { button(page, "button", "safety.go", page.does(Act::Show(*step))) }
+            <p class="check-broken">{ store.text(&sentence.with("time", Arg::Time(*time))) }</p>
+            { button(store, "button", "safety.go", store.action(Action::Show(*step))) }
         </>
     }
 }
@@ -45,36 +46,36 @@ fn broken(page: &Page, state: &CheckState) -> Html {
 const SOURCE_SHORT: usize = 12;
 
 /// One property; opening it explains it.
-fn check_line(page: &Page, check: &Check) -> Html {
+fn check_line(store: &Store, check: &Check) -> Html {
     let (class_name, symbol, name) = state(check);
     let source = Text::key("safety.source").with("source", Arg::Plain(check.source.to_owned()));
     html! {
-        <details key={check.id} class={class(&["check", class_name])}>
+        <details key={check.id} class={classes!("check", class_name)}>
             <summary class="check-summary">
                 <span class="check-symbol" aria-hidden="true">{ symbol }</span>
                 <span class="check-name">
-                    { page.text(&check.name) }
+                    { store.text(&check.name) }
                     if let Some(part) = &check.part {
-                        { " " }<span class="check-of">{ page.text(part) }</span>
+                        { " " }<span class="check-of">{ store.text(part) }</span>
                     }
                 </span>
-                <span class="check-state">{ page.word(name) }</span>
+                <span class="check-state">{ store.word(name) }</span>
                 if check.source.chars().count() <= SOURCE_SHORT {
                     <span class="check-source">{ check.source }</span>
                 }
             </summary>
             <div class="check-body">
-                <p>{ page.text(&check.explanation) }</p>
+                <p>{ store.text(&check.explanation) }</p>
                 if let Some(part) = &check.part {
-                    <p class="check-part">{ page.text(&Text::key("safety.part").with("part", Arg::Text(Box::new(part.clone())))) }</p>
+                    <p class="check-part">{ store.text(&Text::key("safety.part").with("part", Arg::Text(Box::new(part.clone())))) }</p>
                 }
                 if !check.source.is_empty() {
-                    <p class="check-cite">{ page.text(&source) }</p>
+                    <p class="check-cite">{ store.text(&source) }</p>
                 }
                 if let Some(beyond) = &check.beyond {
-                    <p class="check-beyond">{ page.text(beyond) }</p>
+                    <p class="check-beyond">{ store.text(beyond) }</p>
                 }
-                { broken(page, &check.state) }
+                { broken(store, &check.state) }
             </div>
         </details>
     }
@@ -88,35 +89,29 @@ fn heading(expectation: Expectation) -> &'static str {
     }
 }
 
-/// All properties, by what they promise.
-pub(crate) struct Checks;
-
-impl Part for Checks {
-    fn reads(&self) -> Reads {
-        Reads::topics(Topics::FEED)
-    }
-
-    fn draw(&mut self, page: &Page) -> Html {
-        let checks = page.read(|session| session.checks());
-        html! {
-            <section class="checks" aria-labelledby="checks-title">
-                <h2 id="checks-title" class="panel-title">{ page.word("safety.title") }</h2>
-                if checks.is_empty() {
-                    { empty(page, "safety.empty") }
-                } else {
-                    { works(page) }
+/// All properties, grouped by kind.
+#[component]
+pub(crate) fn Checks() -> Html {
+    let store = &use_store(Watch::topics(Topics::FEED));
+    let checks = store.read(|session| session.checks());
+    html! {
+        <section class="checks" aria-labelledby="checks-title">
+            <h2 id="checks-title" class="panel-title">{ store.word("safety.title") }</h2>
+            if checks.is_empty() {
+                { empty(store, "safety.empty") }
+            } else {
+                { works(store) }
+            }
+            for expectation in [Expectation::Always, Expectation::Sometimes, Expectation::Eventually] {
+                if checks.iter().any(|check| check.expectation == expectation) {
+                    <div key={heading(expectation)} class="check-group">
+                        { subtitle(store, heading(expectation)) }
+                        for check in checks.iter().filter(|check| check.expectation == expectation) {
+                            { check_line(store, check) }
+                        }
+                    </div>
                 }
-                for expectation in [Expectation::Always, Expectation::Sometimes, Expectation::Eventually] {
-                    if checks.iter().any(|check| check.expectation == expectation) {
-                        <div key={heading(expectation)} class="check-group">
-                            { subtitle(page, heading(expectation)) }
-                            for check in checks.iter().filter(|check| check.expectation == expectation) {
-                                { check_line(page, check) }
-                            }
-                        </div>
-                    }
-                }
-            </section>
-        }
+            }
+        </section>
     }
 }

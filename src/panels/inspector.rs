@@ -2,21 +2,21 @@
 
 use super::action::{clock_rate, message_actions, process_actions};
 use super::feed::{event_line, keyed};
-use super::pieces::{button, empty, subtitle};
-use super::{Icon, icon_button};
-use crate::later::{Piece, later};
-use crate::part::{Page, Part, Reads};
-use crate::store::ViewChange;
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::{button, empty, subtitle};
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::{Icon, icon_button};
+use crate::ui::lazy::{LazyId, lazy};
 use consistory_scene::{Field, Inspection};
 use consistory_session::{Command, Selection, Topics};
 use yew::prelude::*;
 
-fn actions(page: &Page, selection: Selection) -> Html {
+fn actions(store: &Store, selection: Selection) -> Html {
     match selection {
-        Selection::Process(id) => html! { <>{ process_actions(page, id) }{ clock_rate(page, id, "inspector") }</> },
-        Selection::Message(id) => message_actions(page, id),
-        Selection::Step(step) => button(page, "button", "action.go", page.does(Command::SeekStep { step })),
-        Selection::Entry(id, _) => process_actions(page, id),
+        Selection::Process(id) => html! { <>{ process_actions(store, id) }{ clock_rate(store, id, "inspector") }</> },
+        Selection::Message(id) => message_actions(store, id),
+        Selection::Step(step) => button(store, "button", "action.go", store.action(Command::SeekStep { step })),
+        Selection::Entry(id, _) => process_actions(store, id),
     }
 }
 
@@ -29,34 +29,34 @@ fn gone(selection: Selection) -> &'static str {
     }
 }
 
-pub(super) fn fields(page: &Page, fields: &[Field]) -> Html {
+pub(super) fn fields(store: &Store, fields: &[Field]) -> Html {
     html! {
         <dl class="fields">
             for (position, field) in fields.iter().enumerate() {
                 <div key={position} class="field">
-                    <dt>{ page.text(&field.name) }</dt>
-                    <dd>{ page.text(&field.value) }</dd>
+                    <dt>{ store.text(&field.name) }</dt>
+                    <dd>{ store.text(&field.value) }</dd>
                 </div>
             }
         </dl>
     }
 }
 
-fn causes(page: &Page, inspection: &Inspection, selection: Selection) -> Html {
+fn causes(store: &Store, inspection: &Inspection, selection: Selection) -> Html {
     if inspection.causes.is_empty() {
         // A process is not caused by one event, so there is nothing to be missing.
         return match selection {
             Selection::Process(_) | Selection::Entry(..) => Html::default(),
-            Selection::Message(_) | Selection::Step(_) => empty(page, "inspector.no-cause"),
+            Selection::Message(_) | Selection::Step(_) => empty(store, "inspector.no-cause"),
         };
     }
     let is_process = matches!(selection, Selection::Process(_));
     html! {
         <>
-            { subtitle(page, if is_process { "inspector.last" } else { "inspector.why" }) }
+            { subtitle(store, if is_process { "inspector.last" } else { "inspector.why" }) }
             <ol class="events causes">
                 for (position, (key, _, line)) in keyed(&inspection.causes).enumerate() {
-                    { event_line(page, key, line, false, false, position == 0) }
+                    { event_line(store, key, line, false, false, position == 0) }
                 }
             </ol>
         </>
@@ -64,9 +64,9 @@ fn causes(page: &Page, inspection: &Inspection, selection: Selection) -> Html {
 }
 
 /// The answers to "why" are loaded later. Nothing is said about messages, whose causes are listed.
-fn why(page: &Page, selection: Selection) -> Html {
+fn why(selection: Selection) -> Html {
     match selection {
-        Selection::Process(_) | Selection::Entry(..) | Selection::Step(_) => later(page, Piece::Why),
+        Selection::Process(_) | Selection::Entry(..) | Selection::Step(_) => lazy(LazyId::Why),
         Selection::Message(_) => Html::default(),
     }
 }
@@ -75,45 +75,39 @@ fn title_html(title: String) -> Html {
     html! { <h2 id="inspector-title" class="panel-title">{ title }</h2> }
 }
 
-fn selected(page: &Page, selection: Selection) -> Html {
-    let found = page.read(|session| session.inspect(selection));
-    let title = found.as_ref().map_or_else(|| page.word("inspector.title"), |found| page.text(&found.title));
+fn selected(store: &Store, selection: Selection) -> Html {
+    let found = store.read(|session| session.inspect(selection));
+    let title = found.as_ref().map_or_else(|| store.word("inspector.title"), |found| store.text(&found.title));
     html! {
         <>
             <div class="panel-head">
                 { title_html(title) }
-                { icon_button(page, Icon::Close, "inspector.clear", page.does(ViewChange::Select(None))) }
+                { icon_button(store, Icon::Close, "inspector.clear", store.action(ViewChange::Select(None))) }
             </div>
             if let Some(inspection) = &found {
-                { fields(page, &inspection.fields) }
-                <div class="actions" role="group" aria-label={page.word("inspector.actions")}>{ actions(page, selection) }</div>
-                { why(page, selection) }
-                { causes(page, inspection, selection) }
+                { fields(store, &inspection.fields) }
+                <div class="actions" role="group" aria-label={store.word("inspector.actions")}>{ actions(store, selection) }</div>
+                { why(selection) }
+                { causes(store, inspection, selection) }
             } else {
-                { empty(page, gone(selection)) }
+                { empty(store, gone(selection)) }
             }
         </>
     }
 }
 
-/// The inspector.
-pub(crate) struct Inspector;
-
-impl Part for Inspector {
-    fn reads(&self) -> Reads {
-        Reads::topics(Topics::SCENE.and(Topics::FEED)).and_view()
-    }
-
-    fn draw(&mut self, page: &Page) -> Html {
-        html! {
-            <section class="inspector" aria-labelledby="inspector-title">
-                if let Some(selection) = page.look(|view| view.selection) {
-                    { selected(page, selection) }
-                } else {
-                    { title_html(page.word("inspector.title")) }
-                    { empty(page, "inspector.empty") }
-                }
-            </section>
-        }
+/// The details of the selection.
+#[component]
+pub(crate) fn Inspector() -> Html {
+    let store = &use_store(Watch::topics(Topics::SCENE.and(Topics::FEED)).and_view());
+    html! {
+        <section class="inspector" aria-labelledby="inspector-title">
+            if let Some(selection) = store.read_view(|view| view.selection) {
+                { selected(store, selection) }
+            } else {
+                { title_html(store.word("inspector.title")) }
+                { empty(store, "inspector.empty") }
+            }
+        </section>
     }
 }

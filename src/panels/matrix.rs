@@ -1,17 +1,16 @@
 //! The log matrix: a row per node, a column per index, and what the leader knows of each follower.
 
 use super::board::board;
-use super::pieces::{empty, line_button};
-use super::tone_class;
-use crate::part::{Page, Part, Reads, class, when};
-use crate::store::ViewChange;
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::{empty, line_button, tone_class};
+use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Cell, LogKind, Matrix, MatrixRow, Text};
 use consistory_session::{Selection, Topics};
 use yew::prelude::*;
 
 /// What is said of a cell; `commit` is when it was committed, and whether its node knows that.
-fn cell_title(page: &Page, kind: LogKind, cell: &Cell, commit: Option<(Time, bool)>) -> String {
+fn cell_title(store: &Store, kind: LogKind, cell: &Cell, commit: Option<(Time, bool)>) -> String {
     let (place, committed, uncommitted) = match kind {
         LogKind::Entries => ("matrix.cell", "matrix.committed", "matrix.uncommitted"),
         LogKind::Records => ("matrix.record", "matrix.stable", "matrix.volatile"),
@@ -19,11 +18,11 @@ fn cell_title(page: &Page, kind: LogKind, cell: &Cell, commit: Option<(Time, boo
     let place = Text::key(place)
         .with("index", Arg::Number(i64::from(cell.index)))
         .with("term", Arg::Plain(cell.label.clone()))
-        .with("title", Arg::Plain(page.text(&cell.title)));
-    let mut title = page.text(&place);
+        .with("title", Arg::Plain(store.text(&cell.title)));
+    let mut title = store.text(&place);
     let mut say = |text: Text| {
         title.push_str(", ");
-        title.push_str(&page.text(&text));
+        title.push_str(&store.text(&text));
     };
     say(match commit {
         Some((time, true)) => Text::key("matrix.committed-at").with("time", Arg::Time(time)),
@@ -37,17 +36,17 @@ fn cell_title(page: &Page, kind: LogKind, cell: &Cell, commit: Option<(Time, boo
 }
 
 /// A cell of a log; an empty place where there is none.
-pub(super) fn cell_html(page: &Page, kind: LogKind, cell: Option<&Cell>, commit: Option<(Time, bool)>) -> Html {
+pub(super) fn cell_html(store: &Store, kind: LogKind, cell: Option<&Cell>, commit: Option<(Time, bool)>) -> Html {
     let Some(cell) = cell else {
-        return html! { <span class="cell cell-empty"><span class="sr-only">{ page.word("matrix.empty-cell") }</span></span> };
+        return html! { <span class="cell cell-empty"><span class="sr-only">{ store.word("matrix.empty-cell") }</span></span> };
     };
-    let class = class(&[
+    let class = classes!(
         "cell",
         tone_class(cell.tone),
         if cell.committed { "cell-committed" } else { "cell-open" },
-        when(cell.applied, "cell-applied"),
-    ]);
-    let title = cell_title(page, kind, cell, commit);
+        cell.applied.then_some("cell-applied")
+    );
+    let title = cell_title(store, kind, cell, commit);
     html! {
         <span {class} title={title.clone()}>
             <span aria-hidden="true">{ cell.label.clone() }</span>
@@ -57,27 +56,27 @@ pub(super) fn cell_html(page: &Page, kind: LogKind, cell: Option<&Cell>, commit:
 }
 
 /// A cell as a button that asks why it is so.
-fn entry(page: &Page, matrix: &Matrix, row: &MatrixRow, index: u32) -> Html {
+fn entry(store: &Store, matrix: &Matrix, row: &MatrixRow, index: u32) -> Html {
     let kind = matrix.kind;
     let Some(cell) = row.cells.iter().find(|cell| cell.index == index) else {
-        return cell_html(page, kind, None, None);
+        return cell_html(store, kind, None, None);
     };
-    let ask = page.does(ViewChange::Select(Some(Selection::Entry(row.id, index))));
-    let point = |to| page.does(ViewChange::Point(to));
+    let ask = store.action(ViewChange::Select(Some(Selection::Entry(row.id, index))));
+    let point = |to| store.action(ViewChange::Point(to));
     let here = Some(Selection::Entry(row.id, index));
     html! {
         <span onmouseenter={point(here)} onmouseleave={point(None)}>
-            { line_button("cell-button", None, None, cell_html(page, kind, Some(cell), matrix.commit_of(cell)), ask) }
+            { line_button("cell-button", None, None, cell_html(store, kind, Some(cell), matrix.commit_of(cell)), ask) }
         </span>
     }
 }
 
-fn row_html(page: &Page, matrix: &Matrix, row: &MatrixRow) -> Html {
+fn row_html(store: &Store, matrix: &Matrix, row: &MatrixRow) -> Html {
     html! {
         <tr key={row.id.0}>
-            <th scope="row" class={page.lit_process(row.id)}>{ row.name.clone() }</th>
+            <th scope="row" class={store.process_highlight(row.id)}>{ row.name.clone() }</th>
             for index in matrix.first..matrix.first + matrix.columns {
-                <td key={index}>{ entry(page, matrix, row, index) }</td>
+                <td key={index}>{ entry(store, matrix, row, index) }</td>
             }
             for (position, value) in row.extra.iter().enumerate() {
                 <td key={position} class="matrix-extra">{ value.clone() }</td>
@@ -86,7 +85,7 @@ fn row_html(page: &Page, matrix: &Matrix, row: &MatrixRow) -> Html {
     }
 }
 
-fn table(page: &Page, matrix: &Matrix) -> Html {
+fn table(store: &Store, matrix: &Matrix) -> Html {
     html! {
         <table class="matrix">
             <thead>
@@ -96,13 +95,13 @@ fn table(page: &Page, matrix: &Matrix) -> Html {
                         <th key={index} scope="col">{ index }</th>
                     }
                     for (position, heading) in matrix.extra.iter().enumerate() {
-                        <th key={position} scope="col" class="matrix-extra">{ page.text(heading) }</th>
+                        <th key={position} scope="col" class="matrix-extra">{ store.text(heading) }</th>
                     }
                 </tr>
             </thead>
             <tbody>
                 for row in &matrix.rows {
-                    { row_html(page, matrix, row) }
+                    { row_html(store, matrix, row) }
                 }
             </tbody>
         </table>
@@ -110,7 +109,7 @@ fn table(page: &Page, matrix: &Matrix) -> Html {
 }
 
 /// How cells look, and what that means.
-pub(super) fn legend(kind: LogKind) -> &'static [(&'static str, &'static str)] {
+pub(crate) fn legend(kind: LogKind) -> &'static [(&'static str, &'static str)] {
     match kind {
         LogKind::Entries => &[
             ("cell cell-open tone-neutral", "matrix.legend-uncommitted"),
@@ -124,35 +123,29 @@ pub(super) fn legend(kind: LogKind) -> &'static [(&'static str, &'static str)] {
     }
 }
 
-/// The logs of all nodes side by side, and what else they hold.
-pub(crate) struct LogMatrix;
-
-impl Part for LogMatrix {
-    fn reads(&self) -> Reads {
-        Reads::topics(Topics::SCENE).and_view()
+/// The logs of all nodes side by side, followed by their other state.
+#[component]
+pub(crate) fn LogMatrix() -> Html {
+    let store = &use_store(Watch::topics(Topics::SCENE).and_view());
+    let (matrix, held) = store.read(|session| (session.matrix(), session.board()));
+    if matrix.is_none() && held.is_none() {
+        return empty(store, "matrix.none");
     }
-
-    fn draw(&mut self, page: &Page) -> Html {
-        let (matrix, held) = page.read(|session| (session.matrix(), session.board()));
-        if matrix.is_none() && held.is_none() {
-            return empty(page, "matrix.none");
-        }
-        matrix.iter().map(|matrix| logs(page, matrix)).chain(held.iter().map(|held| board(page, held))).collect()
-    }
+    matrix.iter().map(|matrix| logs(store, matrix)).chain(held.iter().map(|held| board(store, held))).collect()
 }
 
-fn logs(page: &Page, matrix: &Matrix) -> Html {
+fn logs(store: &Store, matrix: &Matrix) -> Html {
     if matrix.rows.iter().all(|row| row.cells.is_empty()) {
-        return empty(page, "matrix.empty");
+        return empty(store, "matrix.empty");
     }
     html! {
         <>
-            <div class="scroll-x" tabindex="0" role="region" aria-label={page.word("matrix.caption")}>
-                { table(page, matrix) }
+            <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("matrix.caption")}>
+                { table(store, matrix) }
             </div>
             <ul class="legend">
                 for (class, word) in legend(matrix.kind).iter().copied() {
-                    <li key={word}><span {class} aria-hidden="true"></span>{ page.word(word) }</li>
+                    <li key={word}><span {class} aria-hidden="true"></span>{ store.word(word) }</li>
                 }
             </ul>
         </>

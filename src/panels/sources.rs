@@ -1,13 +1,13 @@
 //! The works that a protocol follows: which one a source names, and all that is needed to find it.
 
-use crate::part::Page;
+use crate::store::Store;
 use consistory_scene::{Arg, Text};
 use consistory_session::{Work, cited, is_place};
 use yew::prelude::*;
 
 /// The short names of the works that the properties cite; opened, the works themselves.
-pub(crate) fn works(page: &Page) -> Html {
-    let (protocol, checks) = page.read(|session| (session.protocol(), session.checks()));
+pub(crate) fn works(store: &Store) -> Html {
+    let (protocol, checks) = store.read(|session| (session.protocol(), session.checks()));
     let mut works: Vec<Work> = Vec::new();
     let mut names = Vec::new();
     for source in checks.iter().map(|check| check.source) {
@@ -22,7 +22,7 @@ pub(crate) fn works(page: &Page) -> Html {
     let title = Text::key("sources.title").with("works", Arg::Plain(names.join("; ")));
     html! {
         <details class="works">
-            <summary>{ page.text(&title) }</summary>
+            <summary>{ store.text(&title) }</summary>
             <ul class="plain-list">
                 for work in &works {
                     <li key={work.name.clone()}>{ work.citation.clone() }{ " " }{ link(work, work.address.unwrap_or_default().to_owned()) }</li>
@@ -33,8 +33,8 @@ pub(crate) fn works(page: &Page) -> Html {
 }
 
 /// A source with the work that it is about: a place alone says nothing to who has not read it.
-pub(crate) fn citation(page: &Page, source: &'static str) -> Html {
-    let Some(work) = cited(page.read(|session| session.protocol()), source) else { return source.into() };
+pub(crate) fn citation(store: &Store, source: &'static str) -> Html {
+    let Some(work) = cited(store.read(|session| session.protocol()), source) else { return source.into() };
     let shown = if is_place(source) { [&work.name, ", ", source].concat() } else { source.to_owned() };
     link(&work, shown)
 }

@@ -1,8 +1,8 @@
-//! Opening runs, and where the present one is written down: links, and the address.
+//! Opening runs, and saving the current one to links and to the URL.
 
+use super::loader::{Library, download_failed, open_fragment, restore_fragment};
 use super::{Dialog, Notice, NoticeKind, Store, ViewChange};
-use crate::later::{self, Library};
-use crate::router::{self, Address};
+use crate::browser::url::{self, AddressBar};
 use consistory_scene::Text;
 use consistory_session::{Opened, Problem, ViewState, learned, needs_more, open_text};
 use gloo::timers::callback::Timeout;
@@ -12,16 +12,16 @@ use wasm_bindgen_futures::spawn_local;
 const SLOW_MS: u32 = 400;
 
 impl Store {
-    /// Opens another run by its fragment. A problem becomes a notice, and the present run stays.
+    /// Opens the run that a URL fragment names. On failure, shows a notice and keeps the current run.
     pub(crate) fn open(&self, fragment: &str) {
         let awaits_library = needs_more(fragment) && !self.has_library();
         let (store, fragment) = (self.clone(), fragment.to_owned());
         let open = move || {
-            store.open_when_there(
+            store.open_when_loaded(
                 move |store| store.try_open(&fragment),
                 |store, opened| {
                     if let Err(problem) = opened {
-                        store.tell_problem(problem);
+                        store.show_problem(problem);
                     }
                 },
             );
@@ -29,7 +29,7 @@ impl Store {
         if awaits_library {
             let store = self.clone();
             spawn_local(async move {
-                store.learn_library().await;
+                store.load_library().await;
                 open();
             });
         } else {
@@ -37,24 +37,24 @@ impl Store {
         }
     }
 
-    /// Opens something as soon as the protocols are there that it takes, and tells how it went. What somebody asks for last
-    /// is what shows: nothing is opened that was still on its way then.
-    pub(crate) fn open_when_there(
+    /// Calls `open` once the protocols that it needs are loaded, and passes the result to `done`. A later request
+    /// supersedes one that is still loading.
+    pub(crate) fn open_when_loaded(
         &self,
         open: impl Fn(&Self) -> Result<(), Problem> + 'static,
         done: impl FnOnce(&Self, Result<(), Problem>) + 'static,
     ) {
-        let wish = self.0.wishes.get().wrapping_add(1);
-        self.0.wishes.set(wish);
+        let request = self.0.open_requests.get().wrapping_add(1);
+        self.0.open_requests.set(request);
         match open(self) {
             Err(problem) if !problem.lacks.is_empty() => {
                 let store = self.clone();
-                let waiting = store.tell_waiting();
+                let waiting = store.show_loading_soon();
                 spawn_local(async move {
-                    let is_last = || store.0.wishes.get() == wish;
-                    let opened = later::with_protocols(|| if is_last() { open(&store) } else { Ok(()) }).await;
+                    let is_last = || store.0.open_requests.get() == request;
+                    let opened = store.loader().with_protocols(|| if is_last() { open(&store) } else { Ok(()) }).await;
                     drop(waiting);
-                    store.end_waiting();
+                    store.dismiss_loading();
                     done(&store, if is_last() { opened } else { Ok(()) });
                 });
             }
@@ -62,175 +62,177 @@ impl Store {
         }
     }
 
-    /// Says that something is loaded, unless that is quick. As long as the answer lives, it may still be said.
-    fn tell_waiting(&self) -> Timeout {
+    /// Shows a loading notice after a delay, unless the returned timeout is dropped first.
+    fn show_loading_soon(&self) -> Timeout {
         let store = self.clone();
-        let tell = move || store.change(ViewChange::Notice(NoticeKind::Info, Problem::new(Text::key("app.loading"))));
+        let tell =
+            move || store.update_view(ViewChange::Notice(NoticeKind::Info, Problem::new(Text::key("app.loading"))));
         Timeout::new(SLOW_MS, tell)
     }
 
-    /// Takes that back.
-    fn end_waiting(&self) {
+    /// Dismisses the loading notice.
+    fn dismiss_loading(&self) {
         let is_it = |notice: &&Notice| notice.problem.text.key == "app.loading";
-        let told = self.look(|view| view.notices.iter().find(is_it).map(|notice| notice.id));
+        let told = self.read_view(|view| view.notices.iter().find(is_it).map(|notice| notice.id));
         if let Some(id) = told {
-            self.change(ViewChange::DismissNotice(id));
+            self.update_view(ViewChange::DismissNotice(id));
         }
     }
 
-    /// The same as [`Store::open`] for somebody who knows that the protocol is there.
+    /// Opens the run that a URL fragment names. Its protocol must already be loaded.
     pub(crate) fn try_open(&self, fragment: &str) -> Result<(), Problem> {
-        self.succeed(later::open_by(fragment, self.library())?, fragment);
-        self.change(ViewChange::Play(self.plays_at_once(fragment)));
+        self.push_run(open_fragment(fragment, self.library())?, fragment);
+        self.update_view(ViewChange::Play(self.should_autoplay(fragment)));
         Ok(())
     }
 
-    /// Opens what the address names now, as it was left if this device keeps it. A problem becomes a notice, and the
-    /// present run goes back into the address.
-    pub(crate) fn arrive(&self) {
+    /// Opens the run of the current URL, from local storage if it was saved there. On failure, shows a notice and writes
+    /// the current run back into the URL.
+    pub(crate) fn open_current_url(&self) {
         let store = self.clone();
         spawn_local(async move {
-            let fragment = router::fragment();
-            if store.library().is_none() && (needs_more(&fragment) || router::key().is_some()) {
-                store.learn_library().await;
+            let fragment = url::fragment();
+            if store.library().is_none() && (needs_more(&fragment) || url::history_key().is_some()) {
+                store.load_library().await;
             }
-            let waiting = store.tell_waiting();
-            let opened = later::with_protocols(|| later::reopen_by(&fragment, store.library())).await;
+            let waiting = store.show_loading_soon();
+            let opened = store.loader().with_protocols(|| restore_fragment(&fragment, store.library())).await;
             drop(waiting);
-            store.end_waiting();
-            if router::fragment() != fragment {
+            store.dismiss_loading();
+            if url::fragment() != fragment {
                 return;
             }
             // Not before: the run that is still shown would write itself over the address.
             store.0.address.read();
-            store.open_guide_if_asked();
+            store.open_guide_if_requested();
             match opened {
                 Ok(opened) => {
                     store.replace(opened);
-                    store.change(ViewChange::Play(store.plays_at_once(&fragment)));
+                    store.update_view(ViewChange::Play(store.should_autoplay(&fragment)));
                 }
                 Err(problem) => {
-                    store.tell_problem(problem);
-                    store.keep();
+                    store.show_problem(problem);
+                    store.save();
                 }
             }
         });
     }
 
-    /// Opens the guide where the address has its answers.
-    pub(crate) fn open_guide_if_asked(&self) {
-        if router::asked("guide").is_some() {
-            self.change(ViewChange::Open(Dialog::Guide));
+    /// Opens the guide if the URL contains answers for it.
+    pub(crate) fn open_guide_if_requested(&self) {
+        if url::param("guide").is_some() {
+            self.update_view(ViewChange::Open(Dialog::Guide));
         }
     }
 
-    /// Puts another run in the place of the present one, to which the browser leads back.
-    fn succeed(&self, opened: Opened, fragment: &str) {
-        self.keep();
+    /// Replaces the current run and adds an entry to the browser history.
+    fn push_run(&self, opened: Opened, fragment: &str) {
+        self.save();
         self.replace(opened);
         self.0.address.write(fragment, None, true);
     }
 
-    /// Writes down where the run stands.
-    fn keep(&self) {
-        let keeper = self.0.keeper.borrow().clone();
-        if let Some(keeper) = keeper {
-            keeper();
+    /// Saves the current run immediately.
+    fn save(&self) {
+        let autosave = self.0.autosave.borrow().clone();
+        if let Some(autosave) = autosave {
+            autosave();
         }
     }
 
-    /// The address bar.
-    pub(crate) fn address(&self) -> &Address {
+    /// Returns the address bar.
+    pub(crate) fn address(&self) -> &AddressBar {
         &self.0.address
     }
 
-    /// Whether a run starts to play when it is opened: a fresh one does, a shared one shows the moment it was shared at.
-    pub(crate) fn plays_at_once(&self, fragment: &str) -> bool {
-        !router::is_shared(fragment)
-            && router::key().is_none()
+    /// Returns whether a run plays when opened. A fresh run does; a shared one shows the moment at which it was shared.
+    pub(crate) fn should_autoplay(&self, fragment: &str) -> bool {
+        !url::is_shared(fragment)
+            && url::history_key().is_none()
             && !self.settings().reduced_motion
-            && !router::asks_for_rest()
+            && !url::is_autoplay_off()
     }
 
-    /// Starts a run from a text in the scenario language, or the runs of a contest, for somebody who knows that the protocols
-    /// are there.
+    /// Starts a run or a comparison from scenario text. Its protocols must already be loaded.
     pub(crate) fn try_scenario(&self, text: &str) -> Result<(), Problem> {
         let opened = open_text(text)?;
-        self.succeed(opened, "#");
-        self.keep();
+        self.push_run(opened, "#");
+        self.save();
         Ok(())
     }
 
-    /// Whether everything that is loaded later can be drawn at once.
+    /// Returns whether the library has been loaded.
     pub(crate) fn has_library(&self) -> bool {
         self.library().is_some()
     }
 
-    /// What writes and reads links, if it is there.
-    fn library(&self) -> Option<Library> {
+    /// Returns the library if it has been loaded.
+    pub(super) fn library(&self) -> Option<Library> {
         self.0.library.get()
     }
 
-    /// Sees to it that there is what writes and reads links; false where it cannot be had.
-    pub(crate) async fn learn_library(&self) -> bool {
+    /// Loads the library and the current protocol. Returns false if a download fails.
+    pub(crate) async fn load_library(&self) -> bool {
         if self.library().is_some() {
             return true;
         }
         // What is loaded with it asks more of the run than it takes to show it.
-        later::expect(&[self.read(|session| session.protocol())]);
-        let library = later::library().await;
-        let is_known = later::with_protocols(|| learned(self.read(|session| session.protocol()))).await.is_ok();
+        self.loader().prefetch(&[self.read(|session| session.protocol())]);
+        let library = self.loader().load_library().await;
+        let is_known = self.loader().with_protocols(|| learned(self.read(|session| session.protocol()))).await.is_ok();
         let library = library.filter(|_| is_known);
         self.0.library.set(library);
-        self.keep_link();
-        self.start_keeper();
-        // Some parts wait for it.
-        self.0.views.tell(());
+        self.publish_link();
+        self.start_autosave();
+        // The menus wait for the library.
+        self.0.view_listeners.notify(());
         library.is_some()
     }
 
-    /// From now on the address follows the run.
-    pub(crate) fn start_keeper(&self) {
-        let is_new = self.0.keeper.borrow().is_none();
+    /// Starts to keep the URL in sync with the run, if the library has been loaded.
+    pub(crate) fn start_autosave(&self) {
+        let is_new = self.0.autosave.borrow().is_none();
         if let Some(library) = self.library().filter(|_| is_new && self.0.address.is_free()) {
-            self.0.keeper.replace(Some((library.keep)(self)));
+            self.0.autosave.replace(Some((library.autosave)(self)));
         }
     }
 
-    /// The whole run with all its branches as a text, where its link does not have everything.
-    pub(crate) fn whole(&self) -> Option<String> {
-        let whole = self.library()?.whole;
-        self.read(|session| whole(session, self.view_state()))
+    /// Encodes the run with all its branches, if its link would lose some of it.
+    pub(crate) fn snapshot(&self) -> Option<String> {
+        let snapshot = self.library()?.snapshot;
+        self.read(|session| snapshot(session, self.view_state()))
     }
 
-    /// The share link's fragment, with the view; `None` as long as nothing is there that writes links.
+    /// Returns the fragment of the share link, or `None` until the library has been loaded.
     pub(crate) fn link(&self) -> Option<String> {
         let link = self.library()?.link;
         Some(self.read(|session| link(session, self.view_state())))
     }
 
-    /// What of the view a link carries.
+    /// Returns the part of the view that a link carries.
     fn view_state(&self) -> ViewState {
         // 0 is left for links that say nothing of the speed.
-        self.look(|view| ViewState { panel: view.panel.number(), speed: u8::try_from(view.speed + 1).unwrap_or(0) })
+        self.read_view(|view| ViewState {
+            panel: view.panel.number(),
+            speed: u8::try_from(view.speed + 1).unwrap_or(0),
+        })
     }
 
-    /// Fetches what is loaded later, and says where that cannot be had if somebody waits for it.
-    pub(crate) fn want_library(&self, is_awaited: bool) {
+    /// Loads the library in the background. If `is_awaited`, a failure shows a notice.
+    pub(crate) fn request_library(&self, is_awaited: bool) {
         if self.library().is_none() {
             let store = self.clone();
             spawn_local(async move {
                 // Without a connection there is none yet; the next edit asks again.
-                if !store.learn_library().await && is_awaited {
-                    store.tell_problem(later::missing());
+                if !store.load_library().await && is_awaited {
+                    store.show_problem(download_failed());
                 }
             });
         }
     }
 
-    /// Leaves the run's link where the error box finds it even after a bug of ours. Before there is one, the address says
-    /// what runs.
-    pub(super) fn keep_link(&self) {
+    /// Writes the link to the root element, where the error box finds it even after a panic.
+    pub(super) fn publish_link(&self) {
         let Some(link) = self.link() else { return };
         let root =
             web_sys::window().and_then(|window| window.document()).and_then(|document| document.document_element());

@@ -1,9 +1,8 @@
 //! What differs between the nodes on the two sides, as a table with a group of rows for each node.
 
 use crate::panels::matrix::cell_html;
-use crate::panels::pieces::empty;
-use crate::part::Page;
-use crate::words::process_name;
+use crate::store::Store;
+use crate::ui::elements::empty;
 use consistory_scene::{Cell, LogKind, Status, Text};
 use consistory_session::compare::{Change, NodeDiff};
 use yew::prelude::*;
@@ -20,56 +19,56 @@ fn status_text(status: Status) -> Text {
     })
 }
 
-fn words(page: &Page, value: Option<&Text>) -> Html {
-    let said = value.map_or_else(|| page.word("compare.none"), |text| page.text(text));
+fn words(store: &Store, value: Option<&Text>) -> Html {
+    let said = value.map_or_else(|| store.word("compare.none"), |text| store.text(text));
     html! { { said } }
 }
 
-fn row_of_words(page: &Page, name: String, change: &Change<Text>) -> Row {
-    (name, words(page, change.one.as_ref()), words(page, change.other.as_ref()))
+fn row_of_words(store: &Store, name: String, change: &Change<Text>) -> Row {
+    (name, words(store, change.one.as_ref()), words(store, change.other.as_ref()))
 }
 
 /// Cells of a log, each with its index before it.
-fn cells(page: &Page, kind: LogKind, cells: &[&Cell]) -> Html {
+fn cells(store: &Store, kind: LogKind, cells: &[&Cell]) -> Html {
     if cells.is_empty() {
-        return words(page, None);
+        return words(store, None);
     }
     html! {
         for cell in cells.iter().copied() {
             <span key={cell.index} class="compare-cell">
                 <span class="compare-index" aria-hidden="true">{ cell.index }</span>
-                { cell_html(page, kind, Some(cell), None) }
+                { cell_html(store, kind, Some(cell), None) }
             </span>
         }
     }
 }
 
-fn rows(page: &Page, node: &NodeDiff) -> Vec<Row> {
+fn rows(store: &Store, node: &NodeDiff) -> Vec<Row> {
     let mut rows = Vec::new();
     if let Some(Change { one, other }) = &node.status {
         let change = Change { one: one.map(status_text), other: other.map(status_text) };
-        rows.push(row_of_words(page, page.word("compare.status"), &change));
+        rows.push(row_of_words(store, store.word("compare.status"), &change));
     }
     for (name, change) in [("compare.role", &node.role), ("compare.badge", &node.badge)] {
-        rows.extend(change.as_ref().map(|change| row_of_words(page, page.word(name), change)));
+        rows.extend(change.as_ref().map(|change| row_of_words(store, store.word(name), change)));
     }
     if !node.log.is_empty() {
         let one: Vec<&Cell> = node.log.iter().filter_map(|change| change.one.as_ref()).collect();
         let other: Vec<&Cell> = node.log.iter().filter_map(|change| change.other.as_ref()).collect();
-        let kind = page.read(|session| session.matrix()).map(|matrix| matrix.kind).unwrap_or_default();
-        rows.push((page.word("compare.log"), cells(page, kind, &one), cells(page, kind, &other)));
+        let kind = store.read(|session| session.matrix()).map(|matrix| matrix.kind).unwrap_or_default();
+        rows.push((store.word("compare.log"), cells(store, kind, &one), cells(store, kind, &other)));
     }
-    rows.extend(node.fields.iter().map(|(name, change)| row_of_words(page, page.text(name), change)));
+    rows.extend(node.fields.iter().map(|(name, change)| row_of_words(store, store.text(name), change)));
     rows
 }
 
-fn group(page: &Page, node: &NodeDiff) -> Html {
+fn group(store: &Store, node: &NodeDiff) -> Html {
     html! {
         <tbody key={node.id.0}>
             <tr>
-                <th scope="rowgroup" colspan="3" class="compare-node">{ process_name(page, node.id) }</th>
+                <th scope="rowgroup" colspan="3" class="compare-node">{ store.process_name(node.id) }</th>
             </tr>
-            for (position, (name, one, other)) in rows(page, node).into_iter().enumerate() {
+            for (position, (name, one, other)) in rows(store, node).into_iter().enumerate() {
                 <tr key={position}>
                     <th scope="row">{ name }</th>
                     <td>{ one }</td>
@@ -81,23 +80,23 @@ fn group(page: &Page, node: &NodeDiff) -> Html {
 }
 
 /// The table, or that nothing differs. The headings name the two sides.
-pub(super) fn differences(page: &Page, nodes: &[NodeDiff], headings: [String; 2]) -> Html {
+pub(super) fn differences(store: &Store, nodes: &[NodeDiff], headings: [String; 2]) -> Html {
     if nodes.is_empty() {
-        return empty(page, "compare.nothing");
+        return empty(store, "compare.nothing");
     }
     let [one, other] = headings;
     html! {
-        <div class="scroll-x" tabindex="0" role="region" aria-label={page.word("compare.caption")}>
+        <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("compare.caption")}>
             <table class="compare-table">
                 <thead>
                     <tr>
-                        <th scope="col">{ page.word("compare.field") }</th>
+                        <th scope="col">{ store.word("compare.field") }</th>
                         <th scope="col">{ one }</th>
                         <th scope="col">{ other }</th>
                     </tr>
                 </thead>
                 for node in nodes {
-                    { group(page, node) }
+                    { group(store, node) }
                 }
             </table>
         </div>

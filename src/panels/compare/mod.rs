@@ -4,10 +4,10 @@ mod branches;
 mod differences;
 mod instants;
 
-use super::form::{choices, entered};
-use crate::part::{Page, Part, Reads, State, part};
+use crate::store::Store;
+use crate::ui::form::{choices, entered};
+use crate::ui::hooks::{Watch, use_store};
 use branches::Branches;
-use consistory_scene::{Arg, Text};
 use consistory_session::Topics;
 use instants::Instants;
 use yew::prelude::*;
@@ -33,58 +33,38 @@ impl Sides {
     }
 }
 
-/// The visible name of a branch.
-fn branch_name(page: &Page, branch: u32) -> String {
-    page.text(&Text::key("compare.branch").with("number", Arg::Number(i64::from(branch) + 1)))
-}
-
-/// The panel.
-pub(crate) struct Compare {
-    sides: State<Sides>,
-}
-
-impl Compare {
-    /// A panel that compares instants: that works in every run.
-    pub(crate) fn new(page: &Page) -> Self {
-        Self { sides: page.state(Sides::Instants) }
-    }
-
-    fn chooser(&self, page: &Page, chosen: Sides) -> Html {
-        let sides = self.sides.clone();
-        let onchange = Callback::from(move |event: Event| {
-            let value = entered(&event);
-            if let Some(chosen) = Sides::ALL.into_iter().find(|candidate| candidate.word() == value) {
-                sides.set(chosen);
-            }
-        });
-        let choice = |sides: Sides| (sides.word().to_owned(), page.word(sides.word()));
-        let list = Sides::ALL.into_iter().map(choice).collect();
-        choices(None, Some(page.word("compare.sides")), list, chosen.word(), onchange)
-    }
-}
-
-impl Part for Compare {
-    fn reads(&self) -> Reads {
-        Reads::topics(Topics::TIMELINE)
-    }
-
-    fn draw(&mut self, page: &Page) -> Html {
-        let has_branches = page.read(|session| session.timeline().branches.len() > 1);
-        let sides = if has_branches { self.sides.get() } else { Sides::Instants };
-        let content = match sides {
-            Sides::Instants => part(page, "compare-instants", |_| Box::new(Instants::default())),
-            Sides::Branches => part(page, "compare-branches", |page| Box::new(Branches::new(page))),
-        };
-        html! {
-            <div class="comparison">
-                if has_branches {
-                    { self.chooser(page, sides) }
-                }
-                { content }
-                if !has_branches {
-                    <p class="note">{ page.word("compare.one-branch") }</p>
-                }
-            </div>
+fn chooser(store: &Store, sides: UseStateSetter<Sides>, chosen: Sides) -> Html {
+    let onchange = Callback::from(move |event: Event| {
+        let value = entered(&event);
+        if let Some(chosen) = Sides::ALL.into_iter().find(|candidate| candidate.word() == value) {
+            sides.set(chosen);
         }
+    });
+    let choice = |sides: Sides| (sides.word().to_owned(), store.word(sides.word()));
+    let list = Sides::ALL.into_iter().map(choice).collect();
+    choices(None, Some(store.word("compare.sides")), list, chosen.word(), onchange)
+}
+
+/// Compares two instants, or two branches if the run has several.
+#[component]
+pub(crate) fn Compare() -> Html {
+    let store = &use_store(Watch::topics(Topics::TIMELINE));
+    let chosen = use_state_eq(|| Sides::Instants);
+    let has_branches = store.read(|session| session.timeline().branches.len() > 1);
+    let sides = if has_branches { *chosen } else { Sides::Instants };
+    let content = match sides {
+        Sides::Instants => html! { <Instants /> },
+        Sides::Branches => html! { <Branches /> },
+    };
+    html! {
+        <div class="comparison">
+            if has_branches {
+                { chooser(store, chosen.setter(), sides) }
+            }
+            { content }
+            if !has_branches {
+                <p class="note">{ store.word("compare.one-branch") }</p>
+            }
+        </div>
     }
 }

@@ -1,8 +1,8 @@
 //! Paints the space-time diagram on a canvas: only what is in the picture, and of what coincides only one.
 
 use super::plot::{GUTTER, HEAD, Mark, Plot};
-use crate::stage::canvas::magnify;
-use crate::stage::palette::Palette;
+use crate::cluster::canvas::magnify;
+use crate::cluster::palette::Palette;
 use consistory_kernel::{StepId, Time};
 use consistory_scene::Tone;
 use consistory_session::spacetime::{Cone, Relation, SpotKind};
@@ -15,7 +15,7 @@ const DOT: f64 = 2.6;
 const TURNING: f64 = 4.2;
 
 /// What is painted besides the events.
-pub(super) struct Lights<'l> {
+pub(super) struct Overlay<'l> {
     /// What is lit.
     pub(super) cone: Option<&'l Cone>,
     /// Steps before the cursor, and its time.
@@ -29,7 +29,7 @@ pub(super) struct Lights<'l> {
 
 /// How something stands out.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Light {
+enum Highlight {
     Plain,
     Faint,
     Before,
@@ -58,7 +58,7 @@ impl Painter {
         self.palette = palette;
     }
 
-    pub(super) fn paint(&self, plot: &Plot, lights: &Lights<'_>, density: f64) {
+    pub(super) fn paint(&self, plot: &Plot, lights: &Overlay<'_>, density: f64) {
         let (width, height) = plot.size;
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a canvas has few pixels")]
         let pixels = |length: f64| (length * density).round().max(1.0) as u32;
@@ -72,11 +72,12 @@ impl Painter {
         self.context.set_font(&format!("11px {}", self.palette.font));
         self.context.set_text_baseline("middle");
         self.paint_columns(plot);
-        let marks: Vec<(Mark, Light)> = plot.visible().map(|mark| (mark, light(plot, &mark, lights.cone))).collect();
-        for light in [Light::Faint, Light::Plain, Light::Before, Light::After, Light::Same] {
+        let marks: Vec<(Mark, Highlight)> =
+            plot.visible().map(|mark| (mark, light(plot, &mark, lights.cone))).collect();
+        for light in [Highlight::Faint, Highlight::Plain, Highlight::Before, Highlight::After, Highlight::Same] {
             self.paint_messages(plot, &marks, light);
         }
-        for light in [Light::Faint, Light::Plain, Light::Before, Light::After, Light::Same] {
+        for light in [Highlight::Faint, Highlight::Plain, Highlight::Before, Highlight::After, Highlight::Same] {
             self.paint_events(plot, &marks, light);
         }
         self.context.set_global_alpha(1.0);
@@ -85,11 +86,11 @@ impl Painter {
     }
 
     fn fill(&self, colour: &JsValue) {
-        self.context.unchecked_ref::<crate::stage::canvas::Ink>().set_fill(colour);
+        self.context.unchecked_ref::<crate::cluster::canvas::Ink>().set_fill(colour);
     }
 
     fn stroke(&self, colour: &JsValue) {
-        self.context.unchecked_ref::<crate::stage::canvas::Ink>().set_stroke(colour);
+        self.context.unchecked_ref::<crate::cluster::canvas::Ink>().set_stroke(colour);
     }
 
     fn tone(&self, tone: Tone) -> &JsValue {
@@ -108,23 +109,23 @@ impl Painter {
     }
 
     /// Colour, width and strength of what stands out in that way. Before and after also differ by their lines.
-    fn pen(&self, light: Light) -> (&JsValue, f64, f64) {
+    fn pen(&self, light: Highlight) -> (&JsValue, f64, f64) {
         match light {
-            Light::Plain => (self.tone(Tone::Neutral), 1.0, 0.75),
-            Light::Faint => (self.tone(Tone::Muted), 1.0, 0.35),
-            Light::Before => (self.tone(Tone::Client), 2.0, 1.0),
-            Light::After => (self.tone(Tone::Warning), 2.0, 1.0),
-            Light::Same => (&self.palette.focus, 3.0, 1.0),
+            Highlight::Plain => (self.tone(Tone::Neutral), 1.0, 0.75),
+            Highlight::Faint => (self.tone(Tone::Muted), 1.0, 0.35),
+            Highlight::Before => (self.tone(Tone::Client), 2.0, 1.0),
+            Highlight::After => (self.tone(Tone::Warning), 2.0, 1.0),
+            Highlight::Same => (&self.palette.focus, 3.0, 1.0),
         }
     }
 
-    fn paint_messages(&self, plot: &Plot, marks: &[(Mark, Light)], light: Light) {
+    fn paint_messages(&self, plot: &Plot, marks: &[(Mark, Highlight)], light: Highlight) {
         let (colour, width, strength) = self.pen(light);
         self.stroke(colour);
         self.context.set_line_width(width);
         self.context.set_global_alpha(strength);
         // The list of dashes is a constant of ours.
-        let _ = self.context.set_line_dash(if light == Light::After { &self.dash } else { &self.no_dash });
+        let _ = self.context.set_line_dash(if light == Highlight::After { &self.dash } else { &self.no_dash });
         self.context.begin_path();
         let mut last = (f64::NAN, f64::NAN, f64::NAN);
         for (mark, _) in marks.iter().filter(|(_, of)| *of == light) {
@@ -162,7 +163,7 @@ impl Painter {
         }
     }
 
-    fn paint_events(&self, plot: &Plot, marks: &[(Mark, Light)], light: Light) {
+    fn paint_events(&self, plot: &Plot, marks: &[(Mark, Highlight)], light: Highlight) {
         let (colour, _, strength) = self.pen(light);
         self.fill(colour);
         self.stroke(colour);
@@ -187,7 +188,7 @@ impl Painter {
             }
         }
         self.context.fill();
-        if light == Light::Same {
+        if light == Highlight::Same {
             self.context.begin_path();
             for (mark, _) in marks.iter().filter(|(_, of)| *of == light) {
                 self.context.move_to(mark.x + 8.0, mark.y);
@@ -197,7 +198,7 @@ impl Painter {
         }
     }
 
-    fn paint_cursor(&self, plot: &Plot, lights: &Lights<'_>) {
+    fn paint_cursor(&self, plot: &Plot, lights: &Overlay<'_>) {
         let y = plot.cursor(lights.steps, lights.now);
         if (HEAD..plot.size.1).contains(&y) {
             self.stroke(&self.palette.focus);
@@ -210,7 +211,7 @@ impl Painter {
     }
 
     /// The names above and the times at the left, over what they would otherwise be lost in.
-    fn paint_head(&self, plot: &Plot, lights: &Lights<'_>) {
+    fn paint_head(&self, plot: &Plot, lights: &Overlay<'_>) {
         self.fill(&self.palette.paper);
         self.context.fill_rect(0.0, 0.0, plot.size.0, HEAD);
         self.fill(self.tone(Tone::Neutral));
@@ -228,13 +229,13 @@ impl Painter {
     }
 }
 
-fn light(plot: &Plot, mark: &Mark, cone: Option<&Cone>) -> Light {
+fn light(plot: &Plot, mark: &Mark, cone: Option<&Cone>) -> Highlight {
     let spot = &plot.spots[mark.place];
     match cone.map(|cone| cone.relation(spot.step, spot.process)) {
-        None => Light::Plain,
-        Some(Relation::Same) => Light::Same,
-        Some(Relation::Before) => Light::Before,
-        Some(Relation::After) => Light::After,
-        Some(Relation::Concurrent) => Light::Faint,
+        None => Highlight::Plain,
+        Some(Relation::Same) => Highlight::Same,
+        Some(Relation::Before) => Highlight::Before,
+        Some(Relation::After) => Highlight::After,
+        Some(Relation::Concurrent) => Highlight::Faint,
     }
 }

@@ -1,6 +1,5 @@
 //! Where events are in the space-time diagram: columns, rows, what is shown, what is near a point. No browser in here.
 
-use crate::bounds::within;
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_session::spacetime::{Spot, SpotKind};
 
@@ -213,7 +212,7 @@ impl Plot {
     fn keep_inside(&mut self) {
         // Half an empty window below the last event, so that it can be in the middle.
         let most = (self.end() - self.rows() / 2.0).max(0.0);
-        self.top = within(self.top, 0.0, most);
+        self.top = self.top.clamp(0.0, most);
     }
 
     /// Moves by that many pixels.
@@ -225,7 +224,7 @@ impl Plot {
     /// Magnifies around a height of the picture.
     pub(super) fn zoom(&mut self, by: f64, around: f64) {
         let fixed = self.top + (around - HEAD) / self.scale;
-        self.scale = within(self.scale * by, SCALES.0, SCALES.1);
+        self.scale = (self.scale * by).clamp(SCALES.0, SCALES.1);
         self.top = fixed - (around - HEAD) / self.scale;
         self.keep_inside();
     }

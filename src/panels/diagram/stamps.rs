@@ -1,70 +1,75 @@
 //! The last two events that were selected, with what four kinds of clocks say of them.
 
-use crate::part::{Kept, Page, Part, Reads};
-use crate::words::{milliseconds, process_name};
+use crate::i18n::milliseconds;
+use crate::store::Store;
+use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::StepId;
 use consistory_session::stamps::Stamps;
 use consistory_session::{Selection, Topics};
 use yew::prelude::*;
 
-/// The table.
+/// The last two selected events.
 #[derive(Default)]
-pub(super) struct Pair {
-    /// The run and the branch that they are of.
-    of: (u32, u32),
+struct RecentSteps {
+    /// The run and the branch that they belong to.
+    branch: (u32, u32),
     steps: Vec<StepId>,
-    stamped: Kept<Vec<StepId>, Vec<Stamps>>,
 }
 
-impl Part for Pair {
-    fn reads(&self) -> Reads {
-        Reads::topics(Topics::DIALS).and_view()
-    }
-
-    fn draw(&mut self, page: &Page) -> Html {
-        let of = (page.runs(), page.with_spots(|spots| spots.branch));
-        if self.of != of {
-            *self = Self { of, ..Self::default() };
+impl RecentSteps {
+    fn update(&mut self, branch: (u32, u32), selection: Option<Selection>) -> Vec<StepId> {
+        if self.branch != branch {
+            *self = Self { branch, steps: Vec::new() };
         }
-        if let Some(Selection::Step(step)) = page.look(|view| view.selection)
+        if let Some(Selection::Step(step)) = selection
             && self.steps.last() != Some(&step)
         {
             self.steps = self.steps.pop().into_iter().chain([step]).collect();
         }
-        let pair = self.stamped.get(self.steps.clone(), |steps| {
-            let all = page.read(|session| Stamps::up_to(session, *steps.iter().max()?)).unwrap_or_default();
-            steps.iter().filter_map(|step| all.get(step.0 as usize).cloned()).collect()
-        });
-        let says = match &pair[..] {
-            [one, other] => one.says(other),
-            [] if !self.steps.is_empty() => "stamps.too-long",
-            _ => "stamps.choose",
-        };
-        html! {
-            <div class="stamps">
-                if !pair.is_empty() {
-                    { table(page, &pair) }
-                }
-                <p class="note" aria-live="polite">{ page.word(says) }</p>
-            </div>
-        }
+        self.steps.clone()
     }
 }
 
-fn table(page: &Page, pair: &[Stamps]) -> Html {
-    let processes = u16::try_from(super::processes(page).len()).unwrap_or(0);
+/// Shows the timestamps that four kinds of clock give the last two selected events.
+#[component]
+pub(super) fn Timestamps() -> Html {
+    let store = &use_store(Watch::topics(Topics::DIALS).and_view());
+    let recent = use_mut_ref(RecentSteps::default);
+    let branch = (store.run_id(), store.with_spots(|spots| spots.branch));
+    let steps = recent.borrow_mut().update(branch, store.read_view(|view| view.selection));
+    let pair = use_memo((branch, steps.clone()), |(_, steps)| -> Vec<Stamps> {
+        let all = store.read(|session| Stamps::up_to(session, *steps.iter().max()?)).unwrap_or_default();
+        steps.iter().filter_map(|step| all.get(step.0 as usize).cloned()).collect()
+    });
+    let says = match &pair[..] {
+        [one, other] => one.says(other),
+        [] if !steps.is_empty() => "stamps.too-long",
+        _ => "stamps.choose",
+    };
+    html! {
+        <div class="stamps">
+            if !pair.is_empty() {
+                { table(store, &pair) }
+            }
+            <p class="note" aria-live="polite">{ store.word(says) }</p>
+        </div>
+    }
+}
+
+fn table(store: &Store, pair: &[Stamps]) -> Html {
+    let processes = u16::try_from(super::processes(store).len()).unwrap_or(0);
     let row = |name: &'static str, shown: &dyn Fn(&Stamps) -> String| {
-        html! { <tr><th scope="row">{ page.word(name) }</th>for one in pair { <td>{ shown(one) }</td> }</tr> }
+        html! { <tr><th scope="row">{ store.word(name) }</th>for one in pair { <td>{ shown(one) }</td> }</tr> }
     };
     html! {
         <table class="compare-table">
             <tr>
-                <th scope="col">{ page.word("stamps.clock") }</th>
+                <th scope="col">{ store.word("stamps.clock") }</th>
                 for (name, one) in ["A", "B"].into_iter().zip(pair) {
-                    <th scope="col">{ format!("{name} · {}", process_name(page, one.process)) }</th>
+                    <th scope="col">{ format!("{name} · {}", store.process_name(one.process)) }</th>
                 }
             </tr>
-            { row("stamps.physical", &|one| milliseconds(page.language(), one.physical)) }
+            { row("stamps.physical", &|one| milliseconds(store.language(), one.physical)) }
             { row("stamps.lamport", &|one| one.lamport.to_string()) }
             { row("stamps.hybrid", &|one| one.hybrid.to_string()) }
             { row("stamps.vector", &|one| one.vector.text(processes)) }

@@ -3,8 +3,9 @@
 
 use super::verdicts::{self, Played};
 use super::{Marked, bars};
-use crate::panels::pieces::subtitle;
-use crate::part::{Page, Part, Reads, State, class, truth};
+use crate::store::Store;
+use crate::ui::elements::{aria_bool, subtitle};
+use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Text};
 use consistory_session::atlas::{Availability, Example, Model, TOPS, entry};
@@ -14,10 +15,10 @@ use yew::prelude::*;
 /// A model, and the one above it where the arrow between them is meant.
 type Choice = (Model, Option<Model>);
 
-/// The map.
-pub(crate) struct Atlas {
-    chosen: State<Choice>,
-    played: State<Played>,
+/// The state that the parts of the map share.
+struct ModelMap {
+    chosen: UseStateHandle<Choice>,
+    played: UseStateHandle<Played>,
     told: NodeRef,
 }
 
@@ -30,11 +31,11 @@ fn look(availability: Availability) -> (&'static str, &'static str) {
     }
 }
 
-fn title(page: &Page, (model, above): Choice) -> String {
+fn title(store: &Store, (model, above): Choice) -> String {
     let between = |above| {
         Text::key("atlas.between").with("strong", Arg::Word(words(above).0)).with("weak", Arg::Word(words(model).0))
     };
-    page.text(&above.map_or_else(|| Text::key(words(model).0), between))
+    store.text(&above.map_or_else(|| Text::key(words(model).0), between))
 }
 
 /// How many of the weakest models stand below one.
@@ -42,13 +43,8 @@ fn breadth(model: Model) -> usize {
     model.implies().iter().copied().map(breadth).sum::<usize>().max(1)
 }
 
-impl Atlas {
-    /// With the strongest model chosen.
-    pub(crate) fn new(page: &Page) -> Self {
-        Self { chosen: page.state((TOPS[0], None)), played: page.state(None), told: NodeRef::default() }
-    }
-
-    fn button(&self, page: &Page, choice: Choice) -> Html {
+impl ModelMap {
+    fn button(&self, store: &Store, choice: Choice) -> Html {
         let (chosen, played, told) = (self.chosen.clone(), self.played.clone(), self.told.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
             played.set(None);
@@ -59,26 +55,26 @@ impl Atlas {
             }
         });
         let (class, shown) = match choice {
-            (model, None) => (class(&["atlas-model", look(entry(model).0).0]), title(page, choice)),
-            (_, Some(_)) => ("atlas-arrow".to_owned(), "↓".to_owned()),
+            (model, None) => (classes!("atlas-model", look(entry(model).0).0), title(store, choice)),
+            (_, Some(_)) => (classes!("atlas-arrow"), "↓".to_owned()),
         };
-        html! { <button type="button" {class} aria-label={title(page, choice)} aria-pressed={truth(self.chosen.get() == choice)} {onclick}>{ shown }</button> }
+        html! { <button type="button" {class} aria-label={title(store, choice)} aria-pressed={aria_bool(*self.chosen == choice)} {onclick}>{ shown }</button> }
     }
 
-    fn branch(&self, page: &Page, model: Model, above: Option<Model>) -> Html {
+    fn branch(&self, store: &Store, model: Model, above: Option<Model>) -> Html {
         html! {
             <div class="atlas-branch" ~style={format!("flex-grow:{}", breadth(model))}>
                 if above.is_some() {
-                    { self.button(page, (model, above)) }
+                    { self.button(store, (model, above)) }
                 }
-                { self.button(page, (model, None)) }
-                <div class="atlas-below">{ for model.implies().iter().map(|weaker| self.branch(page, *weaker, Some(model))) }</div>
+                { self.button(store, (model, None)) }
+                <div class="atlas-below">{ for model.implies().iter().map(|weaker| self.branch(store, *weaker, Some(model))) }</div>
             </div>
         }
     }
 
     /// A history with the verdict of a model. It plays in the order that explains it, if one does for everybody.
-    fn example(&self, page: &Page, number: usize, example: Example, model: Model) -> Html {
+    fn example(&self, store: &Store, number: usize, example: Example, model: Model) -> Html {
         let seen = example.seen(model);
         let Some(verdict) = judge_clients(&seen).models.into_iter().find(|one| one.id == model.id()) else {
             return Html::default();
@@ -88,7 +84,7 @@ impl Atlas {
             None => ("atlas.in-time", (0..seen.operations.len()).collect()),
         };
         let played =
-            self.played.get().filter(|(known, _)| *known == number).and_then(|(_, place)| order.get(place).copied());
+            (*self.played).filter(|(known, _)| *known == number).and_then(|(_, place)| order.get(place).copied());
         let name = |client: ProcessId| format!("c{}", client.0);
         let clients = seen.operations.iter().map(|one| one.client.0).max().unwrap_or(0);
         let drawing = bars::Drawing {
@@ -102,50 +98,49 @@ impl Atlas {
         let (state, symbol, word) = verdicts::state(&verdict);
         html! {
             <div class="atlas-example">
-                <p class={class(&["history-state", state])}>
-                    <span aria-hidden="true">{ symbol }{ " " }</span>{ page.text(&verdict.name) }{ ": " }{ page.word(word) }
+                <p class={classes!("history-state", state)}>
+                    <span aria-hidden="true">{ symbol }{ " " }</span>{ store.text(&verdict.name) }{ ": " }{ store.word(word) }
                 </p>
-                <p>{ page.word(example.1) }</p>
-                { bars::draw(page, &drawing, &Marked { conflict: verdict.conflict.clone(), played }) }
-                { verdicts::order(page, (number, &Text::key(heading)), &order, &seen, &self.played, &|client| Arg::Plain(name(client))) }
+                <p>{ store.word(example.1) }</p>
+                { bars::draw(store, &drawing, &Marked { conflict: verdict.conflict.clone(), played }) }
+                { verdicts::order(store, (number, &Text::key(heading)), &order, &seen, &self.played, &|client| Arg::Plain(name(client))) }
             </div>
         }
     }
 }
 
-impl Part for Atlas {
-    fn reads(&self) -> Reads {
-        Reads::NOTHING
-    }
-
-    fn draw(&mut self, page: &Page) -> Html {
-        let choice @ (model, above) = self.chosen.get();
-        let (availability, permitted, forbidden) = entry(model);
-        html! {
-            <div class="atlas">
-                <div>
-                    <p class="note">{ page.word("atlas.intro") }</p>
-                    <div class="atlas-halves">
-                        for (top, name) in TOPS.into_iter().zip(["atlas.operations", "atlas.transactions"]) {
-                            <div>{ subtitle(page, name) }{ self.branch(page, top, None) }</div>
-                        }
-                    </div>
-                    for (kind, says) in [Availability::Unavailable, Availability::Sticky, Availability::Total].map(look) {
-                        <p class="note"><span class={class(&["atlas-key", kind])}></span>{ page.word(says) }</p>
+/// The map of consistency models. Initially the strongest model is selected.
+#[component]
+pub(crate) fn Atlas() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let map =
+        ModelMap { chosen: use_state_eq(|| (TOPS[0], None)), played: use_state_eq(|| None), told: use_node_ref() };
+    let choice @ (model, above) = *map.chosen;
+    let (availability, permitted, forbidden) = entry(model);
+    html! {
+        <div class="atlas">
+            <div>
+                <p class="note">{ store.word("atlas.intro") }</p>
+                <div class="atlas-halves">
+                    for (top, name) in TOPS.into_iter().zip(["atlas.operations", "atlas.transactions"]) {
+                        <div>{ subtitle(store, name) }{ map.branch(store, top, None) }</div>
                     }
                 </div>
-                <div ref={&self.told}>
-                    <div aria-live="polite">
-                        <h3>{ title(page, choice) }</h3>
-                        for (name, says) in [model].into_iter().chain(above).map(words) {
-                            <p>if above.is_some() { <strong>{ page.word(name) }{ ": " }</strong> }{ page.word(says) }</p>
-                        }
-                        <p class="note">{ page.word(if above.is_some() { "atlas.separates" } else { look(availability).1 }) }</p>
-                    </div>
-                    { self.example(page, 0, permitted, model) }
-                    { self.example(page, 1, above.map_or(forbidden, |_| permitted), above.unwrap_or(model)) }
-                </div>
+                for (kind, says) in [Availability::Unavailable, Availability::Sticky, Availability::Total].map(look) {
+                    <p class="note"><span class={classes!("atlas-key", kind)}></span>{ store.word(says) }</p>
+                }
             </div>
-        }
+            <div ref={&map.told}>
+                <div aria-live="polite">
+                    <h3>{ title(store, choice) }</h3>
+                    for (name, says) in [model].into_iter().chain(above).map(words) {
+                        <p>if above.is_some() { <strong>{ store.word(name) }{ ": " }</strong> }{ store.word(says) }</p>
+                    }
+                    <p class="note">{ store.word(if above.is_some() { "atlas.separates" } else { look(availability).1 }) }</p>
+                </div>
+                { map.example(store, 0, permitted, model) }
+                { map.example(store, 1, above.map_or(forbidden, |_| permitted), above.unwrap_or(model)) }
+            </div>
+        </div>
     }
 }

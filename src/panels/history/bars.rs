@@ -2,8 +2,9 @@
 //! same in words.
 
 use super::{Marked, shown_step, state};
-use crate::part::{Act, Page, class, when};
-use crate::words::milliseconds;
+use crate::i18n::milliseconds;
+use crate::store::Store;
+use crate::store::action::Action;
 use consistory_kernel::{ProcessId, Time};
 use consistory_scene::{Arg, Client, OperationState, Text};
 use consistory_session::history::{ClientHistory, FaultKind, SeenOperation};
@@ -141,21 +142,21 @@ impl Band {
     }
 }
 
-fn fault_text(page: &Page, kind: FaultKind, process: Option<ProcessId>) -> String {
+fn fault_text(store: &Store, kind: FaultKind, process: Option<ProcessId>) -> String {
     let text = Text::key(fault_class(kind).1);
-    page.text(&match process {
+    store.text(&match process {
         Some(id) => text.with("node", Arg::Process(id)),
         None => text,
     })
 }
 
-fn bar(page: &Page, operation: &SeenOperation, span: Span, marked: &'static str, drawing: &Drawing<'_>) -> Html {
+fn bar(store: &Store, operation: &SeenOperation, span: Span, marked: &'static str, drawing: &Drawing<'_>) -> Html {
     let (class_name, _, name) = state(operation.state);
     let is_open = matches!(operation.state, OperationState::Pending | OperationState::Unknown);
     let until = if is_open { span.until } else { operation.ended_at.unwrap_or(span.until) };
-    let class = class(&["bar", class_name, when(is_open, "bar-open"), marked]);
-    let label = page.text(&operation.label);
-    let title = format!("{label} ({})", page.word(name));
+    let class = classes!("bar", class_name, is_open.then_some("bar-open"), marked);
+    let label = store.text(&operation.label);
+    let title = format!("{label} ({})", store.word(name));
     html! {
         <svg
             {class}
@@ -188,11 +189,11 @@ pub(super) fn in_view(marked: &Marked, first: usize, count: usize) -> Vec<usize>
 }
 
 /// The picture of a run. Pointers may press a bar; the table does the same by keys.
-pub(super) fn bars(page: &Page, clients: &[Client], seen: &ClientHistory, now: Time, marked: &Marked) -> Html {
+pub(super) fn bars(store: &Store, clients: &[Client], seen: &ClientHistory, now: Time, marked: &Marked) -> Html {
     let in_view = in_view(marked, usize::MAX, seen.operations.len());
     let bands = seen.faults.iter().map(|fault| Band {
         class: fault_class(fault.kind).0,
-        title: fault_text(page, fault.kind, fault.process),
+        title: fault_text(store, fault.kind, fault.process),
         from: fault.from,
         until: fault.until,
     });
@@ -201,19 +202,19 @@ pub(super) fn bars(page: &Page, clients: &[Client], seen: &ClientHistory, now: T
         bands: bands.collect(),
         operations: in_view.iter().filter_map(|place| Some((*place, seen.operations.get(*place)?))).collect(),
         now: Some(now),
-        press: &|operation| Some(page.does(Act::Show(shown_step(operation)))),
-        time: &|time| milliseconds(page.language(), time),
+        press: &|operation| Some(store.action(Action::Show(shown_step(operation)))),
+        time: &|time| milliseconds(store.language(), time),
     };
-    draw(page, &drawing, marked)
+    draw(store, &drawing, marked)
 }
 
 /// The picture of some operations.
-pub(super) fn draw(page: &Page, drawing: &Drawing<'_>, marked: &Marked) -> Html {
+pub(super) fn draw(store: &Store, drawing: &Drawing<'_>, marked: &Marked) -> Html {
     let span = drawing.span();
     let of_client = |client: ProcessId| {
         let bars = drawing.operations.iter().filter(|(_, operation)| operation.client == client);
         let bars = bars.map(|(position, operation)| {
-            html! { <g key={*position}>{ bar(page, operation, span, marked.class(*position), drawing) }</g> }
+            html! { <g key={*position}>{ bar(store, operation, span, marked.class(*position), drawing) }</g> }
         });
         bars.collect::<Html>()
     };

@@ -2,21 +2,23 @@
 
 mod atlas;
 mod bars;
-mod own;
+mod import;
 mod verdicts;
 
 pub(crate) use atlas::Atlas;
 
-use super::pieces::{empty, line_button};
-use crate::part::{Act, Page, Part, Reads, State, class};
-use crate::store::ViewChange;
-use crate::words::process_name;
+use crate::store::action::Action;
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::{empty, line_button};
+use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::StepId;
 use consistory_scene::{Arg, OperationState, Text};
 use consistory_session::history::{ClientHistory, SeenOperation};
 use consistory_session::verdicts::{Verdicts, judge_clients};
 use consistory_session::{Selection, Topics};
 use gloo::timers::callback::Timeout;
+use import::use_import;
+use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -49,9 +51,13 @@ struct Marked {
 
 impl Marked {
     /// What the chosen model has stand out.
-    fn of(verdicts: Option<&Verdicts>, chosen: &State<Option<usize>>, played: &State<verdicts::Played>) -> Self {
-        let model = verdicts.zip(chosen.get()).and_then(|(verdicts, chosen)| verdicts.models.get(chosen));
-        let played = played.get().and_then(|(number, place)| model?.witnesses.get(number)?.order.get(place).copied());
+    fn of(
+        verdicts: Option<&Verdicts>,
+        chosen: &UseStateHandle<Option<usize>>,
+        played: &UseStateHandle<verdicts::Played>,
+    ) -> Self {
+        let model = verdicts.zip(**chosen).and_then(|(verdicts, chosen)| verdicts.models.get(chosen));
+        let played = played.and_then(|(number, place)| model?.witnesses.get(number)?.order.get(place).copied());
         Self { conflict: model.map_or_else(Vec::new, |model| model.conflict.clone()), played }
     }
 
@@ -68,62 +74,28 @@ impl Marked {
 
 /// A history with what was said of it.
 #[derive(Clone, PartialEq)]
-struct Judged {
+struct CheckedHistory {
     seen: Rc<ClientHistory>,
     verdicts: Rc<Verdicts>,
 }
 
-/// The history panel.
-pub(crate) struct History {
-    judged: State<Option<Judged>>,
-    /// The model that is explained, by its position.
-    chosen: State<Option<usize>>,
-    /// Where the playing of an order is.
-    played: State<verdicts::Played>,
-    /// A recorded history in the place of the run's.
-    own: own::Shown,
-    /// What was drawn last, and whether a judge is at work on it.
-    seen: Option<Rc<ClientHistory>>,
-    asked: State<bool>,
-}
-
-impl History {
-    /// A panel that has judged nothing yet.
-    pub(crate) fn new(page: &Page) -> Self {
-        let (chosen, played) = (page.state(None), page.state(None));
-        Self {
-            judged: page.state(None),
-            own: own::Shown::new(page, chosen.clone(), played.clone()),
-            chosen,
-            played,
-            seen: None,
-            asked: page.state(false),
-        }
-    }
-
-    /// What is known of this history; operations that wait for an answer do not make it another one.
-    fn verdicts_of(&self, seen: &ClientHistory) -> Option<Rc<Verdicts>> {
-        self.judged.get().filter(|judged| judged.seen.history == seen.history).map(|judged| judged.verdicts)
-    }
-
-    fn table(page: &Page, seen: &ClientHistory, marked: &Marked) -> Html {
-        let newest = seen.operations.len().saturating_sub(ROWS);
-        let rows = seen.operations.iter().enumerate().rev();
-        let rows = rows.filter(|(position, _)| *position >= newest || !marked.class(*position).is_empty());
-        let rows = rows.map(|(position, operation)| row(page, position, operation, marked.class(position)));
-        operations_table(page, rows.collect())
-    }
+fn table(store: &Store, seen: &ClientHistory, marked: &Marked) -> Html {
+    let newest = seen.operations.len().saturating_sub(ROWS);
+    let rows = seen.operations.iter().enumerate().rev();
+    let rows = rows.filter(|(position, _)| *position >= newest || !marked.class(*position).is_empty());
+    let rows = rows.map(|(position, operation)| row(store, position, operation, marked.class(position)));
+    operations_table(store, rows.collect())
 }
 
 /// Rows of operations under their headings.
-fn operations_table(page: &Page, rows: Html) -> Html {
+fn operations_table(store: &Store, rows: Html) -> Html {
     html! {
-        <div class="scroll-x" tabindex="0" role="region" aria-label={page.word("history.caption")}>
+        <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("history.caption")}>
             <table class="history">
                 <thead>
                     <tr>
                         for heading in ["history.client", "history.operation", "history.time", "history.state"] {
-                            <th key={heading} scope="col">{ page.word(heading) }</th>
+                            <th key={heading} scope="col">{ store.word(heading) }</th>
                         }
                     </tr>
                 </thead>
@@ -134,14 +106,14 @@ fn operations_table(page: &Page, rows: Html) -> Html {
 }
 
 /// The cells of an operation's row.
-fn cells(page: &Page, client: String, label: Html, time: String, of: OperationState) -> Html {
+fn cells(store: &Store, client: String, label: Html, time: String, of: OperationState) -> Html {
     let (class_name, symbol, name) = state(of);
     html! {
         <>
             <td class="history-client">{ client }</td>
             <td>{ label }</td>
             <td class="history-time">{ time }</td>
-            <td class={class(&["history-state", class_name])}><span aria-hidden="true">{ symbol }</span>{ " " }{ page.word(name) }</td>
+            <td class={classes!("history-state", class_name)}><span aria-hidden="true">{ symbol }</span>{ " " }{ store.word(name) }</td>
         </>
     }
 }
@@ -151,65 +123,73 @@ fn shown_step(operation: &SeenOperation) -> StepId {
     operation.last_step.unwrap_or(operation.step)
 }
 
-fn row(page: &Page, position: usize, operation: &SeenOperation, marked: &'static str) -> Html {
-    let label = html! { { page.text(&operation.label) } };
+fn row(store: &Store, position: usize, operation: &SeenOperation, marked: &'static str) -> Html {
+    let label = html! { { store.text(&operation.label) } };
     let step = shown_step(operation);
-    let go = page.does(Act::Show(step));
-    let point = |to| page.does(ViewChange::Point(to));
+    let go = store.action(Action::Show(step));
+    let point = |to| store.action(ViewChange::Point(to));
     let here = Some(Selection::Step(step));
-    let label = line_button("line-button", Some(page.word("history.go")), None, label, go);
-    let (client, time) = (process_name(page, operation.client), page.text(&interval(operation)));
+    let label = line_button("line-button", Some(store.word("history.go")), None, label, go);
+    let (client, time) = (store.process_name(operation.client), store.text(&interval(operation)));
     html! {
-        <tr key={position} class={class(&[marked, page.lit(step)])} onmouseenter={point(here)} onmouseleave={point(None)}>
-            { cells(page, client, label, time, operation.state) }
+        <tr key={position} class={classes!(marked, store.step_highlight(step))} onmouseenter={point(here)} onmouseleave={point(None)}>
+            { cells(store, client, label, time, operation.state) }
         </tr>
     }
 }
 
-impl Part for History {
-    fn reads(&self) -> Reads {
-        Reads::topics(Topics::SCENE).and_view()
-    }
-
-    fn draw(&mut self, page: &Page) -> Html {
-        if let Some(own) = self.own.draw(page) {
-            self.seen = None;
-            return self.own.around(page, own);
-        }
-        let (clients, now, seen) = page.read(|session| {
-            let seen = ClientHistory::of(session.turns(), session.object(), &session.fault_turns());
-            (session.scene().clients.clone(), session.now(), Rc::new(seen))
-        });
-        self.seen = Some(seen.clone());
-        if seen.operations.is_empty() {
-            let why = if clients.is_empty() { "history.no-clients" } else { "history.empty" };
-            return self.own.around(page, empty(page, why));
-        }
-        let verdicts = self.verdicts_of(&seen);
-        let marked = Marked::of(verdicts.as_deref(), &self.chosen, &self.played);
-        let content = html! {
-            <>
-                { verdicts::panel(page, verdicts.as_deref(), &seen, &self.chosen, &self.played, &Arg::Process) }
-                { bars::bars(page, &clients, &seen, now, &marked) }
-                { Self::table(page, &seen, &marked) }
-            </>
-        };
-        self.own.around(page, content)
-    }
-
-    /// Judges in a task of its own, so that no frame waits for it.
-    fn drawn(&mut self, _: &Page) {
-        let Some(seen) = self.seen.clone().filter(|seen| !seen.operations.is_empty()) else { return };
-        if self.asked.get() || self.verdicts_of(&seen).is_some() {
+/// Returns the verdicts on `seen` once they are known. The check runs in a task of its own, so that no frame waits.
+#[hook]
+fn use_verdicts(seen: Option<Rc<ClientHistory>>) -> Option<Rc<Verdicts>> {
+    let checked = use_state(|| None::<CheckedHistory>);
+    let is_checking = use_ref(|| Cell::new(false));
+    // Pending operations are not part of `history`, so they do not invalidate the verdicts.
+    let current = checked.as_ref().zip(seen.as_ref()).filter(|(checked, seen)| checked.seen.history == seen.history);
+    let verdicts = current.map(|(checked, _)| checked.verdicts.clone());
+    let unchecked = seen.filter(|seen| verdicts.is_none() && !seen.operations.is_empty());
+    use_effect(move || {
+        let Some(seen) = unchecked else { return };
+        if is_checking.replace(true) {
             return;
         }
-        self.asked.set(true);
-        let (judged, asked) = (self.judged.clone(), self.asked.clone());
-        let judge = move || {
+        let check = move || {
             let verdicts = Rc::new(judge_clients(&seen));
-            asked.set(false);
-            judged.set(Some(Judged { seen, verdicts }));
+            is_checking.set(false);
+            checked.set(Some(CheckedHistory { seen, verdicts }));
         };
-        Timeout::new(0, judge).forget();
+        Timeout::new(0, check).forget();
+    });
+    verdicts
+}
+
+/// The clients' history with its verdicts, or an imported history in its place.
+#[component]
+pub(crate) fn History() -> Html {
+    let store = &use_store(Watch::topics(Topics::SCENE).and_view());
+    // The index of the model that is explained, and the position in its witness order.
+    let chosen = use_state_eq(|| None);
+    let played = use_state_eq(|| None);
+    let import = use_import(chosen.clone(), played.clone());
+    let imported = import.view(store);
+    let seen = imported.is_none().then(|| {
+        Rc::new(store.read(|session| ClientHistory::of(session.turns(), session.object(), &session.fault_turns())))
+    });
+    let verdicts = use_verdicts(seen.clone());
+
+    let Some(seen) = seen else { return import.drop_zone(store, imported.unwrap_or_default()) };
+    let (clients, now) = store.read(|session| (session.scene().clients.clone(), session.now()));
+    if seen.operations.is_empty() {
+        let why = if clients.is_empty() { "history.no-clients" } else { "history.empty" };
+        return import.drop_zone(store, empty(store, why));
     }
+
+    let marked = Marked::of(verdicts.as_deref(), &chosen, &played);
+    let content = html! {
+        <>
+            { verdicts::panel(store, verdicts.as_deref(), &seen, &chosen, &played, &Arg::Process) }
+            { bars::bars(store, &clients, &seen, now, &marked) }
+            { table(store, &seen, &marked) }
+        </>
+    };
+    import.drop_zone(store, content)
 }

@@ -1,11 +1,10 @@
 //! The consistency models, the strongest above, each with its verdict; pressing one explains it.
 
-use crate::keys;
-use crate::panels::form::entered;
-use crate::panels::pieces::{button, line_button, subtitle};
-use crate::part::{Page, State, class, when};
-use crate::store::{Dialog, ViewChange};
-use crate::words;
+use crate::browser::focus;
+use crate::i18n;
+use crate::store::{Dialog, Store, ViewChange};
+use crate::ui::elements::{button, line_button, subtitle};
+use crate::ui::form::entered;
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Text};
 use consistory_session::cap::Cap;
@@ -25,15 +24,15 @@ pub(super) fn state(model: &ModelVerdict) -> (&'static str, &'static str, &'stat
 }
 
 /// Names in a row, as the language joins them.
-fn joined(page: &Page, names: &[Text]) -> Arg {
-    let names: Vec<String> = names.iter().map(|name| page.text(name)).collect();
-    Arg::Plain(names.join(&page.word("verdict.and")))
+fn joined(store: &Store, names: &[Text]) -> Arg {
+    let names: Vec<String> = names.iter().map(|name| store.text(name)).collect();
+    Arg::Plain(names.join(&store.word("verdict.and")))
 }
 
-fn summary(page: &Page, verdicts: &Verdicts) -> String {
-    let strongest = || joined(page, &verdicts.strongest);
-    let weakest = || joined(page, &verdicts.weakest);
-    page.text(&match (verdicts.strongest.is_empty(), verdicts.weakest.is_empty()) {
+fn summary(store: &Store, verdicts: &Verdicts) -> String {
+    let strongest = || joined(store, &verdicts.strongest);
+    let weakest = || joined(store, &verdicts.weakest);
+    store.text(&match (verdicts.strongest.is_empty(), verdicts.weakest.is_empty()) {
         (false, true) => Text::key("verdict.summary-all").with("strongest", strongest()),
         (true, true) => Text::key("verdict.summary-open"),
         (true, false) => Text::key("verdict.summary-none").with("weakest", weakest()),
@@ -41,19 +40,19 @@ fn summary(page: &Page, verdicts: &Verdicts) -> String {
     })
 }
 
-fn model(page: &Page, position: usize, model: &ModelVerdict, chosen: &State<Option<usize>>) -> Html {
+fn model(store: &Store, position: usize, model: &ModelVerdict, chosen: &UseStateHandle<Option<usize>>) -> Html {
     let (class_name, symbol, name) = state(model);
-    let is_chosen = chosen.get() == Some(position);
+    let is_chosen = **chosen == Some(position);
     let content = html! {
         <>
             <span class="check-symbol" aria-hidden="true">{ symbol }</span>
-            <span>{ page.text(&model.name) }<span class="sr-only">{ ": " }{ page.word(name) }</span></span>
+            <span>{ store.text(&model.name) }<span class="sr-only">{ ": " }{ store.word(name) }</span></span>
         </>
     };
     let state = chosen.clone();
     let choose = Callback::from(move |_| state.set((!is_chosen).then_some(position)));
     html! {
-        <li key={model.id} class={class(&["model", class_name, when(is_chosen, "model-chosen")])}>
+        <li key={model.id} class={classes!("model", class_name, is_chosen.then_some("model-chosen"))}>
             { line_button("model-button", None, Some(is_chosen), content, choose) }
         </li>
     }
@@ -66,9 +65,9 @@ const PACE_MS: u32 = 700;
 pub(super) type Played = Option<(usize, usize)>;
 
 /// Goes on along an order, until its end or until somebody else decides where to be.
-fn go_on(played: State<Played>, (number, place): (usize, usize), count: usize) {
+fn go_on(played: UseStateHandle<Played>, (number, place): (usize, usize), count: usize) {
     let next = move || {
-        if played.get() == Some((number, place)) && place + 1 < count {
+        if *played == Some((number, place)) && place + 1 < count {
             played.set(Some((number, place + 1)));
             go_on(played, (number, place + 1), count);
         }
@@ -81,18 +80,18 @@ pub(super) type Named<'n> = &'n dyn Fn(ProcessId) -> Arg;
 
 /// An order that explains what was seen: it can be played, or gone along by hand.
 pub(super) fn order(
-    page: &Page,
+    store: &Store,
     (number, heading): (usize, &Text),
     order: &[usize],
     seen: &ClientHistory,
-    played: &State<Played>,
+    played: &UseStateHandle<Played>,
     named: Named<'_>,
 ) -> Html {
     let count = order.len();
     if count == 0 {
         return Html::default();
     }
-    let place = played.get().filter(|(known, _)| *known == number).map(|(_, place)| place.min(count - 1));
+    let place = played.filter(|(known, _)| *known == number).map(|(_, place)| place.min(count - 1));
     let play = {
         let played = played.clone();
         Callback::from(move |_: MouseEvent| {
@@ -110,21 +109,21 @@ pub(super) fn order(
     };
     let here = place.and_then(|place| seen.operations.get(order[place]).map(|operation| (place, operation)));
     let told = here.map(|(place, operation)| {
-        let text = Text::key("verdict.place").with("place", words::count(place + 1)).with("count", words::count(count));
+        let text = Text::key("verdict.place").with("place", i18n::count(place + 1)).with("count", i18n::count(count));
         let label = Arg::Text(Box::new(operation.label.clone()));
-        page.text(&text.with("client", named(operation.client)).with("operation", label))
+        store.text(&text.with("client", named(operation.client)).with("operation", label))
     });
     html! {
         <div key={number} class="witness">
-            <p>{ page.text(heading) }</p>
+            <p>{ store.text(heading) }</p>
             <div class="actions">
-                { button(page, "button button-small", "verdict.play", play) }
+                { button(store, "button button-small", "verdict.play", play) }
                 <input
                     type="range"
                     min="1"
                     max={count.to_string()}
                     value={place.map_or(1, |place| place + 1).to_string()}
-                    aria-label={page.word("verdict.along")}
+                    aria-label={store.word("verdict.along")}
                     oninput={along}
                 />
             </div>
@@ -137,16 +136,16 @@ pub(super) fn order(
 fn show_marked(event: &MouseEvent) -> Option<()> {
     let panel = event.target_dyn_into::<Element>()?.closest(".tab-panel").ok()??;
     let row = panel.query_selector("tr.history-conflict").ok()??;
-    keys::focus(row.query_selector("button").ok().flatten());
+    focus::set(row.query_selector("button").ok().flatten());
     row.scroll_into_view_with_bool(false);
     Some(())
 }
 
 fn explanation(
-    page: &Page,
+    store: &Store,
     model: &ModelVerdict,
     seen: &ClientHistory,
-    played: &State<Played>,
+    played: &UseStateHandle<Played>,
     named: Named<'_>,
 ) -> Html {
     let (class_name, _, name) = state(model);
@@ -156,20 +155,20 @@ fn explanation(
     };
     html! {
         <div class="model-says">
-            <p><strong>{ page.text(&model.name) }</strong>{ ": " }<span class={class(&["history-state", class_name])}>{ page.word(name) }</span></p>
-            <p>{ page.text(&model.says) }</p>
+            <p><strong>{ store.text(&model.name) }</strong>{ ": " }<span class={classes!("history-state", class_name)}>{ store.word(name) }</span></p>
+            <p>{ store.text(&model.says) }</p>
             if let Some(told) = &model.told {
-                <p class="model-told">{ page.text(told) }</p>
-                <p class="note">{ page.word("verdict.conflict") }</p>
-                { button(page, "button button-small", "verdict.marked", Callback::from(|event| {
+                <p class="model-told">{ store.text(told) }</p>
+                <p class="note">{ store.word("verdict.conflict") }</p>
+                { button(store, "button button-small", "verdict.marked", Callback::from(|event| {
                     show_marked(&event);
                 })) }
             }
             if let Some(open) = model.open {
-                <p class="model-told">{ page.word(open.because) }</p>
+                <p class="model-told">{ store.word(open.because) }</p>
             }
             for (number, witness) in model.witnesses.iter().enumerate() {
-                { order(page, (number, &heading(witness)), &witness.order, seen, played, named) }
+                { order(store, (number, &heading(witness)), &witness.order, seen, played, named) }
             }
         </div>
     }
@@ -177,15 +176,15 @@ fn explanation(
 
 /// The verdicts, or that they are being found.
 pub(super) fn panel(
-    page: &Page,
+    store: &Store,
     verdicts: Option<&Verdicts>,
     seen: &ClientHistory,
-    chosen: &State<Option<usize>>,
-    played: &State<Played>,
+    chosen: &UseStateHandle<Option<usize>>,
+    played: &UseStateHandle<Played>,
     named: Named<'_>,
 ) -> Html {
     let Some(verdicts) = verdicts else {
-        return html! { <p class="empty">{ page.word("verdict.judging") }</p> };
+        return html! { <p class="empty">{ store.word("verdict.judging") }</p> };
     };
     let deepest = verdicts.models.iter().map(|model| model.depth).max().unwrap_or_default();
     let rows = (0..=deepest).map(|depth| {
@@ -193,23 +192,23 @@ pub(super) fn panel(
         html! {
             <ul key={depth} class="models">
                 for (position, one) in of_row {
-                    { model(page, position, one, chosen) }
+                    { model(store, position, one, chosen) }
                 }
             </ul>
         }
     });
     html! {
-        <section class="verdicts" aria-label={page.word("verdict.title")}>
-            { subtitle(page, "verdict.title") }
-            <p class="verdict-summary">{ summary(page, verdicts) }</p>
+        <section class="verdicts" aria-label={store.word("verdict.title")}>
+            { subtitle(store, "verdict.title") }
+            <p class="verdict-summary">{ summary(store, verdicts) }</p>
             if let Some(cap) = Cap::of(seen, verdicts) {
-                <p>{ page.word("versus.divided") }{ ": " }{ page.text(&cap.text()) }</p>
+                <p>{ store.word("versus.divided") }{ ": " }{ store.text(&cap.text()) }</p>
             }
             { for rows }
-            if let Some(model) = chosen.get().and_then(|position| verdicts.models.get(position)) {
-                { explanation(page, model, seen, played, named) }
+            if let Some(model) = chosen.and_then(|position| verdicts.models.get(position)) {
+                { explanation(store, model, seen, played, named) }
             }
-            { button(page, "button button-small", "atlas.title", page.does(ViewChange::Open(Dialog::Atlas))) }
+            { button(store, "button button-small", "atlas.title", store.action(ViewChange::Open(Dialog::Atlas))) }
         </section>
     }
 }

@@ -1,0 +1,98 @@
+//! Says to screen readers how things stand: who leads, what was committed, what broke, how many have heard. At most once every
+//! two seconds, the latest, and nothing while somebody moves through the run. Whoever listens needs a focus, too, which is kept
+//! from here.
+
+use crate::browser::focus;
+use crate::store::Store;
+use crate::timeline::curve::counted;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::{Arg, CheckState, Emphasis, LogKind, Status, Text};
+use consistory_session::Topics;
+use gloo::timers::callback::Timeout;
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Least real time between two announcements, in milliseconds.
+const PAUSE_MS: u32 = 2_000;
+
+/// A live region. It stays silent until the first pause has passed.
+#[component]
+pub(crate) fn Announcer() -> Html {
+    let store = use_store(Watch::SETTINGS);
+    let announcement = use_state_eq(String::new);
+
+    use_effect_with(store, {
+        let announcement = announcement.setter();
+        move |store| {
+            let known = RefCell::new(news(store));
+            let throttle = Rc::new(Throttle { store: store.clone(), announcement, known, timer: RefCell::default() });
+            throttle.wait();
+            let listeners = (store.subscribe_to(Topics::FEED, move || throttle.wait()), focus::listen());
+            move || drop(listeners)
+        }
+    });
+
+    html! { <div class="sr-only" role="status" aria-live="polite">{ announcement.as_str() }</div> }
+}
+
+/// Delays announcements until the pause has passed.
+struct Throttle {
+    store: Store,
+    announcement: UseStateSetter<String>,
+    /// How things stood when something was said last.
+    known: RefCell<Vec<String>>,
+    timer: RefCell<Option<Timeout>>,
+}
+
+impl Throttle {
+    fn wait(self: &Rc<Self>) {
+        let is_playing = self.store.read_view(|view| view.playing);
+        let mut timer = self.timer.borrow_mut();
+        // While time runs something is said in between; who moves through the run by hand hears where that ends.
+        if timer.is_some() && is_playing {
+            return;
+        }
+        // The timer ends with the announcer, which it does not keep.
+        let throttle = Rc::downgrade(self);
+        *timer = Some(Timeout::new(PAUSE_MS, move || {
+            if let Some(throttle) = throttle.upgrade() {
+                throttle.say();
+            }
+        }));
+    }
+
+    fn say(&self) {
+        self.timer.replace(None);
+        let news = news(&self.store);
+        let known = self.known.replace(news.clone());
+        let new: Vec<String> = news.into_iter().filter(|one| !known.contains(one)).collect();
+        if !new.is_empty() {
+            self.announcement.set(new.join(" "));
+        }
+    }
+}
+
+/// How things stand: a sentence for each thing that matters.
+fn news(store: &Store) -> Vec<String> {
+    let (scene, checks, matrix) = store.read(|session| (session.scene(), session.checks(), session.matrix()));
+    let broken = checks.iter().filter(|check| matches!(check.state, CheckState::Violated { .. }));
+    let broken =
+        broken.map(|check| Text::key("announce.broken").with("property", Arg::Text(Box::new(check.name.clone()))));
+    let leads = scene.cards.iter().filter(|card| card.emphasis == Emphasis::Strong && card.status == Status::Up);
+    let leads = leads.map(|card| {
+        let badge = store.text(&card.badge);
+        let sentence = Text::key(if badge.is_empty() { "announce.acts" } else { "announce.leads" });
+        let sentence = sentence.with("node", Arg::Process(card.id)).with("badge", Arg::Plain(badge));
+        sentence.with("role", Arg::Text(Box::new(card.role.clone())))
+    });
+    // Records are no entries: that one is on a disk says little.
+    let logs = matrix.filter(|matrix| matrix.kind == LogKind::Entries);
+    let cells = logs.iter().flat_map(|matrix| &matrix.rows).flat_map(|row| &row.cells).filter(|cell| cell.committed);
+    let committed = cells.max_by_key(|cell| cell.index).map(|cell| {
+        let sentence = Text::key("announce.committed").with("entry", Arg::Number(i64::from(cell.index)));
+        sentence.with("what", Arg::Text(Box::new(cell.title.clone())))
+    });
+    let counts = store.read(|session| Some(counted(&session.curve()?, session.now())));
+    broken.chain(leads).chain(committed).chain(counts).map(|sentence| store.text(&sentence)).collect()
+}

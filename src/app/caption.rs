@@ -1,0 +1,93 @@
+//! Under the stage of an embedded run, where its address asks for it: the present sentence of the story, and a goal.
+
+use crate::browser::url::param;
+use crate::store::Store;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::{Arg, Check, CheckState, Expectation, Text};
+use consistory_session::Topics;
+use yew::prelude::*;
+
+/// A property that is to come true, or to be broken.
+pub(crate) struct Goal(String);
+
+impl Goal {
+    /// The goal that the address names: `stale-read`, or as `expect` has it, `stale-read reached`.
+    pub(crate) fn from_url() -> Option<Self> {
+        param("goal").map(|goal| Self(goal.trim().to_owned()))
+    }
+
+    /// Whether it is this property.
+    pub(crate) fn is(&self, check: &Check) -> bool {
+        let end = if check.expectation == Expectation::Always { "violated" } else { "reached" };
+        let rest = self.0.strip_prefix(check.id).map(str::trim_start);
+        rest.is_some_and(|rest| rest.is_empty() || rest == end && self.0.len() > check.id.len() + end.len())
+    }
+}
+
+/// Whether a goal has been reached: a property that always holds is one to break.
+pub(crate) fn is_reached(check: &Check) -> bool {
+    matches!(check.state, CheckState::Reached | CheckState::Violated { .. })
+}
+
+/// The goal and the narration line, if the URL asks for them.
+#[component]
+pub(crate) fn Caption() -> Html {
+    let store = &use_store(Watch::topics(Topics::FEED));
+    let goal = use_memo((), |()| Goal::from_url());
+    let has_story = *use_memo((), |()| param("story").is_some());
+    html! {
+        <>
+            if let Some(goal) = &*goal {
+                { goal_line(store, goal) }
+            }
+            if has_story {
+                { story_line(store) }
+            }
+        </>
+    }
+}
+
+/// The sentence that was told last, with its place in the story; before the first one, what the story is called.
+fn story_line(store: &Store) -> Html {
+    let (narration, now) = store.read(|session| (session.story(), session.now()));
+    let told = narration.until(now);
+    let present = told.last().map(|line| &line.text);
+    let sentence = present.or(narration.title.as_ref()).map(|text| store.text(text));
+    // Whoever cannot see a long one whole scrolls it, also by key.
+    html! {
+        <p key="story" class="caption-story" role="status" tabindex="0">
+            if !told.is_empty() {
+                <span class="caption-step">{ told.len() }{ "/" }{ narration.lines.len() }</span>{ " " }
+            }
+            { sentence }
+        </p>
+    }
+}
+
+fn goal_line(store: &Store, goal: &Goal) -> Html {
+    let checks = store.read(|session| session.checks());
+    // Of a contest, the goal may be reached in any of the runs.
+    let meant = || checks.iter().filter(|check| goal.is(check));
+    let Some(check) = meant().find(|check| is_reached(check)).or_else(|| meant().next()) else {
+        let mut known: Vec<&str> = checks.iter().map(|check| check.id).collect();
+        known.sort_unstable();
+        known.dedup();
+        let text = Text::key("caption.unknown").with("goal", Arg::Plain(goal.0.clone()));
+        let text = text.with("known", Arg::Plain(known.join(", ")));
+        return html! { <p key="unknown" class="caption-goal" role="alert">{ store.text(&text) }</p> };
+    };
+    let is_reached = is_reached(check);
+    let key = match (check.expectation, is_reached) {
+        (Expectation::Always, false) => "caption.break",
+        (Expectation::Always, true) => "caption.broken",
+        (Expectation::Sometimes | Expectation::Eventually, false) => "caption.goal",
+        (Expectation::Sometimes | Expectation::Eventually, true) => "caption.reached",
+    };
+    let name = Arg::Text(Box::new(check.name.clone()));
+    html! {
+        <p key="goal" class={classes!("caption-goal", is_reached.then_some("caption-reached"))} role="status" title={store.text(&check.explanation)}>
+            <span aria-hidden="true">{ if is_reached { "✓ " } else { "○ " } }</span>
+            { store.text(&Text::key(key).with("name", name)) }
+        </p>
+    }
+}

@@ -1,0 +1,243 @@
+//! The header: where the reader is, where else to go, and what concerns the whole page.
+
+use crate::store::settings::{SettingChange, Theme};
+use crate::store::{Dialog, Drawer, Layout, Store, ViewChange};
+use crate::ui::elements::{button, row, symbol_button};
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::{Icon, icon, icon_button};
+use crate::ui::lazy::{LazyId, lazy};
+use crate::ui::menu::{MenuButton, item_words, menu, menu_item, menu_with};
+use consistory_session::scenario::Own;
+use consistory_session::words::Language;
+use consistory_session::{GalleryItem, Topics, gallery};
+use yew::prelude::*;
+
+/// The gallery, and what of it is open now.
+struct Location {
+    items: &'static [GalleryItem],
+    protocol: &'static str,
+    scenario: Option<&'static str>,
+    /// Whether several runs are open, side by side.
+    is_contest: bool,
+}
+
+impl Location {
+    fn read(store: &Store) -> Self {
+        store.read(|session| Self {
+            items: gallery(),
+            protocol: session.protocol(),
+            scenario: session.scenario(),
+            is_contest: session.as_contest().is_some(),
+        })
+    }
+
+    /// The gallery's item that the run started from.
+    fn current(&self) -> Option<&'static GalleryItem> {
+        self.items.iter().find(|item| Some(item.id) == self.scenario)
+    }
+}
+
+/// What the reader sees: the protocol, and the scenario or contest.
+fn names(store: &Store, place: &Location) -> [String; 2] {
+    let protocol = place.items.iter().find(|item| item.protocol == place.protocol);
+    let protocol = match protocol {
+        _ if place.is_contest => store.word("header.side-by-side"),
+        Some(item) => store.text(&item.protocol_title),
+        None => place.protocol.to_owned(),
+    };
+    let title = match place.current() {
+        Some(item) => Some(item.title.clone()),
+        None => store.read(|session| session.story().title).filter(|title| place.is_contest || Own::is(title)),
+    };
+    [protocol, title.map_or_else(|| store.word("header.own-run"), |title| store.text(&title))]
+}
+
+/// What the browser calls the page: in its tab, its history and its bookmarks.
+pub(crate) fn title(store: &Store) -> String {
+    let [protocol, scenario] = names(store, &Location::read(store));
+    [scenario.as_str(), protocol.as_str(), "Consistory"].join(" – ")
+}
+
+fn breadcrumb(store: &Store, [protocol, scenario]: [String; 2]) -> Html {
+    html! {
+        <nav class="breadcrumb" aria-label={store.word("header.breadcrumb")}>
+            <ol>
+                <li>{ protocol }</li>
+                <li aria-current="page">{ scenario }</li>
+            </ol>
+        </nav>
+    }
+}
+
+/// A menu of the gallery, which is loaded later. Its button says what is open where nothing else does.
+fn gallery_menu(store: &Store, piece: LazyId, name: Option<String>) -> Html {
+    let (id, title, label, class) = match piece {
+        LazyId::ProtocolMenu => ("protocol-menu", "header.protocol", "header.choose-protocol", "button-name"),
+        _ => ("scenario-menu", "header.scenario", "header.choose-scenario", "button-name button-sentence"),
+    };
+    let label = store.word(label);
+    let of = match name {
+        Some(name) => {
+            let label = [name.as_str(), label.as_str()].join(": ");
+            MenuButton { id, title: Some(name), icon: None, label, class }
+        }
+        None => MenuButton { id, title: Some(store.word(title)), icon: None, label, class: "" },
+    };
+    menu_with(of, Some(store.callback(|store, _| store.request_library(true))), lazy(piece))
+}
+
+/// What the header offers to do: to open a dialog, or to speak the other language.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Entry {
+    Faults,
+    Request,
+    Embed,
+    Share,
+    Help,
+    Language,
+}
+
+impl Entry {
+    fn title(self) -> &'static str {
+        match self {
+            Self::Faults => "header.faults",
+            Self::Request => "header.request",
+            Self::Embed => "header.embed",
+            Self::Share => "header.share",
+            Self::Help => "header.help",
+            Self::Language => "header.language",
+        }
+    }
+
+    fn does(self, store: &Store) -> Callback<MouseEvent> {
+        let dialog = match self {
+            Self::Faults => Dialog::Faults,
+            Self::Request => Dialog::Request,
+            Self::Embed => Dialog::Embed,
+            Self::Share => Dialog::Share,
+            Self::Help => Dialog::Help,
+            Self::Language => {
+                let other = match store.language() {
+                    Language::English => Language::Chinese,
+                    Language::Chinese => Language::English,
+                };
+                return store.action(SettingChange::Language(other));
+            }
+        };
+        store.action(ViewChange::Open(dialog))
+    }
+}
+
+fn entry_button(store: &Store, entry: Entry) -> Html {
+    let (title, onclick) = (entry.title(), entry.does(store));
+    if entry == Entry::Language {
+        return html! {
+            <button
+                key={title}
+                type="button"
+                class="button"
+                lang={store.word("header.language-tag")}
+                aria-label={store.word("header.language-label")}
+                {onclick}
+            >
+                { store.word(title) }
+            </button>
+        };
+    }
+    let class = if entry == Entry::Share { "button button-primary" } else { "button" };
+    button(store, class, title, onclick)
+}
+
+fn more_menu(store: &Store, entries: &[Entry]) -> Html {
+    let id = "more-menu";
+    let of = MenuButton { id, title: None, icon: Some(Icon::More), label: store.word("header.more"), class: "" };
+    let line = |title, does| menu_item(store, id, title, false, does, item_words(store.word(title).into(), None), &[]);
+    let (_, theme, next) = theme(store);
+    let theme = line(theme, store.action(SettingChange::Theme(next)));
+    menu(of, row(entries.iter().map(|entry| line(entry.title(), entry.does(store))).chain([theme]).collect()))
+}
+
+fn help_button(store: &Store) -> Html {
+    let (title, does) = (Entry::Help.title(), Entry::Help.does(store));
+    let symbol = html! { <span aria-hidden="true">{ "?" }</span> };
+    symbol_button(store, "button button-icon", title, None, symbol, does)
+}
+
+/// The icon of the present theme, what it is called, and the theme that comes after it.
+fn theme(store: &Store) -> (Icon, &'static str, Theme) {
+    match store.settings().theme {
+        Theme::Auto => (Icon::Auto, "header.theme-auto", Theme::Light),
+        Theme::Light => (Icon::Light, "header.theme-light", Theme::Dark),
+        Theme::Dark => (Icon::Dark, "header.theme-dark", Theme::Auto),
+    }
+}
+
+/// The buttons for what concerns the page itself.
+fn page_buttons(store: &Store) -> Html {
+    let (shown, title, next) = theme(store);
+    row(vec![icon_button(store, shown, title, store.action(SettingChange::Theme(next))), help_button(store)])
+}
+
+/// Commands that concern the run or the page: a row of buttons, or a menu where there is no room for them.
+fn commands(store: &Store, layout: Layout, is_contest: bool) -> Html {
+    use Entry::{Embed, Faults, Help, Language, Request, Share};
+    let (front, back): (&[Entry], &[Entry]) = match layout {
+        Layout::Wide => (&[Faults, Request, Embed, Share, Language], &[]),
+        Layout::Medium => (&[Faults, Request, Share], &[Embed, Help, Language]),
+        Layout::Phone => (&[], &[Share, Faults, Request, Embed, Help, Language]),
+    };
+    // What can be broken in all runs stands beside them.
+    let is_offered = |entry: &&Entry| !is_contest || **entry != Faults;
+    let back: Vec<Entry> = back.iter().filter(is_offered).copied().collect();
+    html! {
+        <>
+            for entry in front.iter().filter(is_offered) {
+                { entry_button(store, *entry) }
+            }
+            { if back.is_empty() { page_buttons(store) } else { more_menu(store, &back) } }
+        </>
+    }
+}
+
+/// Opens and closes a drawer.
+fn drawer_button(store: &Store, drawer: Drawer, shown: Icon, title: &'static str) -> Html {
+    let is_open = store.read_view(|view| view.drawer == Some(drawer));
+    let toggle = store.action(ViewChange::Drawer((!is_open).then_some(drawer)));
+    symbol_button(store, "button button-icon", title, Some(is_open), icon(shown), toggle)
+}
+
+/// The page header.
+#[component]
+pub(crate) fn Header() -> Html {
+    // Another run tells every topic; what the header shows changes only then.
+    let store = &use_store(Watch::topics(Topics::DIALS).and_view());
+    let layout = store.read_view(|view| view.layout);
+    let place = Location::read(store);
+    let home = store.callback(move |store, event: MouseEvent| {
+        event.prevent_default();
+        store.open("");
+    });
+    let names = names(store, &place);
+    let (whole, [protocol, scenario]) =
+        if layout == Layout::Wide { (Some(names), [None, None]) } else { (None, names.map(Some)) };
+    // Beside several runs there are no panels that could be drawers.
+    let has_drawers = layout == Layout::Medium && !place.is_contest;
+    html! {
+        <header class="header">
+            if has_drawers {
+                { drawer_button(store, Drawer::Story, Icon::Story, "header.story") }
+            }
+            <a class="brand" href="./" aria-label={store.word("header.home")} onclick={home}>{ "Consistory" }</a>
+            if let Some(names) = whole {
+                { breadcrumb(store, names) }
+            }
+            { gallery_menu(store, LazyId::ProtocolMenu, protocol) }
+            { gallery_menu(store, LazyId::ScenarioMenu, scenario) }
+            <span class="header-space"></span>
+            { commands(store, layout, place.is_contest) }
+            if has_drawers {
+                { drawer_button(store, Drawer::Side, Icon::Details, "header.details") }
+            }
+        </header>
+    }
+}

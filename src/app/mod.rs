@@ -1,0 +1,331 @@
+//! The root component and the page layouts, with the parts of the page that surround the panels.
+
+pub(crate) mod announcer;
+pub(crate) mod autosave;
+pub(crate) mod caption;
+mod drawer;
+pub(crate) mod embed;
+pub(crate) mod galleries;
+mod header;
+pub(crate) mod notices;
+pub(crate) mod printing;
+mod sheet;
+pub(crate) mod shortcuts;
+mod side;
+pub(crate) mod welcome;
+
+use crate::browser::media::matches_media;
+use crate::browser::url::{param, query};
+use crate::browser::{focus, fullscreen};
+use crate::cluster::cluster_view;
+use crate::store::listeners::Subscription;
+use crate::store::settings::Welcome;
+use crate::store::{Dialog, Drawer, Layout, Store, ViewChange};
+use crate::timeline::timeline_bar;
+use crate::ui::elements::button;
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::{Icon, icon_button};
+use crate::ui::lazy::{ComponentLoader, LazyId, lazy};
+use consistory_session::Topics;
+use drawer::{LeftPanel, RightPanel};
+use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
+use header::{Header, title};
+use notices::Notices;
+use sheet::BottomSheet;
+use web_sys::Window;
+use yew::prelude::*;
+
+/// How the window is divided now: by how many of the reader's letters have room in it.
+pub(crate) fn layout_of(window: &Window) -> Layout {
+    if matches_media(window, "(max-width: 40em)") {
+        Layout::Phone
+    } else if matches_media(window, "(max-width: 62.4em)") {
+        Layout::Medium
+    } else {
+        Layout::Wide
+    }
+}
+
+/// Replaces the loading skeleton with the application.
+pub(crate) fn mount(window: &Window, props: AppProps) {
+    let root = window.document().and_then(|document| document.get_element_by_id("app"));
+    let Some(root) = root else { return };
+    root.set_inner_html("");
+    yew::Renderer::<App>::with_root_and_props(root, props).render();
+}
+
+/// The properties of the root component.
+#[derive(PartialEq, Properties)]
+pub(crate) struct AppProps {
+    pub(crate) store: Store,
+    pub(crate) loader: ComponentLoader,
+    /// Called once the first screen is complete.
+    pub(crate) on_ready: Callback<()>,
+}
+
+#[component]
+fn App(props: &AppProps) -> Html {
+    html! {
+        <ContextProvider<Store> context={props.store.clone()}>
+            <ContextProvider<ComponentLoader> context={props.loader}>
+                <Shell on_ready={props.on_ready.clone()} />
+            </ContextProvider<ComponentLoader>>
+        </ContextProvider<Store>>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ShellProps {
+    on_ready: Callback<()>,
+}
+
+/// Chooses the layout, and owns the global event listeners and the document title.
+#[component]
+fn Shell(props: &ShellProps) -> Html {
+    // Opening another run notifies every topic, and the new run may be a comparison.
+    let store = &use_store(Watch::topics(Topics::DIALS).and_view());
+    // The frame renders first. Its content follows in a separate task, which keeps the startup tasks short.
+    let is_filled = use_state(|| false);
+
+    use_effect_with((), {
+        let is_filled = is_filled.setter();
+        move |()| {
+            let timeout = Timeout::new(0, move || is_filled.set(true));
+            move || drop(timeout)
+        }
+    });
+    use_effect_with(*is_filled, {
+        let (store, on_ready) = (store.clone(), props.on_ready.clone());
+        move |is_filled| {
+            let listeners = is_filled.then(|| {
+                on_ready.emit(());
+                (listen_to_history(&store), shortcuts::listen(&store), listen_to_size(&store), publish_state(&store))
+            });
+            move || drop(listeners)
+        }
+    });
+    use_effect_with(is_filled.then(|| title(store)), |title| {
+        if let (Some(title), Some(document)) = (title, web_sys::window().and_then(|window| window.document())) {
+            document.set_title(title);
+        }
+    });
+
+    let layout = store.read_view(|view| view.layout);
+    let is_comparison = store.read(|session| session.as_contest().is_some());
+    match (store.settings().embedded, is_comparison) {
+        (true, _) => embedded_layout(store, *is_filled, is_comparison),
+        (false, true) => comparison_layout(store, layout, *is_filled),
+        (false, false) => full_layout(store, layout, *is_filled),
+    }
+}
+
+fn embedded_layout(store: &Store, is_filled: bool, is_comparison: bool) -> Html {
+    let shown = match (is_filled, is_comparison) {
+        (false, _) => Html::default(),
+        (true, true) => lazy(LazyId::Comparison),
+        (true, false) => cluster_view(store),
+    };
+    html! {
+        <div class="app app-embedded">
+            <main class="app-stage">
+                <h1 class="sr-only">{ store.word("app.heading") }</h1>
+                { shown }
+                <div class="stage-corner">
+                    { full_page(store) }
+                    { fullscreen_button(store) }
+                </div>
+            </main>
+            if param("story").or_else(|| param("goal")).is_some() {
+                <div class="caption">{ lazy(LazyId::Caption) }</div>
+            }
+            { timeline_bar(store) }
+            if is_filled {
+                { overlays() }
+            }
+        </div>
+    }
+}
+
+/// Several runs: they take the place of the stage and of what explains a single one.
+fn comparison_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
+    let class = if layout == Layout::Phone { "app app-phone app-versus" } else { "app app-medium app-versus" };
+    html! {
+        <div {class}>
+            <a class="skip-link" href="#stage" onclick={skip()}>{ store.word("app.skip") }</a>
+            <Header />
+            <main class="app-stage" id="stage">
+                if is_filled {
+                    { lazy(LazyId::Comparison) }
+                }
+            </main>
+            { timeline_bar(store) }
+            if is_filled {
+                { overlays() }
+            }
+        </div>
+    }
+}
+
+fn full_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
+    let class = match layout {
+        Layout::Wide => "app app-wide",
+        Layout::Medium => "app app-medium",
+        Layout::Phone if store.read_view(|view| view.drawer == Some(Drawer::Sheet)) => "app app-phone app-covered",
+        Layout::Phone => "app app-phone",
+    };
+    html! {
+        <div {class}>
+            <a class="skip-link" href="#stage" onclick={skip()}>{ store.word("app.skip") }</a>
+            <Header />
+            if is_filled {
+                <LeftPanel />
+            }
+            <main class="app-stage" id="stage">
+                if layout != Layout::Wide {
+                    <h1 class="sr-only">{ store.word("app.heading") }</h1>
+                }
+                if is_filled {
+                    { welcome(store) }
+                    { cluster_view(store) }
+                }
+                <div class="stage-corner">
+                    { button(store, "button button-small", "stage.legend", store.action(ViewChange::Open(Dialog::Legend))) }
+                    { fullscreen_button(store) }
+                </div>
+            </main>
+            if is_filled {
+                <RightPanel />
+            }
+            { timeline_bar(store) }
+            if layout == Layout::Phone {
+                <BottomSheet />
+            }
+            if is_filled {
+                { overlays() }
+            }
+        </div>
+    }
+}
+
+/// What the page is, above the stage, for those who do not know it yet.
+fn welcome(store: &Store) -> Html {
+    let class = match store.settings().welcome {
+        Welcome::Over => return Html::default(),
+        Welcome::Line => "welcome",
+        Welcome::Start => "welcome welcome-start",
+    };
+    // The stage needs the room while the sheet is up.
+    let is_away = store.read_view(|view| view.layout == Layout::Phone && view.drawer == Some(Drawer::Sheet));
+    html! {
+        <div key="welcome" {class} hidden={is_away}>
+            <p>{ store.word("app.what") }</p>
+            { lazy(LazyId::Welcome) }
+        </div>
+    }
+}
+
+/// Renders what floats above the layout: dialogs, notices and the live region.
+fn overlays() -> Html {
+    html! {
+        <>
+            { lazy(LazyId::Dialogs) }
+            <Notices />
+            { lazy(LazyId::Announcer) }
+        </>
+    }
+}
+
+/// Renders the full-screen button, if the page may enter full screen.
+fn fullscreen_button(store: &Store) -> Html {
+    if !fullscreen::is_available() {
+        return Html::default();
+    }
+    let toggle = Callback::from(|_| {
+        fullscreen::toggle();
+    });
+    icon_button(store, Icon::Screen, "app.screen", toggle)
+}
+
+/// The link from an embedded run to the whole page, with the run as it is now.
+fn full_page(store: &Store) -> Html {
+    // The link is written when it is followed: keeping it up to date would encode the run at every step.
+    let onclick = store.callback(move |store, event: MouseEvent| {
+        if let Some(anchor) = event.target_dyn_into::<web_sys::Element>() {
+            // An anchor takes any text as its address.
+            let _ = anchor.set_attribute("href", &full_address(&store.link().unwrap_or_default()));
+        }
+    });
+    html! {
+        <a class="full-page" href={full_address("")} target="_blank" rel="noopener" aria-label={store.word("app.full-page")} {onclick}>
+            <span class="full-page-word">{ store.word("app.full-page") }</span>
+            { " ↗" }
+        </a>
+    }
+}
+
+fn full_address(fragment: &str) -> String {
+    let Some(window) = web_sys::window() else {
+        return fragment.to_owned();
+    };
+    let path = window.location().pathname().unwrap_or_default();
+    let lang = query(&window).and_then(|query| query.get("lang"));
+    match lang {
+        Some(lang) if lang.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '-') => {
+            format!("{path}?lang={lang}{fragment}")
+        }
+        Some(_) | None => format!("{path}{fragment}"),
+    }
+}
+
+/// The hash names a run, so the skip link moves the focus itself.
+fn skip() -> Callback<MouseEvent> {
+    Callback::from(|event: MouseEvent| {
+        event.prevent_default();
+        let stage = web_sys::window()
+            .and_then(|window| window.document())
+            .and_then(|document| document.query_selector("#stage .card").ok().flatten());
+        focus::set(stage);
+    })
+}
+
+/// Opens the run of the URL whenever the user navigates within the page.
+fn listen_to_history(store: &Store) -> Option<EventListener> {
+    let store = store.clone();
+    Some(EventListener::new(&web_sys::window()?.into(), "popstate", move |_| store.open_current_url()))
+}
+
+fn listen_to_size(store: &Store) -> Option<EventListener> {
+    let window = web_sys::window()?;
+    let store = store.clone();
+    let measured = window.clone();
+    Some(EventListener::new(&window, "resize", move |_| {
+        let layout = layout_of(&measured);
+        if store.read_view(|view| view.layout) != layout {
+            store.update_view(ViewChange::Layout(layout));
+        }
+    }))
+}
+
+/// Keeps on the root element where the run stands while it rests, and that the page is ready: for scripts and tests.
+/// While time runs these are absent, because they would be out of date.
+fn publish_state(store: &Store) -> Option<Subscription> {
+    let root = web_sys::window()?.document()?.document_element()?;
+    let mark = {
+        let store = store.clone();
+        move || {
+            let playing = store.read_view(|view| view.playing);
+            let (time, steps, digest) =
+                store.read(|session| (session.now(), session.step().0, format!("{:016x}", session.digest())));
+            let facts = [("data-time", time.to_string()), ("data-steps", steps.to_string()), ("data-digest", digest)];
+            for (name, value) in facts {
+                // Both fail only for an invalid name.
+                let _ = if playing { root.remove_attribute(name) } else { root.set_attribute(name, &value) };
+            }
+            // As above.
+            let _ = root.set_attribute("data-ready", "true");
+        }
+    };
+    mark();
+    Some(store.clock().subscribe_ticks(move |_| mark()))
+}

@@ -1,0 +1,34 @@
+//! Notices: what could not be done, and what is worth knowing, until the reader dismisses it.
+
+use crate::store::{Notice, NoticeKind, Store, ViewChange};
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::{Icon, icon_button};
+use yew::prelude::*;
+
+fn notice_box(store: &Store, notice: &Notice) -> Html {
+    let (class, role, symbol) = match notice.kind {
+        NoticeKind::Info => ("notice notice-info", "status", "i"),
+        NoticeKind::Problem => ("notice notice-problem", "alert", "!"),
+    };
+    html! {
+        <div key={notice.id} {class} {role}>
+            <span class="notice-symbol" aria-hidden="true">{ symbol }</span>
+            <p class="notice-text">{ store.problem_text(&notice.problem) }</p>
+            { icon_button(store, Icon::Close, "notice.dismiss", store.action(ViewChange::DismissNotice(notice.id))) }
+        </div>
+    }
+}
+
+/// The notices, oldest first.
+#[component]
+pub(crate) fn Notices() -> Html {
+    let store = &use_store(Watch::VIEW);
+    let notices = store.read_view(|view| view.notices.clone());
+    html! {
+        <div class="notices" role="region" aria-label={store.word("notice.label")}>
+            for notice in &notices {
+                { notice_box(store, notice) }
+            }
+        </div>
+    }
+}

@@ -1,0 +1,89 @@
+//! The first visit: three things to do, each ticked once it is so, whatever the run is about.
+
+use crate::browser::url::{fragment, is_shared};
+use crate::store::Store;
+use crate::store::settings::{SettingChange, Welcome};
+use crate::ui::elements::button;
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::{Icon, icon_button};
+use consistory_kernel::ProcessId;
+use consistory_scene::{Arg, Emphasis, Scene, Status, Text};
+use consistory_session::Topics;
+use yew::prelude::*;
+
+/// The progress through the steps.
+#[derive(Default)]
+struct Progress {
+    done: [bool; 3],
+    /// The most recent leader.
+    leader: Option<ProcessId>,
+}
+
+impl Progress {
+    /// Ticks what has happened.
+    fn update(&mut self, scene: &Scene, are_equals: bool) {
+        let leads = scene.cards.iter().find(|card| card.emphasis == Emphasis::Strong && card.status == Status::Up);
+        self.leader = leads.map(|card| card.id).or(self.leader);
+        let is_crashed = scene.cards.iter().any(|card| card.status == Status::Crashed);
+        let is_divided = !scene.groups.is_empty() || !scene.cuts.is_empty();
+        for (done, now) in self.done.iter_mut().zip([
+            leads.is_some() || are_equals && !scene.flights.is_empty(),
+            is_crashed,
+            is_divided,
+        ]) {
+            *done |= now;
+        }
+    }
+
+    fn sentences(&self, are_equals: bool) -> [Text; 3] {
+        let crash = match self.leader {
+            Some(leader) => Text::key("start.crash").with("node", Arg::Process(leader)),
+            None => Text::key("start.crash-any"),
+        };
+        [Text::key(if are_equals { "start.follow" } else { "start.watch" }), crash, Text::key("start.divide")]
+    }
+}
+
+/// Three first steps for a new user, each ticked once it has happened.
+#[component]
+pub(crate) fn WelcomeSteps() -> Html {
+    let store = &use_store(Watch::topics(Topics::FEED));
+    let progress = use_mut_ref(Progress::default);
+    let first_run = *use_memo((), |()| store.run_id());
+    let close = store.action(SettingChange::Welcome(Welcome::Over));
+    let is_another = first_run != store.run_id();
+    if store.settings().welcome != Welcome::Start || is_another && is_shared(&fragment()) {
+        return icon_button(store, Icon::Close, "start.hide", close);
+    }
+    // Where nodes keep no log, mostly nobody leads.
+    let are_equals = store.read(|session| session.held().is_some());
+    let mut progress = progress.borrow_mut();
+    progress.update(&store.read(|session| session.scene()), are_equals);
+    let next = progress.done.iter().position(|done| !done);
+    html! {
+        <>
+            <ol class="welcome-steps" aria-label={store.word("start.title")}>
+                for (place, sentence) in progress.sentences(are_equals).iter().enumerate() {
+                    { step(store, place, sentence, progress.done[place], next == Some(place)) }
+                }
+            </ol>
+            if next.is_none() {
+                <p class="welcome-now">{ store.word("start.done") }</p>
+            }
+            { button(store, "button button-small", if next.is_some() { "start.skip" } else { "dialog.close" }, close) }
+        </>
+    }
+}
+
+/// One of them: its number, or a tick; its sentence shows while it is the next.
+fn step(store: &Store, place: usize, sentence: &Text, is_done: bool, is_next: bool) -> Html {
+    html! {
+        <li key={place} class={classes!("welcome-step", is_next.then_some("welcome-now"))} aria-current={is_next.then_some("step")}>
+            <span class="welcome-number" aria-hidden="true">{ if is_done { "✓".to_owned() } else { (place + 1).to_string() } }</span>
+            <span class={(!is_next).then_some("sr-only")}>{ store.text(sentence) }</span>
+            if is_done {
+                <span class="sr-only">{ store.word("start.ticked") }</span>
+            }
+        </li>
+    }
+}

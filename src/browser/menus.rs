@@ -1,0 +1,142 @@
+//! How every menu behaves: it opens at the present item where it was left, keys move in it, and the focus goes back.
+
+use super::focus;
+use gloo::events::{EventListener, EventListenerOptions};
+use js_sys::{Date, Reflect};
+use std::cell::RefCell;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Document, Element, Event, HtmlElement, KeyboardEvent};
+
+/// Letters belong together that are typed within this time, in milliseconds.
+const TYPING_MS: f64 = 700.0;
+
+/// What was typed to find an item, and when.
+#[derive(Default)]
+struct Typed {
+    letters: String,
+    at: f64,
+}
+
+/// Listens to the menus that are there and to come, as long as the page lasts.
+pub(crate) fn listen() {
+    let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
+    // Menus tell of these to themselves only; on the way down they pass the document.
+    let options = EventListenerOptions::run_in_capture_phase();
+    let left = EventListener::new_with_options(&document, "beforetoggle", options, |event| {
+        if let Some(menu) = menu_of(event).filter(|_| !is_opening(event)) {
+            // Hidden, it forgets.
+            let _ = Reflect::set(&menu, &JsValue::from_str("left"), &JsValue::from(menu.scroll_top()));
+        }
+    });
+    let shown = {
+        let document = document.clone();
+        EventListener::new_with_options(&document.clone(), "toggle", options, move |event| {
+            let Some(menu) = menu_of(event) else { return };
+            if is_opening(event) { show(&menu) } else { give_back(&document, &menu) }
+        })
+    };
+    let typed = RefCell::new(Typed::default());
+    let options = EventListenerOptions::enable_prevent_default();
+    let pressed = EventListener::new_with_options(&document, "keydown", options, move |event| {
+        if let Some(event) = event.dyn_ref::<KeyboardEvent>()
+            && press(event, &mut typed.borrow_mut()).is_some()
+        {
+            event.prevent_default();
+        }
+    });
+    for listener in [left, shown, pressed] {
+        listener.forget();
+    }
+}
+
+fn menu_of(event: &Event) -> Option<Element> {
+    event.target()?.dyn_into::<Element>().ok().filter(|menu| menu.class_list().contains("menu"))
+}
+
+/// Whether a popover tells that it opens, not that it closes.
+pub(crate) fn is_opening(event: &Event) -> bool {
+    let state = Reflect::get(event, &JsValue::from_str("newState")).ok();
+    state.and_then(|state| state.as_string()).is_some_and(|state| state == "open")
+}
+
+fn items(menu: &Element) -> Vec<HtmlElement> {
+    let Ok(found) = menu.query_selector_all("button, a, input, select") else { return Vec::new() };
+    (0..found.length()).filter_map(|place| found.get(place)?.dyn_into().ok()).collect()
+}
+
+/// Brings a menu to where it was left, and the present item into view.
+pub(crate) fn show(menu: &Element) {
+    let left = Reflect::get(menu, &JsValue::from_str("left")).ok().and_then(|left| left.as_f64());
+    #[expect(clippy::cast_possible_truncation, reason = "it was a whole number")]
+    menu.set_scroll_top(left.unwrap_or(0.0) as i32);
+    let current = menu.query_selector("[aria-current]").ok().flatten();
+    // Focusing scrolls as little as it takes.
+    focus::set(current.or_else(|| items(menu).into_iter().next().map(Into::into)));
+}
+
+/// The same of one whose items came after it was opened.
+pub(crate) fn show_if_open(id: &str) {
+    let menu =
+        web_sys::window().and_then(|window| window.document()).and_then(|document| document.get_element_by_id(id));
+    // A closed one has no size.
+    if let Some(menu) = menu.filter(|menu| menu.client_height() > 0) {
+        show(&menu);
+    }
+}
+
+/// Gives the focus to the button of a menu, unless it went elsewhere.
+fn give_back(document: &Document, menu: &Element) {
+    let active = document.active_element();
+    let is_lost = active.is_none_or(|active| active.tag_name() == "BODY" || menu.contains(Some(&active)));
+    if is_lost {
+        let button = ["[popovertarget='", &menu.id(), "']:not([popovertargetaction])"].concat();
+        focus::set(document.query_selector(&button).ok().flatten());
+    }
+}
+
+/// Moves the focus to another item of the menu that a key was pressed in.
+fn press(event: &KeyboardEvent, typed: &mut Typed) -> Option<()> {
+    let target = event.target()?.dyn_into::<Element>().ok()?;
+    let menu = target.closest(".menu[popover]").ok()??;
+    if event.ctrl_key() || event.meta_key() || event.alt_key() || target.matches("input, select").ok()? {
+        return None;
+    }
+    let items = items(&menu);
+    let here = items.iter().position(|item| item.contains(Some(&target)))?;
+    let last = items.len().checked_sub(1)?;
+    let to = match event.key().as_str() {
+        "ArrowDown" => {
+            if here == last {
+                0
+            } else {
+                here + 1
+            }
+        }
+        "ArrowUp" => here.checked_sub(1).unwrap_or(last),
+        "Home" => 0,
+        "End" => last,
+        key if key.chars().count() == 1 && key != " " => typed.find(key, &items, here)?,
+        _ => return None,
+    };
+    focus::set(items.get(to).cloned().map(Into::into));
+    Some(())
+}
+
+impl Typed {
+    /// The next item that begins with what was typed.
+    fn find(&mut self, key: &str, items: &[HtmlElement], here: usize) -> Option<usize> {
+        let now = Date::now();
+        if now - self.at > TYPING_MS {
+            self.letters.clear();
+        }
+        self.at = now;
+        self.letters.push_str(&key.to_lowercase());
+        let begins = |place: &usize| {
+            let text = items.get(*place).and_then(|item| item.text_content()).unwrap_or_default();
+            text.trim().to_lowercase().starts_with(&self.letters)
+        };
+        // The first letter leads on, the others may mean the same item.
+        let first = here + usize::from(self.letters == key.to_lowercase());
+        (first..items.len()).chain(0..first).find(begins)
+    }
+}

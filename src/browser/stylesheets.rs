@@ -1,0 +1,31 @@
+//! The styles of what is loaded later, which come with it.
+
+use js_sys::{Array, Function, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+
+/// Each is as if it stood behind the page's own.
+const SHEETS: [&str; 4] = [
+    include_str!("../../styles/later.css"),
+    include_str!("../../styles/versus.css"),
+    include_str!("../../styles/exhibits.css"),
+    include_str!("../../styles/print.css"),
+];
+
+/// Puts them on the page. As elements a strict content security policy would forbid them.
+pub(crate) fn install() -> Option<()> {
+    let window = web_sys::window()?;
+    let document = window.document()?;
+    let make: Function = Reflect::get(&window, &JsValue::from_str("CSSStyleSheet")).ok()?.dyn_into().ok()?;
+    let worn: Array = Reflect::get(&document, &JsValue::from_str("adoptedStyleSheets")).ok()?.unchecked_into();
+    // In some browsers the menus have brought a sheet of their own.
+    if worn.length() as usize >= SHEETS.len() {
+        return Some(());
+    }
+    for text in SHEETS {
+        let sheet = Reflect::construct(&make, &Array::new()).ok()?;
+        let fill: Function = Reflect::get(&sheet, &JsValue::from_str("replaceSync")).ok()?.dyn_into().ok()?;
+        fill.call1(&sheet, &JsValue::from_str(text)).ok()?;
+        worn.push(&sheet);
+    }
+    Some(())
+}

@@ -1,0 +1,169 @@
+//! A client outside the ring, with its last operations.
+
+use super::geometry::{Plan, style_of};
+use super::variant::Variant;
+use crate::i18n::{letters, milliseconds};
+use crate::store::{Dialog, Store, ViewChange};
+use consistory_kernel::Time;
+use consistory_scene::{Arg, Client, ClientOperation, OperationState, Rect, Text};
+use consistory_session::{EditCommand, Selection};
+use yew::prelude::*;
+
+/// A chip lower than that shows the name and how its last operation stands, in CSS pixels of usual letters.
+const SMALL: f64 = 50.0;
+
+/// A chip narrower than that has less of a margin, in the same unit.
+const NARROW: f64 = 130.0;
+/// In the same unit: the width of a letter, and what is around an operation, with its mark, on narrow chips and on others.
+const LETTER: f64 = 6.2;
+const AROUND: (f64, f64) = (24.0, 32.0);
+
+/// A client, what it waits for and whom it asks, and who has answered.
+pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, plan: &Plan, selected: bool) -> Html {
+    let (variant, now) = (plan.variant, store.read(|session| session.now()));
+    let small = rect.height < SMALL * plan.scale;
+    let rows = match variant {
+        Variant::Full | Variant::Medium => 2,
+        Variant::Compact | Variant::Mini | Variant::Tiny => 1,
+    };
+    let width = rect.width / plan.scale;
+    let narrow = width < NARROW;
+    let room = (width - if narrow { AROUND.0 } else { AROUND.1 }) / LETTER;
+    let id = client.id;
+    let select = store.action(ViewChange::Select((!selected).then_some(Selection::Process(id))));
+    let request = {
+        let is_absent = client.is_absent;
+        store.callback(move |store, _: MouseEvent| {
+            store.update_view(ViewChange::Select(Some(Selection::Process(id))));
+            if is_absent {
+                store.edit(EditCommand::Join(id));
+            } else {
+                store.update_view(ViewChange::Open(Dialog::Request));
+            }
+        })
+    };
+    let skipped = client.operations.len().saturating_sub(rows);
+    let does = if client.is_absent { "stage.client-joins" } else { "stage.request" };
+    let sends = store.text(&Text::key(does).with("client", Arg::Plain(client.name.clone())));
+    html! {
+        <section key={id.0} class={classes!("client", selected.then_some("client-selected"), client.is_absent.then_some("client-absent"), small.then_some("client-small"), narrow.then_some("client-narrow"))} ~style={style_of(rect)} aria-label={summary(store, client)}>
+            <div class="client-head">
+                <button type="button" class="client-name" onclick={select} aria-pressed={selected.to_string()}>{ client.name.clone() }</button>
+                if small {
+                    if let Some(last) = client.operations.last() {
+                        <span class={classes!("operation", state_class(last.state))} title={store.text(&last.label)}>{ mark(last.state) }{ " " }{ last.server.map(|server| store.process_name(server)) }</span>
+                    }
+                }
+                <button type="button" class="client-request" onclick={request} aria-label={sends.clone()} title={sends}>{ "+" }</button>
+            </div>
+            if !small {
+            <ul class="client-operations">
+                for (index, operation) in client.operations.iter().enumerate().skip(skipped) {
+                    <li key={index} class={classes!("operation", state_class(operation.state))}>{ line(store, operation, now, variant, room) }</li>
+                }
+                if client.operations.is_empty() {
+                    <li key="none" class="operation operation-none">{ store.word(if client.is_absent { "kernel.status.absent" } else { "stage.no-operation" }) }</li>
+                }
+            </ul>
+            }
+        </section>
+    }
+}
+
+/// The client with its last operation, and whom it asks or who has answered.
+fn summary(store: &Store, client: &Client) -> String {
+    if client.is_absent {
+        return [client.name.as_str(), &store.word("kernel.status.absent")].join(", ");
+    }
+    let Some(last) = client.operations.last() else { return client.name.clone() };
+    let summary = Text::key("stage.client")
+        .with("client", Arg::Plain(client.name.clone()))
+        .with("operation", Arg::Text(Box::new(last.label.clone())))
+        .with("state", Arg::Plain(standing(store, last)));
+    store.text(&summary)
+}
+
+/// How an operation stands, in words.
+fn standing(store: &Store, operation: &ClientOperation) -> String {
+    let with = |key| {
+        let server = operation.server.map(|server| Arg::Plain(store.process_name(server)));
+        server.map_or_else(String::new, |server| store.text(&Text::key(key).with("server", server)))
+    };
+    match operation.state {
+        OperationState::Pending => with("stage.asks"),
+        OperationState::Unknown => store.word("stage.unknown"),
+        OperationState::Failed => store.word("stage.failed"),
+        OperationState::Ok => with("stage.answered"),
+    }
+}
+
+fn line(store: &Store, operation: &ClientOperation, now: Time, variant: Variant, room: f64) -> Html {
+    let (label, said) = (store.text(&operation.label), standing(store, operation));
+    let title = format!("{label} · {said}");
+    let is_roomy = matches!(variant, Variant::Full | Variant::Medium);
+    let server = operation.server.map(|server| format!("· {}", store.process_name(server)));
+    let waited = || {
+        let waited = milliseconds(store.language(), now.saturating_sub(operation.invoked_at));
+        store.text(&Text::key("stage.waiting").with("asks", Arg::Plain(said.clone())).with("time", Arg::Plain(waited)))
+    };
+    // What stands beside it: as much as leaves room for the operation itself.
+    let beside = match operation.state {
+        OperationState::Pending => [is_roomy.then(waited), Some(said.clone())],
+        OperationState::Unknown | OperationState::Failed => [is_roomy.then(|| said.clone()), server],
+        OperationState::Ok => [server, None],
+    };
+    let fits = |words: &String| f64::from(letters(&label) + letters(words) + 2) <= room;
+    let beside = beside.into_iter().flatten().find(fits);
+    html! {
+        <>
+            <span class="operation-mark" aria-hidden="true">{ mark(operation.state) }</span>
+            <span class="operation-label" {title}>{ whole_parts(&label, room) }</span>
+            if let Some(beside) = beside {
+                <span class="operation-state">{ beside }</span>
+            }
+        </>
+    }
+}
+
+/// A list that has no room for all of its letters ends with its last part that has.
+fn whole_parts(label: &str, room: f64) -> String {
+    let fits = |part: &str| f64::from(letters(part) + 1) <= room;
+    if f64::from(letters(label)) <= room {
+        return label.to_owned();
+    }
+    let ends = label.match_indices(", ").map(|(end, _)| &label[..end + 2]);
+    let part = ends.take_while(|part| fits(part)).last();
+    part.map_or_else(|| label.to_owned(), |part| [part, "…"].concat())
+}
+
+/// The sign of how an operation stands.
+pub(crate) fn mark(state: OperationState) -> &'static str {
+    match state {
+        OperationState::Pending => "…",
+        OperationState::Ok => "✓",
+        OperationState::Failed => "✗",
+        OperationState::Unknown => "?",
+    }
+}
+
+/// The class that gives that sign its colour.
+pub(crate) fn state_class(state: OperationState) -> &'static str {
+    match state {
+        OperationState::Pending => "operation-pending",
+        OperationState::Ok => "operation-ok",
+        OperationState::Failed => "operation-failed",
+        OperationState::Unknown => "operation-unknown",
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::whole_parts;
+
+    #[test]
+    fn a_long_list_ends_with_a_whole_part() {
+        assert_eq!(whole_parts("x ← 1, y ← 12", 20.0), "x ← 1, y ← 12");
+        assert_eq!(whole_parts("x ← 1, y ← 12", 12.0), "x ← 1, …");
+        assert_eq!(whole_parts("x ← 1", 2.0), "x ← 1");
+    }
+}

@@ -1,0 +1,72 @@
+//! The button with which a finger, which otherwise scrolls the page, draws the next line.
+
+use super::geometry::Plan;
+use super::gesture::Gesture;
+use crate::store::{Dialog, ViewChange};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::Rect;
+use consistory_scene::layout::Point;
+use gloo::events::EventListener;
+use std::rc::Rc;
+use wasm_bindgen::JsCast;
+use web_sys::KeyboardEvent;
+use yew::prelude::*;
+
+/// The height of the button, and its width with the long word and with the short one, in CSS pixels of usual letters.
+const HEIGHT: f64 = 32.0;
+const WIDTHS: [(f64, &str); 2] = [(136.0, "stage.divide"), (64.0, "stage.divide-short")];
+
+/// The properties of [`PartitionButton`].
+#[derive(PartialEq, Properties)]
+pub(crate) struct PartitionButtonProps {
+    pub(crate) plan: Rc<Plan>,
+    /// Whether the next drag draws a partition line.
+    pub(crate) is_drawing: UseStateHandle<bool>,
+}
+
+/// Toggles the drawing of a partition line; Escape cancels it. The button appears if its corner is free, and the style
+/// sheet shows it only on touch screens.
+#[component]
+pub(crate) fn PartitionButton(PartitionButtonProps { plan, is_drawing }: &PartitionButtonProps) -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let is_on = **is_drawing;
+
+    use_effect_with(is_on, {
+        let is_drawing = is_drawing.setter();
+        move |is_on| {
+            let escape = web_sys::window().filter(|_| *is_on).map(|window| {
+                EventListener::new(&window, "keydown", move |event| {
+                    if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
+                        is_drawing.set(false);
+                    }
+                })
+            });
+            move || drop(escape)
+        }
+    });
+
+    let is_free = |(width, _): &&(f64, &str)| {
+        let room = Rect { centre: Point { x: width / 2.0, y: HEIGHT / 2.0 }, width: *width, height: HEIGHT };
+        plan.boxes().all(|(_, rect)| rect.gap(room.magnified(plan.scale)) >= 0.0)
+    };
+    let word = if is_on { Some("stage.divide-now") } else { WIDTHS.iter().find(is_free).map(|(_, word)| *word) };
+    let Some(word) = word.filter(|_| plan.cards.len() > 1) else { return Html::default() };
+    let on = is_drawing.setter();
+    let onclick = store.callback(move |store, event: MouseEvent| {
+        // Who presses it without a pointer divides by lists.
+        if event.detail() == 0 && !is_on {
+            store.update_view(ViewChange::Open(Dialog::Faults));
+        } else {
+            on.set(!is_on);
+        }
+    });
+    let name = store.word(if is_on { "stage.divide-cancel" } else { "stage.divide" });
+    html! { <button type="button" class="button stage-divide" aria-label={name} {onclick}>{ store.word(word) }</button> }
+}
+
+/// A ring around a finger that rests: it closes while the finger waits, and stays as long as something is held.
+pub(crate) fn fingertip(gesture: Gesture) -> Html {
+    let Gesture::Finger { start, holds, .. } = gesture else { return Html::default() };
+    let class = if holds { "fingertip fingertip-holds" } else { "fingertip" };
+    html! { <circle key="fingertip" {class} pathLength="1" cx={format!("{:.1}", start.x)} cy={format!("{:.1}", start.y)} r="34" /> }
+}

@@ -1,0 +1,179 @@
+//! What lies under the messages: the ring, cut links, walls, and the line that somebody draws.
+
+use super::divider::fingertip;
+use super::geometry::{MARGIN_TOP, Plan};
+use super::gesture::Gesture;
+use super::partition::PartitionOverlay;
+use consistory_kernel::ProcessId;
+use consistory_scene::layout::Point;
+use consistory_scene::{Route, Scene};
+use consistory_session::Selection;
+use yew::prelude::*;
+
+/// The lowest layer of the stage: links that are cut one way or both, walls, and what a pointer draws.
+pub(crate) fn edges(
+    plan: &Plan,
+    scene: &Scene,
+    division: &PartitionOverlay,
+    gesture: Gesture,
+    selection: Option<Selection>,
+) -> Html {
+    let selected = scene.cards.iter().find(|card| selection == Some(Selection::Process(card.id)));
+    let ties: Vec<_> =
+        selected.map(|card| card.ties.iter().map(|other| (card.id, *other)).collect()).unwrap_or_default();
+    let line = match gesture {
+        Gesture::Line { start, now } if gesture.is_drag() => Some((start, now)),
+        Gesture::None | Gesture::Finger { .. } | Gesture::Line { .. } | Gesture::Card { .. } => None,
+    };
+    let (ring, cuts) = (plan.ring, &scene.cuts);
+    let number = |value: f64| format!("{value:.1}");
+    let keys = keys(plan, scene);
+    html! {
+        <svg class="edges" viewBox={format!("0 0 {:.1} {:.1}", plan.width, plan.height)} aria-hidden="true" focusable="false">
+            if let Some(keys) = keys {
+                { keys }
+            } else if plan.cards.len() > 2 && plan.is_ring && scene.links.is_empty() {
+                <ellipse key="ring" class="ring" cx={number(ring.centre.x)} cy={number(ring.centre.y)}
+                    rx={number(ring.width / 2.0)} ry={number(ring.height / 2.0)} />
+            }
+            for (class, d) in [("links", links(plan, &scene.links)), ("links ties", links(plan, &ties)), ("piles", piles(plan, scene))] {
+                if !d.is_empty() { <path {class} {d} /> }
+            }
+            for (from, to) in scene.flapping.iter().copied().filter(|link| !cuts.contains(link)) {
+                if let Some(route) = plan.route(from, to) {
+                    <path key={format!("flap-{}-{}", from.0, to.0)} class="flap-line" d={path(route)} />
+                }
+            }
+            for (from, to, latency) in &scene.late {
+                if let Some(route) = plan.route(*from, *to) {
+                    { late(route, *from, *to, latency) }
+                }
+            }
+            for (from, to) in cuts.iter().copied() {
+                if let Some(route) = plan.route(from, to) {
+                    { cut(route, from, to, !cuts.contains(&(to, from))) }
+                }
+            }
+            for (index, wall) in division.walls.iter().enumerate() {
+                <g key={format!("wall-{index}")} class={if division.preview { "wall wall-preview" } else { "wall" }}>
+                    <path class="wall-band" d={wall.path()} />
+                    <path class="wall-line" d={wall.path()} />
+                </g>
+            }
+            if let Some((start, end)) = line {
+                <line key="line" class="drawn-line" x1={number(start.x)} y1={number(start.y)} x2={number(end.x)} y2={number(end.y)} />
+            }
+            { fingertip(gesture) }
+        </svg>
+    }
+}
+
+/// The ring of hashes: a mark for each node with a line to its card, and the keys.
+fn keys(plan: &Plan, scene: &Scene) -> Option<Html> {
+    let figure = scene.key_ring.as_ref().filter(|_| plan.is_ring)?.figure(plan.ring, plan.cards.first()?.1)?;
+    let number = |value: f64| format!("{value:.1}");
+    let circle = |class: &'static str, Point { x, y }: Point, radius: f64| {
+        html! { <circle {class} cx={number(x)} cy={number(y)} r={number(radius)} /> }
+    };
+    let spoke = |(id, mark): &(ProcessId, Point)| Some(format!("M{}L{}", at(*mark), at(plan.rect(*id)?.centre)));
+    Some(html! {
+        <g key="keys">
+            <path class="ring" d={figure.nodes.iter().filter_map(spoke).collect::<String>()} />
+            { circle("links", figure.circle.centre, figure.circle.width / 2.0) }
+            for (_, mark) in &figure.nodes {
+                { circle("ring-node", *mark, 4.0) }
+            }
+            for mark in &figure.keys {
+                { circle("ring-key", *mark, 3.0) }
+            }
+            for (middle, name) in &figure.names {
+                <text class="ring-key" x={number(middle.x)} y={number(middle.y)}>{ (*name).to_owned() }</text>
+            }
+        </g>
+    })
+}
+
+/// From each node to its neighbours, where not everybody is everybody's.
+fn links(plan: &Plan, pairs: &[(ProcessId, ProcessId)]) -> String {
+    let middle = |id: ProcessId| plan.rect(id).map(|rect| at(rect.centre));
+    let line = |(one, other): &(ProcessId, ProcessId)| Some(format!("M{}L{}", middle(*one)?, middle(*other)?));
+    pairs.iter().filter_map(line).collect()
+}
+
+/// What waits at each node, all to one scale: the highest pile ends below the next row of cards.
+fn piles(plan: &Plan, scene: &Scene) -> String {
+    let piled = || scene.cards.iter().zip(&plan.cards).filter(|(card, _)| !card.pile.is_empty());
+    let mut unit = plan.scale;
+    for (card, (_, rect)) in piled() {
+        let above =
+            plan.cards.iter().map(|(_, other)| other.top() + other.height).filter(|bottom| *bottom <= rect.top());
+        unit = unit.min(
+            0.9 * (rect.top() - above.fold(MARGIN_TOP, f64::max)).max(0.0) / f64::from(card.pile.iter().sum::<u32>()),
+        );
+    }
+    let mut path = String::new();
+    for (card, (_, rect)) in piled() {
+        let mut foot = Point { x: rect.centre.x, y: rect.top() };
+        for work in &card.pile {
+            let height = unit * f64::from(*work);
+            foot.y -= height;
+            path.extend(["M", &at(foot), "l", &at(Point { x: 0.0, y: height - (height / 5.0).min(2.0) })]);
+        }
+    }
+    path
+}
+
+/// A link with a latency of its own, which stands beside it, nearer to the receiver: the other direction has its own.
+fn late(route: &Route, from: ProcessId, to: ProcessId, latency: &str) -> Html {
+    let place = route.at(0.62);
+    html! {
+        <g key={format!("late-{}-{}", from.0, to.0)}>
+            <path class="late-line" d={path(route)} />
+            <text class="late-label" x={format!("{:.1}", place.x)} y={format!("{:.1}", place.y)}>{ latency.to_owned() }</text>
+        </g>
+    }
+}
+
+/// A cut link: greyed, crossed in the middle, and with an arrow where the other direction still works.
+fn cut(route: &Route, from: ProcessId, to: ProcessId, one_way: bool) -> Html {
+    let (middle, end) = (route.at(0.5), route.at(1.0));
+    html! {
+        <g key={format!("cut-{}-{}", from.0, to.0)} class="cut">
+            <path class="cut-line" d={path(route)} />
+            <path class="cut-cross" d={cross(middle)} />
+            if one_way {
+                <path class="cut-arrow" d={arrow(route.at(0.9), end)} />
+            }
+        </g>
+    }
+}
+
+/// The whole way of a link.
+pub(crate) fn path(route: &Route) -> String {
+    format!("M{}Q{} {}", at(route.at(0.0)), at(route.control_between(0.0, 1.0)), at(route.at(1.0)))
+}
+
+fn cross(at: Point) -> String {
+    const HALF: f64 = 5.0;
+    let (left, right, top, bottom) = (at.x - HALF, at.x + HALF, at.y - HALF, at.y + HALF);
+    let corner = |x: f64, y: f64| self::at(Point { x, y });
+    format!("M{}L{}M{}L{}", corner(left, top), corner(right, bottom), corner(right, top), corner(left, bottom))
+}
+
+/// The head of an arrow.
+pub(crate) fn arrow(before: Point, tip: Point) -> String {
+    const LENGTH: f64 = 9.0;
+    const HALF: f64 = 4.5;
+    let (x, y) = (tip.x - before.x, tip.y - before.y);
+    let length = x.hypot(y).max(0.1);
+    let (x, y) = (x / length, y / length);
+    let back = Point { x: tip.x - x * LENGTH, y: tip.y - y * LENGTH };
+    let left = Point { x: back.x - y * HALF, y: back.y + x * HALF };
+    let right = Point { x: back.x + y * HALF, y: back.y - x * HALF };
+    format!("M{}L{}L{}", at(left), at(tip), at(right))
+}
+
+/// A point of a path.
+fn at(point: Point) -> String {
+    format!("{:.1} {:.1}", point.x, point.y)
+}

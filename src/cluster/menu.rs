@@ -1,0 +1,171 @@
+//! The menu of a node, and of the link between two nodes: a native popover near what it is about.
+
+use crate::browser::focus;
+use crate::browser::menus::is_opening;
+use crate::store::Store;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_kernel::ProcessId;
+use consistory_scene::layout::Point;
+use consistory_scene::{Arg, Scene, Status, Text};
+use consistory_session::{Disk, EditCommand, Topics};
+use gloo::timers::callback::Timeout;
+use std::cell::Cell;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// What a menu is about, and where it opens in the window.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct MenuTarget {
+    /// The node.
+    pub(crate) node: ProcessId,
+    /// The other end, where it is about one link.
+    pub(crate) other: Option<ProcessId>,
+    /// The corner at which it opens, in the window's pixels.
+    pub(crate) place: Point,
+}
+
+/// Clock rates that the menu offers, as parts per million of difference from real time.
+const SKEWS: [i32; 3] = [-100_000, 0, 100_000];
+/// Room that is kept between the menu and the window's edge, and the menu's greatest size, in CSS pixels.
+const EDGE: f64 = 8.0;
+
+/// The properties of [`NodeMenu`].
+#[derive(PartialEq, Properties)]
+pub(crate) struct NodeMenuProps {
+    /// The node or link that the menu is open for.
+    pub(crate) target: UseStateHandle<Option<MenuTarget>>,
+}
+
+/// The menu of a node or a link. While closed, it is an empty popover.
+#[component]
+pub(crate) fn NodeMenu(NodeMenuProps { target }: &NodeMenuProps) -> Html {
+    let open = **target;
+    let store = &use_store(if open.is_some() { Watch::topics(Topics::SCENE) } else { Watch::SETTINGS });
+    let node = use_node_ref();
+    // The target that the popover was last shown for.
+    let shown = use_ref(|| Cell::new(None));
+
+    use_effect_with(open, {
+        let (node, shown) = (node.clone(), shown.clone());
+        move |open| {
+            // The pointer release that ends a drag would dismiss the popover, so it opens in a later task.
+            let timeout = open.zip(node.cast::<HtmlElement>()).map(|(open, element)| {
+                Timeout::new(0, move || {
+                    shown.set(Some(open));
+                    show(&element, open.place);
+                })
+            });
+            move || drop(timeout)
+        }
+    });
+
+    let target = target.clone();
+    let ontoggle = Callback::from(move |event: Event| {
+        // A click on another node's button closes the popover, but that event may arrive after the new target is set.
+        if !is_opening(&event) && *target == shown.get() {
+            target.set(None);
+        }
+    });
+    let scene = &store.read(|session| session.scene());
+    let content = open.map(|open| match open.other {
+        None => node_content(store, scene, open.node),
+        Some(other) => link_row(store, scene, open.node, other),
+    });
+    let label = open.map(|open| store.text(&title(open)));
+    html! {
+        <div ref={node} class="stage-menu" popover="auto" role="dialog" aria-label={label.clone()} tabindex="-1" {ontoggle}>
+            if let Some(label) = label {
+                <p class="stage-menu-title">{ label }</p>
+            }
+            { content.unwrap_or_default() }
+        </div>
+    }
+}
+
+fn title(open: MenuTarget) -> Text {
+    match open.other {
+        None => Text::key("stage.menu").with("node", Arg::Process(open.node)),
+        Some(other) => Text::key("stage.link").with("a", Arg::Process(open.node)).with("b", Arg::Process(other)),
+    }
+}
+
+/// Opens the popover and moves it inside the window.
+fn show(element: &HtmlElement, place: Point) {
+    // It fails where it is open already, which is what is wanted.
+    let _ = element.show_popover();
+    let Some(window) = web_sys::window() else { return };
+    let length = |value: Result<wasm_bindgen::JsValue, wasm_bindgen::JsValue>| {
+        value.ok().and_then(|value| value.as_f64()).unwrap_or(0.0)
+    };
+    let inside = |at: f64, own: i32, whole: f64| at.min(whole - f64::from(own) - EDGE).max(EDGE);
+    let left = inside(place.x, element.offset_width(), length(window.inner_width()));
+    let top = inside(place.y, element.offset_height(), length(window.inner_height()));
+    // Lengths in pixels are valid values.
+    let _ = element.style().set_property("left", &format!("{left:.1}px"));
+    let _ = element.style().set_property("top", &format!("{top:.1}px"));
+    focus::set(element.query_selector("button").ok().flatten());
+}
+
+fn button(store: &Store, label: String, pressed: Option<bool>, edit: EditCommand, accessible: Option<String>) -> Html {
+    let key = accessible.clone().unwrap_or_else(|| label.clone());
+    html! {
+        <button key={key} type="button" class="button button-small" aria-label={accessible.clone()} title={accessible}
+            aria-pressed={pressed.map(|pressed| pressed.to_string())}
+            onclick={store.action(edit)}>
+            { label }
+        </button>
+    }
+}
+
+fn node_content(store: &Store, scene: &Scene, id: ProcessId) -> Html {
+    let Some(card) = scene.card(id) else {
+        return Html::default();
+    };
+    let others = scene.cards.iter().map(|card| card.id).filter(|other| *other != id);
+    html! {
+        <>
+            if !matches!(card.status, Status::Crashed | Status::Absent) {
+                <div class="stage-menu-row">
+                    { button(store, store.word("stage.crash-lose-disk"), None, EditCommand::Crash(id, Disk::Lost), None) }
+                    if scene.is_open {
+                        { button(store, store.word("stage.leave"), None, EditCommand::Leave(id), None) }
+                    }
+                </div>
+            }
+            <div class="stage-menu-row" role="group" aria-label={store.word("stage.clock")}>
+                <span class="stage-menu-label">{ store.word("stage.clock") }</span>
+                for ppm in SKEWS {
+                    { skew(store, card.health.skew_ppm, ppm, id) }
+                }
+            </div>
+            <p class="stage-menu-label">{ store.word("stage.cut") }</p>
+            <div class="stage-menu-links">
+                for other in others {
+                    { link_row(store, scene, id, other) }
+                }
+            </div>
+        </>
+    }
+}
+
+fn skew(store: &Store, now: i32, ppm: i32, id: ProcessId) -> Html {
+    let label = match ppm {
+        0 => store.word("stage.exact"),
+        _ => format!("{:+}%", ppm / 10_000),
+    };
+    button(store, label, Some(now == ppm), EditCommand::Skew(id, ppm), None)
+}
+
+/// Both directions of a link, each of which is pressed while it is cut.
+fn link_row(store: &Store, scene: &Scene, a: ProcessId, b: ProcessId) -> Html {
+    let one = |from: ProcessId, to: ProcessId| {
+        let is_cut = scene.cuts.contains(&(from, to));
+        let what = if is_cut { EditCommand::Mend(from, to) } else { EditCommand::Cut(from, to) };
+        let label = Text::key("stage.direction").with("from", Arg::Process(from)).with("to", Arg::Process(to));
+        let accessible = Text::key("stage.cut-direction").with("from", Arg::Process(from)).with("to", Arg::Process(to));
+        button(store, store.text(&label), Some(is_cut), what, Some(store.text(&accessible)))
+    };
+    html! {
+        <div key={format!("{}-{}", a.0, b.0)} class="stage-menu-row">{ one(a, b) }{ one(b, a) }</div>
+    }
+}

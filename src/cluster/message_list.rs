@@ -1,0 +1,112 @@
+//! The messages in flight as a list with buttons: what the canvas shows, said.
+
+use super::toolbar::{message_edits, message_title};
+use crate::i18n::{count, number};
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::{button, empty, line_button, tone_class};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::{Arg, Fate, Flight, Shape, Sign, Text};
+use consistory_session::{Selection, Topics};
+use yew::prelude::*;
+
+/// How many messages are listed; the rest are counted.
+const ROWS_MAX: usize = 100;
+
+/// The messages in flight, in order of arrival.
+#[component]
+pub(crate) fn MessageList() -> Html {
+    let store = &use_store(Watch::topics(Topics::SCENE).and_view());
+    let scene = store.read(|session| session.scene());
+    if scene.flights.is_empty() && scene.traffic.total() == 0 {
+        return empty(store, "stage.no-messages");
+    }
+    let selection = store.read_view(|view| view.selection);
+    let mut flights: Vec<&Flight> = scene.flights.iter().collect();
+    flights.sort_by_key(|flight| (flight.arrives_at, flight.id));
+    flights.truncate(ROWS_MAX);
+    let more = scene.flights.len() - flights.len();
+    html! {
+        <>
+            <ul class="flights">
+                for flight in flights {
+                    { row(store, flight, selection == Some(Selection::Message(flight.id))) }
+                }
+            </ul>
+            if more > 0 {
+                <p class="empty">{ store.text(&Text::key("stage.more-messages").with("count", count(more))) }</p>
+            }
+            if scene.traffic.total() > 0 {
+                <p class="note">{ store.word("crowd.counted") }</p>
+                <dl class="crowd-legend">
+                    for (name, many) in scene.traffic.kinds.iter().filter(|(_, many)| *many > 0) {
+                        <div class="crowd-row"><dt>{ *name }</dt><dd>{ number(i64::from(*many)) }</dd></div>
+                    }
+                </dl>
+            }
+        </>
+    }
+}
+
+fn row(store: &Store, flight: &Flight, selected: bool) -> Html {
+    let select = store.action(ViewChange::Select((!selected).then_some(Selection::Message(flight.id))));
+    let title = store.text(&message_title(store, flight));
+    let line = html! {
+        <>
+            { glyph(flight) }
+            <span class="flight-name">{ title.clone() }</span>
+            <span class="flight-fate">{ fate(store, flight) }</span>
+        </>
+    };
+    html! {
+        <li key={flight.id.0} class={classes!("flight", tone_class(flight.tone), selected.then_some("flight-selected"))}>
+            { line_button("flight-line", None, Some(selected), line, select) }
+            if selected {
+                <div class="flight-actions" role="group" aria-label={title}>
+                    for (title, edit) in message_edits(flight) {
+                        { button(store, "button button-small", title, store.action(edit)) }
+                    }
+                </div>
+            }
+        </li>
+    }
+}
+
+fn fate(store: &Store, flight: &Flight) -> String {
+    let (key, time) = match flight.fate {
+        Fate::Travelling => ("stage.arrives", flight.arrives_at),
+        Fate::Doomed { at } => ("stage.lost", at),
+        Fate::Held { since } => ("stage.held", since),
+    };
+    store.text(&Text::key(key).with("time", Arg::Time(time)))
+}
+
+fn sign(sign: Sign) -> &'static str {
+    match sign {
+        Sign::None => "",
+        Sign::Plus => "+",
+        Sign::Minus => "−",
+    }
+}
+
+/// The message as it looks on the stage.
+fn glyph(flight: &Flight) -> Html {
+    html! {
+        <svg
+            class={if flight.filled { "glyph" } else { "glyph glyph-hollow" }}
+            viewBox="-13 -13 26 26"
+            aria-hidden="true"
+            focusable="false"
+        >
+            <path d={outline(flight.shape)} />
+            <text y="1">{ format!("{}{}", flight.letter, sign(flight.sign)) }</text>
+        </svg>
+    }
+}
+
+fn outline(shape: Shape) -> String {
+    let corner = |(x, y): &(f64, f64)| format!("{:.1} {:.1}", x * 9.6, y * 9.6);
+    match shape.corners() {
+        [] => "M10 0A10 10 0 1 1 -10 0A10 10 0 1 1 10 0Z".to_owned(),
+        corners => format!("M{}Z", corners.iter().map(corner).collect::<Vec<_>>().join("L")),
+    }
+}

@@ -1,0 +1,285 @@
+//! The stage: cards on a ring, messages between them, walls, clients, and what can be grabbed.
+//!
+//! Three layers: SVG by Yew for what changes with the topology, HTML by Yew for cards and clients, and one canvas above
+//! them for all that moves. [`geometry`], [`partition`] and [`gesture`] decide; the components draw and forward.
+
+pub(crate) mod canvas;
+mod card;
+mod client;
+mod divider;
+mod edges;
+mod geometry;
+mod gesture;
+mod hint;
+mod label;
+mod menu;
+mod message_list;
+mod painter;
+pub(crate) mod palette;
+mod partition;
+mod placement;
+mod pointer;
+mod renderer;
+mod roving;
+#[cfg(test)]
+mod tests;
+mod toolbar;
+mod variant;
+
+pub(crate) use card::{cell, gauge, quorum, signs, sketch};
+pub(crate) use client::{mark, state_class};
+pub(crate) use edges::{arrow, path};
+pub(crate) use message_list::MessageList;
+pub(crate) use painter::sample::Sample;
+pub(crate) use renderer::mouse_place;
+pub(crate) use variant::Variant;
+
+use crate::browser::media::on_colour_scheme_change;
+use crate::store::Store;
+use crate::ui::hooks::{Watch, use_font_scale, use_size, use_store};
+use crate::ui::lazy::{LazyId, lazy};
+use card::node_card;
+use client::client_chip;
+use consistory_kernel::ProcessId;
+use consistory_scene::layout::Point;
+use consistory_scene::{Rect, Scene};
+use consistory_session::{Selection, Topics};
+use divider::PartitionButton;
+use edges::edges;
+use geometry::Plan;
+use gesture::{Gesture, Outcome};
+use menu::{MenuTarget, NodeMenu};
+use partition::{PartitionOverlay, walls};
+use renderer::Renderer;
+use std::rc::Rc;
+use toolbar::MessageToolbar;
+use web_sys::{Element, HtmlCanvasElement, HtmlElement};
+use yew::prelude::*;
+
+/// Renders the view that suits the run: cards, or the lazily loaded view of a large cluster.
+pub(crate) fn cluster_view(store: &Store) -> Html {
+    if store.read(|session| session.scene().crowd.is_some()) {
+        lazy(LazyId::LargeCluster)
+    } else {
+        html! { <ClusterView /> }
+    }
+}
+
+/// The nodes as cards, with their clients, links, partitions and messages.
+#[component]
+pub(crate) fn ClusterView() -> Html {
+    let store = &use_store(Watch::topics(Topics::SCENE).and_view().and_clock());
+    let root = use_node_ref();
+    let canvas = use_node_ref();
+    let renderer = use_ref(Renderer::default);
+    let gesture_state = use_state_eq(Gesture::default);
+    let long_press = use_mut_ref(|| None);
+    let is_drawing = use_state_eq(|| false);
+    // The card in the tab order.
+    let reachable = use_state_eq(|| None);
+    let menu = use_state_eq(|| None);
+
+    let scene = store.read(|session| session.scene());
+    let selection = store.read_view(|view| view.selection);
+    let gesture = *gesture_state;
+    let size = use_size(&root);
+    let plan = use_plan(&scene, size);
+    let division = use_partition_overlay(&plan, &scene, gesture);
+    let (label, taken) = use_partition_label(store, &scene, &plan, &division).unzip();
+
+    use_painting(store, &renderer, &canvas, &plan, gesture);
+    use_effect_with(root.clone(), {
+        let gesture = gesture_state.clone();
+        move |root| {
+            let listeners = root.cast().map(|root| pointer::hold_page(&root, &gesture));
+            move || drop(listeners)
+        }
+    });
+
+    let (down, hover, up, cancel) = pointer::callbacks(&Rc::new(pointer::Pointer {
+        store: store.clone(),
+        renderer: (*renderer).clone(),
+        plan: plan.clone(),
+        root: root.clone(),
+        gesture: gesture_state,
+        divides: is_drawing.clone(),
+        rest: long_press,
+        menu: menu.clone(),
+    }));
+    let processes = Processes {
+        store,
+        scene: &scene,
+        plan: &plan,
+        selection,
+        dragged: gesture.dragged(),
+        first: reachable.or_else(|| scene.cards.first().map(|card| card.id)),
+    };
+    // Nothing is placed until the view has been measured: moving it afterwards would be a layout shift.
+    let is_measured = plan.width > 0.0;
+    let selected_message = match selection {
+        Some(Selection::Message(id)) if is_measured && scene.flight(id).is_some() => Some(id),
+        _ => None,
+    };
+    html! {
+        <div
+            ref={&root}
+            class={classes!("stage", gesture.is_drag().then_some("stage-dragging"), is_drawing.then_some("stage-divides"))}
+            role="region"
+            aria-label={store.word("stage.title")}
+            onpointerdown={down}
+            onpointermove={hover}
+            onpointerup={up}
+            onpointercancel={cancel}
+            onkeydown={roving::on_key(store, &plan, &root)}
+            onfocusin={roving::on_focus(reachable.setter())}
+        >
+            { edges(&plan, &scene, &division, gesture, selection) }
+            { label.unwrap_or_default() }
+            <div key="clients" class="clients">{ if is_measured { processes.clients() } else { Html::default() } }</div>
+            <div key="cards" class="cards" role="group" aria-label={store.word("stage.nodes")}>{ if is_measured { processes.cards(&menu) } else { Html::default() } }</div>
+            <canvas key="canvas" ref={&canvas} class="canvas" aria-hidden="true"></canvas>
+            if let Some(id) = selected_message {
+                <MessageToolbar {id} renderer={(*renderer).clone()} />
+            }
+            { hint::hint(store, &plan, gesture) }
+            <PartitionButton plan={plan.clone()} {is_drawing} />
+            { hint::rules_off(store, &plan, scene.rules_off, taken) }
+            <NodeMenu target={menu.clone()} />
+        </div>
+    }
+}
+
+/// Returns the layout, which is recomputed only when the processes, their positions or the size change.
+#[hook]
+fn use_plan(scene: &Scene, size: (i32, i32)) -> Rc<Plan> {
+    let scale = use_font_scale(size);
+    let cards: Vec<ProcessId> = scene.cards.iter().map(|card| card.id).collect();
+    let clients: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).collect();
+    use_memo((cards, clients, scene.places(), size), |_| Plan::new(scene, f64::from(size.0), f64::from(size.1), scale))
+}
+
+/// Returns the current partition, or a preview of the one that ending the gesture would create.
+#[hook]
+fn use_partition_overlay(plan: &Rc<Plan>, scene: &Scene, gesture: Gesture) -> PartitionOverlay {
+    let intended = match gesture.outcome(plan, scene) {
+        Outcome::Divide(groups) => Some(groups),
+        Outcome::Nothing | Outcome::Click(_) | Outcome::Select(_) | Outcome::Link(..) => None,
+    };
+    let preview = intended.is_some();
+    let groups = intended.unwrap_or_else(|| scene.groups.clone());
+    let walls =
+        use_memo(
+            (plan.clone(), groups.clone()),
+            |(plan, groups)| {
+                if groups.is_empty() { Vec::new() } else { walls(plan, groups) }
+            },
+        );
+    PartitionOverlay { walls, groups, preview }
+}
+
+/// Returns the label of the current partition and its bounding box, if there is room for it.
+#[hook]
+fn use_partition_label(
+    store: &Store,
+    scene: &Scene,
+    plan: &Rc<Plan>,
+    division: &PartitionOverlay,
+) -> Option<(Html, Rect)> {
+    let wordings = (!division.groups.is_empty() && !division.preview).then(|| label::wordings(store, scene));
+    let placed = use_memo((division.walls.clone(), plan.clone(), wordings), |(walls, plan, wordings)| {
+        let wordings = wordings.as_ref()?;
+        let (index, centre) = label::place(plan, walls, wordings)?;
+        Some((wordings.get(index)?.clone(), centre))
+    });
+    let (words, centre) = Option::as_ref(&placed)?;
+    let (width, height) = label::size(words, plan);
+    let style = format!("transform:translate({:.1}px,{:.1}px) translate(-50%,-50%)", centre.x, centre.y);
+    let label = html! { <div key="wall-label" class="wall-label" ~style={style}>{ words }</div> };
+    Some((label, Rect { centre: *centre, width, height }))
+}
+
+/// Paints the canvas in every animation frame, and keeps the painter's colours and layout up to date.
+#[hook]
+fn use_painting(store: &Store, renderer: &Renderer, canvas: &NodeRef, plan: &Rc<Plan>, gesture: Gesture) {
+    let handles = || (store.clone(), renderer.clone(), canvas.clone());
+    use_effect_with((), {
+        let (store, renderer, canvas) = handles();
+        move |()| {
+            if let Some(canvas) = canvas.cast::<HtmlCanvasElement>() {
+                renderer.mount(canvas);
+            }
+            let frames = store.clock().subscribe_frames({
+                let (store, renderer) = (store.clone(), renderer.clone());
+                move |time| renderer.paint(&store, time)
+            });
+            let media = on_colour_scheme_change(move || recolour(&renderer, &canvas, &store));
+            move || drop((frames, media))
+        }
+    });
+    use_effect_with(store.settings().theme, {
+        let (store, renderer, canvas) = handles();
+        move |_| recolour(&renderer, &canvas, &store)
+    });
+    use_effect_with((plan.clone(), gesture.dragged()), {
+        let (store, renderer) = (store.clone(), renderer.clone());
+        move |(plan, dragged)| {
+            renderer.arrange(plan.clone(), *dragged);
+            store.request_frame();
+        }
+    });
+}
+
+/// Reads the current colours and paints again.
+fn recolour(renderer: &Renderer, canvas: &NodeRef, store: &Store) {
+    if let Some(canvas) = canvas.cast::<HtmlElement>() {
+        renderer.recolour(&canvas);
+        store.request_frame();
+    }
+}
+
+/// The nodes and clients to render.
+struct Processes<'a> {
+    store: &'a Store,
+    scene: &'a Scene,
+    plan: &'a Plan,
+    selection: Option<Selection>,
+    dragged: Option<(ProcessId, Point)>,
+    /// The card in the Tab order.
+    first: Option<ProcessId>,
+}
+
+impl Processes<'_> {
+    fn is_selected(&self, id: ProcessId) -> bool {
+        self.selection == Some(Selection::Process(id))
+    }
+
+    fn clients(&self) -> Html {
+        html! {
+            for (client, (_, rect)) in self.scene.clients.iter().zip(&self.plan.clients) {
+                { client_chip(self.store, client, *rect, self.plan, self.is_selected(client.id)) }
+            }
+        }
+    }
+
+    fn cards(&self, menu: &UseStateHandle<Option<MenuTarget>>) -> Html {
+        let menu = menu.clone();
+        let on_more = Callback::from(move |(node, button): (ProcessId, Element)| {
+            let shown = button.get_bounding_client_rect();
+            let place = Point { x: shown.left(), y: shown.bottom() + 4.0 };
+            menu.set(Some(MenuTarget { node, other: None, place }));
+        });
+        let by = |id: ProcessId| self.dragged.filter(|(dragged, _)| *dragged == id).map(|(_, by)| by);
+        html! {
+            for (card, (_, rect)) in self.scene.cards.iter().zip(&self.plan.cards) {
+                { node_card(self.store, card, &card::CardState {
+                    rect: by(card.id).map_or(*rect, |by| rect.moved(by)),
+                    variant: self.plan.variant,
+                    selected: self.is_selected(card.id),
+                    dragged: by(card.id).is_some(),
+                    reachable: self.first == Some(card.id),
+                    room: self.plan.width,
+                }, &on_more) }
+            }
+        }
+    }
+}

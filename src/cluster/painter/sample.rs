@@ -1,0 +1,79 @@
+//! One sign of the canvas alone, painted by what paints the stage: for the legend.
+
+use super::{BURSTS, LINE, Painter, PlacedMessage, doom};
+use crate::cluster::canvas::magnify;
+use crate::cluster::palette::Palette;
+use consistory_kernel::Time;
+use consistory_scene::layout::Point;
+use consistory_scene::{Fate, Flight, Tone};
+use web_sys::{HtmlCanvasElement, Window};
+
+/// The side of a sample, in CSS pixels.
+const SIDE: f64 = 36.0;
+/// The radius of a message's glyph, as on a stage with room.
+const GLYPH: f64 = 11.0;
+/// The radius of a timer, and what is left of it.
+const TIMER: (f64, f64) = (7.0, 0.7);
+
+/// What stands on the canvas of the stage.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Sample {
+    /// A message, as it looks at that time.
+    Message(Flight, Time),
+    /// A timer that has run for a while.
+    Timer(Tone),
+}
+
+impl Sample {
+    /// Paints it in the middle of a canvas; not where the browser gives no context.
+    pub(crate) fn paint(&self, window: &Window, canvas: HtmlCanvasElement) {
+        let palette = Palette::read(window, &canvas);
+        let Some(mut painter) = Painter::new(canvas) else { return };
+        painter.recolour(palette);
+        painter.prepare(window.device_pixel_ratio());
+        let middle = Point { x: SIDE / 2.0, y: SIDE / 2.0 };
+        match self {
+            Self::Message(flight, time) => painter.show(flight, *time, middle),
+            Self::Timer(tone) => painter.paint_timer(middle, TIMER.0, *tone, TIMER.1),
+        }
+    }
+}
+
+impl Painter {
+    fn prepare(&mut self, density: f64) {
+        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a sample has few pixels")]
+        let pixels = (SIDE * density).round().max(1.0) as u32;
+        self.canvas.set_width(pixels);
+        self.canvas.set_height(pixels);
+        magnify(&self.context, density);
+        self.glyph = GLYPH;
+        self.context.set_font(&format!("600 {:.1}px {}", GLYPH * 1.02, self.palette.font));
+        self.context.set_text_align("center");
+        self.context.set_text_baseline("middle");
+        self.context.set_line_width(LINE);
+    }
+
+    fn show(&mut self, flight: &Flight, time: Time, place: Point) {
+        let doom = doom(flight, time);
+        let tone = if doom < 1.0 { Tone::Bad } else { flight.tone }.place();
+        let text = self.text(flight.letter, flight.sign);
+        self.tones[tone] = 1;
+        self.spots.push(PlacedMessage {
+            id: flight.id,
+            place,
+            tail: place,
+            control: place,
+            tone,
+            shape: flight.shape,
+            filled: flight.filled,
+            held: matches!(flight.fate, Fate::Held { .. }),
+            lit: None,
+            burst: if doom < BURSTS { 1.0 - doom / BURSTS } else { 0.0 },
+            text,
+        });
+        self.paint_glyphs(true);
+        self.paint_texts();
+        self.paint_bursts();
+        self.paint_rings(None);
+    }
+}

@@ -1,0 +1,154 @@
+//! Who takes how much of the stage: the clients' rows or columns, and the cards of a stage that is too small for a ring.
+
+use super::geometry::MARGIN;
+use super::variant::{CLIENT_LEAST, Variant};
+use consistory_kernel::ProcessId;
+use consistory_scene::layout::Point;
+use consistory_scene::{Rect, Scene};
+
+/// Room between two clients.
+const CLIENT_GAP: f64 = 12.0;
+/// The clients take no more than that part of a small stage.
+const CLIENTS_PART: f64 = 0.4;
+/// A narrower card has no room for a name.
+const NAME_LEAST: f64 = 46.0;
+/// Room between cards that stand in a grid, for the messages.
+const GRID_GAP: (f64, f64) = (16.0, 10.0);
+
+/// How many cards stand in each row, from the top: a row that is wider than the stage goes on in the next. None on a ring.
+pub(crate) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
+    if scene.is_ring() {
+        return Vec::new();
+    }
+    // Smaller cards come before shorter rows, and neighbours stay beside each other.
+    let (width, gap) = (variant.card_size().0, variant.gap());
+    let most = match variant {
+        _ if !scene.links.is_empty() => usize::MAX,
+        Variant::Mini | Variant::Tiny => whole((area.right - area.left + gap) / (width + gap)).max(1),
+        Variant::Full | Variant::Medium | Variant::Compact => usize::MAX,
+    };
+    let parts = |count: &u16| {
+        let count = usize::from(*count);
+        let lines = count.div_ceil(most).max(1);
+        (0..lines).map(move |line| (count + lines - 1 - line) / lines)
+    };
+    scene.rows.iter().flat_map(parts).filter_map(|count| u16::try_from(count).ok()).collect()
+}
+
+/// The width of the smallest cards: where they stand in rows, what the row has to spare is theirs, so that roles can be
+/// read.
+pub(crate) fn mini_width(rows: &[u16], area: &Area) -> f64 {
+    let usual = Variant::Mini.card_size().0;
+    let Some(longest) = rows.iter().copied().max().map(f64::from) else { return usual };
+    let room = area.right - area.left - Variant::Compact.gap() * (longest - 1.0);
+    (room / longest).clamp(usual, Variant::Compact.card_size().0)
+}
+
+/// The width of cards with a name in one line: where neighbours stand in rows, the cards of a row share the room.
+pub(crate) fn tiny_width(scene: &Scene, rows: &[u16], area: &Area) -> f64 {
+    let usual = Variant::Tiny.card_size().0;
+    let longest = rows.iter().copied().max().filter(|_| !scene.links.is_empty()).map_or(1.0, f64::from);
+    let room = area.right - area.left - GRID_GAP.0 * (longest - 1.0);
+    (room / longest).clamp(NAME_LEAST, usual)
+}
+
+/// What is left of the stage.
+pub(crate) struct Area {
+    pub(crate) left: f64,
+    pub(crate) top: f64,
+    pub(crate) right: f64,
+    pub(crate) bottom: f64,
+}
+
+/// The clients' boxes in rows below the ring, or in columns beside it where that is wished and rows of nodes leave the room;
+/// takes their room away. There is one row or column as long as they fit, and then as many as are needed.
+pub(crate) fn clients(scene: &Scene, variant: Variant, beside: bool, area: &mut Area) -> Vec<(ProcessId, Rect)> {
+    let count = scene.clients.len();
+    if count == 0 {
+        return Vec::new();
+    }
+    let (width, height) = variant.client_size();
+    let (space_x, space_y) = (area.right - area.left, area.bottom - area.top);
+    // A row of nodes needs its room first.
+    let longest = scene.rows.iter().copied().max().map_or(0.0, f64::from);
+    let nodes = if scene.is_ring() { 0.0 } else { longest * (variant.card_size().0 + variant.gap()) };
+    let as_column = beside && space_x - width - 2.0 * MARGIN >= nodes;
+    // Along the lines and across them.
+    let (space, size, least) =
+        if as_column { (space_y, height, CLIENT_LEAST.1) } else { (space_x, width, CLIENT_LEAST.0) };
+    let most = whole((space + CLIENT_GAP) / (least + CLIENT_GAP)).max(1);
+    let lines = count.div_ceil(most);
+    let in_line = count.div_ceil(lines);
+    let gap = if lines > 1 { CLIENT_GAP / 2.0 } else { CLIENT_GAP };
+    let size = size.min((space - gap * (number(in_line) - 1.0)) / number(in_line));
+    let across = match (lines, as_column) {
+        (1, true) => width,
+        (1, false) => height,
+        (_, true) => CLIENT_LEAST.0,
+        (_, false) => CLIENT_LEAST.1,
+    };
+    let most = CLIENTS_PART * if as_column { space_x } else { space_y } - gap * (number(lines) - 1.0);
+    let across = across.min(most.max(1.0) / number(lines));
+    let total = size * number(in_line) + gap * (number(in_line) - 1.0);
+    let deep = across * number(lines) + gap * (number(lines) - 1.0);
+    let rect = |index: usize| {
+        let along = size / 2.0 + number(index % in_line) * (size + gap) - total / 2.0;
+        let depth = deep - across / 2.0 - number(index / in_line) * (across + gap);
+        if as_column {
+            let centre = Point { x: area.right - depth, y: f64::midpoint(area.top, area.bottom) + along };
+            Rect { centre, width: across, height: size }
+        } else {
+            let centre = Point { x: f64::midpoint(area.left, area.right) + along, y: area.bottom - depth };
+            Rect { centre, width: size, height: across }
+        }
+    };
+    let boxes = scene.clients.iter().enumerate().map(|(index, client)| (client.id, rect(index))).collect();
+    if as_column {
+        area.right -= deep + 2.0 * MARGIN;
+    } else {
+        area.bottom -= deep + 2.0 * MARGIN;
+    }
+    boxes
+}
+
+#[expect(clippy::cast_precision_loss, reason = "a stage has far fewer than 2^52 of anything")]
+fn number(count: usize) -> f64 {
+    count as f64
+}
+
+#[expect(
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "what fits beside each other is a small number"
+)]
+fn whole(number: f64) -> usize {
+    number.max(0.0) as usize
+}
+
+/// The boxes of so many cards in a grid that fills what is left of the stage; none of them covers another.
+pub(crate) fn grid(count: usize, area: &Area) -> Vec<Rect> {
+    let (space_x, space_y) = (area.right - area.left, area.bottom - area.top);
+    let (most_x, most_y) = Variant::Mini.card_size();
+    let cell = |space: f64, gap: f64, cells: usize| ((space + gap) / number(cells) - gap).max(1.0);
+    let size = |columns: usize| {
+        let (width, height) = (cell(space_x, GRID_GAP.0, columns), cell(space_y, GRID_GAP.1, count.div_ceil(columns)));
+        (width.min(most_x), height.min(most_y))
+    };
+    // The columns with which the cards are largest, by the side that is shorter than it should be.
+    let worth = |columns: &usize| {
+        let (width, height) = size(*columns);
+        (width / most_x).min(height / most_y)
+    };
+    let columns = (1..=count.max(1)).max_by(|a, b| worth(a).total_cmp(&worth(b))).unwrap_or(1);
+    let (width, height) = size(columns);
+    let place =
+        |index: usize, cells: usize, from: f64, space: f64| from + space * (number(index) + 0.5) / number(cells);
+    let rows = count.div_ceil(columns);
+    let rect = |index: usize| {
+        let row = index / columns;
+        let in_row = if row + 1 == rows { count - row * columns } else { columns };
+        let x = place(index % columns, in_row, area.left, space_x);
+        Rect { centre: Point { x, y: place(row, rows, area.top, space_y) }, width, height }
+    };
+    (0..count).map(rect).collect()
+}

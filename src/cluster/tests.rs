@@ -1,0 +1,287 @@
+//! Tests of what the stage decides below Yew: places, ways, walls, and what dragging means.
+
+use super::geometry::Plan;
+use super::gesture::{Gesture, Outcome};
+use super::label::{place, size};
+use super::partition::walls;
+use super::variant::Variant;
+use consistory_kernel::ProcessId;
+use consistory_scene::layout::Point;
+use consistory_scene::{Card, Client, Emphasis, Health, Rect, Scene, Status, Text, Tone};
+use consistory_session::Selection;
+
+/// The sizes that the stage has in the layouts that are promised, and those of low, narrow and magnified windows.
+const SIZES: [(f64, f64); 11] = [
+    (832.0, 740.0),
+    (528.0, 608.0),
+    (390.0, 562.0),
+    (640.0, 293.0),
+    (900.0, 540.0),
+    (700.0, 208.0),
+    (640.0, 118.0),
+    (390.0, 240.0),
+    (320.0, 160.0),
+    (300.0, 420.0),
+    (1400.0, 150.0),
+];
+
+fn card(number: u16) -> Card {
+    Card {
+        id: ProcessId(number),
+        name: format!("n{}", number + 1),
+        status: Status::Up,
+        role: Text::plain("Follower"),
+        emphasis: Emphasis::Plain,
+        tone: Tone::epoch(1),
+        badge: Text::plain("term 1"),
+        timer: None,
+        dots: None,
+        gauge: None,
+        ties: Vec::new(),
+        pile: Vec::new(),
+        strip: None,
+        fields: Vec::new(),
+        health: Health::default(),
+    }
+}
+
+fn scene(nodes: u16, clients: u16) -> Scene {
+    let client = |number: u16| Client {
+        id: ProcessId(nodes + number),
+        name: format!("c{}", number + 1),
+        is_absent: false,
+        target: ProcessId(0),
+        operations: Vec::new(),
+    };
+    Scene { cards: (0..nodes).map(card).collect(), clients: (0..clients).map(client).collect(), ..Scene::default() }
+}
+
+fn ids(numbers: &[u16]) -> Vec<ProcessId> {
+    numbers.iter().copied().map(ProcessId).collect()
+}
+
+fn centre(plan: &Plan, number: u16) -> Point {
+    plan.rect(ProcessId(number)).map_or(Point::default(), |rect| rect.centre)
+}
+
+#[test]
+fn cards_and_clients_neither_overlap_nor_leave_the_stage() {
+    for (width, height) in SIZES {
+        for nodes in 1..=9 {
+            for (clients, scale) in [(0, 1.0), (1, 1.0), (2, 1.0), (5, 1.0), (2, 1.5), (2, 2.0)] {
+                let plan = Plan::new(&scene(nodes, clients), width, height, scale);
+                let boxes: Vec<Rect> = plan.cards.iter().chain(&plan.clients).map(|(_, rect)| *rect).collect();
+                for (index, rect) in boxes.iter().enumerate() {
+                    let (right, bottom) = (rect.left() + rect.width, rect.top() + rect.height);
+                    let is_inside = rect.left() >= 0.0 && rect.top() >= 0.0 && right <= width && bottom <= height;
+                    assert!(
+                        is_inside,
+                        "{nodes} nodes, {clients} clients on {width} × {height}: {rect:?} leaves the stage"
+                    );
+                    for other in &boxes[index + 1..] {
+                        assert!(
+                            rect.gap(*other) > 0.0,
+                            "{nodes} nodes, {clients} clients on {width} × {height}: {rect:?} and {other:?}"
+                        );
+                    }
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn a_row_that_is_wider_than_the_stage_goes_on_in_the_next() {
+    let scene = Scene { rows: vec![1, 5, 2], ..scene(8, 1) };
+    let plan = Plan::new(&scene, 390.0, 420.0, 1.0);
+    let lines = plan.cards.chunk_by(|(_, one), (_, next)| (one.centre.y - next.centre.y).abs() < 1.0);
+    assert_eq!(lines.map(<[_]>::len).collect::<Vec<_>>(), [1, 3, 2, 2]);
+    assert!(plan.cards.iter().all(|(_, rect)| rect.width >= plan.variant.card_size().0), "roles are legible");
+}
+
+#[test]
+fn neighbours_stay_beside_each_other_on_a_phone() {
+    let scene = Scene { rows: vec![5; 5], links: vec![(ProcessId(0), ProcessId(1))], ..scene(25, 1) };
+    let plan = Plan::new(&scene, 390.0, 460.0, 1.0);
+    let lines = plan.cards.chunk_by(|(_, one), (_, next)| (one.centre.y - next.centre.y).abs() < 1.0);
+    assert_eq!(lines.map(<[_]>::len).collect::<Vec<_>>(), [5; 5]);
+}
+
+#[test]
+fn cards_say_roles_in_a_grid_where_a_ring_has_no_room_for_them() {
+    let plan = Plan::new(&scene(9, 1), 390.0, 260.0, 1.0);
+    assert!(!plan.is_ring && plan.variant == Variant::Mini);
+}
+
+#[test]
+fn opposite_ways_keep_apart_and_run_from_edge_to_edge() {
+    let plan = Plan::new(&scene(5, 0), 832.0, 740.0, 1.0);
+    let there = plan.route(ProcessId(2), ProcessId(3)).copied().unwrap_or_default();
+    let back = plan.route(ProcessId(3), ProcessId(2)).copied().unwrap_or_default();
+    let (a, b) = (there.at(0.5), back.at(0.5));
+    assert!((a.x - b.x).hypot(a.y - b.y) > 10.0);
+    for (_, rect) in &plan.cards {
+        assert!(rect.distance(there.at(0.0)) > 5.0 && rect.distance(there.at(1.0)) > 5.0);
+    }
+}
+
+#[test]
+fn messages_meet_no_card_on_the_widest_stage() {
+    for nodes in 2..=5 {
+        let plan = Plan::new(&scene(nodes, 2), 832.0, 740.0, 1.0);
+        let everyone: Vec<ProcessId> = (0..nodes + 2).map(ProcessId).collect();
+        for from in &everyone {
+            for to in everyone.iter().filter(|to| *to != from) {
+                let route = plan.route(*from, *to).copied().unwrap_or_default();
+                for part in 0..=40_u32 {
+                    let place = route.at(f64::from(part) / 40.0);
+                    let is_free = plan.cards.iter().all(|(_, rect)| rect.distance(place) > 0.0);
+                    assert!(is_free, "{nodes} nodes: the way {from} → {to} runs over a card");
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn walls_run_between_the_groups_and_avoid_the_cards() {
+    let plan = Plan::new(&scene(5, 0), 832.0, 740.0, 1.0);
+    let walls = walls(&plan, &[ids(&[0, 4]), ids(&[1, 2, 3])]);
+    assert!(!walls.is_empty());
+    for point in walls.iter().flat_map(|wall| &wall.points) {
+        assert!(plan.cards.iter().all(|(_, rect)| rect.distance(*point) > 10.0));
+    }
+}
+
+#[test]
+fn a_line_divides_the_cards_by_its_sides() {
+    let plan = Plan::new(&scene(5, 0), 832.0, 740.0, 1.0);
+    let middle = centre(&plan, 0).x;
+    let (start, now) = (Point { x: middle + 90.0, y: 10.0 }, Point { x: middle + 90.0, y: 700.0 });
+    let outcome = Gesture::Line { start, now }.outcome(&plan, &scene(5, 0));
+    let Outcome::Divide(mut groups) = outcome else {
+        panic!("a line between cards divides them, not {outcome:?}");
+    };
+    groups.sort();
+    assert_eq!(groups, [ids(&[0, 3, 4]), ids(&[1, 2])]);
+}
+
+#[test]
+fn a_wall_divides_clients_by_where_their_boxes_are() {
+    let scene = scene(5, 2);
+    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
+    let middle = f64::midpoint(centre(&plan, 5).x, centre(&plan, 6).x);
+    let (start, now) = (Point { x: middle + 110.0, y: 10.0 }, Point { x: middle, y: 700.0 });
+    let outcome = Gesture::Line { start, now }.outcome(&plan, &scene);
+    assert_eq!(outcome, Outcome::Divide(vec![ids(&[1, 2, 6]), ids(&[0, 3, 4, 5])]));
+}
+
+#[test]
+fn a_line_between_nodes_and_clients_cuts_the_clients_off() {
+    let scene = scene(3, 2);
+    let plan = Plan::new(&scene, 390.0, 562.0, 1.0);
+    let y = f64::midpoint(centre(&plan, 1).y, centre(&plan, 3).y);
+    let outcome = Gesture::Line { start: Point { x: 5.0, y }, now: Point { x: 380.0, y } }.outcome(&plan, &scene);
+    assert_eq!(outcome, Outcome::Divide(vec![ids(&[0, 1, 2]), ids(&[3, 4])]));
+}
+
+#[test]
+fn a_wall_runs_between_clients_unless_they_reach_both_sides() {
+    let plan = Plan::new(&scene(5, 2), 390.0, 562.0, 1.0);
+    let (left, right) = (plan.rect(ProcessId(5)).unwrap_or_default(), plan.rect(ProcessId(6)).unwrap_or_default());
+    let between = Rect { centre: left.centre.toward(right.centre, 0.5), width: 12.0, height: left.height };
+    let crosses = |groups: &[Vec<ProcessId>]| {
+        walls(&plan, groups).iter().flat_map(|wall| &wall.points).any(|point| between.contains(*point))
+    };
+    assert!(crosses(&[ids(&[0, 1, 2, 6]), ids(&[3, 4, 5])]));
+    assert!(!crosses(&[ids(&[0, 1, 2]), ids(&[3, 4])]), "clients of no group reach everybody");
+}
+
+#[test]
+fn labels_of_walls_lie_on_nobody() {
+    let words =
+        |groups: [&str; 2]| vec![format!("partition · {}", groups.join(" | ")), groups.join(" | "), groups.join("\n")];
+    let mut placed = 0;
+    for (width, height) in SIZES {
+        for nodes in 2..=9 {
+            let plan = Plan::new(&scene(nodes, 2), width, height, 1.0);
+            for first in 1..nodes {
+                let (one, other) = ((0..first).chain([nodes]), (first..nodes).chain([nodes + 1]));
+                let groups = [one.map(ProcessId).collect::<Vec<_>>(), other.map(ProcessId).collect()];
+                let walls = walls(&plan, &groups);
+                let wordings = words(["{n1 n2 n3 n4 c1}", "{n5 n6 n7 n8 n9 c2}"]);
+                let Some((wording, centre)) = place(&plan, &walls, &wordings) else { continue };
+                placed += 1;
+                let (width, height) = size(&wordings[wording], &plan);
+                let label = Rect { centre, width, height };
+                assert!(plan.boxes().all(|(_, rect)| label.gap(*rect) > 0.0), "{label:?} on {plan:?}");
+                assert!(label.top() >= 0.0 && label.left() >= 0.0 && label.left() + width <= plan.width);
+            }
+        }
+    }
+    assert!(placed > 200, "only {placed} labels found room");
+}
+
+#[test]
+fn a_finger_that_moves_at_once_scrolls_the_page() {
+    let scene = scene(5, 0);
+    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
+    let at = centre(&plan, 1);
+    for on in [None, Some(Selection::Process(ProcessId(1)))] {
+        let finger = Gesture::Finger { on, start: at, holds: false };
+        assert_eq!(finger.moved(Point { x: at.x, y: at.y + 30.0 }), Gesture::None);
+        assert!(!finger.holds() && finger.rested().holds());
+        let now = Point { x: at.x + 30.0, ..at };
+        assert!(finger.rested().moved(now).is_drag(), "one that has rested holds what is under it");
+    }
+    let finger = Gesture::Finger { on: Some(Selection::Process(ProcessId(1))), start: at, holds: false };
+    assert_eq!(finger.outcome(&plan, &scene), Outcome::Click(ProcessId(1)));
+}
+
+#[test]
+fn the_clients_of_a_group_that_ends_go_along() {
+    let mut scene = scene(5, 2);
+    scene.groups = vec![ids(&[0, 5]), ids(&[1, 2]), ids(&[3, 4, 6])];
+    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
+    let (one, other) = (centre(&plan, 1), centre(&plan, 2));
+    let gesture = Gesture::Card { id: ProcessId(0), start: centre(&plan, 0), now: one.toward(other, 0.5) };
+    assert_eq!(gesture.outcome(&plan, &scene), Outcome::Divide(vec![ids(&[0, 1, 2, 5]), ids(&[3, 4, 6])]));
+}
+
+#[test]
+fn a_card_dragged_across_the_wall_changes_sides() {
+    let mut scene = scene(5, 0);
+    scene.groups = vec![ids(&[0, 4]), ids(&[1, 2, 3])];
+    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
+    let (start, below) = (centre(&plan, 4), centre(&plan, 3));
+    let now = Point { x: below.x - 30.0, y: below.y - 60.0 };
+    let gesture = Gesture::Card { id: ProcessId(4), start, now };
+    assert_eq!(gesture.outcome(&plan, &scene), Outcome::Divide(vec![ids(&[0]), ids(&[1, 2, 3, 4])]));
+}
+
+#[test]
+fn the_last_card_of_a_group_that_leaves_it_heals_the_network() {
+    let mut scene = scene(3, 0);
+    scene.groups = vec![ids(&[0]), ids(&[1, 2])];
+    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
+    let between = centre(&plan, 1).toward(centre(&plan, 2), 0.5);
+    let gesture = Gesture::Card { id: ProcessId(0), start: centre(&plan, 0), now: between };
+    assert_eq!(gesture.outcome(&plan, &scene), Outcome::Divide(vec![ids(&[0, 1, 2])]));
+}
+
+#[test]
+fn a_card_dropped_on_another_asks_about_their_link() {
+    let scene = scene(5, 0);
+    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
+    let gesture = Gesture::Card { id: ProcessId(0), start: centre(&plan, 0), now: centre(&plan, 2) };
+    assert_eq!(gesture.outcome(&plan, &scene), Outcome::Link(ProcessId(0), ProcessId(2)));
+}
+
+#[test]
+fn a_pointer_that_does_not_move_clicks() {
+    let scene = scene(5, 0);
+    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
+    let at = centre(&plan, 1);
+    let gesture = Gesture::Card { id: ProcessId(1), start: at, now: Point { x: at.x + 3.0, ..at } };
+    assert_eq!(gesture.outcome(&plan, &scene), Outcome::Click(ProcessId(1)));
+}

@@ -1,0 +1,59 @@
+//! CAP as it was measured: each run stands in the corner that its clients' history puts it in.
+
+use crate::i18n::milliseconds;
+use crate::store::Store;
+use crate::ui::elements::subtitle;
+use consistory_kernel::ProcessId;
+use consistory_scene::{Arg, Text};
+use consistory_session::cap::{Cap, Sides};
+use yew::prelude::*;
+
+/// A run whose network was divided.
+pub(super) struct Measured<'a> {
+    pub(super) name: &'a Text,
+    /// The names of its clients.
+    pub(super) clients: &'a [(ProcessId, String)],
+    pub(super) cap: Cap,
+    pub(super) sides: Sides,
+}
+
+const CORNERS: [(&str, &str); 4] = [
+    ("consistent", "versus.cap.consistent"),
+    ("both", "versus.cap.both"),
+    ("neither", "versus.cap.neither"),
+    ("available", "versus.cap.available"),
+];
+
+/// The four corners; nothing before anybody has asked during a partition.
+pub(super) fn corners(store: &Store, runs: &[Measured<'_>]) -> Html {
+    if runs.iter().all(|run| run.cap.asked == 0) {
+        return Html::default();
+    }
+    html! {
+        <>
+            { subtitle(store, "versus.cap.title") }
+            <div class="cap">
+                for (id, name) in CORNERS {
+                    <div class="cap-corner" role="group" aria-label={store.word(name)}>
+                        <p class="cap-name">{ store.word(name) }</p>
+                        { for runs.iter().filter(|run| run.cap.id() == id).map(|run| line(store, run)) }
+                    </div>
+                }
+            </div>
+            <p class="note">{ store.word("versus.cap.terms") }</p>
+        </>
+    }
+}
+
+fn line(store: &Store, run: &Measured<'_>) -> Html {
+    let side = |(id, name): &(ProcessId, String)| {
+        run.sides.clients.get(id).map(|[answered, asked]| format!("{name} {answered}/{asked}"))
+    };
+    let sides = Arg::Plain(run.clients.iter().filter_map(side).collect::<Vec<_>>().join(" · "));
+    let [calm, divided] = run
+        .sides
+        .latencies
+        .map(|time| Arg::Plain(time.map_or_else(|| "–".to_owned(), |time| milliseconds(store.language(), time))));
+    let figures = Text::key("versus.cap.figures").with("sides", sides).with("calm", calm).with("divided", divided);
+    html! { <p class="cap-run"><strong>{ store.text(run.name) }</strong><br />{ store.text(&figures) }</p> }
+}

@@ -1,0 +1,218 @@
+//! The form that does something to all runs: what, and to whom by name. It says a statement of the scenario language.
+
+use crate::store::Store;
+use crate::ui::elements::subtitle;
+use crate::ui::form::{choices, entered, label, main_button};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_session::{Command, EditCommand, Problem, Topics};
+use yew::prelude::*;
+
+/// What can be done, with the keys of its visible names.
+const ACTS: [(&str, &str); 12] = [
+    ("crash", "versus.crash"),
+    ("restart", "versus.restart"),
+    ("pause", "versus.pause"),
+    ("resume", "versus.resume"),
+    ("cut", "versus.cut"),
+    ("halves", "versus.halves"),
+    ("heal", "versus.heal"),
+    ("storm", "versus.storm"),
+    ("storm off", "versus.storm-off"),
+    ("adversary on", "versus.adversary"),
+    ("adversary off", "versus.adversary-off"),
+    ("heal all", "versus.calm"),
+];
+
+/// A storm that a protocol should survive.
+const STORM: &str = "storm faults=20 every=200ms..600ms lasting=200ms..900ms spare=majority";
+
+/// What the form holds.
+#[derive(Clone, PartialEq)]
+struct Draft {
+    act: &'static str,
+    node: String,
+    other: String,
+}
+
+/// The nodes of all runs.
+struct Nodes {
+    /// Every name that there is.
+    all: Vec<String>,
+    /// The names that each run has.
+    common: Vec<String>,
+    /// The clients that each run has.
+    clients: Vec<String>,
+}
+
+impl Nodes {
+    fn of(store: &Store) -> Self {
+        let (runs, clients): (Vec<Vec<String>>, Vec<Vec<String>>) = store.read(|session| {
+            let Some(contest) = session.as_contest() else { return Default::default() };
+            let names = contest.entries().iter().map(|entry| {
+                let scene = entry.session.borrow().scene();
+                let nodes = scene.cards.iter().map(|card| card.name.clone()).collect();
+                (nodes, scene.clients.iter().map(|client| client.name.clone()).collect())
+            });
+            names.unzip()
+        });
+        let mut all: Vec<String> = Vec::new();
+        for name in runs.iter().flatten() {
+            if !all.contains(name) {
+                all.push(name.clone());
+            }
+        }
+        let is_common = |name: &&String| runs.iter().all(|run| run.contains(*name));
+        let common = all.iter().filter(is_common).cloned().collect();
+        // Clients are numbered alike: the run with the fewest has those that all have.
+        let clients = clients.into_iter().min_by_key(Vec::len).unwrap_or_default();
+        Self { all, common, clients }
+    }
+}
+
+/// How many nodes an act names.
+fn named(act: &str) -> usize {
+    match act {
+        "crash" | "restart" | "pause" | "resume" | "halves" => 1,
+        "cut" => 2,
+        _ => 0,
+    }
+}
+
+/// A majority of the nodes from that one on, and the rest; clients stand on one side and the other in turn.
+fn halves(node: &str, nodes: &[String], clients: &[String]) -> String {
+    let mut around: Vec<&str> = nodes.iter().map(String::as_str).collect();
+    let place = around.iter().position(|name| *name == node).unwrap_or(0);
+    around.rotate_left(place);
+    let majority = around.len() / 2 + 1;
+    let (one, other) = around.split_at(majority.min(around.len()));
+    let sides = [one, other].into_iter().filter(|side| !side.is_empty());
+    let count = sides.clone().count();
+    let groups = sides.enumerate().map(|(number, side)| {
+        let clients = clients.iter().skip(number).step_by(2).map(String::as_str).filter(|_| count > 1);
+        let group: Vec<&str> = side.iter().copied().chain(clients).collect();
+        format!("{{{}}}", group.join(" "))
+    });
+    let groups: Vec<String> = groups.collect();
+    format!("partition {}", groups.join(" "))
+}
+
+/// The statement that a filled form says.
+fn statement(filled: &Draft, nodes: &Nodes) -> String {
+    let Draft { act, node, other } = filled;
+    match *act {
+        "halves" => halves(node, &nodes.common, &nodes.clients),
+        "storm" => STORM.to_owned(),
+        "cut" => format!("cut {node} -- {other}"),
+        _ if named(act) == 1 => format!("{act} {node}"),
+        _ => (*act).to_owned(),
+    }
+}
+
+/// What is filled in; where a run has come that has no such node, the first that there is.
+fn with_valid_nodes(filled: Draft, nodes: &Nodes) -> Draft {
+    let list = if filled.act == "halves" { &nodes.common } else { &nodes.all };
+    let or = |name: String, place: usize| {
+        if list.contains(&name) { name } else { list.get(place).or(list.first()).cloned().unwrap_or_default() }
+    };
+    Draft { act: filled.act, node: or(filled.node, 0), other: or(filled.other, 1) }
+}
+
+fn field(
+    store: &Store,
+    state: &UseStateHandle<Draft>,
+    (id, title): (&'static str, &'static str),
+    list: Vec<(String, String)>,
+    chosen: &str,
+    fill: fn(&mut Draft, String),
+) -> Html {
+    let filled = state.clone();
+    let onchange = Callback::from(move |event: Event| {
+        let mut changed = (*filled).clone();
+        fill(&mut changed, entered(&event));
+        filled.set(changed);
+    });
+    html! {
+        <div key={id} class="order-field">
+            { label(store, "", id, title) }
+            { choices(Some(id.to_owned()), None, list, chosen, onchange) }
+        </div>
+    }
+}
+
+fn fields(store: &Store, state: &UseStateHandle<Draft>, filled: &Draft, nodes: &Nodes) -> Vec<Html> {
+    let same = |name: &String| (name.clone(), name.clone());
+    let whom = if filled.act == "halves" { &nodes.common } else { &nodes.all };
+    let whom = || whom.iter().map(same).collect::<Vec<_>>();
+    let acts = ACTS.iter().map(|(act, key)| ((*act).to_owned(), store.word(key))).collect();
+    let mut fields = vec![field(store, state, ("versus-act", "versus.what"), acts, filled.act, |filled, value| {
+        filled.act = ACTS.iter().map(|(act, _)| *act).find(|act| *act == value).unwrap_or(ACTS[0].0);
+    })];
+    if named(filled.act) > 0 {
+        let fill = |filled: &mut Draft, name| filled.node = name;
+        fields.push(field(store, state, ("versus-node", "versus.node"), whom(), &filled.node, fill));
+    }
+    if named(filled.act) > 1 {
+        let fill = |filled: &mut Draft, name| filled.other = name;
+        fields.push(field(store, state, ("versus-other", "versus.other"), whom(), &filled.other, fill));
+    }
+    fields
+}
+
+/// A form that applies a fault to all runs. Initially it proposes to crash the first node.
+#[component]
+pub(super) fn CommandForm() -> Html {
+    let store = &use_store(Watch::topics(Topics::DIALS));
+    let state = use_state_eq(|| Draft { act: ACTS[0].0, node: String::new(), other: String::new() });
+    let refused = use_state_eq(|| None::<Problem>);
+    let nodes = Nodes::of(store);
+    let filled = with_valid_nodes((*state).clone(), &nodes);
+    let act = {
+        let said = statement(&filled, &nodes);
+        let refused = refused.setter();
+        store.callback(move |store, _: MouseEvent| {
+            let edit = EditCommand::Statement(said.clone());
+            refused.set(store.try_apply(Command::Edit(edit)).err());
+        })
+    };
+    let problem = refused.as_ref().map(|problem| store.text(&problem.text));
+    let is_possible = filled.act != "cut" || filled.node != filled.other;
+    html! {
+        <div role="group" aria-label={store.word("versus.act")}>
+            { subtitle(store, "versus.act") }
+            <div class="order-fields">{ for fields(store, &state, &filled, &nodes) }</div>
+            <p class="field-problem" aria-live="polite">{ problem }</p>
+            <div class="actions">{ main_button(store, "versus.do", is_possible, None, act) }</div>
+        </div>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Draft, Nodes, statement};
+
+    fn nodes(nodes: &[&str], clients: &[&str]) -> Nodes {
+        let owned = |names: &[&str]| names.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
+        Nodes { all: owned(nodes), common: owned(nodes), clients: owned(clients) }
+    }
+
+    fn say(act: &'static str, node: &str, other: &str) -> String {
+        let nodes = nodes(&["n1", "n2", "n3", "n4", "n5"], &["c1", "c2"]);
+        statement(&Draft { act, node: node.to_owned(), other: other.to_owned() }, &nodes)
+    }
+
+    #[test]
+    fn the_form_says_statements() {
+        assert_eq!(say("crash", "n2", "n1"), "crash n2");
+        assert_eq!(say("cut", "n2", "n1"), "cut n2 -- n1");
+        assert_eq!(say("halves", "n4", ""), "partition {n4 n5 n1 c1} {n2 n3 c2}");
+        assert_eq!(say("heal all", "n4", ""), "heal all");
+        assert_eq!(say("adversary on", "n4", ""), "adversary on");
+        assert!(say("storm", "", "").starts_with("storm faults=20 "));
+    }
+
+    #[test]
+    fn a_single_node_stands_alone() {
+        let filled = Draft { act: "halves", node: "n1".to_owned(), other: String::new() };
+        assert_eq!(statement(&filled, &nodes(&["n1"], &["c1"])), "partition {n1}");
+    }
+}

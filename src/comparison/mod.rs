@@ -1,0 +1,159 @@
+//! Several runs side by side: their stages on one clock, their figures, and what is done to all of them.
+//!
+//! The page's own store holds the contest, which moves all of its runs; so playback, timeline, keys, links and the
+//! embedding interface need to know nothing of it. Each stage has a store of its own, which shares its run with the
+//! contest and follows the page's clock.
+
+mod cap;
+mod command_form;
+mod metrics;
+mod sides;
+
+use crate::i18n::milliseconds;
+use crate::panels::story::Story;
+use crate::store::action::Action;
+use crate::store::view::{SPEED_DEFAULT, SPEED_LONG};
+use crate::store::{Dialog, Store, ViewChange};
+use crate::ui::elements::{button, line_button, subtitle};
+use crate::ui::hooks::{Watch, use_store};
+use command_form::CommandForm;
+use consistory_kernel::Time;
+use consistory_scene::Text;
+use consistory_session::contest::Shared;
+use consistory_session::{Command, Topics};
+use metrics::MetricsTable;
+use sides::Side;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// What is known of a contestant apart from its run: its name, and how many acts it leaves out.
+struct EntryInfo {
+    name: Text,
+    session: Shared,
+    left_out: usize,
+}
+
+fn known(store: &Store) -> Vec<EntryInfo> {
+    store.read(|session| {
+        let Some(contest) = session.as_contest() else { return Vec::new() };
+        let known = contest.entries().iter().map(|entry| EntryInfo {
+            name: entry.name.clone(),
+            session: Rc::clone(&entry.session),
+            left_out: entry.left_out,
+        });
+        known.collect()
+    })
+}
+
+/// The runs of a comparison, side by side.
+#[component]
+pub(crate) fn ComparisonView() -> Html {
+    // Another run, and whatever is done, tells every topic.
+    let store = &use_store(Watch::topics(Topics::DIALS));
+    let entries = known(store);
+    let sides = use_memo(store.run_id(), |_| {
+        let side =
+            |(index, entry): (usize, &EntryInfo)| Side::new(store, index, entry.name.clone(), entry.session.clone());
+        entries.iter().enumerate().map(side).collect::<Vec<_>>()
+    });
+
+    // Comparisons last longer than single runs, so they play faster by default.
+    use_effect_with((store.clone(), store.run_id()), |(store, _)| {
+        if store.read_view(|view| view.speed == SPEED_DEFAULT) {
+            store.update_view(ViewChange::Speed(SPEED_LONG));
+        }
+    });
+
+    let stages = html! {
+        <div class={classes!("versus-stages", (entries.len() > 4).then_some("versus-many"))}>
+            for (index, (side, entry)) in sides.iter().zip(&entries).enumerate() {
+                { side.view(store, index, entry.left_out) }
+            }
+        </div>
+    };
+    // Escape clears the selection in every run.
+    let onkeydown = {
+        let sides = sides.clone();
+        Callback::from(move |event: KeyboardEvent| {
+            if event.key() == "Escape" {
+                for side in sides.iter() {
+                    side.store().update_view(ViewChange::Select(None));
+                }
+            }
+        })
+    };
+    if sides.is_empty() {
+        return Html::default();
+    }
+    if store.settings().embedded {
+        return html! { <div class="versus" {onkeydown}>{ stages }</div> };
+    }
+    html! {
+        <div class="versus" {onkeydown}>
+            { head(store) }
+            { stages }
+            <div class="versus-below">
+                <MetricsTable />
+                <section class="versus-script" aria-label={store.word("versus.script")}>
+                    <CommandForm />
+                    { script(store) }
+                </section>
+            </div>
+        </div>
+    }
+}
+
+fn head(store: &Store) -> Html {
+    let narration = store.read(|session| session.story());
+    let title = narration.title.map_or_else(|| store.word("versus.untitled"), |title| store.text(&title));
+    html! {
+        <div class="versus-head">
+            <div>
+                if narration.lines.is_empty() {
+                    <h1 class="versus-title">{ title }</h1>
+                    if let Some(summary) = narration.summary {
+                        <p class="versus-summary">{ store.text(&summary) }</p>
+                    }
+                } else {
+                    <Story />
+                }
+                <p class="note">{ store.word("versus.hint") }</p>
+            </div>
+            { button(store, "button button-small", "versus.open", store.action(ViewChange::Open(Dialog::Comparison))) }
+            { button(store, "button button-small", "versus.back", store.action(Action::Open(String::new()))) }
+        </div>
+    }
+}
+
+/// What is done to all, and the way to each moment.
+fn script(store: &Store) -> Html {
+    let acts: Vec<(Time, String)> = store.read(|session| {
+        let Some(contest) = session.as_contest() else { return Vec::new() };
+        // What is said is told above.
+        let done = contest.contest().script.iter().filter(|act| !act.statement.starts_with("say "));
+        done.map(|act| (act.at, act.statement.clone())).collect()
+    });
+    let line = |(at, statement): &(Time, String)| {
+        let words = html! {
+            <>
+                <span class="event-time">{ milliseconds(store.language(), *at) }</span>
+                <code class="versus-statement">{ statement.clone() }</code>
+            </>
+        };
+        let go = store.action(Action::Navigate(Command::Seek { to: *at }));
+        line_button("line-button event-button", Some(store.word("feed.go")), None, words, go)
+    };
+    html! {
+        <>
+            { subtitle(store, "versus.script") }
+            <ol class="events">
+                for (position, act) in acts.iter().enumerate() {
+                    <li key={position} class="event">{ line(act) }</li>
+                }
+            </ol>
+            if acts.is_empty() {
+                <p class="empty">{ store.word("versus.script-empty") }</p>
+            }
+        </>
+    }
+}

@@ -1,0 +1,175 @@
+//! One of the runs: its name, its clock, the way to it alone, and its stage.
+
+use crate::cluster::ClusterView;
+use crate::i18n::{count, milliseconds};
+use crate::large_cluster::LargeClusterView;
+use crate::store::listeners::Subscription;
+use crate::store::{EditHandler, Store, ViewChange};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::Text;
+use consistory_session::contest::Shared;
+use consistory_session::{EditCommand, Selection, Topics, ViewState, codec};
+use std::cell::Cell;
+use std::rc::Rc;
+use web_sys::Element;
+use yew::prelude::*;
+
+/// A contestant's run with a store of its own.
+pub(super) struct Side {
+    name: Text,
+    store: Store,
+    _subscriptions: [Subscription; 5],
+}
+
+impl Side {
+    /// A store that follows the page's, for the run at that place of the contest.
+    pub(super) fn new(leader: &Store, place: usize, name: Text, session: Shared) -> Self {
+        let store = Store::following(leader, session, edit_handler(leader, place));
+        let subscriptions = [
+            follow_topics(leader, &store),
+            follow_settings(leader, &store),
+            pass_dialogs_on(leader, &store),
+            {
+                let own = store.clone();
+                leader.clock().subscribe_frames(move |now| own.clock().notify_frame(now))
+            },
+            {
+                let own = store.clone();
+                leader.clock().subscribe_ticks(move |now| own.clock().notify_tick(now))
+            },
+        ];
+        Self { name, store, _subscriptions: subscriptions }
+    }
+
+    /// Its store.
+    pub(super) fn store(&self) -> &Store {
+        &self.store
+    }
+
+    /// Draws it; `left_out` is how many acts it could not do.
+    pub(super) fn view(&self, leader: &Store, place: usize, left_out: usize) -> Html {
+        let heading = format!("versus-run-{place}");
+        let missing = Text::key("versus.left-out").with("count", count(left_out));
+        html! {
+            // Under another key the stage is made anew, with the store that it now has.
+            <section key={format!("{}-{place}", leader.run_id())} class="versus-run" aria-labelledby={heading.clone()}>
+                <div class="versus-run-head">
+                    <h2 id={heading.clone()} class="versus-run-title">{ leader.text(&self.name) }</h2>
+                    if left_out > 0 {
+                        <span class="versus-left-out">{ leader.text(&missing) }</span>
+                    }
+                    <ContextProvider<Store> context={self.store.clone()}><SideClock /></ContextProvider<Store>>
+                    { self.alone(leader, &heading) }
+                </div>
+                <div class="versus-stage">
+                    <ContextProvider<Store> context={self.store.clone()}>{ self.cluster_view() }</ContextProvider<Store>>
+                </div>
+            </section>
+        }
+    }
+
+    /// Renders the cluster. Both views are loaded with the comparison, because this store cannot show a download notice.
+    fn cluster_view(&self) -> Html {
+        if self.store.read(|session| session.scene().crowd.is_some()) {
+            html! { <LargeClusterView /> }
+        } else {
+            html! { <ClusterView /> }
+        }
+    }
+
+    /// The way to this run alone, as it is now. The link is written when it is followed: keeping it up to date would
+    /// encode the run at every step.
+    fn alone(&self, leader: &Store, heading: &str) -> Html {
+        let store = self.store.clone();
+        let onclick = leader.callback(move |leader, event: MouseEvent| {
+            let link = store.read(|session| session.link(ViewState::default(), codec()));
+            if leader.settings().embedded {
+                // Following a link would be an entry in the history of the page around.
+                event.prevent_default();
+                leader.open(&link);
+            } else if let Some(anchor) = event.target_dyn_into::<Element>() {
+                // An anchor takes any text as its address.
+                let _ = anchor.set_attribute("href", &link);
+            }
+        });
+        let href = format!("#/p/{}", self.store.read(|session| session.protocol()));
+        html! {
+            <a class="button button-small" {href} aria-describedby={heading.to_owned()} {onclick}>
+                { leader.word("versus.alone") }
+            </a>
+        }
+    }
+}
+
+/// Does to all runs what is ordered on one stage, in the names that it has there.
+fn edit_handler(leader: &Store, place: usize) -> EditHandler {
+    let leader = leader.downgrade();
+    Rc::new(move |edit: EditCommand| {
+        let Some(leader) = leader.upgrade() else { return };
+        let said = leader.read(|session| session.as_contest().map(|contest| contest.statements(place, &edit)));
+        match said {
+            Some(Ok(statements)) => {
+                for statement in statements {
+                    leader.edit(EditCommand::Statement(statement));
+                }
+            }
+            Some(Err(problem)) => leader.show_problem(problem),
+            None => {}
+        }
+    })
+}
+
+/// Tells the topics of the contest to those who read one of its runs; not its scene where it has not moved.
+fn follow_topics(leader: &Store, own: &Store) -> Subscription {
+    let own = own.clone();
+    let seen = Cell::new(own.read(|session| session.step()));
+    leader.subscribe_topics(move |topics: Topics| {
+        let is_another = topics.has(Topics::DIALS);
+        if is_another {
+            own.clear_caches();
+        }
+        let step = own.read(|session| session.step());
+        let stands = seen.replace(step) == step && !is_another;
+        own.notify_topics(if stands { Topics(topics.0 & Topics::TIMELINE.0) } else { topics });
+    })
+}
+
+fn follow_settings(leader: &Store, own: &Store) -> Subscription {
+    let (own, of) = (own.clone(), leader.downgrade());
+    leader.subscribe_settings(move || {
+        if let Some(leader) = of.upgrade() {
+            own.adopt_settings(leader.settings());
+        }
+    })
+}
+
+/// Opens a dialog that was asked for on a stage: it is about all runs, and so the page's.
+fn pass_dialogs_on(leader: &Store, own: &Store) -> Subscription {
+    let (leader, of) = (leader.downgrade(), own.downgrade());
+    own.subscribe_view(move || {
+        let (Some(leader), Some(own)) = (leader.upgrade(), of.upgrade()) else { return };
+        let (dialog, selection) = own.read_view(|view| (view.dialog, view.selection));
+        let Some(dialog) = dialog else { return };
+        own.update_view(ViewChange::CloseDialog);
+        leader.update_view(ViewChange::Select(selection.and_then(|selection| same(&own, &leader, selection))));
+        leader.update_view(ViewChange::Open(dialog));
+    })
+}
+
+/// The process of the same name in another run.
+fn same(own: &Store, other: &Store, selection: Selection) -> Option<Selection> {
+    let Selection::Process(id) = selection else { return None };
+    let name = own.process_name(id);
+    let scene = other.read(|session| session.scene());
+    let card = scene.cards.iter().find(|card| card.name == name).map(|card| card.id);
+    let client = scene.clients.iter().find(|client| client.name == name).map(|client| client.id);
+    card.or(client).map(Selection::Process)
+}
+
+/// The time of a run's cursor, which all runs share.
+#[component]
+fn SideClock() -> Html {
+    let store = &use_store(Watch::CLOCK);
+    let now = store.read(|session| session.now());
+    html! { <span class="versus-time">{ milliseconds(store.language(), now) }</span> }
+}

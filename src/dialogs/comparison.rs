@@ -1,0 +1,262 @@
+//! Puts protocols of the reader's choice side by side: who takes part, with which parameters, and what happens.
+
+use crate::i18n::count;
+use crate::panels::parameters::parameter_rows;
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::button;
+use crate::ui::form::{Choice, choices, entered, label, main_button};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::Text;
+use consistory_session::contest::{
+    Contest, ContestItem, Contestant, check_setting, contests, dials_of, in_script, script_of, scripts,
+    shared_settings, text_of,
+};
+use consistory_session::{Dial, Problem, gallery, learned};
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// How many runs fit beside each other.
+const LEAST: usize = 2;
+const MOST: usize = 8;
+
+type Settings = Vec<(String, String)>;
+
+/// The predefined comparisons, with their scripts.
+type Scripts = Vec<(&'static ContestItem, String)>;
+
+/// The state of the editor.
+struct Form {
+    sides: UseStateHandle<Vec<Contestant>>,
+    script: UseStateHandle<String>,
+    problem: UseStateHandle<Option<Problem>>,
+    field: NodeRef,
+    ready: Rc<Scripts>,
+}
+
+fn contestant(protocol: &str) -> Contestant {
+    Contestant { protocol: protocol.to_owned(), settings: Vec::new() }
+}
+
+/// The present protocol beside one that it is often compared with, in the contest that does so.
+fn proposed(protocol: &str) -> (Vec<Contestant>, Option<&'static str>) {
+    let item = contests().find(|item| item.protocols.contains(&protocol)).or_else(|| contests().next());
+    let other = item.and_then(|item| item.protocols.iter().find(|other| **other != protocol));
+    (vec![contestant(protocol), contestant(other.copied().unwrap_or(protocol))], item.map(|item| item.id))
+}
+
+/// Returns the participants and the script of the open comparison, or of a proposal.
+fn initial_comparison(store: &Store, ready: &Scripts) -> (Vec<Contestant>, String) {
+    if let Some(contest) = store.read(|session| session.as_contest().map(|run| run.contest().clone())) {
+        return (contest.contestants.clone(), script_of(&contest));
+    }
+    let (sides, id) = proposed(store.read(|session| session.protocol()));
+    let script = ready.iter().find(|(item, _)| Some(item.id) == id).map(|(_, script)| script.clone());
+    (sides, script.unwrap_or_default())
+}
+
+impl Form {
+    /// What happens when somebody changes who takes part.
+    fn change<E: 'static>(&self, change: impl Fn(&mut Vec<Contestant>, E) + 'static) -> Callback<E> {
+        let sides = self.sides.clone();
+        Callback::from(move |event: E| {
+            let mut changed = (*sides).clone();
+            change(&mut changed, event);
+            sides.set(changed);
+        })
+    }
+
+    fn side(&self, store: &Store, place: usize, side: &Contestant, shared: &Settings, is_needed: bool) -> Html {
+        let mut protocols: Vec<_> = gallery().iter().collect();
+        protocols.dedup_by_key(|item| item.protocol);
+        let option = |title: &Text, id: &str| -> Choice { (id.to_owned(), store.text(title)) };
+        let list = protocols.iter().map(|item| option(&item.protocol_title, item.protocol)).collect();
+        let name = store.text(&Text::key("versus.protocol").with("number", count(place + 1)));
+        let onchange = self.change(move |sides, event: Event| sides[place] = contestant(&entered(&event)));
+        let remove = self.change(move |sides, _: MouseEvent| {
+            sides.remove(place);
+        });
+        let of = store.text(&Text::key("versus.parameters").with("count", count(side.settings.len())));
+        let (sides, shared_by_all) = (self.sides.clone(), shared.clone());
+        let on_set = Callback::from(move |(dial, value)| {
+            let mut changed = (*sides).clone();
+            let problem = changed.get_mut(place).and_then(|side| set(side, &shared_by_all, &dial, value).err());
+            sides.set(changed);
+            problem
+        });
+        let all: Settings = shared.iter().chain(&side.settings).cloned().collect();
+        let dials = dials_of(&side.protocol, &all).unwrap_or_default();
+        let rows = parameter_rows(&format!("own-{place}").into(), dials, &on_set);
+        html! {
+            <section key={place} class="own-side" aria-label={name.clone()}>
+                <div class="own-side-head">
+                    { choices(None, Some(name), list, &side.protocol, onchange) }
+                    if !is_needed {
+                        { button(store, "button button-small", "versus.remove", remove) }
+                    }
+                </div>
+                <details class="own-dials">
+                    <summary>{ of }</summary>
+                    <div class="dials">{ rows }</div>
+                </details>
+            </section>
+        }
+    }
+
+    /// The ready scripts, and the text itself.
+    fn script(&self, store: &Store, sides: &[Contestant], text: &str) -> Html {
+        const OWN: &str = "own";
+        let chosen = self.ready.iter().find(|(_, script)| script == text).map_or(OWN, |(item, _)| item.id);
+        let mut list: Vec<Choice> =
+            self.ready.iter().map(|(item, _)| (item.id.to_owned(), store.word(item.title))).collect();
+        list.push((OWN.to_owned(), store.word("versus.own-text")));
+        let onchange = {
+            let (script, problem, field) = (self.script.clone(), self.problem.clone(), self.field.clone());
+            let ready = self.ready.clone();
+            Callback::from(move |event: Event| {
+                let id = entered(&event);
+                problem.set(None);
+                match ready.iter().find(|(item, _)| item.id == id) {
+                    Some((_, text)) => script.set(text.clone()),
+                    None => select(&field, None),
+                }
+            })
+        };
+        let oninput = {
+            let (script, problem, field) = (self.script.clone(), self.problem.clone(), self.field.clone());
+            Callback::from(move |_| {
+                let text = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
+                problem.set(None);
+                script.set(text);
+            })
+        };
+        // What can be told without a run is told while somebody writes.
+        let mistake = || Contest::parse(&text_of(sides, text)).err().map(in_script);
+        let said = (*self.problem).clone().or_else(mistake).map(|problem| store.problem_text(&problem));
+        html! {
+            <section class="dialog-section own-text">
+                <h3 class="panel-subtitle">{ store.word("versus.script-title") }</h3>
+                { choices(None, Some(store.word("versus.ready")), list, chosen, onchange) }
+                { label(store, "copy-label", "own-script", "versus.script-text") }
+                <textarea
+                    ref={self.field.clone()}
+                    id="own-script"
+                    class="input own-script"
+                    rows="8"
+                    spellcheck="false"
+                    autocapitalize="off"
+                    value={text.to_owned()}
+                    aria-invalid={said.is_some().then_some("true")}
+                    aria-describedby="own-problem"
+                    {oninput}
+                />
+                <p id="own-problem" class="field-problem" role="alert">{ said }</p>
+            </section>
+        }
+    }
+
+    fn compare(&self, store: &Store) -> Callback<MouseEvent> {
+        let (store, sides, script) = (store.clone(), self.sides.clone(), self.script.clone());
+        let (problem, field) = (self.problem.clone(), self.field.clone());
+        Callback::from(move |_| {
+            let (text, problem, field) = (text_of(&sides, &script), problem.clone(), field.clone());
+            store.open_when_loaded(
+                move |store| store.try_scenario(&text),
+                move |store, opened| match opened {
+                    Ok(()) => store.update_view(ViewChange::CloseDialog),
+                    Err(found) => {
+                        let found = in_script(found);
+                        select(&field, found.line.zip(found.column));
+                        problem.set(Some(found));
+                    }
+                },
+            );
+        })
+    }
+}
+
+/// Gives a contestant a parameter of its own, unless it has that value anyway.
+fn set(side: &mut Contestant, shared: &Settings, dial: &Dial, value: String) -> Result<(), Problem> {
+    check_setting(&side.protocol, dial.name, &value)?;
+    let value_of = |settings: &Settings| {
+        let dials = dials_of(&side.protocol, settings).unwrap_or_default();
+        dials.into_iter().find(|other| other.name == dial.name).map(|dial| dial.value)
+    };
+    let mut asked = shared.clone();
+    asked.push((dial.name.to_owned(), value));
+    let (usual, asked) = (value_of(shared), value_of(&asked));
+    side.settings.retain(|(name, _)| name != dial.name);
+    if let Some(asked) = asked.filter(|asked| Some(asked) != usual.as_ref()) {
+        side.settings.push((dial.name.to_owned(), asked));
+    }
+    Ok(())
+}
+
+/// Takes the reader into the text: to the rest of the line from a place on, or to its beginning.
+fn select(field: &NodeRef, place: Option<(u32, u32)>) {
+    let Some(field) = field.cast::<HtmlTextAreaElement>() else { return };
+    // An element that cannot have the focus leaves it where it is.
+    let _ = field.focus();
+    let text = field.value();
+    let (line, column) = place.unwrap_or((1, 1));
+    let before: usize = text.split('\n').take(line as usize - 1).map(|line| line.encode_utf16().count() + 1).sum();
+    let own = text.split('\n').nth(line as usize - 1).unwrap_or_default();
+    let skipped: usize = own.chars().take(column as usize - 1).map(char::len_utf16).sum();
+    let from = u32::try_from(before + skipped).unwrap_or(0);
+    let end = u32::try_from(before + own.encode_utf16().count()).unwrap_or(from);
+    // Only a field of another type refuses.
+    let _ = field.set_selection_range(from, if place.is_some() { end } else { from });
+}
+
+/// Edits a comparison. It starts with the open one, or with a proposal for the current protocol.
+#[component]
+pub(crate) fn ComparisonEditor() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let ready = use_ref(|| scripts().collect::<Vec<_>>());
+    let initial = use_ref(|| initial_comparison(store, &ready));
+    let form = Form {
+        sides: use_state_eq(|| initial.0.clone()),
+        script: use_state_eq(|| initial.1.clone()),
+        problem: use_state_eq(|| None),
+        field: use_node_ref(),
+        ready,
+    };
+
+    // A protocol's parameters appear once it has been loaded. A failed download is reported when the comparison starts.
+    let update = use_force_update();
+    let missing: Vec<_> =
+        form.sides.iter().map(|side| side.protocol.clone()).filter(|id| learned(id).is_err()).collect();
+    let loader = store.loader();
+    use_effect(move || {
+        for id in missing {
+            let update = update.clone();
+            spawn_local(async move {
+                if loader.with_protocols(|| learned(&id)).await.is_ok() {
+                    update.force_update();
+                }
+            });
+        }
+    });
+    let (sides, script) = ((*form.sides).clone(), (*form.script).clone());
+    let shared = shared_settings(&script);
+    let add = form.change(|sides, _: MouseEvent| {
+        let last = sides.last().map(|side| contestant(&side.protocol));
+        sides.extend(last);
+    });
+    html! {
+        <>
+            <p>{ store.word("versus.intro") }</p>
+            <div class="own-sides">
+                for (place, side) in sides.iter().enumerate() {
+                    { form.side(store, place, side, &shared, sides.len() <= LEAST) }
+                }
+            </div>
+            if sides.len() < MOST {
+                { button(store, "button", "versus.add", add) }
+            }
+            { form.script(store, &sides, &script) }
+            { main_button(store, "versus.compare", true, None, form.compare(store)) }
+        </>
+    }
+}

@@ -1,0 +1,151 @@
+//! Snippets that put the run into another page.
+
+use super::address::{attribute, base};
+use super::clipboard::{CopyField, CopyFieldProps};
+use crate::store::Store;
+use crate::ui::form::{choices, entered, is_ticked, label};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::{Arg, Text};
+use yew::prelude::*;
+
+/// The height that the snippets give, in pixels: room for nine cards, the timeline and the controls.
+const HEIGHT: u32 = 480;
+
+fn iframe(source: &str, title: &str) -> String {
+    format!(
+        "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{HEIGHT}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\"></iframe>",
+        attribute(source),
+        attribute(title)
+    )
+}
+
+fn element(base: &str, fragment: &str, tag: &str, title: &str, wishes: &EmbedOptions) -> String {
+    let EmbedOptions { story, goal } = wishes;
+    let story = if *story { " story" } else { "" };
+    let goal = if goal.is_empty() { String::new() } else { format!(" goal=\"{}\"", attribute(goal)) };
+    format!(
+        "<script type=\"module\" src=\"{}embed.js\"></script>\n<consistory-run run=\"{}\" lang=\"{tag}\" title=\"{}\"{story}{goal}></consistory-run>",
+        attribute(folder(base)),
+        attribute(fragment),
+        attribute(title)
+    )
+}
+
+/// What stands under the embedded stage.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+struct EmbedOptions {
+    story: bool,
+    /// The id of a property; empty for none.
+    goal: String,
+}
+
+impl EmbedOptions {
+    /// The same in an address.
+    fn query(&self) -> String {
+        let story = if self.story { "&story=1" } else { "" };
+        let goal = if self.goal.is_empty() { "" } else { "&goal=" };
+        [story, goal, &self.goal].concat()
+    }
+}
+
+/// The folder that a page's address stands in.
+fn folder(base: &str) -> &str {
+    base.rfind('/').map_or(base, |end| &base[..=end])
+}
+
+/// What a run can be asked to reach. Runs of a contest have many in common.
+fn goals(store: &Store) -> Vec<(&'static str, Text)> {
+    let mut goals: Vec<(&'static str, Text)> = Vec::new();
+    for check in store.read(|session| session.checks()) {
+        if goals.iter().all(|(id, _)| *id != check.id) {
+            goals.push((check.id, check.name));
+        }
+    }
+    goals
+}
+
+/// The choices of what stands under the stage.
+fn wishes(store: &Store, wishes: &UseStateHandle<EmbedOptions>, goals: &[(&'static str, Text)]) -> Html {
+    let EmbedOptions { story, goal } = (**wishes).clone();
+    let tick = wishes.clone();
+    let onchange =
+        Callback::from(move |event: Event| tick.set(EmbedOptions { story: is_ticked(&event), ..(*tick).clone() }));
+    let choose = wishes.clone();
+    let chosen =
+        Callback::from(move |event: Event| choose.set(EmbedOptions { goal: entered(&event), ..(*choose).clone() }));
+    let nothing = (String::new(), store.word("embed.no-goal"));
+    let list = std::iter::once(nothing).chain(goals.iter().map(|(id, name)| ((*id).to_owned(), store.text(name))));
+    html! {
+        <div class="actions embed-wishes">
+            <label class="switch">
+                <input id="embed-story" type="checkbox" role="switch" checked={story} {onchange} />
+                <span>{ store.word("embed.story") }</span>
+            </label>
+            { label(store, "", "embed-goal", "embed.goal") }
+            { choices(Some("embed-goal".to_owned()), None, list.collect(), &goal, chosen) }
+        </div>
+    }
+}
+
+/// The embed dialog. It embeds the run as it was when the dialog opened.
+#[component]
+pub(crate) fn Embed() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let fragment = use_memo((), |()| store.link().unwrap_or_default());
+    let title = use_memo((), |()| store.read(|session| session.story().title));
+    let goals = use_memo((), |()| goals(store));
+    let options = use_state_eq(EmbedOptions::default);
+
+    let title = Option::as_ref(&title).map_or_else(|| store.word("header.own-run"), |title| store.text(title));
+    let title = store.text(&Text::key("embed.frame-title").with("title", Arg::Plain(title)));
+    let base = base();
+    let tag = store.language().tag();
+
+    let frame = CopyFieldProps {
+        id: "embed-iframe",
+        label: "embed.iframe",
+        note: store.word("embed.iframe-why"),
+        button: "embed.copy-iframe",
+        rows: 4,
+        primary: true,
+        value: iframe(&format!("{base}?embed=1&lang={tag}{}{fragment}", options.query()), &title),
+    };
+    let element = CopyFieldProps {
+        id: "embed-element",
+        label: "embed.element",
+        note: store.word("embed.element-why"),
+        button: "embed.copy-element",
+        rows: 4,
+        primary: false,
+        value: element(&base, &fragment, tag, &title, &options),
+    };
+    html! {
+        <>
+            <p>{ store.word("embed.intro") }</p>
+            { wishes(store, &options, &goals) }
+            <CopyField ..frame />
+            <CopyField ..element />
+        </>
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{EmbedOptions, element, folder, iframe};
+
+    #[test]
+    fn snippets_escape_what_they_quote() {
+        let snippet = iframe("https://x.example/?embed=1&lang=en#/s/1a", "A \"run\"");
+        assert!(snippet.contains("?embed=1&amp;lang=en#/s/1a"));
+        assert!(snippet.contains("A &quot;run&quot;"));
+        assert!(
+            element("https://x.example/c/index.html", "#/s/1a", "en", "t", &EmbedOptions::default())
+                .starts_with("<script type=\"module\" src=\"https://x.example/c/embed.js\">")
+        );
+        assert_eq!(folder("https://x.example/c/"), "https://x.example/c/");
+        let wishes = EmbedOptions { story: true, goal: "stale-read".to_owned() };
+        assert_eq!(wishes.query(), "&story=1&goal=stale-read");
+        let asked = element("https://x.example/c/", "#/s/1a", "en", "t", &wishes);
+        assert!(asked.contains("title=\"t\" story goal=\"stale-read\">"));
+    }
+}

@@ -1,0 +1,102 @@
+//! Everything that can be broken, by buttons and lists: nodes, links, a partition, the network's dials.
+
+use super::fault_injection::FaultInjectionForm;
+use super::links::Links;
+use super::partition::Partition;
+use super::shapes::Shapes;
+use super::slowness::{LinkForm, NodeForm};
+use crate::panels::action::{clock_rate, process_actions};
+use crate::panels::parameters::ParameterList;
+use crate::store::Store;
+use crate::ui::elements::button;
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::tabs::{TabRow, tabs};
+use consistory_scene::{Card, Status};
+use consistory_session::{EditCommand, Topics};
+use yew::prelude::*;
+
+fn status_word(status: Status) -> &'static str {
+    match status {
+        Status::Up => "status.up",
+        Status::Crashed => "status.crashed",
+        Status::Paused => "status.paused",
+        Status::Absent => "kernel.status.absent",
+    }
+}
+
+fn edit_button(store: &Store, title: &'static str, edit: EditCommand) -> Html {
+    button(store, "button", title, store.action(edit))
+}
+
+fn node(store: &Store, card: &Card) -> Html {
+    html! {
+        <li key={card.id.0} class="fault-node">
+            <div class="fault-head">
+                <strong class="fault-name">{ card.name.clone() }</strong>
+                <span class="fault-state">{ store.word(status_word(card.status)) }</span>
+                { clock_rate(store, card.id, "faults") }
+            </div>
+            <div class="actions" role="group" aria-label={card.name.clone()}>{ process_actions(store, card.id) }</div>
+        </li>
+    }
+}
+
+/// The faults that can be injected into each node, and the commands for all timers.
+#[component]
+fn Nodes() -> Html {
+    let store = &use_store(Watch::topics(Topics::SCENE));
+    let scene = store.read(|session| session.scene());
+    if scene.cards.is_empty() {
+        return html! { <p class="empty">{ store.word("faults.no-nodes") }</p> };
+    }
+    html! {
+        <>
+            <div class="actions">
+                { edit_button(store, "faults.spread", EditCommand::SpreadTimers) }
+                { edit_button(store, "faults.align", EditCommand::AlignTimers) }
+            </div>
+            <ul class="fault-nodes">
+                for card in &scene.cards {
+                    { node(store, card) }
+                }
+            </ul>
+        </>
+    }
+}
+
+/// The sections of the dialog.
+const SECTIONS: [&str; 5] = ["faults.nodes", "faults.links", "faults.partition", "faults.storm", "faults.network"];
+
+/// The fault dialog. Each section is a separate component, so that a step of the run does not disturb input elsewhere.
+#[component]
+pub(crate) fn Faults() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let tab = use_state_eq(|| 0);
+    let selected = *tab;
+    let titles = SECTIONS.iter().map(|title| store.word(title)).collect();
+    let row = TabRow { id: "faults", label: store.word("faults.sections"), titles, selected };
+    let on_select = Callback::from(move |index| tab.set(index));
+    let content = match selected {
+        0 => html! {
+            <>
+                <Nodes />
+                <NodeForm />
+            </>
+        },
+        1 => html! {
+            <>
+                <Links />
+                <LinkForm />
+            </>
+        },
+        2 => html! {
+            <>
+                <Shapes />
+                <Partition />
+            </>
+        },
+        3 => html! { <FaultInjectionForm /> },
+        _ => html! { <ParameterList id="network" live=true empty="faults.no-dials" /> },
+    };
+    tabs(&row, &on_select, content)
+}

@@ -1,0 +1,226 @@
+//! Which one do I need? The reader ticks needs; the candidates are run here and now, and each reason opens its run.
+
+use super::base;
+use super::clipboard::{CopyField, CopyFieldProps};
+use crate::browser::url;
+use crate::i18n::count;
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::subtitle;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::{Arg, Text};
+use consistory_session::guide::{Outcome, TOPICS, Topic, WORDS, Wishes};
+use consistory_session::{Problem, learn_words};
+use gloo_timers::future::TimeoutFuture;
+use std::cell::Cell;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// The name of the answers in an address.
+const QUERY: &str = "guide";
+
+thread_local! {
+    /// The answers stay while the reader watches a run.
+    static LAST: Cell<Wishes> = Cell::default();
+}
+
+/// A topic, and the outcomes of its trials.
+type Measured = (usize, Result<Vec<Vec<Outcome>>, Problem>);
+
+fn choice(
+    store: &Store,
+    wishes: &UseStateHandle<Wishes>,
+    kind: &'static str,
+    title: &'static str,
+    checked: bool,
+    then: Wishes,
+) -> Html {
+    let wishes = wishes.setter();
+    let onchange = Callback::from(move |_: Event| wishes.set(then));
+    html! { <label key={title}><input type={kind} name={kind} {checked} {onchange} />{ store.word(title) }</label> }
+}
+
+/// The guide. It starts with the answers in the URL, or with the user's previous ones.
+#[component]
+pub(crate) fn Guide() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let state = use_state_eq(|| {
+        learn_words(WORDS);
+        url::param(QUERY).map_or(LAST.get(), |text| Wishes::parse(&text))
+    });
+    let wishes = *state;
+    let measured = use_state(|| None::<Measured>);
+
+    // The URL holds the answers while the guide is open.
+    use_effect_with(wishes, |wishes| {
+        LAST.set(*wishes);
+        url::set_param(QUERY, Some(&wishes.text()));
+    });
+    use_effect_with((), |()| {
+        || {
+            url::set_param(QUERY, None);
+        }
+    });
+    use_effect_with(wishes.topic, {
+        let (loader, state, measured) = (store.loader(), state.clone(), measured.setter());
+        move |&topic| {
+            spawn_local(async move {
+                let mut table = Vec::new();
+                for trial in TOPICS[topic].trials {
+                    TimeoutFuture::new(0).await;
+                    table.push(loader.with_protocols(|| TOPICS[topic].measure(trial)).await);
+                    if state.topic != topic {
+                        return;
+                    }
+                }
+                measured.set(Some((topic, table.into_iter().collect())));
+            });
+        }
+    });
+
+    let measured = measured.as_ref().filter(|(topic, _)| *topic == wishes.topic).map(|(_, table)| table);
+    let table = measured.and_then(|table| table.as_ref().ok());
+    let headline = match measured {
+        None => store.word("guide.measuring"),
+        Some(Err(problem)) => store.problem_text(problem),
+        Some(Ok(table)) => store.text(&headline(wishes, table)),
+    };
+    let link = CopyFieldProps {
+        id: "guide-link",
+        label: "guide.link",
+        note: String::new(),
+        button: "share.copy-link",
+        rows: 1,
+        primary: false,
+        value: format!("{}?{QUERY}={}", base(), wishes.text()),
+    };
+    html! {
+        <>
+            <div class="guide">
+                <div>
+                    <fieldset>
+                        <legend class="panel-subtitle">{ store.word("guide.topic") }</legend>
+                        for (topic, one) in TOPICS.iter().enumerate() {
+                            { choice(store, &state, "radio", one.name, topic == wishes.topic, Wishes { topic, needs: 0 }) }
+                        }
+                    </fieldset>
+                    <fieldset>
+                        <legend class="panel-subtitle">{ store.word("guide.needs") }</legend>
+                        for (place, trial) in TOPICS[wishes.topic].trials.iter().enumerate().skip(1) {
+                            { choice(store, &state, "checkbox", trial.name, wishes.needs >> place & 1 == 1, Wishes { needs: wishes.needs ^ 1 << place, ..wishes }) }
+                        }
+                    </fieldset>
+                </div>
+                <section class="guide-advice" aria-label={store.word("guide.advice")}>
+                    <h3 aria-live="polite">{ headline }</h3>
+                    { for table.map(|table| reasons(store, wishes, table)) }
+                </section>
+            </div>
+            { for table.map(|table| outcomes(store, &TOPICS[wishes.topic], table)) }
+            <CopyField ..link />
+        </>
+    }
+}
+
+fn headline(wishes: Wishes, table: &[Vec<Outcome>]) -> Text {
+    let best = wishes.advice(table);
+    let key = if wishes.needs == 0 {
+        "guide.unasked"
+    } else if wishes.unmet(table, best).is_empty() {
+        "guide.take"
+    } else {
+        "guide.nearest"
+    };
+    Text::key(key).with("name", Arg::Word(TOPICS[wishes.topic].candidates[best].0))
+}
+
+/// Opens the contest of a trial.
+fn watch(store: &Store, topic: &'static Topic, trial: usize) -> Html {
+    let trial = &topic.trials[trial];
+    let onclick = store.callback(move |store, _: MouseEvent| {
+        store.update_view(ViewChange::CloseDialog);
+        match store.try_scenario(&topic.contest(trial)) {
+            Ok(()) => store.update_view(ViewChange::Play(!store.settings().reduced_motion)),
+            Err(problem) => store.show_problem(problem),
+        }
+    });
+    let label = [store.word("guide.watch"), store.word(trial.name)].join(": ");
+    html! { <button type="button" class="button button-small" aria-label={label} {onclick}>{ store.word("guide.watch") }</button> }
+}
+
+fn reasons(store: &Store, wishes: Wishes, table: &[Vec<Outcome>]) -> Html {
+    let (topic, best) = (&TOPICS[wishes.topic], wishes.advice(table));
+    let line = |key, trial: usize, candidate: usize| {
+        let Outcome { name, shown, .. } = &table[trial][candidate];
+        let said = Text::key(key)
+            .with("name", Arg::Word(topic.candidates[candidate].0))
+            .with("need", Arg::Word(topic.trials[trial].name));
+        let figure =
+            Text::key("guide.figure").with("what", Arg::Word(name)).with("value", Arg::Text(Box::new(shown.clone())));
+        html! { <li><span>{ store.text(&said) }<span class="guide-small">{ store.text(&figure) }</span></span>{ watch(store, topic, trial) }</li> }
+    };
+    let (all, is_met) = (0..topic.candidates.len(), |trial: &usize| table[*trial][best].is_met);
+    let plain = |trial: usize| line(topic.trials[trial].name, trial, best);
+    let other = |other| {
+        wishes
+            .unmet(table, other)
+            .first()
+            .map_or_else(|| line("guide.dearer", 0, other), |trial| line("guide.falls", *trial, other))
+    };
+    let lists: [(_, Vec<Html>); 3] = [
+        ("guide.because", wishes.wanted().filter(is_met).map(plain).collect()),
+        (
+            "guide.costs",
+            (1..table.len())
+                .filter(|trial| !is_met(trial))
+                .map(|trial| line("guide.lacks", trial, best))
+                .chain([plain(0)])
+                .collect(),
+        ),
+        ("guide.others", all.clone().filter(|one| *one != best).map(other).collect()),
+    ];
+    let fit = Text::key("guide.fit")
+        .with("total", count(all.len()))
+        .with("count", count(all.filter(|one| wishes.unmet(table, *one).is_empty()).count()))
+        .with("price", Arg::Word(table[0][best].name));
+    html! {
+        <>
+            <p class="note">{ store.text(&fit) }</p>
+            for (title, lines) in lists.into_iter().filter(|(_, lines)| !lines.is_empty()) {
+                <h4>{ store.word(title) }</h4>
+                <ul>{ for lines }</ul>
+            }
+        </>
+    }
+}
+
+fn outcomes(store: &Store, topic: &'static Topic, table: &[Vec<Outcome>]) -> Html {
+    let cell = |trial: usize, outcome: &Outcome| {
+        let (sign, word) = if outcome.is_met { ("✓ ", "guide.met") } else { ("✗ ", "guide.unmet") };
+        html! {
+            <td class={(!outcome.is_met).then_some("guide-unmet")}>
+                if trial > 0 { <span role="img" aria-label={store.word(word)}>{ sign }</span> }
+                { store.text(&outcome.shown) }
+            </td>
+        }
+    };
+    html! {
+        <>
+            { subtitle(store, "guide.table") }
+            <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("guide.table")}>
+                <table class="compare-table exhibit-table guide-table">
+                    <thead><tr><td></td>for (name, _) in topic.candidates { <th scope="col">{ store.word(name) }</th> }<td></td></tr></thead>
+                    <tbody>
+                        for (trial, row) in table.iter().enumerate() {
+                            <tr>
+                                <th scope="row">{ store.word(topic.trials[trial].name) }<span class="guide-small">{ store.text(&row[0].bar) }</span></th>
+                                { for row.iter().map(|outcome| cell(trial, outcome)) }
+                                <td>{ watch(store, topic, trial) }</td>
+                            </tr>
+                        }
+                    </tbody>
+                </table>
+            </div>
+            <p class="note">{ store.word("guide.note") }</p>
+        </>
+    }
+}

@@ -1,0 +1,312 @@
+//! Which signs there are, and which of them the run shows now.
+
+use super::{Entry, Rendering};
+use crate::cluster::{Sample, cell, gauge, mark, quorum, signs, state_class};
+use crate::panels::matrix::legend;
+use crate::store::Store;
+use crate::timeline::marks::kind_look;
+use crate::ui::elements::tone_class;
+use crate::ui::icons;
+use consistory_kernel::{MessageId, ProcessId, StepId, Time};
+use consistory_scene::{
+    Arg, Card, Dots, Emphasis, Fate, Flight, Health, LogKind, MarkKind, MessageSign, OperationState, Scene, Sign,
+    Status, Text, TimelineMark, Tone,
+};
+use consistory_session::{Session, messages};
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// Signs that belong together, below a word.
+pub(super) struct Group {
+    pub(super) title: &'static str,
+    pub(super) entries: Vec<Entry>,
+}
+
+/// How long a sample message is on its way.
+const JOURNEY: Time = 1_000;
+
+/// A piece of a link, and the cross of one that is cut.
+const WAY: &str = "M4 10H40";
+const CROSS: &str = "M17 5L27 15M27 5L17 15";
+
+/// What the legend is about: one run, or all of a contest.
+struct Observed {
+    scenes: Vec<Rc<Scene>>,
+    signs: Vec<MessageSign>,
+    marks: Vec<TimelineMark>,
+    kind: LogKind,
+}
+
+impl Observed {
+    fn look(store: &Store) -> Self {
+        store.read(|session| {
+            let mut seen =
+                Self { scenes: Vec::new(), signs: Vec::new(), marks: session.timeline().marks, kind: LogKind::Entries };
+            match session.as_contest() {
+                Some(contest) => contest.entries().iter().for_each(|entry| seen.add(entry.session.borrow().as_ref())),
+                None => seen.add(session),
+            }
+            seen
+        })
+    }
+
+    fn add(&mut self, session: &dyn Session) {
+        self.scenes.push(session.scene());
+        for sign in messages(session.protocol()) {
+            if !self.signs.contains(&sign) {
+                self.signs.push(sign);
+            }
+        }
+        self.kind = session.matrix().map_or(self.kind, |matrix| matrix.kind);
+    }
+
+    fn is_open(&self) -> bool {
+        self.scenes.iter().any(|scene| scene.is_open)
+    }
+
+    fn cards(&self) -> impl Iterator<Item = &Card> {
+        self.scenes.iter().flat_map(|scene| &scene.cards)
+    }
+
+    fn flights(&self) -> impl Iterator<Item = &Flight> {
+        self.scenes.iter().flat_map(|scene| &scene.flights)
+    }
+}
+
+/// Every sign of the run, by what it is about.
+pub(super) fn groups(store: &Store) -> Vec<Group> {
+    let seen = Observed::look(store);
+    let group = |title, entries| Group { title, entries };
+    vec![
+        group("panel.messages", of_messages(store, &seen)),
+        group("stage.nodes", of_nodes(store, &seen)),
+        group("panel.log", of_logs(store, &seen)),
+        group("timeline.network", of_network(store, &seen)),
+        group("diagram.clients", of_clients(store, &seen)),
+        group("timeline.label", of_timeline(store, &seen)),
+    ]
+}
+
+fn entry(drawn: Rendering, says: String, is_here: bool) -> Entry {
+    Entry { drawn, name: None, says, is_here }
+}
+
+/// A message that looks like that.
+fn flight(sign: &MessageSign, fate: Fate) -> Flight {
+    Flight {
+        id: MessageId(0),
+        from: ProcessId(0),
+        to: ProcessId(0),
+        cause: StepId::NONE,
+        sent_at: 0,
+        arrives_at: JOURNEY,
+        fate,
+        letter: sign.letter,
+        shape: sign.shape,
+        filled: sign.filled,
+        sign: Sign::None,
+        tone: sign.tone,
+        name: sign.name.clone(),
+    }
+}
+
+fn of_messages(store: &Store, seen: &Observed) -> Vec<Entry> {
+    let explain = |sign: &MessageSign| {
+        let looks =
+            |flight: &&Flight| (flight.letter, flight.shape, flight.filled) == (sign.letter, sign.shape, sign.filled);
+        let there = seen.flights().find(looks);
+        let shown = there
+            .map_or_else(|| flight(sign, Fate::Travelling), |there| Flight { fate: Fate::Travelling, ..there.clone() });
+        let drawn = Rendering::Canvas(Sample::Message(shown, 0));
+        Entry { drawn, name: Some(store.text(&sign.name)), says: store.text(&sign.says), is_here: there.is_some() }
+    };
+    let mut entries: Vec<Entry> = seen.signs.iter().map(explain).collect();
+    let Some(first) = seen.signs.first() else { return entries };
+    let is_held = seen.flights().any(|flight| matches!(flight.fate, Fate::Held { .. }));
+    let is_doomed = seen.flights().any(|flight| matches!(flight.fate, Fate::Doomed { .. }));
+    let fates = [
+        ("legend.held", Fate::Held { since: 0 }, 0, is_held),
+        ("legend.doomed", Fate::Doomed { at: JOURNEY }, JOURNEY * 3 / 4, is_doomed),
+        ("legend.lost", Fate::Doomed { at: JOURNEY }, JOURNEY - JOURNEY / 20, is_doomed),
+    ];
+    for (word, fate, time, is_here) in fates {
+        entries.push(entry(Rendering::Canvas(Sample::Message(flight(first, fate), time)), store.word(word), is_here));
+    }
+    entries
+}
+
+/// A card without anything on it.
+fn card(class_names: &'static str) -> Html {
+    html! {
+        <span class={classes!("card", "legend-card", class_names)}>
+            if class_names.contains("card-crashed") {
+                <svg class="card-cross" viewBox="0 0 100 100" preserveAspectRatio="none"><path d="M2 2L98 98M98 2L2 98" /></svg>
+            }
+        </span>
+    }
+}
+
+/// Different texts, one after the other.
+fn listed(store: &Store, texts: impl Iterator<Item = Text>) -> String {
+    let mut listed: Vec<String> = Vec::new();
+    for text in texts.map(|text| store.text(&text)).filter(|text| !text.is_empty()) {
+        if !listed.contains(&text) {
+            listed.push(text);
+        }
+    }
+    listed.join(", ")
+}
+
+fn of_nodes(store: &Store, seen: &Observed) -> Vec<Entry> {
+    let borders = [
+        (Emphasis::Plain, "card-plain tone-neutral", "legend.border-plain", "legend.role-plain"),
+        (Emphasis::Tentative, "card-tentative tone-neutral", "legend.border-tentative", "legend.role-tentative"),
+        (Emphasis::Strong, "card-strong tone-neutral", "legend.border-strong", "legend.role-strong"),
+    ];
+    // What is so now is named as the cards name it; for the rest there is a word for all protocols.
+    let filled = |key, hole, now: String, otherwise| {
+        let shown = if now.is_empty() { store.word(otherwise) } else { now.clone() };
+        (store.text(&Text::key(key).with(hole, Arg::Plain(shown))), !now.is_empty())
+    };
+    let mut entries = Vec::new();
+    for (emphasis, class_names, key, otherwise) in borders {
+        let of_role = seen.cards().filter(|card| card.emphasis == emphasis && card.status == Status::Up);
+        let (says, is_here) = filled(key, "roles", listed(store, of_role.map(|card| card.role.clone())), otherwise);
+        entries.push(entry(Rendering::Elements(card(class_names)), says, is_here));
+    }
+    let tinted = seen.cards().find(|card| !store.text(&card.badge).is_empty());
+    let (badge, tone) = tinted.map_or((String::new(), Tone::Epoch(1)), |card| (store.text(&card.badge), card.tone));
+    let shown = if badge.is_empty() { "1".to_owned() } else { badge.clone() };
+    let badge_html = html! { <span class={classes!("badge", tone_class(tone))}>{ shown }</span> };
+    entries.push(entry(Rendering::Elements(badge_html), store.word("legend.tint"), !badge.is_empty()));
+    let timers = seen.cards().filter_map(|card| card.timer.as_ref()).map(|timer| timer.name.clone());
+    let (says, is_here) = filled("legend.timer", "timers", listed(store, timers), "legend.timer-any");
+    entries.push(entry(Rendering::Canvas(Sample::Timer(tone)), says, is_here));
+    let dots = html! { <span class="tone-neutral">{ quorum(store, Dots { have: 2, quorum: 3, total: 5 }) }</span> };
+    entries.push(entry(
+        Rendering::Elements(dots),
+        store.word("legend.dots"),
+        seen.cards().any(|card| card.dots.is_some()),
+    ));
+    entries.extend(of_few(store, seen));
+    for (status, class_names, word) in [
+        (Status::Crashed, "card-crashed tone-muted", "legend.crashed"),
+        (Status::Paused, "card-paused tone-neutral", "legend.paused"),
+        (Status::Absent, "card-absent tone-muted", "legend.absent"),
+    ] {
+        let is_here = seen.cards().any(|card| card.status == status);
+        // Few protocols have nodes that come and go.
+        if status == Status::Absent && !seen.is_open() {
+            continue;
+        }
+        entries.push(entry(Rendering::Elements(card(class_names)), store.word(word), is_here));
+    }
+    let selection = store.read_view(|view| view.selection).is_some();
+    for (class_names, word) in
+        [("card-selected", "legend.selected"), ("lit-before", "legend.before"), ("lit-after", "legend.after")]
+    {
+        entries.push(entry(Rendering::Elements(card(class_names)), store.word(word), selection));
+    }
+    let ill = Health { skew_ppm: 100_000, jumped: 10_000, slow: 10_000, slow_disk: 10_000 };
+    for (key, title, shown) in signs(store, ill) {
+        let has = |card: &Card| signs(store, card.health).iter().any(|(other, ..)| *other == key);
+        let sign = html! { <span class="card-skew">{ shown }</span> };
+        entries.push(entry(Rendering::Elements(sign), store.word(title), seen.cards().any(has)));
+    }
+    entries
+}
+
+/// Signs that few protocols have, where they are on the stage.
+fn of_few(store: &Store, seen: &Observed) -> Vec<Entry> {
+    let bar = seen.cards().find_map(|card| card.gauge.as_ref()).map(|bar| {
+        let says = Text::key("legend.gauge").with("says", Arg::Text(Box::new(bar.says.clone())));
+        (gauge(store, bar, Some("tone-neutral")), store.text(&says))
+    });
+    let mut strips = seen.cards().filter_map(|card| card.strip.as_ref());
+    let cells = strips.find_map(|strip| Some((cell(store, strip.cells.first()?), store.word(strip.holds.says()?))));
+    let ring = seen.scenes.iter().any(|scene| scene.key_ring.is_some()).then(|| {
+        let sign = html! {
+            <svg class="legend-line" viewBox="0 0 44 20">
+                <path class="links" d={WAY} />
+                <circle class="ring-key" cx="14" cy="10" r="3" />
+                <circle class="ring-node" cx="30" cy="10" r="4" />
+            </svg>
+        };
+        (sign, store.word("legend.key-ring"))
+    });
+    [bar, cells, ring].into_iter().flatten().map(|(sign, says)| entry(Rendering::Elements(sign), says, true)).collect()
+}
+
+fn of_logs(store: &Store, seen: &Observed) -> Vec<Entry> {
+    let cells = || seen.cards().filter_map(Card::log).flat_map(|strip| &strip.cells);
+    let explain = |(class_names, word): &(&'static str, &'static str)| {
+        let is_here = cells().any(|cell| {
+            let is_open = class_names.contains("cell-open");
+            is_open != cell.committed && class_names.contains("cell-applied") == cell.applied
+        });
+        entry(Rendering::Elements(html! { <span class={*class_names}></span> }), store.word(word), is_here)
+    };
+    legend(seen.kind).iter().map(explain).collect()
+}
+
+fn of_network(store: &Store, seen: &Observed) -> Vec<Entry> {
+    let any = |is_so: fn(&Scene) -> bool| seen.scenes.iter().any(|scene| is_so(scene));
+    let line = |group: &'static str, paths: &[(&'static str, &'static str)]| {
+        let paths = paths.iter().map(|(class, way)| html! { <path class={*class} d={*way} /> });
+        Rendering::Elements(
+            html! { <svg class="legend-line" viewBox="0 0 44 20"><g class={group}>{ for paths }</g></svg> },
+        )
+    };
+    // Neighbours are the protocol's: most have none.
+    let links = any(|scene| !scene.links.is_empty())
+        .then(|| entry(line("", &[("links", WAY)]), store.word("legend.links"), true));
+    let faults = [
+        entry(
+            line("wall", &[("wall-band", WAY), ("wall-line", WAY)]),
+            store.word("legend.wall"),
+            any(|scene| !scene.groups.is_empty()),
+        ),
+        entry(
+            line("cut", &[("cut-line", WAY), ("cut-cross", CROSS)]),
+            store.word("legend.cut"),
+            any(|scene| !scene.cuts.is_empty()),
+        ),
+        entry(line("", &[("flap-line", WAY)]), store.word("legend.flapping"), any(|scene| !scene.flapping.is_empty())),
+        entry(line("cut", &[("late-line", WAY)]), store.word("legend.late"), any(|scene| !scene.late.is_empty())),
+    ];
+    links.into_iter().chain(faults).collect()
+}
+
+fn of_clients(store: &Store, seen: &Observed) -> Vec<Entry> {
+    let operations = || seen.scenes.iter().flat_map(|scene| &scene.clients).flat_map(|client| &client.operations);
+    let states = [
+        (OperationState::Pending, "legend.pending"),
+        (OperationState::Ok, "legend.ok"),
+        (OperationState::Failed, "legend.failed"),
+        (OperationState::Unknown, "legend.unknown"),
+    ];
+    let explain = |(state, word): (OperationState, &'static str)| {
+        let sign = html! { <span class={classes!("operation", state_class(state))}><span class="operation-mark">{ mark(state) }</span></span> };
+        entry(Rendering::Elements(sign), store.word(word), operations().any(|operation| operation.state == state))
+    };
+    states.into_iter().map(explain).collect()
+}
+
+fn of_timeline(store: &Store, seen: &Observed) -> Vec<Entry> {
+    let kinds = [
+        MarkKind::Leader,
+        MarkKind::Commit,
+        MarkKind::Fault,
+        MarkKind::Network,
+        MarkKind::Client,
+        MarkKind::Finding,
+        MarkKind::Loss,
+        MarkKind::Milestone,
+    ];
+    let explain = |kind: MarkKind| {
+        let (class_names, outline, word) = kind_look(kind);
+        let sign = html! { <span class={classes!("mark", "legend-mark", class_names)}>{ icons::shape("mark-shape", outline) }</span> };
+        entry(Rendering::Elements(sign), store.word(word), seen.marks.iter().any(|mark| mark.kind == kind))
+    };
+    kinds.into_iter().map(explain).collect()
+}

@@ -1,0 +1,79 @@
+//! The table of links: a box per direction, ticked where it is cut.
+
+use crate::store::Store;
+use crate::ui::elements::button;
+use crate::ui::form::is_ticked;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_kernel::ProcessId;
+use consistory_scene::{Arg, Text};
+use consistory_session::{EditCommand, Topics};
+use yew::prelude::*;
+
+/// One direction of one link.
+fn link_box(store: &Store, from: ProcessId, to: ProcessId, cut: bool) -> Html {
+    let onchange = store.callback(move |store, event: Event| {
+        store.edit(if is_ticked(&event) { EditCommand::Cut(from, to) } else { EditCommand::Mend(from, to) });
+    });
+    let label = Text::key("faults.cut").with("from", Arg::Process(from)).with("to", Arg::Process(to));
+    let label = store.text(&label);
+    html! {
+        <label class="link-box" title={label.clone()}>
+            <input type="checkbox" checked={cut} aria-label={label} {onchange} />
+        </label>
+    }
+}
+
+/// The table of links.
+#[component]
+pub(crate) fn Links() -> Html {
+    let store = &use_store(Watch::topics(Topics::SCENE));
+    let scene = store.read(|session| session.scene());
+    let nodes = scene.cards.iter().map(|card| (card.id, card.name.as_str()));
+    let clients = scene.clients.iter().map(|client| (client.id, client.name.as_str()));
+    let processes: Vec<(ProcessId, &str)> = nodes.chain(clients).collect();
+    if processes.len() < 2 {
+        return html! { <p class="empty">{ store.word("faults.only-one") }</p> };
+    }
+    let is_cut = |from, to| scene.cuts.contains(&(from, to));
+    html! {
+        <>
+            <p class="note">{ store.word("faults.links-why") }</p>
+            <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("faults.links")}>
+                <table class="link-table">
+                    <thead>
+                        <tr>
+                            <th scope="col">{ store.word("faults.from") }</th>
+                            for (to, name) in &processes {
+                                <th key={to.0} scope="col">{ "→ " }{ *name }</th>
+                            }
+                        </tr>
+                    </thead>
+                    <tbody>
+                        for (from, name) in &processes {
+                            <tr key={from.0}>
+                                <th scope="row">{ *name }</th>
+                                for (to, _) in &processes {
+                                    <td key={to.0}>
+                                        if from != to {
+                                            { link_box(store, *from, *to, is_cut(*from, *to)) }
+                                        }
+                                    </td>
+                                }
+                            </tr>
+                        }
+                    </tbody>
+                </table>
+            </div>
+            { heal(store) }
+        </>
+    }
+}
+
+/// Mends everything that is cut, or says that nothing is; what has it reads the scene.
+pub(crate) fn heal(store: &Store) -> Html {
+    let scene = store.read(|session| session.scene());
+    if scene.cuts.is_empty() && scene.groups.is_empty() {
+        return html! { <p class="note">{ store.word("faults.healed") }</p> };
+    }
+    button(store, "button", "faults.heal", store.action(EditCommand::Heal))
+}

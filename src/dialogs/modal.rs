@@ -1,0 +1,74 @@
+//! The frame of every dialog.
+
+use crate::store::{Store, ViewChange};
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::{Icon, icon_button};
+use gloo::events::EventListener;
+use web_sys::HtmlDialogElement;
+use yew::prelude::*;
+
+/// The properties of [`Modal`].
+#[derive(PartialEq, Properties)]
+pub(super) struct ModalProps {
+    /// The key of the title.
+    pub(super) title: &'static str,
+    #[prop_or_default]
+    pub(super) class: Classes,
+    pub(super) children: Html,
+}
+
+/// A native modal dialog that is open while it is mounted. Escape, the close button and a click on the backdrop close it,
+/// and the browser then restores the focus.
+#[component]
+pub(super) fn Modal(props: &ModalProps) -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let node = use_node_ref();
+
+    use_effect_with((store.clone(), node.clone()), |(store, node)| {
+        let listeners = node.cast::<HtmlDialogElement>().map(|dialog| {
+            // This fails only if the dialog is already open or has been removed.
+            let _ = dialog.show_modal();
+            // Escape fires `cancel` at once. Browsers may skip it, so `close` is the fallback.
+            ["cancel", "close"].map(|name| {
+                let (store, target) = (store.clone(), dialog.clone());
+                EventListener::new(&dialog, name, move |_| close_dialog(&store, &target))
+            })
+        });
+        move || drop(listeners)
+    });
+
+    let on_close = store.callback({
+        let node = node.clone();
+        move |store, _| {
+            if let Some(dialog) = node.cast() {
+                close_dialog(store, &dialog);
+            }
+        }
+    });
+    let onclick = store.callback(|store, event: MouseEvent| {
+        // The box covers the whole dialog, so only a click on the backdrop targets the dialog itself.
+        if let Some(dialog) = event.target_dyn_into() {
+            close_dialog(store, &dialog);
+        }
+    });
+    html! {
+        <dialog ref={node} class={classes!("dialog", props.class.clone())} aria-labelledby="dialog-title" {onclick}>
+            <div class="dialog-box">
+                <div class="dialog-head">
+                    <h2 id="dialog-title" class="dialog-title">{ store.word(props.title) }</h2>
+                    { icon_button(store, Icon::Close, "dialog.close", on_close) }
+                </div>
+                <div class="dialog-body">{ props.children.clone() }</div>
+            </div>
+        </dialog>
+    }
+}
+
+/// Closes the dialog and updates the view in the same task.
+///
+/// The browser fires `close` in a later task. Waiting for it would drop keys typed in between: shortcuts are off while
+/// the view has a dialog, and the focus may remain in the closed element until it is removed.
+fn close_dialog(store: &Store, dialog: &HtmlDialogElement) {
+    dialog.close();
+    store.update_view(ViewChange::CloseDialog);
+}

@@ -1,0 +1,113 @@
+//! Partitions with a name: shapes of partial connectivity that are known for what they do to protocols.
+
+use super::command_form::{Field, named, use_command_form};
+use crate::store::Store;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_session::Topics;
+use yew::prelude::*;
+
+/// The shapes. Star, hub and chain are those of Ng, Haridi and Carbone, "Omni-Paxos: Breaking the Barriers of Partial
+/// Connectivity" (2023): quorum loss, constrained election, chained.
+const SHAPES: [(&str, &str); 5] = [
+    ("halves", "shape.halves"),
+    ("alone", "shape.alone"),
+    ("bridge", "shape.bridge"),
+    ("star", "shape.star"),
+    ("chain", "shape.chain"),
+];
+
+/// The groups of a shape, around the node at that place. Where it has two sides, each client stands on one: with halves
+/// they take turns, and a node alone is alone. In the other shapes clients reach everybody.
+fn groups(shape: &str, nodes: &[&str], clients: &[&str], hub: usize) -> Vec<Vec<String>> {
+    let owned = |list: &[&str]| list.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
+    // The named node comes first.
+    let mut around = nodes.to_vec();
+    let by = hub.min(around.len());
+    around.rotate_left(by);
+    let middle = around.len() / 2;
+    match shape {
+        "halves" => {
+            let (majority, rest) = around.split_at((middle + 1).min(around.len()));
+            // There may be no rest.
+            let with = if rest.is_empty() { &[] } else { clients };
+            let turn = |first: usize| with.iter().copied().skip(first).step_by(2).collect::<Vec<_>>();
+            vec![owned(&[majority, &turn(0)].concat()), owned(&[rest, &turn(1)].concat())]
+        }
+        "alone" => vec![owned(&around[..1]), owned(&[&around[1..], clients].concat())],
+        "bridge" => {
+            let (left, right) = around[1..].split_at(around.len() / 2);
+            vec![owned(&[&around[..1], left].concat()), owned(&[&around[..1], right].concat())]
+        }
+        "star" => around[1..].iter().map(|other| owned(&[around[0], other])).collect(),
+        _ => around.windows(2).map(owned).collect(),
+    }
+}
+
+fn divide(values: &[String]) -> Vec<String> {
+    let [shape, choice] = values else { return Vec::new() };
+    // The choice names the node, and after it all nodes and all clients.
+    let Some((hub, all)) = choice.split_once(':') else { return Vec::new() };
+    let (nodes, clients) = all.split_once(';').unwrap_or((all, ""));
+    let nodes: Vec<&str> = nodes.split(',').collect();
+    let clients: Vec<&str> = clients.split(',').filter(|name| !name.is_empty()).collect();
+    let place = nodes.iter().position(|node| *node == hub).unwrap_or(0);
+    let groups = groups(shape, &nodes, &clients, place).into_iter().filter(|group| !group.is_empty());
+    let groups: Vec<String> = groups.map(|group| format!("{{{}}}", group.join(" "))).collect();
+    vec![format!("partition {}", groups.join(" "))]
+}
+
+/// What the list of nodes offers: each name, with everybody's.
+fn list(store: &Store) -> Vec<(String, String)> {
+    let scene = store.read(|session| session.scene());
+    let nodes = scene.cards.iter().map(|card| card.name.clone()).collect::<Vec<_>>().join(",");
+    let clients = scene.clients.iter().map(|client| client.name.clone()).collect::<Vec<_>>().join(",");
+    let all = format!("{nodes};{clients}");
+    scene.cards.iter().map(|card| (format!("{}:{all}", card.name), card.name.clone())).collect()
+}
+
+/// A form that partitions the network into a well-known shape. Initially it proposes halves around the first node.
+#[component]
+pub(super) fn Shapes() -> Html {
+    let store = &use_store(Watch::topics(Topics::DIALS));
+    let nodes = list(store);
+    let form = use_command_form(&[SHAPES[0].0, nodes.first().map_or("", |(value, _)| value)]);
+    if nodes.len() < 2 {
+        return Html::default();
+    }
+    let fields = vec![
+        Field::list("shape-kind", "shape.kind", named(store, &SHAPES)),
+        Field::list("shape-node", "shape.node", nodes),
+    ];
+    form.view(store, "shape.title", fields, &[("faults.divide", divide)])
+}
+
+#[cfg(test)]
+mod tests {
+    use super::divide;
+
+    #[test]
+    fn shapes_are_partitions() {
+        let shape = |shape: &str| divide(&[shape.to_owned(), "n3:n1,n2,n3,n4,n5".to_owned()]).join("; ");
+        assert_eq!(shape("halves"), "partition {n3 n4 n5} {n1 n2}");
+        assert_eq!(shape("alone"), "partition {n3} {n4 n5 n1 n2}");
+        assert_eq!(shape("bridge"), "partition {n3 n4 n5} {n3 n1 n2}");
+        assert_eq!(shape("star"), "partition {n3 n4} {n3 n5} {n3 n1} {n3 n2}");
+        assert_eq!(shape("chain"), "partition {n3 n4} {n4 n5} {n5 n1} {n1 n2}");
+    }
+
+    #[test]
+    fn clients_stand_on_a_side_where_there_are_two() {
+        let shape = |shape: &str| divide(&[shape.to_owned(), "n3:n1,n2,n3,n4,n5;c1,c2,c3".to_owned()]).join("; ");
+        assert_eq!(shape("halves"), "partition {n3 n4 n5 c1 c3} {n1 n2 c2}");
+        assert_eq!(shape("alone"), "partition {n3} {n4 n5 n1 n2 c1 c2 c3}");
+        assert_eq!(shape("star"), "partition {n3 n4} {n3 n5} {n3 n1} {n3 n2}");
+    }
+
+    #[test]
+    fn two_nodes_have_shapes() {
+        let shape = |shape: &str| divide(&[shape.to_owned(), "n1:n1,n2".to_owned()]).join("; ");
+        assert_eq!(shape("alone"), "partition {n1} {n2}");
+        assert_eq!(shape("halves"), "partition {n1 n2}");
+        assert_eq!(shape("chain"), "partition {n1 n2}");
+    }
+}

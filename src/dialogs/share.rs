@@ -1,0 +1,136 @@
+//! Shares the run as a link or as a text, and opens one that somebody else shared.
+
+use super::address::{base, for_chats};
+use super::clipboard::{CopyField, CopyFieldProps};
+use super::download::downloads;
+use crate::i18n::count;
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::button;
+use crate::ui::form::label;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::{Arg, Text};
+use consistory_session::{Problem, Session, fragment_in};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// Opens a pasted link or scenario whose protocol is there.
+fn open(store: &Store, text: &str) -> Result<(), Problem> {
+    if text.trim().is_empty() {
+        return Err(Problem::new(Text::key("share.open-empty")));
+    }
+    match fragment_in(text) {
+        Some(fragment) => store.try_open(&fragment),
+        None => store.try_scenario(text),
+    }
+}
+
+/// How long a link is, in words.
+fn length(store: &Store, link: &str) -> String {
+    let count = i64::try_from(link.chars().count()).unwrap_or(i64::MAX);
+    store.text(&Text::key("share.length").with("count", Arg::Number(count)))
+}
+
+/// Which of its branches a link carries; nothing where there is one only.
+fn branch_of(session: &dyn Session) -> Option<Text> {
+    let branches = session.timeline().branches;
+    let current = branches.iter().position(|branch| branch.current).filter(|_| branches.len() > 1)?;
+    let text = Text::key("share.branch").with("number", count(current + 1));
+    Some(text.with("count", count(branches.len())).with("label", Arg::Text(Box::new(branches[current].label.clone()))))
+}
+
+/// A field for pasting a link or a scenario. A problem is shown below it, and the text stays.
+#[component]
+fn OpenForm() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let pasted = use_node_ref();
+    let problem = use_state_eq(|| None);
+    let onclick = {
+        let (pasted, problem) = (pasted.clone(), problem.clone());
+        store.callback(move |store, _| {
+            let text = pasted.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
+            let problem = problem.clone();
+            store.open_when_loaded(
+                move |store| open(store, &text),
+                move |store, opened| match opened {
+                    Ok(()) => store.update_view(ViewChange::CloseDialog),
+                    Err(found) => problem.set(Some(found)),
+                },
+            );
+        })
+    };
+    let said = problem.as_ref().map(|problem| store.problem_text(problem));
+    html! {
+        <section class="dialog-section" aria-labelledby="open-title">
+            <h3 id="open-title" class="panel-subtitle">{ store.word("share.open-title") }</h3>
+            { label(store, "copy-label", "open-text", "share.open-label") }
+            <div class="copy-block">
+                <textarea
+                    ref={pasted}
+                    id="open-text"
+                    class="input copy-field"
+                    rows="4"
+                    spellcheck="false"
+                    autocapitalize="off"
+                    aria-invalid={said.is_some().then_some("true")}
+                    aria-describedby="open-problem"
+                />
+                { button(store, "button", "share.open", onclick) }
+            </div>
+            <p id="open-problem" class="field-problem" role="alert">{ said }</p>
+        </section>
+    }
+}
+
+/// The share dialog. It shares the moment at which it was opened.
+#[component]
+pub(crate) fn Share() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    let fragment = use_memo((), |()| store.link().unwrap_or_default());
+    let branch = use_memo((), |()| store.read(|session| branch_of(session)));
+    let scenario = use_memo((), |()| store.read(|session| session.scenario_text()));
+    let base = base();
+    let link = format!("{base}{fragment}");
+    let chat = for_chats(&base, &fragment);
+    let link = CopyFieldProps {
+        id: "share-link",
+        label: "share.link",
+        note: length(store, &link),
+        button: "share.copy-link",
+        rows: 1,
+        primary: true,
+        value: link,
+    };
+    let chat = CopyFieldProps {
+        id: "share-chat",
+        label: "share.short",
+        note: format!("{} {}", store.word("share.short-why"), length(store, &chat)),
+        button: "share.copy-short",
+        rows: 1,
+        primary: false,
+        value: chat,
+    };
+    let text = CopyFieldProps {
+        id: "share-scenario",
+        label: "share.scenario",
+        note: store.word("share.scenario-why"),
+        button: "share.copy-scenario",
+        rows: 5,
+        primary: false,
+        value: scenario.to_string(),
+    };
+    html! {
+        <>
+            <p>{ store.word("share.intro") }</p>
+            if let Some(branch) = &*branch {
+                <p class="note">{ store.text(branch) }</p>
+            }
+            <CopyField ..link />
+            <CopyField ..chat />
+            <CopyField ..text />
+            if store.read(|session| session.as_contest().is_none()) {
+                { downloads(store) }
+            }
+            <OpenForm />
+        </>
+    }
+}

@@ -1,0 +1,169 @@
+//! The page's words in the reader's language, and its numbers.
+
+use consistory_kernel::{ProcessId, Time};
+use consistory_scene::{Arg, Text};
+use consistory_session::words::{self, Language, Table};
+use std::cell::{Cell, RefCell};
+
+thread_local! {
+    /// The English words of what is loaded later, once that was.
+    static LAZY_ENGLISH: Cell<LazyTables> = const { Cell::new([Table(""); 5]) };
+    /// The Chinese words, once they were loaded.
+    static CHINESE: Cell<Option<Tables>> = const { Cell::new(None) };
+    /// Templates that were looked up, by where their keys lie: the same few hundred are asked for all the time.
+    static FOUND: RefCell<[Option<CacheEntry>; 256]> = const { RefCell::new([None; 256]) };
+}
+
+/// A key with its template in a language.
+type CacheEntry = (Language, &'static str, &'static str);
+
+/// The names of a run's processes.
+pub(crate) type Names = [(ProcessId, String)];
+
+/// The sentence of a text: a page word, or a word of the core. As long as the words of a language are not there, English.
+pub(crate) fn text(language: Language, names: &Names, text: &Text) -> String {
+    let Some(template) = template(language, text.key) else { return text.key.to_owned() };
+    words::fill(template, |hole| {
+        let arg = text.args.iter().find(|(name, _)| *name == hole).map(|(_, arg)| arg)?;
+        Some(argument(language, names, arg))
+    })
+}
+
+/// A page word without arguments.
+pub(crate) fn word(language: Language, key: &'static str) -> String {
+    text(language, &[], &Text::key(key))
+}
+
+/// A virtual time or duration: "734.2 ms".
+pub(crate) fn milliseconds(language: Language, time: Time) -> String {
+    let tenths = time.saturating_add(50) / 100;
+    let figure = format!("{}.{}", grouped(tenths / 10), tenths % 10);
+    text(language, &[], &Text::key("app.milliseconds").with("figure", Arg::Plain(figure)))
+}
+
+/// A whole number with separators, which are the same in both languages.
+pub(crate) fn number(value: i64) -> String {
+    let sign = if value < 0 { "-" } else { "" };
+    format!("{sign}{}", grouped(value.unsigned_abs()))
+}
+
+/// Not by `Intl`: its first use keeps a phone busy for a tenth of a second, while the page starts.
+fn grouped(value: u64) -> String {
+    if value < 1_000 { value.to_string() } else { format!("{},{:03}", grouped(value / 1_000), value % 1_000) }
+}
+
+/// A count, for a sentence.
+pub(crate) fn count(of: usize) -> Arg {
+    Arg::Number(i64::try_from(of).unwrap_or(i64::MAX))
+}
+
+/// The name of a node that has no card, because there are too many.
+pub(crate) fn in_crowd(id: ProcessId) -> String {
+    format!("n{}", u32::from(id.0) + 1)
+}
+
+fn name_of(names: &Names, id: ProcessId) -> String {
+    let found = names.iter().find(|(other, _)| *other == id);
+    found.map_or_else(|| in_crowd(id), |(_, name)| name.clone())
+}
+
+const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));
+
+/// The words of what is loaded later.
+const LAZY_WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/lazy_words.rs"));
+
+/// Every table of a language: the page's own, those of the core, and those of what is loaded later.
+pub(crate) type Tables = [Table; 8];
+
+/// The tables that are loaded later.
+pub(crate) type LazyTables = [Table; 5];
+
+fn english() -> Tables {
+    let [session, protocols] = words::english();
+    let [page, more_session, explaining, gallery, histories] = LAZY_ENGLISH.with(Cell::get);
+    [WORDS.en, session, protocols, page, more_session, explaining, gallery, histories]
+}
+
+/// The English words of what is loaded later; only that may call this.
+pub(crate) fn lazy_english() -> LazyTables {
+    let [session, explaining, gallery, histories] = words::english_later();
+    [LAZY_WORDS.en, session, explaining, gallery, histories]
+}
+
+/// Learns the English words of what is loaded later.
+pub(crate) fn register_lazy_english(tables: LazyTables) {
+    LAZY_ENGLISH.with(|known| known.set(tables));
+}
+
+/// The Chinese words; only what is loaded later may call this.
+pub(crate) fn chinese() -> Tables {
+    let [session, protocols, more_session, explaining, gallery, histories] = words::chinese();
+    [WORDS.zh, session, protocols, LAZY_WORDS.zh, more_session, explaining, gallery, histories]
+}
+
+/// Learns the Chinese words.
+pub(crate) fn register_chinese(tables: Tables) {
+    CHINESE.with(|known| known.set(Some(tables)));
+    // So far, English took its place.
+    FOUND.with(|found| found.replace([None; 256]));
+}
+
+/// Whether the words of a language are there.
+pub(crate) fn is_loaded(language: Language) -> bool {
+    language == Language::English || CHINESE.with(Cell::get).is_some()
+}
+
+fn template(language: Language, key: &'static str) -> Option<&'static str> {
+    let address = key.as_ptr().addr();
+    let place = (address ^ (address >> 8)) % 256;
+    let found = FOUND.with_borrow(|found| found[place]);
+    let is_it = |(of, known, _): &CacheEntry| *of == language && std::ptr::eq(*known, key);
+    if let Some((_, _, template)) = found.filter(is_it) {
+        return Some(template);
+    }
+    let template = look_up(language, key)?;
+    FOUND.with_borrow_mut(|found| found[place] = Some((language, key, template)));
+    Some(template)
+}
+
+fn look_up(language: Language, key: &str) -> Option<&'static str> {
+    let chinese = if language == Language::Chinese { CHINESE.with(Cell::get) } else { None };
+    let language = if chinese.is_some() { language } else { Language::English };
+    let found = chinese.unwrap_or_else(english).iter().find_map(|table| table.template(key));
+    // What a protocol says of itself came with it.
+    found.or_else(|| words::learned(language, key))
+}
+
+fn argument(language: Language, names: &Names, arg: &Arg) -> String {
+    match arg {
+        Arg::Number(value) => number(*value),
+        Arg::Process(id) => name_of(names, *id),
+        Arg::Time(time) => milliseconds(language, *time),
+        Arg::Plain(text) => text.clone(),
+        Arg::Word(key) => word(language, key),
+        Arg::Text(inner) => text(language, names, inner),
+    }
+}
+
+/// How wide a text is, in Latin letters: Chinese ones take the room of two.
+pub(crate) fn letters(text: &str) -> u32 {
+    text.chars().map(|letter| if letter.is_ascii() { 1 } else { 2 }).sum()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn numbers_are_grouped_by_thousands() {
+        assert_eq!([0, 999, 1_000, -12_005, 1_000_070].map(number), ["0", "999", "1,000", "-12,005", "1,000,070"]);
+    }
+
+    #[test]
+    fn times_are_rounded_to_tenths_of_a_millisecond() {
+        let english = [0, 49, 50, 734_240, 999_950].map(|time| milliseconds(Language::English, time));
+        assert_eq!(english, ["0.0 ms", "0.0 ms", "0.1 ms", "734.2 ms", "1,000.0 ms"]);
+        register_chinese(chinese());
+        assert_eq!(milliseconds(Language::Chinese, 60_000_000), "60,000.0毫秒");
+    }
+}

@@ -1,0 +1,99 @@
+//! What stands beside a crowd: what its signs mean and how many there are of each, a field that finds a node, the clients.
+
+use super::{select, selected};
+use crate::cluster::mark;
+use crate::i18n::{in_crowd, number};
+use crate::store::Store;
+use crate::ui::elements::tone_class;
+use crate::ui::form::{choices, entered, label};
+use consistory_kernel::ProcessId;
+use consistory_scene::{Crowd, NodeLook, NodeSign, Scene};
+use yew::prelude::*;
+
+/// How many there are of each look, with its sign.
+pub(super) fn legend(store: &Store, crowd: &Crowd) -> Html {
+    let counts = crowd.counts();
+    let rows = crowd.looks.iter().zip(&counts);
+    // Who is down or has left is told of once somebody is.
+    let rows = rows.filter(|(look, count)| **count > 0 || !matches!(look.sign, NodeSign::Cross | NodeSign::Gap));
+    html! {
+        <dl class="crowd-legend">
+            for (look, count) in rows {
+                <div key={look.says} class="crowd-row">
+                    <dt>{ sign(*look) }{ store.word(look.says) }</dt>
+                    <dd>{ number(i64::from(*count)) }</dd>
+                </div>
+            }
+        </dl>
+    }
+}
+
+/// What the signs tell, where there is something to choose.
+pub(super) fn aspects(store: &Store, chosen: &UseStateHandle<usize>) -> Html {
+    let aspects = store.read(|session| session.aspects());
+    if aspects.is_empty() {
+        return Html::default();
+    }
+    let names = std::iter::once("crowd.look").chain(aspects.iter().map(|aspect| aspect.says));
+    let list = names.enumerate().map(|(place, says)| (place.to_string(), store.word(says))).collect();
+    let onchange = {
+        let chosen = chosen.clone();
+        Callback::from(move |event: Event| chosen.set(entered(&event).parse().unwrap_or(0)))
+    };
+    let id = "crowd-aspect";
+    html! {
+        <div class="crowd-find">
+            { label(store, "", id, "crowd.aspect") }
+            { choices(Some(id.to_owned()), None, list, &chosen.to_string(), onchange) }
+        </div>
+    }
+}
+
+/// A field that finds a node by its name.
+pub(super) fn find(store: &Store, nodes: usize) -> Html {
+    let onchange = store.callback(move |store, event: Event| {
+        let name = entered(&event);
+        let number = name.trim().trim_start_matches(['n', 'N']).parse::<usize>().ok();
+        let found =
+            number.filter(|number| (1..=nodes).contains(number)).and_then(|number| u16::try_from(number - 1).ok());
+        select(store, found.map(ProcessId));
+    });
+    let shown = selected(store).map_or_else(String::new, in_crowd);
+    html! {
+        <label class="crowd-find">
+            { store.word("crowd.find") }
+            <input class="input" type="text" size="7" autocomplete="off" placeholder="n1" ~value={shown} {onchange} />
+        </label>
+    }
+}
+
+/// The last operation of each client.
+pub(super) fn clients(store: &Store, scene: &Scene) -> Html {
+    let last = scene.clients.iter().filter_map(|client| Some((client, client.operations.last()?)));
+    html! {
+        <ul class="crowd-clients">
+            for (client, operation) in last {
+                <li key={client.id.0}>
+                    { format!("{}: {} {}", client.name, store.text(&operation.label), mark(operation.state)) }
+                </li>
+            }
+        </ul>
+    }
+}
+
+/// The sign of a look, as the crowd has it.
+fn sign(look: NodeLook) -> Html {
+    let shape = match look.sign {
+        NodeSign::Gap => "",
+        NodeSign::Point => "M5 5h2v2h-2z",
+        NodeSign::Small => "M3 3h6v6h-6z",
+        NodeSign::Full => "M1 1h10v10h-10z",
+        NodeSign::Hollow => "M1 1h10v10h-10zM3.5 3.5v5h5v-5z",
+        NodeSign::Cross => "M1 2.5L2.5 1L6 4.5L9.5 1L11 2.5L7.5 6L11 9.5L9.5 11L6 7.5L2.5 11L1 9.5L4.5 6z",
+    };
+    html! {
+        <svg class={classes!("crowd-sign", tone_class(look.tone))} viewBox="0 0 12 12" aria-hidden="true" focusable="false">
+            <path d={shape} />
+        </svg>
+    }
+}

@@ -1,0 +1,294 @@
+//! The dials: the run's parameters, with their units and what is wrong with a value that was refused.
+
+mod value;
+
+use super::restart::restart;
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::{button, empty};
+use crate::ui::form::entered;
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::{Arg, Text};
+use consistory_session::{Choice, Command, Dial, DialKind, EditCommand, Problem, Topics};
+use std::cell::RefCell;
+use std::rc::Rc;
+use yew::prelude::*;
+
+/// The parameter that the "another seed" button turns.
+const SEED: &str = "seed";
+/// Seeds that the button proposes are short, so that they can be said aloud.
+const SEED_BELOW: f64 = 10_000.0;
+
+/// Turns a dial, or starts a new run where the parameter is fixed at the start; what was wrong with the value.
+fn set_parameter(store: &Store, dial: &Dial, value: String) -> Option<Problem> {
+    if dial.live {
+        let name = dial.name.to_owned();
+        store.try_apply(Command::Edit(EditCommand::Set { name, value })).err()
+    } else {
+        let panel = store.read_view(|view| view.panel);
+        let problem = restart(store, dial.name, &value).err();
+        // Another run brings its own panel to the front; the reader is still busy with this one.
+        store.update_view(ViewChange::Panel(panel));
+        problem
+    }
+}
+
+/// A seed that was not thought of.
+fn another_seed() -> String {
+    #[expect(
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "between 0 and SEED_BELOW; what is behind the point is to be cut off"
+    )]
+    let seed = (js_sys::Math::random() * SEED_BELOW) as u32;
+    seed.to_string()
+}
+
+fn unit(kind: &DialKind) -> Option<&'static str> {
+    match kind {
+        DialKind::Ratio { .. } => Some("unit.percent"),
+        DialKind::Duration { .. } | DialKind::Range { .. } => Some("unit.milliseconds"),
+        DialKind::Number { .. } | DialKind::Latency | DialKind::Choice { .. } => None,
+    }
+}
+
+fn hint(store: &Store, kind: &DialKind) -> Option<String> {
+    match kind {
+        DialKind::Latency => Some(store.word("dials.latency-hint")),
+        // Every number will do, so there is nothing to say about limits.
+        DialKind::Number { max, .. } if *max == u32::MAX => None,
+        DialKind::Number { min, max } => {
+            let range = Text::key("dials.number-hint")
+                .with("min", Arg::Number(i64::from(*min)))
+                .with("max", Arg::Number(i64::from(*max)));
+            Some(store.text(&range))
+        }
+        DialKind::Ratio { .. } | DialKind::Duration { .. } | DialKind::Range { .. } | DialKind::Choice { .. } => None,
+    }
+}
+
+/// The accessible name of one field of a dial.
+fn field_label(store: &Store, label: &str, position: usize, count: usize) -> String {
+    let named = |key| store.text(&Text::key(key).with("label", Arg::Plain(label.to_owned())));
+    match (position, count) {
+        (_, 1) => label.to_owned(),
+        (0, _) => named("dials.from"),
+        (_, _) => named("dials.until"),
+    }
+}
+
+/// Sets a parameter to a value. Returns the problem if the value is refused.
+pub(crate) type OnSet = Callback<(Dial, String), Option<Problem>>;
+
+/// A parameter and the user's input. A refused value stays in its fields, with the reason below it.
+struct Row {
+    dial: Dial,
+    on_set: OnSet,
+    /// The contents of the fields. Typing needs no render, because the fields already show it.
+    texts: Rc<RefCell<Vec<String>>>,
+    problem: UseStateHandle<Option<Problem>>,
+}
+
+impl Row {
+    fn keep(&self, position: usize, event: &Event) {
+        if let Some(text) = self.texts.borrow_mut().get_mut(position) {
+            *text = entered(event);
+        }
+    }
+
+    fn submit(&self, value: String) {
+        self.problem.set(self.on_set.emit((self.dial.clone(), value)));
+    }
+}
+
+/// The input fields of a dial, with their unit.
+fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option<&str>) -> Html {
+    let kind = &row.dial.kind;
+    if let DialKind::Choice { choices } = kind {
+        return list(store, row, id, choices, described);
+    }
+    let texts = row.texts.borrow().clone();
+    let count = texts.len();
+    let bad = row.problem.is_some();
+    let (min, max) = value::limits(kind).unzip();
+    let field = |position: usize, text: String| {
+        // Kept at once: when something else has the dials drawn again, what is half written stays.
+        let oninput = {
+            let row = row.clone();
+            Callback::from(move |event: InputEvent| row.keep(position, &event))
+        };
+        let onchange = {
+            let row = row.clone();
+            Callback::from(move |event: Event| {
+                row.keep(position, &event);
+                let value = value::value(&row.dial.kind, &row.texts.borrow());
+                row.submit(value);
+            })
+        };
+        html! {
+            <>
+                if position > 0 {
+                    <span class="dial-join" aria-hidden="true">{ store.word("dials.range-join") }</span>
+                }
+                <input
+                    id={format!("{id}-{position}")}
+                    class="input dial-input"
+                    type={if min.is_some() { "number" } else { "text" }}
+                    step="any"
+                    min={min.clone()}
+                    max={max.clone()}
+                    value={text}
+                    spellcheck="false"
+                    autocomplete="off"
+                    aria-label={field_label(store, label, position, count)}
+                    aria-invalid={bad.then_some("true")}
+                    aria-describedby={described.map(str::to_owned)}
+                    {oninput}
+                    {onchange}
+                />
+            </>
+        }
+    };
+    html! {
+        <>
+            for (position, text) in texts.into_iter().enumerate() {
+                { field(position, text) }
+            }
+            if let Some(unit) = unit(kind) {
+                <span class="dial-unit">{ store.word(unit) }</span>
+            }
+        </>
+    }
+}
+
+/// The list of a dial whose values have names.
+fn list(store: &Store, row: &Rc<Row>, id: &str, choices: &'static [Choice], described: Option<&str>) -> Html {
+    let chosen = row.texts.borrow().first().cloned().unwrap_or_default();
+    let onchange = {
+        let row = row.clone();
+        Callback::from(move |event: Event| {
+            row.keep(0, &event);
+            let value = row.texts.borrow().concat();
+            row.submit(value);
+        })
+    };
+    html! {
+        <select
+            id={format!("{id}-0")}
+            class="input dial-list"
+            aria-invalid={row.problem.is_some().then_some("true")}
+            aria-describedby={described.map(str::to_owned)}
+            {onchange}
+        >
+            for choice in choices {
+                <option value={choice.name} selected={choice.name == chosen}>{ store.word(choice.label) }</option>
+            }
+        </select>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct ParameterRowProps {
+    list: AttrValue,
+    dial: Dial,
+    on_set: OnSet,
+}
+
+/// One parameter: its label, its fields, and a hint or problem below them.
+#[component]
+fn ParameterRow(ParameterRowProps { list, dial, on_set }: &ParameterRowProps) -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    // The input and its problem are discarded when the parameter changes. The elements stay, and so does the focus.
+    let texts = use_memo(dial.clone(), |dial| RefCell::new(value::fields(&dial.kind, &dial.value)));
+    let problem = use_state_eq(|| None);
+    use_effect_with(dial.clone(), {
+        let problem = problem.setter();
+        move |_| problem.set(None)
+    });
+
+    let row = &Rc::new(Row { dial: dial.clone(), on_set: on_set.clone(), texts, problem });
+    let Dial { name, label, kind, .. } = &row.dial;
+    let label = store.text(label);
+    let id = format!("{list}-{name}");
+    let below = format!("{id}-note");
+    let sentence = row.problem.as_ref().map(|problem| store.text(&problem.text));
+    let hint = hint(store, kind);
+    let described = (sentence.is_some() || hint.is_some()).then_some(below.as_str());
+    let another = (*name == SEED).then(|| {
+        let row = row.clone();
+        let onclick = Callback::from(move |_| row.submit(another_seed()));
+        button(store, "button button-small", "dials.new-seed", onclick)
+    });
+    // A dial that is turned leaves what the scenario was still to do; this plays all of it with the value.
+    let is_turned = row.dial.value != row.dial.at_start && store.read(|session| session.as_contest().is_none());
+    let anew = is_turned.then(|| {
+let (row, fixed) = (row.clone(), Dial { live: false, ..row.dial.clone() });
+let onclick = Callback::from(move |_| row.problem.set(row.on_set.emit((fixed.clone(), fixed.value.clone()))));
+let words = store.word("rules.from-start");
+let name = [words.as_str(), &label].join(": ");
+html! { <button type="button" class="button button-small dial-anew" aria-label={name} {onclick}>{ words }</button> }
+});
+    html! {
+        <div class="dial">
+            <label class="dial-label" for={format!("{id}-0")}>{ &label }</label>
+            <span class="dial-fields">
+                { fields(store, row, &id, &label, described) }
+                { another }
+            </span>
+            { anew }
+            if let Some(sentence) = sentence {
+                <p class="dial-note field-problem" id={below} role="alert">{ sentence }</p>
+            } else if let Some(hint) = hint {
+                <p class="dial-note" id={below}>{ hint }</p>
+            }
+        </div>
+    }
+}
+
+/// Renders a row for each parameter. `list` prefixes the ids of the fields.
+pub(crate) fn parameter_rows(list: &AttrValue, dials: Vec<Dial>, on_set: &OnSet) -> Html {
+    let row = |dial: Dial| {
+        let key = dial.name;
+        html! { <ParameterRow {key} {list} {dial} {on_set} /> }
+    };
+    dials.into_iter().map(row).collect()
+}
+
+/// The properties of [`ParameterList`].
+#[derive(PartialEq, Properties)]
+pub(crate) struct ParameterListProps {
+    /// The prefix of the fields' ids.
+    pub(crate) id: AttrValue,
+    /// Whether to list the parameters that can change during a run, or those that are fixed at its start.
+    pub(crate) live: bool,
+    /// The key of the text that is shown if there are none.
+    pub(crate) empty: &'static str,
+}
+
+/// One group of the run's parameters.
+#[component]
+pub(crate) fn ParameterList(props: &ParameterListProps) -> Html {
+    let store = &use_store(Watch::topics(Topics::DIALS));
+    let mut dials = store.read(|session| session.dials());
+    dials.retain(|dial| dial.live == props.live);
+    if dials.is_empty() {
+        return empty(store, props.empty);
+    }
+    let store = store.clone();
+    let on_set = Callback::from(move |(dial, value)| set_parameter(&store, &dial, value));
+    parameter_rows(&props.id, dials, &on_set)
+}
+
+/// All parameters, starting with those that can change during a run.
+#[component]
+pub(crate) fn Parameters() -> Html {
+    let store = &use_store(Watch::SETTINGS);
+    html! {
+        <div class="dials">
+            <h2 class="panel-subtitle">{ store.word("dials.live") }</h2>
+            <ParameterList id="live" live=true empty="dials.empty" />
+            <h2 class="panel-subtitle">{ store.word("dials.start") }</h2>
+            <p class="note">{ store.word("dials.start-note") }</p>
+            <ParameterList id="start" live=false empty="dials.empty" />
+        </div>
+    }
+}

@@ -1,0 +1,142 @@
+//! Copies of a shared text, each a field to type in.
+//!
+//! Yew does not own their values: it would move the caret at each edit of somebody else, and end what an input method composes.
+
+use crate::store::action::Action;
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::{button, tone_class};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_scene::{Arg, Editor, Exhibit, Text};
+use consistory_session::typing::Change;
+use consistory_session::{EditCommand, Topics};
+use gloo::events::EventListener;
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+#[derive(Default)]
+struct Line {
+    input: NodeRef,
+    /// The text that was put into the field last.
+    shown: RefCell<String>,
+    /// Whether it has something that the run has not been told yet.
+    is_busy: Cell<bool>,
+}
+
+fn editors(store: &Store) -> Vec<Editor> {
+    let exhibits = store.read(|session| session.board()).map(|board| board.exhibits).unwrap_or_default();
+    exhibits
+        .into_iter()
+        .find_map(|one| if let Exhibit::Editors(all) = one { Some(all) } else { None })
+        .unwrap_or_default()
+}
+
+impl Line {
+    /// Tells the run what was typed, and lets it play, so that the edit travels.
+    fn tell(&self, store: &Store, place: usize) -> Option<()> {
+        let (editor, value) = (editors(store).into_iter().nth(place)?, self.input.cast::<HtmlInputElement>()?.value());
+        let shown = self.shown.borrow().clone();
+        let changes = Change::between(&shown, &value).after(&Change::between(&shown, &editor.text()));
+        let [client, node] = [editor.client, editor.node].map(|id| store.process_name(id));
+        self.is_busy.set(true);
+        let commands = store.read(|session| changes.map(|change| change.commands(&client, &node, session)));
+        if let Err(problem) = commands.into_iter().flatten().try_for_each(|command| store.try_apply(command)) {
+            store.show_problem(problem);
+        }
+        self.is_busy.set(false);
+        store.update_view(ViewChange::Play(true));
+        self.show(editors(store).get(place)?.text())
+    }
+
+    /// Puts a text into the field; the caret stays behind its letter.
+    fn show(&self, text: String) -> Option<()> {
+        let input = self.input.cast::<HtmlInputElement>().filter(|_| !self.is_busy.get())?;
+        let old = input.value();
+        if old != text {
+            // A field counts in UTF-16.
+            let change = Change::between(&old, &text);
+            let [start, end] = [input.selection_start(), input.selection_end()].map(|units| {
+                let before = char::decode_utf16(old.encode_utf16().take(units.ok().flatten().unwrap_or(0) as usize));
+                u32::try_from(text.chars().take(change.moves(before.count())).map(char::len_utf16).sum::<usize>())
+                    .unwrap_or(0)
+            });
+            input.set_value(&text);
+            // Safari gives the focus to a field whose selection is set.
+            if input.matches(":focus").unwrap_or(false) {
+                input.set_selection_range(start, end).ok()?;
+            }
+        }
+        self.shown.replace(text);
+        Some(())
+    }
+
+    fn view(&self, store: &Store, editor: &Editor) -> Html {
+        let (title, statement) = if editor.is_offline {
+            ("editor.reconnect", "heal".to_owned())
+        } else {
+            ("editor.disconnect", format!("partition {{{}}}", store.process_name(editor.node)))
+        };
+        let id = format!("editor-{}", editor.node.0);
+        html! {
+            <div key={editor.node.0} class="editor">
+                <label for={id.clone()}>{ store.text(&Text::key("editor.label").with("node", Arg::Process(editor.node))) }</label>
+                { button(store, "button button-small", title, store.action(Action::Edit(EditCommand::Statement(statement)))) }
+                <input {id} ref={&self.input} class="input" readonly={!editor.is_ready && !self.is_busy.get()} spellcheck="false" autocomplete="off" autocapitalize="off" />
+                <p class="editor-kept">
+                    if editor.is_ready {
+                        for (letters, tone, is_removed) in &editor.stretches {
+                            <span class={classes!("editor-letters", tone_class(*tone))}>
+                                if *is_removed { <del>{ letters.clone() }</del> } else { { letters.clone() } }
+                            </span>
+                        }
+                    } else {
+                        { store.word("editor.waits") }
+                    }
+                </p>
+            </div>
+        }
+    }
+}
+
+/// Sends what is typed into a field to the run, except while an input method is composing.
+fn listen(store: &Store, line: &Rc<Line>, index: usize) -> Option<[EventListener; 3]> {
+    let input = line.input.get()?;
+    let events = [("compositionstart", Some(true)), ("compositionend", Some(false)), ("input", None)];
+    Some(events.map(|(name, is_composing)| {
+        let (line, store) = (line.clone(), store.clone());
+        EventListener::new(&input, name, move |_| {
+            line.is_busy.set(is_composing.unwrap_or(line.is_busy.get()));
+            if !line.is_busy.get() {
+                line.tell(&store, index);
+            }
+        })
+    }))
+}
+
+/// A text field for each replica of the shared text.
+#[component]
+pub(super) fn Editors() -> Html {
+    let store = &use_store(Watch::topics(Topics::SCENE));
+    let replicas = editors(store);
+    let nodes: Vec<_> = replicas.iter().map(|editor| editor.node).collect();
+    let lines = use_memo(nodes.clone(), |nodes| nodes.iter().map(|_| Rc::<Line>::default()).collect::<Vec<_>>());
+
+    use_effect_with(nodes, {
+        let (store, lines) = (store.clone(), lines.clone());
+        move |_| {
+            let listeners: Vec<_> = lines.iter().enumerate().map(|(index, line)| listen(&store, line, index)).collect();
+            move || drop(listeners)
+        }
+    });
+    use_effect({
+        let (store, lines) = (store.clone(), lines.clone());
+        move || {
+            for (line, editor) in lines.iter().zip(editors(&store)) {
+                line.show(editor.text());
+            }
+        }
+    });
+
+    lines.iter().zip(&replicas).map(|(line, editor)| line.view(store, editor)).collect()
+}

@@ -1,0 +1,109 @@
+//! What a protocol shows above its board.
+
+mod editors;
+mod paste;
+
+use super::inspector::fields;
+use crate::store::{Store, ViewChange};
+use crate::ui::elements::{button, tone_class};
+use consistory_scene::{Exhibit, Field, Pen, Plot, Table, Tone};
+use consistory_session::EditCommand;
+use editors::Editors;
+use std::fmt::Write;
+use yew::prelude::*;
+
+/// One of them.
+pub(crate) fn exhibit(store: &Store, exhibit: &Exhibit) -> Html {
+    match exhibit {
+        Exhibit::Plot(drawn) => plot(store, drawn),
+        Exhibit::Join(parts) => join(store, parts),
+        Exhibit::Figures(figures) => html! { <div class="figures">{ fields(store, figures) }</div> },
+        Exhibit::Editors(_) => html! { <Editors /> },
+        Exhibit::Table(shown) => table(store, shown),
+        Exhibit::Paste { says, keyword, most } => paste::field(store, says, keyword, *most),
+        Exhibit::Offers(offers) => html! {
+            <div class="actions">
+                for (name, statement) in offers {
+                    { button(store, "button button-small", name, offer(store, statement.clone())) }
+                }
+            </div>
+        },
+    }
+}
+
+/// What is offered takes time, so that the run plays.
+fn offer(store: &Store, statement: String) -> Callback<MouseEvent> {
+    store.callback(move |store, _| {
+        store.edit(EditCommand::Statement(statement.clone()));
+        store.update_view(ViewChange::Play(true));
+    })
+}
+
+fn table(store: &Store, table: &Table) -> Html {
+    html! {
+        <table class="compare-table exhibit-table">
+            <caption class="note">{ store.text(&table.says) }</caption>
+            <thead><tr>for heading in table.columns { <th scope="col">{ store.word(heading) }</th> }</tr></thead>
+            <tbody>
+                for (place, row) in table.rows.iter().enumerate() {
+                    <tr aria-current={(table.present == Some(place)).then_some("true")}>
+                        <th scope="row">{ store.text(&row[0]) }</th>
+                        for text in &row[1..] { <td>{ store.text(text) }</td> }
+                    </tr>
+                }
+            </tbody>
+        </table>
+    }
+}
+
+fn join(store: &Store, [mine, theirs, merged]: &[Field; 3]) -> Html {
+    let state = |field: &Field| html! { <p class="join-state"><span class="join-name">{ store.text(&field.name) }</span>{ " " }<code>{ store.text(&field.value) }</code></p> };
+    html! {
+        <div class="join">
+            { state(mine) }
+            { state(theirs) }
+            <svg viewBox="0 0 4 1" preserveAspectRatio="none" aria-hidden="true" focusable="false"><path d="M1 0 2 1 3 0" /></svg>
+            { state(merged) }
+        </div>
+    }
+}
+
+fn plot(store: &Store, plot: &Plot) -> Html {
+    // One path for each pen and tone: a tree has two thousand lines.
+    let mut paths: Vec<(Pen, Tone, String)> = Vec::new();
+    for (pen, tone, points) in &plot.lines {
+        let place = paths.iter().position(|known| (known.0, known.1) == (*pen, *tone)).unwrap_or_else(|| {
+            paths.push((*pen, *tone, String::new()));
+            paths.len() - 1
+        });
+        for (number, (x, y)) in points.iter().enumerate() {
+            let (before, after) =
+                if *pen == Pen::Dots { ('M', "h.1") } else { (if number == 0 { 'M' } else { 'L' }, "") };
+            // Writing to a string cannot fail.
+            let _ = write!(paths[place].2, "{before}{x} {y}{after}");
+        }
+    }
+    let pen_class = |pen| match pen {
+        Pen::Thin => "plot-thin",
+        Pen::Thick => "plot-thick",
+        Pen::Dashed => "plot-dashed",
+        Pen::Dots => "plot-dots",
+    };
+    let label = |class: &'static str, side: &str, (at, text): &(u64, _)| {
+        html! { <span {class} ~style={format!("{side}:{}.{}%", at / 10, at % 10)}>{ store.text(text) }</span> }
+    };
+    html! {
+        <figure class="plot">
+            <div class={classes!("plot-area", plot.is_square.then_some("plot-square"))} aria-hidden="true">
+                <svg viewBox="0 0 1000 1000" preserveAspectRatio="none" focusable="false">
+                    for (pen, tone, d) in paths {
+                        <path class={classes!(pen_class(pen), tone_class(tone))} {d} />
+                    }
+                </svg>
+                { for plot.rows.iter().map(|row| label("plot-row", "top", row)) }
+                { for plot.columns.iter().map(|column| label("plot-column", "left", column)) }
+            </div>
+            <figcaption class="note">{ store.text(&plot.says) }</figcaption>
+        </figure>
+    }
+}

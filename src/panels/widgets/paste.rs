@@ -1,0 +1,36 @@
+//! A field for a text of the reader's own, which becomes a statement.
+
+use super::offer;
+use crate::i18n::count;
+use crate::store::Store;
+use crate::ui::elements::button;
+use consistory_scene::Text;
+use consistory_session::Problem;
+use consistory_session::typing::one_line;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+/// The field with its button. Yew does not own its value, so that the run can play while somebody types.
+pub(super) fn field(store: &Store, says: &'static str, keyword: &'static str, most: usize) -> Html {
+    let node = NodeRef::default();
+    let onclick = {
+        let node = node.clone();
+        store.callback(move |store, event| {
+            let text = node.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
+            if text.chars().nth(most).is_some() {
+                store.show_problem(Problem::new(Text::key("board.paste-long").with("count", count(most))));
+            } else if text.trim().is_empty() {
+                store.show_problem(Problem::new(Text::key("board.paste-empty")));
+            } else {
+                offer(store, format!("{keyword} {}", one_line(&text))).emit(event);
+            }
+        })
+    };
+    html! {
+        <div class="paste">
+            <label for="paste">{ store.word("board.paste") }</label>
+            <textarea id="paste" ref={node} class="input" rows="2" />
+            { button(store, "button button-small", says, onclick) }
+        </div>
+    }
+}

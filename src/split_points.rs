@@ -1,0 +1,226 @@
+//! The functions at which the `split` feature cuts the wasm into lazily loaded chunks.
+//!
+//! A chunk holds its split points and everything that only they reach. Code that the first screen can reach stays in the
+//! main module, so other modules get at lazily loaded code only through [`LOADER`] and [`COMPONENT_LOADER`].
+
+use crate::app::announcer::Announcer;
+use crate::app::caption::Caption;
+use crate::app::galleries::{ProtocolMenu, ScenarioMenu};
+use crate::app::welcome::WelcomeSteps;
+use crate::app::{autosave, embed, printing};
+use crate::browser::{menus, stylesheets};
+use crate::cluster::MessageList;
+use crate::comparison::ComparisonView;
+use crate::dialogs::{Dialogs, Guide};
+use crate::i18n::{self, LazyTables, Tables};
+use crate::large_cluster::LargeClusterView;
+use crate::panels::checks::Checks;
+use crate::panels::compare::Compare;
+use crate::panels::diagram::Diagram;
+use crate::panels::history::{Atlas, History};
+use crate::panels::inspector::Inspector;
+use crate::panels::matrix::LogMatrix;
+use crate::panels::parameters::Parameters;
+use crate::panels::rules::Rules;
+use crate::panels::why::Explanations;
+use crate::store::Store;
+use crate::store::loader::{Download, Library, Loader};
+use crate::timeline::curve::ProgressCurve;
+use crate::ui::lazy::{ComponentLoader, LazyId, PRELOAD_DELAY_MS, Render};
+use consistory_session::{AnyAnswers, AnySpec, codec, kits};
+use gloo::timers::callback::Timeout;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+#[cfg(feature = "split")]
+type LoadError = wasm_split_helpers::SplitLoaderError;
+#[cfg(not(feature = "split"))]
+type LoadError = std::convert::Infallible;
+
+/// Defines an async function that returns `Result<_, LoadError>`. With the `split` feature, its body goes into the named
+/// chunk, which the first call downloads.
+macro_rules! split_point {
+    ($chunk:ident: fn $name:ident($($arg:ident: $type:ty),*) -> $output:ty { $($body:tt)* }) => {
+        #[cfg(feature = "split")]
+        #[wasm_split_helpers::wasm_split($chunk, fallible)]
+        fn $name($($arg: $type),*) -> Result<$output, LoadError> {
+            let output: $output = { $($body)* };
+            Ok(output)
+        }
+
+        #[cfg(not(feature = "split"))]
+        async fn $name($($arg: $type),*) -> Result<$output, LoadError> {
+            let output: $output = { $($body)* };
+            std::future::ready(Ok(output)).await
+        }
+    };
+}
+
+/// Downloads the code that the store needs.
+pub(crate) const LOADER: Loader = Loader { library: || download(library()), chinese: || download(chinese()), protocol };
+
+/// Downloads lazily loaded components.
+pub(crate) const COMPONENT_LOADER: ComponentLoader = ComponentLoader(load_component);
+
+/// Connects an embedded page to its host page, for the lifetime of the page.
+pub(crate) async fn connect_to_host(store: Store) {
+    // The host page may ask for the link.
+    store.load_library().await;
+    // If the download fails, the run still plays; only the host cannot control it.
+    let _ = embedding(store).await;
+}
+
+/// Loads the `tools` chunk once the first screen has had time to settle.
+pub(crate) fn preload_tools(store: Store) {
+    let preload = async move {
+        // If this fails, it is retried when the library is needed.
+        store.load_library().await;
+        // Without the print layout, the browser prints the page as it is.
+        let _ = print_layout(store).await;
+    };
+    Timeout::new(PRELOAD_DELAY_MS, || spawn_local(preload)).forget();
+}
+
+fn download<T>(chunk: impl Future<Output = Result<T, LoadError>> + 'static) -> Download<T> {
+    Box::pin(async { chunk.await.ok() })
+}
+
+fn load_component(id: LazyId) -> Download<Render> {
+    match id {
+        LazyId::Announcer
+        | LazyId::Caption
+        | LazyId::Checks
+        | LazyId::Curve
+        | LazyId::Inspector
+        | LazyId::Log
+        | LazyId::MessageList
+        | LazyId::Parameters
+        | LazyId::ProtocolMenu
+        | LazyId::ScenarioMenu
+        | LazyId::Welcome => Box::pin(async move { tool(id).await.ok()? }),
+        LazyId::Atlas
+        | LazyId::Compare
+        | LazyId::Diagram
+        | LazyId::Guide
+        | LazyId::History
+        | LazyId::LargeDiagram
+        | LazyId::Rules
+        | LazyId::Why => Box::pin(async move { analysis_panel(id).await.ok()? }),
+        LazyId::Dialogs => download(dialogs()),
+        LazyId::Comparison => download(comparison()),
+        LazyId::LargeCluster => download(large_cluster()),
+    }
+}
+
+split_point! {
+    tools: fn tool(id: LazyId) -> Option<Render> {
+        match id {
+            LazyId::Announcer => Some(|| html! { <Announcer /> }),
+            LazyId::Caption => Some(|| html! { <Caption /> }),
+            LazyId::Checks => Some(|| html! { <Checks /> }),
+            LazyId::Curve => Some(|| html! { <ProgressCurve /> }),
+            LazyId::Inspector => Some(|| html! { <Inspector /> }),
+            LazyId::Log => Some(|| html! { <LogMatrix /> }),
+            LazyId::MessageList => Some(|| html! { <MessageList /> }),
+            LazyId::Parameters => Some(|| html! { <Parameters /> }),
+            LazyId::ProtocolMenu => Some(|| html! { <ProtocolMenu /> }),
+            LazyId::ScenarioMenu => Some(|| html! { <ScenarioMenu /> }),
+            LazyId::Welcome => Some(|| html! { <WelcomeSteps /> }),
+            _ => None,
+        }
+    }
+}
+
+split_point! {
+    tools: fn library() -> (Library, LazyTables) {
+        static INSTALL: std::sync::Once = std::sync::Once::new();
+        INSTALL.call_once(|| {
+            // Fails only in browsers that are too old to start the page.
+            let _ = stylesheets::install();
+            menus::listen();
+        });
+        let library = Library {
+            link: |session, view| session.link(view, codec()),
+            snapshot: |session, view| session.whole(view, codec()),
+            open: consistory_session::open,
+            restore: autosave::restore,
+            autosave: autosave::start,
+        };
+        (library, i18n::lazy_english())
+    }
+}
+
+split_point! {
+    tools: fn embedding(store: Store) -> () {
+        // The listeners stay for the lifetime of the page.
+        std::mem::forget(embed::listen(&store));
+    }
+}
+
+split_point! {
+    tools: fn print_layout(store: Store) -> () {
+        printing::listen(&store);
+    }
+}
+
+split_point! {
+    dialogs: fn dialogs() -> Render {
+        || html! { <Dialogs /> }
+    }
+}
+
+split_point! {
+    analysis: fn analysis_panel(id: LazyId) -> Option<Render> {
+        match id {
+            LazyId::Atlas => Some(|| html! { <Atlas /> }),
+            LazyId::Compare => Some(|| html! { <Compare /> }),
+            LazyId::Diagram => Some(|| html! { <Diagram /> }),
+            LazyId::Guide => Some(|| html! { <Guide /> }),
+            LazyId::History => Some(|| html! { <History /> }),
+            LazyId::LargeDiagram => Some(|| html! { <Diagram is_large=true /> }),
+            LazyId::Rules => Some(|| html! { <Rules /> }),
+            LazyId::Why => Some(|| html! { <Explanations /> }),
+            _ => None,
+        }
+    }
+}
+
+split_point! {
+    comparison: fn comparison() -> Render {
+        || html! { <ComparisonView /> }
+    }
+}
+
+split_point! {
+    large_cluster: fn large_cluster() -> Render {
+        || html! { <LargeClusterView /> }
+    }
+}
+
+split_point! {
+    chinese: fn chinese() -> Tables {
+        i18n::chinese()
+    }
+}
+
+/// Defines a chunk `protocol_<folder>` for each protocol, and the function that finds it by the protocol's id.
+macro_rules! protocol_split_points {
+    ($($folder:ident)*) => {
+        pastey::paste! {
+            $(split_point! {
+                [<protocol_ $folder>]: fn [<protocol_ $folder>]() -> (&'static AnySpec, &'static AnyAnswers) {
+                    (&kits::$folder::SPEC, &kits::$folder::ANSWERS)
+                }
+            })*
+
+            fn protocol(id: &str) -> Download<(&'static AnySpec, &'static AnyAnswers)> {
+                $(if id == kits::$folder::ID {
+                    return download([<protocol_ $folder>]());
+                })*
+                Box::pin(std::future::ready(None))
+            }
+        }
+    };
+}
+
+consistory_session::folders!(protocol_split_points);

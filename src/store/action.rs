@@ -1,0 +1,85 @@
+//! Event callbacks that act on the store.
+
+use super::settings::SettingChange;
+use super::{Layout, Panel, Store, ViewChange};
+use consistory_kernel::StepId;
+use consistory_session::{Command, EditCommand, Selection};
+use yew::prelude::*;
+
+/// The effect of a button, known when the button is rendered.
+#[derive(Clone)]
+pub(crate) enum Action {
+    /// Edits the run at the cursor.
+    Edit(EditCommand),
+    /// Applies a command to the run or its cursor.
+    Command(Command),
+    /// Stops playback, then applies a command that moves the cursor.
+    Navigate(Command),
+    /// Stops playback, moves the cursor to just after an event and selects the event.
+    Show(StepId),
+    /// Changes the view.
+    View(ViewChange),
+    /// Changes a setting.
+    Setting(SettingChange),
+    /// Opens the run that a URL fragment names.
+    Open(String),
+}
+
+impl Action {
+    fn apply(self, store: &Store) {
+        match self {
+            Self::Edit(edit) => store.edit(edit),
+            Self::Command(command) => store.apply(command),
+            Self::Navigate(command) => store.navigate(command),
+            Self::Show(step) => {
+                store.navigate(Command::SeekStep { step });
+                store.update_view(ViewChange::Select(Some(Selection::Step(step))));
+                // The other layouts show the inspector next to the button.
+                if store.read_view(|view| view.layout) == Layout::Phone {
+                    store.update_view(ViewChange::Panel(Panel::Inspector));
+                }
+            }
+            Self::View(change) => store.update_view(change),
+            Self::Setting(change) => store.update_settings(change),
+            Self::Open(fragment) => store.open(&fragment),
+        }
+    }
+}
+
+impl From<EditCommand> for Action {
+    fn from(edit: EditCommand) -> Self {
+        Self::Edit(edit)
+    }
+}
+
+impl From<Command> for Action {
+    fn from(command: Command) -> Self {
+        Self::Command(command)
+    }
+}
+
+impl From<ViewChange> for Action {
+    fn from(change: ViewChange) -> Self {
+        Self::View(change)
+    }
+}
+
+impl From<SettingChange> for Action {
+    fn from(change: SettingChange) -> Self {
+        Self::Setting(change)
+    }
+}
+
+impl Store {
+    /// Returns a callback that calls `handler` with this store and the event.
+    pub(crate) fn callback<E>(&self, handler: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let store = self.clone();
+        Callback::from(move |event| handler(&store, event))
+    }
+
+    /// Returns a mouse event callback that applies `action`.
+    pub(crate) fn action(&self, action: impl Into<Action>) -> Callback<MouseEvent> {
+        let action = action.into();
+        self.callback(move |store, _| action.clone().apply(store))
+    }
+}

@@ -1,0 +1,131 @@
+//! Loads code on demand: the link library, the Chinese translations and the protocols.
+
+use super::Store;
+use crate::i18n::{self, LazyTables, Tables};
+use consistory_scene::Text;
+use consistory_session::words::Language;
+use consistory_session::{
+    AnyAnswers, AnySpec, Lack, Opened, Problem, Session, ViewState, learn_answers, learn_spec, learned, needs_more,
+    open_listed,
+};
+use gloo::timers::callback::Timeout;
+use std::cell::Cell;
+use std::pin::Pin;
+use std::rc::Rc;
+use wasm_bindgen_futures::spawn_local;
+
+/// A download in progress. Resolves to `None` if it fails.
+pub(crate) type Download<T> = Pin<Box<dyn Future<Output = Option<T>>>>;
+
+/// How long the pointer must rest on a protocol before it is prefetched, in milliseconds.
+const HOVER_MS: u32 = 120;
+
+/// The functions that download lazily loaded code. `main` supplies them, so the store never names that code.
+#[derive(Clone, Copy)]
+pub(crate) struct Loader {
+    /// Downloads the link library and the English strings of all lazily loaded components.
+    pub(crate) library: fn() -> Download<(Library, LazyTables)>,
+    /// Downloads the Chinese strings.
+    pub(crate) chinese: fn() -> Download<Tables>,
+    /// Downloads the protocol with the given id.
+    pub(crate) protocol: fn(&str) -> Download<(&'static AnySpec, &'static AnyAnswers)>,
+}
+
+/// The lazily loaded functions that encode, decode and save runs.
+#[derive(Clone, Copy)]
+pub(crate) struct Library {
+    /// Encodes the current branch of a run as a link.
+    pub(crate) link: fn(&dyn Session, ViewState) -> String,
+    /// Encodes a run with all its branches.
+    pub(crate) snapshot: fn(&dyn Session, ViewState) -> Option<String>,
+    /// Opens the run that a URL fragment names.
+    pub(crate) open: fn(&str) -> Result<Opened, Problem>,
+    /// Opens the run of the current URL, from local storage if it was saved there.
+    pub(crate) restore: fn(&str) -> Result<Opened, Problem>,
+    /// Starts to keep the URL in sync with the run. Returns a function that saves immediately.
+    pub(crate) autosave: fn(&Store) -> Rc<dyn Fn()>,
+}
+
+impl Loader {
+    /// Loads the library and registers the strings that come with it. Returns `None` if the download fails.
+    pub(crate) async fn load_library(self) -> Option<Library> {
+        let (library, tables) = (self.library)().await?;
+        i18n::register_lazy_english(tables);
+        Some(library)
+    }
+
+    /// Loads the strings of a language. Returns false if the download fails.
+    pub(crate) async fn load_language(self, language: Language) -> bool {
+        i18n::is_loaded(language) || (self.chinese)().await.map(i18n::register_chinese).is_some()
+    }
+
+    /// Calls `attempt`. While it fails for lack of protocols, loads them and calls it again.
+    pub(crate) async fn with_protocols<T>(self, attempt: impl Fn() -> Result<T, Problem>) -> Result<T, Problem> {
+        loop {
+            let result = attempt();
+            let missing = result.as_ref().err().map(|problem| problem.lacks.clone()).unwrap_or_default();
+            if missing.is_empty() {
+                return result;
+            }
+            self.start_loading(&missing);
+            for lack in missing {
+                if !self.load_protocol(lack).await {
+                    return result;
+                }
+            }
+        }
+    }
+
+    /// Starts to load protocols that the user is likely to open.
+    pub(crate) fn prefetch(self, protocols: &[&'static str]) {
+        for problem in protocols.iter().filter_map(|id| learned(id).err()) {
+            self.start_loading(&problem.lacks);
+        }
+    }
+
+    /// Prefetches the protocols under the pointer, unless it moves on to another item first.
+    pub(crate) fn prefetch_on_hover(self, protocols: &'static [&'static str]) {
+        thread_local! {
+            static PENDING: Cell<Option<Timeout>> = const { Cell::new(None) };
+        }
+        // Dropping the previous timeout cancels it.
+        PENDING.set(Some(Timeout::new(HOVER_MS, move || self.prefetch(protocols))));
+    }
+
+    /// Starts the downloads in parallel. A failure is reported when the protocol is needed and requested again.
+    fn start_loading(self, missing: &[Lack]) {
+        for &lack in missing {
+            spawn_local(async move {
+                self.load_protocol(lack).await;
+            });
+        }
+    }
+
+    /// Loads and registers a protocol. Returns false if the download fails.
+    async fn load_protocol(self, lack: Lack) -> bool {
+        let (Lack::Spec(id) | Lack::Answers(id)) = lack;
+        let Some((spec, answers)) = (self.protocol)(id).await else { return false };
+        learn_spec(spec);
+        learn_answers(answers);
+        true
+    }
+}
+
+/// Opens the run that a URL fragment names. Without the library, only gallery scenarios can be opened.
+pub(crate) fn open_fragment(fragment: &str, library: Option<Library>) -> Result<Opened, Problem> {
+    match library {
+        Some(library) => (library.open)(fragment),
+        None if needs_more(fragment) => Err(download_failed()),
+        None => open_listed(fragment),
+    }
+}
+
+/// Opens the run of the current URL, from local storage if it was saved there.
+pub(crate) fn restore_fragment(fragment: &str, library: Option<Library>) -> Result<Opened, Problem> {
+    library.map_or_else(|| open_fragment(fragment, None), |library| (library.restore)(fragment))
+}
+
+/// Returns the problem that is shown when a download fails.
+pub(crate) fn download_failed() -> Problem {
+    Problem::new(Text::key("problem.not-loaded"))
+}

@@ -1,0 +1,476 @@
+//! The state of the page: the run, the view and the settings. Subscribers are notified of changes.
+
+pub(crate) mod action;
+pub(crate) mod clock;
+pub(crate) mod listeners;
+pub(crate) mod loader;
+mod opening;
+pub(crate) mod pace;
+pub(crate) mod settings;
+pub(crate) mod view;
+
+use crate::browser::url::AddressBar;
+use crate::i18n::{self, in_crowd};
+use clock::Clock;
+use consistory_kernel::{ProcessId, StepId, Time};
+use consistory_scene::{Arg, Text};
+use consistory_session::contest::Shared;
+use consistory_session::spacetime::{Cone, Relation, Spots};
+use consistory_session::words::Language;
+use consistory_session::{Command, EditCommand, Opened, Problem, Selection, Session, Topics, ViewState};
+use listeners::{Listeners, Subscription};
+use loader::{Library, Loader, download_failed};
+use settings::{SettingChange, Settings};
+use std::cell::{Cell, RefCell};
+use std::rc::{Rc, Weak};
+use wasm_bindgen_futures::spawn_local;
+
+pub(crate) use view::{Dialog, Drawer, Layout, Notice, NoticeKind, Panel, SPEEDS, View, ViewChange};
+
+/// A shared handle to the store.
+#[derive(Clone)]
+pub(crate) struct Store(Rc<Inner>);
+
+struct Inner {
+    session: Shared,
+    /// The names of the run's processes.
+    names: RefCell<Vec<(ProcessId, String)>>,
+    /// Handles edits instead of this store, if the run is part of a comparison.
+    edit_handler: RefCell<Option<EditHandler>>,
+    view: RefCell<View>,
+    settings: Cell<Settings>,
+    topic_listeners: Listeners<Topics>,
+    view_listeners: Listeners<()>,
+    settings_listeners: Listeners<()>,
+    /// Incremented whenever another run is opened.
+    run_id: Cell<u32>,
+    /// Incremented whenever another run is requested.
+    open_requests: Cell<u32>,
+    loader: Loader,
+    library: Cell<Option<Library>>,
+    address: AddressBar,
+    /// Saves the run immediately. Set once the library has been loaded.
+    autosave: RefCell<Option<Rc<dyn Fn()>>>,
+    clock: Clock,
+    /// Cache of the current branch's events.
+    spots: RefCell<Spots>,
+    cone: RefCell<Option<CachedCone>>,
+}
+
+/// Handles an edit on behalf of a store.
+pub(crate) type EditHandler = Rc<dyn Fn(EditCommand)>;
+
+/// A causal cone, with the selection, branch and number of events that it was computed from.
+struct CachedCone {
+    of: (Selection, u32, usize),
+    cone: Option<Rc<Cone>>,
+}
+
+impl PartialEq for Store {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+/// A handle that does not keep the store alive.
+pub(crate) struct WeakStore(Weak<Inner>);
+
+impl WeakStore {
+    /// The store, if it still lives.
+    pub(crate) fn upgrade(&self) -> Option<Store> {
+        self.0.upgrade().map(Store)
+    }
+}
+
+impl Store {
+    /// Creates the store of the page.
+    pub(crate) fn new(
+        opened: Opened,
+        library: Option<Library>,
+        settings: Settings,
+        layout: Layout,
+        loader: Loader,
+    ) -> Self {
+        let address = AddressBar::new(!settings.embedded);
+        let store =
+            Self::with_session(Rc::new(RefCell::new(opened.session)), library, settings, layout, address, loader);
+        store.init_view(opened.view, opened.notice, 0);
+        store
+    }
+
+    /// Creates the store of one run in a comparison. It shares the settings and the clock of `leader`, and passes edits to
+    /// `edit_handler`.
+    pub(crate) fn following(leader: &Self, session: Shared, edit_handler: EditHandler) -> Self {
+        // The address is that of all runs.
+        let address = AddressBar::new(false);
+        let store = Self::with_session(
+            session,
+            None,
+            leader.settings(),
+            leader.read_view(|view| view.layout),
+            address,
+            leader.loader(),
+        );
+        store.0.edit_handler.replace(Some(edit_handler));
+        store.0.clock.follow(leader);
+        store.cache_names();
+        store
+    }
+
+    fn with_session(
+        session: Shared,
+        library: Option<Library>,
+        settings: Settings,
+        layout: Layout,
+        address: AddressBar,
+        loader: Loader,
+    ) -> Self {
+        Self(Rc::new(Inner {
+            session,
+            names: RefCell::default(),
+            edit_handler: RefCell::default(),
+            view: RefCell::new(View::new(layout)),
+            settings: Cell::new(settings),
+            topic_listeners: Listeners::default(),
+            view_listeners: Listeners::default(),
+            settings_listeners: Listeners::default(),
+            run_id: Cell::new(0),
+            open_requests: Cell::new(0),
+            loader,
+            library: Cell::new(library),
+            address,
+            autosave: RefCell::default(),
+            clock: Clock::default(),
+            spots: RefCell::new(Spots { branch: 0, list: Vec::new() }),
+            cone: RefCell::default(),
+        }))
+    }
+
+    /// Reads the run.
+    pub(crate) fn read<R>(&self, read: impl FnOnce(&dyn Session) -> R) -> R {
+        read(self.0.session.borrow().as_ref())
+    }
+
+    /// Applies a command to the run or its cursor. A problem becomes a notice.
+    pub(crate) fn apply(&self, command: Command) {
+        if let Err(problem) = self.try_apply(command) {
+            self.show_problem(problem);
+        }
+    }
+
+    /// Stops playback, then applies a command that moves the cursor.
+    pub(crate) fn navigate(&self, command: Command) {
+        self.update_view(ViewChange::Play(false));
+        self.apply(command);
+    }
+
+    /// Edits the run at the cursor. A problem becomes a notice.
+    pub(crate) fn edit(&self, edit: EditCommand) {
+        self.apply(Command::Edit(edit));
+    }
+
+    /// Applies a command and returns the problem, for a form that shows it itself.
+    pub(crate) fn try_apply(&self, command: Command) -> Result<(), Problem> {
+        let is_edit = matches!(command, Command::Edit(_));
+        let edit_handler = self.0.edit_handler.borrow().clone();
+        if let (Command::Edit(edit), Some(edit_handler)) = (&command, edit_handler) {
+            edit_handler(edit.clone());
+            return Ok(());
+        }
+        let topics = self.0.session.borrow_mut().apply(command)?;
+        self.0.clock.pace().reset();
+        if is_edit {
+            self.publish_link();
+            // A run that somebody changed is worth a link.
+            self.request_library(false);
+        }
+        self.notify_topics(topics);
+        self.request_frame();
+        Ok(())
+    }
+
+    /// Moves the cursor without notifying subscribers. The clock collects a frame's topics and notifies them once.
+    pub(crate) fn advance(&self, to: Time, events: u32) -> Result<Topics, Problem> {
+        self.0.session.borrow_mut().apply(Command::Play { to, events })
+    }
+
+    /// Reads the view.
+    pub(crate) fn read_view<R>(&self, read: impl FnOnce(&View) -> R) -> R {
+        read(&self.0.view.borrow())
+    }
+
+    /// Changes the view.
+    pub(crate) fn update_view(&self, change: ViewChange) {
+        let view = self.0.view.borrow().changed(change);
+        if *self.0.view.borrow() == view {
+            return;
+        }
+        self.0.view.replace(view);
+        self.0.view_listeners.notify(());
+        self.request_frame();
+    }
+
+    /// Reads the events of the current branch.
+    pub(crate) fn with_spots<R>(&self, read: impl FnOnce(&Spots) -> R) -> R {
+        let mut known = self.0.spots.borrow_mut();
+        let known = &mut *known;
+        let here = StepId(u32::try_from(known.list.len()).unwrap_or(u32::MAX));
+        let new = self.read(|session| session.spots(here));
+        if new.branch == known.branch {
+            known.list.extend(new.list);
+        } else {
+            *known = self.read(|session| session.spots(StepId(0)));
+        }
+        read(known)
+    }
+
+    /// Returns the causal past and future of the hovered or selected event.
+    pub(crate) fn cone(&self) -> Option<Rc<Cone>> {
+        let selection = self.read_view(|view| view.pointed.or(view.selection))?;
+        // Of a crowd there are too many events to look at, and its stage shows the way to a node itself.
+        if self.read(|session| session.scene().crowd.is_some()) {
+            return None;
+        }
+        self.with_spots(|spots| {
+            let of = (selection, spots.branch, spots.list.len());
+            if let Some(lit) = self.0.cone.borrow().as_ref().filter(|lit| lit.of == of) {
+                return lit.cone.clone();
+            }
+            let processes = self.read(|session| {
+                let scene = session.scene();
+                scene.cards.len() + scene.clients.len()
+            });
+            let step = self.read(|session| session.step_of(selection));
+            let cone = step.and_then(|step| Cone::of(&spots.list, step, processes)).map(Rc::new);
+            self.0.cone.replace(Some(CachedCone { of, cone: cone.clone() }));
+            cone
+        })
+    }
+
+    /// Returns the cached cone, which may lack the newest events. A frame has no time to scan all events again.
+    pub(crate) fn cached_cone(&self) -> Option<Rc<Cone>> {
+        let selection = self.read_view(|view| view.pointed.or(view.selection))?;
+        if let Some(lit) = self.0.cone.borrow().as_ref().filter(|lit| lit.of.0 == selection) {
+            return lit.cone.clone();
+        }
+        self.cone()
+    }
+
+    /// Returns the CSS class that highlights a step in the cone.
+    pub(crate) fn step_highlight(&self, step: StepId) -> &'static str {
+        let Some(cone) = self.cone() else { return "" };
+        let process = self.with_spots(|spots| spots.list.get(step.0 as usize).map(|spot| spot.process));
+        process.map_or("", |process| lit_class(cone.relation(step, process)))
+    }
+
+    /// Returns the CSS class that highlights a process, which is that of the process's last step.
+    pub(crate) fn process_highlight(&self, id: ProcessId) -> &'static str {
+        // The stage asks while time runs, when there is no time to look at every event again.
+        let Some(cone) = self.cached_cone() else { return "" };
+        let step = self.read(|session| session.step_of(Selection::Process(id)));
+        step.map_or("", |step| lit_class(cone.relation(step, id)))
+    }
+
+    /// Formats a text in the user's language, with the names of this run's processes.
+    pub(crate) fn text(&self, of: &Text) -> String {
+        i18n::text(self.settings().language, &self.0.names.borrow(), of)
+    }
+
+    /// Returns the string of a key in the user's language.
+    pub(crate) fn word(&self, key: &'static str) -> String {
+        i18n::word(self.language(), key)
+    }
+
+    /// Formats a problem, with its line and column if it has them.
+    pub(crate) fn problem_text(&self, problem: &Problem) -> String {
+        let sentence = self.text(&problem.text);
+        let (Some(line), Some(column)) = (problem.line, problem.column) else { return sentence };
+        let placed = Text::key("share.problem-place")
+            .with("line", Arg::Number(i64::from(line)))
+            .with("column", Arg::Number(i64::from(column)))
+            .with("problem", Arg::Plain(sentence));
+        self.text(&placed)
+    }
+
+    /// Returns the name of a process, for example `n1`.
+    pub(crate) fn process_name(&self, id: ProcessId) -> String {
+        let scene = self.read(|session| session.scene());
+        let card = scene.cards.iter().find(|card| card.id == id);
+        let client = scene.clients.iter().find(|client| client.id == id);
+        card.map(|card| card.name.clone())
+            .or_else(|| client.map(|client| client.name.clone()))
+            .unwrap_or_else(|| in_crowd(id))
+    }
+
+    /// Returns the user's language.
+    pub(crate) fn language(&self) -> Language {
+        self.settings().language
+    }
+
+    /// Returns the loader of lazily loaded code.
+    pub(crate) fn loader(&self) -> Loader {
+        self.0.loader
+    }
+
+    /// Returns the settings.
+    pub(crate) fn settings(&self) -> Settings {
+        self.0.settings.get()
+    }
+
+    /// Changes a setting, and stores it if the browser permits.
+    pub(crate) fn update_settings(&self, change: SettingChange) {
+        match change {
+            SettingChange::Language(language) if !i18n::is_loaded(language) => self.switch_language(language),
+            _ => self.store_setting(change),
+        }
+    }
+
+    /// Switches to a language once its strings have been loaded.
+    fn switch_language(&self, language: Language) {
+        let store = self.clone();
+        spawn_local(async move {
+            if store.loader().load_language(language).await {
+                store.store_setting(SettingChange::Language(language));
+            } else {
+                store.show_problem(download_failed());
+            }
+        });
+    }
+
+    fn store_setting(&self, change: SettingChange) {
+        let Some(window) = web_sys::window() else {
+            return;
+        };
+        self.override_settings(self.settings().changed(change, &window));
+    }
+
+    /// Applies settings without storing them.
+    pub(crate) fn override_settings(&self, settings: Settings) {
+        if let Some(window) = web_sys::window() {
+            settings.apply(&window);
+        }
+        self.adopt_settings(settings);
+    }
+
+    /// Adopts settings that have already been applied to the document.
+    pub(crate) fn adopt_settings(&self, settings: Settings) {
+        self.0.settings.set(settings);
+        self.0.settings_listeners.notify(());
+        self.0.clock.pace().reset();
+        self.request_frame();
+    }
+
+    /// Returns a handle that does not keep the store alive.
+    pub(crate) fn downgrade(&self) -> WeakStore {
+        WeakStore(Rc::downgrade(&self.0))
+    }
+
+    /// Returns a number that changes whenever another run is opened.
+    pub(crate) fn run_id(&self) -> u32 {
+        self.0.run_id.get()
+    }
+
+    /// Requests an animation frame, so that canvases are painted again.
+    pub(crate) fn request_frame(&self) {
+        self.0.clock.request_frame(self);
+    }
+
+    /// Returns the clock, which owns the animation frame.
+    pub(crate) fn clock(&self) -> &Clock {
+        &self.0.clock
+    }
+
+    /// Calls `listener` with the changed topics after every change to the run.
+    pub(crate) fn subscribe_topics(&self, listener: impl Fn(Topics) + 'static) -> Subscription {
+        self.0.topic_listeners.subscribe(listener)
+    }
+
+    /// Calls `listener` whenever one of `topics` changes.
+    pub(crate) fn subscribe_to(&self, topics: Topics, listener: impl Fn() + 'static) -> Subscription {
+        self.subscribe_topics(move |changed| {
+            if changed.has(topics) {
+                listener();
+            }
+        })
+    }
+
+    /// Calls `listener` after every change to the view.
+    pub(crate) fn subscribe_view(&self, listener: impl Fn() + 'static) -> Subscription {
+        self.0.view_listeners.subscribe(move |()| listener())
+    }
+
+    /// Calls `listener` after every change to the settings.
+    pub(crate) fn subscribe_settings(&self, listener: impl Fn() + 'static) -> Subscription {
+        self.0.settings_listeners.subscribe(move |()| listener())
+    }
+
+    /// Notifies the subscribers of `topics`.
+    pub(crate) fn notify_topics(&self, topics: Topics) {
+        if topics == Topics::NONE {
+            return;
+        }
+
+        self.0.topic_listeners.notify(topics);
+    }
+
+    /// Shows a problem as a notice.
+    pub(crate) fn show_problem(&self, problem: Problem) {
+        self.update_view(ViewChange::Notice(NoticeKind::Problem, problem));
+    }
+
+    fn replace(&self, opened: Opened) {
+        let haste = self.0.session.replace(opened.session).haste();
+        self.0.clock.pace().reset();
+        self.0.run_id.set(self.0.run_id.get().wrapping_add(1));
+        self.clear_caches();
+        self.update_view(ViewChange::Select(None));
+        self.update_view(ViewChange::Pin(None));
+        self.update_view(ViewChange::Play(false));
+        self.init_view(opened.view, opened.notice, haste);
+        self.notify_topics(Topics::ALL);
+        self.request_frame();
+    }
+
+    /// Clears everything that was cached about the run.
+    pub(crate) fn clear_caches(&self) {
+        self.0.spots.borrow_mut().list.clear();
+        self.0.cone.replace(None);
+    }
+
+    fn init_view(&self, view: ViewState, notice: Option<Problem>, haste_before: u8) {
+        self.cache_names();
+        self.publish_link();
+        // 0 is the log, and also what an address says that names no panel: where there is room for one panel only, the
+        // first is the one that says what this is about.
+        let is_phone = self.read_view(|known| known.layout) == Layout::Phone;
+        let panel = if is_phone && view.panel == 0 { Panel::Story } else { Panel::from_number(view.panel) };
+        self.update_view(ViewChange::Panel(panel));
+        // A speed that the reader has chosen stays, among runs of a kind.
+        let haste = self.read(|session| session.haste());
+        if haste != haste_before {
+            self.update_view(ViewChange::Speed(crate::store::view::SPEED_DEFAULT + usize::from(haste)));
+        }
+        if let Some(speed) = view.speed.checked_sub(1) {
+            self.update_view(ViewChange::Speed(usize::from(speed)));
+        }
+        if let Some(problem) = notice {
+            self.update_view(ViewChange::Notice(NoticeKind::Info, problem));
+        }
+    }
+
+    fn cache_names(&self) {
+        let scene = self.read(|session| session.scene());
+        let cards = scene.cards.iter().map(|card| (card.id, card.name.clone()));
+        let clients = scene.clients.iter().map(|client| (client.id, client.name.clone()));
+        self.0.names.replace(cards.chain(clients).collect());
+    }
+}
+
+/// The class of what stands so to the event whose causes and effects are lit.
+fn lit_class(relation: Relation) -> &'static str {
+    match relation {
+        Relation::Before => "lit-before",
+        Relation::After => "lit-after",
+        Relation::Same | Relation::Concurrent => "",
+    }
+}

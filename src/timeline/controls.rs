@@ -1,0 +1,71 @@
+//! Playback: play and pause, steps, jumps, speed, and the time of the cursor.
+
+use crate::i18n::milliseconds;
+use crate::store::action::Action;
+use crate::store::{SPEEDS, Store, ViewChange};
+use crate::ui::elements::symbol_button;
+use crate::ui::form::{choices, entered};
+use crate::ui::hooks::{Watch, use_store};
+use crate::ui::icons::{Icon, icon, icon_button};
+use consistory_scene::{Arg, Text};
+use consistory_session::{Command, Direction};
+use yew::prelude::*;
+
+/// The five playback buttons and the speed selector.
+#[component]
+pub(crate) fn Playback() -> Html {
+    let store = &use_store(Watch::VIEW);
+    let (playing, speed) = store.read_view(|view| (view.playing, view.speed));
+    let (shown, title) = if playing { (Icon::Pause, "timeline.pause") } else { (Icon::Play, "timeline.play") };
+    let toggle = store.action(ViewChange::Play(!playing));
+    let travel = |shown, title, command| icon_button(store, shown, title, store.action(Action::Navigate(command)));
+    html! {
+        <>
+            <div class="playback">
+                { travel(Icon::JumpBack, "timeline.jump-back", Command::Jump(Direction::Back)) }
+                { travel(Icon::StepBack, "timeline.step-back", Command::Step(Direction::Back)) }
+                { symbol_button(store, "button button-icon button-primary play", title, None, icon(shown), toggle) }
+                { travel(Icon::StepForward, "timeline.step-forward", Command::Step(Direction::Forward)) }
+                { travel(Icon::JumpForward, "timeline.jump-forward", Command::Jump(Direction::Forward)) }
+            </div>
+            { speed_chooser(store, speed) }
+        </>
+    }
+}
+
+fn speed_text((numerator, denominator): (u32, u32)) -> Text {
+    if denominator == 1 {
+        Text::key("timeline.speed-times").with("times", Arg::Number(i64::from(numerator)))
+    } else {
+        Text::key("timeline.speed-part").with("part", Arg::Number(i64::from(denominator)))
+    }
+}
+
+/// Chooses how fast virtual time runs against real time.
+fn speed_chooser(store: &Store, speed: usize) -> Html {
+    let onchange = store.callback(move |store, event: Event| {
+        if let Ok(speed) = entered(&event).parse() {
+            store.update_view(ViewChange::Speed(speed));
+        }
+    });
+    let paces = SPEEDS.iter().enumerate();
+    let list = paces.map(|(position, pace)| (position.to_string(), store.text(&speed_text(*pace)))).collect();
+    choices(None, Some(store.word("timeline.speed")), list, &speed.to_string(), onchange)
+}
+
+/// The cursor's time.
+#[component]
+pub(crate) fn Readout() -> Html {
+    let store = &use_store(Watch::CLOCK);
+    let title = store.word("timeline.time");
+    let now = store.read(|session| session.now());
+    html! {
+        <span class="readout" title={title.clone()}>
+            <span class="sr-only">{ title }{ ": " }</span>
+            { milliseconds(store.language(), now) }
+            if store.clock().pace().hurries() {
+                <span class="hurries">{ "» " }<span>{ store.word("timeline.hurries") }</span></span>
+            }
+        </span>
+    }
+}

@@ -1,0 +1,88 @@
+//! What a protocol counts, as a curve above the timeline: solid is this run, dashed is theory.
+
+use super::{cursor, share, span};
+use crate::ui::hooks::{Watch, use_store};
+use consistory_kernel::Time;
+use consistory_scene::{Arg, Curve, Text};
+use consistory_session::Topics;
+use std::fmt::Write;
+use yew::prelude::*;
+
+/// The height of the drawing, in its own units; it is as wide as 100,000 of them.
+const HEIGHT: u64 = 1_000;
+
+/// The curve above the timeline. Renders nothing if the protocol counts nothing.
+#[component]
+pub(crate) fn ProgressCurve() -> Html {
+    let store = &use_store(Watch::topics(Topics::TIMELINE).and_clock());
+    let (curve, until, now) = store.read(|session| (session.curve(), session.timeline().until, session.now()));
+    let Some(curve) = curve else { return Html::default() };
+    let span = span(until);
+    let (class, style) = cursor(store, "curve-cursor", span);
+    let said = store.text(&counted(&curve, now));
+    let theory = curve.theory.iter().copied().take_while(|(time, _)| *time <= span);
+    html! {
+        <figure class="curve">
+            <figcaption class="curve-says">
+                { said }
+                if !curve.theory.is_empty() {
+                    <span class="curve-theory-says">{ store.word("crowd.theory") }</span>
+                }
+            </figcaption>
+            <svg viewBox="0 0 100000 1000" preserveAspectRatio="none" aria-hidden="true" focusable="false">
+                <path class="curve-theory" d={path(&curve, theory, span, false)} />
+                <path class="curve-run" d={path(&curve, curve.measured.iter().copied().chain([last(&curve, until)]), span, true)} />
+            </svg>
+            <div {class} ~style={style} aria-hidden="true"></div>
+        </figure>
+    }
+}
+
+/// How far it has come by a time, in a sentence.
+pub(crate) fn counted(curve: &Curve, now: Time) -> Text {
+    let reached = curve.measured.iter().take_while(|(time, _)| *time <= now).last().map_or(0, |(_, count)| *count);
+    let count = |of: u32| Arg::Number(i64::from(of));
+    let said = Text::key(if curve.of.is_some() { "crowd.curve" } else { "crowd.curve-open" })
+        .with("what", Arg::Text(Box::new(curve.says.clone())));
+    said.with("count", count(reached)).with("total", count(top(curve)))
+}
+
+/// The number at the top of the drawing.
+fn top(curve: &Curve) -> u32 {
+    curve.of.or_else(|| curve.measured.iter().map(|(_, count)| *count).max()).unwrap_or(0)
+}
+
+/// The last number goes on as far as the run is known.
+fn last(curve: &Curve, until: Time) -> (Time, u32) {
+    (until, curve.measured.last().map_or(0, |(_, count)| *count))
+}
+
+/// The path through points; one that was measured goes on level up to the next.
+fn path(curve: &Curve, points: impl Iterator<Item = (Time, u32)>, span: Time, is_measured: bool) -> String {
+    let (mut path, top) = (String::new(), u64::from(top(curve).max(1)));
+    for (time, count) in points {
+        let x = share(time, span);
+        let y = HEIGHT - HEIGHT * u64::from(count) / top;
+        // Writing to a string cannot fail.
+        let _ = match (path.is_empty(), is_measured) {
+            (true, _) => write!(path, "M{x} {y}"),
+            (false, true) => write!(path, "H{x}V{y}"),
+            (false, false) => write!(path, "L{x} {y}"),
+        };
+    }
+    path
+}
+
+#[cfg(test)]
+mod tests {
+    use super::path;
+    use consistory_scene::{Curve, Text};
+
+    #[test]
+    fn what_was_measured_goes_in_steps() {
+        let curve = Curve { says: Text::key("x"), of: Some(4), measured: Vec::new(), theory: Vec::new() };
+        let points = [(0, 0), (50, 1), (100, 4)];
+        assert_eq!(path(&curve, points.into_iter(), 100, true), "M0 1000H50000V750H100000V0");
+        assert_eq!(path(&curve, points.into_iter(), 100, false), "M0 1000L50000 750L100000 0");
+    }
+}

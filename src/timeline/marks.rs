@@ -1,0 +1,126 @@
+//! The marks above the track: turning points of the run, each a button that goes there.
+
+use super::layout::{Cluster, percent, share};
+use crate::i18n::count;
+use crate::store::{Store, ViewChange};
+use crate::ui::icons::shape;
+use consistory_kernel::{StepId, Time};
+use consistory_scene::{Arg, MarkKind, Text, TimelineMark};
+use consistory_session::{Command, Selection};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+/// How many of the marks behind a leading one are named; the rest are counted.
+const NAMED_MAX: usize = 6;
+
+/// The class, the shape and the word of a kind: never colour alone.
+pub(crate) fn kind_look(kind: MarkKind) -> (&'static str, &'static str, &'static str) {
+    match kind {
+        MarkKind::Leader => {
+            ("mark-leader", "M8 2l1.8 4 4.2.4-3.1 2.9.9 4.2L8 11.3l-3.8 2.2.9-4.2L2 6.4 6.2 6z", "timeline.leader")
+        }
+        MarkKind::Fault => ("mark-fault", "M8 2.5 14 13H2z", "timeline.fault"),
+        MarkKind::Network => ("mark-network", "M5 2.5h2v11H5zM9 2.5h2v11H9z", "timeline.network"),
+        MarkKind::Client => ("mark-client", "M8 4a4 4 0 1 1 0 8 4 4 0 0 1 0-8z", "timeline.client"),
+        MarkKind::Finding => ("mark-finding", "M4 2h1.6v1H13l-2 3 2 3H5.6v5H4z", "timeline.finding"),
+        MarkKind::Milestone => ("mark-milestone", "M8 3l5 5-5 5-5-5z", "timeline.milestone"),
+        MarkKind::Commit => ("mark-commit", "M3 8.2l1.7-1.7 2.2 2.3 4.6-5L13.2 5.4 7 12.3z", "timeline.commit"),
+        MarkKind::Loss => (
+            "mark-loss",
+            "M4.2 2.8 8 6.6l3.8-3.8 1.4 1.4L9.4 8l3.8 3.8-1.4 1.4L8 9.4l-3.8 3.8-1.4-1.4L6.6 8 2.8 4.2z",
+            "kernel.loss",
+        ),
+    }
+}
+
+fn sentence(store: &Store, mark: &TimelineMark) -> String {
+    let (_, _, kind) = kind_look(mark.kind);
+    let sentence = Text::key("timeline.mark")
+        .with("kind", Arg::Word(kind))
+        .with("label", Arg::Plain(store.text(&mark.says)))
+        .with("time", Arg::Time(mark.time));
+    store.text(&sentence)
+}
+
+/// All sentences of a cluster, one a line.
+fn title(store: &Store, cluster: &Cluster) -> String {
+    let mut lines = sentence(store, &cluster.lead);
+    for mark in cluster.others.iter().take(NAMED_MAX) {
+        lines.push('\n');
+        lines.push_str(&sentence(store, mark));
+    }
+    let rest = cluster.behind() - cluster.others.len().min(NAMED_MAX);
+    if rest > 0 {
+        lines.push('\n');
+        lines.push_str(&store.text(&Text::key("timeline.mark-more").with("count", count(rest))));
+    }
+    lines
+}
+
+fn go(store: &Store, step: StepId) {
+    store.navigate(Command::SeekStep { step });
+    store.update_view(ViewChange::Select(Some(Selection::Step(step))));
+}
+
+/// One mark. Tab stops at one of them; the arrow keys reach the others.
+fn mark(store: &Store, cluster: &Cluster, span: Time, stop: bool) -> Html {
+    let lead = &cluster.lead;
+    let at = lead.step;
+    let (kind, outline, _) = kind_look(lead.kind);
+    let title = title(store, cluster);
+    let others = cluster.behind();
+    let more = (others > 0).then(|| store.text(&Text::key("timeline.plus").with("count", count(others))));
+    html! {
+        <button
+            key={at.0}
+            type="button"
+            class={classes!("mark", kind, store.step_highlight(at))}
+            ~style={format!("left: {};", percent(share(lead.time, span)))}
+            tabindex={if stop { "0" } else { "-1" }}
+            aria-label={title.clone()}
+            {title}
+            onclick={store.callback(move |store, _: MouseEvent| go(store, at))}
+            onmouseenter={store.action(ViewChange::Point(Some(Selection::Step(at))))}
+            onmouseleave={store.action(ViewChange::Point(None))}
+        >
+            { shape("mark-shape", outline) }
+            if cluster.labelled {
+                // The number is drawn by the style sheet: the accessible name lists the others in words.
+                <span class="mark-label" data-more={more}>{ store.text(&lead.label) }</span>
+            }
+        </button>
+    }
+}
+
+/// Moves the focus along the marks.
+fn focus_neighbour(event: &KeyboardEvent) {
+    let forward = match event.key().as_str() {
+        "ArrowRight" => true,
+        "ArrowLeft" => false,
+        _ => return,
+    };
+    event.prevent_default();
+    event.stop_propagation();
+    let Some(mark) = event.target_dyn_into::<HtmlElement>() else { return };
+    let neighbour = if forward { mark.next_element_sibling() } else { mark.previous_element_sibling() };
+    if let Some(neighbour) = neighbour.and_then(|neighbour| neighbour.dyn_into::<HtmlElement>().ok()) {
+        // An element that cannot have the focus leaves it where it is.
+        let _ = neighbour.focus();
+    }
+}
+
+/// All marks, by place, on a track that stands for `span`.
+pub(crate) fn marks(store: &Store, clusters: &[Cluster], span: Time) -> Html {
+    if clusters.is_empty() {
+        return html! { <p class="track-empty">{ store.word("timeline.no-marks") }</p> };
+    }
+    let onkeydown = Callback::from(|event: KeyboardEvent| focus_neighbour(&event));
+    html! {
+        <div class="marks" role="toolbar" aria-label={store.word("timeline.marks")} {onkeydown}>
+            for (position, cluster) in clusters.iter().enumerate() {
+                { mark(store, cluster, span, position == 0) }
+            }
+        </div>
+    }
+}

@@ -1,0 +1,56 @@
+//! The timeline at the foot of the page: playback, the track to scrub on, branches.
+
+mod branches;
+mod controls;
+pub(crate) mod curve;
+mod layout;
+pub(crate) mod marks;
+pub(crate) mod narration;
+mod scrubber;
+mod track;
+
+pub(crate) use layout::{share, span};
+pub(crate) use track::cursor;
+
+use crate::store::Store;
+use crate::ui::hooks::{Watch, use_store};
+use branches::branches;
+use consistory_scene::{Arg, Text};
+use consistory_session::Topics;
+use controls::{Playback, Readout};
+use narration::Narration;
+use track::Track;
+use yew::prelude::*;
+
+/// The timeline bar.
+pub(crate) fn timeline_bar(store: &Store) -> Html {
+    html! {
+        <footer class="timeline" aria-label={store.word("timeline.label")}>
+            <Narration />
+            <div class="timeline-controls" role="group" aria-label={store.word("timeline.controls")}>
+                <Playback />
+                <Readout />
+            </div>
+            <Track />
+            <div class="timeline-facts"><Facts /></div>
+        </footer>
+    }
+}
+
+/// The branch menu, the number of events and the seed.
+#[component]
+fn Facts() -> Html {
+    let store = &use_store(Watch::topics(Topics::TIMELINE.and(Topics::DIALS)));
+    let (timeline, seed) = store.read(|session| (session.timeline(), session.seed()));
+    let events = Text::key("timeline.events").with("count", Arg::Number(i64::from(timeline.steps)));
+    // A seed is a name, not a quantity: it has no separators.
+    let seed = Text::key("timeline.seed").with("seed", Arg::Plain(seed.to_string()));
+    html! {
+        <>
+            { branches(store, &timeline.branches) }
+            for figure in [events, seed] {
+                <span class="figure">{ store.text(&figure) }</span>
+            }
+        </>
+    }
+}

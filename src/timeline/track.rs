@@ -1,0 +1,193 @@
+//! The track: term bands, axis, marks and the playhead over them.
+
+use super::layout::{cluster, percent, place, share, span, ticks};
+use super::marks::marks;
+use super::scrubber::{Drag, scrubber};
+use crate::i18n::{letters, number};
+use crate::store::Store;
+use crate::ui::elements::tone_class;
+use crate::ui::hooks::{Watch, use_font_scale, use_revision, use_size, use_store};
+use crate::ui::lazy::{LazyId, lazy};
+use consistory_kernel::{MS, Time};
+use consistory_scene::TimelineView;
+use consistory_session::Topics;
+use yew::prelude::*;
+
+/// Room that a character of a band's label needs, in pixels.
+const CHARACTER_PX: u32 = 8;
+/// A band narrower than this is not drawn: it could not be seen.
+const BAND_MIN_PX: u32 = 1;
+
+/// Converts a width to pixels at the default font size: a larger font leaves room for fewer labels.
+fn unscaled_width(width: i32, font_scale: f64) -> u32 {
+    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a track is never wider than a window")]
+    let width = (f64::from(width) / font_scale) as u32;
+    width
+}
+
+/// The track with its bands, axis, marks and playhead.
+#[component]
+pub(crate) fn Track() -> Html {
+    let store = &use_store(Watch::topics(Topics::TIMELINE).and_clock().and_view());
+    let inner = use_node_ref();
+    let size = use_size(&inner);
+    let width = unscaled_width(size.0, use_font_scale(size));
+    let drag_span = use_state_eq(|| None);
+    let drag = use_ref(|| Drag::new(store, drag_span.clone()));
+
+    use_effect_with(store.clone(), {
+        let drag = drag.clone();
+        move |store| {
+            let frames = store.clock().subscribe_frames(move |_| drag.seek());
+            move || drop(frames)
+        }
+    });
+
+    // The cursor moves far more often than the timeline changes: ten times a second, and in every frame of a drag.
+    let revision = use_revision(store, Topics::TIMELINE);
+    let timeline = use_memo(revision, |_| store.read(|session| session.timeline()));
+    let span = drag_span.unwrap_or_else(|| span(timeline.until));
+    let highlighted = store.read_view(|view| view.pointed.or(view.selection));
+    let layers = use_memo((revision, span, width, store.language(), highlighted), |_| {
+        LayerBuilder { store, timeline: &timeline, span, width }.render()
+    });
+
+    html! {
+        <div class="track">
+            { lazy(LazyId::Curve) }
+            <div class="track-inner" ref={&inner}>
+                { layers.below.clone() }
+                { playhead(store, span) }
+                { layers.labels.clone() }
+                { scrubber(store, &drag, span, &timeline) }
+            </div>
+        </div>
+    }
+}
+
+/// The classes and the style of a line at the cursor.
+///
+/// While time runs it is placed ten times a second and glides in between, which is the compositor's
+/// work: a new style in each frame would take a quarter of the frame's time.
+pub(crate) fn cursor(store: &Store, name: &'static str, span: Time) -> (Classes, String) {
+    let style = format!("transform:translateX({})", percent(share(store.read(|session| session.now()), span)));
+    (classes!(name, store.read_view(|view| view.playing).then_some("playhead-glides")), style)
+}
+
+fn playhead(store: &Store, span: Time) -> Html {
+    let (class, style) = cursor(store, "playhead", span);
+    html! { <div {class} ~style={style} aria-hidden="true"><span class="playhead-knob"></span></div> }
+}
+
+/// What is below the playhead, and what is above it. Neither changes while only the cursor moves.
+struct Layers {
+    below: Html,
+    labels: Html,
+}
+
+/// What a [`Layers`] is drawn from.
+struct LayerBuilder<'a> {
+    store: &'a Store,
+    timeline: &'a TimelineView,
+    span: Time,
+    width: u32,
+}
+
+/// A band as it is drawn, from `left` to `right` in thousandths of a percent.
+struct Stretch {
+    tone: &'static str,
+    left: u32,
+    right: u32,
+    label: String,
+    /// Whether there is room for the label.
+    is_labelled: bool,
+}
+
+impl LayerBuilder<'_> {
+    fn render(&self) -> Layers {
+        let clusters = cluster(&self.timeline.marks, self.span, self.width, |mark| self.store.text(&mark.label));
+        let stretches = self.stretches();
+        let bands = html! {
+            for (position, stretch) in &stretches {
+                <g key={*position} class={classes!("band", stretch.tone)}>
+                    <title>{ stretch.label.clone() }</title>
+                    <rect x={percent(stretch.left)} y="0" width={percent(stretch.right - stretch.left)} height="100%" />
+                </g>
+            }
+        };
+        let labels = html! {
+            for (position, stretch) in stretches.iter().filter(|(_, stretch)| stretch.is_labelled) {
+                <text key={*position} class={stretch.tone} x={percent(stretch.left.midpoint(stretch.right))} y="50%">
+                    { stretch.label.clone() }
+                </text>
+            }
+        };
+        let below = html! {
+            <>
+                { marks(self.store, &clusters, self.span) }
+                { drawing("bands", bands) }
+                { drawing("axis", self.ticks()) }
+            </>
+        };
+        Layers { below, labels: drawing("band-labels", labels) }
+    }
+
+    /// The bands that are wide enough to be seen, each with its position.
+    fn stretches(&self) -> Vec<(usize, Stretch)> {
+        let TimelineView { bands, until, .. } = self.timeline;
+        let place = |time| place(time, self.span, self.width);
+        let mut stretches = Vec::new();
+        for (position, band) in bands.iter().enumerate() {
+            // It ends where the next begins, or where the branch is no longer known.
+            let end = bands.get(position + 1).map_or(*until, |next| next.from);
+            let pixels = place(end).saturating_sub(place(band.from));
+            if pixels < BAND_MIN_PX {
+                continue;
+            }
+            let label = band.label.as_ref().map(|label| self.store.text(label)).unwrap_or_default();
+            let length = letters(&label);
+            let stretch = Stretch {
+                tone: tone_class(band.tone),
+                left: share(band.from, self.span),
+                right: share(end, self.span),
+                label,
+                is_labelled: pixels > length * CHARACTER_PX + CHARACTER_PX,
+            };
+            stretches.push((position, stretch));
+        }
+        stretches
+    }
+
+    fn ticks(&self) -> Html {
+        html! {
+            for time in ticks(self.span, self.width) {
+                { tick(self.store, time, self.span) }
+            }
+        }
+    }
+}
+
+fn tick(store: &Store, time: Time, span: Time) -> Html {
+    let x = percent(share(time, span));
+    let class = match time {
+        0 => "tick-first",
+        _ if time == span => "tick-last",
+        _ => "tick-text",
+    };
+    html! {
+        <g key={time} class="tick">
+            <line x1={x.clone()} x2={x.clone()} y1="0" y2="4" />
+            <text {class} {x} y="1.17em">
+                { number(i64::try_from(time / MS).unwrap_or(i64::MAX)) }
+                if time == 0 {
+                    { " " }{ store.word("timeline.unit") }
+                }
+            </text>
+        </g>
+    }
+}
+
+/// A drawing over the whole width of the track, which says nothing to assistive technology.
+fn drawing(class: &'static str, content: Html) -> Html {
+    html! { <svg {class} aria-hidden="true" focusable="false">{ content }</svg> }
+}

@@ -1,0 +1,99 @@
+//! Hooks that connect components to the store and to the size of elements.
+
+use crate::browser::media::{SizeObserver, font_scale};
+use crate::store::Store;
+use crate::store::listeners::Subscription;
+use consistory_session::Topics;
+use std::cell::Cell;
+use yew::prelude::*;
+
+/// The changes in the store that re-render a component. A change of settings always does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Watch {
+    topics: Topics,
+    view: bool,
+    clock: bool,
+}
+
+impl Watch {
+    /// Watches only the settings.
+    pub(crate) const SETTINGS: Self = Self::topics(Topics::NONE);
+    /// Watches the view.
+    pub(crate) const VIEW: Self = Self::SETTINGS.and_view();
+    /// Watches the cursor's time, which is reported at most ten times a second during playback.
+    pub(crate) const CLOCK: Self = Self::SETTINGS.and_clock();
+
+    /// Watches topics of the run.
+    pub(crate) const fn topics(topics: Topics) -> Self {
+        Self { topics, view: false, clock: false }
+    }
+
+    /// Also watches the view.
+    pub(crate) const fn and_view(self) -> Self {
+        Self { view: true, ..self }
+    }
+
+    /// Also watches the cursor's time.
+    pub(crate) const fn and_clock(self) -> Self {
+        Self { clock: true, ..self }
+    }
+
+    fn subscribe(self, store: &Store, update: &UseForceUpdateHandle) -> [Option<Subscription>; 4] {
+        let rerender = || {
+            let update = update.clone();
+            move || update.force_update()
+        };
+        [
+            Some(store.subscribe_settings(rerender())),
+            (self.topics != Topics::NONE).then(|| store.subscribe_to(self.topics, rerender())),
+            self.view.then(|| store.subscribe_view(rerender())),
+            self.clock.then(|| {
+                let rerender = rerender();
+                store.clock().subscribe_ticks(move |_| rerender())
+            }),
+        ]
+    }
+}
+
+/// Returns the store from the context, and re-renders the component whenever something in `watch` changes.
+#[hook]
+pub(crate) fn use_store(watch: Watch) -> Store {
+    let store = use_context::<Store>().expect("the app provides a store");
+    let update = use_force_update();
+    // A memo subscribes during the render. An effect would miss changes made between the render and the effect.
+    let _subscriptions = use_memo((store.clone(), watch), |(store, watch)| watch.subscribe(store, &update));
+    store
+}
+
+/// Returns a counter that changes whenever one of `topics` does, for use as the dependency of a memo.
+///
+/// This hook does not re-render the component: [`use_store`] must watch the same topics.
+#[hook]
+pub(crate) fn use_revision(store: &Store, topics: Topics) -> u32 {
+    let revision = use_ref(|| Cell::new(0_u32));
+    let _subscription = use_memo((store.clone(), topics), |(store, topics)| {
+        let revision = revision.clone();
+        store.subscribe_to(*topics, move || revision.set(revision.get().wrapping_add(1)))
+    });
+    revision.get()
+}
+
+/// Returns the width and height of an element in CSS pixels, and re-renders when they change. The first render gets
+/// `(0, 0)`.
+#[hook]
+pub(crate) fn use_size(node: &NodeRef) -> (i32, i32) {
+    let size = use_state_eq(|| (0, 0));
+    let setter = size.setter();
+    use_effect_with(node.clone(), move |node| {
+        let observer = node.cast().and_then(|element| SizeObserver::new(element, move |size| setter.set(size)));
+        move || drop(observer)
+    });
+    *size
+}
+
+/// Returns the user's font size relative to the default. Reading it forces a style calculation, so it is read again only
+/// when `size` changes.
+#[hook]
+pub(crate) fn use_font_scale(size: (i32, i32)) -> f64 {
+    *use_memo(size, |_| font_scale())
+}

@@ -1,0 +1,172 @@
+//! Placeholders for components whose code is downloaded on demand.
+
+use super::elements::empty;
+use super::hooks::{Watch, use_store};
+use crate::store::loader::{Download, download_failed};
+use crate::store::{Store, ViewChange};
+use gloo::timers::callback::Timeout;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+
+/// How long after startup the code that the first screen does not need is fetched, in milliseconds.
+pub(crate) const PRELOAD_DELAY_MS: u32 = 1_500;
+
+/// Identifies a lazily loaded component.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum LazyId {
+    /// The live region for screen readers.
+    Announcer,
+    /// The map of consistency models.
+    Atlas,
+    /// The narration and goal below an embedded run.
+    Caption,
+    /// The checked properties.
+    Checks,
+    /// The differences between two instants or branches.
+    Compare,
+    /// Several runs side by side.
+    Comparison,
+    /// The progress curve above the timeline.
+    Curve,
+    /// The space-time diagram in a panel.
+    Diagram,
+    /// All dialogs.
+    Dialogs,
+    /// The guide to choosing a protocol.
+    Guide,
+    /// The client history.
+    History,
+    /// The details of the selection.
+    Inspector,
+    /// The view of a cluster that is too large for cards.
+    LargeCluster,
+    /// The space-time diagram in a dialog.
+    LargeDiagram,
+    /// The logs of all nodes.
+    Log,
+    /// The messages in flight.
+    MessageList,
+    /// The parameters of the run.
+    Parameters,
+    /// The items of the protocol menu.
+    ProtocolMenu,
+    /// The protocol's rules, which can be switched off.
+    Rules,
+    /// The items of the scenario menu.
+    ScenarioMenu,
+    /// The first steps for a new user.
+    Welcome,
+    /// The explanations of the selection.
+    Why,
+}
+
+impl LazyId {
+    /// Returns whether the page works without the component, so that a failed download needs no notice.
+    fn is_optional(self) -> bool {
+        matches!(self, Self::Welcome | Self::Announcer | Self::Curve)
+    }
+
+    /// Returns whether the component waits for the preload instead of competing with startup.
+    fn is_deferred(self) -> bool {
+        self.is_optional() || matches!(self, Self::Inspector | Self::Log | Self::Checks)
+    }
+
+    fn has_placeholder(self) -> bool {
+        !self.is_optional() && !matches!(self, Self::Dialogs | Self::Inspector | Self::Checks)
+    }
+
+    /// Returns whether the component should be downloaded now.
+    fn is_needed(self, store: &Store) -> bool {
+        match self {
+            Self::Dialogs => store.read_view(|view| view.dialog.is_some()),
+            // The menu buttons request the library.
+            Self::ProtocolMenu | Self::ScenarioMenu => store.has_library(),
+            _ => true,
+        }
+    }
+
+    /// Returns the changes that can affect [`Self::is_needed`].
+    fn watch(self) -> Watch {
+        if matches!(self, Self::Dialogs | Self::ProtocolMenu | Self::ScenarioMenu) {
+            Watch::VIEW
+        } else {
+            Watch::SETTINGS
+        }
+    }
+}
+
+/// Renders a component that has been loaded.
+pub(crate) type Render = fn() -> Html;
+
+/// The context that downloads a component's code.
+#[derive(Clone, Copy)]
+pub(crate) struct ComponentLoader(pub(crate) fn(LazyId) -> Download<Render>);
+
+impl PartialEq for ComponentLoader {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::fn_addr_eq(self.0, other.0)
+    }
+}
+
+/// Renders a lazily loaded component, or a placeholder until its code has arrived.
+pub(crate) fn lazy(id: LazyId) -> Html {
+    // The key resets the loading state when another component takes this position.
+    html! { <Lazy key={id as u8} {id} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct LazyProps {
+    id: LazyId,
+}
+
+#[derive(Clone, Copy)]
+enum Status {
+    Idle,
+    Loading,
+    Loaded(Render),
+}
+
+#[component]
+fn Lazy(&LazyProps { id }: &LazyProps) -> Html {
+    let store = &use_store(id.watch());
+    let loader = use_context::<ComponentLoader>().expect("the app provides a component loader");
+    let status = use_state(|| Status::Idle);
+
+    use_effect({
+        let (store, status) = (store.clone(), status.clone());
+        move || {
+            if !matches!(*status, Status::Idle) || !id.is_needed(&store) {
+                return;
+            }
+            status.set(Status::Loading);
+            let is_deferred = id.is_deferred() && !store.has_library();
+            let load = load(store, loader, id, status.setter());
+            if is_deferred {
+                Timeout::new(PRELOAD_DELAY_MS, || spawn_local(load)).forget();
+            } else {
+                spawn_local(load);
+            }
+        }
+    });
+
+    match *status {
+        Status::Loaded(render) => render(),
+        Status::Idle | Status::Loading if id.has_placeholder() => empty(store, "app.loading"),
+        Status::Idle | Status::Loading => Html::default(),
+    }
+}
+
+/// Downloads a component. On failure, shows a notice and returns to [`Status::Idle`], from which the download is retried.
+async fn load(store: Store, loader: ComponentLoader, id: LazyId, status: UseStateSetter<Status>) {
+    // Lazily loaded components rely on the library's strings and style sheets.
+    let has_library = store.load_library().await;
+    match loader.0(id).await.filter(|_| has_library) {
+        Some(render) => status.set(Status::Loaded(render)),
+        None if id.is_optional() => {}
+        None => {
+            store.update_view(ViewChange::CloseDialog);
+            store.show_problem(download_failed());
+            status.set(Status::Idle);
+        }
+    }
+}

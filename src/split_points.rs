@@ -98,14 +98,13 @@ fn load_component(id: LazyId) -> Download<Render> {
         | LazyId::ProtocolMenu
         | LazyId::ScenarioMenu
         | LazyId::Welcome => Box::pin(async move { tool(id).await.ok()? }),
-        LazyId::Atlas
-        | LazyId::Compare
-        | LazyId::Diagram
-        | LazyId::Guide
-        | LazyId::History
-        | LazyId::LargeDiagram
-        | LazyId::Rules
-        | LazyId::Why => Box::pin(async move { analysis_panel(id).await.ok()? }),
+        LazyId::Atlas | LazyId::Compare | LazyId::History | LazyId::Why => {
+            Box::pin(async move { analysis_panel(id).await.ok()? })
+        }
+        LazyId::Diagram => download(diagram()),
+        LazyId::LargeDiagram => download(large_diagram()),
+        LazyId::Guide => download(guide()),
+        LazyId::Rules => download(rules()),
         LazyId::Dialogs => download(dialogs()),
         LazyId::Comparison => download(comparison()),
         LazyId::LargeCluster => download(large_cluster()),
@@ -174,14 +173,34 @@ split_point! {
         match id {
             LazyId::Atlas => Some(|| html! { <Atlas /> }),
             LazyId::Compare => Some(|| html! { <Compare /> }),
-            LazyId::Diagram => Some(|| html! { <Diagram /> }),
-            LazyId::Guide => Some(|| html! { <Guide /> }),
             LazyId::History => Some(|| html! { <History /> }),
-            LazyId::LargeDiagram => Some(|| html! { <Diagram is_large=true /> }),
-            LazyId::Rules => Some(|| html! { <Rules /> }),
             LazyId::Why => Some(|| html! { <Explanations /> }),
             _ => None,
         }
+    }
+}
+
+split_point! {
+    diagram: fn diagram() -> Render {
+        || html! { <Diagram /> }
+    }
+}
+
+split_point! {
+    diagram: fn large_diagram() -> Render {
+        || html! { <Diagram is_large=true /> }
+    }
+}
+
+split_point! {
+    guide: fn guide() -> Render {
+        || html! { <Guide /> }
+    }
+}
+
+split_point! {
+    rules: fn rules() -> Render {
+        || html! { <Rules /> }
     }
 }
 

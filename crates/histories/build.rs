@@ -1,4 +1,4 @@
-//! Compiles the words of this crate into a table.
+//! Compiles this crate's `words.yml` into a lookup table.
 
 use std::error::Error;
 use std::path::PathBuf;

@@ -1,32 +1,32 @@
-//! How long a verdict takes of histories that are ten times as long: `cargo bench --package consistory-checks`, with the names
-//! of objects and models where not all are wanted.
+//! Measures how checking time scales with history length. Run it with `cargo bench --package consistory-checks`; object
+//! and model ids as arguments select a subset.
 //!
-//! Eight processes share one object. What they see is right, or each has its own copy that lags behind the others.
+//! Eight processes share one object. They either see its current state or read from replicas that lag behind.
 
 use consistory_checks::{Budget, Call, Case, History, Model, Object, Recorder, Value, judge};
 use std::env::args;
 
-/// Processes that work at the same time.
+/// Number of concurrent processes.
 const PROCESSES: u32 = 8;
 
-/// The numbers of operations that are compared.
+/// History lengths to compare, in operations.
 const SIZES: [u32; 3] = [2_000, 20_000, 200_000];
 
-/// So long may a verdict take.
+/// Time limit for one verdict.
 const SECONDS_MAX: f64 = 60.0;
 
-/// What the clients of a made-up system see.
+/// The behaviour of the simulated system.
 #[derive(Clone, Copy, PartialEq)]
 enum System {
-    /// Everybody the same, at once.
+    /// Every read returns the current state.
     Exact,
-    /// Each reads what was written a while ago, the later the higher its number, and never goes back.
+    /// Reads are stale but monotonic. The lag grows with the process number.
     Lagging,
-    /// The same, and once, in the end, somebody reads what is long gone.
+    /// Like `Lagging`, but one read near the end returns a much older state.
     Broken,
 }
 
-/// Small steps of a linear congruential generator (Knuth).
+/// A linear congruential generator (Knuth).
 struct Dice(u64);
 
 impl Dice {
@@ -36,7 +36,7 @@ impl Dice {
     }
 }
 
-/// What an object holds after so many of these writes, of which so many were taken from a queue.
+/// Returns the state of `object` after the writes in `written` and, for a queue, `taken` dequeues.
 fn state(object: Object, written: &[Value], taken: usize) -> Value {
     match object {
         Object::ListAppend => Value::list(written.iter().cloned()),
@@ -47,7 +47,7 @@ fn state(object: Object, written: &[Value], taken: usize) -> Value {
     }
 }
 
-/// What eight clients do and see, one after another or at the same time.
+/// Generates a history of `count` operations by concurrent clients.
 fn history(object: Object, system: System, count: u32) -> History {
     let mut dice = Dice(1);
     let mut recorder = Recorder::default();
@@ -72,7 +72,7 @@ fn history(object: Object, system: System, count: u32) -> History {
             (Object::Queue, 0) => Call::Dequeue,
             (Object::Queue, _) => Call::Enqueue(value.clone()),
             _ if is_last => Call::Read,
-            // Whole lists and sets are read seldom: they are as long as what was written.
+            // Lists and sets are rarely read, because each read returns everything written so far.
             (Object::ListAppend | Object::Set, 0) if dice.below(count / 40) == 0 => Call::Read,
             (Object::ListAppend, _) => Call::Append(value.clone()),
             (Object::Set, _) => Call::Add(value.clone()),
@@ -102,7 +102,7 @@ fn history(object: Object, system: System, count: u32) -> History {
     recorder.history()
 }
 
-/// How long this process has worked, whoever else did in between. Where the system does not tell, it is the time of day.
+/// Returns the CPU time of this process in seconds, or the wall-clock time since `start` where that is unavailable.
 #[expect(clippy::disallowed_types, reason = "a benchmark reads the clock")]
 fn worked(begun: std::time::Instant) -> f64 {
     let told = std::fs::read_to_string("/proc/self/schedstat").unwrap_or_default();
@@ -110,7 +110,7 @@ fn worked(begun: std::time::Instant) -> f64 {
     nanoseconds.map_or_else(|| begun.elapsed().as_secs_f64(), |nanoseconds| nanoseconds / 1e9)
 }
 
-/// The seconds that a verdict takes, on average of as many as it takes to measure them, and the verdict.
+/// Returns the mean time per check in seconds, over enough repetitions to measure it, and the verdict.
 #[expect(clippy::disallowed_types, reason = "a benchmark reads the clock")]
 fn seconds(case: Case<'_>, model: Model) -> (f64, &'static str) {
     let begun = std::time::Instant::now();
@@ -140,14 +140,14 @@ fn main() {
     );
     let objects =
         [Object::Register, Object::CasRegister, Object::ListAppend, Object::Set, Object::Counter, Object::Queue];
-    // Whoever names no object wants all, and so with models.
+    // Naming no object selects all objects, and likewise for models.
     let is_wanted = |all: &[&str], id: &str| {
         let mut named = wanted.iter().filter(|name| all.contains(&name.as_str())).peekable();
         named.peek().is_none() || named.any(|name| name == id)
     };
     for object in objects.into_iter().filter(|object| is_wanted(&Object::ALL.map(Object::id), object.id())) {
         for (system, name) in [(System::Exact, "exact"), (System::Lagging, "lagging"), (System::Broken, "broken")] {
-            // Nobody reads a queue without taking from it.
+            // A queue has no plain reads that could be stale.
             if system != System::Exact && object == Object::Queue {
                 continue;
             }

@@ -1,53 +1,53 @@
-//! How long a verdict takes of histories of transactions that are ten times as long:
-//! `cargo bench --package consistory-checks --bench transactions`, with the names of keys or systems for some of them only.
+//! Measures how checking time scales with the length of a transactional history. Run it with `cargo bench --package
+//! consistory-checks --bench transactions`; workload or system names as arguments select a subset.
 //!
-//! Processes share a few keys, each of which holds one value or a list. A store with versions answers them: right, from old
-//! snapshots, as snapshot isolation permits it, or wrong in the end.
+//! Processes share a few keys, each a register or a list. A multi-version store serves them correctly, from stale
+//! snapshots, under snapshot isolation, or with one anomaly near the end.
 
 use consistory_checks::{Action, Budget, Call, Case, History, Model, Object, Recorder, Value, anomalies, judge};
 use std::env::args;
 use std::fmt;
 
-/// Processes that work at the same time.
+/// Number of concurrent processes.
 const PROCESSES: u32 = 8;
 
-/// The numbers of transactions that are compared.
+/// History lengths to compare, in transactions.
 const SIZES: [u32; 3] = [1_000, 10_000, 100_000];
 
-/// Keys that are in use at the same time.
+/// Number of keys in use at any time.
 const KEYS: u32 = 10;
 
-/// Old snapshots are at most so many transactions old.
+/// Maximum age of a stale snapshot, in transactions.
 const LAG: u32 = 200;
 
-/// So often a list is appended to before a new one takes its place: reads show all of it.
+/// Appends after which a list is replaced by a new key, because every read returns the whole list.
 const APPENDS_MAX: usize = 100;
 
-/// What the keys hold, and how they are written.
+/// What the keys hold and how they are written.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Keys {
-    /// Lists, which tell the order of what was appended.
+    /// Lists, whose reads reveal the order of the appends.
     Lists,
-    /// Values, each of which is read before it is replaced.
+    /// Registers with read-modify-write updates.
     Updated,
-    /// Values that are written without a look at what was there.
+    /// Registers with blind writes.
     Blind,
 }
 
-/// What a made-up store does.
+/// The behaviour of the simulated store.
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum System {
-    /// Each transaction takes effect at one instant.
+    /// Each transaction takes effect atomically.
     Exact,
-    /// Transactions that only read see what was there a while ago.
+    /// Read-only transactions see a stale snapshot.
     Stale,
-    /// Each reads what was there when it began; of two that write the same key at the same time one is aborted.
+    /// Each transaction reads the snapshot from its start. Of two concurrent writers of a key, one aborts.
     Snapshots,
-    /// It is exact, but after nine tenths of all one transaction reads two keys, the first of them as it was a while ago.
+    /// Like `Exact`, but 90% into the history one transaction reads two keys and gets a stale value for the first.
     Broken,
 }
 
-/// Small steps of a linear congruential generator (Knuth).
+/// A linear congruential generator (Knuth).
 struct Dice(u64);
 
 impl Dice {
@@ -57,7 +57,7 @@ impl Dice {
     }
 }
 
-/// Everything that was ever written to a key, with when.
+/// Every version of a key, with the time it was written.
 #[derive(Default)]
 struct Key(Vec<(u32, Value)>);
 
@@ -71,15 +71,15 @@ impl Key {
     }
 }
 
-/// What a process waits for.
+/// The next event of a process's pending transaction.
 enum Open {
-    /// Its transaction takes effect.
+    /// The transaction takes effect.
     Effect { actions: Vec<(usize, Action)>, begun: u32, is_wrong: bool },
-    /// It learns what it read, or that the transaction was aborted.
+    /// The process receives the values it read, or `None` if the transaction aborted.
     Answer(Option<Value>),
 }
 
-/// What some processes do, and what the store answers.
+/// Generates a history of `count` transactions.
 fn history(keys: Keys, system: System, count: u32) -> History {
     let mut dice = Dice(1);
     let mut recorder = Recorder::default();
@@ -133,12 +133,12 @@ fn history(keys: Keys, system: System, count: u32) -> History {
     recorder.history()
 }
 
-/// A key by its place in the store.
+/// Returns the key with this index in the store.
 fn name(place: usize) -> Value {
     Value::Number(i64::try_from(place).unwrap_or(i64::MAX))
 }
 
-/// Up to four actions, with the place of the key of each.
+/// Generates up to four random accesses. Each action comes with the index of its key.
 fn actions(keys: Keys, in_use: &[usize], dice: &mut Dice, written: &mut i64) -> Vec<(usize, Action)> {
     let mut actions = Vec::new();
     for _ in 0..=dice.below(3) {
@@ -161,7 +161,8 @@ fn actions(keys: Keys, in_use: &[usize], dice: &mut Dice, written: &mut i64) -> 
     actions
 }
 
-/// What the reads see, each of what was there at its own time, and of what their own transaction wrote.
+/// Executes `actions` and returns the values read. Action `i` reads at time `seen(i)`, or sees its transaction's own
+/// write.
 fn perform(actions: &[(usize, Action)], keys: Keys, store: &mut [Key], seen: impl Fn(usize) -> u32, now: u32) -> Value {
     let mut found = Vec::new();
     for (number, (place, action)) in actions.iter().enumerate() {
@@ -178,7 +179,7 @@ fn perform(actions: &[(usize, Action)], keys: Keys, store: &mut [Key], seen: imp
     Value::list(found)
 }
 
-/// What came of a question, and how many milliseconds it took.
+/// The result of one check and how long it took.
 struct Took {
     milliseconds: u128,
     told: String,

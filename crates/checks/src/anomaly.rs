@@ -1,165 +1,166 @@
-//! What goes wrong among transactions, by the names that Adya (1999) and Elle (Kingsbury and Alvaro, VLDB 2020) gave it.
+//! Transaction anomalies, named as in Adya (1999) and Elle (Kingsbury and Alvaro, VLDB 2020).
 
 use crate::{Model, Value};
 
 /// A kind of anomaly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Phenomenon {
-    /// Writes of transactions are interleaved: each wrote before the other (Adya's G0).
+    /// A cycle of write–write dependencies: the transactions' writes are interleaved (Adya's G0).
     WriteCycle,
-    /// A value that an aborted transaction wrote was read (G1a).
+    /// A transaction read a value written by an aborted transaction (G1a).
     AbortedRead,
-    /// A value was read that its own writer overwrote (G1b).
+    /// A transaction read a value that its writer later overwrote in the same transaction (G1b).
     IntermediateRead,
-    /// Each of several transactions wrote or saw what follows from the other (G1c).
+    /// A cycle of write–write and write–read dependencies (G1c).
     CircularInformationFlow,
-    /// A transaction read what it itself did only afterwards (Elle's future read).
+    /// A transaction read a value that it only wrote afterwards (Elle's future read).
     FutureRead,
-    /// Something was read that nobody wrote (Elle's garbage read).
+    /// A transaction read a value that was never written (Elle's garbage read).
     GarbageRead,
-    /// Something that was appended once was read twice (Elle's duplicate elements).
+    /// A list contains an element twice that was appended once (Elle's duplicate elements).
     DuplicateElements,
-    /// Two reads show lists of which neither begins with the other, so that no order of the appends explains them.
+    /// Two reads returned lists of which neither is a prefix of the other, so no order of the appends explains both.
     IncompatibleOrder,
-    /// A transaction does not see what it did or saw itself before (Cerone, Bernardi and Gotsman's INT).
+    /// A read is inconsistent with the transaction's own earlier reads and writes (Cerone, Bernardi and Gotsman's INT).
     Internal,
-    /// Two transactions read the same version of a key and both replaced it.
+    /// Two transactions read the same version of a key and both overwrote it.
     LostUpdate,
-    /// A cycle with one anti-dependency: a transaction saw a part of what it should have (G-single, read skew).
+    /// A cycle with exactly one anti-dependency (G-single, read skew).
     ReadSkew,
-    /// A cycle with several anti-dependencies, no two of them in a row, as in a long fork (G-nonadjacent).
+    /// A cycle with several anti-dependencies, no two of them adjacent, as in a long fork (G-nonadjacent).
     LongFork,
-    /// A cycle with two anti-dependencies in a row (G2-item, write skew).
+    /// A cycle with two adjacent anti-dependencies (G2-item, write skew).
     WriteSkew,
 }
 
-/// Something that went wrong among transactions.
+/// An anomaly found in a history of transactions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Anomaly {
-    /// What it is.
+    /// The kind of anomaly.
     pub phenomenon: Phenomenon,
-    /// Whether it is one only because real time counts.
+    /// Whether the anomaly depends on real-time order.
     pub in_real_time: bool,
-    /// Why: of a cycle each edge, so that the last leads back to the first; of others what was read, and from whom.
+    /// The explanation. For a cycle, one step per edge, the last leading back to the first. Otherwise, what was read
+    /// and which transaction wrote it.
     pub steps: Vec<Step>,
 }
 
-/// Why one transaction comes before another, or must not have seen it.
+/// One step in the explanation of an anomaly: a dependency between two transactions, or an invalid read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// Whose.
+    /// The first transaction.
     pub from: Party,
-    /// To whom it leads; the same where a transaction contradicts itself.
+    /// The second transaction. Equals `from` if a transaction contradicts itself.
     pub to: Party,
-    /// Why.
+    /// The evidence that relates the two.
     pub tie: Tie,
 }
 
-/// A transaction of a history.
+/// Identifies a transaction in a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Party {
-    /// Its place among the operations.
+    /// An index into [`History::operations`](crate::History::operations).
     Committed(usize),
-    /// Its place among the aborted ones.
+    /// An index into [`History::aborted`](crate::History::aborted).
     Aborted(usize),
 }
 
-/// What connects two transactions. Nil stands for what was never written.
+/// The evidence for a [`Step`] from a first to a second transaction. Nil stands for a key that was never written.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Tie {
     /// The second wrote a later version of a key: write–write dependency.
     Overwrote {
         /// The key.
         key: Value,
-        /// What the first wrote, or appended.
+        /// The value that the first transaction wrote or appended.
         first: Value,
-        /// What the second wrote, or appended.
+        /// The value that the second transaction wrote or appended.
         second: Value,
-        /// Who read the list with both, or with the first and not yet the second.
+        /// The transaction whose read reveals the order: its list has both values, or only the first.
         told_by: Option<Party>,
     },
-    /// The first wrote or read an earlier version of a key than the second wrote, or so one may suppose: nothing tells the
-    /// order, and the other way round there is an anomaly too, which is at least as grave.
+    /// An assumed dependency: the first wrote or read an earlier version of a key than the second wrote. The history
+    /// does not reveal the order, but the opposite order gives an anomaly that is at least as severe.
     Supposed {
         /// The key.
         key: Value,
-        /// Whether the first read it.
+        /// Whether the first transaction read the version rather than writing it.
         is_read: bool,
-        /// What the first wrote, or read.
+        /// The value that the first transaction wrote or read.
         first: Value,
-        /// What the second wrote, or appended.
+        /// The value that the second transaction wrote or appended.
         second: Value,
     },
-    /// The second read what the first wrote, or appended: write–read dependency.
+    /// The second read what the first wrote or appended: write–read dependency.
     Read {
         /// The key.
         key: Value,
-        /// What was written.
+        /// The value written.
         value: Value,
     },
-    /// The first did not see what the second wrote, or appended: read–write anti-dependency.
+    /// The first did not see what the second wrote or appended: read–write anti-dependency.
     Missed {
         /// The key.
         key: Value,
-        /// What the first saw there; of a list, its last element.
+        /// The value that the first transaction read; for a list, its last element.
         seen: Value,
-        /// What the second wrote.
+        /// The value that the second transaction wrote.
         written: Value,
     },
-    /// The first had ended before the second began.
+    /// The first completed before the second was invoked: real-time dependency.
     HadEnded,
-    /// Both read this version of a key and replaced it.
+    /// Both read the same version of a key and overwrote it.
     BothReplaced {
         /// The key.
         key: Value,
-        /// What they saw there; of a list, its last element.
+        /// The value that both read; for a list, its last element.
         seen: Value,
     },
-    /// Each saw a list that does not go on as the other's: where the first found one element, the second found another.
+    /// The two read lists that differ at some position.
     Diverged {
         /// The key.
         key: Value,
-        /// What the first found there.
+        /// The element that the first transaction read at that position.
         first: Value,
-        /// What the second found there.
+        /// The element that the second transaction read at that position.
         second: Value,
     },
-    /// The first appended these one after the other, and the second did not see them so.
+    /// The first appended two elements in an order that the second's read contradicts.
     Reordered {
         /// The key.
         key: Value,
-        /// What was appended first.
+        /// The element appended first.
         first: Value,
-        /// What was appended then.
+        /// The element appended second.
         second: Value,
     },
-    /// It should have seen that, by what it did and saw before.
+    /// A read contradicts the transaction's own earlier reads and writes.
     Expected {
         /// The key.
         key: Value,
-        /// What it saw.
+        /// The value read.
         seen: Value,
-        /// What it should have seen, or how that should have ended.
+        /// The expected value; for a list, it may be only the expected suffix.
         expected: Value,
     },
-    /// It saw what nobody wrote.
+    /// The transaction read a value that was never written.
     Unexplained {
         /// The key.
         key: Value,
-        /// What it saw.
+        /// The value read.
         seen: Value,
     },
-    /// It saw twice what was appended once.
+    /// The transaction read a list with a duplicate of an element that was appended once.
     Repeated {
         /// The key.
         key: Value,
-        /// What it saw.
+        /// The duplicated element.
         seen: Value,
     },
 }
 
 impl Phenomenon {
-    /// Every kind, the gravest first.
+    /// Every kind, most severe first.
     pub const ALL: [Self; 13] = [
         Self::WriteCycle,
         Self::AbortedRead,
@@ -176,7 +177,7 @@ impl Phenomenon {
         Self::WriteSkew,
     ];
 
-    /// The weakest model that forbids it.
+    /// Returns the weakest model that forbids this phenomenon.
     pub fn forbidden_by(self) -> Model {
         match self {
             Self::WriteCycle | Self::GarbageRead | Self::DuplicateElements => Model::ReadUncommitted,
@@ -192,12 +193,13 @@ impl Phenomenon {
 }
 
 impl Anomaly {
-    /// The weakest model that forbids it.
+    /// Returns the weakest model that forbids this anomaly.
     pub fn forbidden_by(&self) -> Model {
         if self.in_real_time { Model::StrictSerializable } else { self.phenomenon.forbidden_by() }
     }
 
-    /// The transactions in it, each once, in the order of its steps; then who tells the order of their writes.
+    /// Returns the transactions involved, without duplicates: those of the steps in order, then those whose reads
+    /// reveal the order of their writes.
     pub fn parties(&self) -> Vec<Party> {
         let tellers = self.steps.iter().filter_map(|step| match &step.tie {
             Tie::Overwrote { told_by, .. } => *told_by,
@@ -221,7 +223,7 @@ impl Anomaly {
         parties
     }
 
-    /// Its name as Adya and Elle have it: `G0`, `G-single`, `G2-item-realtime`, `lost-update`, …
+    /// Returns the name that Adya and Elle use: `G0`, `G-single`, `G2-item-realtime`, `lost-update`, …
     pub fn name(&self) -> &'static str {
         match (self.phenomenon, self.in_real_time) {
             (Phenomenon::WriteCycle, false) => "G0",
@@ -247,7 +249,7 @@ impl Anomaly {
 }
 
 impl Tie {
-    /// The key that it is about; real time is about none.
+    /// Returns the key involved, or `None` for a real-time dependency.
     pub fn key(&self) -> Option<&Value> {
         match self {
             Self::Overwrote { key, .. }

@@ -1,10 +1,10 @@
-//! Sets of small numbers, one bit each.
+//! Fixed-capacity bit sets.
 
-/// A set of numbers below a bound that is fixed when it is made.
+/// A set of integers below a bound that is fixed at construction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Bits(Vec<u64>);
 
-/// A set that is filled from its start, more or less: it knows where it is neither full nor empty.
+/// A bit set that fills roughly from the low end. It tracks the range of words that are neither full nor empty.
 #[derive(Clone, Debug)]
 pub(crate) struct Front {
     bits: Bits,
@@ -15,7 +15,7 @@ pub(crate) struct Front {
 }
 
 impl Front {
-    /// The empty set of numbers below `bound`.
+    /// Creates an empty set for integers below `bound`.
     pub(crate) fn new(bound: usize) -> Self {
         Self { bits: Bits::new(bound), full: 0, end: 0 }
     }
@@ -36,8 +36,8 @@ impl Front {
         }
     }
 
-    /// The words that are neither full at the start nor empty at the end; where they begin and how many they are comes
-    /// before them. Equal sets give equal words.
+    /// Appends a compact encoding to `into`: a header with offset and length, then the words between the full prefix
+    /// and the empty suffix. Equal sets have equal encodings.
     pub(crate) fn pack(&self, into: &mut Vec<u64>) {
         let words = &self.bits.0[self.full.min(self.end)..self.end];
         into.push((self.full as u64) << 32 | words.len() as u64);
@@ -46,12 +46,12 @@ impl Front {
 }
 
 impl Bits {
-    /// The empty set of numbers below `bound`.
+    /// Creates an empty set for integers below `bound`.
     pub(crate) fn new(bound: usize) -> Self {
         Self(vec![0; bound.div_ceil(64)])
     }
 
-    /// These numbers below `bound`.
+    /// Creates a set of `numbers`, which must be below `bound`.
     pub(crate) fn of(bound: usize, numbers: impl IntoIterator<Item = usize>) -> Self {
         let mut bits = Self::new(bound);
         for number in numbers {
@@ -72,7 +72,7 @@ impl Bits {
         self.0[number / 64] &= !(1 << (number % 64));
     }
 
-    /// Adds all of another set with the same bound; whether that changed anything.
+    /// Adds all members of `other`, which has the same bound. Returns whether the set changed.
     pub(crate) fn unite(&mut self, other: &Self) -> bool {
         let mut changed = false;
         for (mine, theirs) in self.0.iter_mut().zip(&other.0) {
@@ -82,24 +82,24 @@ impl Bits {
         changed
     }
 
-    /// Whether all of it is in the other.
+    /// Returns whether every member is also in `other`.
     pub(crate) fn within(&self, other: &Self) -> bool {
         self.0.iter().zip(&other.0).all(|(mine, theirs)| mine & !theirs == 0)
     }
 
-    /// The numbers, in order.
+    /// Iterates over the members in ascending order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = usize> + '_ {
         self.0.iter().enumerate().flat_map(|(word, bits)| numbers(word, *bits))
     }
 
-    /// The numbers that are not in another set with the same bound, of those in a third.
+    /// Iterates over the members that are in `among` but not in `other`. All three sets have the same bound.
     pub(crate) fn beyond<'b>(&'b self, other: &'b Self, among: &'b Self) -> impl Iterator<Item = usize> + 'b {
         let words = self.0.iter().zip(&other.0).zip(&among.0);
         words.enumerate().flat_map(|(word, ((mine, theirs), among))| numbers(word, mine & !theirs & among))
     }
 }
 
-/// The numbers of a word.
+/// Iterates over the integers that the set bits of word number `word` represent.
 fn numbers(word: usize, mut bits: u64) -> impl Iterator<Item = usize> {
     core::iter::from_fn(move || {
         let bit = bits.trailing_zeros();

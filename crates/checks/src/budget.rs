@@ -1,23 +1,23 @@
-//! How much a verdict may cost.
+//! Limits on the work that a check may do.
 //!
-//! Places of a search are counted, so that the same question gets the same answer everywhere. Who has a clock may also be
-//! asked whether time is left: this crate has none.
+//! Work is counted in search steps, so a check gives the same verdict on every machine. This crate has no clock; a
+//! caller that wants a time limit supplies a callback.
 
 use std::fmt;
 
-/// Places of a search that decide what a history of a few hundred operations asks, within seconds.
+/// The default number of steps: enough to decide a history of a few hundred operations within seconds.
 const PLACES: u64 = 3_000_000;
 
-/// So many places pass between two questions whether time is left.
+/// Steps between two calls of the time callback.
 const PACE: u64 = 1_024;
 
-/// So many pairs of operations are compared in the time that a place takes.
+/// Pairs of operations that can be compared in the time of one step.
 const PAIRS_OF_PLACE: u64 = 1_000;
 
-/// How much may be tried before a question stays undecided.
+/// The amount of work a check may do before it returns [`Verdict::Undecided`](crate::Verdict::Undecided).
 #[derive(Clone, Copy)]
 pub struct Budget<'c> {
-    /// Places of the search that are still allowed.
+    /// Remaining search steps.
     pub left: u64,
     has_time: Option<&'c dyn Fn() -> bool>,
 }
@@ -35,18 +35,18 @@ impl fmt::Debug for Budget<'_> {
 }
 
 impl<'c> Budget<'c> {
-    /// So many places of the search.
+    /// Creates a budget of `steps` search steps.
     pub fn of(places: u64) -> Self {
         Self { left: places, has_time: None }
     }
 
-    /// The same, which also ends once its caller says that no time is left. The caller is asked every so often.
+    /// Adds a time limit. The check calls `has_time` periodically and stops once it returns `false`.
     #[must_use]
     pub fn while_time(self, has_time: &'c dyn Fn() -> bool) -> Self {
         Self { has_time: Some(has_time), ..self }
     }
 
-    /// Takes a place; whether there was one.
+    /// Consumes one step. Returns `false` if the budget is exhausted.
     pub(crate) fn spend(&mut self) -> bool {
         if self.left == 0 || self.left.is_multiple_of(PACE) && !self.has_time() {
             return false;
@@ -55,14 +55,14 @@ impl<'c> Budget<'c> {
         true
     }
 
-    /// Takes as many places as it costs to put so many operations into a relation; whether there were as many.
+    /// Consumes the cost of building a relation over this many operations. Returns `false` if the budget is exhausted.
     pub(crate) fn spend_on_relation(&mut self, operations: usize) -> bool {
         let pairs = (operations as u64).saturating_mul(operations as u64);
         self.left = self.left.saturating_sub(pairs / PAIRS_OF_PLACE);
         self.has_time()
     }
 
-    /// Asks whether time is left, which costs no place; once it is not, nothing is.
+    /// Returns whether steps and time remain, without consuming a step. Running out of time empties the budget.
     pub(crate) fn has_time(&mut self) -> bool {
         if self.has_time.is_some_and(|has_time| !has_time()) {
             self.left = 0;
@@ -70,18 +70,18 @@ impl<'c> Budget<'c> {
         self.left > 0
     }
 
-    /// So many places for something that is not taken from these, within the same time.
+    /// Returns a separate budget of `steps` steps with the same time limit.
     pub(crate) fn beside(&self, places: u64) -> Self {
         Self { left: places, ..*self }
     }
 
-    /// Lets something have at most so many of the places.
+    /// Runs `attempt` with at most `steps` of the remaining steps, and deducts what it used.
     pub(crate) fn lend<T>(&mut self, places: u64, attempt: impl FnOnce(&mut Self) -> T) -> T {
         let allowed = places.min(self.left);
         let mut lent = Self { left: allowed, ..*self };
         let came_to = attempt(&mut lent);
         self.left -= allowed - lent.left;
-        // Who ran out of time left nothing to anybody.
+        // If the attempt ran out of time, this empties the outer budget too.
         self.has_time();
         came_to
     }

@@ -1,4 +1,4 @@
-//! One order for each process: causal memory and PRAM.
+//! Models that need one order per process: causal memory and PRAM.
 
 use crate::conflict::{conflict, solve};
 use crate::judge::Case;
@@ -9,18 +9,18 @@ use crate::task::{Item, Relation, Role, Task};
 use crate::{Budget, Call, Reason, Value, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// PRAM: the writes of each process in its order.
+/// Checks PRAM: every process sees each process's writes in program order.
 pub(crate) fn pram(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     in_every_view(case, &in_order(case.history, |_| true), budget)
 }
 
-/// Causal memory: the writes in an order that keeps what may have caused what.
+/// Checks causal memory: every process sees the writes in an order consistent with causality.
 pub(crate) fn causal(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     let program = in_order(case.history, |_| true);
     in_some_answer(case, budget, |learned, budget| in_every_view(case, &[&program, learned].concat(), budget))
 }
 
-/// Whether each process's own operations, with all writes of the others, can be put into an order that keeps these pairs.
+/// Checks that for each process, its own operations and all other writes have an order consistent with `pairs`.
 fn in_every_view(case: Case<'_>, pairs: &[Pair], budget: &mut Budget<'_>) -> Verdict {
     let operations = case.history.operations();
     let relation = Relation::of(operations.len(), pairs);
@@ -48,10 +48,10 @@ fn in_every_view(case: Case<'_>, pairs: &[Pair], budget: &mut Budget<'_>) -> Ver
     undecided.map_or(Verdict::Valid { witness }, |reason| Verdict::Undecided { reason })
 }
 
-/// A process's own operations and everybody's writes; nothing where the process saw nothing.
+/// Builds the problem for the view of `process`: its own operations and all writes. Returns `None` if it never reads.
 fn view<'h>(case: Case<'h>, relation: &Relation, process: u64) -> Option<Task<'h>> {
     let operations = case.history.operations();
-    // Nothing that a process only writes can contradict anything.
+    // A process that only writes cannot observe a violation.
     if !operations.iter().any(|operation| operation.process == process && operation.has_read()) {
         return None;
     }
@@ -69,13 +69,13 @@ fn view<'h>(case: Case<'h>, relation: &Relation, process: u64) -> Option<Task<'h
     Some(Task::ordered(case.object, case.initial, items, relation))
 }
 
-/// Whether another process may have taken something from a queue, and nobody knows what.
+/// Returns whether another process may have dequeued an unknown value.
 fn takes_anything(task: &Task<'_>) -> bool {
     let takes = |item: &Item<'_>| item.operation.call == Call::Dequeue && item.operation.returned().is_none();
     task.items.iter().any(|item| item.is_foreign && takes(item))
 }
 
-/// Operations that come before themselves, if there are any.
+/// Returns the operations of a cycle in `relation`, if it has one.
 fn cycle(relation: &Relation) -> Option<Vec<usize>> {
     let first = (0..relation.len()).find(|item| relation.has(*item, *item))?;
     Some((0..relation.len()).filter(|item| relation.has(*item, first) && relation.has(first, *item)).collect())

@@ -1,4 +1,4 @@
-//! The smallest set of operations that contradict each other: no one of them can be left out.
+//! Solves ordering problems, and shrinks an unsolvable one to a minimal set of conflicting operations.
 
 use crate::Budget;
 use crate::bits::Bits;
@@ -7,23 +7,23 @@ use crate::search::{Found, search};
 use crate::task::Task;
 use std::collections::BTreeSet;
 
-/// Places that one attempt to leave operations out may cost.
+/// Search steps allowed for one attempt to drop operations from a conflict.
 const ATTEMPT: u64 = 10_000;
 
-/// Places that all of them may cost; what has not been tried then stays in the set.
+/// Search steps allowed for all attempts. Operations not tried by then stay in the conflict.
 const ALL_ATTEMPTS: u64 = 300_000;
 
-/// An order that explains a task's operations, or that there is none.
+/// Saturates a copy of `problem` and searches it for a valid order.
 pub(crate) fn solve(task: &Task<'_>, budget: &mut Budget<'_>) -> Found {
     let mut task = task.clone();
     saturate(&mut task);
     search(&task, budget)
 }
 
-/// Of a task without a solution, items that contradict each other: the operations' places in the history.
+/// Returns a minimal conflict of an unsolvable problem, as indices into the history.
 ///
-/// An operation that is left out is not removed but relaxed: it may have taken effect at any time. So what remains is a
-/// contradiction whatever the others did.
+/// A dropped operation is relaxed rather than removed: it may have taken effect at any time. The remaining operations
+/// therefore conflict regardless of what the others did.
 pub(crate) fn conflict(task: &Task<'_>, reached: &[usize], budget: &Budget<'_>) -> Vec<usize> {
     let mut budget = budget.beside(ALL_ATTEMPTS);
     let count = task.items.len();
@@ -32,7 +32,7 @@ pub(crate) fn conflict(task: &Task<'_>, reached: &[usize], budget: &Budget<'_>) 
     fewest(task, strict, &mut budget)
 }
 
-/// The same of items that are said to contradict each other; all of them, where that cannot be seen.
+/// Minimises the `claimed` conflict. Returns it unchanged if the search cannot confirm it.
 pub(crate) fn fewer(task: &Task<'_>, said: &[usize]) -> Vec<usize> {
     let mut budget = Budget::of(ALL_ATTEMPTS);
     let places = task.items.iter().enumerate().filter(|(_, item)| said.contains(&item.id));
@@ -40,12 +40,12 @@ pub(crate) fn fewer(task: &Task<'_>, said: &[usize]) -> Vec<usize> {
     if contradicts(task, &strict, &mut budget) { fewest(task, strict, &mut budget) } else { said.to_vec() }
 }
 
-/// Of items that contradict each other as few as still do: the operations' places in the history.
+/// Minimises the conflicting items in `strict`, and returns their indices in the history.
 fn fewest(task: &Task<'_>, mut strict: Bits, budget: &mut Budget<'_>) -> Vec<usize> {
     let mut size = strict.iter().count().div_ceil(2);
     while size > 0 && budget.has_time() {
         let items: Vec<usize> = strict.iter().collect();
-        // The latest first: a contradiction is found where it ends.
+        // Try the latest operations first, because a conflict is detected at its last operation.
         for chunk in items.rchunks(size) {
             if !budget.has_time() {
                 break;
@@ -68,7 +68,7 @@ fn contradicts(task: &Task<'_>, strict: &Bits, budget: &mut Budget<'_>) -> bool 
     matches!(found, Found::Nothing { .. })
 }
 
-/// Several contradictions that only together leave no way out.
+/// Merges conflicts that only together rule out every alternative.
 pub(crate) fn union(conflicts: Vec<Vec<usize>>) -> Vec<usize> {
     let all: BTreeSet<usize> = conflicts.into_iter().flatten().collect();
     all.into_iter().collect()

@@ -1,8 +1,8 @@
-//! Eventual convergence, as far as a finite history can tell.
+//! Eventual consistency, as far as a finite history can decide it.
 //!
-//! Once every write has ended, what each process reads last of an object must agree, on a state that some order of the
-//! writes gives. Where it does not, a later read may: only reads that are marked as final refute convergence. A write whose
-//! outcome is unknown may still be on its way: where it explains a difference, nobody can tell.
+//! After all writes have completed, the last reads of an object by each process must agree on a state that some order
+//! of the writes produces. If they do not, later reads still might, so only reads marked as final refute convergence. A
+//! write with an unknown outcome may still be in flight; if it could explain a difference, the verdict is undecided.
 
 use crate::conflict::{conflict, solve};
 use crate::judge::Case;
@@ -11,13 +11,13 @@ use crate::task::{Item, Order, Role, Task};
 use crate::{Budget, Call, Object, Operation, Outcome, Reason, Value, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Places of a search for a state that the last reads agree on.
+/// Steps allowed for the search for a state that the last reads agree on.
 const PARTIAL: u64 = 10_000;
 
-/// So many writes are put into every order to refute that final reads can agree.
+/// Maximum number of writes whose orders are searched to refute the final reads.
 const WRITES_MAX: usize = 1_000;
 
-/// So many sums of what may have been added are compared with what was read.
+/// Maximum number of candidate sums compared with a counter read.
 const SUMS_MAX: usize = 10_000;
 
 pub(crate) fn eventual(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
@@ -46,7 +46,7 @@ pub(crate) fn eventual(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     undecided.map_or(Verdict::Valid { witness: Vec::new() }, |reason| Verdict::Undecided { reason })
 }
 
-/// All writes of an object, and the last read of each process that began when those of a known outcome had ended.
+/// All writes of an object, and each process's last read that began after all writes with a known outcome completed.
 struct Last<'h> {
     writes: Vec<(usize, &'h Operation)>,
     reads: Vec<(usize, &'h Operation)>,
@@ -71,8 +71,8 @@ impl<'h> Last<'h> {
         self
     }
 
-    /// Of a register without the writes that make no difference: one that left what a read saw does, and so does one other,
-    /// because something was written.
+    /// Drops the writes of a register that cannot affect the verdict. Keeps those whose value was read, plus one other
+    /// to show that the register was written.
     fn with_few_writes(mut self, case: Case<'_>) -> Self {
         let is_overwritten = |(_, write): &(usize, &Operation)| {
             matches!(write.call, Call::Write(_) | Call::CompareAndSet(..)) && case.object != Object::Transactions
@@ -90,7 +90,7 @@ impl<'h> Last<'h> {
         self
     }
 
-    /// Whether all see the same, and some order of the writes gives that.
+    /// Returns whether all reads returned the same state, and some order of the writes produces it.
     fn agree(&self, case: Case<'h>) -> bool {
         let Some((_, first)) = self.reads.first() else { return true };
         let seen = |read: &Operation| read.returned().map(|returned| plain(case.object, returned));
@@ -114,13 +114,13 @@ impl<'h> Last<'h> {
         may_end && self.reads.iter().all(|(_, read)| seen(read) == seen(first))
     }
 
-    /// What is asked by the writes of a known outcome, and by the others, which may never happen.
+    /// Iterates over the calls of the writes whose outcome is known, or of those whose outcome is unknown.
     fn calls(&self, is_known: bool) -> impl Iterator<Item = &'h Call> {
         let of_kind = self.writes.iter().filter(move |(_, write)| (write.outcome != Outcome::Unknown) == is_known);
         of_kind.map(|(_, write)| &write.call)
     }
 
-    /// The last write may be any of them.
+    /// Returns whether a register can end as `seen`. Any write may be the last.
     fn may_end_as_register(&self, initial: &Value, seen: &Value) -> bool {
         let leaves =
             |write: &Call| matches!(write, Call::Write(value) | Call::CompareAndSet(_, value) if value == seen);
@@ -128,7 +128,7 @@ impl<'h> Last<'h> {
         is_first || self.calls(true).chain(self.calls(false)).any(leaves)
     }
 
-    /// Everything that was appended is in it once, in any order.
+    /// Returns whether a list can end as `seen`: it must hold each appended element once, in any order.
     fn may_end_as_list(&self, initial: &Value, seen: &Value) -> bool {
         let appended = |write: &'h Call| if let Call::Append(value) = write { Some(value) } else { None };
         let at_first = initial.members().count();
@@ -147,7 +147,8 @@ impl<'h> Last<'h> {
         has_all && initial.members().eq(seen.members().take(at_first)) && missing.values().all(|count| *count == 0)
     }
 
-    /// A member that somebody added may be there; one that nobody added, or that somebody removed, may be missing.
+    /// Returns whether a set can end as `seen`. An added member may be present; one that was removed or never added may
+    /// be absent.
     fn may_end_as_set(&self, initial: &Value, seen: &Value) -> bool {
         let added = |write: &'h Call| if let Call::Add(value) = write { Some(value) } else { None };
         let removed = |write: &'h Call| if let Call::Remove(value) = write { Some(value) } else { None };
@@ -166,7 +167,7 @@ impl<'h> Last<'h> {
         all_there && at_first.iter().chain(&certain).all(may_be_missing)
     }
 
-    /// All that was added, and some of what may have been.
+    /// Returns whether a counter can end as `seen`: the sum of all known increments and any subset of the unknown ones.
     fn may_end_as_sum(&self, initial: &Value, seen: &Value) -> bool {
         let (Value::Number(initial), Value::Number(seen)) = (initial, seen) else { return false };
         let by = |write: &'h Call| if let Call::Increment(by) = write { Some(*by) } else { None };
@@ -182,7 +183,7 @@ impl<'h> Last<'h> {
         sums.contains(seen)
     }
 
-    /// The writes in any order, and after them the reads.
+    /// Builds the problem of ordering the writes arbitrarily, followed by the reads.
     fn task(&self, case: Case<'h>) -> Task<'h> {
         let writes = self.writes.iter().map(|(place, write)| {
             let item = Item::new(*place, write, 0, Role::Absorbed);
@@ -198,13 +199,13 @@ impl<'h> Last<'h> {
     }
 }
 
-/// Whether a write of unknown outcome is needed after one of the reads.
+/// Returns whether `order` needs a write with an unknown outcome to take effect after one of the reads.
 fn arrives_between_reads(task: &Task<'_>, order: &[usize]) -> bool {
     let mut order = order.iter().map(|item| task.items[*item].role);
     order.any(|role| role == Role::Judged) && order.any(|role| role == Role::Optional)
 }
 
-/// What was read, the same for the same state.
+/// Normalises a read result, so that equal states compare equal.
 fn plain(object: Object, returned: &Value) -> Value {
     match object {
         Object::Set => Value::set(returned.members().cloned()),

@@ -1,7 +1,7 @@
-//! What transactions must still find, and who can leave it for them.
+//! The values that pending transactions must still read, and the transactions that can write them.
 //!
-//! An order that leaves a transaction nothing of what it found leads nowhere: the search turns back there. And a transaction
-//! that leaves nothing that is asked for can be left out of a contradiction.
+//! The search backtracks as soon as a required value can no longer be produced. A transaction that writes no required
+//! value can be dropped from a conflict.
 
 use crate::Value;
 use crate::bits::Bits;
@@ -10,24 +10,24 @@ use crate::task::{Item, Order, Role, Task};
 use crate::transaction::holds;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What a task's transactions must find, and what they leave.
+/// The read requirements and the writes of a problem's transactions.
 pub(crate) struct Demands<'h> {
     by_key: BTreeMap<&'h Value, Vec<Demand>>,
-    /// For each item what it finds and leaves.
+    /// The footprints of each item.
     footprints: Vec<Vec<Footprint<'h>>>,
-    /// For each item whether any state lets it happen.
+    /// For each item, whether it is valid in at least one state.
     is_possible: Vec<bool>,
 }
 
 struct Demand {
     reader: usize,
     found: Value,
-    /// Who may leave it, and need not come after the reader.
+    /// The items that may write the value and are not ordered after the reader.
     sources: Bits,
 }
 
 impl<'h> Demands<'h> {
-    /// The demands of transactions; operations of other objects have none.
+    /// Collects the demands of a problem's transactions. Other kinds of operations have none.
     pub(crate) fn of(task: &Task<'h>) -> Self {
         let of_items: Vec<Option<Vec<Footprint<'h>>>> = task.items.iter().map(footprints).collect();
         let is_possible = of_items.iter().map(Option::is_some).collect();
@@ -48,7 +48,7 @@ impl<'h> Demands<'h> {
         Self { by_key, footprints: all, is_possible }
     }
 
-    /// Whether a state lets an item happen, as far as what it found tells, and if so, whether it may leave another state.
+    /// Returns whether `item` may change `state`, or `None` if its reads contradict that state.
     pub(crate) fn changes(&self, item: usize, state: &Value) -> Option<bool> {
         let finds = |footprint: &Footprint<'_>| match &footprint.found {
             Some(found) => holds(state, footprint.key, found),
@@ -64,8 +64,8 @@ impl<'h> Demands<'h> {
         can_happen.then(|| !of_item.iter().all(keeps))
     }
 
-    /// Whether everybody who is not done can still find what was found, where this item was done last and led to that
-    /// state: it is there now, or somebody who is not done may leave it.
+    /// Returns whether every pending read can still be satisfied after `item` led to `state`: its value is present now,
+    /// or a pending item may write it.
     pub(crate) fn can_be_met(&self, item: usize, state: &Value, done: &Bits) -> bool {
         let written = self.footprints[item].iter().filter(|footprint| footprint.writes());
         let mut of_written = written.filter_map(|footprint| Some((footprint.key, self.by_key.get(footprint.key)?)));
@@ -83,17 +83,18 @@ fn comes_after(task: &Task<'_>, place: usize, other: usize) -> bool {
     }
 }
 
-/// What the value of a key must be for somebody.
+/// The values of a key that some relevant transaction depends on.
 enum Wanted {
     /// One of these.
     Values(BTreeSet<Value>),
-    /// Whatever it is, it matters.
+    /// Every value is relevant.
     Anything,
 }
 
-/// Of the transactions that are not strict, those that may make a difference to strict ones: see [`Task::relaxed`]. The
-/// others can be left out of any order that explains the strict ones. For what such a transaction leaves in a key, nobody
-/// finds before the next one writes the key; and nobody's own writes depend on it.
+/// Returns the transactions outside `strict` that may affect those in it; see [`relax`](super::relax::relax).
+///
+/// The others can be dropped from any valid order of the strict ones: no relevant transaction reads their writes before
+/// the key is overwritten, and no relevant write depends on them.
 pub(crate) fn that_matter(task: &Task<'_>, strict: &Bits) -> Bits {
     let of_items = task.items.iter().enumerate().map(|(place, item)| {
         let role = if strict.has(place) { item.role } else { Role::Optional };
@@ -123,7 +124,7 @@ pub(crate) fn that_matter(task: &Task<'_>, strict: &Bits) -> Bits {
     }
 }
 
-/// Notes what a transaction must find in a key.
+/// Records the value that a transaction must read from a key.
 fn want<'h>(wanted: &mut BTreeMap<&'h Value, Wanted>, footprint: &Footprint<'h>) {
     if footprint.depends {
         wanted.insert(footprint.key, Wanted::Anything);
@@ -135,7 +136,7 @@ fn want<'h>(wanted: &mut BTreeMap<&'h Value, Wanted>, footprint: &Footprint<'h>)
     }
 }
 
-/// Whether a transaction may leave in a key what is wanted there.
+/// Returns whether a transaction may write a wanted value to a key.
 fn may_supply(wanted: &BTreeMap<&Value, Wanted>, footprint: &Footprint<'_>) -> bool {
     match (&footprint.left, wanted.get(footprint.key)) {
         (Left::Unchanged, _) | (_, None) => false,

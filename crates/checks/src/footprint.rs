@@ -1,29 +1,30 @@
-//! What a transaction tells of each key that it used: what it found there, and what it left.
+//! A transaction's footprint on each key that it accesses: the value before and the value after.
 
 use crate::task::{Item, Role};
 use crate::transaction::{appended, is_nothing, sum};
 use crate::{Action, Call, Value};
 use std::collections::BTreeMap;
 
-/// What a transaction found and left in one key.
+/// What a transaction read from and wrote to one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Footprint<'h> {
     pub(crate) key: &'h Value,
-    /// What the key must have held when the transaction took effect, where its reads tell that.
+    /// The value that the key held when the transaction took effect, if its reads reveal it.
     pub(crate) found: Option<Value>,
-    /// It adds to what was there, which `found` does not tell: that must be a number, or a list, or nothing.
+    /// Whether it adds or appends to a previous value that its reads do not reveal. That value must be a number, a list
+    /// or nil.
     pub(crate) depends: bool,
     pub(crate) left: Left,
 }
 
-/// What a transaction leaves in a key.
+/// A transaction's effect on a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Left {
-    /// It only reads it.
+    /// It only reads the key.
     Unchanged,
-    /// This, wherever it takes effect.
+    /// It writes this value, whatever the previous one was.
     Value(Value),
-    /// That depends on what was there.
+    /// The new value depends on the previous one.
     Anything,
 }
 
@@ -32,7 +33,7 @@ impl Footprint<'_> {
         self.left != Left::Unchanged
     }
 
-    /// Whether it may leave that value.
+    /// Returns whether the key may hold `value` as a result of this transaction.
     pub(crate) fn may_leave(&self, value: &Value) -> bool {
         match &self.left {
             Left::Unchanged => false,
@@ -42,8 +43,8 @@ impl Footprint<'_> {
     }
 }
 
-/// The footprints of a task's item, by key. What it returned counts only where that is judged: another may have seen
-/// anything. `None` where it contradicts itself, so that no state can let it happen.
+/// Returns the footprints of `item`, sorted by key, or `None` if it contradicts itself and is valid in no state. Read
+/// results count only for an item with [`Role::Checked`].
 pub(crate) fn footprints<'h>(item: &Item<'h>) -> Option<Vec<Footprint<'h>>> {
     let Call::Transaction(actions) = &item.operation.call else { return Some(Vec::new()) };
     let returned = item.operation.returned().filter(|_| item.role == Role::Judged);
@@ -68,7 +69,7 @@ pub(crate) fn footprints<'h>(item: &Item<'h>) -> Option<Vec<Footprint<'h>>> {
     Some(tracks.into_iter().map(|(key, track)| track.footprint(key)).collect())
 }
 
-/// For each key those that write it, by their place, with what they leave there.
+/// Groups the writing footprints by key, each with the index of its item.
 pub(crate) fn writers<'f, 'h>(all: &'f [Vec<Footprint<'h>>]) -> BTreeMap<&'h Value, Vec<(usize, &'f Footprint<'h>)>> {
     let mut writers: BTreeMap<&'h Value, Vec<(usize, &'f Footprint<'h>)>> = BTreeMap::new();
     for (place, of_item) in all.iter().enumerate() {
@@ -79,7 +80,7 @@ pub(crate) fn writers<'f, 'h>(all: &'f [Vec<Footprint<'h>>]) -> BTreeMap<&'h Val
     writers
 }
 
-/// One key along a transaction.
+/// Tracks one key through a transaction.
 #[derive(Default)]
 struct Track {
     found: Option<Value>,
@@ -88,22 +89,22 @@ struct Track {
     now: Now,
 }
 
-/// What is known of a key's value in the middle of a transaction.
+/// What is known about a key's value partway through a transaction.
 #[derive(Default)]
 enum Now {
-    /// It is what the transaction found.
+    /// The value from before the transaction.
     #[default]
     Found,
-    /// It is so much more than what the transaction found.
+    /// The value from before the transaction, plus this amount.
     Added(i64),
-    /// It is the list that the transaction found, with these at its end.
+    /// The list from before the transaction, followed by these elements.
     Appended(Vec<Value>),
-    /// It is this.
+    /// Exactly this value.
     Known(Value),
 }
 
 impl Track {
-    /// Reads that; `None` where it cannot be.
+    /// Records a read of `seen`. Returns `None` if that is impossible.
     fn read(&mut self, seen: &Value) -> Option<()> {
         let seen = &normal(seen);
         match &self.now {
@@ -111,7 +112,7 @@ impl Track {
             Now::Added(sum) => {
                 let Value::Number(number) = seen else { return None };
                 let before = number.wrapping_sub(*sum);
-                // Whether it was added to 0 or to nothing, nobody can tell.
+                // A difference of 0 is ambiguous: the key held either 0 or nil.
                 if before != 0 {
                     self.found = Some(Value::Number(before));
                     self.depends = false;
@@ -135,7 +136,7 @@ impl Track {
         self.now = Now::Known(normal(value));
     }
 
-    /// Adds; `None` where the value is known to be no number.
+    /// Records an addition. Returns `None` if the value is known not to be a number.
     fn add(&mut self, by: i64) -> Option<()> {
         self.writes = true;
         self.now = match &self.now {
@@ -150,7 +151,7 @@ impl Track {
         Some(())
     }
 
-    /// Appends; `None` where the value is known to be no list.
+    /// Records an append. Returns `None` if the value is known not to be a list.
     fn append(&mut self, value: &Value) -> Option<()> {
         self.writes = true;
         match &mut self.now {
@@ -175,7 +176,7 @@ impl Track {
     }
 }
 
-/// A value as states have it: an empty list is nothing.
+/// Normalises a value the way states do: an empty list becomes nil.
 fn normal(value: &Value) -> Value {
     if is_nothing(value) { Value::Nil } else { value.clone() }
 }

@@ -1,11 +1,11 @@
-//! What clients did and saw: operations with the span of time in which each took effect, if it did.
+//! Client histories: operations, their results, and the intervals in which they may have taken effect.
 
 use crate::{Action, Value};
 use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
-/// What a client asks of an object.
+/// A client's request to an object.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Call {
     /// Reads the whole value.
@@ -14,64 +14,64 @@ pub enum Call {
     Write(Value),
     /// Sets the value to the second if it is the first.
     CompareAndSet(Value, Value),
-    /// Appends to a list, or a text to a text.
+    /// Appends an element to a list, or a string to a string.
     Append(Value),
     /// Adds a member to a set.
     Add(Value),
     /// Removes a member from a set.
     Remove(Value),
-    /// Asks whether a set has a member.
+    /// Tests whether a set contains a member.
     Contains(Value),
     /// Adds to a counter; a negative number subtracts.
     Increment(i64),
-    /// Puts a value at the end of a queue.
+    /// Adds a value to the tail of a queue.
     Enqueue(Value),
-    /// Takes the value at the head of a queue.
+    /// Removes and returns the value at the head of a queue.
     Dequeue,
-    /// Takes a lock.
+    /// Acquires a lock.
     Acquire,
-    /// Gives a lock back.
+    /// Releases a lock.
     Release,
-    /// Does these one after another, and nobody else anything in between.
+    /// Executes these actions in order, atomically.
     Transaction(Rc<[Action]>),
 }
 
-/// How an operation ended, as its client knows it. One that never took effect is no part of a history.
+/// The outcome of an operation as its client knows it. Failed operations are kept apart, in [`History::aborted`].
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Outcome {
-    /// It took effect between its invocation and its end, and returned this: the value of a read or a dequeue, whether a
-    /// comparison held, whether a set has a member, the list of what a transaction's reads saw, in their order; nil
-    /// otherwise.
+    /// It took effect between invocation and completion, and returned this value: the result of a read or dequeue,
+    /// whether a compare-and-set succeeded, whether a set contains a member, the list of a transaction's read results
+    /// in order, or otherwise nil.
     Ok(Value),
-    /// It may have taken effect at any time after its invocation, or may yet, or never.
+    /// It may take effect at any time after its invocation, or never.
     Unknown,
 }
 
 /// One operation of a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// Whose: a process has one operation at a time.
+    /// The client process. A process has at most one pending operation.
     pub process: u64,
-    /// On which object; nil where there is only one, as for transactions.
+    /// The key of the object. Nil if there is only one object, as with transactions.
     pub key: Value,
-    /// What was asked.
+    /// The request.
     pub call: Call,
-    /// What came of it.
+    /// The result.
     pub outcome: Outcome,
-    /// The position of its invocation among all invocations and ends.
+    /// The position of its invocation in the sequence of all invocations and completions.
     pub invoked: u32,
-    /// The position of its end; `u32::MAX` where the outcome is unknown.
+    /// The position of its completion, or `u32::MAX` if the outcome is unknown.
     pub ended: u32,
-    /// The time of its invocation, in the unit of the record; for showing only.
+    /// The invocation time, in the recording's unit. Used only for display.
     pub invoked_at: u64,
-    /// The time of its end, where it is known.
+    /// The completion time, if known.
     pub ended_at: Option<u64>,
-    /// Whether nothing that its process could read later would differ: the system had come to rest.
+    /// Whether this is a final read: the system was quiescent, so a later read by this process would return the same.
     pub is_final: bool,
 }
 
 impl Operation {
-    /// What it returned, where that is known.
+    /// Returns the result, or `None` if the outcome is unknown.
     pub fn returned(&self) -> Option<&Value> {
         match &self.outcome {
             Outcome::Ok(value) => Some(value),
@@ -79,7 +79,7 @@ impl Operation {
         }
     }
 
-    /// Whether it only looks: it leaves every object as it found it.
+    /// Returns whether the operation leaves every object unchanged.
     pub fn only_observes(&self) -> bool {
         match (&self.call, &self.outcome) {
             (Call::Read | Call::Contains(_), _)
@@ -102,7 +102,7 @@ impl Operation {
         }
     }
 
-    /// Whether what it returned tells something of the state that it found: it has read, whatever else it did.
+    /// Returns whether its result reveals something about the state it ran in. It may have written as well.
     pub fn has_read(&self) -> bool {
         let reads = match &self.call {
             Call::Read
@@ -122,13 +122,13 @@ impl Operation {
         reads && self.outcome != Outcome::Unknown
     }
 
-    /// Whether nobody could tell if it happened: it only looks, and what it saw is unknown.
+    /// Returns whether it is read-only and its outcome is unknown, so that it constrains nothing.
     pub fn tells_nothing(&self) -> bool {
         self.only_observes() && self.outcome == Outcome::Unknown
     }
 }
 
-/// A client history, in the order of invocation.
+/// A client history, in invocation order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct History {
     operations: Vec<Operation>,
@@ -136,37 +136,37 @@ pub struct History {
 }
 
 impl History {
-    /// The operations.
+    /// Returns the operations that took effect or may have.
     pub fn operations(&self) -> &[Operation] {
         &self.operations
     }
 
-    /// Operations that never took effect, in the order of invocation. They are no part of what models judge, but what
-    /// aborted transactions wrote must not be read.
+    /// Returns the operations that failed, in invocation order. Models do not order them, but reading a value written
+    /// by an aborted transaction is an anomaly.
     pub fn aborted(&self) -> &[Operation] {
         &self.aborted
     }
 
-    /// The same history with only these of its operations, by their places in order.
+    /// Returns a history of only the operations at `indices`, which must be sorted.
     pub(crate) fn only(&self, places: &[usize]) -> Self {
         Self { operations: places.iter().map(|place| self.operations[*place].clone()).collect(), aborted: Vec::new() }
     }
 }
 
-/// Why a line does not belong to a history.
+/// An event could not be added to a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Misfit {
-    /// The process invokes while its last operation has not ended.
+    /// The process invoked an operation while its previous one was pending.
     StillWaiting {
-        /// Which.
+        /// The process.
         process: u64,
     },
-    /// An operation of the process ends, and none has begun.
+    /// The process has no pending operation to complete.
     NothingInvoked {
-        /// Which.
+        /// The process.
         process: u64,
     },
-    /// There are more lines than a position can count.
+    /// The history has more events than a `u32` position can count.
     TooLong,
 }
 
@@ -187,7 +187,7 @@ impl fmt::Display for Misfit {
     }
 }
 
-/// Builds a history from invocations and ends in the order of real time.
+/// Builds a history from invocations and completions, given in real-time order.
 #[derive(Clone, Debug, Default)]
 pub struct Recorder {
     operations: Vec<Option<Operation>>,
@@ -197,7 +197,7 @@ pub struct Recorder {
 }
 
 impl Recorder {
-    /// A process invokes an operation.
+    /// Records that `process` invoked `call` on `key` at time `at`.
     pub fn invoke(&mut self, process: u64, key: Value, call: Call, at: u64) -> Result<(), Misfit> {
         if self.open.contains_key(&process) {
             return Err(Misfit::StillWaiting { process });
@@ -211,7 +211,7 @@ impl Recorder {
         Ok(())
     }
 
-    /// The process's operation took effect and returned that.
+    /// Records that the pending operation of `process` took effect and returned `returned`.
     pub fn succeed(&mut self, process: u64, returned: Value, at: u64) -> Result<(), Misfit> {
         let ended = self.next()?;
         let place = self.end(process)?;
@@ -223,7 +223,8 @@ impl Recorder {
         Ok(())
     }
 
-    /// What the process waits for is a final read: see [`Operation::is_final`]. Comes before its end.
+    /// Marks the pending operation of `process` as a final read; see [`Operation::is_final`]. Call it before completing
+    /// the operation.
     pub fn mark_final(&mut self, process: u64) -> Result<(), Misfit> {
         let place = *self.open.get(&process).ok_or(Misfit::NothingInvoked { process })?;
         if let Some(operation) = &mut self.operations[place] {
@@ -232,7 +233,8 @@ impl Recorder {
         Ok(())
     }
 
-    /// The process's operation never took effect: a write was refused, or a transaction aborted.
+    /// Records that the pending operation of `process` did not take effect: a write was rejected or a transaction
+    /// aborted.
     pub fn fail(&mut self, process: u64, at: u64) -> Result<(), Misfit> {
         let ended = self.next()?;
         let place = self.end(process)?;
@@ -241,7 +243,7 @@ impl Recorder {
         Ok(())
     }
 
-    /// Nobody knows what becomes of the process's operation.
+    /// Records that `process` gave up on its pending operation without learning the outcome.
     pub fn lose(&mut self, process: u64, at: u64) -> Result<(), Misfit> {
         self.next()?;
         let place = self.end(process)?;
@@ -251,12 +253,12 @@ impl Recorder {
         Ok(())
     }
 
-    /// The operation that the process waits for.
+    /// Returns the pending operation of `process`.
     pub fn pending(&self, process: u64) -> Option<&Operation> {
         self.operations.get(*self.open.get(&process)?)?.as_ref()
     }
 
-    /// The history so far. What has not ended has an unknown outcome.
+    /// Returns the history so far. Pending operations have an unknown outcome.
     pub fn history(&self) -> History {
         let mut aborted = self.aborted.clone();
         aborted.sort_by_key(|operation| operation.invoked);

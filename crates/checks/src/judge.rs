@@ -1,33 +1,35 @@
-//! Judges a history against a model.
+//! The entry points: chooses the algorithm that checks a history against a model.
 
 use crate::sift::{Sifted, sift};
 use crate::{Budget, History, Model, Object, Reason, Value, Verdict, Witness};
 use crate::{causal, convergence, dependencies, sessions, total};
 
-/// Histories up to so many operations are searched: that finds the smallest contradictions, and an order for each process.
+/// Histories of up to this many operations are searched first, which yields minimal conflicts and per-process
+/// witnesses.
 const SMALL: usize = 300;
 
-/// Beyond so many operations an order that is given by pairs takes more memory than a search is worth.
+/// Maximum number of operations for a search over an explicit relation. Beyond it the relation takes too much memory.
 const ORDERED_MAX: usize = 5_000;
 
-/// Places that it may cost before a quick look is tried.
+/// Search steps spent on a small history before the fast path is tried.
 const PLACES_OF_SMALL: u64 = 3_000_000;
 
-/// Places that the search for the smallest contradiction among a few operations may cost.
+/// Search steps allowed for minimising a conflict that the fast path found.
 const PLACES_OF_FEW: u64 = 100_000;
 
-/// A history with the kind of object that it is about.
+/// A history to check, with the type and initial state of its objects.
 #[derive(Clone, Copy, Debug)]
 pub struct Case<'h> {
-    /// What clients did and saw.
+    /// The client history.
     pub history: &'h History,
-    /// The kind of object.
+    /// The type of the objects.
     pub object: Object,
-    /// What each object holds before anything is done.
+    /// The initial state of each object.
     pub initial: &'h Value,
 }
 
-/// Judges one model; one that is not of this kind of object stays undecided: see [`Model::of`].
+/// Checks a history against one model. The verdict is undecided if the model does not apply to the object type; see
+/// [`Model::for_object`].
 pub fn judge(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
     if !Model::of(case.object).contains(&model) {
         return Verdict::Undecided { reason: Reason::OtherObject };
@@ -38,7 +40,7 @@ pub fn judge(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
     by_size(case, model, budget)
 }
 
-/// Searches small histories, and looks quickly at large ones, and at those for which the search was too long.
+/// Searches a small history. Uses the fast path for a large one, or when the search runs out of budget.
 fn by_size(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
     let is_small = case.history.operations().len() <= SMALL;
     if is_small {
@@ -55,14 +57,14 @@ fn by_size(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
         None if is_small || !Model::ALL.contains(&model) || matches!(model, Model::Linearizable | Model::Eventual) => {
             by_search(case, model, budget)
         }
-        // Whose increments were seen, on which these models depend, cannot be told of so many.
+        // These models depend on which increments a read observed, and a large history has too many possibilities.
         None if case.object == Object::Counter
             && matches!(model, Model::MonotonicWrites | Model::WritesFollowReads)
             && by_size(case, Model::Linearizable, &mut budget.beside(budget.left / 2)).is_valid() != Some(true) =>
         {
             Verdict::Undecided { reason: Reason::Ambiguous }
         }
-        // One order for everybody that keeps real time satisfies every model of single operations.
+        // A linearizable history satisfies every single-operation model.
         None => match budget.lend(budget.left / 2, |budget| by_size(case, Model::Linearizable, budget)) {
             Verdict::Valid { witness } => Verdict::Valid { witness },
             Verdict::Invalid { .. } | Verdict::Undecided { .. } if case.history.operations().len() > ORDERED_MAX => {
@@ -73,15 +75,15 @@ fn by_size(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
     }
 }
 
-/// Whether a quick look and a search come to the same, as far as both come to anything.
+/// Returns whether the fast path agrees with `verdict`, or either of them is undecided.
 fn agrees(case: Case<'_>, model: Model, verdict: &Verdict) -> bool {
     let holds = sift(case, model, &mut Budget::default()).map(|sifted| matches!(sifted, Sifted::Valid(_)));
     holds.is_none() || verdict.is_valid().is_none() || holds == verdict.is_valid()
 }
 
-/// Of operations that contradict each other those of which none can be left out.
+/// Shrinks the conflict at `indices` to a minimal one.
 fn smallest(case: Case<'_>, model: Model, places: Vec<usize>, budget: &Budget<'_>) -> Vec<usize> {
-    // A list or a set without those who made it would contradict itself.
+    // Without the writes that built it, any read of a list or set would be a conflict by itself.
     if places.len() > SMALL || matches!(case.object, Object::ListAppend | Object::Set) {
         return places;
     }
@@ -111,14 +113,16 @@ fn by_search(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
     }
 }
 
-/// Judges every model of the object, each with a budget of its own. What a stronger model implies is not judged again.
+/// Checks every model that applies to the object type, each with its own copy of `budget`. A model implied by a
+/// stronger one that holds is not checked again.
 pub fn judge_all(case: Case<'_>, budget: Budget<'_>) -> Vec<(Model, Verdict)> {
     let mut verdicts: Vec<(Model, Verdict)> = Vec::new();
     while judge_next(case, &mut verdicts, budget) {}
     verdicts
 }
 
-/// Judges the next model of the object, for callers with other things to do in between; `false` where all are judged.
+/// Checks the next model and appends its verdict, so that a caller can interleave other work. Returns `false` once all
+/// models have been checked.
 pub fn judge_next(case: Case<'_>, verdicts: &mut Vec<(Model, Verdict)>, budget: Budget<'_>) -> bool {
     let Some(model) = Model::of(case.object).get(verdicts.len()).copied() else { return false };
     let implied =

@@ -1,7 +1,31 @@
-//! Judges client histories: what clients could observe, and which consistency model that satisfies.
+//! Checks client histories against consistency models and transaction isolation levels.
 //!
-//! A [`History`] is what clients did and saw. [`judge`] says whether it satisfies a [`Model`], with an order that explains
-//! it or with the smallest set of operations that contradict each other. It knows nothing of protocols.
+//! A [`History`] records the operations that clients invoked and their results. [`check_model`] decides whether it
+//! satisfies a [`Model`]. The [`Verdict`] carries a witness order, or a minimal set of conflicting operations. This
+//! crate does not depend on any protocol.
+//!
+//! # Example
+//!
+//! A read that misses a completed write is sequentially consistent, but not linearizable:
+//!
+//! ```
+//! use consistory_checks::{Budget, Call, Case, Model, Object, Recorder, Value, Verdict, check_model};
+//!
+//! let (writer, reader, key) = (1, 2, Value::text("x"));
+//! let mut recorder = Recorder::default();
+//! recorder.invoke(writer, key.clone(), Call::Write(Value::Number(42)), 0)?;
+//! recorder.succeed(writer, Value::Nil, 10)?;
+//! recorder.invoke(reader, key, Call::Read, 20)?;
+//! recorder.succeed(reader, Value::Nil, 30)?;
+//!
+//! let history = recorder.history();
+//! let case = Case { history: &history, object: Object::KeyValue, initial: &Value::Nil };
+//! let check = |model| check_model(case, model, &mut Budget::default());
+//!
+//! assert_eq!(check(Model::Linearizable), Verdict::Invalid { conflict: vec![0, 1] });
+//! assert_eq!(check(Model::Sequential).is_valid(), Some(true));
+//! # Ok::<(), consistory_checks::RecordError>(())
+//! ```
 
 #![forbid(unsafe_code)]
 

@@ -1,48 +1,47 @@
-//! Consistency models, how they imply each other, and verdicts.
+//! Consistency models, the implications between them, and verdicts.
 
 use crate::Object;
 
 /// A consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Model {
-    /// Each operation takes effect at one instant between its invocation and its end (Herlihy and Wing 1990).
+    /// Each operation takes effect at one instant between its invocation and completion (Herlihy and Wing 1990).
     Linearizable,
-    /// One order of all operations explains them and keeps each process's own (Lamport 1979).
+    /// One total order of all operations explains their results and preserves program order (Lamport 1979).
     Sequential,
-    /// Each process sees all writes, and its own operations, in an order that keeps what may have caused what (Ahamad et
-    /// al. 1995, causal memory).
+    /// Each process sees all writes and its own operations in an order consistent with causality (Ahamad et al. 1995,
+    /// causal memory).
     Causal,
-    /// Each process sees all writes, those of each process in its order (Lipton and Sandberg 1988, pipelined RAM).
+    /// Each process sees the writes of every process in program order (Lipton and Sandberg 1988, pipelined RAM).
     Pram,
-    /// A read reflects the writes that its process did before (Terry et al. 1994).
+    /// A read reflects the earlier writes of its process (Terry et al. 1994).
     ReadYourWrites,
     /// A process's reads of an object never go back to an earlier state (Terry et al. 1994).
     MonotonicReads,
-    /// Nobody sees a later write of a process and then not an earlier one (Terry et al. 1994).
+    /// A process that has seen a write also sees the earlier writes of the same writer (Terry et al. 1994).
     MonotonicWrites,
-    /// Nobody sees a write and then not one that its process had read before (Terry et al. 1994).
+    /// A process that has seen a write also sees the writes that its writer had read before (Terry et al. 1994).
     WritesFollowReads,
-    /// Once all writes have ended, the last reads agree, on a state that some order of the writes gives. Only reads that are
-    /// marked as final can refute it.
+    /// After all writes have completed, the last reads agree on a state that some order of the writes produces. Only
+    /// reads marked as final can refute it.
     Eventual,
-    /// One order of all committed transactions explains them, and keeps real time (Papadimitriou 1979; Herlihy and Wing
-    /// 1990).
+    /// One total order of all committed transactions explains their results and respects real time (Papadimitriou 1979;
+    /// Herlihy and Wing 1990).
     StrictSerializable,
-    /// Some order of all committed transactions explains them; it need not keep real time, nor a process's own order
-    /// (Papadimitriou 1979; Bernstein, Hadzilacos and Goodman 1987).
+    /// Some total order of all committed transactions explains their results. It need not respect real time or program
+    /// order (Papadimitriou 1979; Bernstein, Hadzilacos and Goodman 1987).
     Serializable,
-    /// Each transaction reads a snapshot of what was committed, and none that overlap write the same key (Berenson et al.
-    /// 1995; Adya's PL-SI 1999, with snapshots of any age; Cerone and Gotsman 2016).
+    /// Each transaction reads from a committed snapshot, and no two concurrent transactions write the same key
+    /// (Berenson et al. 1995; Adya's PL-SI 1999, with snapshots of any age; Cerone and Gotsman 2016).
     SnapshotIsolation,
-    /// Nobody reads what was aborted or overwritten by its own writer, and information does not flow in a circle (Adya's
-    /// PL-2, 1999).
+    /// There are no aborted reads, intermediate reads or circular information flow (Adya's PL-2, 1999).
     ReadCommitted,
     /// The writes of transactions are not interleaved (Adya's PL-1, 1999).
     ReadUncommitted,
 }
 
 impl Model {
-    /// The models of single operations; one that implies another comes before it.
+    /// The single-operation models. Each comes before the models that it implies.
     pub const ALL: [Self; 9] = [
         Self::Linearizable,
         Self::Sequential,
@@ -55,7 +54,7 @@ impl Model {
         Self::Eventual,
     ];
 
-    /// The models of transactions; each implies the next.
+    /// The transactional models. Each implies the next.
     pub const OF_TRANSACTIONS: [Self; 5] = [
         Self::StrictSerializable,
         Self::Serializable,
@@ -64,7 +63,7 @@ impl Model {
         Self::ReadUncommitted,
     ];
 
-    /// The models by which a kind of object is judged; one that implies another comes before it.
+    /// Returns the models that apply to an object type. Each comes before the models that it implies.
     pub fn of(object: Object) -> &'static [Self] {
         match object {
             Object::Transactions => &Self::OF_TRANSACTIONS,
@@ -79,7 +78,7 @@ impl Model {
         }
     }
 
-    /// Its id on the command line.
+    /// Returns the id used on the command line.
     pub fn id(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
@@ -99,12 +98,12 @@ impl Model {
         }
     }
 
-    /// The model of that id.
+    /// Returns the model with this id.
     pub fn of_id(id: &str) -> Option<Self> {
         Self::ALL.into_iter().chain(Self::OF_TRANSACTIONS).find(|model| model.id() == id)
     }
 
-    /// The models right below it: what satisfies it satisfies them.
+    /// Returns the next weaker models, which this one directly implies.
     pub fn implies(self) -> &'static [Self] {
         match self {
             Self::Linearizable => &[Self::Sequential, Self::Eventual],
@@ -124,46 +123,46 @@ impl Model {
         }
     }
 
-    /// Whether what satisfies it satisfies the other.
+    /// Returns whether every history that satisfies this model also satisfies `other`.
     pub fn is_at_least(self, other: Self) -> bool {
         self == other || self.implies().iter().any(|model| model.is_at_least(other))
     }
 }
 
-/// What a judge says of a history.
+/// The result of checking a history against a model.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// The history satisfies the model.
     Valid {
-        /// Orders that explain it: one of all operations, or one for each process that saw something. Empty where none was
-        /// looked for.
+        /// Orders that explain the history: one total order, or one per process that read something. Empty if none was
+        /// computed.
         witness: Vec<Witness>,
     },
-    /// It does not.
+    /// The history violates the model.
     Invalid {
-        /// Operations that contradict each other, by their place in the history; none of them can be left out.
+        /// A minimal set of conflicting operations, as indices into the history.
         conflict: Vec<usize>,
     },
-    /// Nobody can tell.
+    /// The checker could not decide.
     Undecided {
-        /// Why not.
+        /// Why it could not.
         reason: Reason,
     },
 }
 
-/// Why a judge cannot tell whether a history satisfies a model.
+/// Why a checker could not decide whether a history satisfies a model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Reason {
-    /// There is no operation to judge.
+    /// The history has no operations.
     Empty,
-    /// The model is not one of that kind of object: see [`Model::of`].
+    /// The model does not apply to this object type; see [`Model::for_object`].
     OtherObject,
     /// The budget ran out.
     Budget,
-    /// Several operations can have led to what somebody saw, and there are too many ways to try each.
+    /// A read could have been caused by several operations, and there are too many combinations to try.
     Ambiguous,
-    /// The last reads do not agree on what was written, and later ones may: they are not marked as final, or a write may be
-    /// on its way.
+    /// The last reads have not converged, but later ones might: they are not marked as final, or a write may be in
+    /// flight.
     NotYet,
 }
 
@@ -171,7 +170,7 @@ impl Reason {
     /// Every reason.
     pub const ALL: [Self; 5] = [Self::Empty, Self::OtherObject, Self::Budget, Self::Ambiguous, Self::NotYet];
 
-    /// Its id on the command line.
+    /// Returns the id used on the command line.
     pub fn id(self) -> &'static str {
         match self {
             Self::Empty => "empty",
@@ -183,17 +182,17 @@ impl Reason {
     }
 }
 
-/// An order of operations that explains what somebody saw.
+/// An order of operations that explains the observed results.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Witness {
-    /// Whose view it is; nobody's where it is everybody's.
+    /// The process whose view this is, or `None` if all processes share the order.
     pub process: Option<u64>,
-    /// The operations' places in the history.
+    /// The operations, as indices into the history.
     pub order: Vec<usize>,
 }
 
 impl Verdict {
-    /// Valid, invalid, or not known.
+    /// Returns whether the history satisfies the model, or `None` if that is undecided.
     pub fn is_valid(&self) -> Option<bool> {
         match self {
             Self::Valid { .. } => Some(true),

@@ -1,10 +1,10 @@
-//! What each kind of object does, one operation after another.
+//! The sequential specification of each object type.
 
 use crate::{Call, Value, transaction};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// A kind of object that clients share.
+/// A type of shared object.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Object {
     /// Holds one value: read, write.
@@ -15,20 +15,20 @@ pub enum Object {
     KeyValue,
     /// A list per key: read, append.
     ListAppend,
-    /// Add, remove, contains, read.
+    /// A set: add, remove, contains, read.
     Set,
-    /// Add, read.
+    /// A counter: increment, read.
     Counter,
-    /// First in, first out: enqueue, dequeue.
+    /// A FIFO queue: enqueue, dequeue.
     Queue,
-    /// Held or free: acquire, release. Who releases is not judged.
+    /// A lock: acquire, release. Any process may release it.
     Lock,
-    /// All keys together: transactions.
+    /// All keys as one object, accessed by transactions.
     Transactions,
 }
 
 impl Object {
-    /// Every kind.
+    /// Every object type.
     pub const ALL: [Self; 9] = [
         Self::Register,
         Self::CasRegister,
@@ -41,7 +41,7 @@ impl Object {
         Self::Transactions,
     ];
 
-    /// Its id on the command line.
+    /// Returns the id used on the command line.
     pub fn id(self) -> &'static str {
         match self {
             Self::Register => "register",
@@ -56,12 +56,12 @@ impl Object {
         }
     }
 
-    /// The kind of that id.
+    /// Returns the object type with this id.
     pub fn of_id(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|object| object.id() == id)
     }
 
-    /// What it holds before anything is done. Of transactions that is a list of pairs of a key and its value.
+    /// Returns the default initial state. For transactions, a state is a list of key–value pairs.
     pub fn initial(self) -> Value {
         match self {
             Self::Register | Self::CasRegister | Self::KeyValue => Value::Nil,
@@ -72,7 +72,7 @@ impl Object {
         }
     }
 
-    /// Whether it knows that operation.
+    /// Returns whether this object type supports `call`.
     pub fn knows(self, call: &Call) -> bool {
         match call {
             Call::Read => !matches!(self, Self::Queue | Self::Lock | Self::Transactions),
@@ -87,7 +87,8 @@ impl Object {
         }
     }
 
-    /// The state after an operation that returned that, or whose return is unknown; `None` where it contradicts the state.
+    /// Returns the state after `call`, or `None` if `returned` contradicts `state`. Pass `None` if the result is
+    /// unknown.
     pub fn apply(self, state: &Value, call: &Call, returned: Option<&Value>) -> Option<Value> {
         let unless = |contradicts: bool, next: Value| (!contradicts).then_some(next);
         match call {
@@ -120,10 +121,11 @@ impl Object {
         }
     }
 
-    /// The state of a copy when another process's operation reaches it: its effect, whatever it saw where it happened.
+    /// Returns the state of a replica after it applies another process's operation. Only the effect counts; the result
+    /// was determined at the origin.
     pub fn absorb(self, state: &Value, call: &Call, returned: Option<&Value>) -> Value {
         let after = match (call, returned) {
-            // One of unknown outcome that had any effect has succeeded.
+            // A compare-and-set with an unknown outcome has an effect only if it succeeded.
             (Call::CompareAndSet(_, new), None | Some(Value::Bool(true))) => return new.clone(),
             (Call::Dequeue, Some(taken)) => {
                 let place = state.members().position(|member| member == taken);
@@ -135,7 +137,7 @@ impl Object {
         after.unwrap_or_else(|| state.clone())
     }
 
-    /// Whether operations that only let the state grow can lead from it to a value that was read: see [`Self::grows_by`].
+    /// Returns whether grow-only operations can turn `state` into `seen`; see [`Self::is_grow_only`].
     pub(crate) fn leads_to(self, state: &Value, seen: &Value) -> bool {
         match (state, seen) {
             (Value::Number(state), Value::Number(seen)) if self == Self::Counter => state <= seen,
@@ -145,12 +147,12 @@ impl Object {
                 let mut seen = seen.members();
                 state.members().all(|member| seen.next() == Some(member))
             }
-            // Nothing becomes anything.
+            // An empty state can grow into anything.
             (_, _) => state.members().next().is_none(),
         }
     }
 
-    /// Whether an operation takes nothing away from a state that a later read could miss.
+    /// Returns whether `call` never removes anything from the state.
     pub(crate) fn grows_by(call: &Call) -> bool {
         match call {
             Call::Read | Call::Append(_) | Call::Add(_) | Call::Contains(_) => true,
@@ -166,7 +168,7 @@ impl Object {
         }
     }
 
-    /// Whether a value that was read is the state. What was never appended reads as nil or as an empty list.
+    /// Returns whether the read result `seen` matches `state`. An empty list may be read as nil.
     fn same(self, seen: &Value, state: &Value) -> bool {
         if seen == state {
             return true;
@@ -193,7 +195,7 @@ impl Object {
     }
 }
 
-/// A list with one more at its end, or a text with more; `None` where the state is neither.
+/// Appends `value` to a list or string. Returns `None` if `state` is neither.
 fn appended(state: &Value, value: &Value) -> Option<Value> {
     match (state, value) {
         (Value::Text(text), Value::Text(more)) => Some(Value::text(&format!("{text}{more}"))),

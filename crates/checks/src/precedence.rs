@@ -1,20 +1,20 @@
-//! What transactions imply about their order, so that most histories need hardly any search.
+//! Infers the precedence constraints between transactions, so that most histories need little search.
 //!
-//! Papadimitriou (1979) shows that serializability is NP-complete; what follows is polynomial, and sound: every order that
-//! explains the transactions keeps it. With r a transaction that found a value in a key:
+//! Serializability is NP-complete (Papadimitriou 1979). The rules below are polynomial and sound: every valid order
+//! satisfies them. Let r be a transaction that read a value from a key.
 //!
-//! - Right before r, the key was written last by one that may have left that value, or it was never written and held the
-//!   value at first. Where no key's value depends on another write (see [`Left::Anything`]), these are known.
-//! - Not by one that comes after r; nor by one after which, and before r, a third must write the key. The key was not as it
-//!   was at first if somebody must have written it before r. Where nobody is left, nothing explains r.
-//! - Where only w is left, it has happened and comes before r, even if its client never learned that. Any other v that
-//!   writes the key comes before w or after r: if it comes before r, it comes before w; if it comes after w, it comes
-//!   after r. So these are the write-read and read-write edges of Adya's serialization graphs (1999), and as many of the
-//!   write-write edges as follow from them.
-//! - Where only the first value is left, all that write the key come after r.
+//! - The last writer of the key before r is one that may have written that value, or there is none and the value is the
+//!   initial one. These candidates are known if no write of the key depends on its previous value (see
+//!   [`Effect::Anything`]).
+//! - A candidate is ruled out if it comes after r, or if a third transaction must write the key between it and r. The
+//!   initial value is ruled out if any writer must come before r. If no candidate remains, nothing explains r.
+//! - If only w remains, it took effect before r, even if its outcome is unknown. Any other writer v of the key comes
+//!   before w or after r: if v precedes r, it precedes w; if v follows w, it follows r. These are the write–read and
+//!   read–write edges of Adya's serialization graphs (1999), and the write–write edges that they imply.
+//! - If only the initial value remains, all writers of the key come after r.
 //!
-//! Who may never have happened comes before nobody: an edge from it would bind others although it is not there. Edges to
-//! it are harmless, because they only say when it can have happened. A cycle contradicts the history.
+//! A transaction that may not have happened gets no outgoing edges, which would constrain others even in its absence.
+//! Incoming edges are harmless: they only limit when it could have happened. A cycle refutes the history.
 
 use crate::Value;
 use crate::bits::Bits;
@@ -22,7 +22,7 @@ use crate::footprint::{Footprint, Left, footprints, writers};
 use crate::task::{Item, Order, Relation, Role, Task};
 use crate::transaction::holds;
 
-/// Adds to a task's order what it implies; the task then has the same solutions.
+/// Adds the implied constraints to the order of `problem`. Its solutions do not change.
 pub(crate) fn saturate(task: &mut Task<'_>) {
     let mut relation = match &task.order {
         Order::RealTime => Relation::in_real_time(&task.items),
@@ -37,7 +37,7 @@ fn imply(items: &mut [Item<'_>], initial: &Value, relation: &mut Relation) {
     for (place, item) in items.iter().enumerate() {
         let of_item = footprints(item);
         if of_item.is_none() && item.role == Role::Judged {
-            // It contradicts itself.
+            // The transaction contradicts itself.
             relation.add(place, place);
             return;
         }
@@ -56,18 +56,18 @@ fn imply(items: &mut [Item<'_>], initial: &Value, relation: &mut Relation) {
     }
 }
 
-/// A transaction that found a value in a key, and who can have left it there.
+/// A transaction's read of one key, with the writers that it may have read from.
 struct Reading {
     reader: usize,
-    /// All others that write the key.
+    /// All other writers of the key.
     writers: Vec<usize>,
-    /// Those of them that may have left what was found.
+    /// The writers that may have written the value read.
     sources: Vec<usize>,
-    /// Whether it may have been there at first.
+    /// Whether the value read may be the initial one.
     was_initial: bool,
 }
 
-/// The readings of keys in which nobody leaves what depends on others.
+/// Returns the reads of those keys whose writes do not depend on the previous value.
 fn readings(all: &[Vec<Footprint<'_>>], initial: &Value) -> Vec<Reading> {
     let writers = writers(all);
     let mut readings = Vec::new();
@@ -92,7 +92,7 @@ fn readings(all: &[Vec<Footprint<'_>>], initial: &Value) -> Vec<Reading> {
 }
 
 impl Reading {
-    /// Leaves out who cannot have left what was found.
+    /// Rules out the writers that the read cannot have read from.
     fn narrow(&mut self, items: &[Item<'_>], relation: &Relation) {
         let reader = self.reader;
         let has_happened = |place: usize| items[place].role != Role::Optional;
@@ -106,7 +106,7 @@ impl Reading {
         self.sources.retain(|source| !relation.has(reader, *source) && !overwritten.has(*source));
     }
 
-    /// Puts into order what is certain; whether that is new.
+    /// Adds the constraints that are certain. Returns whether any was new.
     fn imply(&self, items: &mut [Item<'_>], relation: &mut Relation) -> bool {
         let reader = self.reader;
         let mut changed = false;

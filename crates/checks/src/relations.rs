@@ -1,4 +1,4 @@
-//! Orders that a history itself gives: each process's own, and what may have caused what.
+//! Relations derived from a history: program order and reads-from.
 
 use crate::conflict::union;
 use crate::judge::Case;
@@ -6,20 +6,20 @@ use crate::task::Relation;
 use crate::{Budget, Call, History, Object, Operation, Outcome, Reason, Value, Verdict, total};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// So many combinations of what ambiguous reads may have seen are tried.
+/// Maximum number of reads-from assignments tried for ambiguous reads.
 const COMBINATIONS_MAX: usize = 64;
 
-/// So many sums are added up to find the increments that a counter's value tells of.
+/// Maximum number of partial sums explored to find the increments that a counter read observed.
 const SUMS_MAX: usize = 10_000;
 
-/// Places that a look at a stronger model may cost.
+/// Search steps allowed for trying a stronger model.
 const STRONGER: u64 = 100_000;
 
-/// That one operation comes before another.
+/// An ordering constraint: the first operation precedes the second.
 pub(crate) type Pair = (usize, usize);
 
-/// Each process's operations in their order, of those that are chosen: each with the next one. Nothing comes after one with
-/// an unknown outcome: it may be late.
+/// Returns the program order of the chosen operations as consecutive pairs. An operation with an unknown outcome
+/// precedes nothing, because it may take effect late.
 pub(crate) fn in_order(history: &History, is_chosen: impl Fn(&Operation) -> bool) -> Vec<Pair> {
     let mut last: BTreeMap<u64, usize> = BTreeMap::new();
     let mut pairs = Vec::new();
@@ -32,13 +32,12 @@ pub(crate) fn in_order(history: &History, is_chosen: impl Fn(&Operation) -> bool
     pairs
 }
 
-/// Each process's operations in their order.
+/// Returns the transitive program order of all operations.
 pub(crate) fn program_order(history: &History) -> Relation {
     Relation::of(history.operations().len(), &in_order(history, |_| true))
 }
 
-/// Operations of a contradiction, with those that tie them to each other: what lies on the shortest way from one to another
-/// that comes after it.
+/// Extends `conflict` with the operations on the shortest paths between its members.
 pub(crate) fn tied(count: usize, pairs: &[Pair], conflict: &[usize]) -> Vec<usize> {
     let mut after: Vec<Vec<usize>> = vec![Vec::new(); count];
     for (first, second) in pairs {
@@ -46,7 +45,7 @@ pub(crate) fn tied(count: usize, pairs: &[Pair], conflict: &[usize]) -> Vec<usiz
     }
     let mut all: BTreeSet<usize> = conflict.iter().copied().collect();
     for from in conflict {
-        // Along what is no part of the contradiction, until the first that is.
+        // Search through operations outside the conflict, and stop at the first one inside it.
         let mut came_from: BTreeMap<usize, usize> = BTreeMap::new();
         let mut queue = VecDeque::from([*from]);
         while let Some(place) = queue.pop_front() {
@@ -70,11 +69,10 @@ pub(crate) fn tied(count: usize, pairs: &[Pair], conflict: &[usize]) -> Vec<usiz
     all.into_iter().collect()
 }
 
-/// The verdict of a model that depends on who learned from whom, from its verdicts for one answer to that: pairs of who did
-/// something and who saw it.
+/// Checks a model that depends on the reads-from relation. `check` decides one assignment, given as (writer, reader)
+/// pairs.
 ///
-/// Where several operations can have led to what was seen, the history satisfies the model if one answer does, and breaks it
-/// if each does.
+/// If reads are ambiguous, the history is valid when some assignment is, and invalid when none is.
 pub(crate) fn in_some_answer(
     case: Case<'_>,
     budget: &mut Budget<'_>,
@@ -83,7 +81,7 @@ pub(crate) fn in_some_answer(
     let (known, open) = sources(case);
     let combinations = open.iter().map(|source| source.ways.len()).try_fold(1_usize, usize::checked_mul);
     let Some(combinations) = combinations.filter(|count| *count <= COMBINATIONS_MAX) else {
-        // Without what the ambiguous reads may have caused: a contradiction is one all the same.
+        // Ignore the ambiguous reads: a conflict found without them is still a conflict.
         let verdict = judge(&known, budget);
         return if verdict.is_valid() == Some(true) { by_stronger(case, budget) } else { verdict };
     };
@@ -107,7 +105,8 @@ pub(crate) fn in_some_answer(
     }
 }
 
-/// Valid if one order for everybody explains the history: that is an order for each, whoever wrote what was read.
+/// Returns a valid verdict if the history is linearizable or sequentially consistent. A total order serves as every
+/// process's view, whichever writes the reads observed.
 fn by_stronger(case: Case<'_>, budget: &Budget<'_>) -> Verdict {
     let (first, second) = (budget.beside(STRONGER), budget.beside(STRONGER));
     for stronger in [total::linearizable(case, &mut { first }), total::sequential(case, &mut { second })] {
@@ -118,14 +117,13 @@ fn by_stronger(case: Case<'_>, budget: &Budget<'_>) -> Verdict {
     Verdict::Undecided { reason: Reason::Ambiguous }
 }
 
-/// Something that an operation saw, and the ways in which it can have come about: each is a set of operations that it then
-/// learned from.
+/// An ambiguous observation. Each alternative is a set of operations that the reader may have read from.
 struct Source {
     reader: usize,
     ways: Vec<Vec<usize>>,
 }
 
-/// Who certainly learned from whom, and what can have come about in several ways.
+/// Returns the certain reads-from pairs and the ambiguous observations.
 fn sources(case: Case<'_>) -> (Vec<Pair>, Vec<Source>) {
     let operations = case.history.operations();
     let mut writers: BTreeMap<&Value, Vec<usize>> = BTreeMap::new();
@@ -146,7 +144,7 @@ fn sources(case: Case<'_>) -> (Vec<Pair>, Vec<Source>) {
     (known, open)
 }
 
-/// For each thing that an operation saw, the ways in which it can have come about. What was there at first needs nobody.
+/// Returns, for each value that `reader` observed, the alternative sets of writers. Initial values need no writer.
 fn ways(case: Case<'_>, reader: usize, writers: &[usize]) -> Vec<Vec<Vec<usize>>> {
     let operations = case.history.operations();
     let operation = &operations[reader];
@@ -163,7 +161,7 @@ fn ways(case: Case<'_>, reader: usize, writers: &[usize]) -> Vec<Vec<Vec<usize>>
             };
             let is_own = |other: &usize| operations[*other].process == operation.process && *other < reader;
             let others: Vec<usize> = writers.iter().filter(|other| **other != reader).filter(leaves).copied().collect();
-            // It was so at first, or the process itself made it so.
+            // The lock was in that state initially, or the process itself put it there.
             if *held == needs_held || others.iter().any(is_own) {
                 return Vec::new();
             }
@@ -180,8 +178,8 @@ fn ways(case: Case<'_>, reader: usize, writers: &[usize]) -> Vec<Vec<Vec<usize>>
     }
 }
 
-/// The sets of increments that make up a sum: all that the process did before are in it. Where there are too many to find
-/// each, there are more than anybody tries.
+/// Returns the sets of other increments that add up to `sum` with the reader's own earlier ones. If there are too many
+/// to enumerate, returns more than [`COMBINATIONS_MAX`] placeholders.
 fn increments(operations: &[Operation], reader: usize, writers: &[usize], sum: i64) -> Vec<Vec<usize>> {
     let is_own = |writer: usize| operations[writer].process == operations[reader].process;
     let by = |writer: usize| match operations[writer].call {
@@ -193,7 +191,7 @@ fn increments(operations: &[Operation], reader: usize, writers: &[usize], sum: i
     let may_count = |writer: usize| !is_own(writer) || writer < reader && !is_certain(writer);
     let open: Vec<usize> = writers.iter().copied().filter(|writer| may_count(*writer) && by(*writer) != 0).collect();
     let own: i128 = writers.iter().copied().filter(|writer| is_certain(*writer)).map(by).sum();
-    // What those from each place on can add up to, at least and at most.
+    // The minimum and maximum that the increments from each index onwards can add up to.
     let mut reach = vec![(0, 0); open.len() + 1];
     for place in (0..open.len()).rev() {
         let (least, most) = reach[place + 1];
@@ -224,7 +222,7 @@ fn increments(operations: &[Operation], reader: usize, writers: &[usize], sum: i
     ways
 }
 
-/// The things that an operation saw: values, or members of a list or set.
+/// Returns the values that an operation observed, or the members of an observed list or set.
 fn seen_by(operation: &Operation) -> Vec<Value> {
     let Some(returned) = operation.returned() else { return Vec::new() };
     match (&operation.call, returned) {
@@ -240,7 +238,7 @@ fn seen_by(operation: &Operation) -> Vec<Value> {
     }
 }
 
-/// Whether an operation may have made that visible.
+/// Returns whether `operation` may have written `seen`.
 fn does(operation: &Operation, object: Object, seen: &Value) -> bool {
     match &operation.call {
         Call::Write(value) | Call::CompareAndSet(_, value) => {

@@ -1,16 +1,16 @@
-//! What an explicit order implies where each value was written once: it makes most searches short.
+//! Adds the constraints that uniquely written values imply, which makes most searches short.
 //!
-//! With w the only write of what r read, and v any other write of the same object: if v comes before r, it comes before w;
-//! if v comes after w, it comes after r (Gibbons and Korach 1997; Bouajjani, Enea, Guerraoui and Hamza 2017).
+//! Let w be the only write of the value that r read, and v any other write of the same object. If v precedes r, it
+//! precedes w; if v follows w, it follows r (Gibbons and Korach 1997; Bouajjani, Enea, Guerraoui and Hamza 2017).
 
 use crate::precedence;
 use crate::task::{Order, Role, Task};
 use crate::{Call, Object, Value};
 
-/// Beyond so many items the implications cost more than they save.
+/// Beyond this many items, saturation costs more than it saves.
 const ITEMS_MAX: usize = 1_500;
 
-/// Adds to a task's order what it implies; the task then has the same solutions.
+/// Adds the implied constraints to the order of `problem`. Its solutions do not change.
 pub(crate) fn saturate(task: &mut Task<'_>) {
     if task.items.len() > ITEMS_MAX {
         return;
@@ -31,7 +31,7 @@ fn of_registers(task: &mut Task<'_>) {
         .collect();
     for source in readings.iter().filter_map(|reading| reading.source) {
         let role = &mut task.items[source].role;
-        // What was seen has happened.
+        // A write that was read has taken effect.
         if *role == Role::Optional {
             *role = Role::Absorbed;
         }
@@ -53,7 +53,7 @@ fn of_registers(task: &mut Task<'_>) {
                     continue;
                 }
                 match source {
-                    // It read what was there at first and was never written: everything comes later.
+                    // It read the initial value, which was never written, so every write comes later.
                     None => changed |= relation.add(reader, other),
                     Some(source) => {
                         if relation.has(other, reader) {
@@ -72,7 +72,7 @@ fn of_registers(task: &mut Task<'_>) {
     }
 }
 
-/// An item that must find a value, and the only item that can have left it; none if it is the initial one.
+/// A read and the only item that can have written its value. The source is `None` for the initial value.
 struct Reading {
     reader: usize,
     source: Option<usize>,

@@ -1,9 +1,9 @@
-//! Finds an order of a task's operations, or shows that there is none.
+//! Searches for a valid order of a problem's operations, or shows that there is none.
 //!
-//! Wing and Gong's depth-first search with Lowe's memory of what was tried: a set of operations that are done, with the
-//! state they led to, need not be left twice. An operation that only looks, and sees what is there, is put next at once:
-//! whatever order there is from here, there is one that begins with it. Where the state can no longer become what somebody
-//! must still find, the search turns back.
+//! This is Wing and Gong's depth-first search with Lowe's memoisation: each configuration (the set of completed
+//! operations and the resulting state) is explored once. A read-only operation that matches the current state is placed
+//! immediately, because if any order exists from here, one starts with it. The search backtracks when the state can no
+//! longer produce a value that a pending read needs.
 
 use crate::bits::{Bits, Front};
 use crate::demands::Demands;
@@ -11,34 +11,34 @@ use crate::task::{Item, Order, Role, Task};
 use crate::{Budget, Call, Object, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// So many places are remembered, some hundred megabytes: beyond them the search may come to the same place again.
+/// Maximum number of memoised configurations, a few hundred megabytes. Beyond it the search may revisit configurations.
 const REMEMBERED_MAX: usize = 4_000_000;
 
-/// What a search came to.
+/// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Found {
-    /// The items in an order that explains everything; optional ones that did not happen are left out.
+    /// A valid order of the items. Optional items that did not take effect are omitted.
     Order(Vec<usize>),
-    /// There is none; these are the items that a longest attempt could not go beyond, and those in it.
+    /// No valid order exists.
     Nothing {
-        /// Done in the longest attempt, or tried after it.
+        /// The items in the deepest partial order, and those tried after it.
         reached: Vec<usize>,
     },
     /// The budget ran out.
     OutOfBudget,
 }
 
-/// Searches.
+/// Searches for a valid order of the items of `problem`.
 pub(crate) fn search(task: &Task<'_>, budget: &mut Budget<'_>) -> Found {
     Walk::new(task).run(budget)
 }
 
-/// Remembers states, calls and what they lead to by number.
+/// Interns states and transitions, and caches the result of each transition.
 struct Table<'t> {
     object: Object,
     states: Vec<Value>,
     numbers: BTreeMap<Value, u32>,
-    /// What an item does, the same number for the same.
+    /// The distinct transitions; see [`transition`].
     deeds: Vec<(&'t Call, Option<&'t Value>, bool)>,
     steps: BTreeMap<(u32, u32), Option<u32>>,
 }
@@ -73,58 +73,58 @@ impl Table<'_> {
 struct Walk<'t, 'h> {
     task: &'t Task<'h>,
     table: Table<'t>,
-    /// For each item the number of what it does.
+    /// The transition id of each item.
     deeds: Vec<u32>,
-    /// Items that must be done, and those that may be, each by invocation.
+    /// The required items in invocation order. `may` holds the optional ones in the same order.
     must: Vec<usize>,
     may: Vec<usize>,
-    /// Items that must be done and that are not done yet begin here in `must`.
+    /// Index in `must` of the first item that is not done.
     first: usize,
-    /// For each item its place in the one of these two that it is in.
+    /// Each item's index in `must` or `may`.
     rank: Vec<usize>,
     done: Bits,
-    /// The same by rank, so that what is remembered is as long as what is in the air.
+    /// The done items by rank, so that a memo key is only as long as the window of concurrent operations.
     must_done: Front,
     may_done: Front,
     left: usize,
     /// The state of each object.
     cells: Vec<u32>,
-    /// An optional item overwrote its object last, and nobody has looked yet.
+    /// Whether the last write was optional and has not been read yet.
     unseen: bool,
-    /// For each object whose state only grows, the reads that it must lead to.
+    /// For each grow-only object, the reads that its state must be able to reach.
     ahead: Vec<Ahead>,
-    /// What transactions must find.
+    /// The values that transactions must read.
     demands: Demands<'h>,
     path: Vec<Frame>,
     tried: BTreeSet<Box<[u64]>>,
     deepest: Deepest,
 }
 
-/// Reads of an object whose state only grows, those that saw least first.
+/// The reads of a grow-only object, smallest result first.
 struct Ahead {
     reads: Vec<usize>,
-    /// For each of them its place.
+    /// Each read's index in `reads`.
     place: BTreeMap<usize, usize>,
-    /// All before this place are done.
+    /// All reads before this index are done.
     first: usize,
 }
 
-/// So many of the reads that saw least are compared with a state: those that saw more come after them.
+/// Number of smallest pending reads compared with a state. Larger reads must follow them anyway.
 const AHEAD_MAX: usize = 16;
 
-/// The longest attempt.
+/// The longest partial order found so far.
 #[derive(Default)]
 struct Deepest {
-    /// What was done in it.
+    /// Its items.
     done: Vec<usize>,
-    /// What could not go on.
+    /// The items that could not extend it.
     stuck: Vec<usize>,
-    /// Up to here it is still the present attempt.
+    /// Length of the prefix that it shares with the current path.
     same: usize,
 }
 
 struct Frame {
-    /// What was done to come here; none at the root.
+    /// The item that led to this frame; `None` at the root.
     item: Option<usize>,
     state_before: u32,
     unseen_before: bool,
@@ -213,7 +213,7 @@ impl<'t, 'h> Walk<'t, 'h> {
         }
     }
 
-    /// Does an item, unless it contradicts what is there or leads to where the search has been.
+    /// Applies `item`, unless it contradicts the state. A configuration that was already visited gets no candidates.
     fn advance(&mut self, item: usize) {
         let Item { cell, role, .. } = self.task.items[item];
         let state_before = self.cells[cell];
@@ -255,7 +255,7 @@ impl<'t, 'h> Walk<'t, 'h> {
         }
     }
 
-    /// Whether what is yet to be read of an object can still come to be.
+    /// Returns whether the pending reads of a grow-only object are still reachable from `state`.
     fn leads_on(&mut self, cell: usize, state: u32) -> bool {
         let ahead = &mut self.ahead[cell];
         while ahead.reads.get(ahead.first).is_some_and(|read| self.done.has(*read)) {
@@ -268,13 +268,13 @@ impl<'t, 'h> Walk<'t, 'h> {
     }
 
     fn note_deepest(&mut self) {
-        // The root did nothing.
+        // The root frame has no item.
         let frames = &self.path[self.deepest.same + 1..];
         self.deepest.done.truncate(self.deepest.same);
         self.deepest.done.extend(frames.iter().filter_map(|frame| frame.item));
         self.deepest.same = self.deepest.done.len();
         let next = self.path.last().into_iter().flat_map(|frame| frame.candidates.iter().copied());
-        // What is stuck is a part of the contradiction, although it was no candidate.
+        // The first pending item belongs to the conflict even if it was not a candidate.
         let stuck = self.must.get(self.first).copied();
         self.deepest.stuck = next.chain(stuck).chain(self.open_now()).collect();
     }
@@ -298,7 +298,7 @@ impl<'t, 'h> Walk<'t, 'h> {
         }
     }
 
-    /// Items that may come next, most urgent first.
+    /// Returns the items that may come next, most urgent first.
     fn candidates(&mut self) -> Vec<usize> {
         let open = self.open_now();
         let mut next = Vec::with_capacity(open.len());
@@ -308,7 +308,7 @@ impl<'t, 'h> Walk<'t, 'h> {
             if role == Role::Judged && operation.only_observes() {
                 return vec![item];
             }
-            // One that changes nothing need not have happened; neither need one that is overwritten unseen.
+            // An optional item can be skipped if it changes nothing, or if it would be overwritten before being read.
             let is_useless = role == Role::Optional && !changes;
             let overwrites_unseen = self.unseen && matches!(operation.call, Call::Write(_));
             let is_same = |other: &usize| {
@@ -325,17 +325,18 @@ impl<'t, 'h> Walk<'t, 'h> {
         next
     }
 
-    /// Whether an item can come next, as far as can be told at once; and if so, whether it changes anything.
+    /// Returns whether `item` changes the state, or `None` if a quick test shows that it cannot come next.
     fn changes(&mut self, item: usize) -> Option<bool> {
         let state = self.cells[self.task.items[item].cell];
         if self.task.object == Object::Transactions {
-            // What they lead to holds all keys: such states are not made before the search goes there.
+            // A transaction's state holds all keys, so it is not built until the search goes there.
             return self.demands.changes(item, &self.table.states[state as usize]);
         }
         self.table.step(state, self.deeds[item]).map(|after| after != state)
     }
 
-    /// Items that nothing else must come before: those that must be done by their end, then those that may.
+    /// Returns the items whose predecessors are all done: required ones first, then optional ones. Under real-time
+    /// order the required ones are sorted by completion.
     fn open_now(&self) -> Vec<usize> {
         match &self.task.order {
             Order::RealTime => self.open_in_real_time(),
@@ -366,7 +367,7 @@ impl<'t, 'h> Walk<'t, 'h> {
         open
     }
 
-    /// Whether what an optional item wrote still waits for somebody to look.
+    /// Returns whether `item` is an optional write whose value has yet to be read.
     fn is_unseen_after(&self, item: usize, before: u32, after: u32) -> bool {
         let is_single_cell = self.task.cells == 1;
         let object = self.task.object;
@@ -379,7 +380,7 @@ impl<'t, 'h> Walk<'t, 'h> {
     }
 }
 
-/// The judged reads of each object whose state only grows.
+/// Returns the checked reads of each grow-only object.
 fn reads_ahead(task: &Task<'_>) -> Vec<Ahead> {
     let mut grows = vec![true; task.cells];
     for item in &task.items {
@@ -403,7 +404,7 @@ fn reads_ahead(task: &Task<'_>) -> Vec<Ahead> {
     ahead
 }
 
-/// What an item does: the call, what it must have returned, and whether its effect comes from elsewhere.
+/// Returns an item's transition: its call, its expected result, and whether it is a remote operation.
 fn deed<'h>(item: &Item<'h>) -> (&'h Call, Option<&'h Value>, bool) {
     let returned = item.operation.returned();
     match item.role {

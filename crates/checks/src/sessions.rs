@@ -1,15 +1,15 @@
-//! The four session guarantees, each by itself.
+//! The four session guarantees, each checked separately.
 //!
-//! Terry et al. (1994) state them of replicas: which writes a server must have when a session reads there, and in which order.
-//! Here they are judged by what clients saw.
+//! Terry et al. (1994) define them in terms of replicas: which writes a server must hold when a session reads from it,
+//! and in which order. Here they are checked from the clients' observations.
 //!
-//! - Read your writes asks this of each read alone: its process's earlier writes of the object come before it.
-//! - Monotonic reads asks it of a process's reads of an object together: one order of the writes lets it see them one after the
-//!   other.
-//! - Monotonic writes, and writes follow reads, are about pairs of writes: who saw the second one, now or before, finds the
-//!   first in whatever it reads. That it sees a write and then not the same one is left to monotonic reads.
+//! - Read your writes constrains each read separately: its process's earlier writes of the object precede it.
+//! - Monotonic reads constrains all of a process's reads of an object: one order of the writes must explain them in
+//!   sequence.
+//! - Monotonic writes and writes follow reads constrain pairs of writes: once a process has seen the second, all its
+//!   reads reflect the first. Seeing a write and later missing that same write is left to monotonic reads.
 //!
-//! Writes of one process to one object count in its order, because otherwise nobody could say what going back means.
+//! One process's writes to one object are taken in program order; otherwise "an earlier state" would be undefined.
 
 use crate::bits::Bits;
 use crate::conflict::{conflict, solve};
@@ -71,7 +71,7 @@ pub(crate) fn monotonic_writes(case: Case<'_>, budget: &mut Budget<'_>) -> Verdi
 
 pub(crate) fn writes_follow_reads(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     let operations = case.history.operations();
-    // What reads and writes has two places, because only what it read comes before the later writes of its process.
+    // An operation that reads and writes gets two nodes, because only its read precedes the process's later writes.
     let reading = |place: usize| operations.len() + place;
     let mut pairs = Vec::new();
     let mut last_read: BTreeMap<u64, usize> = BTreeMap::new();
@@ -92,8 +92,8 @@ pub(crate) fn writes_follow_reads(case: Case<'_>, budget: &mut Budget<'_>) -> Ve
     })
 }
 
-/// Whether each read alone finds the writes that come before those that its process has seen, in an order that keeps these
-/// pairs. Beyond the operations' places there is one for each as a reader.
+/// Checks that each read reflects the writes that `pairs` orders before those its process has seen. In `pairs`, node
+/// `count + i` is the reading half of operation `i`.
 fn each_read(case: Case<'_>, pairs: &[Pair], learned: &[Pair], budget: &mut Budget<'_>) -> Verdict {
     let operations = case.history.operations();
     let count = operations.len();
@@ -103,7 +103,7 @@ fn each_read(case: Case<'_>, pairs: &[Pair], learned: &[Pair], budget: &mut Budg
         seen_by.entry(*reader).or_default().push(*writer);
     }
     let mut sum = Sum::default();
-    // For each process the writes that whatever it reads must have, and the pairs that say why.
+    // For each process, the writes that all its reads must reflect, and the reads-from pairs that require them.
     let mut needed: BTreeMap<u64, (Bits, Vec<Pair>)> = BTreeMap::new();
     for (place, read) in operations.iter().enumerate().filter(|(_, operation)| operation.has_read()) {
         if sum.undecided && !budget.has_time() {
@@ -129,17 +129,18 @@ fn each_read(case: Case<'_>, pairs: &[Pair], learned: &[Pair], budget: &mut Budg
     sum.verdict()
 }
 
-/// Each process's writes of an object in its order.
+/// Returns the program order of the writes to `key`.
 fn written_in_order(case: Case<'_>, key: &Value) -> Vec<Pair> {
     in_order(case.history, |operation| !operation.only_observes() && operation.key == *key)
 }
 
-/// These reads of one object with all writes of it, in an order that keeps these pairs.
+/// Builds the problem of ordering `reads` and all writes of their object, subject to `pairs`.
 fn task<'h>(case: Case<'h>, reads: &[usize], pairs: &[Pair]) -> Task<'h> {
     task_in(case, reads, &Relation::new(0), pairs)
 }
 
-/// The same, in an order that also keeps a relation between all operations.
+/// Builds the problem of ordering `reads` and all writes of their object, subject to `pairs` and to a `relation` over
+/// the whole history.
 fn task_in<'h>(case: Case<'h>, reads: &[usize], relation: &Relation, pairs: &[Pair]) -> Task<'h> {
     let operations = case.history.operations();
     let of_key = operations.iter().enumerate().filter(|(_, operation)| operation.key == operations[reads[0]].key);
@@ -152,7 +153,7 @@ fn task_in<'h>(case: Case<'h>, reads: &[usize], relation: &Relation, pairs: &[Pa
     let place = |id: &usize| ids.binary_search(id).ok();
     let mut pairs: Vec<Pair> =
         pairs.iter().filter_map(|(first, second)| Some((place(first)?, place(second)?))).collect();
-    // What is only a read has its place by the pairs.
+    // Read-only operations are ordered by `pairs` alone.
     let writes = ids.iter().enumerate().filter(|(_, id)| **id < relation.len() && !operations[**id].only_observes());
     for (second, id) in writes {
         pairs.extend(relation.before(*id).iter().filter_map(|first| Some((place(&first)?, second))));
@@ -160,14 +161,14 @@ fn task_in<'h>(case: Case<'h>, reads: &[usize], relation: &Relation, pairs: &[Pa
     Task::new(case.object, case.initial, items, Relation::of(ids.len(), &pairs))
 }
 
-/// The verdict of several tasks that must all have a solution.
+/// Combines the results of several problems that must all be solvable.
 #[derive(Default)]
 struct Sum {
     undecided: bool,
 }
 
 impl Sum {
-    /// What contradicts itself in a task, if that is known.
+    /// Solves `problem`, and returns a conflict if it has no solution.
     fn add(&mut self, task: &Task<'_>, budget: &mut Budget<'_>) -> Option<Vec<usize>> {
         if !budget.spend_on_relation(task.items.len()) {
             self.undecided = true;

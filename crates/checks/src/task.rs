@@ -1,29 +1,30 @@
-//! What every judge asks: is there an order of these operations that explains what they returned?
+//! The ordering problem that every search-based checker poses: does some order of these operations explain their
+//! results?
 
 use crate::bits::Bits;
 use crate::demands;
 use crate::{Object, Operation, Outcome, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// One operation of a task.
+/// One operation in a problem.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Item<'h> {
     pub(crate) operation: &'h Operation,
-    /// Its place in the history.
+    /// Its index in the history.
     pub(crate) id: usize,
-    /// Which of the task's objects it is about.
+    /// The index of the object that it accesses.
     pub(crate) cell: usize,
     pub(crate) role: Role,
-    /// It reaches a copy of the object from elsewhere: what it saw was decided where it happened.
+    /// Whether it is another process's operation applied to a replica, so that its result was determined elsewhere.
     pub(crate) is_foreign: bool,
-    /// In real time it cannot be before what ended earlier than this position.
+    /// Invocation position: operations that completed earlier precede it in real time.
     pub(crate) since: u32,
-    /// In real time it cannot be after what was invoked later than this position.
+    /// Completion position: operations invoked later follow it in real time.
     pub(crate) until: u32,
 }
 
 impl<'h> Item<'h> {
-    /// An operation with the span of its own.
+    /// Creates an item with the operation's own interval. An unknown outcome makes it optional.
     pub(crate) fn new(id: usize, operation: &'h Operation, cell: usize, role: Role) -> Self {
         let is_foreign = role == Role::Absorbed;
         let role = if operation.outcome == Outcome::Unknown { Role::Optional } else { role };
@@ -31,38 +32,38 @@ impl<'h> Item<'h> {
     }
 }
 
-/// What is asked of an operation.
+/// What a solution must do with an operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Role {
-    /// It is in the order, and what it returned must follow from what comes before it.
+    /// It must be in the order, and the operations before it must explain its result.
     Judged,
-    /// It is in the order; what it returned where it happened is not judged here.
+    /// It must be in the order, but its result is not checked.
     Absorbed,
-    /// It may be in the order; it comes before nothing.
+    /// It may be omitted, and no operation has to follow it.
     Optional,
 }
 
-/// Operations to be put into an order.
+/// A set of operations to order, with the constraints on that order.
 #[derive(Clone, Debug)]
 pub(crate) struct Task<'h> {
     pub(crate) object: Object,
     pub(crate) initial: Value,
     pub(crate) items: Vec<Item<'h>>,
     pub(crate) order: Order,
-    /// How many objects the items are about.
+    /// The number of objects that the items access.
     pub(crate) cells: usize,
 }
 
-/// What the order must respect.
+/// The constraints on the order.
 #[derive(Clone, Debug)]
 pub(crate) enum Order {
-    /// An operation that ended before another was invoked comes before it.
+    /// An operation that completed before another was invoked precedes it.
     RealTime,
-    /// Before each item come these.
+    /// An explicit precedence relation.
     Before(Relation),
 }
 
-/// A transitive relation between items: for each, those that come before it.
+/// A transitive relation, stored as each item's set of predecessors.
 #[derive(Clone, Debug)]
 pub(crate) struct Relation(Vec<Bits>);
 
@@ -71,7 +72,7 @@ impl Relation {
         Self(vec![Bits::new(count); count])
     }
 
-    /// These pairs, and all that follows from them.
+    /// Returns the transitive closure of `pairs`.
     pub(crate) fn of(count: usize, pairs: &[(usize, usize)]) -> Self {
         let mut relation = Self::new(count);
         let mut after: Vec<Vec<usize>> = vec![Vec::new(); count];
@@ -92,14 +93,15 @@ impl Relation {
                 }
             }
         }
-        // What still waits is on a circle or behind one.
+        // The remaining items are on a cycle or reachable from one.
         for (first, second) in pairs.iter().filter(|(_, second)| waits_for[*second] > 0) {
             relation.add(*first, *second);
         }
         relation
     }
 
-    /// What ends before something else begins comes before it. This is transitive as it is: nothing ends before it begins.
+    /// Returns the real-time order of `items`. It is already transitive, because no operation completes before its
+    /// invocation.
     pub(crate) fn in_real_time(items: &[Item<'_>]) -> Self {
         let mut relation = Self::new(items.len());
         for (before, item) in relation.0.iter_mut().zip(items) {
@@ -114,7 +116,7 @@ impl Relation {
         self.0.len()
     }
 
-    /// Those before an item.
+    /// Returns the predecessors of `item`.
     pub(crate) fn before(&self, item: usize) -> &Bits {
         &self.0[item]
     }
@@ -123,7 +125,7 @@ impl Relation {
         self.0[second].has(first)
     }
 
-    /// Puts one before another, and all that follows from it; whether that is new.
+    /// Orders `first` before `second` and restores transitivity. Returns whether the pair was new.
     pub(crate) fn add(&mut self, first: usize, second: usize) -> bool {
         if self.has(first, second) {
             return false;
@@ -138,12 +140,12 @@ impl Relation {
         true
     }
 
-    /// Whether something comes before itself.
+    /// Returns whether any item precedes itself.
     pub(crate) fn is_cyclic(&self) -> bool {
         (0..self.0.len()).any(|item| self.0[item].has(item))
     }
 
-    /// The relation between the chosen items, renumbered in their order.
+    /// Restricts the relation to the `chosen` items, renumbered in that order.
     pub(crate) fn among(&self, chosen: &[usize]) -> Self {
         let mut relation = Self::new(chosen.len());
         for (later, of) in chosen.iter().enumerate() {
@@ -158,13 +160,14 @@ impl Relation {
 }
 
 impl<'h> Task<'h> {
-    /// Chosen operations of a history, in the order that a relation between all its operations gives them.
+    /// Creates a problem from some operations of a history, constrained by a `relation` over the whole history.
     pub(crate) fn ordered(object: Object, initial: &Value, items: Vec<Item<'h>>, relation: &Relation) -> Self {
         let ids: Vec<usize> = items.iter().map(|item| item.id).collect();
         Self::new(object, initial, items, relation.among(&ids))
     }
 
-    /// Items with a relation between them. One whose outcome is unknown, and that something comes after, has happened.
+    /// Creates a problem from items and a relation between them. An optional item that precedes another becomes
+    /// required.
     pub(crate) fn new(object: Object, initial: &Value, mut items: Vec<Item<'h>>, among: Relation) -> Self {
         let comes_first = among.0.iter().fold(Bits::new(items.len()), |mut all, before| {
             all.unite(before);
@@ -179,8 +182,9 @@ impl<'h> Task<'h> {
         Self { object, initial: initial.clone(), items, order: Order::Before(among), cells }
     }
 
-    /// The same task with only these items strict: any other update may have happened at any time, or never, and what any
-    /// other operation saw is not asked. Whatever contradicts itself so does so in the whole task.
+    /// Returns a copy of `problem` in which only the `strict` items are constrained. Any other update may take effect
+    /// at any time or never, and its result is not checked. A conflict in the relaxed problem is also one in the
+    /// original.
     pub(crate) fn relaxed(&self, strict: &Bits) -> Self {
         let matter = self.that_matter(strict);
         let kept: Vec<usize> = (0..self.items.len()).filter(|item| strict.has(*item) || matter.has(*item)).collect();
@@ -202,7 +206,7 @@ impl<'h> Task<'h> {
         Self { object: self.object, initial: self.initial.clone(), items: items.collect(), order, cells: self.cells }
     }
 
-    /// The items that are not strict and may have made a difference to strict ones.
+    /// Returns the items outside `strict` that may affect those in it.
     fn that_matter(&self, strict: &Bits) -> Bits {
         match self.object {
             Object::Transactions => demands::that_matter(self, strict),
@@ -222,9 +226,9 @@ impl<'h> Task<'h> {
     }
 }
 
-/// The values on which what strict items saw may depend.
+/// The values that the results of the strict items may depend on.
 struct Needed {
-    /// For each cell, the values; `None` where anything may matter.
+    /// The values for each cell, or `None` if any value may matter.
     values: BTreeMap<usize, Option<BTreeSet<Value>>>,
 }
 
@@ -234,7 +238,7 @@ impl Needed {
         for item in strict.iter().map(|index| &task.items[index]) {
             needed.note(task.object, item);
         }
-        // A comparison that may have set a needed value needs the value that it expects.
+        // A compare-and-set that may have written a needed value makes its expected value needed too.
         loop {
             let before = needed.size();
             for (index, item) in task.items.iter().enumerate() {
@@ -280,7 +284,7 @@ impl Needed {
         }
     }
 
-    /// Whether an item that is not strict may have made a difference.
+    /// Returns whether a non-strict item may affect the strict ones.
     fn has(&self, task: &Task<'_>, index: usize) -> bool {
         use crate::Call;
         let item = &task.items[index];

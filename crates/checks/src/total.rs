@@ -1,4 +1,4 @@
-//! One order for everybody: linearizable, sequentially consistent, and serializable.
+//! Models that need one total order: linearizability, sequential consistency and serializability.
 
 use crate::conflict::{conflict, fewer, solve};
 use crate::judge::Case;
@@ -9,7 +9,7 @@ use crate::task::{Item, Order, Relation, Role, Task};
 use crate::{Budget, Model, Operation, Reason, Value, Verdict};
 use std::collections::BTreeMap;
 
-/// Operations that tell something, with their places, and for each object's key a number.
+/// Returns the operations that constrain the order, with their indices, and a cell number for each key.
 fn telling(case: Case<'_>) -> (Vec<(usize, &Operation)>, BTreeMap<&Value, usize>) {
     let operations = case.history.operations().iter().enumerate();
     let telling: Vec<_> = operations.filter(|(_, operation)| !operation.tells_nothing()).collect();
@@ -21,10 +21,11 @@ fn telling(case: Case<'_>) -> (Vec<(usize, &Operation)>, BTreeMap<&Value, usize>
     (telling, cells)
 }
 
-/// What one object may cost at first: one that is clearly broken ends the matter before a hard one is thought through.
+/// Search steps for the first attempt at each object, so that an easy violation is found before a hard object uses up
+/// the budget.
 const FIRST_TRY: u64 = 20_000;
 
-/// Linearizable exactly if each object is (Herlihy and Wing's locality), so that each key is judged by itself.
+/// Checks linearizability. Each key is checked separately, because the property is local (Herlihy and Wing).
 pub(crate) fn linearizable(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     let (telling, cells) = telling(case);
     let task_of = |key: &Value| {
@@ -50,13 +51,13 @@ pub(crate) fn linearizable(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     if !open.is_empty() {
         return Verdict::Undecided { reason: Reason::Budget };
     }
-    // Each object's order is kept, because its points never go back and the sort is stable.
+    // This preserves each object's order: its points never decrease and the sort is stable.
     points.sort_by_key(|(point, _)| *point);
     let order = points.into_iter().map(|(_, id)| id).collect();
     Verdict::Valid { witness: vec![Witness { process: None, order }] }
 }
 
-/// For each operation a position at which it can have taken effect, so that their order is that.
+/// Assigns each operation a linearization point consistent with `order`.
 fn in_real_time(task: &Task<'_>, order: &[usize]) -> Vec<(u32, usize)> {
     let items = order.iter().map(|item| &task.items[*item]);
     let points = items.scan(0, |point, item| {
@@ -66,7 +67,7 @@ fn in_real_time(task: &Task<'_>, order: &[usize]) -> Vec<(u32, usize)> {
     points.collect()
 }
 
-/// Sequential consistency is not local: all objects are judged together.
+/// Checks sequential consistency. The property is not local, so all objects are checked together.
 pub(crate) fn sequential(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     let (telling, cells) = telling(case);
     let items = telling.iter().map(|(id, operation)| Item::new(*id, operation, cells[&operation.key], Role::Judged));
@@ -74,7 +75,7 @@ pub(crate) fn sequential(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     decide(&task, budget)
 }
 
-/// Serializable: some order of all transactions explains them.
+/// Checks serializability: some order of all transactions explains their results.
 pub(crate) fn serializable(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     let (telling, _) = telling(case);
     let items = telling.iter().map(|(id, operation)| Item::new(*id, operation, 0, Role::Judged));
@@ -83,7 +84,8 @@ pub(crate) fn serializable(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
         let (since, until) = if item.operation.only_observes() { (0, u32::MAX) } else { (item.since, item.until) };
         Item { since, until, ..*item }
     });
-    // An order that keeps real time, or that of all but stale reads, is found much sooner than one among all orders.
+    // Try real-time order first, then real-time order of the updates only. Both are much faster than an unconstrained
+    // search.
     for items in [items.clone(), of_updates.collect()] {
         let task = of_transactions(case, items, Order::RealTime);
         let allowed = FIRST_TRY.min(budget.left / 4);
@@ -95,25 +97,25 @@ pub(crate) fn serializable(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     decide(&of_transactions(case, items, any), budget)
 }
 
-/// Of transactions that are said to contradict a model as few as still do, as far as a search among these can tell.
+/// Minimises the `claimed` conflict by searching the transactions in `among`.
 pub(crate) fn fewest(case: Case<'_>, model: Model, among: &[usize], said: Vec<usize>) -> Vec<usize> {
     let operations = case.history.operations();
     let items: Vec<Item<'_>> = among.iter().map(|id| Item::new(*id, &operations[*id], 0, Role::Judged)).collect();
     let order = match model {
         Model::StrictSerializable => Order::RealTime,
         Model::Serializable => Order::Before(Relation::new(items.len())),
-        // Two transactions can happen at once here, which no order of them tells.
+        // Weaker models let transactions overlap, which a serial order cannot express.
         _ => return said,
     };
     fewer(&of_transactions(case, items, order), &said)
 }
 
-/// Transactions to be put into an order: all keys are one object.
+/// Builds a problem for transactions, with all keys as one object.
 fn of_transactions<'h>(case: Case<'h>, items: Vec<Item<'h>>, order: Order) -> Task<'h> {
     Task { object: case.object, initial: case.initial.clone(), items, order, cells: 1 }
 }
 
-/// The verdict of one order for everybody.
+/// Solves `problem` and turns the result into a verdict.
 fn decide(task: &Task<'_>, budget: &mut Budget<'_>) -> Verdict {
     match solve(task, budget) {
         Found::Order(order) => explained(task, &order),
@@ -122,7 +124,7 @@ fn decide(task: &Task<'_>, budget: &mut Budget<'_>) -> Verdict {
     }
 }
 
-/// Everybody sees this order of a task's items.
+/// Returns a valid verdict with `order` as its only witness.
 fn explained(task: &Task<'_>, order: &[usize]) -> Verdict {
     let order = order.iter().map(|item| task.items[*item].id).collect();
     Verdict::Valid { witness: vec![Witness { process: None, order }] }

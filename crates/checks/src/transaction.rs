@@ -1,27 +1,27 @@
-//! Transactions: reads and writes of several keys that take effect together, or not at all.
+//! Transactions: reads and writes of several keys that take effect atomically.
 //!
-//! The keys that transactions share are one object: a list of pairs of a key and its value, in the order of the keys. A
-//! key that holds nothing is not in it, so that equal states are equal values; an empty list is nothing.
+//! All keys form one object, whose state is a list of key–value pairs sorted by key. Keys that hold nil or an empty
+//! list are omitted, so that equal states are equal values.
 
 use crate::Value;
 use std::collections::BTreeMap;
 
-/// What a transaction does to one key.
+/// A transaction's operation on one key.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Action {
-    /// Reads the value of a key; it sees what its own transaction did before.
+    /// Reads a key. The read sees the transaction's own earlier writes.
     Read(Value),
-    /// Sets the value of the first, a key, to the second.
+    /// Sets a key (the first field) to a value (the second).
     Write(Value, Value),
-    /// Adds to the number of a key; a negative number subtracts. What was never written counts from 0, and a sum beyond 64
-    /// bits wraps, as that of a counter does.
+    /// Adds to the number in a key; a negative number subtracts. An unwritten key counts as 0, and the sum wraps at 64
+    /// bits like a counter.
     Add(Value, i64),
-    /// Puts the second at the end of the list of the first, a key. What was never written is an empty list.
+    /// Appends a value (the second field) to the list in a key (the first). An unwritten key is an empty list.
     Append(Value, Value),
 }
 
 impl Action {
-    /// The key that it is about.
+    /// Returns the key that the action accesses.
     pub fn key(&self) -> &Value {
         match self {
             Self::Read(key) | Self::Write(key, _) | Self::Add(key, _) | Self::Append(key, _) => key,
@@ -29,8 +29,8 @@ impl Action {
     }
 }
 
-/// The state after a transaction, whose reads returned that list, or nobody knows what; `None` where it contradicts the
-/// state: a read saw something else, or a number is added to what is no number.
+/// Returns the state after a transaction whose reads returned the list `returned`, if known. Returns `None` if a read
+/// contradicts the state, or an addition or append meets a value of the wrong type.
 pub(crate) fn perform(state: &Value, actions: &[Action], returned: Option<&Value>) -> Option<Value> {
     let mut changed: BTreeMap<&Value, Value> = BTreeMap::new();
     let mut returned = returned.map(Value::members);
@@ -62,12 +62,12 @@ pub(crate) fn perform(state: &Value, actions: &[Action], returned: Option<&Value
     is_all.then(|| with(state, changed))
 }
 
-/// Whether a key holds a value; nil where it holds nothing.
+/// Returns whether `key` holds `value` in `state`. An absent key holds nil.
 pub(crate) fn holds(state: &Value, key: &Value, value: &Value) -> bool {
     is_value(value_of(state, key), value)
 }
 
-/// A number more than what a key holds; `None` where that is no number.
+/// Adds `by` to a key's value. Returns `None` if the value is not a number.
 pub(crate) fn sum(held: Option<&Value>, by: i64) -> Option<Value> {
     match held {
         None | Some(Value::Nil) => Some(Value::Number(by)),
@@ -76,7 +76,7 @@ pub(crate) fn sum(held: Option<&Value>, by: i64) -> Option<Value> {
     }
 }
 
-/// What a key holds with more at its end; `None` where that is no list.
+/// Appends `more` to a key's value. Returns `None` if the value is not a list.
 pub(crate) fn appended(held: Option<&Value>, more: &[Value]) -> Option<Value> {
     match held {
         None | Some(Value::Nil) => Some(Value::list(more.iter().cloned())),
@@ -85,7 +85,7 @@ pub(crate) fn appended(held: Option<&Value>, more: &[Value]) -> Option<Value> {
     }
 }
 
-/// Whether it says that a key holds nothing: nil, or an empty list.
+/// Returns whether `value` is nil or an empty list.
 pub(crate) fn is_nothing(value: &Value) -> bool {
     match value {
         Value::Nil => true,
@@ -98,7 +98,7 @@ fn is_value(held: Option<&Value>, value: &Value) -> bool {
     held.map_or(is_nothing(value), |held| held == value || is_nothing(held) && is_nothing(value))
 }
 
-/// What a key holds.
+/// Returns the value of `key` in `state`.
 fn value_of<'s>(state: &'s Value, key: &Value) -> Option<&'s Value> {
     let Value::List(pairs) = state else { return None };
     pairs.iter().filter_map(pair).find(|(held, _)| *held == key).map(|(_, value)| value)
@@ -110,7 +110,7 @@ fn pair(member: &Value) -> Option<(&Value, &Value)> {
     Some((key, value))
 }
 
-/// The state with other values in some keys. The pairs of the others are shared, not copied.
+/// Returns `state` with the `changed` keys updated. The other pairs are shared, not copied.
 fn with(state: &Value, changed: BTreeMap<&Value, Value>) -> Value {
     if changed.is_empty() {
         return state.clone();

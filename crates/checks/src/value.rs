@@ -7,38 +7,38 @@ use std::rc::Rc;
 /// A value in a client history.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Value {
-    /// Nothing: what was never written.
+    /// No value; the content of an unwritten key.
     #[default]
     Nil,
-    /// Yes or no.
+    /// A boolean.
     Bool(bool),
-    /// A whole number.
+    /// An integer.
     Number(i64),
-    /// A text.
+    /// A string.
     Text(Rc<str>),
-    /// Values in their order.
+    /// An ordered list.
     List(Rc<[Value]>),
-    /// Values without an order.
+    /// An unordered set.
     Set(Rc<BTreeSet<Value>>),
 }
 
 impl Value {
-    /// A list.
+    /// Creates a list.
     pub fn list(values: impl IntoIterator<Item = Self>) -> Self {
         Self::List(values.into_iter().collect())
     }
 
-    /// A set.
+    /// Creates a set.
     pub fn set(values: impl IntoIterator<Item = Self>) -> Self {
         Self::Set(Rc::new(values.into_iter().collect()))
     }
 
-    /// A text.
+    /// Creates a string.
     pub fn text(text: &str) -> Self {
         Self::Text(Rc::from(text))
     }
 
-    /// The members of a list or a set, in order.
+    /// Iterates over the members of a list or set, in order. Other values have none.
     pub fn members(&self) -> Box<dyn Iterator<Item = &Self> + '_> {
         match self {
             Self::List(list) => Box::new(list.iter()),

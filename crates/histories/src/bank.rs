@@ -1,4 +1,4 @@
-//! A bank: transfers between accounts, and reads of all balances. Money is neither made nor lost.
+//! The bank workload: transfers between accounts, and reads of all balances. The total must stay constant.
 
 use crate::operation::Operation;
 use crate::record::Kind;
@@ -7,28 +7,28 @@ use consistory_checks::{Action, Call, History, Value};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// What holds of a bank at every time.
+/// The invariants of a bank.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Terms {
-    /// The accounts that there are; empty where nobody says.
+    /// The existing accounts. Empty if unspecified.
     pub accounts: BTreeSet<Value>,
-    /// What lies in all accounts together; nothing where nobody says.
+    /// The sum of all balances, if specified.
     pub total: Option<i64>,
     /// Whether an account may be overdrawn.
     pub may_be_negative: bool,
 }
 
-/// A read that breaks the terms.
+/// A violation of a bank's invariants.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Breach {
-    /// The reads, by their places in the history: one, or two that contradict each other.
+    /// History indices of the offending read, or of two reads that disagree.
     pub reads: Vec<usize>,
-    /// What is wrong with them.
+    /// A description of the violation.
     pub told: Sentence,
 }
 
 impl Terms {
-    /// The terms of a bank that begins with these balances: a list of pairs of an account and what it has.
+    /// Derives the invariants from the initial balances, a list of (account, balance) pairs.
     pub fn beginning_with(balances: &Value) -> Self {
         let pairs: Vec<(Value, i64)> = balances.members().filter_map(balance).collect();
         let total = pairs.iter().try_fold(0_i64, |sum, (_, balance)| sum.checked_add(*balance));
@@ -36,7 +36,7 @@ impl Terms {
         Self { accounts, total: total.filter(|_| *balances != Value::list([])), may_be_negative: false }
     }
 
-    /// The first read that breaks them. Without a total, reads must agree.
+    /// Returns the first violation in `history`. If no total is specified, all reads must agree on one.
     pub fn breach(&self, history: &History) -> Option<Breach> {
         let mut first: Option<(usize, i64)> = None;
         for (place, operation) in history.operations().iter().enumerate() {
@@ -83,7 +83,7 @@ fn balance(pair: &Value) -> Option<(Value, i64)> {
     Some((account.clone(), *balance))
 }
 
-/// The accounts that a history names, in order, as the reads of all of them.
+/// Returns a read action for every account in the history or the initial state, sorted by account.
 pub(crate) fn reads(operations: &[Operation<'_>], initial: &Value) -> Rc<[Action]> {
     let mut accounts: BTreeSet<Value> = initial.members().filter_map(balance).map(|(account, _)| account).collect();
     for operation in operations {
@@ -97,7 +97,7 @@ pub(crate) fn reads(operations: &[Operation<'_>], initial: &Value) -> Rc<[Action
     accounts.into_iter().map(Action::Read).collect()
 }
 
-/// An operation as a transaction, with what its reads saw.
+/// Converts a bank operation to a transaction and its read results.
 pub(crate) fn call(operation: &Operation<'_>, reads: &Rc<[Action]>) -> Result<(Call, Value), Mistake> {
     if !operation.is_read() {
         let (from, to, amount) = transfer(operation)?;
@@ -115,7 +115,7 @@ pub(crate) fn call(operation: &Operation<'_>, reads: &Rc<[Action]>) -> Result<(C
     Ok((Call::Transaction(Rc::clone(reads)), Value::list(seen)))
 }
 
-/// From where, to where, and how much.
+/// Parses the source account, target account and amount of a transfer.
 fn transfer(operation: &Operation<'_>) -> Result<(Value, Value, i64), Mistake> {
     let field = |name: &str| {
         let found = operation.value.members().filter_map(pair).find(|(field, _)| **field == Value::text(name));

@@ -1,4 +1,4 @@
-//! What an operation asks of its object, and what it returned.
+//! Converts a parsed operation to a call and its result.
 
 use crate::operation::Operation;
 use crate::record::Kind;
@@ -6,7 +6,7 @@ use crate::subject::Subject;
 use crate::{Mistake, Sentence, txn};
 use consistory_checks::{Call, Object, Value};
 
-/// What an operation of single objects or of transactions asks, and what it returned.
+/// Returns the call and the result of an operation on `object`.
 pub(crate) fn call(operation: &Operation<'_>, object: Object) -> Result<(Call, Value), Mistake> {
     let call = asked(operation, object)?;
     let returned = if operation.kind() == Kind::Ok { returned(operation, &call)? } else { Value::Nil };
@@ -48,7 +48,7 @@ fn asked(operation: &Operation<'_>, object: Object) -> Result<Call, Mistake> {
     Err(unknown(operation, object, key))
 }
 
-/// A mistake about an operation that the object does not have.
+/// Returns the error for an operation that `object` does not support.
 fn unknown(operation: &Operation<'_>, object: Object, key: &'static str) -> Mistake {
     let subject = Subject::Of(object);
     let function = operation.begun.function.as_deref().or(operation.function()).unwrap_or_default();

@@ -1,15 +1,15 @@
-//! A position in a text that knows its line and column, however long the text is.
+//! A cursor that tracks line and column incrementally, so its cost does not depend on the length of the text.
 
 use crate::Place;
 
-/// Where a reader stands.
+/// A position in a text.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Cursor<'t> {
     text: &'t str,
     mark: Mark,
 }
 
-/// The same without the text, to go on from there.
+/// A saved cursor position that does not borrow the text.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Mark {
     position: usize,
@@ -21,7 +21,7 @@ impl<'t> Cursor<'t> {
         Self { text, mark: Mark { position: 0, place: Place { line: 1, column: 1 } } }
     }
 
-    /// Where another reader of the same text stood.
+    /// Resumes from a `mark` in the same text.
     pub(crate) fn at(text: &'t str, mark: Mark) -> Self {
         Self { text, mark }
     }
@@ -38,7 +38,7 @@ impl<'t> Cursor<'t> {
         self.mark.place
     }
 
-    /// Passes over so many bytes, and gives them.
+    /// Advances by `bytes` bytes, and returns the text consumed.
     pub(crate) fn pass(&mut self, bytes: usize) -> &'t str {
         let passed = &self.rest()[..bytes];
         self.mark.position += bytes;
@@ -54,7 +54,7 @@ impl<'t> Cursor<'t> {
         passed
     }
 
-    /// The place that a part of the rest begins at.
+    /// Returns the position `bytes` bytes ahead.
     pub(crate) fn place_after(mut self, bytes: usize) -> Place {
         let bytes = bytes.min(self.rest().len());
         let boundary = (0..=bytes).rev().find(|byte| self.rest().is_char_boundary(*byte));

@@ -1,4 +1,4 @@
-//! A file as the forms of its records: each on its own, or all in one vector, list or array.
+//! Splits a file into records, which either follow one another or are wrapped in one vector, list or array.
 
 use crate::cursor::{Cursor, Mark};
 use crate::form::Form;
@@ -8,24 +8,24 @@ use crate::record::{Actor, Kind, Origin, Record, Time};
 use crate::{Format, Mistake, Place, Sentence, table};
 use clojure_reader::error::{Code, Error};
 
-/// So deep may forms lie in each other.
+/// The maximum nesting depth of forms.
 const DEPTH_MAX: usize = 100;
 
-/// The records of a file as far as it was read, and what it has besides them.
+/// The records parsed so far, and the state needed to continue.
 pub(crate) struct Document {
     pub(crate) records: Vec<Record>,
-    /// Lines that are no records.
+    /// The lines that are not records.
     pub(crate) passed: Passed,
-    /// Up to where it was read.
+    /// The position up to which the text has been parsed.
     mark: Mark,
-    /// What closes the list that all records stand in, where there is one.
+    /// The closing bracket of the list that wraps the records, if there is one.
     closing: Option<char>,
     invoked: usize,
     most: usize,
 }
 
 impl Document {
-    /// The beginning of a text that has at most so many operations.
+    /// Starts parsing a text that may contain at most `operations_max` operations.
     pub(crate) fn new(text: &str, format: Format, most: usize) -> Result<Self, Mistake> {
         let mut cursor = Cursor::new(text);
         if format == Format::Edn {
@@ -36,7 +36,7 @@ impl Document {
         Ok(Self { records, passed, mark: cursor.mark(), closing, invoked: 0, most })
     }
 
-    /// Reads the next record, or line; `false` where there is none.
+    /// Parses the next record or line. Returns `false` at the end of the text.
     pub(crate) fn read_next(&mut self, text: &str, format: Format) -> Result<bool, Mistake> {
         let mut cursor = Cursor::at(text, self.mark);
         let is_there = match format {
@@ -71,7 +71,7 @@ impl Document {
                 cursor.pass(1);
                 skip(cursor);
                 if cursor.rest().is_empty() {
-                    // Nothing is open any more.
+                    // The list is closed, so the end of the text is no longer an error.
                     self.closing = None;
                     return Ok(false);
                 }
@@ -88,7 +88,7 @@ impl Document {
         }
     }
 
-    /// Puts the records in the order of their times, where all that are about clients have one.
+    /// Sorts the records by time, if all client records have one.
     pub(crate) fn sort_by_time(&mut self) {
         let is_of_client = |record: &&Record| record.actor != Actor::Nemesis;
         let times = || self.records.iter().filter(is_of_client).map(|record| record.time);
@@ -109,7 +109,7 @@ impl Document {
     }
 }
 
-/// The bracket that closes what all records stand in, where something does.
+/// Consumes the opening bracket of a list of records, if there is one, and returns the matching closing bracket.
 fn opening(cursor: &mut Cursor<'_>) -> Option<char> {
     skip(cursor);
     let closing = match cursor.rest().chars().next() {
@@ -120,7 +120,7 @@ fn opening(cursor: &mut Cursor<'_>) -> Option<char> {
     let mut inside = *cursor;
     inside.pass(1);
     skip(&mut inside);
-    // Whatever else is in there is no record, and neither is the whole.
+    // The list does not contain records, so let it fail as an invalid record itself.
     if !inside.rest().starts_with(['{', '#', '[', '(', closing]) && !inside.rest().is_empty() {
         return None;
     }
@@ -128,7 +128,7 @@ fn opening(cursor: &mut Cursor<'_>) -> Option<char> {
     Some(closing)
 }
 
-/// Passes over space, commas and comments.
+/// Skips whitespace, commas and comments.
 fn skip(cursor: &mut Cursor<'_>) {
     loop {
         let rest = cursor.rest();
@@ -160,7 +160,7 @@ fn json_mistake(start: Place, error: &serde_json::Error) -> Mistake {
     Mistake::at(place, Sentence::new("document.json").with("why", why))
 }
 
-/// The first EDN form, and its length.
+/// Parses the next EDN form, and returns it with its length in bytes.
 pub(crate) fn edn<'t>(cursor: &Cursor<'t>) -> Result<(Form<'t>, usize), Mistake> {
     let rest = cursor.rest();
     match clojure_reader::edn::read(rest) {
@@ -182,7 +182,7 @@ fn edn_mistake(cursor: &Cursor<'_>, error: &Error) -> Mistake {
     Mistake::at(cursor.place_after(error.ptr.unwrap_or(0)), sentence)
 }
 
-/// What lies too deep would end the stack of whoever walks through it.
+/// Rejects nesting deep enough to overflow the stack of a recursive parser.
 pub(crate) fn refuse_too_deep(cursor: Cursor<'_>, text: &str) -> Result<(), Mistake> {
     let (mut depth, mut is_in_text, mut is_in_comment, mut is_hidden) = (0_usize, false, false, false);
     for (position, byte) in text.bytes().enumerate() {

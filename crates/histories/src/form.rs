@@ -1,4 +1,4 @@
-//! What EDN and JSON have in common: the forms that a file is made of.
+//! The data model that EDN and JSON share.
 
 use crate::Sentence;
 use crate::cursor::Cursor;
@@ -11,16 +11,16 @@ use std::borrow::Cow;
 use std::fmt;
 use std::mem::{replace, take};
 
-/// A form, with texts of the file where they stand there as they are.
+/// A parsed EDN or JSON value. Strings borrow from the file where possible.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Form<'t> {
     Nil,
     Bool(bool),
     Number(i64),
-    /// A number that is not whole, or beyond 64 bits.
+    /// A floating-point number, or an integer that does not fit in an `i64`.
     Fraction(f64),
     Text(Cow<'t, str>),
-    /// A keyword or a symbol of EDN.
+    /// An EDN keyword or symbol.
     Word(Cow<'t, str>),
     List(Vec<Form<'t>>),
     Set(Vec<Form<'t>>),
@@ -28,7 +28,7 @@ pub(crate) enum Form<'t> {
 }
 
 impl Form<'_> {
-    /// A text, a keyword or a symbol, without the colon that some write before it.
+    /// Returns the content of a string, keyword or symbol, without leading colons.
     pub(crate) fn word(&self) -> Option<&str> {
         match self {
             Self::Text(word) | Self::Word(word) => Some(word.trim_start_matches(':')),
@@ -42,7 +42,7 @@ impl Form<'_> {
         }
     }
 
-    /// The value of a history that it is.
+    /// Converts the form to a history value.
     pub(crate) fn value(&self) -> Result<Value, Sentence> {
         let all = |members: &[Self]| members.iter().map(Self::value).collect::<Result<Vec<_>, _>>();
         Ok(match self {
@@ -60,7 +60,7 @@ impl Form<'_> {
         })
     }
 
-    /// As [`Self::value`], with a map as the list of its pairs.
+    /// Like [`Self::value`], but converts a map to a list of pairs.
     pub(crate) fn value_with_map(&self) -> Result<Value, Sentence> {
         let Self::Map(pairs) = self else { return self.value() };
         let pair = |(key, value): &(Self, Self)| Ok(Value::list([number_or_value(key)?, number_or_value(value)?]));
@@ -68,24 +68,24 @@ impl Form<'_> {
     }
 }
 
-/// A whole number that is written with a fraction of nothing, as `2.0`; none where a float could stand for several.
+/// Converts a float such as `2.0` to an integer. Returns `None` if it has a fraction or is too large to be exact.
 pub(crate) fn whole(number: f64) -> Option<i64> {
     const EXACT: f64 = 9_007_199_254_740_992.0;
     #[expect(clippy::cast_possible_truncation, reason = "whole, and far within 64 bits")]
     (number.fract() == 0.0 && number.abs() < EXACT).then_some(number as i64)
 }
 
-/// JSON has texts only as the keys of an object.
+/// Converts a form to a value, treating numeric strings as numbers, because JSON object keys are always strings.
 fn number_or_value(form: &Form<'_>) -> Result<Value, Sentence> {
     let number = form.word().and_then(|word| word.parse().ok());
     number.map_or_else(|| form.value(), |number| Ok(Value::Number(number)))
 }
 
-/// A value as somebody types it.
+/// Parses a value entered by the user.
 pub(crate) fn typed(text: &str) -> Result<Value, Sentence> {
     let form = match serde_json::from_str(text) {
         Ok(form) => form,
-        // A word that is no JSON is a text; what has a structure of its own is EDN.
+        // Input that is not JSON is EDN if it starts like EDN, and a plain string otherwise.
         Err(_) if text == "nil" => Form::Nil,
         Err(_) if text.starts_with(['[', '(', '{', '#', ':', '"']) => {
             let refused = || Sentence::new("value.typed");
@@ -113,7 +113,7 @@ impl<'t> From<Edn<'t>> for Form<'t> {
             }
             // Newer versions of Jepsen tag each operation with its type.
             Edn::Tagged(_, inner) => replace(&mut **inner, Edn::Nil).into(),
-            // Fractions and letters: nobody calculates with them.
+            // Floats, ratios and characters are only compared, so their text is enough.
             other => Self::Text(Cow::Owned(other.to_string())),
         }
     }

@@ -1,28 +1,28 @@
-//! How a history is written, told by its content, and by its name where that does not tell.
+//! Detects the format of a history from its content, or else from its file name.
 
 use crate::table;
 use std::path::Path;
 
-/// How a history is written.
+/// The format of a history file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Format {
-    /// JSON objects: one a line, one after another, or all in one array.
+    /// JSON objects: one per line, concatenated, or in one array.
     Json,
-    /// Jepsen's EDN: maps, one a line, or all in one vector or list.
+    /// Jepsen's EDN maps: one per line, or in one vector or list.
     Edn,
     /// Jepsen's `history.txt`, or its log: process, type, function and value in columns.
     Table,
 }
 
 impl Format {
-    /// The format of a text.
+    /// Detects the format of `text`, read from a file called `name`.
     pub(crate) fn of(text: &str, name: &str) -> Self {
         let text = text.trim_start();
         if !text.starts_with(['[', '(', '{', '#', ';']) {
             return if text.lines().any(table::is_row) { Self::Table } else { Self::of_name(name) };
         }
         let inside = text.trim_start_matches(|letter: char| letter.is_whitespace() || "[({,".contains(letter));
-        // An object begins with the name of a field in quotation marks, and a colon after it.
+        // A JSON object starts with a quoted field name followed by a colon.
         let after_field = inside.strip_prefix('"').and_then(|field| field.split_once('"'));
         match after_field {
             Some((_, after)) if after.trim_start().starts_with(':') => Self::Json,

@@ -1,4 +1,4 @@
-//! The history that the operations of a file make.
+//! Assembles a history from the records of a file.
 
 use crate::document::Document;
 use crate::nil::Nil;
@@ -10,7 +10,7 @@ use consistory_checks::{Action, Call, Misfit, Object, Recorder, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// The history of a file.
+/// Builds the history of a parsed document.
 pub(crate) fn assemble(document: Document, format: Format, reading: &Reading<'_>) -> Result<Recorded, Mistake> {
     let Document { records, mut passed, .. } = document;
     let numbers = numbers(&records);
@@ -64,7 +64,7 @@ pub(crate) fn assemble(document: Document, format: Format, reading: &Reading<'_>
     }
     let counted = |key, count: usize| (count > 0).then(|| Sentence::new(key).with("count", count));
     notes.extend(counted("note.nil", builder.silent));
-    // What Knossos would say matters to who comes from there.
+    // The difference from Knossos matters only to users of Jepsen's formats.
     notes.extend(counted("note.old-nil", builder.old).filter(|_| format != Format::Json));
     notes.extend(counted("note.drain", builder.loose));
     let named = numbers.iter().filter(|(actor, _)| matches!(actor, Actor::Named(_)));
@@ -90,7 +90,7 @@ pub(crate) fn assemble(document: Document, format: Format, reading: &Reading<'_>
     })
 }
 
-/// Only a bank has maps as values.
+/// Rejects map values, which only the bank workload uses.
 fn refuse_maps(operations: &[Operation<'_>], subject: Subject) -> Result<(), Mistake> {
     let mut records = operations.iter().flat_map(|operation| [Some(operation.begun), operation.ended]).flatten();
     match records.find_map(|record| record.map) {
@@ -99,7 +99,7 @@ fn refuse_maps(operations: &[Operation<'_>], subject: Subject) -> Result<(), Mis
     }
 }
 
-/// Whether all numbers stand in quotation marks, as where the file was made of a table.
+/// Returns whether all numbers are quoted, as in a file converted from a table.
 fn writes_numbers_as_texts(operations: &[Operation<'_>]) -> bool {
     let values = || operations.iter().flat_map(|one| [Some(&one.value), one.answer.as_ref()]).flatten();
     let is_text = |value: &Value| matches!(value, Value::Text(text) if text.parse::<i64>().is_ok());
@@ -107,20 +107,20 @@ fn writes_numbers_as_texts(operations: &[Operation<'_>]) -> bool {
     values().any(|value| has(value, is_text)) && !values().any(|value| has(value, is_number))
 }
 
-/// Whether a value is so, or something in it.
+/// Returns whether `value` or any nested value satisfies `predicate`.
 fn has(value: &Value, is_so: fn(&Value) -> bool) -> bool {
     is_so(value) || value.members().any(|member| has(member, is_so))
 }
 
-/// Whether texts are put at the end of texts, as in the key-value stores of courses: there what was never written is an
-/// empty text.
+/// Returns whether strings are appended to strings, as in the key-value stores of university courses. An unwritten key
+/// is then the empty string.
 fn appends_to_texts(operations: &[Operation<'_>], subject: Subject) -> bool {
     let appends = |one: &Operation<'_>| one.function() == Some("append") && matches!(one.value, Value::Text(_));
     let reads_text = |one: &Operation<'_>| one.is_read() && matches!(one.returned(), Some(Value::Text(_)));
     subject == Subject::Of(Object::KeyValue) && operations.iter().any(appends) && operations.iter().any(reads_text)
 }
 
-/// How the records of a file tell the time.
+/// How the records of a file express time.
 struct Clock {
     is_told: bool,
     is_in_seconds: bool,
@@ -133,7 +133,7 @@ impl Clock {
         Self { is_told, is_in_seconds: clients().any(|record| matches!(record.time, Some(Time::Seconds(_)))) }
     }
 
-    /// Nanoseconds, or the place of the record where not every one has a time.
+    /// Returns the time of a record in nanoseconds, or `index` if some records have no time.
     fn time(&self, record: &Record, place: usize) -> Option<u64> {
         if !self.is_told {
             return Some(place as u64);
@@ -142,7 +142,8 @@ impl Clock {
     }
 }
 
-/// A time in nanoseconds; a whole number is one of seconds where others have fractions.
+/// Converts a time to nanoseconds. If `is_in_seconds` is set, because other times have fractions, an integer counts
+/// seconds.
 pub(crate) fn nanoseconds(time: Time, is_in_seconds: bool) -> u64 {
     const SECOND: f64 = 1e9;
     match time {
@@ -153,36 +154,36 @@ pub(crate) fn nanoseconds(time: Time, is_in_seconds: bool) -> u64 {
     }
 }
 
-/// Records the operations one after another.
+/// Feeds the operations to a [`Recorder`] in order.
 struct Builder<'a> {
     subject: Subject,
     initial: &'a Value,
     nil: Nil,
     accounts: Rc<[Action]>,
     recorder: Recorder,
-    /// The next process that nobody is.
+    /// The next unused process number.
     next: u64,
-    /// What an operation returned, until it ends; nothing where that says nothing.
+    /// The result of each pending operation, or `None` if it carries no information.
     returned: BTreeMap<usize, Option<Value>>,
-    /// What a drain takes, until it ends.
+    /// The values that each pending drain dequeues.
     drained: BTreeMap<usize, Drained>,
-    /// The processes that stand in for one that drains, with that one.
+    /// Maps each synthetic process of a drain to the real process.
     stand_ins: BTreeMap<u64, u64>,
-    /// Reads of nil that say nothing.
+    /// The number of nil reads that were ignored.
     silent: usize,
-    /// Reads of nil after a write.
+    /// The number of nil reads after a write.
     old: usize,
-    /// Drains among other operations.
+    /// The number of drains that overlap other operations.
     loose: usize,
-    /// The keys with a write that has ended.
+    /// The keys that have a completed write.
     written: BTreeSet<Value>,
 }
 
-/// What a drain takes.
+/// The values that a drain dequeues.
 enum Drained {
-    /// One after another, since so much time.
+    /// Sequential dequeues, starting at this time.
     InOrder(u64, Vec<Value>),
-    /// Each by a process of its own.
+    /// Concurrent dequeues, each by its own synthetic process.
     Apart(Vec<(u64, Value)>),
 }
 
@@ -234,8 +235,8 @@ impl Builder<'_> {
         ended.map_err(|misfit| misfit_told(operation, misfit))
     }
 
-    /// A drain takes one value after another until there is none. Where nobody else begins or ends anything meanwhile, these
-    /// are operations of its process; otherwise each is one of its own, since nobody knows when it happened.
+    /// Expands a drain into dequeues until the queue is empty. If no other event occurs during the drain, its process
+    /// performs them in order. Otherwise their timing is unknown, so each gets its own process.
     fn drain(&mut self, number: usize, operations: &[Operation<'_>], is_alone: bool, time: u64) -> Result<(), Mistake> {
         let operation = &operations[number];
         let taken: Vec<Value> = match (operation.kind(), operation.returned()) {
@@ -286,7 +287,7 @@ fn misfit_told(operation: &Operation<'_>, misfit: Misfit) -> Mistake {
     operation.mistake(Sentence::new("operation.misfit").with("why", misfit))
 }
 
-/// Values that were put into a queue, and that nobody is known to have taken: so many a drain of unknown outcome may have.
+/// Counts the enqueued values not known to be dequeued: the most that a drain with an unknown outcome can take.
 fn left_over(operations: &[Operation<'_>]) -> usize {
     let count = |operation: &Operation<'_>| match (operation.function(), operation.kind()) {
         (Some("enqueue"), Kind::Ok | Kind::Info | Kind::Invoke) => 1,

@@ -1,4 +1,4 @@
-//! Jepsen's independent keys: every operation has a pair of a key and a value in the place of its value.
+//! Jepsen's independent keys, where each operation's value is a `[key value]` pair.
 
 use crate::Mistake;
 use crate::Sentence;
@@ -7,24 +7,25 @@ use crate::passed::Passed;
 use crate::record::Kind;
 use consistory_checks::Value;
 
-/// How an operation has its value.
+/// The shape of an operation's value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Shape {
-    /// With its key.
+    /// A key and a value.
     Keyed(Value, Value),
-    /// Not at all, as the read of a single object.
+    /// No value, as in the read of a single object.
     Bare,
     Plain,
 }
 
-/// Takes keys out of values, where these have them. An operation without one tells nothing if nobody knows its outcome.
+/// Splits keys out of the values, if they have them. Returns whether to keep each operation: one with no key and no
+/// known outcome is dropped.
 pub(crate) fn separate(operations: &mut [Operation<'_>], passed: &mut Passed) -> Result<Vec<bool>, Mistake> {
     let mut is_kept = vec![true; operations.len()];
     if operations.iter().any(|operation| operation.key != Value::Nil) {
         return Ok(is_kept);
     }
     let shapes: Vec<Shape> = operations.iter().map(|one| shape(one, &one.value)).collect();
-    // Nobody gives a value to a read of a single object.
+    // A read of a single object is never invoked with a value.
     let is_certain = operations.iter().zip(&shapes).any(|(one, shape)| one.is_read() && *shape != Shape::Bare);
     let is_known = |operation: &Operation<'_>| operation.kind() == Kind::Ok;
     let contradicts = |(one, shape): (&Operation<'_>, &Shape)| match shape {

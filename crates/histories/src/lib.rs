@@ -1,8 +1,30 @@
-//! Reads files of client histories as people have them: those of Jepsen, Knossos, Elle, Maelstrom and Porcupine, and JSON.
+//! Parses recorded client histories in the formats of Jepsen, Knossos, Elle, Maelstrom and Porcupine, and in JSON.
 //!
-//! [`read`] takes the bytes of a file and gives the [`Recorded`] history, or the [`Mistake`] that keeps it from being read;
-//! a [`Reader`] does so piece by piece.
-//! It knows no clock and no file system, so that the page reads files with it as well as the terminal.
+//! [`read`] turns the bytes of a file into a [`ParsedHistory`] or a [`ParseError`]; [`Reader`] does the same
+//! incrementally. This crate uses no clock and no file system, so it runs in the browser as well as in the CLI.
+//!
+//! # Example
+//!
+//! Parse a Jepsen history and check it:
+//!
+//! ```
+//! use consistory_checks::{Budget, Case, Model, Object, check_model};
+//! use consistory_histories::{ReadOptions, Workload, read};
+//!
+//! let edn = "{:process 0, :type :invoke, :f :write, :value 1}
+//!            {:process 1, :type :invoke, :f :read, :value nil}
+//!            {:process 1, :type :ok, :f :read, :value 1}
+//!            {:process 0, :type :ok, :f :write, :value 1}";
+//!
+//! // The format and the object type are detected from the content.
+//! let parsed = read(edn.as_bytes(), &ReadOptions::new("history.edn"))?;
+//! assert_eq!(parsed.subject, Workload::Of(Object::Register));
+//!
+//! let case = Case { history: &parsed.history, object: parsed.subject.object(), initial: &parsed.initial };
+//! let verdict = check_model(case, Model::Linearizable, &mut Budget::default());
+//! assert_eq!(verdict.is_valid(), Some(true));
+//! # Ok::<(), consistory_histories::ParseError>(())
+//! ```
 
 #![forbid(unsafe_code)]
 
@@ -39,91 +61,91 @@ use consistory_checks::{History, Value};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 
-/// So many operations a file may have.
+/// The default limit on the number of operations in a file.
 pub const OPERATIONS_MAX: usize = 1_000_000;
 
-/// How a file is to be read.
+/// Options for reading a history file.
 #[derive(Clone, Copy, Debug)]
 pub struct Reading<'a> {
-    /// The name of the file, which tells the format where the content does not.
+    /// The file name. Its extension decides the format if the content does not.
     pub name: &'a str,
-    /// The format, where somebody says it.
+    /// The format, or `None` to detect it.
     pub format: Option<Format>,
-    /// What the history is about; without it, what its operations are most likely about.
+    /// The workload, or `None` to infer it from the operations.
     pub subject: Option<Subject>,
-    /// What each object holds before anything is done; without it, nothing.
+    /// The initial state of each object, or `None` for the object type's default.
     pub initial: Option<&'a Value>,
-    /// So many operations are read at most.
+    /// The maximum number of operations.
     pub most: usize,
-    /// So many bytes a file may have, packed or not.
+    /// The maximum file size in bytes, both compressed and decompressed.
     pub most_bytes: u64,
 }
 
 impl<'a> Reading<'a> {
-    /// Everything is told by the file.
+    /// Returns options that detect everything from the file and use the default limits.
     pub fn of(name: &'a str) -> Self {
         Self { name, format: None, subject: None, initial: None, most: OPERATIONS_MAX, most_bytes: BYTES_MAX }
     }
 }
 
-/// What a file tells.
+/// The contents of a history file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Recorded {
-    /// What it is about.
+    /// The workload.
     pub subject: Subject,
-    /// What clients did and saw.
+    /// The client history.
     pub history: History,
-    /// What each object holds before anything is done.
+    /// The initial state of each object.
     pub initial: Value,
-    /// The names of processes that the file does not number, by their numbers in the history.
+    /// The names of the processes that the file does not number, by their number in the history.
     pub processes: BTreeMap<u64, String>,
-    /// What the history is without.
+    /// The records that were skipped, grouped by reason.
     pub passed_over: Vec<PassedOver>,
-    /// What a reader should know of how the file was understood.
+    /// Notes for the user on how the file was interpreted.
     pub notes: Vec<Sentence>,
-    /// What was wrong while the clients worked, as Jepsen's nemesis tells it.
+    /// The faults that Jepsen's nemesis injected.
     pub faults: Vec<Fault>,
-    /// Whether the file tells the time, in nanoseconds; without it, times are the places of records.
+    /// Whether the file has timestamps, which are then in nanoseconds. Otherwise times are record indices.
     pub is_timed: bool,
 }
 
 impl Recorded {
-    /// The name of a process as the file has it.
+    /// Returns the name that the file uses for a process.
     pub fn process(&self, number: u64) -> String {
         self.processes.get(&number).cloned().unwrap_or_else(|| number.to_string())
     }
 }
 
-/// Records that are no part of the history.
+/// Records that were left out of the history for one reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PassedOver {
-    /// How many.
+    /// The number of records.
     pub count: usize,
-    /// The place of the first.
+    /// The position of the first one.
     pub first: Place,
-    /// Why, as a clause.
+    /// The reason, as a clause.
     pub reason: Sentence,
 }
 
-/// A stretch of time in which something was wrong.
+/// An interval during which a fault was active.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// What, in the words of the file.
+    /// The name of the fault, taken from the file.
     pub what: String,
-    /// Since when, in the unit of the history.
+    /// The start time, in the history's unit.
     pub from: u64,
-    /// Until when; nothing where it lasts.
+    /// The end time, or `None` if the fault never ended.
     pub until: Option<u64>,
 }
 
-/// Reads a file by its bytes.
+/// Parses a whole history file.
 pub fn read(bytes: &[u8], reading: &Reading<'_>) -> Result<Recorded, Mistake> {
     let mut reader = Reader::new(Cow::Borrowed(bytes), reading)?;
     while reader.go_on(usize::MAX)? {}
     reader.finish(reading)
 }
 
-/// A value as somebody types it: as in JSON, as in EDN, or a text. A map is a list of pairs.
+/// Parses a value entered by the user: JSON, EDN, or otherwise a plain string. A map becomes a list of pairs.
 pub fn typed_value(text: &str) -> Result<Value, Sentence> {
     form::typed(text)
 }

@@ -1,14 +1,14 @@
-//! What a file that cannot be read gets.
+//! The error for a file that cannot be parsed.
 
 use crate::Sentence;
 use std::fmt;
 
-/// A place in a file, both counted from 1.
+/// A position in a file. Lines and columns start at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Place {
     /// The line.
     pub line: usize,
-    /// The column, in letters.
+    /// The column, in characters.
     pub column: usize,
 }
 
@@ -18,12 +18,12 @@ impl fmt::Display for Place {
     }
 }
 
-/// What is wrong with a file, where, and what to do.
+/// A history file could not be parsed. Holds the position and a message with a suggested fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
-    /// Where; nothing where it is about the whole file.
+    /// The position, or `None` if the error concerns the whole file.
     pub place: Option<Place>,
-    /// What, and the remedy.
+    /// The message, including the suggested fix.
     pub sentence: Sentence,
 }
 
@@ -37,7 +37,7 @@ impl Mistake {
     }
 }
 
-/// In English, as it follows the name of the file.
+/// Formats the error in English, as a suffix for the file name: `:line:column: message`.
 impl fmt::Display for Mistake {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let sentence = self.sentence.to_string();

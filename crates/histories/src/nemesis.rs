@@ -1,15 +1,15 @@
-//! What Jepsen's nemesis tells, as stretches of time in which something was wrong.
+//! Converts the records of Jepsen's nemesis to fault intervals.
 
 use crate::Fault;
 use crate::record::Record;
 
-/// The faults of a history: each record with its time.
+/// Returns the fault intervals, given each nemesis record with its time.
 pub(crate) fn faults<'r>(records: impl Iterator<Item = (&'r Record, u64)>) -> Vec<Fault> {
     let mut faults: Vec<Fault> = Vec::new();
     let mut begun = None;
     for (record, time) in records {
         let Some(function) = record.function.as_deref() else { continue };
-        // The nemesis tells of each act twice: before it, and after.
+        // The nemesis logs each action twice: before and after.
         if begun.take() == Some(function) {
             continue;
         }
@@ -33,14 +33,14 @@ pub(crate) fn faults<'r>(records: impl Iterator<Item = (&'r Record, u64)>) -> Ve
 
 enum Turn<'f> {
     Begins(&'f str),
-    /// Everything, where it does not say what.
+    /// Ends the named fault, or all faults if `None`.
     Ends(Option<&'f str>),
 }
 
-/// What a function of the nemesis does, by the names that Jepsen's own have.
+/// Interprets a nemesis function by the names that Jepsen's built-in nemeses use.
 fn turn(function: &str, has_killed: bool) -> Option<Turn<'_>> {
     Some(match function {
-        // Of a database that was killed, this is the end.
+        // After a kill, `start` restarts the database and ends the fault.
         "start" if has_killed => Turn::Ends(Some("kill")),
         "start" => Turn::Begins("fault"),
         "stop" | "heal" | "recover" => Turn::Ends(None),

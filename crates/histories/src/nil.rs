@@ -1,17 +1,17 @@
-//! What a read of nil means: as for Knossos it says nothing where nil is no value of the object.
+//! Interprets reads of nil. As in Knossos, such a read carries no information if the object can never hold nil.
 
 use crate::operation::Operation;
 use consistory_checks::{Action, Call, Object, Value};
 use std::collections::BTreeSet;
 
-/// The objects that may hold nil.
+/// Tracks which objects can hold nil.
 pub(crate) struct Nil {
     object: Object,
-    /// Whether every object begins with it.
+    /// Whether objects are nil initially.
     is_initial: bool,
-    /// The keys that hold something else at first, of transactions.
+    /// For transactions, the keys that have an initial value.
     begun: BTreeSet<Value>,
-    /// The keys that nil is written to.
+    /// The keys to which nil is written.
     written: BTreeSet<Value>,
 }
 
@@ -50,10 +50,10 @@ impl Nil {
         }
     }
 
-    /// Whether nil is a value that an object may hold.
+    /// Returns whether the object at `key` can hold nil.
     fn is_value(&self, key: &Value) -> bool {
         match self.object {
-            // A list that nobody appended to is nothing.
+            // An empty list is read as nil.
             Object::ListAppend | Object::Queue | Object::Lock => true,
             Object::Set | Object::Counter => false,
             Object::Register | Object::CasRegister | Object::KeyValue | Object::Transactions => {
@@ -62,8 +62,8 @@ impl Nil {
         }
     }
 
-    /// What is left of an operation without what its reads of nil do not say: nothing where it said no more. How many they
-    /// were comes with it.
+    /// Removes the uninformative nil reads from an operation. Returns the remaining call, its result (`None` for an
+    /// ignored plain read), and the number of reads removed.
     pub(crate) fn heed(&self, key: &Value, call: Call, returned: Value) -> (Call, Option<Value>, usize) {
         match &call {
             Call::Read if returned == Value::Nil && !self.is_value(key) => (call, None, 1),

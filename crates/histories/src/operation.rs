@@ -1,4 +1,4 @@
-//! The operations of a file: each record that begins one, with the record that ends it.
+//! Pairs each invocation record with its completion record.
 
 use crate::passed::Passed;
 use crate::record::{Actor, Kind, Record};
@@ -6,23 +6,23 @@ use crate::{Mistake, Sentence};
 use consistory_checks::Value;
 use std::collections::BTreeMap;
 
-/// An operation.
+/// An operation in a file.
 #[derive(Clone, Debug)]
 pub(crate) struct Operation<'r> {
     pub(crate) process: u64,
     pub(crate) begun: &'r Record,
-    /// Nothing where the file ends before it does.
+    /// The completion, or `None` if the file ends first.
     pub(crate) ended: Option<&'r Record>,
-    /// On which object, and what it is asked: as the records say it, unless they have both in one value.
+    /// The key and the argument, as in the records unless both were packed into the value.
     pub(crate) key: Value,
     pub(crate) value: Value,
-    /// What an operation of known outcome says in its value.
+    /// The value of the completion record.
     pub(crate) answer: Option<Value>,
-    /// Where it does not end as the operation that it was invoked as.
+    /// Set if the completion names a different function than the invocation.
     pub(crate) misfit: Option<Mistake>,
 }
 
-/// An operation begins or ends, by its place among the operations.
+/// The invocation or completion of the operation with this index.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Turn {
     Begins(usize),
@@ -30,7 +30,7 @@ pub(crate) enum Turn {
 }
 
 impl Operation<'_> {
-    /// The name of what is done, by one of its names.
+    /// Returns the canonical function name.
     pub(crate) fn function(&self) -> Option<&str> {
         let function = self.begun.function.as_deref().or_else(|| self.ended?.function.as_deref())?;
         Some(canonical(function))
@@ -40,17 +40,17 @@ impl Operation<'_> {
         self.function() == Some("read")
     }
 
-    /// How it ended; an unknown outcome where it did not.
+    /// Returns the type of the completion, or `Info` if there is none.
     pub(crate) fn kind(&self) -> Kind {
         self.ended.map_or(Kind::Info, |ended| ended.kind)
     }
 
-    /// Whether it is a read after which nothing changes, as its records say.
+    /// Returns whether either record marks this as a final read.
     pub(crate) fn is_final(&self) -> bool {
         self.begun.is_final || self.ended.is_some_and(|ended| ended.is_final)
     }
 
-    /// What it returned, or repeats, where it took effect.
+    /// Returns the value of the completion, if the operation succeeded. For a write it repeats the argument.
     pub(crate) fn returned(&self) -> Option<&Value> {
         self.answer.as_ref().filter(|_| self.kind() == Kind::Ok)
     }
@@ -60,7 +60,7 @@ impl Operation<'_> {
     }
 }
 
-/// One name for what has several.
+/// Maps a function's aliases to one name.
 pub(crate) fn canonical(function: &str) -> &str {
     match function {
         "get" | "r" => "read",
@@ -73,10 +73,10 @@ pub(crate) fn canonical(function: &str) -> &str {
     }
 }
 
-/// What begins and ends, in the order of the records that say so.
+/// Invocations and completions, in record order.
 pub(crate) type Turns<'r> = Vec<(Turn, &'r Record)>;
 
-/// The operations of clients, and when each begins and ends.
+/// Returns the client operations and the sequence of their invocations and completions.
 pub(crate) fn operations<'r>(
     records: &'r [Record],
     numbers: &BTreeMap<&Actor, u64>,
@@ -111,7 +111,7 @@ pub(crate) fn operations<'r>(
         }
         operation.ended = Some(record);
         operation.answer.clone_from(&record.value);
-        // Where only the end tells what was asked, that counts, as for Knossos.
+        // As in Knossos, take the argument from the completion if the invocation has none.
         let is_told = operation.is_read() || matches!(operation.function(), None | Some("txn"));
         if record.kind == Kind::Ok && operation.value == Value::Nil && !is_told {
             operation.value = record.value.clone().unwrap_or_default();
@@ -121,7 +121,7 @@ pub(crate) fn operations<'r>(
     Ok((operations, turns))
 }
 
-/// An actor as the file has it.
+/// Returns the name that the file uses for an actor.
 pub(crate) fn name(actor: &Actor) -> String {
     match actor {
         Actor::Numbered(number) => number.to_string(),
@@ -131,7 +131,7 @@ pub(crate) fn name(actor: &Actor) -> String {
     }
 }
 
-/// A number for everybody: their own where they have one, and the next free ones for names.
+/// Assigns process numbers: numbered actors keep theirs, and named ones get the next unused numbers.
 pub(crate) fn numbers(records: &[Record]) -> BTreeMap<&Actor, u64> {
     let mut numbers: BTreeMap<&Actor, u64> = BTreeMap::new();
     let mut next = 0;

@@ -1,13 +1,13 @@
-//! What a history is without, counted by the reason.
+//! Counts the skipped records by reason.
 
 use crate::{PassedOver, Place, Sentence};
 
-/// Records and lines that were passed over.
+/// The records and lines skipped so far.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Passed(Vec<PassedOver>);
 
 impl Passed {
-    /// One more for that reason, a key of the words.
+    /// Counts one more skipped record. `reason` is a key of [`WORDS`](crate::WORDS).
     pub(crate) fn add(&mut self, reason: &'static str, place: Place) {
         match self.0.iter_mut().find(|passed| passed.reason.key == reason) {
             Some(passed) => passed.count += 1,

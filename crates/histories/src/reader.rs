@@ -1,10 +1,10 @@
-//! Reads a file piece by piece, so that whoever else has work to do has a turn in between.
+//! Reads a file, either at once or incrementally so that the caller can interleave other work.
 
 use crate::document::Document;
 use crate::{Format, Mistake, Reading, Recorded, history, text};
 use std::borrow::Cow;
 
-/// A file that is being read.
+/// An incremental parser for a history file.
 pub struct Reader<'t> {
     text: Cow<'t, str>,
     format: Format,
@@ -12,7 +12,7 @@ pub struct Reader<'t> {
 }
 
 impl<'t> Reader<'t> {
-    /// Begins to read a file by its bytes.
+    /// Decodes the bytes of a file and prepares to parse them.
     pub fn new(bytes: Cow<'t, [u8]>, reading: &Reading<'_>) -> Result<Self, Mistake> {
         let text = text::decode(bytes, reading.most_bytes)?;
         let format = reading.format.unwrap_or_else(|| Format::of(&text, reading.name));
@@ -20,7 +20,7 @@ impl<'t> Reader<'t> {
         Ok(Self { text, format, document })
     }
 
-    /// Reads so many more records; `false` where there are none.
+    /// Parses up to `records` more records. Returns `false` at the end of the file.
     pub fn go_on(&mut self, records: usize) -> Result<bool, Mistake> {
         for _ in 0..records {
             if !self.document.read_next(&self.text, self.format)? {
@@ -30,7 +30,7 @@ impl<'t> Reader<'t> {
         Ok(true)
     }
 
-    /// What the records tell that were read, by the same [`Reading`] that it began with.
+    /// Builds the history from the records parsed so far. Pass the same [`ReadOptions`] as to [`Self::new`].
     pub fn finish(self, reading: &Reading<'_>) -> Result<Recorded, Mistake> {
         let Self { format, mut document, .. } = self;
         if format == Format::Json {

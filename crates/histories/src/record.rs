@@ -1,4 +1,4 @@
-//! What a record tells, whatever the format: an operation begins, or ends, or something else happened.
+//! Format-independent records: an invocation, a completion, or another event.
 
 use crate::cursor::Cursor;
 use crate::form::{Form, whole};
@@ -6,7 +6,7 @@ use crate::{Format, Mistake, Place, Sentence};
 use consistory_checks::Value;
 use std::rc::Rc;
 
-/// What a record tells of an operation.
+/// The `type` field of a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
     Invoke,
@@ -22,56 +22,56 @@ impl Kind {
     }
 }
 
-/// Who a record is about.
+/// The `process` field of a record.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Actor {
     Numbered(u64),
     Named(Rc<str>),
-    /// The only client, of a file that names none.
+    /// The only client, in a file that names no processes.
     Nobody,
-    /// What makes the faults.
+    /// Jepsen's fault injector.
     Nemesis,
 }
 
-/// When something happened.
+/// The `time` field of a record.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Time {
     Nanoseconds(u64),
     Seconds(f64),
 }
 
-/// A record.
+/// One record of a history file.
 #[derive(Clone, Debug)]
 pub(crate) struct Record {
     pub(crate) place: Place,
     pub(crate) actor: Actor,
     pub(crate) kind: Kind,
-    /// What is done: `read`, `write`, …; nothing where the record does not say it.
+    /// The function, such as `read` or `write`, if the record names one.
     pub(crate) function: Option<Rc<str>>,
     pub(crate) key: Value,
-    /// Nothing where the record has none, or where nobody needs it.
+    /// `None` if the record has no value or the value is not needed.
     pub(crate) value: Option<Value>,
-    /// Where the value is a map, which only a bank has.
+    /// The position of the value if it is a map, which only the bank workload allows.
     pub(crate) map: Option<Place>,
-    /// Whether a comparison held.
+    /// Whether a compare-and-set succeeded, or a set contained a member.
     pub(crate) result: Option<bool>,
     pub(crate) time: Option<Time>,
     /// Whether a read is marked as final.
     pub(crate) is_final: bool,
 }
 
-/// Where a record comes from.
+/// The source text of a record, for error messages.
 pub(crate) struct Origin<'t> {
-    /// Where it begins.
+    /// The start of the record.
     pub(crate) start: Cursor<'t>,
     pub(crate) text: &'t str,
     pub(crate) format: Format,
-    /// Whether the file names its processes: then every record must.
+    /// Whether the file names its processes, in which case every record must.
     pub(crate) names_processes: bool,
 }
 
 impl Origin<'_> {
-    /// The place of a field, as far as it can be found again.
+    /// Returns the position of a field, or of the record if the field cannot be located.
     fn place(&self, field: &str) -> Place {
         let found = if self.format == Format::Json { self.text.find(&format!("\"{field}\"")) } else { None };
         found.map_or(self.start.place(), |bytes| self.start.place_after(bytes))
@@ -81,14 +81,14 @@ impl Origin<'_> {
         Mistake::at(self.place(field), sentence)
     }
 
-    /// The key of a sentence that shows how this format writes what it is about.
+    /// Picks the message key whose example matches the format.
     fn key(&self, edn: &'static str, json: &'static str) -> &'static str {
         if self.format == Format::Json { json } else { edn }
     }
 }
 
 impl Record {
-    /// Reads a map.
+    /// Parses a record from a map.
     pub(crate) fn of(form: &Form<'_>, origin: &Origin<'_>) -> Result<Self, Mistake> {
         let Form::Map(fields) = form else {
             let sentence = Sentence::new(origin.key("record.edn", "record.json"));
@@ -115,7 +115,7 @@ impl Record {
         let place = origin.start.place();
         let (key, value, map) = (Value::Nil, None, None);
         let mut record = Self { place, actor, kind, function, key, value, map, result, time, is_final };
-        // What did not take effect, or perhaps not, tells in its value why.
+        // The value of a `fail` or `info` record describes the error, so it is not parsed.
         if record.actor != Actor::Nemesis && matches!(kind, Kind::Invoke | Kind::Ok) {
             let read = |name: &str, form: &Form<'_>| form.value().map_err(|told| origin.mistake(name, told));
             record.key = field("key").map(|form| read("key", form)).transpose()?.unwrap_or_default();
@@ -146,7 +146,7 @@ fn actor(form: &Form<'_>) -> Option<Actor> {
     })
 }
 
-/// A time; nothing where EDN has something else under that name.
+/// Parses a time. An invalid one is an error in JSON, and ignored in EDN.
 fn time(form: &Form<'_>, origin: &Origin<'_>) -> Result<Option<Time>, Mistake> {
     let nanoseconds = |number: i64| u64::try_from(number).ok().map(Time::Nanoseconds);
     let time = match form {

@@ -1,17 +1,17 @@
-//! What is told about a file, in every language.
+//! Translatable messages about a file.
 
 use consistory_words::Words;
 use std::fmt;
 
-/// The words of this crate.
+/// This crate's message templates, in every language.
 pub const WORDS: Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));
 
-/// A sentence or a clause: a key of [`WORDS`], and what fills its `%{name}` holes.
+/// A sentence or clause: a key of [`WORDS`], and the arguments for its `%{name}` placeholders.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence {
-    /// The key.
+    /// The template key.
     pub key: &'static str,
-    /// What fills the holes, by their names: parts of the file, ids and numbers.
+    /// The arguments by placeholder name: excerpts from the file, ids and numbers.
     pub args: Vec<(&'static str, String)>,
 }
 
@@ -28,7 +28,7 @@ impl Sentence {
     }
 }
 
-/// In English.
+/// Formats the message in English.
 impl fmt::Display for Sentence {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut rest = WORDS.en.template(self.key).unwrap_or(self.key);

@@ -1,25 +1,25 @@
-//! What a history is about.
+//! The workload of a history: the kind of object that its operations access.
 
 use crate::operation::Operation;
 use consistory_checks::{Object, Value};
 
-/// What a history is about.
+/// The workload of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
-    /// Objects of one kind.
+    /// Objects of one type.
     Of(Object),
-    /// The accounts of a bank: transfers, and reads of all balances. In a [`History`](consistory_checks::History) these are
-    /// transactions.
+    /// Bank accounts, with transfers and reads of all balances. A [`History`](consistory_checks::History) represents
+    /// both as transactions.
     Bank,
 }
 
 impl Subject {
-    /// Every subject.
+    /// Iterates over all workloads.
     pub fn all() -> impl Iterator<Item = Self> {
         Object::ALL.into_iter().map(Self::Of).chain([Self::Bank])
     }
 
-    /// Its id on the command line.
+    /// Returns the id used on the command line.
     pub fn id(self) -> &'static str {
         match self {
             Self::Of(object) => object.id(),
@@ -27,12 +27,12 @@ impl Subject {
         }
     }
 
-    /// The subject of that id.
+    /// Returns the workload with this id.
     pub fn of_id(id: &str) -> Option<Self> {
         Self::all().find(|subject| subject.id() == id)
     }
 
-    /// The kind of object that judges take it for.
+    /// Returns the object type that it is checked as.
     pub fn object(self) -> Object {
         match self {
             Self::Of(object) => object,
@@ -40,7 +40,7 @@ impl Subject {
         }
     }
 
-    /// The names of its operations.
+    /// Returns the names of its operations, for error messages.
     pub(crate) fn functions(self) -> &'static str {
         match self {
             Self::Of(Object::Register) => "read, write",
@@ -56,7 +56,7 @@ impl Subject {
         }
     }
 
-    /// What operations with these names and values are most likely about.
+    /// Infers the most likely workload from the functions and values of `operations`.
     pub(crate) fn guess(operations: &[Operation<'_>]) -> Self {
         let has = |function: &str| operations.iter().any(|operation| operation.function() == Some(function));
         let has_keys = operations.iter().any(|operation| operation.key != Value::Nil);

@@ -1,4 +1,4 @@
-//! Jepsen's `history.txt` and logs: a line for each record, with the process, the type, the function and the value.
+//! Jepsen's `history.txt` and logs: one record per line, with process, type, function and value.
 
 use crate::cursor::Cursor;
 use crate::document::{edn, refuse_too_deep};
@@ -7,21 +7,21 @@ use crate::record::{Kind, Origin, Record};
 use crate::{Format, Mistake};
 use std::borrow::Cow;
 
-/// Words that a line of a log may have before those of the history.
+/// The number of leading words of a line that are searched for the columns, to allow for a log prefix.
 const WORDS_BEFORE: usize = 12;
 
-/// The record of a line; nothing where it has none, as the other lines of a log.
+/// Parses the record on a line. Returns `None` for other log lines.
 pub(crate) fn record(line: &str, start: Cursor<'_>) -> Result<Option<Record>, Mistake> {
     let Some(row) = row(line, start)? else { return Ok(None) };
     Record::of(&row, &Origin { start, text: line, format: Format::Table, names_processes: true }).map(Some)
 }
 
-/// Whether a line is a record.
+/// Returns whether a line is a record.
 pub(crate) fn is_row(line: &str) -> bool {
     columns(line).is_some()
 }
 
-/// Process, type and function, and how many bytes they take with what is before them.
+/// Returns the process, type and function columns, and the byte offset at which they end.
 fn columns(line: &str) -> Option<([&str; 3], usize)> {
     let is_type = |word: &str| word.strip_prefix(':').is_some_and(|word| Kind::of(word).is_some());
     let mut last = ["", ""];
@@ -38,13 +38,13 @@ fn columns(line: &str) -> Option<([&str; 3], usize)> {
     None
 }
 
-/// The record that a line has, as a map.
+/// Converts the record on a line to a map.
 fn row<'t>(line: &'t str, start: Cursor<'t>) -> Result<Option<Form<'t>>, Mistake> {
     let Some(([process, kind, function], length)) = columns(line) else { return Ok(None) };
     let mut cursor = start;
     cursor.pass(length);
     refuse_too_deep(cursor, &line[length..])?;
-    // What ended badly tells why, in words that need not be EDN.
+    // The value of a `fail` or `info` record is an error description, which need not be EDN.
     let tells = matches!(Kind::of(kind.trim_start_matches(':')), Some(Kind::Invoke | Kind::Ok));
     let has_value = !line[length..].trim().is_empty();
     let value = if has_value && tells { edn(&cursor)?.0 } else { Form::Nil };

@@ -1,18 +1,18 @@
-//! The text of a file, whatever it was saved as: UTF-8 or UTF-16, with or without a byte-order mark, packed by gzip or not.
+//! Decodes a file to text: UTF-8 or UTF-16, with or without a byte-order mark, optionally gzipped.
 
 use crate::{Mistake, Sentence};
 use flate2::read::MultiGzDecoder;
 use std::borrow::Cow;
 use std::io::Read;
 
-/// So many bytes a file may have, packed or not: some two million operations, where nobody wants less.
+/// The default limit on file size in bytes, compressed or not. It fits about two million operations.
 pub const BYTES_MAX: u64 = 512 << 20;
 
 const GZIP: [u8; 2] = [0x1f, 0x8b];
 const ZIP: &[u8] = b"PK\x03\x04";
 const MARK: &str = "\u{feff}";
 
-/// The text of a file.
+/// Decodes a file of at most `bytes_max` bytes.
 pub(crate) fn decode(bytes: Cow<'_, [u8]>, most: u64) -> Result<Cow<'_, str>, Mistake> {
     refuse_too_large(bytes.len() as u64, most)?;
     if !bytes.starts_with(&GZIP) {
@@ -25,7 +25,7 @@ pub(crate) fn decode(bytes: Cow<'_, [u8]>, most: u64) -> Result<Cow<'_, str>, Mi
     text(Cow::Owned(unpacked)).map(with_lines)
 }
 
-/// A mistake where a file has more bytes than may be read.
+/// Returns an error if a file of `bytes` bytes exceeds `bytes_max`.
 pub fn refuse_too_large(bytes: u64, most: u64) -> Result<(), Mistake> {
     if bytes <= most {
         return Ok(());
@@ -33,7 +33,7 @@ pub fn refuse_too_large(bytes: u64, most: u64) -> Result<(), Mistake> {
     Err(Mistake::of_file(Sentence::new("file.too-large").with("limit", most >> 20)))
 }
 
-/// Old programs end lines with a carriage return alone.
+/// Converts the line endings of old programs, which use a lone carriage return.
 fn with_lines(text: Cow<'_, str>) -> Cow<'_, str> {
     if text.contains('\n') || !text.contains('\r') { text } else { Cow::Owned(text.replace('\r', "\n")) }
 }
@@ -62,7 +62,8 @@ fn text(bytes: Cow<'_, [u8]>) -> Result<Cow<'_, str>, Mistake> {
     })
 }
 
-/// The code units of UTF-16, without the mark: told by that, or by the zero beside a first letter that is ASCII.
+/// Returns the code units if `bytes` is UTF-16, detected by its byte-order mark or by the zero byte of a leading ASCII
+/// character. The mark is dropped.
 fn utf16(bytes: &[u8]) -> Option<Vec<u16>> {
     let (is_little, start) = match bytes {
         [0xff, 0xfe, ..] => (true, 2),

@@ -1,16 +1,16 @@
-//! Transactions as Jepsen writes them: a list of micro-operations, each with its name, its key and a value.
+//! Jepsen's transaction format: a list of micro-operations, each with a name, a key and a value.
 
 use crate::Sentence;
 use consistory_checks::{Action, Value};
 
-/// A transaction of a record.
+/// The transaction in one record.
 pub(crate) struct Txn {
     pub(crate) actions: Vec<Action>,
-    /// What stands in the places of its reads, in their order: what they saw, where it has ended.
+    /// The values of its reads, in order. In a completion record these are the results.
     pub(crate) seen: Vec<Value>,
 }
 
-/// Reads the value of a record.
+/// Parses a transaction from the value of a record.
 pub(crate) fn read(value: &Value) -> Result<Txn, Sentence> {
     let Value::List(list) = value else { return Err(Sentence::new("txn.value")) };
     let mut txn = Txn { actions: Vec::new(), seen: Vec::new() };
@@ -33,7 +33,7 @@ pub(crate) fn read(value: &Value) -> Result<Txn, Sentence> {
     Ok(txn)
 }
 
-/// The name, the key and the value of an action; a read may leave its value out.
+/// Splits a micro-operation into name, key and value. A read may omit its value.
 fn parts(action: &Value) -> Option<(&str, Value, Value)> {
     let Value::List(parts) = action else { return None };
     match &**parts {

@@ -1,23 +1,23 @@
-//! What transactions did to each key, in the order of the transactions.
+//! Groups the accesses of all transactions by key.
 
 use crate::{Action, Call, Operation, Value};
 use std::collections::BTreeMap;
 
-/// A transaction that has taken effect, or may have.
+/// A transaction that took effect or may have.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Txn<'h> {
     pub(super) operation: &'h Operation,
-    /// Its place in the history.
+    /// Its index in the history.
     pub(super) place: usize,
-    /// It has committed, and what it read is known.
+    /// Whether it committed and its read results are known.
     pub(super) is_certain: bool,
-    /// In real time it comes after what had ended by then.
+    /// Invocation position: transactions that completed earlier precede it in real time.
     pub(super) since: u32,
-    /// In real time it comes before what began later.
+    /// Completion position: transactions invoked later follow it in real time.
     pub(super) until: u32,
 }
 
-/// What a transaction did to a key.
+/// One access to a key.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Deed<'h> {
     Read(&'h Value),
@@ -26,28 +26,28 @@ pub(super) enum Deed<'h> {
     Add,
 }
 
-/// Everything that was done to one key.
+/// All accesses to one key.
 #[derive(Debug)]
 pub(super) struct OfKey<'h> {
     pub(super) key: &'h Value,
-    /// The number of the transaction, and what it did; reads only where what they saw is known.
+    /// Each access with its transaction's number, in transaction order. Reads with unknown results are omitted.
     pub(super) deeds: Vec<(u32, Deed<'h>)>,
-    /// Somebody appended to it, even if that was aborted.
+    /// Whether any transaction appended to the key, including aborted ones.
     pub(super) is_list: bool,
-    /// What aborted transactions wrote or appended, with their place among those.
+    /// The values written or appended by aborted transactions, each with the index of its transaction among those.
     pub(super) aborted: Vec<(usize, &'h Value)>,
-    /// The first aborted transaction that added to it: any number may have come of that.
+    /// The first aborted transaction that added to the key. It could account for any number.
     pub(super) aborted_sum: Option<usize>,
 }
 
 impl<'h> OfKey<'h> {
-    /// The deeds of each transaction, one transaction after the other.
+    /// Iterates over the accesses, grouped by transaction.
     pub(super) fn by_transaction(&self) -> impl Iterator<Item = (u32, &[(u32, Deed<'h>)])> {
         self.deeds.chunk_by(|one, other| one.0 == other.0).map(|deeds| (deeds[0].0, deeds))
     }
 }
 
-/// What was done to each key; `None` where a transaction did not return as many values as it read.
+/// Groups all accesses by key. Returns `None` if a transaction did not return one value per read.
 pub(super) fn of_keys<'h>(txns: &[Txn<'h>], aborted: &'h [Operation]) -> Option<Vec<OfKey<'h>>> {
     let mut numbers: BTreeMap<&'h Value, usize> = BTreeMap::new();
     let mut keys: Vec<OfKey<'h>> = Vec::new();

@@ -1,4 +1,4 @@
-//! What follows from everything that is certain in a part of a timeline, all at once.
+//! Deduces version order constraints in bulk, from the transitive closure of a window of the topological order.
 
 use super::timeline::Timeline;
 use super::versions::{Trouble, Versions};
@@ -6,7 +6,7 @@ use crate::bits::Bits;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// For each node of a part which ones come after it, and which before; by their places in the part.
+/// The successors and predecessors of each node in a window, by position in the window.
 struct Closure {
     after: Vec<Bits>,
     before: Vec<Bits>,
@@ -37,8 +37,8 @@ impl Closure {
     }
 }
 
-/// Versions of which one or the other must hold, as of a trouble, while one of both leads in a circle: who had written before
-/// a read did so before what it read, and who wrote after what was read did so after the read.
+/// Returns the version pairs in a window whose order is forced because the alternative would close a cycle. A write
+/// that precedes a read also precedes the version it read; a write that follows that version also follows the read.
 pub(super) fn implied(
     places: Range<u32>,
     timeline: &Timeline<'_, '_, '_>,
@@ -51,7 +51,7 @@ pub(super) fn implied(
         let place = timeline.place(node);
         places.contains(&place).then(|| (place - places.start) as usize)
     };
-    // For each key where its versions were written.
+    // For each key, the positions at which its versions were written.
     let mut writes: BTreeMap<u32, Vec<(usize, u32)>> = BTreeMap::new();
     for (at, node) in part.iter().enumerate() {
         for version in versions.written_at(*node) {
@@ -69,7 +69,7 @@ pub(super) fn implied(
                 let others = |at: &usize| at != written && *at != read;
                 let earlier = closure.before[read].beyond(&closure.before[begun], &all).filter(others);
                 let later = closure.after[begun].beyond(&closure.after[read], &all).filter(others);
-                // Who comes before one of them does so with it, and who comes after one does so too.
+                // By transitivity, only the last of the earlier writes and the first of the later ones are needed.
                 let earlier: Vec<usize> = earlier.collect();
                 let last = outermost(earlier.into_iter().rev(), &closure.before);
                 let first = outermost(later, &closure.after);
@@ -82,7 +82,7 @@ pub(super) fn implied(
     implied
 }
 
-/// Of some nodes those that no earlier one of them covers.
+/// Returns the `nodes` that no earlier chosen node covers.
 fn outermost(nodes: impl Iterator<Item = usize>, covers: &[Bits]) -> Vec<usize> {
     let mut chosen: Vec<usize> = Vec::new();
     for node in nodes {

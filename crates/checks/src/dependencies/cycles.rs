@@ -1,4 +1,4 @@
-//! Names cycles of dependencies.
+//! Finds dependency cycles and classifies them as anomalies.
 
 use super::found::Found;
 use super::graph::{Graph, Kind, Link, Shape};
@@ -7,10 +7,10 @@ use crate::{Model, Value};
 use Phenomenon::{CircularInformationFlow, LongFork, ReadSkew, WriteCycle, WriteSkew};
 use std::cmp::Reverse;
 
-/// Edges that the search for a short cycle of each kind may follow: some tenths of a second.
+/// Edges that the search for a short cycle of one kind may visit: a few tenths of a second.
 const PATIENCE: u64 = 20_000_000;
 
-/// The cycles that a model forbids, one of each kind that no other implies. The gravest come first.
+/// Returns the cycles that `model` forbids, most severe first: one of each kind that no other implies.
 pub(super) fn cycles(known: &Found<'_>, model: Model) -> Vec<Anomaly> {
     let mut found = Vec::new();
     add_cycles(known, model, false, &mut found);
@@ -56,7 +56,7 @@ fn add_cycles(known: &Found<'_>, model: Model, in_real_time: bool, found: &mut V
     let snapshots = Graph::new(links, Shape::Snapshots, counts);
     let of_snapshots = snapshots.components();
     if of_snapshots.has_cycles() {
-        // The search goes through one anti-dependency; what leaves a passage goes on with the same one.
+        // The search follows exactly one anti-dependency. An edge out of an auxiliary node continues the same one.
         let once = Graph::new(links, Shape::Instants, |link| flows(link) || counts(link) && link.from >= links.txns);
         let through = |link: &Link<'_>| missed(link) && snapshots.is_inside(&of_snapshots, link);
         add(found, once.cycle(&components, through, PATIENCE));
@@ -69,18 +69,18 @@ fn add_cycles(known: &Found<'_>, model: Model, in_real_time: bool, found: &mut V
     }
 }
 
-/// Of cycles, one of which is there whatever the order of the versions is, the one that says least: the others are at least
-/// as grave.
+/// Returns the least severe of `cycles`. Every version order contains one of them, so the history has at least that
+/// anomaly.
 pub(super) fn weakest(known: &Found<'_>, cycles: &[Vec<Link<'_>>]) -> Option<Anomaly> {
     let is_txn = |link: &Link<'_>| link.from < known.links.txns;
     let named = |cycle: &Vec<Link<'_>>| {
         let mut cycle = cycle.clone();
-        // A step begins with a transaction.
+        // A step starts at a transaction.
         let first = cycle.iter().position(is_txn)?;
         cycle.rotate_left(first);
         Some(named(known, &cycle))
     };
-    // Of equal ones the shortest, and if possible one that says what it supposes.
+    // Break ties by preferring a cycle that states its assumption, then the shortest.
     let supposes = |anomaly: &Anomaly| anomaly.steps.iter().any(|step| matches!(step.tie, Tie::Supposed { .. }));
     let rank = |anomaly: &Anomaly| {
         (Reverse((anomaly.in_real_time, anomaly.phenomenon)), !supposes(anomaly), anomaly.steps.len())
@@ -88,7 +88,7 @@ pub(super) fn weakest(known: &Found<'_>, cycles: &[Vec<Link<'_>>]) -> Option<Ano
     cycles.iter().filter_map(named).min_by_key(rank)
 }
 
-/// A cycle of links with its name.
+/// Classifies a cycle of edges as an anomaly.
 fn named(known: &Found<'_>, cycle: &[Link<'_>]) -> Anomaly {
     let mut kinds = Vec::new();
     let mut steps = Vec::new();
@@ -114,7 +114,7 @@ fn named(known: &Found<'_>, cycle: &[Link<'_>]) -> Anomaly {
     Anomaly { phenomenon, in_real_time: kinds.contains(&Kind::RealTime), steps }
 }
 
-/// Why one transaction comes before another; where that is said by several links, by the first and the last of them.
+/// Returns the evidence for one dependency, given the first and last edge of its path through auxiliary nodes.
 fn tie(known: &Found<'_>, begin: &Link<'_>, end: &Link<'_>) -> Tie {
     let value = |value: Option<&Value>| value.cloned().unwrap_or_default();
     let key = value(begin.key);

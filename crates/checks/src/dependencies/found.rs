@@ -1,40 +1,40 @@
-//! What the keys tell of the transactions: links between them, anomalies, and what is left open.
+//! Accumulates what the keys reveal: dependency edges, anomalies, and versions whose order is unknown.
 
 use super::graph::{Kind, Link, Links};
 use crate::Value;
 use crate::anomaly::{Anomaly, Party, Phenomenon, Step, Tie};
 use std::collections::BTreeMap;
 
-/// A version of a key whose place among the others is not known.
+/// A version of a key whose position in the version order is unknown.
 #[derive(Clone, Debug)]
 pub(super) struct Version<'h> {
     pub(super) writer: u32,
     pub(super) value: &'h Value,
-    /// Who read it, other than its writer.
+    /// The transactions that read it, excluding its writer.
     pub(super) readers: Vec<u32>,
 }
 
-/// What is found, key by key.
+/// The results of analysing the keys.
 #[derive(Debug)]
 pub(super) struct Found<'h> {
     pub(super) links: Links<'h>,
-    /// One of each kind, except of those that are cycles.
+    /// At most one anomaly of each kind, excluding cycles.
     pub(super) anomalies: Vec<Anomaly>,
-    /// For each key the versions whose order is open, where there are several.
+    /// The unordered versions of each key that has several.
     pub(super) open: Vec<(&'h Value, Vec<Version<'h>>)>,
-    /// For each list who read it longest, and so tells the order of its elements.
+    /// For each list, the transaction with the longest read, which reveals the order of the elements.
     pub(super) tellers: BTreeMap<&'h Value, u32>,
-    /// For each transaction whether it has taken effect: it committed, or somebody read what it wrote.
+    /// For each transaction, whether it took effect: it committed, or one of its writes was read.
     pub(super) happened: Vec<bool>,
-    /// For each transaction its place in the history.
+    /// Each transaction's index in the history.
     pub(super) places: Vec<usize>,
 }
 
-/// Up to so many links are not led through a passage.
+/// Up to this many edges are added directly rather than through an auxiliary node.
 const DIRECT_MAX: usize = 64;
 
 impl<'h> Found<'h> {
-    /// Notes an anomaly, unless there is one of its kind.
+    /// Records an anomaly, unless one of its kind is already known.
     pub(super) fn note(&mut self, phenomenon: Phenomenon, from: Party, to: Party, tie: impl FnOnce() -> Tie) {
         if self.anomalies.iter().all(|known| known.phenomenon != phenomenon) {
             let steps = vec![Step { from, to, tie: tie() }];
@@ -51,8 +51,9 @@ impl<'h> Found<'h> {
         self.links.add(Link { from, to, kind, key: Some(key), first, second, is_supposed: false });
     }
 
-    /// Each who read a version comes before each who replaced it, as many links as there are of both. Who did both comes
-    /// before all others; where several did, an update was lost, and two of them in a circle say so.
+    /// Adds anti-dependencies from each reader of a version to each writer that overwrote it, using a linear number of
+    /// edges. A transaction that did both precedes all other writers. If several did, an update was lost, and a cycle
+    /// between two of them shows it.
     pub(super) fn missed(
         &mut self,
         key: &'h Value,

@@ -1,46 +1,46 @@
-//! Directed graphs of transactions: strong components, shortest cycles, and orders, all without recursion.
+//! Dependency graphs: strongly connected components, shortest cycles and topological orders, all without recursion.
 //!
-//! Many links that all mean the same, such as from everybody who had ended to everybody who began later, go through a
-//! passage: a node that is no transaction. So the graph stays as large as the history.
+//! A many-to-many dependency, such as from every completed transaction to every later one, goes through an auxiliary
+//! node that is not a transaction. This keeps the graph linear in the size of the history.
 
 use crate::Value;
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 
-/// Why one transaction comes before another.
+/// The kind of a dependency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// It wrote an earlier version.
+    /// The first wrote an earlier version than the second.
     WriteWrite,
-    /// It wrote what the other read.
+    /// The second read what the first wrote.
     WriteRead,
-    /// It read a version that the other replaced.
+    /// The first read a version that the second overwrote.
     ReadWrite,
-    /// It had ended before the other began.
+    /// The first completed before the second was invoked.
     RealTime,
 }
 
-/// One transaction comes before another.
+/// A dependency edge: `from` precedes `to`.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Link<'h> {
     pub(super) from: u32,
     pub(super) to: u32,
     pub(super) kind: Kind,
     pub(super) key: Option<&'h Value>,
-    /// What the first wrote, or saw.
+    /// The value that the first transaction wrote or read.
     pub(super) first: Option<&'h Value>,
-    /// What the second wrote.
+    /// The value that the second transaction wrote.
     pub(super) second: Option<&'h Value>,
-    /// Nothing tells it: it holds in some orders of the versions only.
+    /// Whether the edge is assumed: it holds only in some version orders.
     pub(super) is_supposed: bool,
 }
 
-/// Transactions, passages, and the links between them.
+/// Transactions, auxiliary nodes, and the edges between them.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Links<'h> {
     /// Nodes below this number are transactions.
     pub(super) txns: u32,
-    /// Those from there up to this number are passages.
+    /// Nodes from `txns` up to this number are auxiliary.
     pub(super) nodes: u32,
     pub(super) all: Vec<Link<'h>>,
 }
@@ -55,7 +55,7 @@ impl<'h> Links<'h> {
         self.nodes - 1
     }
 
-    /// Adds a link, unless it leads from a node to itself.
+    /// Adds an edge, unless it is a self-loop.
     pub(super) fn add(&mut self, link: Link<'h>) {
         if link.from != link.to {
             self.all.push(link);
@@ -63,35 +63,35 @@ impl<'h> Links<'h> {
     }
 }
 
-/// What a node stands for.
+/// How transactions map to graph nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Shape {
-    /// A transaction happens at one instant.
+    /// One node per transaction, which takes effect atomically.
     Instants,
-    /// A transaction reads at its start and writes at its end: dependencies lead from an end to a start, anti-dependencies
-    /// from a start to an end. A cycle is then one without two anti-dependencies in a row, which is what snapshot isolation
-    /// forbids (Cerone and Gotsman 2016, theorem 4.1).
+    /// Two nodes per transaction: it reads at its start and writes at its end. Dependencies lead from an end to a
+    /// start, anti-dependencies from a start to an end. A cycle then has no two adjacent anti-dependencies, which is
+    /// what snapshot isolation forbids (Cerone and Gotsman 2016, theorem 4.1).
     Snapshots,
 }
 
 impl Shape {
-    /// The node at which a transaction reads; nodes from `txns` on are no transactions.
+    /// Returns the node at which a transaction reads. Numbers from `txns` up are auxiliary nodes.
     pub(super) fn start(self, node: u32, txns: u32) -> u32 {
         if self == Self::Instants || node < txns { node } else { node + txns }
     }
 
-    /// The node at which a transaction writes.
+    /// Returns the node at which a transaction writes.
     pub(super) fn end(self, node: u32, txns: u32) -> u32 {
         if self == Self::Instants { node } else { node + txns }
     }
 
-    /// The transaction of a node.
+    /// Returns the transaction that a node belongs to, if any.
     pub(super) fn txn(self, node: u32, txns: u32) -> Option<u32> {
         let txn = if self == Self::Snapshots && node >= txns { node - txns } else { node };
         (txn < txns).then_some(txn)
     }
 
-    /// The nodes that a link connects.
+    /// Returns the nodes that an edge connects.
     pub(super) fn ends(self, link: &Link<'_>, txns: u32) -> (u32, u32) {
         if link.kind == Kind::ReadWrite {
             (self.start(link.from, txns), self.end(link.to, txns))
@@ -101,31 +101,31 @@ impl Shape {
     }
 }
 
-/// The number of the link between the start and the end of a transaction.
+/// The number used for the edge from a transaction's start to its end.
 pub(super) const WITHIN: u32 = u32::MAX;
 
-/// The strong components of a graph.
+/// The strongly connected components of a graph.
 pub(super) struct Components {
-    /// For each node the number of its component.
+    /// The component of each node.
     of: Vec<u32>,
-    /// For each component how many nodes it has.
+    /// The number of nodes in each component.
     sizes: Vec<u32>,
 }
 
 impl Components {
-    /// Whether something comes before itself. Nothing links a node to itself.
+    /// Returns whether the graph has a cycle. There are no self-loops, so a cycle means a component with several nodes.
     pub(super) fn has_cycles(&self) -> bool {
         self.sizes.len() < self.of.len()
     }
 }
 
-/// Some of the links, by the nodes that they leave.
+/// A subset of the edges, in compressed sparse row form.
 pub(super) struct Graph<'l, 'h> {
     links: &'l Links<'h>,
     shape: Shape,
-    /// Where the edges of each node begin.
+    /// The offset of each node's outgoing edges.
     offsets: Vec<u32>,
-    /// Where they lead, and by which link.
+    /// The target node and the number of each edge.
     edges: Vec<(u32, u32)>,
 }
 
@@ -143,9 +143,9 @@ impl<'l, 'h> Graph<'l, 'h> {
         Self::of(links, shape, nodes, edges)
     }
 
-    /// A graph of edges with the numbers of their links.
+    /// Builds a graph from (source, target, edge number) triples.
     fn of(links: &'l Links<'h>, shape: Shape, nodes: u32, edges: Vec<(u32, u32, u32)>) -> Self {
-        // Sorted by the node that they leave, by counting.
+        // Counting sort by source node.
         let mut offsets = vec![0; nodes as usize + 2];
         for (from, _, _) in &edges {
             offsets[*from as usize + 2] += 1;
@@ -163,14 +163,14 @@ impl<'l, 'h> Graph<'l, 'h> {
         Self { links, shape, offsets, edges: sorted }
     }
 
-    /// The same with every edge the other way round.
+    /// Returns the graph with every edge reversed.
     pub(super) fn reversed(&self) -> Self {
         let nodes = u32::try_from(self.count()).unwrap_or(u32::MAX);
         let edges = (0..nodes).flat_map(|from| self.edges_of(from).iter().map(move |(to, link)| (*to, from, *link)));
         Self::of(self.links, self.shape, nodes, edges.collect())
     }
 
-    /// The nodes that a link connects.
+    /// Returns the nodes that an edge connects.
     fn ends(&self, link: &Link<'_>) -> (u32, u32) {
         self.shape.ends(link, self.links.txns)
     }
@@ -179,22 +179,23 @@ impl<'l, 'h> Graph<'l, 'h> {
         self.offsets.len() - 1
     }
 
-    /// Where the edges of a node lead, with the numbers of their links.
+    /// Returns the target and the number of each edge out of `node`.
     pub(super) fn edges_of(&self, node: u32) -> &[(u32, u32)] {
         &self.edges[self.offsets[node as usize] as usize..self.offsets[node as usize + 1] as usize]
     }
 
-    /// Whether an edge is no step of its own: it goes on from a passage, or from a start to its end.
+    /// Returns whether an edge only continues a step: it leaves an auxiliary node, or joins a transaction's start and
+    /// end.
     fn goes_on(&self, link: u32) -> bool {
         link == WITHIN || self.links.all[link as usize].from >= self.links.txns
     }
 
-    /// Its strong components (Tarjan 1972).
+    /// Computes the strongly connected components (Tarjan 1972).
     pub(super) fn components(&self) -> Components {
         const OPEN: u32 = u32::MAX;
         let count = self.count();
         let (mut component, mut sizes) = (vec![OPEN; count], Vec::new());
-        // 0 where a node was not visited.
+        // An index of 0 marks an unvisited node.
         let (mut index, mut low) = (vec![0_u32; count], vec![0_u32; count]);
         let (mut visited, mut stack) = (0, Vec::new());
         let mut path: Vec<(u32, u32)> = Vec::new();
@@ -238,14 +239,14 @@ impl<'l, 'h> Graph<'l, 'h> {
         Components { of: component, sizes }
     }
 
-    /// Whether both ends of a link are in one component.
+    /// Returns whether both ends of an edge are in the same component.
     pub(super) fn is_inside(&self, components: &Components, link: &Link<'_>) -> bool {
         let (from, to) = self.ends(link);
         components.of[from as usize] == components.of[to as usize]
     }
 
-    /// The nodes so that each comes after what leads to it, of those that may come next always the least by `rank`; `None`
-    /// where there is a cycle.
+    /// Returns a topological order that always picks the ready node with the lowest `rank`, or `None` if there is a
+    /// cycle.
     pub(super) fn order(&self, rank: impl Fn(u32) -> u32) -> Option<Vec<u32>> {
         let mut waits_for = vec![0_u32; self.count()];
         for (to, _) in &self.edges {
@@ -266,9 +267,8 @@ impl<'l, 'h> Graph<'l, 'h> {
         (order.len() == self.count()).then_some(order)
     }
 
-    /// A shortest cycle through one of the links that `through` chooses, as far as `patience` allows to look: its links, the
-    /// first of them a chosen one. It stays inside of one of the components, of which smaller ones are searched first, and
-    /// those after the first with a cycle not at all.
+    /// Returns the edges of a shortest cycle that starts with an edge selected by `through`, visiting at most `fuel`
+    /// edges. Components are searched smallest first, and the search stops after the first one with a cycle.
     pub(super) fn cycle(
         &self,
         components: &Components,
@@ -301,7 +301,7 @@ impl<'l, 'h> Graph<'l, 'h> {
 }
 
 impl<'h> Graph<'_, 'h> {
-    /// A cycle, if there is one.
+    /// Returns any cycle, if there is one.
     pub(super) fn any_cycle(&self) -> Option<Vec<Link<'h>>> {
         let Components { of, .. } = self.components();
         let nodes = (0..).zip(&of).take(self.count());
@@ -313,11 +313,11 @@ impl<'h> Graph<'_, 'h> {
     }
 }
 
-/// Breadth-first search; what it noted is told apart by rounds.
+/// Breadth-first search. Marks carry a round number, so they need no clearing between searches.
 struct Search {
     seen: Vec<u32>,
     round: u32,
-    /// For each node how many steps it is away, from which node it was reached, and by which link.
+    /// For each node: its distance in steps, its predecessor, and the edge that reached it.
     came: Vec<(u32, u32, u32)>,
 }
 
@@ -326,7 +326,7 @@ impl Search {
         Self { seen: vec![0; nodes], round: 0, came: vec![(0, 0, 0); nodes] }
     }
 
-    /// A shortest way inside of a component, if it has fewer steps than `below`: its steps and its links.
+    /// Returns the length and edges of a shortest path within a component, if it has fewer than `below` steps.
     fn path(
         &mut self,
         graph: &Graph<'_, '_>,

@@ -1,4 +1,4 @@
-//! Keys that hold lists: every read tells the order of all appends before it (Elle's list-append).
+//! Keys that hold lists, where each read reveals the order of all earlier appends (Elle's list-append).
 
 use super::accesses::{Deed, OfKey};
 use super::found::{Found, Version};
@@ -7,28 +7,28 @@ use crate::Value;
 use crate::anomaly::{Party, Phenomenon, Tie};
 use std::collections::BTreeMap;
 
-/// A key whose every element was appended once.
+/// A list whose elements were each appended once.
 pub(super) struct List<'h> {
-    /// The elements in the order of the longest read, each once.
+    /// The distinct elements of the longest read, in order.
     elements: Vec<Element<'h>>,
     places: BTreeMap<&'h Value, u32>,
-    /// The longest read, and whose it is.
+    /// The longest read and its transaction.
     longest: (&'h [Value], u32),
     has_duplicates: bool,
-    /// What was appended and is not in the longest read.
+    /// The appends that the longest read does not contain.
     unseen: Vec<(u32, &'h Value)>,
 }
 
 struct Element<'h> {
     value: &'h Value,
     writer: Option<u32>,
-    /// Its writer appended nothing after it.
+    /// Whether it is its transaction's last append to this key.
     is_last: bool,
-    /// The transaction that appended it was aborted.
+    /// The aborted transaction that appended it, if any.
     aborted: Option<usize>,
 }
 
-/// The elements that a value has; none where there is nothing. `None` for what is no list.
+/// Returns the elements of a list, treating nil as empty, or `None` for any other value.
 fn elements(value: &Value) -> Option<&[Value]> {
     match value {
         Value::Nil => Some(&[]),
@@ -38,7 +38,8 @@ fn elements(value: &Value) -> Option<&[Value]> {
 }
 
 impl<'h> List<'h> {
-    /// The list of a key; `None` where it holds something else, or something was appended to it twice.
+    /// Analyses a key as a list. Returns `None` if it was written or added to, or an observed element was appended
+    /// twice.
     pub(super) fn of(of_key: &OfKey<'h>) -> Option<Self> {
         let mut longest: (&'h [Value], u32) = (&[], 0);
         for (txn, deed) in &of_key.deeds {
@@ -88,12 +89,12 @@ impl<'h> List<'h> {
         Some(Self { elements: list, places, longest, has_duplicates, unseen })
     }
 
-    /// Who has appended something that was read.
+    /// Iterates over the transactions whose appends were read.
     pub(super) fn seen_writers(&self) -> impl Iterator<Item = u32> {
         self.elements.iter().filter_map(|element| element.writer)
     }
 
-    /// Finds what the key tells.
+    /// Adds this key's dependencies and anomalies to `found`.
     pub(super) fn tell(&self, of_key: &OfKey<'h>, found: &mut Found<'h>) {
         let key = of_key.key;
         if !self.elements.is_empty() {
@@ -151,7 +152,7 @@ impl<'h> List<'h> {
         self.link(key, &readers, found);
     }
 
-    /// What was read of elements that no committed transaction appended, or that are there twice.
+    /// Reports the elements that are duplicated or that no committed transaction appended.
     fn tell_elements(&self, key: &'h Value, found: &mut Found<'h>) {
         let (longest, reader) = self.longest;
         let reader = found.party(reader);
@@ -175,7 +176,8 @@ impl<'h> List<'h> {
         }
     }
 
-    /// How many elements a read saw, by the order of all; nothing where its last is not among them.
+    /// Records a read, and returns the length of the prefix of the element order that it saw. Returns `None` if its
+    /// last element is not in that order.
     fn read(&self, key: &'h Value, txn: u32, list: &'h [Value], found: &mut Found<'h>) -> Option<usize> {
         let (longest, reader) = self.longest;
         let is_compatible = longest.starts_with(list);
@@ -202,7 +204,7 @@ impl<'h> List<'h> {
         Some(place + 1)
     }
 
-    /// Whether an append fits what its own transaction read and appended before.
+    /// Checks an append against its transaction's earlier reads and appends.
     fn append(&self, key: &'h Value, txn: u32, value: &'h Value, own: &Own<'h>, found: &mut Found<'h>) {
         let place = self.places.get(value).copied();
         let party = found.party(txn);
@@ -210,7 +212,7 @@ impl<'h> List<'h> {
             let tie = || Tie::Read { key: key.clone(), value: value.clone() };
             found.note(Phenomenon::FutureRead, party, party, tie);
         }
-        // What was never read comes after all that was.
+        // An element that was never read comes after all that were.
         let place = place.unwrap_or(u32::MAX);
         if own.appended.is_some_and(|(_, before)| place < before) {
             let first = own.appended.map(|(value, _)| value.clone()).unwrap_or_default();
@@ -219,15 +221,15 @@ impl<'h> List<'h> {
         }
     }
 
-    /// The last of so many elements; nothing where there are none.
+    /// Returns the last of the first `index` elements, if any.
     fn last_before(&self, place: usize) -> Option<&'h Value> {
         place.checked_sub(1).map(|last| self.elements[last].value)
     }
 
-    /// Who appended comes after who appended before, and after who did not see it.
+    /// Orders each append after the previous append and after the reads that missed it.
     fn link(&self, key: &'h Value, readers: &[Vec<u32>], found: &mut Found<'h>) {
         let mut last: Option<(u32, &'h Value)> = None;
-        // Who read what was there since the last append that somebody committed.
+        // The readers of the states since the last committed append.
         let mut waiting: Vec<(Option<&'h Value>, Vec<u32>)> = vec![(None, readers[0].clone())];
         for (place, element) in self.elements.iter().enumerate() {
             if let Some(writer) = element.writer {
@@ -262,18 +264,18 @@ impl<'h> List<'h> {
     }
 }
 
-/// What a transaction knows of the list by itself.
+/// What a transaction knows about the list from its own accesses.
 #[derive(Default)]
 struct Own<'h> {
-    /// What it read last.
+    /// The result of its last read.
     base: Option<&'h [Value]>,
-    /// What it has appended since.
+    /// The elements it has appended since that read.
     since: Vec<&'h Value>,
-    /// What it has appended last, and the place of that.
+    /// Its last appended element, with that element's index.
     appended: Option<(&'h Value, u32)>,
-    /// How many elements it has seen at most.
+    /// The length of the longest prefix it has read.
     seen_up_to: usize,
-    /// How many it saw before it appended anything; taken by its first append.
+    /// The length that it read before appending anything. Its first append takes this value.
     found: Option<usize>,
 }
 
@@ -289,7 +291,7 @@ impl<'h> Own<'h> {
         is_base && own.eq(&list[before..])
     }
 
-    /// The list that it should see, as far as that is known.
+    /// Returns the list that a read should return, as far as it is known.
     fn expected(&self) -> Value {
         Value::list(self.base.unwrap_or_default().iter().chain(self.since.iter().copied()).cloned())
     }

@@ -1,8 +1,8 @@
-//! Decides what transactions satisfy by cycles in their dependency graph, as Adya (1999) defines it and Elle (Kingsbury and
-//! Alvaro, VLDB 2020) infers it from what clients saw: no order is searched for.
+//! Checks transactional models by finding cycles in the dependency graph, as Adya (1999) defines it and Elle (Kingsbury
+//! and Alvaro, VLDB 2020) infers it from client observations. This avoids searching for a serial order.
 //!
-//! An anomaly proves that a model is violated. That there is none proves that it holds only where the order of the versions
-//! of each key is known, or can be completed.
+//! An anomaly proves that a model is violated. The absence of anomalies proves that it holds only if each key's version
+//! order is known or can be completed.
 
 mod accesses;
 mod closure;
@@ -31,24 +31,24 @@ use lists::List;
 use registers::Register;
 use std::collections::BTreeMap;
 
-/// What transactions tell of each other.
+/// The dependencies between the transactions of a history.
 pub(crate) struct Dependencies<'h> {
     txns: Vec<Txn<'h>>,
     found: Found<'h>,
-    /// Whether every key is a list or a register whose every value was written once.
+    /// Whether every key is a list or register with unique values, so that each read can be traced to its write.
     is_clear: bool,
 }
 
-/// What is known of a key.
+/// How a key's reads are traced to its writes.
 enum Versions<'h> {
     List(List<'h>),
     Register(Register<'h>),
-    /// A value was written twice, or something was added to it, so that nobody can tell who wrote what.
+    /// A value was written twice or the key was added to, so reads cannot be traced to writes.
     Unclear,
 }
 
 impl<'h> Dependencies<'h> {
-    /// Those of a history's transactions; `None` where one returned something else than what it read.
+    /// Infers the dependencies of a history. Returns `None` if a transaction's results do not match its reads.
     pub(crate) fn of(history: &'h History, initial: &'h Value) -> Option<Self> {
         let txn = |(place, operation): (usize, &'h Operation)| Txn {
             operation,
@@ -60,8 +60,8 @@ impl<'h> Dependencies<'h> {
         Self::among(history.operations().iter().enumerate().map(txn).collect(), history.aborted(), initial)
     }
 
-    /// Those of the relevant ones of a history's transactions, where all but the strict ones may have taken effect at any
-    /// time, or never.
+    /// Infers the dependencies of the `relevant` transactions. Those not in `strict` may take effect at any time or
+    /// never.
     fn relaxed(history: &'h History, initial: &'h Value, relevant: &[usize], strict: &[usize]) -> Option<Self> {
         let txn = |place: usize| {
             let operation = &history.operations()[place];
@@ -119,8 +119,7 @@ impl<'h> Dependencies<'h> {
         Some(dependencies)
     }
 
-    /// Who had ended comes before who began later: all ends lead from one to the next, so that each transaction needs two
-    /// links only.
+    /// Adds the real-time edges. Completions are chained through auxiliary nodes, so the number of edges stays linear.
     fn link_in_real_time(&mut self) {
         let numbered = || (0..).zip(&self.txns).filter(|(txn, _)| self.found.happened[*txn as usize]);
         let mut ends: Vec<(u32, u32)> =
@@ -155,7 +154,7 @@ impl<'h> Dependencies<'h> {
         }
     }
 
-    /// What a model forbids, one of each kind that no other implies. The gravest come first.
+    /// Returns the anomalies that `model` forbids, most severe first: one of each kind that no other implies.
     pub(crate) fn anomalies(&self, model: Model) -> Vec<Anomaly> {
         let mut anomalies: Vec<Anomaly> = self.found.anomalies.clone();
         anomalies.extend(cycles(&self.found, model));

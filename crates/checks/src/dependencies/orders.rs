@@ -1,10 +1,10 @@
-//! Completes the order of versions where reads tell it in part only.
+//! Completes the version order when reads reveal only part of it.
 //!
-//! All transactions stand in one order that keeps what is known. Where it does not explain a read, because somebody wrote the
-//! key between who wrote what was read and who read it, that writer belongs before the one or after the other. What leads in
-//! a circle is out of the question, and so the other is certain; where both are open, one is guessed. A contradiction takes
-//! back the last guess that it needs, with what follows from it, and is remembered. Only what the order gets wrong is looked
-//! at, so that a history of a store that behaves well takes hardly longer than reading it.
+//! All transactions are kept in one topological order of the known edges. If that order puts another write between a
+//! version and its reader, the write must move before the version or after the read. When one option would close a
+//! cycle, the other is implied; when both are possible, one is guessed. A conflict undoes the latest guess it depends
+//! on, along with its consequences, and is learned. Only violations are examined, so a history from a well-behaved
+//! store takes close to linear time.
 
 use super::closure::implied;
 use super::found::Version;
@@ -17,30 +17,30 @@ use crate::Budget;
 use crate::Value;
 use std::collections::BTreeSet;
 
-/// So many links are looked at for one place of a budget.
+/// Edges visited per step of the budget.
 const LINKS_A_PLACE: u64 = 64;
 
-/// So often as many links are looked at as there are, before everything is deduced that needs no assumption. Stores that
-/// behave well need fewer.
+/// The search may visit this many times the number of edges before it deduces everything that needs no guess. Histories
+/// from well-behaved stores finish sooner.
 const PATIENCE: u64 = 4;
 
-/// So many nodes are looked at together: their closure takes some megabytes.
+/// Number of nodes in a deduction window. Their closure takes a few megabytes.
 const PART: u32 = 8_192;
 
-/// The place of a guess that is not there.
+/// The trail position of a guess that is not on the trail.
 const NOWHERE: u32 = u32::MAX;
 
-/// What became of the open versions.
+/// The result of completing the version order.
 pub(super) enum Completion<'h> {
-    /// There is an order without a cycle: the nodes of the graph.
+    /// An acyclic order exists. Holds the graph's nodes in that order.
     Order(Vec<u32>),
-    /// Each leads to a cycle: whatever the order is, one of these is there.
+    /// Every version order contains one of these cycles.
     Impossible(Vec<Vec<Link<'h>>>),
     /// The budget ran out.
     GaveUp,
 }
 
-/// Looks for an order of the open versions with which the links that count have no cycle.
+/// Searches for an order of the unordered versions under which the edges selected by `counts` have no cycle.
 pub(super) fn complete<'h>(
     links: &Links<'h>,
     open: &[(&'h Value, Vec<Version<'h>>)],
@@ -63,7 +63,7 @@ pub(super) fn complete<'h>(
     Search { links, shape, timeline, versions, proofs, steps, places }.run(budget)
 }
 
-/// Takes the places that so many links cost; whether there were as many.
+/// Charges the budget for visiting this many edges. Returns `false` if it is exhausted.
 fn pay(budget: &mut Budget<'_>, links: u64) -> bool {
     let cost = links / LINKS_A_PLACE + 1;
     if budget.left < cost || !budget.has_time() {
@@ -73,14 +73,14 @@ fn pay(budget: &mut Budget<'_>, links: u64) -> bool {
     true
 }
 
-/// A guess that the timeline keeps.
+/// An entry on the trail: a guess that is currently part of the order.
 struct Step {
     guess: Guess,
-    /// What holds where it does not.
+    /// The alternative, which holds if the guess does not.
     other: Guess,
-    /// Why it holds, with the proof; nothing where it is assumed.
+    /// The guesses that imply it, and the proof. `None` for an assumption.
     because: Option<(Vec<Guess>, usize)>,
-    /// The latest assumption that it needs.
+    /// The latest assumption that it depends on.
     needs: Option<Guess>,
 }
 
@@ -91,7 +91,7 @@ struct Search<'s, 'l, 'h> {
     versions: Versions<'s, 'h>,
     proofs: Proofs<'h>,
     steps: Vec<Step>,
-    /// For each guess its place among the steps.
+    /// Each guess's position on the trail.
     places: Vec<u32>,
 }
 
@@ -120,7 +120,7 @@ impl<'h> Search<'_, '_, 'h> {
         Completion::Order(self.timeline.order())
     }
 
-    /// Adds what follows without any assumption around a node.
+    /// Adds the edges near node `around` that follow without any assumption.
     fn deduce(&mut self, around: u32) -> Result<(), usize> {
         if let Some(first) = self.steps.iter().position(|step| step.because.is_none()) {
             self.take_back(first, false);
@@ -139,7 +139,7 @@ impl<'h> Search<'_, '_, 'h> {
         }
     }
 
-    /// Adds what must hold because its alternative cannot, unless it is known; whether it was.
+    /// Adds one of two alternatives if the other is contradicted. Returns whether anything changed.
     fn imply(&mut self, [one, other]: [Guess; 2]) -> Result<bool, usize> {
         let (guess, other, reason) = match [one, other].map(|guess| self.contradiction(guess)) {
             [Some(first), Some(second)] => return self.turn_back(first.and(second)).map(|()| true),
@@ -154,7 +154,7 @@ impl<'h> Search<'_, '_, 'h> {
         Ok(is_new)
     }
 
-    /// Of all that were written between a version and its reader the one of which most is certain.
+    /// Picks the most constrained of the versions written between `first` and its reader.
     fn clearest(&mut self, first: u32, second: u32, trouble: Trouble) -> u32 {
         let Trouble::Late(reader) = trouble else { return second };
         let rivals = self.versions.rivals(first, reader, &self.timeline);
@@ -170,8 +170,8 @@ impl<'h> Search<'_, '_, 'h> {
         rivals.into_iter().zip(&known).find(|(_, known)| count(known) == most).map_or(second, |(rival, _)| rival)
     }
 
-    /// What must hold instead of what the order has, one or the other: the second version came before the first, or who read
-    /// the first did not see the second. The smaller change comes first.
+    /// Returns the two ways to fix a violation, smaller change first: the second version precedes the first, or the
+    /// reader of the first precedes the second.
     fn choice(&mut self, first: u32, second: u32, trouble: Trouble) -> [Guess; 2] {
         let link = self.versions.link(second, first);
         let replaced = self.proofs.guess((None, second, first), link);
@@ -193,7 +193,7 @@ impl<'h> Search<'_, '_, 'h> {
         }
     }
 
-    /// Settles what the order got wrong; a proof that nothing can, where that contradicts everything.
+    /// Fixes a violation with one of two alternatives. Returns a proof as the error if no version order exists.
     fn choose(&mut self, [one, other]: [Guess; 2]) -> Result<(), usize> {
         match [one, other].map(|guess| self.contradiction(guess)) {
             [None, None] => self.add(one, other, None),
@@ -204,21 +204,22 @@ impl<'h> Search<'_, '_, 'h> {
         Ok(())
     }
 
-    /// Adds what holds because its alternative cannot.
+    /// Adds a guess that is implied because its alternative is contradicted.
     fn follow(&mut self, guess: Guess, other: Guess, Reason { from, cycles, proofs }: Reason) {
         let proof = self.proofs.prove(cycles, proofs);
         self.add(guess, other, Some((from, proof)));
     }
 
-    /// The place of the latest assumption that a guess needs, its own, and the guess.
+    /// Returns a sort key for a guess: the position of the latest assumption it depends on, its own position, and its
+    /// id.
     fn rank(&self, guess: Guess) -> (u32, u32, Guess) {
         let place = self.places[guess as usize];
         let needs = self.steps[place as usize].needs;
         (needs.map_or(0, |needs| self.places[needs as usize] + 1), place, guess)
     }
 
-    /// Takes back the latest of the assumptions that led to a contradiction. What it learns is about the one step to which
-    /// they all lead (Marques-Silva and Sakallah 1999).
+    /// Undoes the latest assumption behind a conflict, and learns a clause at the unique implication point
+    /// (Marques-Silva and Sakallah 1999).
     fn turn_back(&mut self, mut reason: Reason) -> Result<(), usize> {
         loop {
             let mut from: BTreeSet<(u32, u32, Guess)> = reason.from.drain(..).map(|guess| self.rank(guess)).collect();
@@ -248,7 +249,7 @@ impl<'h> Search<'_, '_, 'h> {
         }
     }
 
-    /// Removes an assumption and what follows from it, with all later assumptions where they do not hold either.
+    /// Removes an assumption and its consequences. Later assumptions are removed too, unless `others_hold`.
     fn take_back(&mut self, place: usize, others_hold: bool) {
         let later = self.steps.split_off(place);
         self.timeline.keep(place);
@@ -266,7 +267,7 @@ impl<'h> Search<'_, '_, 'h> {
         self.places.get(guess as usize).is_some_and(|place| *place != NOWHERE)
     }
 
-    /// Why a guess cannot be right with those that are there.
+    /// Returns why `guess` is inconsistent with the current trail, if it is.
     fn contradiction(&mut self, guess: Guess) -> Option<Reason> {
         let (from, to) = self.shape.ends(self.proofs.link(guess), self.links.txns);
         let Some(way) = self.timeline.way(to, from) else {

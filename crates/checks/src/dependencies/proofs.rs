@@ -1,36 +1,36 @@
-//! What is known of links that may be there or not: which ones cannot all be there, and why.
+//! Guessed edges, the learned conflicts between them, and the proofs of those conflicts.
 
 use super::graph::Link;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// A link that may be there, by its number among all that were looked at.
+/// The id of an edge that may or may not hold.
 pub(super) type Guess = u32;
 
-/// What tells guesses apart: a reader, or nobody, and the two versions.
+/// Identifies a guess: the reader, if there is one, and the two versions.
 pub(super) type Name = (Option<u32>, u32, u32);
 
-/// A step of a cycle.
+/// An edge of a cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Along {
-    /// A link that is certainly there, by its number.
+    /// A certain edge, by its number.
     Known(u32),
-    /// One that may be there.
+    /// A guessed edge.
     Guessed(Guess),
 }
 
-/// Why something cannot be.
+/// Why a guess is contradicted.
 #[derive(Default)]
 pub(super) struct Reason {
-    /// These may be there, and together they contradict it.
+    /// The guesses that together contradict it.
     pub(super) from: Vec<Guess>,
     /// The cycles that it would close.
     pub(super) cycles: Vec<Vec<Along>>,
-    /// The proofs that it rests on.
+    /// The proofs that it depends on.
     pub(super) proofs: Vec<usize>,
 }
 
 impl Reason {
-    /// What contradicts one thing, and what contradicts the other.
+    /// Combines the reasons against two alternatives.
     pub(super) fn and(mut self, mut other: Self) -> Self {
         self.from.append(&mut other.from);
         self.cycles.append(&mut other.cycles);
@@ -39,31 +39,31 @@ impl Reason {
     }
 }
 
-/// Guesses that cannot all be right.
+/// A set of guesses that cannot all hold.
 struct Conflict {
     guesses: Vec<Guess>,
     proof: usize,
 }
 
-/// Cycles, one of which is there in each way in which something could be, and further proofs of the same.
+/// Cycles, one of which occurs under each alternative, together with the proofs that cover the remaining cases.
 struct Proof {
     cycles: Vec<Vec<Along>>,
     proofs: Vec<usize>,
 }
 
-/// All guesses that were looked at, and what was learned of them.
+/// All guesses considered so far, and the conflicts learned about them.
 #[derive(Default)]
 pub(super) struct Proofs<'h> {
     names: BTreeMap<Name, Guess>,
     links: Vec<Link<'h>>,
     conflicts: Vec<Conflict>,
-    /// For each guess some of the conflicts with it. Each conflict is watched by one that is not there.
+    /// The conflicts that each guess watches. Each conflict is watched by a guess that is not on the trail.
     watched: Vec<Vec<u32>>,
     known: Vec<Proof>,
 }
 
 impl<'h> Proofs<'h> {
-    /// The number of a guess.
+    /// Returns the id of a guess, registering it if it is new.
     pub(super) fn guess(&mut self, name: Name, link: Link<'h>) -> Guess {
         *self.names.entry(name).or_insert_with(|| {
             self.links.push(link);
@@ -76,13 +76,13 @@ impl<'h> Proofs<'h> {
         &self.links[guess as usize]
     }
 
-    /// Notes why something cannot be.
+    /// Records a proof and returns its id.
     pub(super) fn prove(&mut self, cycles: Vec<Vec<Along>>, proofs: Vec<usize>) -> usize {
         self.known.push(Proof { cycles, proofs });
         self.known.len() - 1
     }
 
-    /// Notes that these cannot all be there; the first of them is not.
+    /// Records that `guesses` cannot all hold. The first of them must not be on the trail.
     pub(super) fn learn(&mut self, guesses: Vec<Guess>, proof: usize) {
         let Some(first) = guesses.first() else { return };
         let number = u32::try_from(self.conflicts.len()).unwrap_or(u32::MAX);
@@ -90,7 +90,7 @@ impl<'h> Proofs<'h> {
         self.conflicts.push(Conflict { guesses, proof });
     }
 
-    /// Whether something learned contradicts a guess, with those that are there.
+    /// Returns a learned conflict that rules out `guess`, given the guesses on the trail.
     pub(super) fn contradicts(&mut self, guess: Guess, is_there: impl Fn(Guess) -> bool) -> Option<Reason> {
         let mut watched = std::mem::take(&mut self.watched[guess as usize]);
         let mut found = None;
@@ -109,7 +109,7 @@ impl<'h> Proofs<'h> {
         found
     }
 
-    /// The cycles of a proof, and of all that it rests on.
+    /// Returns the cycles of a proof and of all proofs that it depends on.
     pub(super) fn cycles_of(mut self, proof: usize, known: &[Link<'h>]) -> Vec<Vec<Link<'h>>> {
         let (mut open, mut cycles) = (BTreeSet::from([proof]), Vec::new());
         while let Some(next) = open.pop_last() {

@@ -1,8 +1,7 @@
-//! Keys that hold one value: a read tells whose write it saw, where every write has a value of its own (Elle's
-//! rw-register).
+//! Keys that hold a single value, where unique values let each read be traced to its write (Elle's rw-register).
 //!
-//! Their order is known in part: what was there at first comes before every write, and who read a version and then wrote
-//! replaced that very version.
+//! The version order is partly known: the initial value precedes every write, and a transaction that reads a version
+//! and then writes overwrites exactly that version.
 
 use super::accesses::{Deed, OfKey};
 use super::found::{Found, Version};
@@ -12,26 +11,26 @@ use crate::anomaly::{Party, Phenomenon, Tie};
 use crate::transaction::{holds, is_nothing};
 use std::collections::BTreeMap;
 
-/// A key whose every value was written once, and not there at first.
+/// A register whose written values are unique and differ from the initial value.
 pub(super) struct Register<'h> {
     writes: BTreeMap<&'h Value, Write>,
     initial: &'h Value,
 }
 
-/// A version of a key: the value that somebody wrote, or nothing for what was there at first.
+/// A version of a key: the written value, or `None` for the initial one.
 type Origin<'h> = Option<&'h Value>;
 
-/// Who wrote a value.
+/// The write of one value.
 struct Write {
     writer: u32,
-    /// Whether it is the last that its writer wrote.
+    /// Whether it is its transaction's last write to this key.
     is_last: bool,
-    /// Its place among all that was done to the key.
+    /// Its index among all accesses to the key.
     at: usize,
 }
 
 impl<'h> Register<'h> {
-    /// The register of a key; `None` where it holds something else, or a value was written twice.
+    /// Analyses a key as a register. Returns `None` if it was appended or added to, or its values are not unique.
     pub(super) fn of(of_key: &OfKey<'h>, initial: &'h Value) -> Option<Self> {
         let mut writes: BTreeMap<&'h Value, Write> = BTreeMap::new();
         let mut before: Option<(u32, &'h Value)> = None;
@@ -55,7 +54,7 @@ impl<'h> Register<'h> {
         Some(Self { writes, initial })
     }
 
-    /// Who has written something that was read.
+    /// Returns the transactions whose writes were read.
     pub(super) fn seen_writers(&self, of_key: &OfKey<'h>) -> Vec<u32> {
         let seen = |(_, deed): &(u32, Deed<'h>)| match deed {
             Deed::Read(seen) => self.writes.get(seen).map(|write| write.writer),
@@ -64,10 +63,10 @@ impl<'h> Register<'h> {
         of_key.deeds.iter().filter_map(seen).collect()
     }
 
-    /// Finds what the key tells.
+    /// Adds this key's dependencies and anomalies to `found`.
     pub(super) fn tell(&self, of_key: &OfKey<'h>, found: &mut Found<'h>) {
         let key = of_key.key;
-        // By the version: who read it, and who replaced it. Nothing stands for what was there at first.
+        // The readers and the overwriter of each version. `None` is the initial version.
         let mut readers: BTreeMap<Option<&'h Value>, Vec<u32>> = BTreeMap::new();
         let mut replaced: BTreeMap<Option<&'h Value>, (u32, &'h Value)> = BTreeMap::new();
         let mut writers: Vec<(u32, &'h Value)> = Vec::new();
@@ -130,7 +129,7 @@ impl<'h> Register<'h> {
         }
     }
 
-    /// The version that a read saw, where it is one that others see too.
+    /// Records a read. Returns the version it saw, if that version is visible to other transactions.
     fn read(
         &self,
         of_key: &OfKey<'h>,

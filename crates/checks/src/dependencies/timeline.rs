@@ -1,48 +1,48 @@
-//! Nodes in an order that every link agrees with, while links come and go (Pearce and Kelly 2006).
+//! A topological order that is maintained while edges are added and removed (Pearce and Kelly 2006).
 //!
-//! A new link moves only nodes that stand between its ends. One that is taken away moves none.
+//! Adding an edge moves only nodes that lie between its ends. Removing one moves nothing.
 
 use super::graph::{Graph, WITHIN};
 use std::collections::VecDeque;
 
-/// Where a list of links ends.
+/// Marks the end of a linked list of edges.
 const NONE: u32 = u32::MAX;
 
-/// The nodes of a graph in an order of it, and links that are not in the graph.
+/// A topological order of a graph plus some added edges.
 pub(super) struct Timeline<'g, 'l, 'h> {
     out: &'g Graph<'l, 'h>,
     into: Graph<'l, 'h>,
-    /// The place of each node.
+    /// The position of each node.
     places: Vec<u32>,
     added: Vec<Added>,
-    /// For each node the newest of the added links that leave it, and of those that lead to it.
+    /// For each node, the newest added outgoing edge and the newest added incoming edge.
     newest: Vec<(u32, u32)>,
     search: Search,
 }
 
-/// A link that is not in the graph, with those added before it to the same nodes.
+/// An added edge, linked to the previous added edge from its source and the previous one to its target.
 struct Added {
     from: u32,
     to: u32,
     before: (u32, u32),
 }
 
-/// Where a way leads along.
+/// An edge on a path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Way {
-    /// A link of the graph, by its number.
+    /// An edge of the graph, by its number.
     Known(u32),
-    /// A link that was added, by its number among those.
+    /// An added edge, by its index among those.
     Added(u32),
 }
 
-/// What a search has reached; noted in rounds, so that nothing needs to be wiped.
+/// The nodes that a search has reached. Marks carry a round number, so they need no clearing between searches.
 struct Search {
     round: u32,
     seen: Vec<u32>,
-    /// From where each node was reached, and along what; nothing within a transaction.
+    /// Each node's predecessor and the edge that reached it. The edge is `None` within a transaction.
     came: Vec<(u32, Option<Way>)>,
-    /// Links that were looked at so far.
+    /// Number of edges visited so far.
     steps: u64,
 }
 
@@ -51,7 +51,7 @@ impl Search {
         self.seen[node as usize] == self.round
     }
 
-    /// Notes a node; whether it is new.
+    /// Marks `node` as reached. Returns whether it is new.
     fn reach(&mut self, node: u32, came: (u32, Option<Way>)) -> bool {
         let is_new = self.seen[node as usize] != self.round;
         if is_new {
@@ -63,7 +63,7 @@ impl Search {
 }
 
 impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
-    /// The nodes of a graph in one of its orders.
+    /// Starts from `order`, a topological order of `out`.
     pub(super) fn new(out: &'g Graph<'l, 'h>, order: &[u32]) -> Self {
         let mut places = vec![0; order.len()];
         for (node, place) in order.iter().zip(0..) {
@@ -78,17 +78,17 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
         self.places[node as usize]
     }
 
-    /// How many nodes there are.
+    /// Returns the number of nodes.
     pub(super) fn count(&self) -> u32 {
         u32::try_from(self.places.len()).unwrap_or(NONE)
     }
 
-    /// How many links were looked at so far.
+    /// Returns the number of edges visited so far.
     pub(super) fn steps(&self) -> u64 {
         self.search.steps
     }
 
-    /// The nodes in their order.
+    /// Returns the nodes in order.
     pub(super) fn order(&self) -> Vec<u32> {
         let mut order = vec![0; self.places.len()];
         for (place, node) in self.places.iter().zip(0..) {
@@ -97,14 +97,14 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
         order
     }
 
-    /// Where the links of a node lead.
+    /// Iterates over the direct successors of `node`.
     pub(super) fn after(&self, node: u32) -> impl Iterator<Item = u32> {
         let newest = self.added.get(self.newest[node as usize].0 as usize);
         let added = std::iter::successors(newest, |link| self.added.get(link.before.0 as usize));
         self.out.edges_of(node).iter().map(|(to, _)| *to).chain(added.map(|link| link.to))
     }
 
-    /// A shortest way from one node to another.
+    /// Returns a shortest path between two nodes.
     pub(super) fn way(&mut self, from: u32, to: u32) -> Option<Vec<Way>> {
         if self.place(from) > self.place(to) || self.forward(from, self.place(to), Some(to)).last() != Some(&to) {
             return None;
@@ -119,7 +119,7 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
         Some(way)
     }
 
-    /// Of some nodes between two others: whether the first leads to each, and whether each leads to the second.
+    /// Returns, for each of `nodes`, whether `from` reaches it and whether it reaches `to`.
     pub(super) fn between(&mut self, (from, to): (u32, u32), nodes: &[u32]) -> Vec<[bool; 2]> {
         self.forward(from, self.place(to), None);
         let after: Vec<bool> = nodes.iter().map(|node| self.search.has_reached(*node)).collect();
@@ -127,7 +127,8 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
         after.into_iter().zip(nodes).map(|(after, node)| [after, self.search.has_reached(*node)]).collect()
     }
 
-    /// The nodes that one leads to, up to a place; where one is looked for and is among them, it comes last.
+    /// Returns the nodes reachable from `from` up to position `end`. If `until` is reached, the search stops and it
+    /// comes last.
     fn forward(&mut self, from: u32, end: u32, until: Option<u32>) -> Vec<u32> {
         self.search.round += 1;
         self.search.reach(from, (from, None));
@@ -156,7 +157,7 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
         reached
     }
 
-    /// The nodes that lead to one, down to a place.
+    /// Returns the nodes that reach `to`, down to position `start`.
     fn backward(&mut self, start: u32, to: u32) -> Vec<u32> {
         self.search.round += 1;
         self.search.reach(to, (to, None));
@@ -182,7 +183,7 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
         reached
     }
 
-    /// Adds a link, to which no way leads back. The nodes that it moved, with the places that they had.
+    /// Adds an edge, which must not close a cycle. Returns the nodes that moved, with their old positions.
     pub(super) fn add(&mut self, from: u32, to: u32) -> Vec<(u32, u32)> {
         let number = u32::try_from(self.added.len()).unwrap_or(NONE);
         let before = (self.newest[from as usize].0, self.newest[to as usize].1);
@@ -204,7 +205,7 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
         moved
     }
 
-    /// Takes away all but the first so many of the added links.
+    /// Removes all but the first `count` added edges.
     pub(super) fn keep(&mut self, count: usize) {
         while self.added.len() > count {
             let Some(Added { from, to, before }) = self.added.pop() else { return };

@@ -1,4 +1,4 @@
-//! What the dependencies say of a model, and what is left to the search.
+//! Derives a verdict from the dependency graph, and falls back on search when the graph cannot decide.
 
 use super::graph::{Kind, Link, Shape};
 use super::orders::{Completion, complete};
@@ -10,26 +10,25 @@ use crate::model::Witness;
 use crate::{Action, Call, Model, Operation, Reason, Value, Verdict, total};
 use std::collections::BTreeSet;
 
-/// Places that a search among transactions may have: each holds the values of all keys, so that these take some hundred
-/// megabytes.
+/// Search steps allowed for transactions. Each state holds all keys, so this takes a few hundred megabytes.
 const PLACES: u64 = 500_000;
 
-/// What one attempt to leave transactions out of a contradiction may cost, in places of a search.
+/// Search steps allowed for one attempt to drop transactions from a conflict.
 const ATTEMPT: u64 = 100_000;
 
-/// Among so many transactions a search looks for who else can be left out of a contradiction.
+/// Maximum number of transactions for which a search tries to shrink a conflict further.
 const SEARCHED: usize = 200;
 
-/// Whose order in real time counts.
+/// Which transactions must respect real-time order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Pace {
     All,
-    /// Everybody's who writes.
+    /// Only transactions that write.
     Updates,
     Nobody,
 }
 
-/// Judges a model of transactions.
+/// Checks a transactional model.
 pub(crate) fn judge(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
     if let Some(dependencies) = Dependencies::of(case.history, case.initial) {
         if let Some(first) = dependencies.anomalies(model).first() {
@@ -46,13 +45,13 @@ pub(crate) fn judge(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Ve
     budget.lend(PLACES, |budget| search(case, model, budget))
 }
 
-/// What the search says where nobody can tell who wrote what.
+/// Decides by search, for histories whose reads cannot be traced to writes.
 fn search(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
     match model {
         Model::StrictSerializable => total::linearizable(case, budget),
         Model::Serializable => total::serializable(case, budget),
         _ => match total::serializable(case, budget) {
-            // Whatever is serializable satisfies the weaker models, and what is not may do so all the same.
+            // A serializable history satisfies the weaker models. A non-serializable one still might.
             Verdict::Valid { .. } => Verdict::Valid { witness: Vec::new() },
             Verdict::Invalid { .. } => Verdict::Undecided { reason: Reason::Ambiguous },
             Verdict::Undecided { reason } => Verdict::Undecided { reason },
@@ -60,10 +59,11 @@ fn search(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
     }
 }
 
-/// What a model of transactions forbids in a history, one of each kind that no other implies. The gravest come first.
+/// Returns the anomalies that a transactional model forbids in a history, most severe first: one of each kind that no
+/// other implies.
 ///
-/// Where reads do not tell the order of all writes, and none explains the history, it is what is there in every order, or
-/// something graver; it is looked for among the transactions of the conflict that the model's verdict names.
+/// If reads do not reveal the version order and no order is valid, returns an anomaly such that every order contains it
+/// or a more severe one. It is taken from the transactions in the conflict of `verdict`.
 pub fn anomalies(case: Case<'_>, model: Model, verdict: &Verdict) -> Vec<Anomaly> {
     let dependencies = Dependencies::of(case.history, case.initial);
     let found = dependencies.map(|dependencies| dependencies.anomalies(model)).unwrap_or_default();
@@ -75,7 +75,7 @@ pub fn anomalies(case: Case<'_>, model: Model, verdict: &Verdict) -> Vec<Anomaly
     }
 }
 
-/// The least that is wrong with some transactions, whatever the order of the writes that no read tells.
+/// Returns the least severe anomaly among the `conflict` transactions over all possible version orders.
 fn in_every_order(case: Case<'_>, model: Model, conflict: &[usize]) -> Option<Anomaly> {
     let relevant = relevant(case.history.operations(), conflict, true);
     let dependencies = Dependencies::relaxed(case.history, case.initial, &relevant, conflict)?;
@@ -87,8 +87,8 @@ fn in_every_order(case: Case<'_>, model: Model, conflict: &[usize]) -> Option<An
 }
 
 impl Dependencies<'_> {
-    /// Whether versions can be put into an order that the model permits, where nothing else speaks against it. Given up where
-    /// nobody can tell who wrote what.
+    /// Completes the version order so that `model` holds, assuming that it has no other anomaly. Gives up if reads
+    /// cannot be traced to writes.
     fn completion(&self, model: Model, budget: &mut Budget<'_>) -> Completion<'_> {
         let is_contradictory = |known: &Anomaly| known.phenomenon == Phenomenon::IncompatibleOrder;
         if !self.is_clear || self.found.anomalies.iter().any(is_contradictory) {
@@ -97,13 +97,14 @@ impl Dependencies<'_> {
         let shape = match model {
             Model::StrictSerializable | Model::Serializable => Shape::Instants,
             Model::SnapshotIsolation => Shape::Snapshots,
-            // What is open can take any order that keeps what is known, and that has no cycle.
+            // The known edges are acyclic, so the unordered versions can take any order consistent with them.
             _ => return Completion::Order(Vec::new()),
         };
         if model == Model::StrictSerializable {
             return self.complete(shape, Pace::All, budget);
         }
-        // An order that keeps real time, or that of all but stale reads, serves every model, and is found much sooner.
+        // Try real-time order first, then real-time order of the updates only. Either satisfies every model and is
+        // found much faster.
         for pace in [Pace::All, Pace::Updates] {
             let quick = (self.found.links.all.len() as u64).min(budget.left / 4);
             let completion = budget.lend(quick, |attempt| self.complete(shape, pace, attempt));
@@ -129,7 +130,7 @@ impl Dependencies<'_> {
         let rank = |node: u32| {
             let (txn, has_starts) = (node as usize, shape == Shape::Snapshots);
             match self.txns.get(txn) {
-                // Who only reads does so as soon as what it read is there.
+                // Place a read-only transaction as soon as the versions it read exist.
                 Some(_) if only_reads(node) => 0,
                 Some(txn) if has_starts => txn.since,
                 Some(txn) => txn.until,
@@ -139,7 +140,7 @@ impl Dependencies<'_> {
         complete(&self.found.links, &self.found.open, shape, counts, rank, budget)
     }
 
-    /// An order that explains everybody; snapshots have none.
+    /// Returns the serial order as a witness. Models weaker than serializability have none.
     fn witness(&self, model: Model, order: &[u32]) -> Vec<Witness> {
         if !model.is_at_least(Model::Serializable) {
             return Vec::new();
@@ -149,14 +150,14 @@ impl Dependencies<'_> {
         vec![Witness { process: None, order }]
     }
 
-    /// The places of all transactions in some cycles.
+    /// Returns the history indices of all transactions in `cycles`.
     fn members(&self, cycles: &[Vec<Link<'_>>]) -> Vec<usize> {
         let nodes = cycles.iter().flatten().flat_map(|link| [link.from, link.to]);
         let places = nodes.filter_map(|node| self.txns.get(node as usize).map(|txn| txn.place));
         places.collect::<BTreeSet<usize>>().into_iter().collect()
     }
 
-    /// The transactions that an anomaly is about, and those that tell the order of the keys in it.
+    /// Returns the transactions involved in an anomaly, and those whose reads reveal the version order of its keys.
     fn candidates(&self, anomaly: &Anomaly) -> Vec<usize> {
         let parties = anomaly.steps.iter().flat_map(|step| [step.from, step.to]);
         let keys = anomaly.steps.iter().filter_map(|step| step.tie.key());
@@ -169,7 +170,7 @@ impl Dependencies<'_> {
     }
 }
 
-/// Of these transactions some that contradict the model whatever all others did, and of which none can be left out: see
+/// Shrinks `candidates` to a minimal set that violates `model` regardless of the other transactions; see
 /// [`crate::Verdict::Invalid`].
 fn conflict(case: Case<'_>, model: Model, candidates: Vec<usize>) -> Vec<usize> {
     let operations = case.history.operations();
@@ -178,25 +179,25 @@ fn conflict(case: Case<'_>, model: Model, candidates: Vec<usize>) -> Vec<usize> 
         let is_impossible = || matches!(relaxed.completion(model, &mut Budget::of(ATTEMPT)), Completion::Impossible(_));
         !relaxed.anomalies(model).is_empty() || is_impossible()
     };
-    // Nobody can tell who wrote what once numbers are added to; so those are left aside where that does no harm.
+    // Additions make reads untraceable, so ignore them if the conflict holds anyway.
     let with_sums = relevant(operations, &candidates, true);
     let without_sums = relevant(operations, &candidates, false);
     let mut fewest = reduced(candidates.clone(), |strict| contradicts(&without_sums, strict));
     if with_sums != without_sums && !contradicts(&with_sums, &fewest) {
         fewest = reduced(candidates, |strict| contradicts(&with_sums, strict));
     }
-    // Where nobody can tell who wrote what, the dependencies miss contradictions that a search finds.
+    // If reads are untraceable, a search finds conflicts that the dependency graph misses.
     let relaxed = Dependencies::relaxed(case.history, case.initial, &with_sums, &fewest);
     let is_clear = relaxed.is_some_and(|dependencies| dependencies.is_clear);
     if is_clear || with_sums.len() > SEARCHED { fewest } else { total::fewest(case, model, &with_sums, fewest) }
 }
 
-/// Of these as few as still contradict.
+/// Shrinks `strict` to a minimal subset for which `contradicts` still holds.
 fn reduced(mut strict: Vec<usize>, contradicts: impl Fn(&[usize]) -> bool) -> Vec<usize> {
     let mut size = strict.len().div_ceil(2);
     while size > 0 {
         let mut end = strict.len();
-        // The latest first: a contradiction is found where it ends.
+        // Try the latest transactions first, because a conflict is detected at its last one.
         while end > 0 {
             let start = end.saturating_sub(size);
             let fewer = [&strict[..start], &strict[end..]].concat();
@@ -210,8 +211,8 @@ fn reduced(mut strict: Vec<usize>, contradicts: impl Fn(&[usize]) -> bool) -> Ve
     strict
 }
 
-/// These transactions, and all that wrote what they read; with sums also those that wrote a key that they read and that
-/// somebody added to: a sum can come of any number.
+/// Returns `candidates` and the writers of the values they read. If `with_sums` is set, also includes all writers of
+/// any key that they read and that was added to, since a sum can derive from any number.
 fn relevant(operations: &[Operation], candidates: &[usize], with_sums: bool) -> Vec<usize> {
     let mut read: BTreeSet<(&Value, &Value)> = BTreeSet::new();
     let mut keys_read: BTreeSet<&Value> = BTreeSet::new();
@@ -238,7 +239,7 @@ fn relevant(operations: &[Operation], candidates: &[usize], with_sums: bool) -> 
     (0..operations.len()).filter(is_relevant).collect()
 }
 
-/// What a transaction does, in its order.
+/// Returns the actions of a transaction, in order.
 fn actions(operation: &Operation) -> &[Action] {
     match &operation.call {
         Call::Transaction(actions) => actions,

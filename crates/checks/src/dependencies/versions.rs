@@ -1,7 +1,7 @@
-//! The versions of each key, in the order in which their writers stand in a timeline.
+//! The versions of each key, ordered by the positions of their writers in the topological order.
 //!
-//! The order explains the reads where nobody read a version after the next one was written, and where no two wrote at the
-//! same time. Whatever moves puts in doubt the versions for which that may have changed, and only those.
+//! The order explains the reads if no version is read after the next one is written, and no two writers of a key
+//! overlap. When nodes move, only the affected versions are marked for rechecking.
 
 use super::found::Version;
 use super::graph::{Link, Shape};
@@ -10,31 +10,31 @@ use crate::Value;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-/// What speaks against the order of a version and the next one.
+/// Why a version cannot be directly followed by the next one.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Trouble {
-    /// This transaction read the first after the second was written.
+    /// This transaction reads the first after the second is written.
     Late(u32),
-    /// Both were written at the same time.
+    /// Their writers overlap.
     Overlap,
 }
 
-/// The open versions of all keys, by their numbers.
+/// The unordered versions of all keys, identified by number.
 pub(super) struct Versions<'s, 'h> {
     shape: Shape,
-    /// How many transactions there are.
+    /// The number of transactions.
     txns: u32,
-    /// Each with the number of its key.
+    /// Each version with the number and the value of its key.
     all: Vec<(u32, &'h Value, &'s Version<'h>)>,
-    /// For each transaction the versions that it wrote.
+    /// The versions that each transaction wrote.
     wrote: Vec<Vec<u32>>,
-    /// For each transaction the versions that it read.
+    /// The versions that each transaction read.
     read: Vec<Vec<u32>>,
-    /// For each key the places at which it was written, with the version.
+    /// All writes as (key, position, version).
     writes: BTreeSet<(u32, u32, u32)>,
-    /// For each version the places at which it was read, with the reader.
+    /// All reads as (version, position, reader).
     reads: BTreeSet<(u32, u32, u32)>,
-    /// Those that the next one may contradict; the next to look at comes last.
+    /// A stack of the versions to recheck against their successors.
     doubtful: Vec<u32>,
     is_doubtful: Vec<bool>,
 }
@@ -66,7 +66,7 @@ impl<'s, 'h> Versions<'s, 'h> {
         Self { shape, txns, all, wrote, read, writes, reads, doubtful, is_doubtful }
     }
 
-    /// A version to look at, the next one, and what speaks against them; `None` once the order explains everything.
+    /// Returns a version, its successor and the violation between them, or `None` if the order explains all reads.
     pub(super) fn trouble(&mut self, timeline: &Timeline<'_, '_, '_>) -> Option<(u32, u32, Trouble)> {
         while let Some(version) = self.doubtful.last().copied() {
             if let Some(next) = self.next(version, timeline)
@@ -80,7 +80,7 @@ impl<'s, 'h> Versions<'s, 'h> {
         None
     }
 
-    /// Whether the order explains everything, looked at from the start.
+    /// Rechecks all versions, and returns whether the order has no violation.
     pub(super) fn are_explained(&self, timeline: &Timeline<'_, '_, '_>) -> bool {
         let numbers = (0..).zip(&self.all).map(|(version, _)| version);
         let mut pairs = numbers.filter_map(|version| Some((version, self.next(version, timeline)?)));
@@ -99,23 +99,23 @@ impl<'s, 'h> Versions<'s, 'h> {
         &self.all[version as usize].2.readers
     }
 
-    /// The node at which the writer of a version began.
+    /// Returns the start node of a version's writer.
     pub(super) fn begun(&self, version: u32) -> u32 {
         self.read_at(self.writer(version))
     }
 
-    /// The node at which a transaction reads.
+    /// Returns the node at which a transaction reads.
     pub(super) fn read_at(&self, txn: u32) -> u32 {
         self.shape.start(txn, self.txns)
     }
 
-    /// What is written at a node.
+    /// Returns the versions written at `node`.
     pub(super) fn written_at(&self, node: u32) -> &[u32] {
         let txn = self.shape.txn(node, self.txns).filter(|txn| self.shape.end(*txn, self.txns) == node);
         txn.map(|txn| self.wrote[txn as usize].as_slice()).unwrap_or_default()
     }
 
-    /// Says that one version comes before another of its key.
+    /// Returns an assumed write–write edge between two versions of a key.
     pub(super) fn link(&self, first: u32, second: u32) -> Link<'h> {
         let [(_, key, first), (_, _, second)] = [first, second].map(|version| self.all[version as usize]);
         Link {
@@ -129,7 +129,7 @@ impl<'s, 'h> Versions<'s, 'h> {
         }
     }
 
-    /// Takes note of nodes that stand elsewhere now, each with the place that it had.
+    /// Updates the indexes after nodes have moved. `moved` holds their old positions.
     pub(super) fn follow(&mut self, moved: &[(u32, u32)], timeline: &Timeline<'_, '_, '_>) {
         let (shape, txns) = (self.shape, self.txns);
         let of_txns = moved.iter().filter_map(|(node, place)| Some((*node, *place, shape.txn(*node, txns)?)));
@@ -156,7 +156,7 @@ impl<'s, 'h> Versions<'s, 'h> {
             for at in 0..self.wrote[txn as usize].len() {
                 let version = self.wrote[txn as usize][at];
                 let key = self.all[version as usize].0;
-                // Before it stands another one now, and what stood before it has another one after it.
+                // Its old predecessor and its new predecessor both have a different successor now.
                 self.doubt(self.previous(key, place));
                 self.doubt(self.previous(key, timeline.place(shape.end(txn, txns))));
                 self.doubt(Some(version));
@@ -171,14 +171,14 @@ impl<'s, 'h> Versions<'s, 'h> {
         }
     }
 
-    /// The version that replaces another, by the order.
+    /// Returns the version that follows `version` in the current order.
     fn next(&self, version: u32, timeline: &Timeline<'_, '_, '_>) -> Option<u32> {
         let (key, _, Version { writer, .. }) = self.all[version as usize];
         let written = timeline.place(self.shape.end(*writer, self.txns));
         self.writes.range((key, written + 1, 0)..(key + 1, 0, 0)).next().map(|(_, _, next)| *next)
     }
 
-    /// The versions that were written after one and before its reader, by the order.
+    /// Returns the versions written between `version` and its `reader` in the current order.
     pub(super) fn rivals(&self, version: u32, reader: u32, timeline: &Timeline<'_, '_, '_>) -> Vec<u32> {
         let key = self.all[version as usize].0;
         let written = timeline.place(self.shape.end(self.writer(version), self.txns));
@@ -186,7 +186,7 @@ impl<'s, 'h> Versions<'s, 'h> {
         self.writes.range((key, written + 1, 0)..(key, read, 0)).map(|(_, _, rival)| *rival).collect()
     }
 
-    /// The last version of a key that was written before a place.
+    /// Returns the last version of `key` written before a position.
     fn previous(&self, key: u32, place: u32) -> Option<u32> {
         self.writes.range((key, 0, 0)..(key, place, 0)).next_back().map(|(_, _, version)| *version)
     }

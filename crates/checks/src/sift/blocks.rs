@@ -1,31 +1,32 @@
-//! One order for everybody, where each value is written once.
+//! Linearizability and sequential consistency of one register with unique values.
 //!
-//! A write and all that found its value stand together in every order: nothing else is written between them. A comparison
-//! that held joins what it found to what it wrote. So an order of operations is an order of such blocks. Gibbons and Korach
-//! (1997) see in real time that two of them cannot be put into an order if each has an operation that ended before one of the
-//! other began; if no two are so, there is an order of all.
+//! In any valid order, a write and the reads of its value form a contiguous block. A successful compare-and-set joins
+//! the block it read to the block it wrote. Ordering the operations thus reduces to ordering the blocks. Gibbons and
+//! Korach (1997) show that two blocks cannot be linearized if each has an operation that completed before one in the
+//! other began, and that a linearization exists if there is no such pair.
 
 use super::register::{Found, Register};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-/// Entries that stand together, in phases: a write, then what read it, then the comparison that replaced it, and so on.
+/// Entries grouped into blocks. Each block runs in phases: a write, its reads, the compare-and-set that overwrote it,
+/// and so on.
 struct Blocks {
-    /// For each block its entries in their order. The first block is that of the value that was there at first.
+    /// The entries of each block, in order. Block 0 belongs to the initial value.
     members: Vec<Vec<usize>>,
-    /// For each entry its block.
+    /// The block of each entry.
     block: Vec<usize>,
-    /// For each entry its phase: no entry can be before one of an earlier phase.
+    /// The phase of each entry. No entry may precede one of an earlier phase in its block.
     phase: Vec<usize>,
 }
 
-/// Entries that contradict each other.
+/// A set of conflicting entries.
 type Contradiction = Vec<usize>;
 
 impl Blocks {
     fn of(register: &Register) -> Result<Self, Contradiction> {
         let count = register.entries.len();
-        // By what they found; what was there at first comes last.
+        // Indexed by the write that was read. The last index stands for the initial value.
         let mut readers: Vec<Vec<usize>> = vec![Vec::new(); count + 1];
         let mut replaced_by: Vec<Option<usize>> = vec![None; count + 1];
         for (index, entry) in register.entries.iter().enumerate() {
@@ -60,7 +61,7 @@ impl Blocks {
             }
             all.members.push(members);
         }
-        // Comparisons that need each other begin nowhere.
+        // A cycle of compare-and-sets belongs to no block.
         match all.block.iter().position(|block| *block == usize::MAX) {
             None => Ok(all),
             Some(lost) => Err(chain(register, lost)),
@@ -68,7 +69,7 @@ impl Blocks {
     }
 }
 
-/// An entry with all that had to be written before it.
+/// Returns an entry and the chain of writes that it transitively read from.
 fn chain(register: &Register, from: usize) -> Vec<usize> {
     let mut seen = vec![false; register.entries.len()];
     let (mut chain, mut next) = (Vec::new(), Some(from));
@@ -79,20 +80,20 @@ fn chain(register: &Register, from: usize) -> Vec<usize> {
     chain
 }
 
-/// The block's entry that began last and that which ended first: it must be before whatever began after that.
+/// The earliest completion and the latest invocation in a block, each with its entry.
 #[derive(Clone, Copy)]
 struct Zone {
     ended: (i64, Option<usize>),
     began: (i64, Option<usize>),
 }
 
-/// An order that keeps real time, or entries that contradict each other.
+/// Returns a linearization, or conflicting entries.
 pub(super) fn linearizable(register: &Register) -> Result<Vec<usize>, Contradiction> {
     let all = Blocks::of(register)?;
     let entries = &register.entries;
     let mut zones = Vec::with_capacity(all.members.len());
     for (number, members) in all.members.iter().enumerate() {
-        // What was there at first was there before anything ended.
+        // The initial value precedes every operation.
         let nothing = if number == 0 { (-1, None) } else { (i64::MAX, None) };
         let mut zone = Zone { ended: nothing, began: (-1, None) };
         let (mut earlier, mut phase) = (zone.began, 0);
@@ -111,7 +112,7 @@ pub(super) fn linearizable(register: &Register) -> Result<Vec<usize>, Contradict
     }
     let mut order: Vec<usize> = (0..zones.len()).collect();
     order.sort_by_key(|block| zones[*block].ended);
-    // Of the blocks up to each place the two that began last.
+    // For each prefix of the blocks, the two with the latest invocations.
     let mut latest: Vec<[Option<usize>; 2]> = Vec::with_capacity(order.len() + 1);
     latest.push([None, None]);
     for block in &order {
@@ -137,7 +138,7 @@ pub(super) fn linearizable(register: &Register) -> Result<Vec<usize>, Contradict
     Ok(order.into_iter().flat_map(|block| all.members[block].iter().copied()).collect())
 }
 
-/// An order that keeps each process's own, or entries that contradict each other.
+/// Returns a total order that preserves program order, or conflicting entries.
 pub(super) fn sequential(register: &Register) -> Result<Vec<usize>, Contradiction> {
     let all = Blocks::of(register)?;
     let count = all.members.len();
@@ -153,11 +154,11 @@ pub(super) fn sequential(register: &Register) -> Result<Vec<usize>, Contradictio
         }
     }
     if let Some((first, second)) = before[0].first() {
-        // It found what was there at first, after something else.
+        // It read the initial value after another value.
         return Err(vec![*first, *second]);
     }
     let mut waits_for: Vec<usize> = before.iter().map(Vec::len).collect();
-    // The first to be invoked comes first, which reads best.
+    // Break ties by invocation order, which is easiest to read.
     let key = |block: usize| Reverse((if block == 0 { None } else { all.members[block].iter().min().copied() }, block));
     let mut ready: BinaryHeap<_> = (0..count).filter(|block| waits_for[*block] == 0).map(key).collect();
     let mut order = Vec::with_capacity(register.entries.len());
@@ -176,7 +177,7 @@ pub(super) fn sequential(register: &Register) -> Result<Vec<usize>, Contradictio
     }
 }
 
-/// From a block that waits for others back to one that was there already: what puts them before each other.
+/// Follows predecessors from the block `stuck` until one repeats, and returns the entries that form that cycle.
 fn circle(all: &Blocks, before: &[Vec<(usize, usize)>], waits_for: &[usize], stuck: usize) -> Contradiction {
     let mut at = vec![usize::MAX; before.len()];
     let (mut path, mut block) = (Vec::new(), stuck);

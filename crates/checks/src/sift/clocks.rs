@@ -1,25 +1,25 @@
-//! How much of what each process did comes before an operation, by what a graph says.
+//! Vector clocks over a precedence graph, for constant-time reachability queries.
 
 use super::graph::Graph;
 
-/// Beyond so many numbers, clocks take more memory than they are worth.
+/// Maximum total number of clock entries, to bound memory.
 const NUMBERS_MAX: usize = 100_000_000;
 
-/// Some operations of a line, in their order.
+/// A subsequence of the operations of one chain.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Row {
     operations: Vec<usize>,
-    /// How many of them there are up to each place of the line, as far as the last of them.
+    /// For each position in the chain, how many of these operations are at or before it. Ends at the last of them.
     counts: Vec<u32>,
 }
 
 impl Row {
-    /// The first of them.
+    /// Returns the first operation.
     pub(super) fn first(&self) -> Option<usize> {
         self.operations.first().copied()
     }
 
-    /// Those up to a place of the line.
+    /// Returns the operations up to a position in the chain.
     fn until(&self, place: u32) -> &[usize] {
         let count = self.counts.get(place as usize).map_or(self.operations.len(), |count| *count as usize);
         &self.operations[..count]
@@ -31,15 +31,15 @@ impl Row {
 pub(super) struct Clocks {
     pub(super) graph: Graph,
     lines: usize,
-    /// For each operation its line and its place there, from 1 on: those of a line come one after the other.
+    /// Each operation's chain and its 1-based position there. A chain is a totally ordered sequence of operations.
     at: Vec<(usize, u32)>,
-    /// For each node how much of each line comes before it, itself included.
+    /// The vector clock of each node: the length of each chain's prefix that precedes it, itself included.
     known: Vec<u32>,
 }
 
 impl Clocks {
-    /// For operations by their processes, where those know that they took effect: any other has a line of its own. Nothing
-    /// where that is too much to be kept.
+    /// Creates clocks with one chain per process. An operation with an unknown outcome, given as `None`, gets its own
+    /// chain. Returns `None` if the clocks would be too large.
     pub(super) fn of(graph: Graph, processes: impl Iterator<Item = Option<usize>> + Clone) -> Option<Self> {
         let mut lengths = vec![0; processes.clone().flatten().map(|process| process + 1).max().unwrap_or(0)];
         let at = processes.map(|process| {
@@ -56,12 +56,12 @@ impl Clocks {
         is_small.then_some(Self { graph, lines, at, known: Vec::new() })
     }
 
-    /// The line of an operation.
+    /// Returns the chain of an operation.
     pub(super) fn line(&self, operation: usize) -> usize {
         self.at[operation].0
     }
 
-    /// Looks at what the graph says now; or finds operations that come before themselves.
+    /// Recomputes the clocks from the graph. Returns the operations of a cycle as the error.
     pub(super) fn count(&mut self) -> Result<(), Vec<usize>> {
         let lines = self.lines;
         let mut clocks = std::mem::take(&mut self.known);
@@ -81,19 +81,19 @@ impl Clocks {
         Ok(())
     }
 
-    /// Whether one came before the other when it was last looked; each comes before itself.
+    /// Returns whether `first` precedes or equals `second`, as of the last [`Self::recompute`].
     pub(super) fn comes_before(&self, first: usize, second: usize) -> bool {
         let (line, place) = self.at[first];
         self.known[second * self.lines + line] >= place
     }
 
-    /// Of some operations of a line the last one that comes before another.
+    /// Returns the last operation in `row` that strictly precedes `other`.
     pub(super) fn last_before(&self, row: &Row, other: usize) -> Option<usize> {
         let known = self.known[other * self.lines + self.line(row.first()?)];
         row.until(known).iter().rev().copied().find(|operation| *operation != other)
     }
 
-    /// Puts an operation at the end of a row of its line.
+    /// Appends an operation to a row of its chain.
     pub(super) fn put(&self, operation: usize, row: &mut Row) {
         let count = row.counts.last().copied().unwrap_or(0);
         row.counts.resize(self.at[operation].1 as usize, count);

@@ -1,4 +1,5 @@
-//! One counter to which everybody adds 1: a read tells how many have done so, and it does not matter who.
+//! A single counter that is only incremented by 1, so a read reveals how many increments it saw and their origin does
+//! not matter.
 
 use super::Sifted;
 use crate::judge::Case;
@@ -6,19 +7,19 @@ use crate::{Call, Model, Object, Operation, Value};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 
-/// What a process knows as it goes on.
+/// The state of one process while the history is scanned.
 #[derive(Clone, Copy, Default)]
 struct Own {
-    /// So often it has added 1, and so often it has tried without learning what came of it.
+    /// Its successful increments. `tried` counts those with an unknown outcome.
     added: i64,
     tried: i64,
-    /// Its last read, and what that saw.
+    /// The index and the result of its last read.
     read: Option<(usize, i64)>,
-    /// So much of that was not its own.
+    /// The part of that result that its own successful increments do not account for.
     foreign: i64,
 }
 
-/// Judges a counter; nothing where that is not enough to tell.
+/// Checks a counter. Returns `None` if the fast path cannot decide.
 pub(super) fn look(case: Case<'_>, model: Model) -> Option<Sifted> {
     let (Object::Counter, Value::Number(initial)) = (case.object, case.initial) else { return None };
     let operations = case.history.operations();
@@ -36,7 +37,8 @@ pub(super) fn look(case: Case<'_>, model: Model) -> Option<Sifted> {
         Model::Pram | Model::ReadYourWrites | Model::MonotonicReads => {
             Some(for_each(operations, *initial, model).map_or_else(Sifted::Invalid, |()| Sifted::Valid(Vec::new())))
         }
-        // Who was seen matters here. One order for everybody is an order for each, whoever it was.
+        // Causality depends on which increments were seen, but a total order is a valid view for every process
+        // regardless.
         Model::Causal => match for_each(operations, *initial, Model::Pram) {
             Err(conflict) => Some(Sifted::Invalid(conflict)),
             Ok(()) => in_one_order(operations, *initial).ok().and_then(|_| valid()),
@@ -53,7 +55,7 @@ pub(super) fn look(case: Case<'_>, model: Model) -> Option<Sifted> {
     }
 }
 
-/// What a read saw beyond what was there at first.
+/// Returns the result of a read minus the initial value.
 fn seen(operation: &Operation, initial: i64) -> Option<i64> {
     match (&operation.call, operation.returned()) {
         (Call::Read, Some(Value::Number(sum))) => Some(sum.saturating_sub(initial)),
@@ -61,7 +63,7 @@ fn seen(operation: &Operation, initial: i64) -> Option<i64> {
     }
 }
 
-/// Whether what each process read fits what it did itself, and what the others can have done by then.
+/// Checks each process's reads against its own increments and the number of increments by others.
 fn for_each(operations: &[Operation], initial: i64, model: Model) -> Result<(), Vec<usize>> {
     let adds = |operation: &&Operation| operation.call != Call::Read;
     let count =
@@ -98,12 +100,12 @@ fn for_each(operations: &[Operation], initial: i64, model: Model) -> Result<(), 
     Ok(())
 }
 
-/// An order for everybody that keeps each process's own.
+/// Returns a total order that preserves program order, or conflicting operations.
 ///
-/// Between two reads of a process the count goes from one to the other, and that is when it added what it added in between.
-/// Whoever must have added soonest does so first: if that is too late for anybody, every order is.
+/// An increment between two reads of a process must take effect while the count moves from the first result to the
+/// second. Increments are scheduled earliest deadline first; if that misses a deadline, every order does.
 fn in_one_order(operations: &[Operation], initial: i64) -> Result<Vec<usize>, Vec<usize>> {
-    // For each process the place and the value of its next read, seen from the end.
+    // For each process, the index and result of its next read, scanning backwards.
     let mut next: BTreeMap<u64, (usize, i64)> = BTreeMap::new();
     let mut until: Vec<Option<(usize, i64)>> = vec![None; operations.len()];
     for (place, operation) in operations.iter().enumerate().rev() {
@@ -132,7 +134,7 @@ fn in_one_order(operations: &[Operation], initial: i64) -> Result<Vec<usize>, Ve
     reads.sort_unstable();
     adds.sort_unstable();
     let mut adds = adds.into_iter().peekable();
-    // By when they must have been added; those that may not have been come last.
+    // Ordered by deadline. Increments with an unknown outcome come last.
     let mut open = BinaryHeap::new();
     let mut order = Vec::with_capacity(operations.len());
     let mut count = 0;
@@ -142,7 +144,7 @@ fn in_one_order(operations: &[Operation], initial: i64) -> Result<Vec<usize>, Ve
                 let by = until[place].map_or(i64::MAX, |(_, seen)| seen);
                 open.push(Reverse((by, operations[place].returned().is_none(), place)));
             }
-            // Nobody is left who can have added by then.
+            // No remaining increment can have taken effect by then.
             let Some(Reverse((by, _, place))) = open.pop() else { return Err(vec![read]) };
             if by <= count {
                 return Err(until[place].map(|(read, _)| read).into_iter().chain([place, read]).collect());

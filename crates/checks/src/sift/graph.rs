@@ -1,42 +1,42 @@
-//! What must come before what: an order that keeps all of it, or a circle.
+//! A precedence graph that yields either a topological order or a short cycle.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeSet, BinaryHeap, VecDeque};
 
-/// Why one comes before another. What lies between two of the same kind says nothing more than they do.
+/// The reason for an edge. Consecutive edges with the same reason can be collapsed in an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Tie {
-    /// This process did one after the other.
+    /// Program order of this process.
     Process(u32),
-    /// One ended before the other was invoked.
+    /// Real-time order.
     Time,
-    /// This operation saw them in that order.
+    /// This operation saw the two in that order.
     SeenBy(u32),
-    /// One of them saw the other, or did not.
+    /// One of the two saw, or missed, the other.
     Sight,
 }
 
-/// Operations by their place in the history, and beyond them nodes that only join others.
+/// A graph whose first nodes are the operations, by history index. The remaining nodes are auxiliary.
 #[derive(Clone, Debug)]
 pub(super) struct Graph {
     operations: usize,
     nodes: usize,
-    /// Small, because there are several for each operation.
+    /// Uses `u32` to save memory, since there are several edges per operation.
     edges: Vec<(u32, u32, Tie)>,
 }
 
-/// Of each node the edges that leave it.
+/// The outgoing edges of each node.
 struct Leaving {
     from: Vec<u32>,
     edges: Vec<u32>,
 }
 
-/// A number of a node or an edge. A history has fewer operations than that can count.
+/// Narrows a node or edge index to `u32`. A history has fewer operations than that.
 pub(super) fn small(number: usize) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
 
-/// So many circles are compared to find a short one.
+/// Number of cycles compared to find a short one.
 const CIRCLES: usize = 16;
 
 impl Graph {
@@ -44,13 +44,13 @@ impl Graph {
         Self { operations, nodes: operations, edges: Vec::new() }
     }
 
-    /// What ended before what was invoked, of operations that begin one after the other and end so.
+    /// Builds the real-time order from (invocation, completion) positions, sorted by invocation.
     pub(super) fn in_real_time(spans: &[(u32, u32)]) -> Self {
         let mut graph = Self::new(spans.len());
         let mut ended: Vec<usize> = (0..spans.len()).filter(|place| spans[*place].1 < u32::MAX).collect();
         ended.sort_by_key(|place| spans[*place].1);
         let mut ended = ended.into_iter().peekable();
-        // Joins all that has ended so far.
+        // An auxiliary node that follows every operation completed so far.
         let mut now = None;
         for (place, (since, _)) in spans.iter().enumerate() {
             let mut is_new = true;
@@ -72,12 +72,12 @@ impl Graph {
         graph
     }
 
-    /// Operations and other nodes.
+    /// Returns the number of nodes, including auxiliary ones.
     pub(super) fn nodes(&self) -> usize {
         self.nodes
     }
 
-    /// A node that is no operation.
+    /// Adds an auxiliary node.
     pub(super) fn join(&mut self) -> usize {
         self.nodes += 1;
         self.nodes - 1
@@ -87,28 +87,27 @@ impl Graph {
         self.edges.push((small(first), small(second), tie));
     }
 
-    /// How many pairs it has.
+    /// Returns the number of edges.
     pub(super) fn len(&self) -> usize {
         self.edges.len()
     }
 
-    /// All nodes in an order, the first to be invoked first where there is a choice; or operations that come before
-    /// themselves.
+    /// Returns a topological order with ties broken by invocation, or the operations of a cycle as the error.
     pub(super) fn order(&self) -> Result<Vec<usize>, Vec<usize>> {
         self.order_telling(|_, _| {})
     }
 
-    /// The same. Tells of each pair, once all that come before its first node have been told of.
+    /// Like [`Self::order`], and calls `visit` for each edge after all edges into its source.
     pub(super) fn order_telling(&self, tell: impl FnMut(usize, usize)) -> Result<Vec<usize>, Vec<usize>> {
         self.sorted(tell).map_err(|(leaving, waits_for)| self.circle(&leaving, &waits_for))
     }
 
-    /// Whether there is an order, which is told sooner than why there is none.
+    /// Returns whether the graph is acyclic. This is cheaper than finding a cycle.
     pub(super) fn has_order(&self) -> bool {
         self.sorted(|_, _| {}).is_ok()
     }
 
-    /// All nodes in an order, or for how many others each still waits.
+    /// Returns a topological order, or each node's number of unvisited predecessors as the error.
     fn sorted(&self, mut tell: impl FnMut(usize, usize)) -> Result<Vec<usize>, (Leaving, Vec<u32>)> {
         let leaving = self.leaving();
         let mut waits_for = vec![0_u32; self.nodes];
@@ -132,7 +131,7 @@ impl Graph {
         if order.len() == self.nodes { Ok(order) } else { Err((leaving, waits_for)) }
     }
 
-    /// The operations on a short way from one node to another, both of them included.
+    /// Returns the operations on a short path between two nodes, including both ends.
     pub(super) fn way(&self, from: usize, to: usize) -> Vec<usize> {
         self.path(&self.leaving(), from, to, |_| true).map(|path| self.told(&path)).unwrap_or_default()
     }
@@ -155,7 +154,7 @@ impl Graph {
         Leaving { from, edges }
     }
 
-    /// A short circle among the nodes that still wait for others: each of them is on one or behind one.
+    /// Finds a short cycle among the unsorted nodes, each of which is on a cycle or reachable from one.
     fn circle(&self, leaving: &Leaving, waits_for: &[u32]) -> Vec<usize> {
         let mut before = vec![None; self.nodes];
         for (first, second, _) in &self.edges {
@@ -163,7 +162,7 @@ impl Graph {
                 before[*second as usize] = Some(*first as usize);
             }
         }
-        // Back from any of them until one comes again.
+        // Walk backwards from any of them until a node repeats.
         let mut passed = vec![false; self.nodes];
         let mut node = waits_for.iter().position(|waits_for| *waits_for > 0);
         while let Some(at) = node.filter(|at| !std::mem::replace(&mut passed[*at], true)) {
@@ -182,7 +181,7 @@ impl Graph {
         circles.min_by_key(Vec::len).unwrap_or_default()
     }
 
-    /// The edges of a way that changes its kind as seldom as possible.
+    /// Returns the edges of a path with as few visibility edges as possible.
     fn path(&self, leaving: &Leaving, from: usize, to: usize, may_pass: impl Fn(usize) -> bool) -> Option<Vec<u32>> {
         let mut came_by: Vec<Option<u32>> = vec![None; self.nodes];
         let mut cost = vec![usize::MAX; self.nodes];
@@ -221,7 +220,7 @@ impl Graph {
         Some(path)
     }
 
-    /// The operations that a way tells of, without those that lie between two of the same kind.
+    /// Returns the operations that explain a path, omitting those between two edges with the same reason.
     fn told(&self, path: &[u32]) -> Vec<usize> {
         let mut all = BTreeSet::new();
         let is_circle = self.edges[path[0] as usize].0 == self.edges[path[path.len() - 1] as usize].1;

@@ -1,57 +1,58 @@
-//! Lists and sets that only grow, where each member of one is added once: so everybody knows who added what a read saw.
+//! Grow-only lists and sets with unique members, where each member of a read can be traced to the operation that added
+//! it.
 
 use super::register::{Key, Writers};
 use crate::judge::Case;
 use crate::{Call, Object, Operation, Outcome, Value};
 use std::collections::BTreeMap;
 
-/// What an operation has to do with who added what.
+/// What an operation added or observed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Deed {
     /// It adds a member.
     Adds,
-    /// It saw what these have added, in this order.
+    /// It read the members that these operations added, in this order.
     Saw(Vec<usize>),
-    /// It saw what no operations lead to.
+    /// It read a value that no operations can produce.
     SawOther,
-    /// It looked, and nobody knows what it saw.
+    /// It is a read with an unknown outcome.
     Nothing,
 }
 
-/// An operation, by its place in the history.
+/// An operation. Entries have the same indices as the history.
 #[derive(Clone, Debug)]
 pub(super) struct Entry {
-    /// Which object, counted from 0.
+    /// The object, numbered from 0.
     pub(super) key: usize,
-    /// Whose, counted from 0.
+    /// The process, numbered from 0.
     pub(super) process: usize,
     pub(super) deed: Deed,
-    /// In real time it cannot be before what ended earlier than this position.
+    /// Invocation position: operations that completed earlier precede it in real time.
     pub(super) since: u32,
-    /// In real time it cannot be after what was invoked later than this position.
+    /// Completion position: operations invoked later follow it in real time.
     pub(super) until: u32,
-    /// Whether its process knows that it took effect: if not, nothing comes after it.
+    /// Whether its outcome is known. If not, it precedes nothing in program order.
     pub(super) is_known: bool,
 }
 
-/// A history of lists or sets that only grow.
+/// A history of grow-only lists or sets.
 #[derive(Clone, Debug)]
 pub(super) struct Growth {
     pub(super) entries: Vec<Entry>,
-    /// Whether members have an order.
+    /// Whether the members are ordered.
     pub(super) is_list: bool,
     pub(super) keys: usize,
     pub(super) processes: usize,
 }
 
-/// Who added these; none where somebody did not.
+/// Returns the operations that added `members`, or `None` if one was never added.
 fn added_by<'v>(writers: &Writers<'_>, members: impl Iterator<Item = &'v Value>) -> Option<Vec<usize>> {
     let mut near = 0;
     members.map(|member| writers.find(Key::of(member), &mut near)).collect()
 }
 
 impl Growth {
-    /// The history as one of lists or sets that only grow; nothing where it is another.
+    /// Interprets a history as grow-only lists or sets. Returns `None` if it does not qualify.
     pub(super) fn of(case: Case<'_>) -> Option<Self> {
         let grows = matches!(case.object, Object::ListAppend | Object::Set) && case.initial.members().next().is_none();
         if !grows {
@@ -75,7 +76,7 @@ impl Growth {
             }
         }
         let added: Vec<Writers<'_>> = added.into_iter().map(Writers::of).collect::<Option<_>>()?;
-        // The last place that has seen each member, to find what is there twice.
+        // The last read that saw each member, to detect duplicates.
         let mut seen_at = vec![usize::MAX; operations.len()];
         let mut deed = |place: usize, operation: &Operation, key: usize| match (&operation.call, operation.returned()) {
             (Call::Read, None) => Deed::Nothing,
@@ -99,13 +100,13 @@ impl Growth {
         Some(Self { entries, is_list, keys: keys.len(), processes: processes.len() })
     }
 
-    /// The places of reads whose outcome is known.
+    /// Iterates over the indices of the reads with a known outcome.
     pub(super) fn reads(&self) -> impl Iterator<Item = usize> + '_ {
         let is_read = |entry: &Entry| matches!(entry.deed, Deed::Saw(_) | Deed::SawOther);
         self.entries.iter().enumerate().filter(move |(_, entry)| is_read(entry)).map(|(place, _)| place)
     }
 
-    /// Who added what a read saw, or that nothing can have led to it.
+    /// Returns the operations that `read` observed, or a conflict if nothing explains its result.
     pub(super) fn seen(&self, read: usize) -> Result<&[usize], Vec<usize>> {
         match &self.entries[read].deed {
             Deed::Saw(by) => Ok(by),
@@ -114,7 +115,7 @@ impl Growth {
         }
     }
 
-    /// Tells who learned from whom: for each read those whose members its process had not seen before.
+    /// Calls `visit(writer, read)` for each member that a process sees for the first time.
     pub(super) fn learn(&self, mut tell: impl FnMut(usize, usize)) -> Result<(), Vec<usize>> {
         let mut reads: Vec<Vec<usize>> = vec![Vec::new(); self.processes];
         for read in self.reads() {

@@ -1,4 +1,4 @@
-//! Lists and sets that only grow under the session guarantees that ask something of each read alone: what it must have seen.
+//! Grow-only lists and sets under the session guarantees that constrain each read separately.
 
 use super::graph::{Graph, Tie, small};
 use super::growth::{Deed, Growth};
@@ -6,16 +6,16 @@ use super::orders;
 use crate::Budget;
 use std::collections::BTreeMap;
 
-/// Operations that contradict each other.
+/// A set of conflicting operations.
 type Contradiction = Vec<usize>;
 
-/// What each process added to each object, in its order, as far as it knows.
+/// The successful additions, grouped into one line per process and object, in program order.
 struct Lines {
-    /// For each operation the line of its process and its object.
+    /// For each operation, the line of its process and object.
     line: Vec<usize>,
-    /// For each operation how many of that line its process had done before.
+    /// For each operation, the number of earlier additions in that line.
     before: Vec<usize>,
-    /// For each operation how much its process had added before, to all objects.
+    /// For each operation, the number of earlier additions by its process to any object.
     before_of_all: Vec<usize>,
     added: Vec<Vec<usize>>,
     by_process_and_key: BTreeMap<(usize, usize), usize>,
@@ -49,7 +49,8 @@ impl Lines {
         all
     }
 
-    /// How much of each line a read has seen, where it saw each from its beginning, and in a list in its order.
+    /// Returns how many additions of each line `read` saw. Fails unless it saw a prefix of each line, in order if it is
+    /// a list.
     fn seen(&self, growth: &Growth, read: usize) -> Result<BTreeMap<usize, usize>, Contradiction> {
         let seen = growth.seen(read)?;
         let is_known = |by: usize| growth.entries[by].is_known;
@@ -59,7 +60,7 @@ impl Lines {
         }
         for by in seen {
             let count = counts.entry(self.line[*by]).or_default();
-            // In a list that has come by now; in a set it is somewhere.
+            // In a list the earlier additions must have appeared by now; in a set they may be anywhere.
             let needed = self.before[*by] + usize::from(!growth.is_list && is_known(*by));
             if *count < needed {
                 return Err(self.missing(growth, seen, *by).into_iter().chain([*by, read]).collect());
@@ -69,7 +70,7 @@ impl Lines {
         Ok(counts)
     }
 
-    /// What should have been seen before something that was.
+    /// Returns an addition that should have been seen before `by` but was not.
     fn missing(&self, growth: &Growth, seen: &[usize], by: usize) -> Option<usize> {
         let places: BTreeMap<usize, usize> = seen.iter().enumerate().map(|(place, by)| (*by, place)).collect();
         let is_missing = |other: &&usize| match places.get(*other) {
@@ -80,7 +81,7 @@ impl Lines {
     }
 }
 
-/// Read your writes: a read has what its process had added to the object before.
+/// Checks read your writes: a read contains its process's earlier additions to the object.
 pub(super) fn read_your_writes(growth: &Growth) -> Result<(), Contradiction> {
     let lines = Lines::of(growth);
     for read in growth.reads().filter(|read| lines.before[*read] > 0) {
@@ -93,7 +94,7 @@ pub(super) fn read_your_writes(growth: &Growth) -> Result<(), Contradiction> {
     Ok(())
 }
 
-/// What a process must find of what another one added: so many, because this read saw the one after them.
+/// A process must see the first `count` additions of another, because `read` saw the next one, `by`.
 #[derive(Clone, Copy, Default)]
 struct Needed {
     count: usize,
@@ -101,10 +102,10 @@ struct Needed {
     read: usize,
 }
 
-/// Monotonic writes: who saw what a process added finds what it had added before.
+/// Checks monotonic writes: a process that saw an addition also sees the earlier additions of the same process.
 pub(super) fn monotonic_writes(growth: &Growth, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
     let lines = Lines::of(growth);
-    // For each process what it must find of each other one.
+    // For each process, what it must see of every other process.
     let mut needed: Vec<BTreeMap<usize, Needed>> = vec![BTreeMap::new(); growth.processes];
     for read in growth.reads() {
         if !budget.has_time() {
@@ -134,16 +135,16 @@ pub(super) fn monotonic_writes(growth: &Growth, budget: &mut Budget<'_>) -> Opti
     Some(Ok(()))
 }
 
-/// So many groups of reads that agree with each other are looked at.
+/// Maximum number of chains of mutually compatible reads.
 const CHAINS_MAX: usize = 64;
 
-/// Who had read what before adding something. Beyond the operations' places there is one for each as a reader.
+/// The order between reads and the additions that follow them. Node `count + i` is operation `i` as a reader.
 struct Reading {
     graph: Graph,
     order: Vec<usize>,
-    /// For each operation its process's read before it.
+    /// For each operation, the previous read of its process.
     earlier: Vec<Option<usize>>,
-    /// For each read who added what its process saw for the first time.
+    /// For each read, the additions that its process saw for the first time.
     learned: Vec<Vec<usize>>,
 }
 
@@ -177,14 +178,14 @@ impl Reading {
         Ok(Self { graph, order, earlier, learned })
     }
 
-    /// The operations on the way from one that added something to another one, or to a read.
+    /// Returns the operations on a path from an addition to another addition or a read.
     fn way(&self, from: usize, to: usize) -> impl Iterator<Item = usize> + '_ {
         let count = self.earlier.len();
         self.graph.way(from, to).into_iter().map(move |node| node % count)
     }
 
-    /// Whether each read of a chain has what was read before something that its process has seen. Places in the chain are
-    /// counted by how much was seen.
+    /// Checks that each read in `chain` contains whatever was read before an addition that its process has seen. A
+    /// position in the chain is the number of members seen.
     fn holds(&self, growth: &Growth, chain: &[usize]) -> Result<(), Contradiction> {
         let count = growth.entries.len();
         let Some(longest) = chain.last() else { return Ok(()) };
@@ -203,9 +204,9 @@ impl Reading {
                 }
             }
         }
-        // The last place of what was read before, by those who read and those who add; and who did that.
+        // For each reader and writer node: the highest position read before it, and the addition at that position.
         let mut known: Vec<(usize, usize)> = vec![(0, 0); 2 * count];
-        // The last place of what was read before something was added that a reader has seen; and who did both.
+        // For each read: the highest position read before an addition that its process has seen, and both additions.
         let mut needed: Vec<(usize, usize, usize)> = vec![(0, 0, 0); count];
         for node in &self.order {
             let place = node % count;
@@ -241,14 +242,14 @@ impl Reading {
     }
 }
 
-/// Writes follow reads: who saw what a process added finds what that process had read before.
+/// Checks writes follow reads: a process that saw an addition also sees what its writer had read before.
 pub(super) fn writes_follow_reads(growth: &Growth, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
     let reading = match Reading::of(growth) {
         Ok(reading) => reading,
         Err(conflict) => return Some(Err(conflict)),
     };
     let Some(chains) = chains(growth) else {
-        // What has an order for each process has this one, too.
+        // Causal consistency implies this guarantee.
         return orders::causal(growth, budget).filter(Result::is_ok);
     };
     for chain in chains {
@@ -262,7 +263,8 @@ pub(super) fn writes_follow_reads(growth: &Growth, budget: &mut Budget<'_>) -> O
     Some(Ok(()))
 }
 
-/// Reads of an object of which each has all that those before it have; nothing where there are too many groups.
+/// Groups the reads of each object into chains in which each read extends the previous one. Returns `None` if there are
+/// too many chains.
 fn chains(growth: &Growth) -> Option<Vec<Vec<usize>>> {
     let size = |read: &usize| growth.seen(*read).map_or(0, <[usize]>::len);
     let mut reads: Vec<usize> = growth.reads().collect();

@@ -1,6 +1,6 @@
-//! A quick look at registers whose values are written once each, and at lists and sets that only grow: whether a model holds,
-//! in about as much time as it takes to read the history. Where it does not, the few operations that contradict each other
-//! are picked out, to be judged as any small history.
+//! Fast paths that check a model in close to linear time, without search. They cover registers and queues with unique
+//! values, grow-only lists and sets, and counters that count by one. On a violation they return a few conflicting
+//! operations, which the search can then minimise.
 
 mod blocks;
 mod clocks;
@@ -20,15 +20,15 @@ use growth::Growth;
 use queue::Queues;
 use register::{Found, Register, registers};
 
-/// What the look came to.
+/// The verdict of a fast path.
 pub(crate) enum Sifted {
-    /// The model holds. An order for everybody, where the model is one of those that have it, by place in the history.
+    /// The model holds. Contains a total order as history indices, if the model has one.
     Valid(Vec<usize>),
-    /// It does not hold of these operations alone.
+    /// These operations alone violate the model.
     Invalid(Vec<usize>),
 }
 
-/// Looks at a history; nothing where that is not enough to tell.
+/// Checks a history without search. Returns `None` if no fast path can decide it.
 pub(crate) fn sift(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Option<Sifted> {
     if let Some(growth) = Growth::of(case) {
         return look_at_growth(&growth, model, budget);
@@ -52,7 +52,7 @@ pub(crate) fn sift(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Opt
     }
     match (model, orders.as_slice()) {
         (_, [order]) => Some(Sifted::Valid(order.iter().map(|index| registers[0].entries[*index].id).collect())),
-        // Within one register these models ask nothing of another.
+        // These models place no constraints across registers.
         (Model::ReadYourWrites | Model::MonotonicReads, _) => Some(Sifted::Valid(Vec::new())),
         (Model::Linearizable, _) => Some(Sifted::Valid(in_real_time(&registers, &orders))),
         (_, _) => {
@@ -67,7 +67,7 @@ pub(crate) fn sift(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Opt
     }
 }
 
-/// Several registers that satisfy the model each by itself.
+/// Checks several registers together, each of which satisfies the model by itself.
 fn look_together(all: &Register, model: Model, budget: &mut Budget<'_>) -> Option<Result<Vec<usize>, Vec<usize>>> {
     let for_nobody = |result: Result<(), Vec<usize>>| result.map(|()| Vec::new());
     match model {
@@ -87,7 +87,7 @@ fn look_together(all: &Register, model: Model, budget: &mut Budget<'_>) -> Optio
     }
 }
 
-/// Lists and sets that only grow.
+/// Checks grow-only lists and sets.
 fn look_at_growth(growth: &Growth, model: Model, budget: &mut Budget<'_>) -> Option<Sifted> {
     let for_nobody = |result: Result<(), Vec<usize>>| result.map(|()| Vec::new());
     let looked = match model {
@@ -109,8 +109,8 @@ fn look_at_growth(growth: &Growth, model: Model, budget: &mut Budget<'_>) -> Opt
     Some(looked.map_or_else(Sifted::Invalid, Sifted::Valid))
 }
 
-/// The entries in an order for everybody, or none in particular; or some that have to do with why there is none. Nothing for
-/// models that are not looked at.
+/// Checks one register. Returns a total order of the entries (empty if the model has none), or entries involved in a
+/// violation. Returns `None` if there is no fast path for the model.
 fn look(register: &Register, model: Model) -> Option<Result<Vec<usize>, Vec<usize>>> {
     let of_views = |result: Result<(), usize>| Some(result.map(|()| Vec::new()).map_err(|misfit| vec![misfit]));
     match model {
@@ -132,7 +132,8 @@ fn look(register: &Register, model: Model) -> Option<Result<Vec<usize>, Vec<usiz
     }
 }
 
-/// Whether a process sees what its own comparison of unknown outcome wrote: in its view that must have held.
+/// Returns whether a process reads the value of its own compare-and-set with an unknown outcome, which must then have
+/// succeeded in its view.
 fn reads_its_late_comparison(register: &Register) -> bool {
     register.entries.iter().any(|entry| match entry.found {
         Found::Written(write) => {
@@ -143,7 +144,7 @@ fn reads_its_late_comparison(register: &Register) -> bool {
     })
 }
 
-/// Joins the orders of several registers, each of which keeps real time.
+/// Merges the linearizations of several registers.
 fn in_real_time(registers: &[Register], orders: &[Vec<usize>]) -> Vec<usize> {
     let mut points = Vec::new();
     for (register, order) in registers.iter().zip(orders) {
@@ -153,12 +154,12 @@ fn in_real_time(registers: &[Register], orders: &[Vec<usize>]) -> Vec<usize> {
             points.push((point, entry.id));
         }
     }
-    // Each register's order is kept, because its points never go back and the sort is stable.
+    // This preserves each register's order: its points never decrease and the sort is stable.
     points.sort_by_key(|(point, _)| *point);
     points.into_iter().map(|(_, id)| id).collect()
 }
 
-/// A few operations of which the model does not hold either.
+/// Returns a small set of operations, starting from `hint`, that still violates the model.
 fn core(
     register: &Register,
     hint: Vec<usize>,
@@ -169,7 +170,7 @@ fn core(
         |chosen: &[usize], budget: &mut Budget<'_>| matches!(look(&register.only(chosen), budget), Some(Err(_)));
     let last = hint.iter().copied().max()?;
     let mut chosen = hint;
-    // What it contradicts is mostly near.
+    // The conflicting operations are usually nearby.
     let mut reach = 8;
     while !breaks(&chosen, budget) {
         if reach > 2 * register.entries.len() {
@@ -181,7 +182,7 @@ fn core(
     let mut size = chosen.len().div_ceil(2);
     while size > 0 && budget.has_time() {
         let mut end = chosen.len();
-        // The latest first: a contradiction is found where it ends.
+        // Try the latest operations first, because a conflict is detected at its last one.
         while end > 0 {
             let start = end.saturating_sub(size);
             let fewer: Vec<usize> = chosen[..start].iter().chain(&chosen[end..]).copied().collect();

@@ -1,23 +1,23 @@
-//! Lists and sets that only grow under the models that ask for an order: one for everybody, or one for each process.
+//! Grow-only lists and sets under the models that need an order: one total order, or one per process.
 //!
-//! Reads that must agree on an order see more and more, and what the next one sees beyond the last one was added between
-//! the two. So there is an order unless something comes before itself.
+//! Reads that share an order see a growing state, and the members by which two consecutive reads differ were added
+//! between them. An order therefore exists unless these constraints form a cycle.
 
 use super::graph::{Graph, Tie, small};
 use super::growth::{Deed, Entry, Growth};
 use crate::Budget;
 use std::collections::BTreeMap;
 
-/// Operations that contradict each other.
+/// A set of conflicting operations.
 type Contradiction = Vec<usize>;
 
-/// One order for everybody that keeps real time.
+/// Returns a linearization, or a conflict.
 pub(super) fn linearizable(growth: &Growth) -> Result<Vec<usize>, Contradiction> {
     let spans: Vec<(u32, u32)> = growth.entries.iter().map(|entry| (entry.since, entry.until)).collect();
     for_everybody(growth, Graph::in_real_time(&spans))
 }
 
-/// One order for everybody that keeps each process's own.
+/// Returns a total order that preserves program order, or a conflict.
 pub(super) fn sequential(growth: &Growth) -> Result<Vec<usize>, Contradiction> {
     for_everybody(growth, one_after_another(growth, |_| Some(())))
 }
@@ -29,12 +29,12 @@ fn for_everybody(growth: &Growth, mut graph: Graph) -> Result<Vec<usize>, Contra
     Ok(graph.order()?.into_iter().filter(has_happened).collect())
 }
 
-/// PRAM: each process sees what each other one added in its order. Nothing where no time was left.
+/// Checks PRAM: every process sees each process's additions in program order. Returns `None` if time runs out.
 pub(super) fn pram(growth: &Growth, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
     in_every_view(growth, &one_after_another(growth, |_| Some(())), budget)
 }
 
-/// Causal memory: the same, and what was added after a read comes after all that this read saw.
+/// Checks causal memory: PRAM, and an addition after a read follows everything that the read saw.
 pub(super) fn causal(growth: &Growth, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
     let mut graph = one_after_another(growth, |_| Some(()));
     match growth.learn(|by, read| graph.add(by, read, Tie::Sight)) {
@@ -43,13 +43,13 @@ pub(super) fn causal(growth: &Growth, budget: &mut Budget<'_>) -> Option<Result<
     }
 }
 
-/// Monotonic reads: a process sees each object in one order, which keeps that in which each process added to it.
+/// Checks monotonic reads: a process sees each object in one order that preserves the program order of the additions.
 pub(super) fn monotonic_reads(growth: &Growth, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
     let graph = one_after_another(growth, |entry| Some((entry.key, entry.deed == Deed::Adds)));
     in_every_view(growth, &graph, budget)
 }
 
-/// Each process's operations in their order, as far as they are of the same kind.
+/// Builds the program order between operations of the same `kind`.
 pub(super) fn one_after_another<K: Ord>(growth: &Growth, kind: impl Fn(&Entry) -> Option<K>) -> Graph {
     let mut graph = Graph::new(growth.entries.len());
     let mut last: BTreeMap<(usize, K), usize> = BTreeMap::new();
@@ -66,14 +66,14 @@ pub(super) fn one_after_another<K: Ord>(growth: &Growth, kind: impl Fn(&Entry) -
     graph
 }
 
-/// Whether what each process read has an order that keeps what the graph says.
+/// Checks that each process's reads have an order consistent with `graph`.
 fn in_every_view(growth: &Growth, graph: &Graph, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
     let mut reads: Vec<Vec<usize>> = vec![Vec::new(); growth.processes];
     for read in growth.reads() {
         reads[growth.entries[read].process].push(read);
     }
     reads.retain(|reads| !reads.is_empty());
-    // Several that agree on one order need not be asked one by one.
+    // Check processes in groups, and split a group only if it has no common order.
     let mut open = vec![reads.as_slice()];
     while let Some(together) = open.pop().filter(|together| !together.is_empty()) {
         if !budget.has_time() {
@@ -92,14 +92,15 @@ fn in_every_view(growth: &Growth, graph: &Graph, budget: &mut Budget<'_>) -> Opt
     Some(Ok(()))
 }
 
-/// Puts what was added between reads that must agree on its order; whether each operation was seen by one of them.
+/// Orders the additions between `reads`, which must share one order. Returns, for each operation, whether one of them
+/// saw it.
 fn agree(growth: &Growth, graph: &mut Graph, reads: impl Iterator<Item = usize>) -> Result<Vec<bool>, Contradiction> {
     let mut of_keys: BTreeMap<usize, Vec<(usize, usize)>> = BTreeMap::new();
     for read in reads {
         of_keys.entry(growth.entries[read].key).or_default().push((growth.seen(read)?.len(), read));
     }
     let mut is_seen = vec![false; growth.entries.len()];
-    // For each object what comes after the last read.
+    // For each object, the node after its last read.
     let mut ends = vec![None; growth.keys];
     for (key, mut reads) in of_keys {
         reads.sort_unstable();

@@ -1,7 +1,7 @@
-//! Queues into which each value is put once.
+//! Queues in which each value is enqueued once.
 //!
-//! Who takes a before b finds that a was put in first, and so on: what follows again and again puts something before itself,
-//! or an order is tried that keeps all of it. Where that leads nowhere nothing is said.
+//! If a is dequeued before b, it was enqueued before b, and so on. These rules are applied until they produce a cycle
+//! or a fixed point, and then one order consistent with them is tried. If that fails, the result is undecided.
 
 use super::Sifted;
 use super::clocks::{Clocks, Row};
@@ -14,18 +14,18 @@ use std::collections::{BTreeMap, BinaryHeap, VecDeque};
 /// What an operation did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Deed {
-    /// It put a value in, which this one took out, if any.
+    /// It enqueued a value, which this entry dequeued, if any did.
     Puts(Option<usize>),
-    /// It took what this one had put in.
+    /// It dequeued the value that this entry enqueued.
     Takes(usize),
-    /// It found nothing.
+    /// It found the queue empty.
     FindsNothing,
 }
 
-/// An operation that took effect, for all that is known.
+/// An operation that is known to have taken effect.
 #[derive(Clone, Copy, Debug)]
 struct Entry {
-    /// Its place in the history.
+    /// Its index in the history.
     id: usize,
     key: usize,
     process: usize,
@@ -33,24 +33,24 @@ struct Entry {
     deed: Deed,
 }
 
-/// Histories of queues.
+/// A history of queues.
 #[derive(Clone, Debug)]
 pub(super) struct Queues {
     entries: Vec<Entry>,
     keys: usize,
     processes: usize,
-    /// Operations that no order for everybody explains: a value was taken twice, or never put in.
+    /// Operations that no total order explains: a value was dequeued twice or never enqueued.
     broken: Option<Contradiction>,
 }
 
-/// Operations that contradict each other.
+/// A set of conflicting operations.
 type Contradiction = Vec<usize>;
 
-/// So often it is looked at what follows from what followed.
+/// Maximum number of saturation rounds.
 const ROUNDS_MAX: usize = 100;
 
 impl Queues {
-    /// Nothing where a value is put in twice, or where nobody knows what was taken.
+    /// Interprets a history as queues. Returns `None` if a value is enqueued twice or a dequeue has an unknown outcome.
     pub(super) fn of(case: Case<'_>) -> Option<Self> {
         if case.object != Object::Queue || case.initial.members().next().is_some() {
             return None;
@@ -117,7 +117,7 @@ impl Queues {
         Some(Self { entries, keys: keys.len(), processes: processes.len(), broken: None })
     }
 
-    /// Each process's own order. What it does not know of comes before nothing.
+    /// Builds the program order. An operation with an unknown outcome precedes nothing.
     fn in_order(&self) -> Graph {
         let mut graph = Graph::new(self.entries.len());
         let mut last: Vec<Option<usize>> = vec![None; self.processes];
@@ -139,7 +139,7 @@ impl Entry {
     }
 }
 
-/// Judges queues; nothing where that is not enough to tell.
+/// Checks queues. Returns `None` if the fast path cannot decide.
 pub(super) fn look(queues: &Queues, model: Model, budget: &mut Budget<'_>) -> Option<Sifted> {
     let graph = match model {
         Model::Linearizable => {
@@ -169,23 +169,23 @@ pub(super) fn look(queues: &Queues, model: Model, budget: &mut Budget<'_>) -> Op
     match (order.settle(budget)?, model) {
         (Ok(()), _) => order.perform().map(|order| Sifted::Valid(to_ids(order))),
         (Err(conflict), Model::Linearizable | Model::Sequential) => Some(Sifted::Invalid(to_ids(conflict))),
-        // Each process may still see an order of its own.
+        // Each process may still have a valid view of its own.
         (Err(_), _) => None,
     }
 }
 
-/// What must come before what.
+/// The precedence constraints inferred so far.
 struct Order<'q> {
     queues: &'q Queues,
     clocks: Clocks,
-    /// For each queue and line those that put something in, those that took it out, and those that found nothing.
+    /// For each queue and chain: the enqueues, the dequeues, and the dequeues that found it empty.
     lines: Vec<BTreeMap<usize, [Row; 3]>>,
 }
 
 impl<'q> Order<'q> {
     fn of(queues: &'q Queues, mut graph: Graph) -> Option<Self> {
         let entries = &queues.entries;
-        // Whatever was taken was put in before what nobody took.
+        // Every dequeued value was enqueued before any value that remains in the queue.
         let ends: Vec<usize> = (0..queues.keys).map(|_| graph.join()).collect();
         for (index, entry) in entries.iter().enumerate() {
             match entry.deed {
@@ -211,7 +211,7 @@ impl<'q> Order<'q> {
         Some(Self { queues, clocks, lines })
     }
 
-    /// Adds what follows from what was taken in which order.
+    /// Adds the constraints that FIFO order implies, until a fixed point or a cycle.
     fn settle(&mut self, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
         for _ in 0..ROUNDS_MAX {
             if !budget.has_time() {
@@ -236,7 +236,7 @@ impl<'q> Order<'q> {
         None
     }
 
-    /// What follows for an operation from the last ones of a line before it.
+    /// Collects the constraints that an operation's latest predecessors in one chain imply.
     fn follow(&self, index: usize, [puts, takes, nothing]: &[Row; 3], pairs: &mut Vec<(usize, usize)>) {
         let entries = &self.queues.entries;
         let mut add = |first: usize, second: usize| {
@@ -246,14 +246,15 @@ impl<'q> Order<'q> {
         };
         let taken_by = |put: usize| if let Deed::Puts(by) = entries[put].deed { by } else { None };
         match entries[index].deed {
-            // What was put in before was taken out before.
+            // A value enqueued earlier was dequeued earlier.
             Deed::Puts(Some(own)) => {
                 if let Some(other) = self.clocks.last_before(puts, index).and_then(taken_by) {
                     add(other, own);
                 }
             }
             Deed::Puts(None) => {}
-            // What was taken out before was put in before; and who found nothing did so before this was put in.
+            // A value dequeued earlier was enqueued earlier, and an earlier empty dequeue precedes this value's
+            // enqueue.
             Deed::Takes(own) => {
                 if let Some(Deed::Takes(other)) = self.clocks.last_before(takes, index).map(|other| entries[other].deed)
                 {
@@ -271,7 +272,7 @@ impl<'q> Order<'q> {
         }
     }
 
-    /// Performs the operations, each as soon as the queue lets it; nothing where that leads nowhere.
+    /// Executes each operation as soon as the queue allows. Returns the order, or `None` if it gets stuck.
     fn perform(&self) -> Option<Vec<usize>> {
         let entries = &self.queues.entries;
         let graph = &self.clocks.graph;
@@ -283,10 +284,10 @@ impl<'q> Order<'q> {
         };
         graph.order_telling(tell).ok()?;
         let mut held: Vec<VecDeque<usize>> = vec![VecDeque::new(); self.queues.keys];
-        // Those that wait for the queue: who takes something by who put it in, and who found nothing by queue.
+        // Blocked operations: dequeues, indexed by their enqueue, and empty dequeues, indexed by queue.
         let mut takers = vec![false; entries.len()];
         let mut finders: Vec<Vec<usize>> = vec![Vec::new(); self.queues.keys];
-        // Whoever takes or finds nothing comes first, so that the queue is as short as can be.
+        // Dequeues go first, to keep the queue as short as possible.
         let key = |node: usize| match entries.get(node).map(|entry| entry.deed) {
             None => Reverse((0, node)),
             Some(Deed::Takes(_) | Deed::FindsNothing) => Reverse((1, node)),

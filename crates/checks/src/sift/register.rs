@@ -1,50 +1,50 @@
-//! One register whose values are written once each, so that everybody knows who wrote what was read.
+//! Registers with unique values, where each read can be traced to its write.
 
 use crate::judge::Case;
 use crate::{Call, Object, Operation, Outcome, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// What an operation found.
+/// The value that an operation observed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Found {
-    /// It did not look.
+    /// It did not read.
     Nothing,
-    /// What was there at first.
+    /// The initial value.
     First,
-    /// What this entry wrote.
+    /// The value that this entry wrote.
     Written(usize),
-    /// What nobody wrote.
+    /// A value that was never written.
     Unwritten,
 }
 
-/// An operation that took effect, for all that is known.
+/// An operation that is known to have taken effect.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Entry {
-    /// Its place in the history.
+    /// Its index in the history.
     pub(super) id: usize,
-    /// Of which register, counted from 0.
+    /// The register, numbered from 0.
     pub(super) key: usize,
-    /// Whose, counted from 0.
+    /// The process, numbered from 0.
     pub(super) process: usize,
-    /// In real time it cannot be before what ended earlier than this position.
+    /// Invocation position: operations that completed earlier precede it in real time.
     pub(super) since: u32,
-    /// In real time it cannot be after what was invoked later than this position.
+    /// Completion position: operations invoked later follow it in real time.
     pub(super) until: u32,
-    /// What it found. A comparison of unknown outcome must have found what it expects, if it had any effect.
+    /// The value it observed. A compare-and-set with an unknown outcome saw its expected value if it had any effect.
     pub(super) found: Found,
     pub(super) writes: bool,
-    /// Whether its process knows that it took effect: if not, nothing comes after it.
+    /// Whether its outcome is known. If not, it precedes nothing in program order.
     pub(super) is_known: bool,
 }
 
-/// The operations on a register, or on several together, in the order of invocation.
+/// The operations on one register, or on several merged ones, in invocation order.
 #[derive(Clone, Debug)]
 pub(super) struct Register {
     pub(super) entries: Vec<Entry>,
     pub(super) processes: usize,
 }
 
-/// The registers of a history, if it has no others than those whose values are written once each.
+/// Splits a history into registers. Returns `None` unless all of them have unique values.
 pub(super) fn registers(case: Case<'_>) -> Option<Vec<Register>> {
     if !matches!(case.object, Object::Register | Object::CasRegister | Object::KeyValue) {
         return None;
@@ -56,7 +56,8 @@ pub(super) fn registers(case: Case<'_>) -> Option<Vec<Register>> {
     by_key.values().map(|of_key| register(case.initial, of_key)).collect()
 }
 
-/// What an operation expects to find, what it leaves, and whether it can have been anything else.
+/// Returns the value that an operation reads and the value that it writes, or `None` if the fast path does not support
+/// it.
 fn told(operation: &Operation) -> Option<(Option<&Value>, Option<&Value>)> {
     match (&operation.call, operation.returned()) {
         (Call::Read, returned) => Some((returned, None)),
@@ -66,7 +67,7 @@ fn told(operation: &Operation) -> Option<(Option<&Value>, Option<&Value>)> {
     }
 }
 
-/// A value as a key of a map: numbers stand in it themselves, so that comparing them leads nowhere else.
+/// A value as a lookup key. Numbers are stored inline, so comparing them follows no pointer.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Key<'h> {
     Number(i64),
@@ -79,18 +80,19 @@ impl<'h> Key<'h> {
     }
 }
 
-/// Who wrote each value, by value.
+/// The writer of each value, sorted by value.
 pub(super) struct Writers<'h>(Vec<(Key<'h>, usize)>);
 
 impl<'h> Writers<'h> {
-    /// Nothing where a value was written twice.
+    /// Builds the index. Returns `None` if a value was written twice.
     pub(super) fn of(mut written: Vec<(Key<'h>, usize)>) -> Option<Self> {
         written.sort_unstable();
         let is_repeated = written.windows(2).any(|pair| pair[0].0 == pair[1].0);
         (!is_repeated).then_some(Self(written))
     }
 
-    /// Who wrote a value. What was written one after another is mostly read so: the search begins where the last one ended.
+    /// Returns the writer of `value`. Values are usually read in the order written, so the search gallops from the last
+    /// hit, `near`.
     pub(super) fn find(&self, value: Key<'_>, near: &mut usize) -> Option<usize> {
         let (mut reach, count) = (1, self.0.len());
         let (mut from, mut to) = (*near, (*near + 2).min(count));
@@ -145,7 +147,7 @@ fn register(initial: &Value, operations: &[(usize, &Operation)]) -> Option<Regis
         };
     }
     let register = Register { entries, processes: processes.len() };
-    // What is known has happened, and so has what it found.
+    // An operation with a known outcome took effect, and so did the write that it observed.
     let mut has_happened: Vec<bool> = register.entries.iter().map(|entry| entry.is_known).collect();
     if has_happened.iter().all(|has_happened| *has_happened) {
         return Some(register);
@@ -159,7 +161,7 @@ fn register(initial: &Value, operations: &[(usize, &Operation)]) -> Option<Regis
 }
 
 impl Register {
-    /// Several registers as one history.
+    /// Merges several registers into one history.
     pub(super) fn together(case: Case<'_>, registers: &[Self]) -> Self {
         let of_register = |(key, register): (usize, &Self)| (0..register.entries.len()).map(move |index| (key, index));
         let mut all: Vec<(usize, usize)> = registers.iter().enumerate().flat_map(of_register).collect();
@@ -183,7 +185,7 @@ impl Register {
         Self { entries, processes: processes.len() }
     }
 
-    /// Each entry with the one that its process did right before, as far as it knows.
+    /// Iterates over the program order as consecutive pairs. An operation with an unknown outcome precedes nothing.
     pub(super) fn in_order(&self) -> impl Iterator<Item = (usize, usize)> + '_ {
         let mut last: Vec<Option<usize>> = vec![None; self.processes];
         self.entries.iter().enumerate().filter_map(move |(index, entry)| {
@@ -195,7 +197,7 @@ impl Register {
         })
     }
 
-    /// These entries, with all that wrote what they found, in the order of invocation.
+    /// Returns the `chosen` entries and the writes they transitively read from, in invocation order.
     pub(super) fn with_sources(&self, chosen: &[usize]) -> Vec<usize> {
         let mut all: BTreeSet<usize> = chosen.iter().copied().collect();
         let mut open = chosen.to_vec();
@@ -209,7 +211,8 @@ impl Register {
         all.into_iter().collect()
     }
 
-    /// The same, and for each of unknown outcome somebody who saw what it did.
+    /// Like [`Self::with_sources`], and adds a reader for each write with an unknown outcome, to prove that it took
+    /// effect.
     pub(super) fn with_witnesses(&self, chosen: &[usize]) -> Vec<usize> {
         let mut seen_by: Vec<Option<usize>> = vec![None; self.entries.len()];
         for (index, entry) in self.entries.iter().enumerate() {
@@ -228,7 +231,7 @@ impl Register {
         self.with_sources(&all)
     }
 
-    /// The same register with only these entries, and all that wrote what they found.
+    /// Restricts the register to the `chosen` entries and the writes they read from.
     pub(super) fn only(&self, chosen: &[usize]) -> Self {
         let kept = self.with_sources(chosen);
         let entries = kept.iter().map(|index| {

@@ -1,9 +1,9 @@
-//! Several registers together, where each value is written once: one order for everybody, or one for each process.
+//! Several registers with unique values, checked together for one total order or one order per process.
 //!
-//! Who read w and knows of another write of the same register saw that one first: so it comes before w. What follows from
-//! that again and again puts something before itself, or there is an order for each process (Bouajjani, Enea, Guerraoui and
-//! Hamza 2017). An order for everybody may still be missing then: to find it can take longer than anybody waits (Gibbons and
-//! Korach 1997), so that one is tried, and where it leads nowhere nothing is said.
+//! If a process reads w and knows of another write of the same register, that write precedes w. Applying this rule to a
+//! fixed point either produces a cycle or shows that each process has a valid view (Bouajjani, Enea, Guerraoui and
+//! Hamza 2017). A total order may still not exist, and finding one is intractable in general (Gibbons and Korach 1997).
+//! One greedy order is tried, and if it fails the result is undecided.
 
 use super::clocks::{Clocks, Row};
 use super::graph::{Graph, Tie, small};
@@ -12,13 +12,13 @@ use crate::Budget;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 
-/// Operations that contradict each other, or some that have to do with it.
+/// Operations that conflict, or are involved in a conflict.
 type Contradiction = Vec<usize>;
 
-/// So often it is looked at what follows from what followed.
+/// Maximum number of saturation rounds.
 const ROUNDS_MAX: usize = 100;
 
-/// An order for everybody, if one is found soon.
+/// Checks sequential consistency. Returns `None` if neither an order nor a conflict is found quickly.
 pub(super) fn sequential(register: &Register, budget: &mut Budget<'_>) -> Option<Result<Vec<usize>, Contradiction>> {
     let mut order = Order::of(register)?;
     let readers: Vec<usize> = readers(register).collect();
@@ -29,14 +29,14 @@ pub(super) fn sequential(register: &Register, budget: &mut Budget<'_>) -> Option
     }
 }
 
-/// Causal memory: what was written after a read comes after what this read found.
+/// Checks causal memory: a write after a read follows the write that the read observed.
 pub(super) fn causal(register: &Register, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
     let mut order = Order::of(register)?;
     order.learn(&readers(register).collect::<Vec<_>>());
     in_every_view(&order, budget)
 }
 
-/// PRAM: each process sees what each other one wrote in its order.
+/// Checks PRAM: every process sees each process's writes in program order.
 pub(super) fn pram(register: &Register, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
     in_every_view(&Order::of(register)?, budget)
 }
@@ -47,7 +47,7 @@ fn readers(register: &Register) -> impl Iterator<Item = usize> + '_ {
 
 fn in_every_view(order: &Order<'_>, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
     let register = order.register;
-    // A comparison that its own process does not know of has held for those who saw it, and perhaps not for itself.
+    // A compare-and-set with an unknown outcome succeeded for its readers, but perhaps not in its own process's view.
     if readers(register).any(|index| !register.entries[index].is_known) {
         return None;
     }
@@ -56,7 +56,7 @@ fn in_every_view(order: &Order<'_>, budget: &mut Budget<'_>) -> Option<Result<()
         views[register.entries[reader].process].push(reader);
     }
     views.retain(|view| !view.is_empty());
-    // Several that agree on one order need not be asked one by one.
+    // Check processes in groups, and split a group only if it has no common order.
     let mut open = vec![views.as_slice()];
     while let Some(together) = open.pop().filter(|together| !together.is_empty()) {
         let mut order = order.clone();
@@ -73,17 +73,17 @@ fn in_every_view(order: &Order<'_>, budget: &mut Budget<'_>) -> Option<Result<()
     Some(Ok(()))
 }
 
-/// What must come before what.
+/// The precedence constraints inferred so far.
 #[derive(Clone)]
 struct Order<'r> {
     register: &'r Register,
     clocks: Clocks,
-    /// For each register and line the writes.
+    /// The writes for each register and chain.
     writes: Vec<BTreeMap<usize, Row>>,
 }
 
 impl<'r> Order<'r> {
-    /// Each process's own order; nothing where that is too much to be kept.
+    /// Starts from program order. Returns `None` if the clocks would be too large.
     fn of(register: &'r Register) -> Option<Self> {
         let entries = &register.entries;
         let mut graph = Graph::new(entries.len());
@@ -99,7 +99,7 @@ impl<'r> Order<'r> {
         Some(Self { register, clocks, writes })
     }
 
-    /// Puts these readers after what they found.
+    /// Orders each of `readers` after the write that it observed.
     fn learn(&mut self, readers: &[usize]) {
         for reader in readers {
             if let Found::Written(writer) = self.register.entries[*reader].found {
@@ -108,7 +108,8 @@ impl<'r> Order<'r> {
         }
     }
 
-    /// Adds what follows from what these readers found, and, if they share one order, what else they say of it.
+    /// Adds the constraints that `readers` imply, until a fixed point or a conflict. If `is_total` is set, they share
+    /// one total order, which implies more.
     fn settle(
         &mut self,
         readers: &[usize],
@@ -138,12 +139,12 @@ impl<'r> Order<'r> {
         None
     }
 
-    /// Of each line the last write of a register that comes before an entry.
+    /// Returns each chain's last write of `key` that precedes `entry`.
     fn last_writes(&self, key: usize, entry: usize) -> impl Iterator<Item = usize> + '_ {
         self.writes[key].values().filter_map(move |writes| self.clocks.last_before(writes, entry))
     }
 
-    /// What a reader knew of was written before what it found.
+    /// Orders the writes that precede `reader` before the write that it observed.
     fn put_before_source(&mut self, reader: usize) -> Result<(), Contradiction> {
         let Entry { key, found, .. } = self.register.entries[reader];
         let others: Vec<usize> = self.last_writes(key, reader).collect();
@@ -166,7 +167,7 @@ impl<'r> Order<'r> {
         Ok(())
     }
 
-    /// Who found something did so before it was overwritten.
+    /// Orders each reader before the writes that overwrite the value it observed.
     fn put_before_next(&mut self, readers: &[usize]) {
         let entries = &self.register.entries;
         let mut readers_of: Vec<Vec<usize>> = vec![Vec::new(); entries.len()];
@@ -193,7 +194,8 @@ impl<'r> Order<'r> {
         }
     }
 
-    /// Performs the operations, each as soon as nobody waits for what it overwrites; nothing where that leads nowhere.
+    /// Executes each operation as soon as no pending read needs the value it overwrites. Returns the order, or `None`
+    /// if it gets stuck.
     fn perform(&self) -> Option<Vec<usize>> {
         let entries = &self.register.entries;
         let mut after: Vec<Vec<usize>> = vec![Vec::new(); entries.len()];
@@ -205,7 +207,7 @@ impl<'r> Order<'r> {
                 waits_for[second] += 1;
             })
             .ok()?;
-        // Who is yet to find what each write left; by register what was written last, and who would overwrite it.
+        // The number of pending reads of each write; below, each register's last write and its blocked writes.
         let mut unread = vec![0_usize; entries.len()];
         for entry in entries {
             if let Found::Written(source) = entry.found {

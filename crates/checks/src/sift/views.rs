@@ -1,13 +1,14 @@
-//! What each process may see of one register, where each value is written once.
+//! Per-process views of one register with unique values.
 //!
-//! Who reads a value that it already knew, after it found another, has gone back: its view cannot have both in an order. On one
-//! register nothing else can go wrong, so that a pass over the operations tells. The models differ in what a process knows.
+//! A process that reads a value it already knew, after reading another, has gone back in time: no order of its view
+//! explains both. On a single register this is the only possible violation, so one pass decides. The models differ in
+//! which writes a process knows.
 
 use super::register::{Entry, Found, Register};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// For each process how much of what it did is known: a vector clock.
+/// A vector clock: for each process, how many of its operations are known.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Clock(Vec<usize>);
 
@@ -16,7 +17,7 @@ impl Clock {
         self.0.get(process).copied().unwrap_or(0)
     }
 
-    /// The processes of which something is known.
+    /// Iterates over the non-zero entries.
     fn iter(&self) -> impl Iterator<Item = (usize, usize)> + '_ {
         self.0.iter().copied().enumerate().filter(|(_, count)| *count > 0)
     }
@@ -38,17 +39,17 @@ impl Clock {
     }
 }
 
-/// The places of writes in their process's order.
+/// The positions of the writes in program order.
 struct Writes {
-    /// For each entry how many known writes its process had done once it was done.
+    /// For each entry, the number of successful writes by its process, up to and including the entry.
     count: Vec<usize>,
-    /// The same of its own register alone.
+    /// Like `count`, but only for the entry's register.
     of_key: Vec<usize>,
-    /// The same of comparisons that held.
+    /// Like `count`, but only for successful compare-and-sets.
     comparisons: Vec<usize>,
-    /// For each entry the count of its process's next known write of the same register.
+    /// For each entry, the `count` of its process's next successful write to the same register.
     next: Vec<usize>,
-    /// For each register and process the count of the first one.
+    /// For each register and process, the `count` of the first write.
     first: BTreeMap<(usize, usize), usize>,
 }
 
@@ -85,11 +86,11 @@ impl Writes {
     }
 }
 
-/// What a process knows of the writes.
+/// The writes that a process knows.
 #[derive(Clone, Debug, Default)]
 struct Known {
     clock: Clock,
-    /// Writes that their own process does not know of, and that somebody has read.
+    /// Writes with an unknown outcome that have been read.
     late: BTreeSet<usize>,
 }
 
@@ -99,7 +100,7 @@ impl Known {
         if is_known { self.clock.of(process) >= writes.count[write] } else { self.late.contains(&write) }
     }
 
-    /// Learns of a write, and of those that its process did before.
+    /// Adds a write and the earlier writes of the same process.
     fn learn(&mut self, register: &Register, writes: &Writes, write: usize) {
         let Entry { process, is_known, .. } = register.entries[write];
         self.clock.note(process, writes.count[write]);
@@ -109,10 +110,10 @@ impl Known {
     }
 }
 
-/// The first entry whose process cannot have seen what it found.
+/// The index of the first entry whose result is impossible in its process's view.
 type Misfit = usize;
 
-/// PRAM: a process knows what it read, with all that its writer had written before.
+/// Checks PRAM: a process knows each write it read and the writer's earlier writes.
 pub(super) fn pram(register: &Register) -> Result<(), Misfit> {
     let writes = Writes::of(register);
     let mut views: Vec<(Known, Found)> = vec![(Known::default(), Found::First); register.processes];
@@ -121,7 +122,7 @@ pub(super) fn pram(register: &Register) -> Result<(), Misfit> {
         if entry.is_known && entry.found != Found::Nothing {
             match entry.found {
                 found if found == *now => {}
-                // It cannot have read what it has not written yet.
+                // It cannot read its own future write.
                 Found::Written(write) if register.entries[write].process == entry.process && write > index => {
                     return Err(index);
                 }
@@ -138,7 +139,7 @@ pub(super) fn pram(register: &Register) -> Result<(), Misfit> {
     Ok(())
 }
 
-/// The entries in an order that keeps what these pairs say and who read from whom, or one that comes before itself.
+/// Sorts the entries topologically by `pairs` and reads-from. If there is a cycle, returns an entry that it blocks.
 fn by_cause(register: &Register, pairs: impl Iterator<Item = (usize, usize)>) -> Result<Vec<usize>, Misfit> {
     let count = register.entries.len();
     let mut after: Vec<Vec<usize>> = vec![Vec::new(); count];
@@ -168,15 +169,15 @@ fn by_cause(register: &Register, pairs: impl Iterator<Item = (usize, usize)>) ->
     }
 }
 
-/// Causal memory: a process knows what it read, with all that its writer had known then.
+/// Checks causal memory: a process knows each write it read and everything the writer knew at the time.
 pub(super) fn causal(register: &Register) -> Result<(), Misfit> {
     let writes = Writes::of(register);
     let mut views: Vec<(Rc<Known>, Found)> = vec![(Rc::default(), Found::First); register.processes];
-    // What the writer of an entry knew.
+    // What each write's process knew when it wrote.
     let mut at_write: Vec<Option<Rc<Known>>> = vec![None; register.entries.len()];
     for index in by_cause(register, register.in_order())? {
         let entry = &register.entries[index];
-        // Its own writes need no clock, so that nothing is copied for them.
+        // A process's own writes stay out of its clock, so they cause no copy.
         let is_own =
             |write: usize| register.entries[write].process == entry.process && register.entries[write].is_known;
         let (known, now) = &mut views[entry.process];
@@ -205,7 +206,7 @@ pub(super) fn causal(register: &Register) -> Result<(), Misfit> {
     Ok(())
 }
 
-/// Monotonic reads: a process knows what it read, with all that its writer had written before.
+/// Checks monotonic reads: a process knows each write it read and the writer's earlier writes.
 pub(super) fn monotonic_reads(register: &Register) -> Result<(), Misfit> {
     let writes = Writes::of(register);
     let mut views: Vec<(Known, Found)> = vec![(Known::default(), Found::First); register.processes];
@@ -219,7 +220,7 @@ pub(super) fn monotonic_reads(register: &Register) -> Result<(), Misfit> {
         let (known, now) = &mut views[entry.process];
         match entry.found {
             found if found == *now => {}
-            // It cannot have read what it wrote with or after a later comparison, which has read too.
+            // It cannot read its own write from a later compare-and-set onwards, because that is a read too.
             Found::Written(write)
                 if register.entries[write].process == entry.process
                     && writes.comparisons[write] > writes.comparisons[index] =>
@@ -238,7 +239,7 @@ pub(super) fn monotonic_reads(register: &Register) -> Result<(), Misfit> {
     Ok(())
 }
 
-/// Whether a comparison that held can come after its process's earlier writes, and before its later ones.
+/// Returns whether a successful compare-and-set can be ordered between its process's earlier and later writes.
 fn follows_own(register: &Register, writes: &Writes, index: usize) -> bool {
     let entry = &register.entries[index];
     let earlier = writes.of_key[index] - 1;
@@ -254,7 +255,7 @@ fn follows_own(register: &Register, writes: &Writes, index: usize) -> bool {
     }
 }
 
-/// Read your writes: a process finds the newest of its own writes, or what somebody else wrote.
+/// Checks read your writes: a process reads its own latest write or another process's write.
 pub(super) fn read_your_writes(register: &Register) -> Result<(), Misfit> {
     let writes = Writes::of(register);
     for (index, entry) in register.entries.iter().enumerate() {
@@ -277,10 +278,10 @@ pub(super) fn read_your_writes(register: &Register) -> Result<(), Misfit> {
     Ok(())
 }
 
-/// Monotonic writes: who saw a write finds what its process had written before, to whatever register.
+/// Checks monotonic writes: a process that saw a write also sees the writer's earlier writes to any register.
 pub(super) fn monotonic_writes(register: &Register) -> Result<(), Misfit> {
     let writes = Writes::of(register);
-    // For each process how many writes of each other process it must find.
+    // For each process, how many writes of every other process it must see.
     let mut needed: Vec<Clock> = vec![Clock::default(); register.processes];
     for (index, entry) in register.entries.iter().enumerate() {
         if !entry.is_known || entry.found == Found::Nothing {
@@ -302,7 +303,7 @@ pub(super) fn monotonic_writes(register: &Register) -> Result<(), Misfit> {
                 !of_write.is_known || needed.of(of_write.process) < writes.next[write]
             }
         };
-        // Who has seen what it wrote after a comparison finds that comparison before itself.
+        // A process that has seen one of its own later writes would need this compare-and-set to precede itself.
         let finds_itself = entry.writes && needed.of(entry.process) >= writes.count[index];
         if !fits || finds_itself || entry.writes && !follows_own(register, &writes, index) {
             return Err(index);
@@ -311,21 +312,21 @@ pub(super) fn monotonic_writes(register: &Register) -> Result<(), Misfit> {
     Ok(())
 }
 
-/// Who read what, for writes follow reads.
+/// The reads-from relation, indexed for writes follow reads.
 struct Reads {
-    /// What each process found, one read after the other.
+    /// Each process's read results, in program order.
     found: Vec<Vec<Found>>,
-    /// For each write the number of the first read of it by each process.
+    /// For each write, the number of each process's first read of it.
     of_write: Vec<BTreeMap<usize, usize>>,
-    /// For each write the reads that came before it.
+    /// For each write, the reads that precede it.
     before: Vec<Option<Rc<Clock>>>,
 }
 
-/// Some reads, and which writes come before the writes that these reads found.
+/// A set of reads, and the writes that precede the writes they observed.
 #[derive(Clone, Debug, Default)]
 struct Reach {
     clock: Clock,
-    /// For each register that was found written, the reads before those writes: what they found was replaced.
+    /// For each register, the reads that precede the observed writes. The values of those reads have been overwritten.
     replaced: BTreeMap<usize, Clock>,
 }
 
@@ -344,7 +345,7 @@ impl Reach {
         self.clock.join(to);
     }
 
-    /// Whether what was found can still be there once all that these reads found was written.
+    /// Returns whether `found` can still be current after all the writes that these reads observed.
     fn leaves(&self, reads: &Reads, key: usize, found: Found) -> bool {
         match (found, self.replaced.get(&key)) {
             (Found::Unwritten, _) | (Found::First, Some(_)) => false,
@@ -356,11 +357,11 @@ impl Reach {
     }
 }
 
-/// Writes follow reads: who saw a write finds what its process had read before, and what came before that.
+/// Checks writes follow reads: a process that saw a write also sees what the writer had read before, transitively.
 pub(super) fn writes_follow_reads(register: &Register) -> Result<(), Misfit> {
     let entries = &register.entries;
     let has_read = |entry: &Entry| entry.is_known && entry.found != Found::Nothing;
-    // Reads in their order, and each write after the last read before it.
+    // Order each operation after the previous read of its process.
     let mut last: Vec<Option<usize>> = vec![None; register.processes];
     let mut pairs = Vec::new();
     for (index, entry) in entries.iter().enumerate() {
@@ -384,7 +385,7 @@ pub(super) fn writes_follow_reads(register: &Register) -> Result<(), Misfit> {
     }
     let compares = entries.iter().any(|entry| entry.writes && has_read(entry));
     let mut read_count = vec![0; register.processes];
-    // What each process has read, and what it must find in whatever it reads.
+    // What each process has read, and what all its reads must reflect.
     let mut known: Vec<Reach> = vec![Reach::default(); register.processes];
     let mut needed: Vec<Reach> = vec![Reach::default(); register.processes];
     let mut shared: Vec<Option<Rc<Clock>>> = vec![None; register.processes];
@@ -393,7 +394,7 @@ pub(super) fn writes_follow_reads(register: &Register) -> Result<(), Misfit> {
         let process = entry.process;
         let known = &mut known[process];
         if has_read(entry) {
-            // A comparison that held is a write, which comes after all that its process had read.
+            // A successful compare-and-set is a write, so it follows everything its process has read.
             let is_late = entry.writes && !known.leaves(&reads, entry.key, entry.found);
             let before = if let Found::Written(write) = entry.found { reads.before[write].clone() } else { None };
             read_count[process] += 1;

@@ -1,4 +1,4 @@
-//! Anomalies by the names of Adya and Elle, each with the weakest model that forbids it.
+//! Anomalies as named by Adya and Elle, each with the weakest model that forbids it.
 
 use crate::notation::{check, history, verdict};
 use consistory_checks::Object::Transactions;
@@ -10,7 +10,8 @@ fn found(text: &str, model: Model) -> Vec<Anomaly> {
     anomalies(case, model, &verdict(&history, Transactions, model))
 }
 
-/// The names of what each model forbids in a history, the weakest model first: `read-committed: G1a` and no more below it.
+/// Asserts the anomaly names under each model. An entry such as `("read-committed", "G1a")` applies to that model and
+/// stronger ones, until the next entry.
 #[track_caller]
 fn check_names(text: &str, expected: &[(&str, &str)]) {
     let mut known = "";
@@ -61,7 +62,7 @@ fn what_was_aborted_is_read() {
     check_names(text, &[("read-committed", "G1a")]);
     check_names(&text.replace("append", "w").replace("[[1]]", "[1]"), &[("read-committed", "G1a")]);
     assert_eq!(found(text, Model::ReadCommitted)[0].steps[0].from, Party::Aborted(0));
-    // Nobody read it.
+    // The aborted write is not read.
     check_names(&text.replace("[[1]]", "[[]]"), &[]);
 }
 
@@ -103,7 +104,7 @@ fn lists_that_diverge() {
     assert_eq!(names.iter().map(Anomaly::name).collect::<Vec<_>>(), ["incompatible-order"]);
     let (first, second) = (Value::Number(2), Value::Number(1));
     assert_eq!(names[0].steps[0].tie, Tie::Diverged { key: Value::text("x"), first, second });
-    // Which of them is right, nobody can tell; so nobody knows whether writes were interleaved.
+    // The true order is unknown, so it is undecided whether the writes were interleaved.
     check(Transactions, text, "read-committed:no read-uncommitted:open");
     let own = "c1 0..9 txn append:x:1 append:x:2\nc2 0..9 txn r:x -> [[2,1]]";
     let names = found(own, Model::ReadCommitted);
@@ -158,20 +159,20 @@ fn real_time_makes_anomalies_of_its_own() {
     check_names(&stale.replace("0..1", "0..3"), &[]);
 }
 
-/// Two appends that nobody read have no known order; what their transactions read decides whether there is one.
+/// Two unread appends have no known order. The other reads of their transactions decide whether one exists.
 #[test]
 fn what_was_never_read_is_given_an_order() {
     let text = "
         c1 0..9 txn r:y append:x:1 append:z:1 -> [[]]
         c2 0..9 txn r:z append:x:2 append:y:1 -> [[]]";
-    // They would be a write skew, but both wrote x, so that one must have come first and been seen.
+    // This would be write skew, but both wrote x, so one must have committed first and been visible.
     check(Transactions, text, "snapshot-isolation:no read-committed:yes");
     check(Transactions, &text.replace("append:x:2 ", ""), "snapshot-isolation:yes serializable:no");
 }
 
 #[test]
 fn what_is_wrong_in_every_order_has_a_name() {
-    // Of two writes that nobody ordered, either makes one of the readers see half of a transaction.
+    // Either order of the two writers makes the reader see half of a transaction.
     let text = "
         c1 0..9 txn w:x:1 w:y:1
         c2 0..9 txn w:x:2 w:y:2
@@ -180,7 +181,7 @@ fn what_is_wrong_in_every_order_has_a_name() {
     let [skew] = found(text, Model::Serializable).try_into().expect("one anomaly");
     let supposed = |step: &Step| matches!(&step.tie, Tie::Supposed { key, .. } if *key == Value::text("x") || *key == Value::text("y"));
     assert_eq!(skew.steps.iter().filter(|step| supposed(step)).count(), 1, "{skew:#?}");
-    // The same without a word of who wrote first, but with two who each missed the other.
+    // Again the write order is unknown, but here each transaction missed the other's write.
     let text = "
         c1 0..9 txn r:y w:x:1 w:z:1 -> [nil]
         c2 0..9 txn r:x w:y:1 w:z:2 -> [nil]";
@@ -188,7 +189,7 @@ fn what_is_wrong_in_every_order_has_a_name() {
     assert_eq!(found(text, Model::Serializable)[0].name(), "G2-item");
 }
 
-/// Nobody is compared with everybody, and no passage makes a contradiction of its own.
+/// Many-to-many anti-dependencies go through an auxiliary node, which must not create a cycle.
 #[test]
 fn many_who_missed_the_same_are_no_contradiction() {
     let reader = |client: usize| format!("c{client} 0..9 txn r:x -> [[]]\n");

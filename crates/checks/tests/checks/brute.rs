@@ -1,10 +1,10 @@
-//! A judge that tries every order, straight from the definitions. For histories of a few operations.
+//! A reference checker that follows the definitions and tries every order. Suitable only for a few operations.
 
 use consistory_checks::{Action, Call, Case, Object, Operation, Outcome, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Whether some order of these operations, that `before` permits, explains what those in `judged` returned. Operations of
-/// unknown outcome may be left out.
+/// Returns whether some order of `items` consistent with `before` explains the results of the `checked` ones.
+/// Operations with an unknown outcome may be omitted.
 fn some_order(
     case: Case<'_>,
     items: &[usize],
@@ -14,7 +14,7 @@ fn some_order(
     some_order_with(case, items, judged, before, &|_| false)
 }
 
-/// The same, where some of unknown outcome have certainly happened.
+/// Like [`some_order`], but operations selected by `has_happened` cannot be omitted.
 fn some_order_with(
     case: Case<'_>,
     items: &[usize],
@@ -62,7 +62,7 @@ fn extend(
     false
 }
 
-/// Performs the operations of a register per key, or transactions, in their order.
+/// Executes the operations in `order`, and returns whether the `checked` ones match their recorded results.
 fn explains(case: Case<'_>, order: &[usize], judged: &dyn Fn(usize) -> bool) -> bool {
     let operations = case.history.operations();
     if case.object == Object::Transactions {
@@ -77,7 +77,7 @@ fn explains(case: Case<'_>, order: &[usize], judged: &dyn Fn(usize) -> bool) -> 
         let (changed, told) = match &operation.call {
             Call::Read => (value.clone(), value.clone()),
             Call::Write(new) => (new.clone(), Value::Nil),
-            // Elsewhere it was decided whether it held; one that had an effect did.
+            // A remote compare-and-set was decided at its origin. If it has an effect, it succeeded.
             Call::CompareAndSet(_, new) if !judged(*item) && operation.returned() != Some(&Value::Bool(false)) => {
                 (new.clone(), Value::Nil)
             }
@@ -85,7 +85,7 @@ fn explains(case: Case<'_>, order: &[usize], judged: &dyn Fn(usize) -> bool) -> 
             Call::CompareAndSet(..) => (value.clone(), Value::Bool(false)),
             Call::Append(new) | Call::Enqueue(new) => (Value::list(members().chain([new.clone()])), Value::Nil),
             Call::Add(new) => (Value::set(members().chain([new.clone()])), Value::Nil),
-            // What was taken elsewhere is gone here, wherever it stands.
+            // A remote dequeue removes its value from any position.
             Call::Dequeue if !judged(*item) && operation.returned().is_some() => {
                 let place = members().position(|member| Some(&member) == operation.returned());
                 let rest = members().enumerate().filter(|(index, _)| Some(*index) != place);
@@ -113,8 +113,8 @@ fn explains(case: Case<'_>, order: &[usize], judged: &dyn Fn(usize) -> bool) -> 
     true
 }
 
-/// Performs a transaction on the values of keys; whether its reads saw what they returned. Only numbers are added
-/// to, and only lists appended to.
+/// Executes a transaction on `values`, and returns whether its reads match. Assumes that additions target numbers and
+/// appends target lists.
 fn transaction<'h>(operation: &'h Operation, values: &mut BTreeMap<&'h Value, Value>) -> bool {
     let Call::Transaction(actions) = &operation.call else { panic!("{operation:?} is no transaction") };
     let mut seen = Vec::new();
@@ -158,9 +158,9 @@ pub(crate) fn serializable(case: Case<'_>) -> bool {
     some_order(case, &items, &|_| true, &|_, _| false)
 }
 
-/// Snapshot isolation as a store would do it (Berenson et al. 1995), with snapshots of any age: some sequence of starts and
-/// commits explains all transactions. Each sees what was committed before its start, and nobody who committed since then
-/// has written one of its keys.
+/// Checks snapshot isolation operationally (Berenson et al. 1995), with snapshots of any age: some sequence of starts
+/// and commits must explain all transactions. Each sees what was committed before its start, and no later commit wrote
+/// one of the keys it writes.
 pub(crate) fn snapshot_isolated(case: Case<'_>) -> bool {
     let items: Vec<usize> = (0..case.history.operations().len()).collect();
     let optional: Vec<usize> = items.iter().copied().filter(|item| is_optional(case, *item)).collect();
@@ -174,7 +174,7 @@ pub(crate) fn snapshot_isolated(case: Case<'_>) -> bool {
     })
 }
 
-/// What was committed, and which keys each commit wrote.
+/// The committed state, and the writes of each commit.
 #[derive(Clone, Default)]
 struct Store<'h> {
     values: BTreeMap<&'h Value, Value>,
@@ -182,8 +182,8 @@ struct Store<'h> {
 }
 
 impl<'h> Store<'h> {
-    /// Whether those that have not begun, and those that have, with what they write and how many had committed then, can all
-    /// commit.
+    /// Returns whether all `waiting` and `begun` transactions can commit. Each begun one has its writes and the number
+    /// of commits at its start.
     fn goes_on(&self, waiting: &[&'h Operation], begun: &mut Vec<(BTreeMap<&'h Value, Value>, usize)>) -> bool {
         if waiting.is_empty() && begun.is_empty() {
             return true;
@@ -221,7 +221,7 @@ impl<'h> Store<'h> {
     }
 }
 
-/// Whether this order has every operation of a known outcome, nothing twice, and explains what all returned.
+/// Returns whether `order` contains every operation with a known outcome, has no duplicates, and explains all results.
 pub(crate) fn is_explained_by(case: Case<'_>, order: &[usize]) -> bool {
     let distinct: BTreeSet<usize> = order.iter().copied().collect();
     let mut known = (0..case.history.operations().len()).filter(|item| !is_optional(case, *item));
@@ -229,12 +229,12 @@ pub(crate) fn is_explained_by(case: Case<'_>, order: &[usize]) -> bool {
     distinct.len() == order.len() && has_all && explains(case, order, &|_| true)
 }
 
-/// Whether an order keeps real time.
+/// Returns whether `order` respects real time.
 pub(crate) fn keeps_real_time(case: Case<'_>, order: &[usize]) -> bool {
     keeps(case, order, &real_time)
 }
 
-/// Whether an order keeps that of each process.
+/// Returns whether `order` respects program order.
 pub(crate) fn keeps_program_order(case: Case<'_>, order: &[usize]) -> bool {
     keeps(case, order, &program)
 }
@@ -258,7 +258,7 @@ pub(crate) fn pram(case: Case<'_>) -> bool {
     in_views(case, &|first, second| program(&operations[first], &operations[second]))
 }
 
-/// Causal memory: for one answer to who wrote what was read, there is an order for each process.
+/// Checks causal memory: under some reads-from assignment, every process has a valid view.
 pub(crate) fn causal(case: Case<'_>) -> bool {
     let operations = case.history.operations();
     let count = operations.len();
@@ -284,14 +284,14 @@ pub(crate) fn causal(case: Case<'_>) -> bool {
                 }
             }
         }
-        // What somebody learned from has happened, even if its own client never learned that.
+        // An operation that was observed took effect, even if its outcome is unknown.
         let has_happened = |item: usize| (0..count).any(|later| before[item][later]);
         (0..count).all(|item| !before[item][item])
             && in_views_with(case, &|first, second| before[first][second], &has_happened)
     })
 }
 
-/// The sets of operations from which another can have learned what it saw.
+/// Returns the alternative sets of operations that `reader` may have read from.
 fn ways(case: Case<'_>, reader: usize) -> Vec<Vec<usize>> {
     let operations = case.history.operations();
     let others: Vec<usize> = (0..operations.len())
@@ -332,7 +332,7 @@ fn ways(case: Case<'_>, reader: usize) -> Vec<Vec<usize>> {
             }
             all
         }
-        // Somebody held what was given back.
+        // A release observes some acquire.
         (Call::Release, Some(_)) => {
             let takes = others.iter().filter(|other| operations[**other].call == Call::Acquire);
             takes.map(|other| vec![*other]).collect()
@@ -359,7 +359,7 @@ fn in_views_with(case: Case<'_>, before: &dyn Fn(usize, usize) -> bool, has_happ
     })
 }
 
-/// Read your writes: each read alone finds what its process had written to the object before.
+/// Checks read your writes: each read reflects its process's earlier writes to the object.
 pub(crate) fn read_your_writes(case: Case<'_>) -> bool {
     let all = case.history.operations();
     reads(case).all(|read| {
@@ -372,7 +372,7 @@ pub(crate) fn read_your_writes(case: Case<'_>) -> bool {
     })
 }
 
-/// Monotonic reads: one order of the writes lets a process see an object as it did, one read after the other.
+/// Checks monotonic reads: one order of the writes explains a process's reads of an object in sequence.
 pub(crate) fn monotonic_reads(case: Case<'_>) -> bool {
     let all = case.history.operations();
     reads(case).all(|first| {
@@ -384,13 +384,13 @@ pub(crate) fn monotonic_reads(case: Case<'_>) -> bool {
     })
 }
 
-/// Monotonic writes: who saw a write finds what its process had written before.
+/// Checks monotonic writes: a process that saw a write also sees the writer's earlier writes.
 pub(crate) fn monotonic_writes(case: Case<'_>) -> bool {
     let all = case.history.operations();
     each_finds_what_came_before(case, &|_, first, second| program(&all[first], &all[second]))
 }
 
-/// Writes follow reads: who saw a write finds what its process had read before, and what came before that.
+/// Checks writes follow reads: a process that saw a write also sees what the writer had read before, transitively.
 pub(crate) fn writes_follow_reads(case: Case<'_>) -> bool {
     let all = case.history.operations();
     let has_read = |answer: &Answer, process_of: usize, write: usize| {
@@ -400,7 +400,7 @@ pub(crate) fn writes_follow_reads(case: Case<'_>) -> bool {
     each_finds_what_came_before(case, &|answer, first, second| has_read(answer, second, first))
 }
 
-/// Whether a process wrote one before the other.
+/// Returns whether both operations are writes, in program order.
 fn written_in_order(case: Case<'_>, first: usize, second: usize) -> bool {
     let all = case.history.operations();
     is_write(case, first) && is_write(case, second) && program(&all[first], &all[second])
@@ -414,17 +414,17 @@ fn reads(case: Case<'_>) -> impl Iterator<Item = usize> + '_ {
     (0..case.history.operations().len()).filter(move |place| case.history.operations()[*place].has_read())
 }
 
-/// For each operation the writes that it saw.
+/// For each operation, the writes that it observed.
 type Answer = Vec<Vec<usize>>;
 
-/// Whether, for one answer to who wrote what was seen, each read alone finds all writes that come before those that its
-/// process has seen by then.
+/// Returns whether, under some reads-from assignment, each read reflects all predecessors of the writes that its
+/// process has seen so far.
 fn each_finds_what_came_before(case: Case<'_>, comes_before: &dyn Fn(&Answer, usize, usize) -> bool) -> bool {
     let mut answers: Vec<Answer> = vec![Vec::new()];
     for reader in 0..case.history.operations().len() {
         let mut ways = ways(case, reader);
         if ways.is_empty() {
-            // Nobody wrote it; then no order has it either.
+            // The value was never written, so no order will explain it either.
             ways.push(Vec::new());
         }
         let with = |answer: &Answer, way: &Vec<usize>| answer.iter().chain([way]).cloned().collect();
@@ -457,7 +457,7 @@ fn each_finds(case: Case<'_>, answer: &Answer, comes_before: &dyn Fn(usize, usiz
     })
 }
 
-/// Whether these reads of one object can be put among all writes of it, in an order that `before` permits.
+/// Returns whether `reads` of one object can be ordered among all its writes, consistently with `before`.
 fn finds(case: Case<'_>, reads: &[usize], before: &dyn Fn(usize, usize) -> bool) -> bool {
     let all = case.history.operations();
     let of_key = |place: &usize| all[*place].key == all[reads[0]].key;

@@ -1,9 +1,9 @@
-//! The smallest contradiction of a history, and the order that explains one.
+//! Minimal conflicts and witness orders.
 
 use crate::notation::{history, verdict};
 use consistory_checks::{Model, Object, Verdict};
 
-/// The operations that contradict each other, by their place in the order of invocation.
+/// Asserts the conflict, given as indices in invocation order.
 #[track_caller]
 fn check(object: Object, model: Model, text: &str, expected: &[usize]) {
     let history = history(text, object);
@@ -15,7 +15,7 @@ fn check(object: Object, model: Model, text: &str, expected: &[usize]) {
 
 #[test]
 fn a_stale_read_contradicts_the_read_before_it() {
-    // The write and what else happened do not matter: whenever it took effect, these two disagree.
+    // The two reads conflict whenever the write took effect, so no other operation is included.
     let text = "
         c1 0..20 write 1
         c4 0..1 read -> nil

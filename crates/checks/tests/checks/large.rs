@@ -1,4 +1,4 @@
-//! Histories that no search could go through: the verdict is right, and the contradiction is as small as in small ones.
+//! Histories too large to search still get correct verdicts and small conflicts.
 
 use crate::notation::verdict;
 use consistory_checks::Object::{ListAppend, Register, Set};
@@ -6,7 +6,7 @@ use consistory_checks::{Call, History, Model, Object, Recorder, Value, Verdict};
 
 const WRITES: i64 = 3_000;
 
-/// One process writes the numbers from 1 on, and another reads after each; in the end it reads what there was after so many.
+/// One process writes 1, 2, … while another reads. A last read returns the state after `last_seen` writes.
 fn written_and_read(object: Object, in_the_end: i64) -> History {
     let mut recorder = Recorder::default();
     let mut one = |process, call, returned| {
@@ -25,7 +25,7 @@ fn written_and_read(object: Object, in_the_end: i64) -> History {
             _ => Call::Write(value),
         };
         one(1, call, Value::Nil);
-        // Lists and sets are as long as what was written.
+        // Read lists and sets rarely, because each read returns everything written so far.
         if object == Register || number % 300 == 0 {
             one(2, Call::Read, seen(number));
         }

@@ -1,4 +1,4 @@
-//! The judges on histories that were written down by hand, and on random ones.
+//! Tests the checkers on hand-written and random histories.
 
 mod anomalies;
 mod brute;

@@ -1,9 +1,10 @@
-//! Histories as text: `c1 0..10 write x 1`, `c2 5..? cas x 1 2`, `c3 11..12 read x -> 1`; spans are on one clock.
-//! `read -> 1 final` is a read after which nothing changes any more. A transaction is `c1 0..10 txn r:x w:y:2 add:z:-10 append:l:1 -> [1]`, with what its reads saw; `-> aborted` is one that failed.
+//! A text notation for histories: `c1 0..10 write x 1`, `c2 5..? cas x 1 2`, `c3 11..12 read x -> 1`. All intervals use
+//! one clock, and `read -> 1 final` marks a final read. A transaction is `c1 0..10 txn r:x w:y:2 add:z:-10 append:l:1
+//! -> [1]`, followed by its read results or by `-> aborted`.
 
 use consistory_checks::{Action, Budget, Call, Case, History, Model, Object, Recorder, Value, Verdict, judge};
 
-/// A value: a number, `nil`, `true`, `false`, `[1,2]` or `{1,2}`.
+/// Parses a value: a number, `nil`, `true`, `false`, `[1,2]` or `{1,2}`.
 pub(crate) fn value(text: &str) -> Value {
     let members = |inside: &str| members(inside).into_iter().map(value).collect::<Vec<_>>();
     if let Some(inside) = text.strip_prefix('[').and_then(|rest| rest.strip_suffix(']')) {
@@ -20,7 +21,7 @@ pub(crate) fn value(text: &str) -> Value {
     }
 }
 
-/// What stands between the commas of a list; those of lists in it do not count.
+/// Splits the inside of a list at its top-level commas.
 fn members(inside: &str) -> Vec<&str> {
     let mut depth = 0;
     let parts = inside.split(|letter| {
@@ -67,7 +68,7 @@ enum Turn {
     Abort,
 }
 
-/// The history of a text, a line an operation. Ends come before invocations of the same instant.
+/// Parses a history with one operation per line. At equal times, completions precede invocations.
 pub(crate) fn history(text: &str, object: Object) -> History {
     let mut turns: Vec<(u64, bool, u64, Turn)> = Vec::new();
     for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
@@ -110,13 +111,13 @@ pub(crate) fn history(text: &str, object: Object) -> History {
     recorder.history()
 }
 
-/// The verdict of one model.
+/// Checks one model with the default budget and initial state.
 pub(crate) fn verdict(history: &History, object: Object, model: Model) -> Verdict {
     let initial = object.initial();
     judge(Case { history, object, initial: &initial }, model, &mut Budget::default())
 }
 
-/// Whether each model holds, as `linearizable:no sequential:yes`.
+/// Asserts the verdicts, given as `linearizable:no sequential:yes eventual:open`.
 #[track_caller]
 pub(crate) fn check(object: Object, text: &str, expected: &str) {
     let history = history(text, object);

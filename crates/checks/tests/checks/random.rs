@@ -1,4 +1,4 @@
-//! Random small histories: the judges agree with one that tries every order, and with each other.
+//! On small random histories, the checkers agree with brute force and with each other.
 
 use crate::brute;
 use crate::notation::verdict;
@@ -7,7 +7,7 @@ use consistory_checks::{
 };
 use proptest::prelude::*;
 
-/// What one process does next: nothing, or an operation on a key; a read says how many of the values it may have seen to skip.
+/// The next event of a process. A read's `pick` selects the value it returns.
 #[derive(Clone, Copy, Debug)]
 enum Move {
     Read { key: u8, pick: u8 },
@@ -26,7 +26,7 @@ fn moves() -> impl Strategy<Value = Vec<(u8, Move)>> {
     proptest::collection::vec((0..3_u8, one), 1..18)
 }
 
-/// A history in which every value is written once, and reads see values that are written sometime, or nothing.
+/// Builds a history with unique writes, in which each read returns nil or a value written at any time.
 fn history(moves: &[(u8, Move)], keys: u8) -> History {
     let mut recorder = Recorder::default();
     let mut written = 0;
@@ -62,7 +62,7 @@ fn history(moves: &[(u8, Move)], keys: u8) -> History {
     recorder.history()
 }
 
-/// The history with only these operations as they were: other writes happen at any time or never, other reads are gone.
+/// Relaxes all operations outside `strict`: writes take effect at any time or never, and reads are dropped.
 pub(crate) fn relaxed(history: &History, strict: &[usize]) -> History {
     let mut recorder = Recorder::default();
     let operations = history.operations();
@@ -133,7 +133,7 @@ proptest! {
         let Verdict::Invalid { conflict } = verdict(&history, Object::KeyValue, Model::Linearizable) else { return Ok(()) };
         let is_linearizable = |strict: &[usize]| {
             let relaxed = relaxed(&history, strict);
-            // Where nothing is left, nothing contradicts.
+            // An empty history has no conflict.
             let is_empty = relaxed.operations().is_empty();
             if is_empty { Some(true) } else { verdict(&relaxed, Object::KeyValue, Model::Linearizable).is_valid() }
         };
@@ -150,7 +150,7 @@ proptest! {
         let case = Case { history: &history, object: Object::KeyValue, initial: &Value::Nil };
         for (model, found) in judge_all(case, Budget::default()) {
             let alone = judge(case, model, &mut Budget::default());
-            // Convergence alone cannot tell where a write may be late; linearizable says that it need not.
+            // Eventual consistency alone is undecided if a write may be late, but linearizability implies it.
             if alone.is_valid().is_some() {
                 prop_assert_eq!(found.is_valid(), alone.is_valid(), "{}", model.id());
             }

@@ -1,11 +1,11 @@
-//! Random small histories of every kind of object, with unknown outcomes and with values that several wrote: the judges agree
-//! with one that tries every order, and with each other.
+//! On small random histories of several object types, with unknown outcomes and repeated values, the checkers agree
+//! with brute force and with each other.
 
 use crate::brute;
 use consistory_checks::{Budget, Call, Case, History, Model, Object, Recorder, Value, Verdict, judge};
 use proptest::prelude::*;
 
-/// What a process does next: it invokes something on a key, or what it waits for ends, or is lost.
+/// The next event of a process: an invocation, a completion, or an unknown outcome.
 #[derive(Clone, Copy, Debug)]
 enum Move {
     Invoke { key: u8, kind: u8, value: u8 },
@@ -22,7 +22,7 @@ fn moves() -> impl Strategy<Value = Vec<(u8, Move)>> {
     proptest::collection::vec((0..3_u8, one), 4..18)
 }
 
-/// The operations that are tried with an object.
+/// Generates a call for `object`.
 fn call(object: Object, kind: u8, value: u8) -> Call {
     let number = |value: u8| Value::Number(i64::from(value % 3 + 1));
     match (object, kind) {
@@ -37,7 +37,7 @@ fn call(object: Object, kind: u8, value: u8) -> Call {
     }
 }
 
-/// What a read may have returned.
+/// Generates a result for `call`.
 fn returned(object: Object, call: &Call, seen: u8) -> Value {
     let number = |value: u8| Value::Number(i64::from(value));
     match (object, call) {
@@ -57,7 +57,7 @@ fn returned(object: Object, call: &Call, seen: u8) -> Value {
     }
 }
 
-/// The same operation with a value that nobody else writes.
+/// Replaces the written value of `call` with the unique `number`.
 fn distinct(call: Call, number: i64) -> Call {
     match call {
         Call::Write(_) => Call::Write(Value::Number(number)),
@@ -66,7 +66,7 @@ fn distinct(call: Call, number: i64) -> Call {
     }
 }
 
-/// A history in which each value is written once, or one of few values.
+/// Builds a history whose written values are unique if `is_distinct` is set, and from a small range otherwise.
 fn history(moves: &[(u8, Move)], object: Object, keys: u8, is_distinct: bool) -> History {
     let mut recorder = Recorder::default();
     let (mut operations, mut written) = (0, 0);

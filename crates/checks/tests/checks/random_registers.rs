@@ -1,5 +1,5 @@
-//! Random transactions that write without a look at what was there, so that reads tell little of the order: the judges
-//! agree with one that tries every order, and what some order explains is never called wrong, however long it is.
+//! Random transactions with blind writes, where reads reveal little of the version order. The checkers agree with brute
+//! force, and never reject a valid history of any length.
 
 use crate::brute;
 use crate::notation::verdict;
@@ -8,10 +8,10 @@ use consistory_checks::{Action, Call, Case, History, Model, Recorder, Value, Ver
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
-/// A transaction: what it does, each with whether it writes and to which key, and when it begins and ends.
+/// A transaction: its actions as (is a write, key), and the jitter of its invocation and completion.
 type Txn = (Vec<(bool, u8)>, u8, u8);
 
-/// Another read than the order tells: by which of all reads, and of which of all writes to its key.
+/// Corrupts a read: the index of the read, and the index of the write to its key that it returns instead.
 type Slip = (usize, usize);
 
 fn txns(most: usize) -> impl Strategy<Value = Vec<Txn>> {
@@ -23,8 +23,7 @@ fn slips() -> impl Strategy<Value = Vec<Slip>> {
     proptest::collection::vec((any::<usize>(), any::<usize>()), 0..4)
 }
 
-/// What transactions see that take effect one after the other, each of them after the one before it has begun and before the
-/// one after it has ended, apart from some slips.
+/// Builds the history of a serial execution with overlapping intervals, then applies `corruptions`.
 fn history(txns: &[Txn], slips: &[Slip]) -> History {
     let mut store: BTreeMap<u8, i64> = BTreeMap::new();
     let mut written: BTreeMap<u8, Vec<i64>> = BTreeMap::new();

@@ -1,4 +1,4 @@
-//! Random small histories of transactions: the judges agree with one that tries every order.
+//! On small random histories of transactions, the checkers agree with brute force.
 
 use crate::brute;
 use crate::notation::verdict;
@@ -8,33 +8,33 @@ use consistory_checks::{Action, Call, Case, History, Model, Reason, Recorder, Va
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
-/// What the keys hold.
+/// The value of each key.
 type Store = BTreeMap<Value, Value>;
 
-/// One action, before its key and its value are known.
+/// An action whose key and value are not chosen yet.
 #[derive(Clone, Copy, Debug)]
 enum Deed {
     Read,
     Write,
     Add(i64),
-    /// To a list, which has another key.
+    /// Appends to a list. Lists use separate keys.
     Append,
     ReadList,
 }
 
-/// What one process does next. Transactions see what is there, unless they are isolated badly.
+/// The next event of a process. Some events simulate weak isolation.
 #[derive(Clone, Debug)]
 enum Move {
     Begin(Vec<(Deed, u8)>),
-    /// It takes effect at its end.
+    /// The transaction takes effect at its completion.
     End,
-    /// The same, but it saw what was there when it began.
+    /// Like `End`, but its reads see the snapshot from its start.
     EndOnSnapshot,
-    /// The same, but it saw anything.
+    /// Like `End`, but its reads return an arbitrary value.
     EndOnNoise(u8),
-    /// Its client does not learn whether it took effect.
+    /// Its outcome is unknown. The flag says whether it took effect.
     Lose(bool),
-    /// It did not take effect, unless an abort leaves something behind.
+    /// It aborts. The flag says whether its writes leak.
     Abort(bool),
 }
 
@@ -57,7 +57,7 @@ fn moves() -> impl Strategy<Value = Vec<(u8, Move)>> {
     proptest::collection::vec((0..3_u8, one), 1..18)
 }
 
-/// Performs actions on what is there; what their reads see.
+/// Executes `actions` on `store`, and returns the read results.
 fn run(actions: &[Action], store: &mut Store) -> Vec<Value> {
     let mut seen = Vec::new();
     for action in actions {
@@ -79,7 +79,7 @@ fn run(actions: &[Action], store: &mut Store) -> Vec<Value> {
     seen
 }
 
-/// A transaction's actions; `values` are so many different ones that are written.
+/// Builds a transaction's actions. Writes cycle through `values` distinct values.
 fn actions(deeds: &[(Deed, u8)], keys: u8, values: i64, written: &mut i64) -> Vec<Action> {
     let action = |(deed, key): &(Deed, u8)| {
         let key = Value::Number(i64::from(key % keys));
@@ -100,7 +100,7 @@ fn actions(deeds: &[(Deed, u8)], keys: u8, values: i64, written: &mut i64) -> Ve
     deeds.iter().map(action).collect()
 }
 
-/// The history of six transactions at most.
+/// Builds a history of at most six transactions.
 fn history(moves: &[(u8, Move)], keys: u8, values: i64) -> History {
     let mut recorder = Recorder::default();
     let mut store = Store::new();
@@ -148,12 +148,12 @@ fn history(moves: &[(u8, Move)], keys: u8, values: i64) -> History {
     recorder.history()
 }
 
-/// Nothing is there at first; to transactions nil is an empty list.
+/// Starts from an empty store, for which nil is equivalent to an empty list.
 fn case(history: &History) -> Case<'_> {
     Case { history, object: Transactions, initial: &Value::Nil }
 }
 
-/// How many different values there are: each write has its own, or few.
+/// The number of distinct values: enough to make every write unique, or only a few.
 fn values() -> impl Strategy<Value = i64> {
     prop_oneof![Just(100_i64), Just(3_i64)]
 }
@@ -199,7 +199,7 @@ proptest! {
         }
         let found = verdict(&history, Transactions, Model::SnapshotIsolation);
         let expected = by_brute_force(&history, Model::SnapshotIsolation);
-        // Where values are written twice or added to, nobody can tell who wrote what.
+        // Repeated values and additions make reads untraceable.
         let is_clear = values == 100 && !format!("{history:?}").contains("Add(");
         if is_clear || found.is_valid().is_some() {
             prop_assert_eq!(found.is_valid(), Some(expected), "{:#?}", &history);
@@ -224,7 +224,7 @@ proptest! {
     }
 }
 
-/// The operations of each contradiction contradict each other, and without any one of them the rest does not.
+/// Asserts that each conflict violates its model, and no longer does when any one operation is relaxed.
 fn none_can_be_left_out(history: &History) -> Result<(), TestCaseError> {
     for model in [Model::StrictSerializable, Model::Serializable] {
         let Verdict::Invalid { conflict } = verdict(history, Transactions, model) else { continue };

@@ -1,6 +1,5 @@
-//! Random histories of clients that use copies of an object, to which writes spread in any order: so most models hold now and
-//! then. Each value is written once. A judge that tries every order agrees; and wherever a quick look and the search both come
-//! to a verdict, debug assertions in the crate compare them.
+//! Random histories of a replicated object whose unique writes propagate in any order, so that most models sometimes
+//! hold. The checkers agree with brute force. Debug assertions in the crate also compare the fast path with the search.
 
 use crate::brute;
 use consistory_checks::{
@@ -9,18 +8,18 @@ use consistory_checks::{
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
-/// What a client does next, or its copy.
+/// The next event of a client or its replica.
 #[derive(Clone, Copy, Debug)]
 enum Move {
-    /// It invokes something, unless it waits.
+    /// The client invokes an operation, unless it has one pending.
     Invoke { key: u8, kind: u8 },
-    /// What it waits for ends.
+    /// The pending operation completes.
     End,
-    /// Nobody knows what becomes of what it waits for.
+    /// The pending operation ends with an unknown outcome.
     Lose,
-    /// Its copy receives one of the writes that it has not: the oldest, or a later one.
+    /// The replica receives a write that it lacks: the oldest, or a later one.
     Receive { skip: u8 },
-    /// It goes on with another copy.
+    /// The client switches to another replica.
     Visit { copy: u8 },
 }
 
@@ -37,14 +36,14 @@ fn moves(count: usize) -> impl Strategy<Value = Vec<(u8, Move)>> {
     proptest::collection::vec((0..CLIENTS, one), 4..count)
 }
 
-/// A copy of all objects, and which writes it has.
+/// A replica of all objects, and the writes it has applied.
 #[derive(Clone, Default)]
 struct Copy {
     values: BTreeMap<u8, Value>,
     has: Vec<usize>,
 }
 
-/// What is asked of an object, with a value that nobody else writes.
+/// Generates a call that writes the unique `number`, if it writes.
 fn call(object: Object, kind: u8, now: &Value, number: i64) -> Call {
     let value = Value::Number(number);
     match (object, kind) {
@@ -59,11 +58,11 @@ fn call(object: Object, kind: u8, now: &Value, number: i64) -> Call {
     }
 }
 
-/// How well copies are kept.
+/// The replication settings.
 #[derive(Clone, Copy, Debug)]
 struct System {
     copies: u8,
-    /// Clients stay with their copies, which receive writes one after another.
+    /// Whether clients are sticky and replicas receive writes in order.
     is_calm: bool,
 }
 
@@ -71,7 +70,7 @@ fn systems() -> impl Strategy<Value = System> {
     (1..=CLIENTS, any::<bool>()).prop_map(|(copies, is_calm)| System { copies, is_calm })
 }
 
-/// The history of at most so many operations.
+/// Builds a history of at most `operations_max` operations.
 fn history(moves: &[(u8, Move)], system: System, object: Object, keys: u8, operations_max: usize) -> History {
     let mut recorder = Recorder::default();
     let mut copies = vec![Copy::default(); usize::from(CLIENTS)];
@@ -128,7 +127,7 @@ fn history(moves: &[(u8, Move)], system: System, object: Object, keys: u8, opera
     recorder.history()
 }
 
-/// The history with only these operations.
+/// Restricts a history to the operations at `indices`.
 fn only(history: &History, places: &[usize]) -> History {
     let operations = history.operations();
     let begins = places.iter().map(|place| (operations[*place].invoked, *place));
@@ -136,7 +135,7 @@ fn only(history: &History, places: &[usize]) -> History {
     let mut turns: Vec<(u32, usize)> = begins.chain(ends).collect();
     turns.sort_unstable();
     let mut recorder = Recorder::default();
-    // What was lost may be lost at once: its process went on.
+    // End an operation with an unknown outcome immediately, because its process may have continued.
     for (position, place) in turns {
         let Operation { process, key, call, .. } = &operations[place];
         let returned = operations[place].returned();
@@ -151,7 +150,7 @@ fn only(history: &History, places: &[usize]) -> History {
     recorder.history()
 }
 
-/// Whether a contradiction is one without the rest of the history.
+/// Returns whether a conflict is still one without the rest of the history.
 fn tells_all(object: Object, model: Model) -> bool {
     matches!(object, Object::Register | Object::CasRegister)
         && !matches!(model, Model::MonotonicWrites | Model::WritesFollowReads)
@@ -181,7 +180,7 @@ fn judges_agree_with_every_order(moves in moves(40), system in systems(), object
     ];
     for (model, expected) in by_brute_force {
         let found = judge(case, model, &mut Budget::default());
-        // What somebody took from a queue without learning it can have been anything.
+        // A dequeue with an unknown outcome may have removed any value.
         if object == Object::Queue && found == (Verdict::Undecided { reason: Reason::Ambiguous }) {
             continue;
         }
@@ -194,7 +193,7 @@ fn quick_looks_agree_with_searches(moves in moves(160), system in systems(), obj
     let history = history(&moves, system, object, keys, 40);
     prop_assume!(!history.operations().is_empty());
     let case = Case { history: &history, object, initial: &object.initial() };
-    // Whether copies converge, a history that goes on cannot tell.
+    // Convergence cannot be decided without final reads.
     for model in Model::ALL.into_iter().filter(|model| *model != Model::Eventual) {
         let found = judge(case, model, &mut Budget::of(100_000));
         prop_assert_ne!(found.is_valid(), None, "{} {} of {:#?}", object.id(), model.id(), history);
@@ -206,7 +205,7 @@ proptest! {
 
     #[test]
     fn long_histories_are_explained_or_broken_by_a_few(seed in moves(1_600), system in systems(), object in objects(), keys in 1..4_u8) {
-        // The same moves again and again, so that few need to be thought of.
+        // Repeat the moves, so that few need to be generated.
         let moves: Vec<(u8, Move)> = seed.iter().cycle().take(seed.len().max(2_400)).copied().collect();
         let history = history(&moves, system, object, keys, 500);
         prop_assume!(history.operations().len() > 300);
@@ -221,7 +220,7 @@ proptest! {
                     let keeps_order = if model == Model::Linearizable { brute::keeps_real_time } else { brute::keeps_program_order };
                     prop_assert!(keeps_order(case, order), "{} {}", object.id(), model.id());
                 }
-                // Who made a list is no part of a contradiction; who wrote a value is.
+                // A conflict includes the writes of a register, but not the appends that built a list.
                 Verdict::Invalid { conflict } if tells_all(object, model) => {
                     let few = only(&history, &conflict);
                     let found = judge(Case { history: &few, ..case }, model, &mut Budget::default());

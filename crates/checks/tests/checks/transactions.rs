@@ -1,4 +1,4 @@
-//! Transactions of the literature, and what both of their models say of them.
+//! Transaction histories from the literature, under strict serializability and serializability.
 
 use crate::notation::{check, history, verdict};
 use consistory_checks::Object::{self, KeyValue, Transactions};
@@ -7,13 +7,13 @@ use consistory_checks::{
 };
 use std::collections::BTreeMap;
 
-/// Whether a history is strictly serializable, and whether it is serializable.
+/// Asserts the verdicts for strict serializability and serializability.
 #[track_caller]
 fn check_both(text: &str, strict: &str, plain: &str) {
     check(Transactions, text, &format!("strict-serializable:{strict} serializable:{plain}"));
 }
 
-/// The transactions that contradict each other.
+/// Asserts the conflicting transactions.
 #[track_caller]
 fn check_conflict(model: Model, text: &str, expected: &[usize]) {
     match verdict(&history(text, Transactions), Transactions, model) {
@@ -56,11 +56,11 @@ fn numbers_are_added_to_and_nothing_counts_as_0() {
     check_both(&text("[-2,2]"), "no", "yes");
     check_both(&text("[3,1]"), "no", "no");
     check_both(&text("[5,2]"), "no", "no");
-    // What was read after something was added tells what was there before.
+    // A read after an addition reveals the previous value.
     check_both("c1 0..1 txn w:x:7\nc2 2..3 txn add:x:3 r:x -> [10]", "yes", "yes");
     check_both("c1 0..1 txn w:x:7\nc2 2..3 txn add:x:3 r:x -> [3]", "no", "yes");
     check_both("c1 0..1 txn w:x:7\nc2 2..3 txn add:x:3 r:x -> [4]", "no", "no");
-    // What is no number cannot be added to.
+    // Only numbers can be added to.
     check_both("c1 0..1 txn w:x:true\nc2 2..3 txn add:x:1", "no", "yes");
     check_both("c1 0..1 txn w:x:true add:x:1", "no", "no");
     check_both("c1 0..1 txn w:x:true\nc2 2..3 txn w:x:nil\nc3 4..5 txn add:x:1 r:x -> [1]", "yes", "yes");
@@ -75,12 +75,12 @@ fn lists_are_appended_to_and_nothing_is_an_empty_list() {
     for seen in ["[[1],[]]", "[[2,1],[]]", "[nil,[]]", "[[1,2],[1]]", "[1,[]]"] {
         check_both(&text(seen), "no", "no");
     }
-    // What is no list cannot be appended to.
+    // Only lists can be appended to.
     check_both("c1 0..1 txn w:x:7\nc2 2..3 txn append:x:1", "no", "yes");
     check_both("c1 0..1 txn w:x:7 append:x:1", "no", "no");
 }
 
-/// Two transactions read the same and both write what follows from it: one of the updates is lost.
+/// Two transactions read the same value and both overwrite it, so one update is lost.
 #[test]
 fn a_lost_update() {
     let text = "
@@ -93,7 +93,7 @@ fn a_lost_update() {
     check_conflict(Model::StrictSerializable, text, &[1, 2]);
 }
 
-/// Snapshot isolation permits it (Berenson et al. 1995): both see the other's key as it was.
+/// Each transaction reads the old value of the other's key. Snapshot isolation allows this (Berenson et al. 1995).
 #[test]
 fn a_write_skew() {
     let text = "
@@ -113,21 +113,21 @@ fn a_dirty_read_of_what_was_aborted() {
     check_conflict(Model::Serializable, &text("aborted"), &[0]);
 }
 
-/// What the writer overwrote itself was never committed (Adya's intermediate read, G1b).
+/// A value that its own transaction overwrote was never committed (Adya's intermediate read, G1b).
 #[test]
 fn an_intermediate_read() {
     check_both("c1 0..3 txn w:x:1 w:x:2\nc2 1..2 txn r:x -> [1]", "no", "no");
     check_both("c1 0..3 txn w:x:1 w:x:2\nc2 1..2 txn r:x -> [2]", "yes", "yes");
 }
 
-/// Half of a transaction is seen.
+/// A read sees half of a transaction.
 #[test]
 fn a_fractured_read() {
     let text = |seen| format!("c1 0..9 txn w:x:1 w:y:1\nc2 1..2 txn r:x r:y -> {seen}");
     check_both(&text("[1,1]"), "yes", "yes");
     check_both(&text("[nil,nil]"), "yes", "yes");
     check_both(&text("[1,nil]"), "no", "no");
-    // Whenever the other took effect.
+    // The read is invalid whenever the writer took effect.
     check_conflict(Model::Serializable, &text("[1,nil]"), &[1]);
 }
 
@@ -150,13 +150,13 @@ fn a_stale_read_is_serializable_and_not_strictly() {
         c1 0..1 txn w:x:1
         c2 2..3 txn r:x -> [nil]";
     check_both(text, "no", "yes");
-    // Not even a process's own order is asked for.
+    // Serializability does not even require program order.
     check_both(&text.replace("c2", "c1"), "no", "yes");
     check_both(&text.replace("0..1", "0..3"), "yes", "yes");
     check_conflict(Model::StrictSerializable, text, &[0, 1]);
 }
 
-/// One sees the later of two writes, and not the one that had ended before that began.
+/// A reader sees the later of two consecutive writes but not the earlier one.
 #[test]
 fn what_was_committed_later_is_not_seen_alone() {
     let text = "
@@ -178,9 +178,9 @@ fn an_unknown_transaction_happens_late_or_never_but_whole() {
     check_both(&text("[1,1]", "[nil,nil]"), "no", "yes");
     check_both(&text("[nil,nil]", "[1,nil]"), "no", "no");
     check_conflict(Model::StrictSerializable, &text("[1,1]", "[nil,nil]"), &[1, 2]);
-    // It was invoked too late.
+    // The write was invoked after the read completed.
     check_both("c2 0..1 txn r:x -> [1]\nc1 2..? txn w:x:1", "no", "yes");
-    // What its reads saw is not known, and it may have happened once at most.
+    // Its read results are unknown, and it took effect at most once.
     check_both("c1 0..? txn r:x add:x:1\nc2 2..3 txn r:x -> [1]", "yes", "yes");
     check_both("c1 0..? txn r:x add:x:1\nc2 2..3 txn r:x -> [2]", "no", "no");
 }
@@ -217,7 +217,7 @@ fn an_order_explains_what_holds() {
     assert!(all.iter().all(|(_, verdict)| verdict.is_valid() == Some(true)));
 }
 
-/// Draws numbers, always the same.
+/// A deterministic random number generator.
 struct Dice(u64);
 
 impl Dice {
@@ -227,18 +227,18 @@ impl Dice {
     }
 }
 
-/// A transaction that is still to be recorded.
+/// A transaction that has not been recorded yet.
 struct Planned {
     client: u64,
     span: (u64, u64),
-    /// When it takes effect.
+    /// The time at which it takes effect.
     effect: u64,
     actions: Vec<Action>,
-    /// What its reads see, unless that is what is there.
+    /// Overrides its read results.
     seen: Option<Value>,
 }
 
-/// A hundred transactions of ten clients that overlap, each of which takes effect at one instant, in the order of these.
+/// Plans 100 atomic transactions by ten concurrent clients, sorted by the time they take effect.
 fn planned(seed: u64) -> Vec<Planned> {
     let mut dice = Dice(seed);
     let mut written = 0;
@@ -267,7 +267,7 @@ fn planned(seed: u64) -> Vec<Planned> {
     planned
 }
 
-/// The history of transactions that take effect in this order.
+/// Records the history of executing `planned` in order.
 fn record(planned: &[Planned]) -> History {
     let mut store: BTreeMap<Value, Value> = BTreeMap::new();
     let mut turns: Vec<(u64, u64, Result<Call, Value>)> = Vec::new();
@@ -297,7 +297,7 @@ fn record(planned: &[Planned]) -> History {
     recorder.history()
 }
 
-/// The verdicts of both models, with so few places of the search that hardly anything can be tried in vain.
+/// Checks both models with a budget that leaves almost no room for backtracking.
 fn judge_quickly(history: &History) -> [Verdict; 2] {
     let initial = Transactions.initial();
     let case = Case { history, object: Transactions, initial: &initial };
@@ -318,7 +318,7 @@ fn a_stale_read_among_a_hundred_is_found() {
         let mut planned = planned(seed);
         let written = planned.iter().flat_map(|one| &one.actions).find(|action| matches!(action, Action::Write(..)));
         let actions = vec![Action::Read(written.expect("somebody writes").key().clone())];
-        // Long after the others.
+        // The read starts long after the other transactions.
         let (span, effect) = ((1_000, 1_001), 1_000);
         planned.push(Planned { client: 20, span, effect, actions, seen: Some(Value::list([Value::Nil])) });
         let [strict, plain] = judge_quickly(&record(&planned));

@@ -1,4 +1,4 @@
-//! Histories of the literature and of practice, and what each model says of them.
+//! Histories from the literature and from practice, with their verdicts under each model.
 
 use crate::notation::check;
 use consistory_checks::Object::{CasRegister, KeyValue, ListAppend, Register};
@@ -116,7 +116,7 @@ fn processes_may_disagree_on_the_order_of_unrelated_writes() {
     check(Register, &both, "eventual:no");
 }
 
-/// Lamport's mutual exclusion in small: both see the other not there.
+/// The core of Lamport's mutual exclusion example: each process misses the other's write.
 #[test]
 fn store_buffering_is_not_sequential() {
     let text = "
@@ -127,7 +127,7 @@ fn store_buffering_is_not_sequential() {
     check(KeyValue, text, "sequential:no causal:yes linearizable:no");
 }
 
-/// Sequential consistency is not local: each key by itself is.
+/// Sequential consistency is not local: it can hold for each key but not for the whole history.
 #[test]
 fn keys_that_are_sequential_do_not_make_a_whole_that_is() {
     let text = "
@@ -191,7 +191,7 @@ fn last_reads_agree_once_all_is_written() {
     for other in ["read -> 1", "read -> 3"] {
         let text = text.replace("c4 20..21 read -> 2", &format!("c4 20..21 {other}"));
         check(Register, &text, "eventual:no");
-        // Later reads may agree, unless these are marked as the last ones.
+        // Later reads may still agree, unless these are marked as final.
         check(Register, &text.replace(" final", ""), "eventual:open");
     }
     let loose = "
@@ -222,7 +222,7 @@ fn a_read_that_several_can_have_written_is_tried_with_each() {
         c2 0..1 write y 1
         c3 4..5 read y -> 1
         c3 6..7 read x -> nil";
-    // From c2, who wrote nothing to x.
+    // The read of y may be from c2, which never wrote x.
     check(KeyValue, text, "causal:yes");
     let both = text.replace("c2 0..1 write y 1", "c2 0..1 read x -> 1\nc2 2..3 write y 1");
     check(KeyValue, &both, "causal:no");

@@ -1,4 +1,4 @@
-//! What each process may see: operations of unknown outcome, comparisons, counters and locks under the weaker models.
+//! Per-process views: unknown outcomes, compare-and-set, counters and locks under the weaker models.
 
 use crate::notation::check;
 use consistory_checks::Object::{CasRegister, Counter, KeyValue, ListAppend, Lock, Register};

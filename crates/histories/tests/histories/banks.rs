@@ -1,4 +1,4 @@
-//! Transfers and balances: money is neither made nor lost.
+//! The bank workload: transfers keep the total constant.
 
 use crate::{about, holds};
 use consistory_checks::{Model, Value};
@@ -54,7 +54,7 @@ fn without_a_total_reads_must_agree() {
 fn a_bank_is_transactions_as_well() {
     let holds = |balances: &str, model| holds(&beginning(&bank(balances)).0, model);
     assert_eq!(holds("{0 7, 1 13}", Model::StrictSerializable), Some(true));
-    // Nothing is lost, and yet the transfer is not seen.
+    // The total is right, but the read misses the transfer.
     assert_eq!(holds("{0 10, 1 10}", Model::StrictSerializable), Some(false));
     assert_eq!(holds("{0 10, 1 10}", Model::Serializable), Some(true));
 }

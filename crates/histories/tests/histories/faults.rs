@@ -1,8 +1,8 @@
-//! What the nemesis tells, as stretches of time.
+//! Nemesis records become fault intervals.
 
 use crate::recorded;
 
-/// Acts of the nemesis, each told twice, with the time before and after.
+/// Logs each nemesis action twice, before and after, and returns the resulting intervals.
 fn faults(acts: &[&str]) -> Vec<(String, u64, Option<u64>)> {
     let lines = acts.iter().enumerate().flat_map(|(place, act)| {
         let line = |time: usize| format!("{{:process :nemesis, :type :info, :f :{act}, :time {time}}}\n");

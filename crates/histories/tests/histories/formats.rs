@@ -1,4 +1,4 @@
-//! The same history, whatever program saved it.
+//! Every format and encoding yields the same history.
 
 use crate::{bytes, passed, recorded};
 use consistory_histories::{Reading, read};
@@ -37,7 +37,7 @@ fn every_way_to_save_it_gives_the_same() {
     assert_eq!(plain.history.operations().len(), 2);
     let check = |saved: Vec<u8>, name: &str, how: &str| assert_eq!(bytes(&saved, name), plain, "{name} {how}");
     for text in [JSON, EDN, TABLE] {
-        // The content tells the format, whatever the name says.
+        // The content decides the format, regardless of the file name.
         for name in ["history.edn", "HISTORY.EDN", "history.json", "history.txt", "standard input"] {
             check(text.into(), name, "as it is");
         }

@@ -1,4 +1,4 @@
-//! Files as people have them, and the histories that come out.
+//! Tests that real-world history files are parsed into the expected histories.
 
 mod banks;
 mod faults;
@@ -9,7 +9,7 @@ mod operations;
 use consistory_checks::{Budget, Case, Model, judge};
 use consistory_histories::{Reading, Recorded, Subject, read};
 
-/// Reads a text that tells everything itself.
+/// Parses a text with the default options.
 #[track_caller]
 fn recorded(text: &str) -> Recorded {
     bytes(text.as_bytes(), "history")
@@ -20,25 +20,25 @@ fn bytes(bytes: &[u8], name: &str) -> Recorded {
     read(bytes, &Reading::of(name)).unwrap_or_else(|mistake| panic!("{name}{mistake}"))
 }
 
-/// Reads a text that is about a certain kind of object.
+/// Parses a text as the workload with id `object`.
 #[track_caller]
 fn about(text: &str, object: &str) -> Recorded {
     let reading = Reading { subject: Subject::of_id(object), ..Reading::of("history") };
     read(text.as_bytes(), &reading).unwrap_or_else(|mistake| panic!("{mistake}\n{text}"))
 }
 
-/// Whether a history satisfies a model.
+/// Returns whether a history satisfies a model.
 fn holds(recorded: &Recorded, model: Model) -> Option<bool> {
     let (history, object, initial) = (&recorded.history, recorded.subject.object(), &recorded.initial);
     judge(Case { history, object, initial }, model, &mut Budget::default()).is_valid()
 }
 
-/// The keys of what a reader is told, with what is counted.
+/// Returns the message keys of the notes.
 fn notes(recorded: &Recorded) -> Vec<&'static str> {
     recorded.notes.iter().map(|note| note.key).collect()
 }
 
-/// What was passed over: how many, and why.
+/// Returns the count and the reason key of each group of skipped records.
 fn passed(recorded: &Recorded) -> Vec<(usize, &'static str)> {
     recorded.passed_over.iter().map(|passed| (passed.count, passed.reason.key)).collect()
 }

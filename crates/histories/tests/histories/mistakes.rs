@@ -1,4 +1,4 @@
-//! What cannot be read is told with its place and the remedy, in every language; nothing panics.
+//! Parse errors have a position and a suggested fix in every language, and no input panics.
 
 use consistory_histories::{Format, Reading, WORDS, read, typed_value};
 use proptest::prelude::*;

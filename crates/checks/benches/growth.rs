@@ -3,7 +3,7 @@
 //!
 //! Eight processes share one object. They either see its current state or read from replicas that lag behind.
 
-use consistory_checks::{Budget, Call, Case, History, Model, Object, Recorder, Value, judge};
+use consistory_checks::{Budget, Call, Case, History, Model, Object, Recorder, Value, check_model};
 use std::env::args;
 
 /// Number of concurrent processes.
@@ -27,9 +27,9 @@ enum System {
 }
 
 /// A linear congruential generator (Knuth).
-struct Dice(u64);
+struct Lcg(u64);
 
-impl Dice {
+impl Lcg {
     fn below(&mut self, bound: u32) -> u32 {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         u32::try_from(self.0 >> 33).unwrap_or(0) % bound
@@ -49,16 +49,16 @@ fn state(object: Object, written: &[Value], taken: usize) -> Value {
 
 /// Generates a history of `count` operations by concurrent clients.
 fn history(object: Object, system: System, count: u32) -> History {
-    let mut dice = Dice(1);
+    let mut rng = Lcg(1);
     let mut recorder = Recorder::default();
     let (mut written, mut taken): (Vec<Value>, usize) = (Vec::new(), 0);
     let mut waiting: Vec<Option<Value>> = vec![None; PROCESSES as usize];
     let mut invoked = 0;
     while invoked < count || waiting.iter().any(Option::is_some) {
-        let number = dice.below(PROCESSES) as usize;
+        let number = rng.below(PROCESSES) as usize;
         let process = number as u64;
         if let Some(returned) = waiting[number].take() {
-            recorder.succeed(process, returned, 0).expect("it waits");
+            recorder.succeed(process, returned, 0).expect("the process has a pending operation");
             continue;
         }
         if invoked == count {
@@ -68,17 +68,17 @@ fn history(object: Object, system: System, count: u32) -> History {
         let value = Value::from(i64::from(invoked));
         let now = written.len();
         let is_last = system == System::Broken && invoked + 100 == count;
-        let call = match (object, dice.below(2)) {
+        let call = match (object, rng.below(2)) {
             (Object::Queue, 0) => Call::Dequeue,
             (Object::Queue, _) => Call::Enqueue(value.clone()),
             _ if is_last => Call::Read,
             // Lists and sets are rarely read, because each read returns everything written so far.
-            (Object::ListAppend | Object::Set, 0) if dice.below(count / 40) == 0 => Call::Read,
+            (Object::ListAppend | Object::Set, 0) if rng.below(count / 40) == 0 => Call::Read,
             (Object::ListAppend, _) => Call::Append(value.clone()),
             (Object::Set, _) => Call::Add(value.clone()),
             (_, 0) => Call::Read,
             (Object::Counter, _) => Call::Increment(1),
-            (Object::CasRegister, _) if dice.below(2) == 0 => {
+            (Object::CasRegister, _) if rng.below(2) == 0 => {
                 Call::CompareAndSet(state(object, &written, 0), value.clone())
             }
             (_, _) => Call::Write(value.clone()),
@@ -96,7 +96,7 @@ fn history(object: Object, system: System, count: u32) -> History {
             Call::Dequeue => taken += usize::from(taken < now),
             _ => written.push(value),
         }
-        recorder.invoke(process, Value::Nil, call, 0).expect("it is free");
+        recorder.invoke(process, Value::Nil, call, 0).expect("the process is idle");
         waiting[number] = Some(returned);
     }
     recorder.history()
@@ -104,30 +104,30 @@ fn history(object: Object, system: System, count: u32) -> History {
 
 /// Returns the CPU time of this process in seconds, or the wall-clock time since `start` where that is unavailable.
 #[expect(clippy::disallowed_types, reason = "a benchmark reads the clock")]
-fn worked(begun: std::time::Instant) -> f64 {
-    let told = std::fs::read_to_string("/proc/self/schedstat").unwrap_or_default();
-    let nanoseconds = told.split_whitespace().next().and_then(|number| number.parse::<f64>().ok());
-    nanoseconds.map_or_else(|| begun.elapsed().as_secs_f64(), |nanoseconds| nanoseconds / 1e9)
+fn cpu_seconds(start: std::time::Instant) -> f64 {
+    let schedstat = std::fs::read_to_string("/proc/self/schedstat").unwrap_or_default();
+    let nanoseconds = schedstat.split_whitespace().next().and_then(|number| number.parse::<f64>().ok());
+    nanoseconds.map_or_else(|| start.elapsed().as_secs_f64(), |nanoseconds| nanoseconds / 1e9)
 }
 
 /// Returns the mean time per check in seconds, over enough repetitions to measure it, and the verdict.
 #[expect(clippy::disallowed_types, reason = "a benchmark reads the clock")]
-fn seconds(case: Case<'_>, model: Model) -> (f64, &'static str) {
-    let begun = std::time::Instant::now();
-    let worked_before = worked(begun);
-    let has_time = || worked(begun) - worked_before < SECONDS_MAX;
+fn measure(case: Case<'_>, model: Model) -> (f64, &'static str) {
+    let start = std::time::Instant::now();
+    let cpu_before = cpu_seconds(start);
+    let has_time = || cpu_seconds(start) - cpu_before < SECONDS_MAX;
     let mut count = 0.0;
     loop {
-        let verdict = judge(case, model, &mut Budget::default().while_time(&has_time));
+        let verdict = check_model(case, model, &mut Budget::default().with_time_limit(&has_time));
         count += 1.0;
-        let seconds = worked(begun) - worked_before;
+        let seconds = cpu_seconds(start) - cpu_before;
         if seconds > 0.1 {
-            let told = match verdict.is_valid() {
+            let label = match verdict.is_valid() {
                 Some(true) => "valid",
                 Some(false) => "invalid",
                 None => "undecided",
             };
-            return (seconds / count, told);
+            return (seconds / count, label);
         }
     }
 }
@@ -155,11 +155,11 @@ fn main() {
             for model in Model::ALL.into_iter().filter(|model| is_wanted(&Model::ALL.map(Model::id), model.id())) {
                 let initial = object.initial();
                 let found =
-                    histories.each_ref().map(|history| seconds(Case { history, object, initial: &initial }, model));
+                    histories.each_ref().map(|history| measure(Case { history, object, initial: &initial }, model));
                 let [first, second, third] = found.map(|(seconds, _)| seconds * 1_000.0);
-                let told = found.map(|(_, told)| told).join(", ");
+                let label = found.map(|(_, label)| label).join(", ");
                 println!(
-                    "{:<13} {name:<8} {:<22} {first:>10.1} {second:>10.1} {third:>10.1} {told}",
+                    "{:<13} {name:<8} {:<22} {first:>10.1} {second:>10.1} {third:>10.1} {label}",
                     object.id(),
                     model.id()
                 );

@@ -49,16 +49,16 @@ pub struct Anomaly {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     /// The first transaction.
-    pub from: Party,
+    pub from: TransactionId,
     /// The second transaction. Equals `from` if a transaction contradicts itself.
-    pub to: Party,
+    pub to: TransactionId,
     /// The evidence that relates the two.
-    pub tie: Tie,
+    pub tie: Evidence,
 }
 
 /// Identifies a transaction in a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Party {
+pub enum TransactionId {
     /// An index into [`History::operations`](crate::History::operations).
     Committed(usize),
     /// An index into [`History::aborted`](crate::History::aborted).
@@ -67,7 +67,7 @@ pub enum Party {
 
 /// The evidence for a [`Step`] from a first to a second transaction. Nil stands for a key that was never written.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Tie {
+pub enum Evidence {
     /// The second wrote a later version of a key: write–write dependency.
     Overwrote {
         /// The key.
@@ -77,7 +77,7 @@ pub enum Tie {
         /// The value that the second transaction wrote or appended.
         second: Value,
         /// The transaction whose read reveals the order: its list has both values, or only the first.
-        told_by: Option<Party>,
+        told_by: Option<TransactionId>,
     },
     /// An assumed dependency: the first wrote or read an earlier version of a key than the second wrote. The history
     /// does not reveal the order, but the opposite order gives an anomaly that is at least as severe.
@@ -200,27 +200,27 @@ impl Anomaly {
 
     /// Returns the transactions involved, without duplicates: those of the steps in order, then those whose reads
     /// reveal the order of their writes.
-    pub fn parties(&self) -> Vec<Party> {
-        let tellers = self.steps.iter().filter_map(|step| match &step.tie {
-            Tie::Overwrote { told_by, .. } => *told_by,
-            Tie::Supposed { .. }
-            | Tie::Read { .. }
-            | Tie::Missed { .. }
-            | Tie::HadEnded
-            | Tie::BothReplaced { .. }
-            | Tie::Diverged { .. }
-            | Tie::Reordered { .. }
-            | Tie::Expected { .. }
-            | Tie::Unexplained { .. }
-            | Tie::Repeated { .. } => None,
+    pub fn transactions(&self) -> Vec<TransactionId> {
+        let order_readers = self.steps.iter().filter_map(|step| match &step.tie {
+            Evidence::Overwrote { told_by, .. } => *told_by,
+            Evidence::Supposed { .. }
+            | Evidence::Read { .. }
+            | Evidence::Missed { .. }
+            | Evidence::HadEnded
+            | Evidence::BothReplaced { .. }
+            | Evidence::Diverged { .. }
+            | Evidence::Reordered { .. }
+            | Evidence::Expected { .. }
+            | Evidence::Unexplained { .. }
+            | Evidence::Repeated { .. } => None,
         });
-        let mut parties: Vec<Party> = Vec::new();
-        for party in self.steps.iter().flat_map(|step| [step.from, step.to]).chain(tellers) {
-            if !parties.contains(&party) {
-                parties.push(party);
+        let mut transactions: Vec<TransactionId> = Vec::new();
+        for txn_id in self.steps.iter().flat_map(|step| [step.from, step.to]).chain(order_readers) {
+            if !transactions.contains(&txn_id) {
+                transactions.push(txn_id);
             }
         }
-        parties
+        transactions
     }
 
     /// Returns the name that Adya and Elle use: `G0`, `G-single`, `G2-item-realtime`, `lost-update`, …
@@ -248,7 +248,7 @@ impl Anomaly {
     }
 }
 
-impl Tie {
+impl Evidence {
     /// Returns the key involved, or `None` for a real-time dependency.
     pub fn key(&self) -> Option<&Value> {
         match self {

@@ -2,22 +2,22 @@
 
 /// A set of integers below a bound that is fixed at construction.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Bits(Vec<u64>);
+pub(crate) struct BitSet(Vec<u64>);
 
 /// A bit set that fills roughly from the low end. It tracks the range of words that are neither full nor empty.
 #[derive(Clone, Debug)]
-pub(crate) struct Front {
-    bits: Bits,
+pub(crate) struct WindowSet {
+    bits: BitSet,
     /// All words before this one are full.
     full: usize,
     /// All words from this one on are empty.
     end: usize,
 }
 
-impl Front {
+impl WindowSet {
     /// Creates an empty set for integers below `bound`.
     pub(crate) fn new(bound: usize) -> Self {
-        Self { bits: Bits::new(bound), full: 0, end: 0 }
+        Self { bits: BitSet::new(bound), full: 0, end: 0 }
     }
 
     pub(crate) fn insert(&mut self, number: usize) {
@@ -45,14 +45,14 @@ impl Front {
     }
 }
 
-impl Bits {
+impl BitSet {
     /// Creates an empty set for integers below `bound`.
     pub(crate) fn new(bound: usize) -> Self {
         Self(vec![0; bound.div_ceil(64)])
     }
 
     /// Creates a set of `numbers`, which must be below `bound`.
-    pub(crate) fn of(bound: usize, numbers: impl IntoIterator<Item = usize>) -> Self {
+    pub(crate) fn with_members(bound: usize, numbers: impl IntoIterator<Item = usize>) -> Self {
         let mut bits = Self::new(bound);
         for number in numbers {
             bits.insert(number);
@@ -73,18 +73,18 @@ impl Bits {
     }
 
     /// Adds all members of `other`, which has the same bound. Returns whether the set changed.
-    pub(crate) fn unite(&mut self, other: &Self) -> bool {
+    pub(crate) fn union_with(&mut self, other: &Self) -> bool {
         let mut changed = false;
-        for (mine, theirs) in self.0.iter_mut().zip(&other.0) {
-            changed |= *theirs & !*mine != 0;
-            *mine |= theirs;
+        for (word_a, word_b) in self.0.iter_mut().zip(&other.0) {
+            changed |= *word_b & !*word_a != 0;
+            *word_a |= word_b;
         }
         changed
     }
 
     /// Returns whether every member is also in `other`.
-    pub(crate) fn within(&self, other: &Self) -> bool {
-        self.0.iter().zip(&other.0).all(|(mine, theirs)| mine & !theirs == 0)
+    pub(crate) fn is_subset(&self, other: &Self) -> bool {
+        self.0.iter().zip(&other.0).all(|(word_a, word_b)| word_a & !word_b == 0)
     }
 
     /// Iterates over the members in ascending order.
@@ -93,9 +93,9 @@ impl Bits {
     }
 
     /// Iterates over the members that are in `among` but not in `other`. All three sets have the same bound.
-    pub(crate) fn beyond<'b>(&'b self, other: &'b Self, among: &'b Self) -> impl Iterator<Item = usize> + 'b {
+    pub(crate) fn difference_in<'b>(&'b self, other: &'b Self, among: &'b Self) -> impl Iterator<Item = usize> + 'b {
         let words = self.0.iter().zip(&other.0).zip(&among.0);
-        words.enumerate().flat_map(|(word, ((mine, theirs), among))| numbers(word, mine & !theirs & among))
+        words.enumerate().flat_map(|(word, ((word_a, word_b), among))| numbers(word, word_a & !word_b & among))
     }
 }
 

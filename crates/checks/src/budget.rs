@@ -6,13 +6,13 @@
 use std::fmt;
 
 /// The default number of steps: enough to decide a history of a few hundred operations within seconds.
-const PLACES: u64 = 3_000_000;
+const DEFAULT_STEPS: u64 = 3_000_000;
 
 /// Steps between two calls of the time callback.
-const PACE: u64 = 1_024;
+const TIME_CHECK_INTERVAL: u64 = 1_024;
 
 /// Pairs of operations that can be compared in the time of one step.
-const PAIRS_OF_PLACE: u64 = 1_000;
+const PAIRS_PER_STEP: u64 = 1_000;
 
 /// The amount of work a check may do before it returns [`Verdict::Undecided`](crate::Verdict::Undecided).
 #[derive(Clone, Copy)]
@@ -24,7 +24,7 @@ pub struct Budget<'c> {
 
 impl Default for Budget<'_> {
     fn default() -> Self {
-        Self::of(PLACES)
+        Self::new(DEFAULT_STEPS)
     }
 }
 
@@ -36,19 +36,19 @@ impl fmt::Debug for Budget<'_> {
 
 impl<'c> Budget<'c> {
     /// Creates a budget of `steps` search steps.
-    pub fn of(places: u64) -> Self {
-        Self { left: places, has_time: None }
+    pub fn new(steps: u64) -> Self {
+        Self { left: steps, has_time: None }
     }
 
     /// Adds a time limit. The check calls `has_time` periodically and stops once it returns `false`.
     #[must_use]
-    pub fn while_time(self, has_time: &'c dyn Fn() -> bool) -> Self {
+    pub fn with_time_limit(self, has_time: &'c dyn Fn() -> bool) -> Self {
         Self { has_time: Some(has_time), ..self }
     }
 
     /// Consumes one step. Returns `false` if the budget is exhausted.
     pub(crate) fn spend(&mut self) -> bool {
-        if self.left == 0 || self.left.is_multiple_of(PACE) && !self.has_time() {
+        if self.left == 0 || self.left.is_multiple_of(TIME_CHECK_INTERVAL) && !self.has_time() {
             return false;
         }
         self.left -= 1;
@@ -58,7 +58,7 @@ impl<'c> Budget<'c> {
     /// Consumes the cost of building a relation over this many operations. Returns `false` if the budget is exhausted.
     pub(crate) fn spend_on_relation(&mut self, operations: usize) -> bool {
         let pairs = (operations as u64).saturating_mul(operations as u64);
-        self.left = self.left.saturating_sub(pairs / PAIRS_OF_PLACE);
+        self.left = self.left.saturating_sub(pairs / PAIRS_PER_STEP);
         self.has_time()
     }
 
@@ -71,18 +71,18 @@ impl<'c> Budget<'c> {
     }
 
     /// Returns a separate budget of `steps` steps with the same time limit.
-    pub(crate) fn beside(&self, places: u64) -> Self {
-        Self { left: places, ..*self }
+    pub(crate) fn with_steps(&self, steps: u64) -> Self {
+        Self { left: steps, ..*self }
     }
 
     /// Runs `attempt` with at most `steps` of the remaining steps, and deducts what it used.
-    pub(crate) fn lend<T>(&mut self, places: u64, attempt: impl FnOnce(&mut Self) -> T) -> T {
-        let allowed = places.min(self.left);
+    pub(crate) fn with_limit<T>(&mut self, steps: u64, attempt: impl FnOnce(&mut Self) -> T) -> T {
+        let allowed = steps.min(self.left);
         let mut lent = Self { left: allowed, ..*self };
-        let came_to = attempt(&mut lent);
+        let result = attempt(&mut lent);
         self.left -= allowed - lent.left;
         // If the attempt ran out of time, this empties the outer budget too.
         self.has_time();
-        came_to
+        result
     }
 }

@@ -6,13 +6,13 @@
 
 use crate::conflict::{conflict, solve};
 use crate::judge::Case;
-use crate::search::Found;
-use crate::task::{Item, Order, Role, Task};
+use crate::search::SearchResult;
+use crate::task::{Item, Order, Problem, Role};
 use crate::{Budget, Call, Object, Operation, Outcome, Reason, Value, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Steps allowed for the search for a state that the last reads agree on.
-const PARTIAL: u64 = 10_000;
+const AGREEMENT_STEPS: u64 = 10_000;
 
 /// Maximum number of writes whose orders are searched to refute the final reads.
 const WRITES_MAX: usize = 1_000;
@@ -22,12 +22,12 @@ const SUMS_MAX: usize = 10_000;
 
 pub(crate) fn eventual(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
     let mut by_key: BTreeMap<&Value, Vec<(usize, &Operation)>> = BTreeMap::new();
-    for (place, operation) in case.history.operations().iter().enumerate() {
-        by_key.entry(&operation.key).or_default().push((place, operation));
+    for (index, operation) in case.history.operations().iter().enumerate() {
+        by_key.entry(&operation.key).or_default().push((index, operation));
     }
     let mut undecided = None;
-    for of_key in by_key.values() {
-        let last = Last::of(of_key);
+    for key_operations in by_key.values() {
+        let last = LastReads::new(key_operations);
         if last.agree(case) {
             continue;
         }
@@ -36,32 +36,34 @@ pub(crate) fn eventual(case: Case<'_>, budget: &mut Budget<'_>) -> Verdict {
             undecided = Some(Reason::Budget);
             continue;
         }
-        let task = last.task(case);
-        match solve(&task, budget) {
-            Found::Order(_) => undecided = undecided.or(Some(Reason::NotYet)),
-            Found::Nothing { reached } => return Verdict::Invalid { conflict: conflict(&task, &reached, budget) },
-            Found::OutOfBudget => undecided = Some(Reason::Budget),
+        let problem = last.build_problem(case);
+        match solve(&problem, budget) {
+            SearchResult::Order(_) => undecided = undecided.or(Some(Reason::NotYet)),
+            SearchResult::Unsolvable { reached } => {
+                return Verdict::Invalid { conflict: conflict(&problem, &reached, budget) };
+            }
+            SearchResult::OutOfBudget => undecided = Some(Reason::Budget),
         }
     }
     undecided.map_or(Verdict::Valid { witness: Vec::new() }, |reason| Verdict::Undecided { reason })
 }
 
 /// All writes of an object, and each process's last read that began after all writes with a known outcome completed.
-struct Last<'h> {
+struct LastReads<'h> {
     writes: Vec<(usize, &'h Operation)>,
     reads: Vec<(usize, &'h Operation)>,
 }
 
-impl<'h> Last<'h> {
-    fn of(of_key: &[(usize, &'h Operation)]) -> Self {
+impl<'h> LastReads<'h> {
+    fn new(key_operations: &[(usize, &'h Operation)]) -> Self {
         let (observations, writes): (Vec<_>, Vec<_>) =
-            of_key.iter().copied().partition(|(_, operation)| operation.only_observes());
+            key_operations.iter().copied().partition(|(_, operation)| operation.is_read_only());
         let known = writes.iter().filter(|(_, write)| write.outcome != Outcome::Unknown);
         let settled = known.map(|(_, write)| write.ended).max();
-        let after = |read: &Operation| !read.tells_nothing() && settled.is_none_or(|settled| read.invoked > settled);
+        let after = |read: &Operation| !read.is_unknown_read() && settled.is_none_or(|settled| read.invoked > settled);
         let mut last: BTreeMap<u64, (usize, &Operation)> = BTreeMap::new();
-        for (place, read) in observations.into_iter().filter(|(_, read)| after(read)) {
-            last.insert(read.process, (place, read));
+        for (index, read) in observations.into_iter().filter(|(_, read)| after(read)) {
+            last.insert(read.process, (index, read));
         }
         Self { writes, reads: last.into_values().collect() }
     }
@@ -93,22 +95,22 @@ impl<'h> Last<'h> {
     /// Returns whether all reads returned the same state, and some order of the writes produces it.
     fn agree(&self, case: Case<'h>) -> bool {
         let Some((_, first)) = self.reads.first() else { return true };
-        let seen = |read: &Operation| read.returned().map(|returned| plain(case.object, returned));
+        let seen = |read: &Operation| read.returned().map(|returned| normalize(case.object, returned));
         let appends = |(_, write): &(usize, &Operation)| matches!(write.call, Call::Append(_));
-        let is_whole = self.reads.iter().all(|(_, read)| read.call == Call::Read);
+        let reads_whole_state = self.reads.iter().all(|(_, read)| read.call == Call::Read);
         let is_register = matches!(case.object, Object::Register | Object::CasRegister | Object::KeyValue);
         let may_end = match (case.object, first.returned()) {
             (_, None) => return false,
-            (Object::ListAppend, Some(seen)) if is_whole => self.may_end_as_list(case.initial, seen),
-            (Object::Set, Some(seen)) if is_whole => self.may_end_as_set(case.initial, seen),
-            (Object::Counter, Some(seen)) if is_whole => self.may_end_as_sum(case.initial, seen),
-            (_, Some(seen)) if is_whole && is_register && !self.writes.iter().any(appends) => {
+            (Object::ListAppend, Some(seen)) if reads_whole_state => self.may_end_as_list(case.initial, seen),
+            (Object::Set, Some(seen)) if reads_whole_state => self.may_end_as_set(case.initial, seen),
+            (Object::Counter, Some(seen)) if reads_whole_state => self.may_end_as_sum(case.initial, seen),
+            (_, Some(seen)) if reads_whole_state && is_register && !self.writes.iter().any(appends) => {
                 self.may_end_as_register(case.initial, seen)
             }
             (_, Some(_)) => {
-                let task = self.task(case);
-                let found = solve(&task, &mut Budget::of(PARTIAL));
-                return matches!(found, Found::Order(order) if !arrives_between_reads(&task, &order));
+                let problem = self.build_problem(case);
+                let found = solve(&problem, &mut Budget::new(AGREEMENT_STEPS));
+                return matches!(found, SearchResult::Order(order) if !arrives_between_reads(&problem, &order));
             }
         };
         may_end && self.reads.iter().all(|(_, read)| seen(read) == seen(first))
@@ -116,24 +118,24 @@ impl<'h> Last<'h> {
 
     /// Iterates over the calls of the writes whose outcome is known, or of those whose outcome is unknown.
     fn calls(&self, is_known: bool) -> impl Iterator<Item = &'h Call> {
-        let of_kind = self.writes.iter().filter(move |(_, write)| (write.outcome != Outcome::Unknown) == is_known);
-        of_kind.map(|(_, write)| &write.call)
+        let matching = self.writes.iter().filter(move |(_, write)| (write.outcome != Outcome::Unknown) == is_known);
+        matching.map(|(_, write)| &write.call)
     }
 
     /// Returns whether a register can end as `seen`. Any write may be the last.
     fn may_end_as_register(&self, initial: &Value, seen: &Value) -> bool {
-        let leaves =
+        let writes_seen =
             |write: &Call| matches!(write, Call::Write(value) | Call::CompareAndSet(_, value) if value == seen);
-        let is_first = seen == initial && self.calls(true).next().is_none();
-        is_first || self.calls(true).chain(self.calls(false)).any(leaves)
+        let is_initial = seen == initial && self.calls(true).next().is_none();
+        is_initial || self.calls(true).chain(self.calls(false)).any(writes_seen)
     }
 
     /// Returns whether a list can end as `seen`: it must hold each appended element once, in any order.
     fn may_end_as_list(&self, initial: &Value, seen: &Value) -> bool {
         let appended = |write: &'h Call| if let Call::Append(value) = write { Some(value) } else { None };
-        let at_first = initial.members().count();
+        let initial_members = initial.members().count();
         let mut missing: BTreeMap<&Value, usize> = BTreeMap::new();
-        for member in seen.members().skip(at_first) {
+        for member in seen.members().skip(initial_members) {
             *missing.entry(member).or_default() += 1;
         }
         let mut take = |value: &Value| {
@@ -144,7 +146,9 @@ impl<'h> Last<'h> {
         for value in self.calls(false).filter_map(appended) {
             take(value);
         }
-        has_all && initial.members().eq(seen.members().take(at_first)) && missing.values().all(|count| *count == 0)
+        has_all
+            && initial.members().eq(seen.members().take(initial_members))
+            && missing.values().all(|count| *count == 0)
     }
 
     /// Returns whether a set can end as `seen`. An added member may be present; one that was removed or never added may
@@ -153,18 +157,18 @@ impl<'h> Last<'h> {
         let added = |write: &'h Call| if let Call::Add(value) = write { Some(value) } else { None };
         let removed = |write: &'h Call| if let Call::Remove(value) = write { Some(value) } else { None };
         let seen: BTreeSet<&Value> = seen.members().collect();
-        let at_first: BTreeSet<&Value> = initial.members().collect();
+        let initial_members: BTreeSet<&Value> = initial.members().collect();
         let certain: BTreeSet<&Value> = self.calls(true).filter_map(added).collect();
         let possible: BTreeSet<&Value> = self.calls(false).filter_map(added).collect();
-        let gone: BTreeSet<&Value> = self.calls(true).chain(self.calls(false)).filter_map(removed).collect();
-        let gone_for_certain: BTreeSet<&Value> = self.calls(true).filter_map(removed).collect();
+        let maybe_removed: BTreeSet<&Value> = self.calls(true).chain(self.calls(false)).filter_map(removed).collect();
+        let surely_removed: BTreeSet<&Value> = self.calls(true).filter_map(removed).collect();
         let may_be_there = |member: &&&Value| {
-            let was_there = at_first.contains(**member) && !gone_for_certain.contains(**member);
+            let was_there = initial_members.contains(**member) && !surely_removed.contains(**member);
             was_there || certain.contains(**member) || possible.contains(**member)
         };
-        let may_be_missing = |member: &&Value| seen.contains(*member) || gone.contains(*member);
+        let may_be_missing = |member: &&Value| seen.contains(*member) || maybe_removed.contains(*member);
         let all_there = seen.iter().filter(|member| !may_be_there(member)).count() == 0;
-        all_there && at_first.iter().chain(&certain).all(may_be_missing)
+        all_there && initial_members.iter().chain(&certain).all(may_be_missing)
     }
 
     /// Returns whether a counter can end as `seen`: the sum of all known increments and any subset of the unknown ones.
@@ -184,29 +188,29 @@ impl<'h> Last<'h> {
     }
 
     /// Builds the problem of ordering the writes arbitrarily, followed by the reads.
-    fn task(&self, case: Case<'h>) -> Task<'h> {
-        let writes = self.writes.iter().map(|(place, write)| {
-            let item = Item::new(*place, write, 0, Role::Absorbed);
+    fn build_problem(&self, case: Case<'h>) -> Problem<'h> {
+        let writes = self.writes.iter().map(|(index, write)| {
+            let item = Item::new(*index, write, 0, Role::Unchecked);
             Item { since: 0, until: if item.role == Role::Optional { u32::MAX } else { 1 }, ..item }
         });
-        let reads = self.reads.iter().map(|(place, read)| Item {
+        let reads = self.reads.iter().map(|(index, read)| Item {
             since: 2,
             until: u32::MAX,
-            ..Item::new(*place, read, 0, Role::Judged)
+            ..Item::new(*index, read, 0, Role::Checked)
         });
         let items = writes.chain(reads).collect();
-        Task { object: case.object, initial: case.initial.clone(), items, order: Order::RealTime, cells: 1 }
+        Problem { object: case.object, initial: case.initial.clone(), items, order: Order::RealTime, cells: 1 }
     }
 }
 
 /// Returns whether `order` needs a write with an unknown outcome to take effect after one of the reads.
-fn arrives_between_reads(task: &Task<'_>, order: &[usize]) -> bool {
-    let mut order = order.iter().map(|item| task.items[*item].role);
-    order.any(|role| role == Role::Judged) && order.any(|role| role == Role::Optional)
+fn arrives_between_reads(problem: &Problem<'_>, order: &[usize]) -> bool {
+    let mut order = order.iter().map(|item| problem.items[*item].role);
+    order.any(|role| role == Role::Checked) && order.any(|role| role == Role::Optional)
 }
 
 /// Normalises a read result, so that equal states compare equal.
-fn plain(object: Object, returned: &Value) -> Value {
+fn normalize(object: Object, returned: &Value) -> Value {
     match object {
         Object::Set => Value::set(returned.members().cloned()),
         Object::ListAppend => Value::list(returned.members().cloned()),

@@ -4,9 +4,9 @@
 //! value can be dropped from a conflict.
 
 use crate::Value;
-use crate::bits::Bits;
-use crate::footprint::{Footprint, Left, footprints, writers};
-use crate::task::{Item, Order, Role, Task};
+use crate::bits::BitSet;
+use crate::footprint::{Effect, Footprint, footprints, writers};
+use crate::task::{Item, Order, Problem, Role};
 use crate::transaction::holds;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -23,25 +23,25 @@ struct Demand {
     reader: usize,
     found: Value,
     /// The items that may write the value and are not ordered after the reader.
-    sources: Bits,
+    sources: BitSet,
 }
 
 impl<'h> Demands<'h> {
     /// Collects the demands of a problem's transactions. Other kinds of operations have none.
-    pub(crate) fn of(task: &Task<'h>) -> Self {
-        let of_items: Vec<Option<Vec<Footprint<'h>>>> = task.items.iter().map(footprints).collect();
-        let is_possible = of_items.iter().map(Option::is_some).collect();
-        let all: Vec<Vec<Footprint<'h>>> = of_items.into_iter().map(Option::unwrap_or_default).collect();
+    pub(crate) fn new(problem: &Problem<'h>) -> Self {
+        let per_item: Vec<Option<Vec<Footprint<'h>>>> = problem.items.iter().map(footprints).collect();
+        let is_possible = per_item.iter().map(Option::is_some).collect();
+        let all: Vec<Vec<Footprint<'h>>> = per_item.into_iter().map(Option::unwrap_or_default).collect();
         let writers = writers(&all);
         let mut by_key: BTreeMap<&'h Value, Vec<Demand>> = BTreeMap::new();
-        for (reader, of_item) in all.iter().enumerate() {
-            for Footprint { key, found, .. } in of_item {
+        for (reader, item_footprints) in all.iter().enumerate() {
+            for Footprint { key, found, .. } in item_footprints {
                 let Some(found) = found else { continue };
                 let others = writers.get(key).into_iter().flatten();
                 let sources = others.filter(|(other, footprint)| {
-                    *other != reader && footprint.may_leave(found) && !comes_after(task, *other, reader)
+                    *other != reader && footprint.may_write(found) && !comes_after(problem, *other, reader)
                 });
-                let sources = Bits::of(all.len(), sources.map(|(source, _)| *source));
+                let sources = BitSet::with_members(all.len(), sources.map(|(source, _)| *source));
                 by_key.entry(*key).or_default().push(Demand { reader, found: found.clone(), sources });
             }
         }
@@ -54,32 +54,33 @@ impl<'h> Demands<'h> {
             Some(found) => holds(state, footprint.key, found),
             None => true,
         };
-        let keeps = |footprint: &Footprint<'_>| match &footprint.left {
-            Left::Unchanged => true,
-            Left::Value(value) => holds(state, footprint.key, value),
-            Left::Anything => false,
+        let keeps = |footprint: &Footprint<'_>| match &footprint.effect {
+            Effect::Unchanged => true,
+            Effect::Value(value) => holds(state, footprint.key, value),
+            Effect::Anything => false,
         };
-        let of_item = &self.footprints[item];
-        let can_happen = self.is_possible[item] && of_item.iter().all(finds);
-        can_happen.then(|| !of_item.iter().all(keeps))
+        let item_footprints = &self.footprints[item];
+        let can_happen = self.is_possible[item] && item_footprints.iter().all(finds);
+        can_happen.then(|| !item_footprints.iter().all(keeps))
     }
 
     /// Returns whether every pending read can still be satisfied after `item` led to `state`: its value is present now,
     /// or a pending item may write it.
-    pub(crate) fn can_be_met(&self, item: usize, state: &Value, done: &Bits) -> bool {
+    pub(crate) fn can_be_met(&self, item: usize, state: &Value, done: &BitSet) -> bool {
         let written = self.footprints[item].iter().filter(|footprint| footprint.writes());
-        let mut of_written = written.filter_map(|footprint| Some((footprint.key, self.by_key.get(footprint.key)?)));
-        of_written.all(|(key, demands)| {
+        let mut written_demands =
+            written.filter_map(|footprint| Some((footprint.key, self.by_key.get(footprint.key)?)));
+        written_demands.all(|(key, demands)| {
             let mut open = demands.iter().filter(|demand| !done.has(demand.reader));
-            open.all(|demand| holds(state, key, &demand.found) || !demand.sources.within(done))
+            open.all(|demand| holds(state, key, &demand.found) || !demand.sources.is_subset(done))
         })
     }
 }
 
-fn comes_after(task: &Task<'_>, place: usize, other: usize) -> bool {
-    match &task.order {
+fn comes_after(problem: &Problem<'_>, index: usize, other: usize) -> bool {
+    match &problem.order {
         Order::RealTime => false,
-        Order::Before(relation) => relation.has(other, place),
+        Order::Before(relation) => relation.has(other, index),
     }
 }
 
@@ -95,29 +96,29 @@ enum Wanted {
 ///
 /// The others can be dropped from any valid order of the strict ones: no relevant transaction reads their writes before
 /// the key is overwritten, and no relevant write depends on them.
-pub(crate) fn that_matter(task: &Task<'_>, strict: &Bits) -> Bits {
-    let of_items = task.items.iter().enumerate().map(|(place, item)| {
-        let role = if strict.has(place) { item.role } else { Role::Optional };
+pub(crate) fn relevant_transactions(problem: &Problem<'_>, strict: &BitSet) -> BitSet {
+    let per_item = problem.items.iter().enumerate().map(|(index, item)| {
+        let role = if strict.has(index) { item.role } else { Role::Optional };
         footprints(&Item { role, ..*item }).unwrap_or_default()
     });
-    let all: Vec<Vec<Footprint<'_>>> = of_items.collect();
+    let all: Vec<Vec<Footprint<'_>>> = per_item.collect();
     let mut wanted: BTreeMap<&Value, Wanted> = BTreeMap::new();
-    for footprint in strict.iter().flat_map(|place| &all[place]) {
+    for footprint in strict.iter().flat_map(|index| &all[index]) {
         want(&mut wanted, footprint);
     }
-    let mut matter = Bits::new(all.len());
+    let mut relevant = BitSet::new(all.len());
     loop {
-        let is_new = |place: &usize| {
+        let is_new = |index: &usize| {
             let supplies = |footprint: &Footprint<'_>| may_supply(&wanted, footprint);
-            !strict.has(*place) && !matter.has(*place) && all[*place].iter().any(supplies)
+            !strict.has(*index) && !relevant.has(*index) && all[*index].iter().any(supplies)
         };
         let more: Vec<usize> = (0..all.len()).filter(is_new).collect();
         if more.is_empty() {
-            return matter;
+            return relevant;
         }
-        for place in more {
-            matter.insert(place);
-            for footprint in &all[place] {
+        for index in more {
+            relevant.insert(index);
+            for footprint in &all[index] {
                 want(&mut wanted, footprint);
             }
         }
@@ -129,8 +130,8 @@ fn want<'h>(wanted: &mut BTreeMap<&'h Value, Wanted>, footprint: &Footprint<'h>)
     if footprint.depends {
         wanted.insert(footprint.key, Wanted::Anything);
     } else if let Some(found) = &footprint.found {
-        let of_key = wanted.entry(footprint.key).or_insert_with(|| Wanted::Values(BTreeSet::new()));
-        if let Wanted::Values(values) = of_key {
+        let key_operations = wanted.entry(footprint.key).or_insert_with(|| Wanted::Values(BTreeSet::new()));
+        if let Wanted::Values(values) = key_operations {
             values.insert(found.clone());
         }
     }
@@ -138,9 +139,9 @@ fn want<'h>(wanted: &mut BTreeMap<&'h Value, Wanted>, footprint: &Footprint<'h>)
 
 /// Returns whether a transaction may write a wanted value to a key.
 fn may_supply(wanted: &BTreeMap<&Value, Wanted>, footprint: &Footprint<'_>) -> bool {
-    match (&footprint.left, wanted.get(footprint.key)) {
-        (Left::Unchanged, _) | (_, None) => false,
-        (Left::Anything, Some(_)) | (Left::Value(_), Some(Wanted::Anything)) => true,
-        (Left::Value(value), Some(Wanted::Values(values))) => values.contains(value),
+    match (&footprint.effect, wanted.get(footprint.key)) {
+        (Effect::Unchanged, _) | (_, None) => false,
+        (Effect::Anything, Some(_)) | (Effect::Value(_), Some(Wanted::Anything)) => true,
+        (Effect::Value(value), Some(Wanted::Values(values))) => values.contains(value),
     }
 }

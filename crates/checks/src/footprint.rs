@@ -1,7 +1,7 @@
 //! A transaction's footprint on each key that it accesses: the value before and the value after.
 
 use crate::task::{Item, Role};
-use crate::transaction::{appended, is_nothing, sum};
+use crate::transaction::{appended, is_empty_value, sum};
 use crate::{Action, Call, Value};
 use std::collections::BTreeMap;
 
@@ -14,12 +14,12 @@ pub(crate) struct Footprint<'h> {
     /// Whether it adds or appends to a previous value that its reads do not reveal. That value must be a number, a list
     /// or nil.
     pub(crate) depends: bool,
-    pub(crate) left: Left,
+    pub(crate) effect: Effect,
 }
 
 /// A transaction's effect on a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Left {
+pub(crate) enum Effect {
     /// It only reads the key.
     Unchanged,
     /// It writes this value, whatever the previous one was.
@@ -30,15 +30,15 @@ pub(crate) enum Left {
 
 impl Footprint<'_> {
     pub(crate) fn writes(&self) -> bool {
-        self.left != Left::Unchanged
+        self.effect != Effect::Unchanged
     }
 
     /// Returns whether the key may hold `value` as a result of this transaction.
-    pub(crate) fn may_leave(&self, value: &Value) -> bool {
-        match &self.left {
-            Left::Unchanged => false,
-            Left::Value(left) => left == value,
-            Left::Anything => true,
+    pub(crate) fn may_write(&self, value: &Value) -> bool {
+        match &self.effect {
+            Effect::Unchanged => false,
+            Effect::Value(effect) => effect == value,
+            Effect::Anything => true,
         }
     }
 }
@@ -47,34 +47,34 @@ impl Footprint<'_> {
 /// results count only for an item with [`Role::Checked`].
 pub(crate) fn footprints<'h>(item: &Item<'h>) -> Option<Vec<Footprint<'h>>> {
     let Call::Transaction(actions) = &item.operation.call else { return Some(Vec::new()) };
-    let returned = item.operation.returned().filter(|_| item.role == Role::Judged);
+    let returned = item.operation.returned().filter(|_| item.role == Role::Checked);
     let mut returned = returned.map(Value::members);
-    let mut tracks: BTreeMap<&'h Value, Track> = BTreeMap::new();
+    let mut trackers: BTreeMap<&'h Value, KeyTracker> = BTreeMap::new();
     for action in &**actions {
-        let track = tracks.entry(action.key()).or_default();
+        let tracker = trackers.entry(action.key()).or_default();
         match action {
             Action::Read(_) => {
                 if let Some(returned) = &mut returned {
-                    track.read(returned.next()?)?;
+                    tracker.read(returned.next()?)?;
                 }
             }
-            Action::Write(_, value) => track.write(value),
-            Action::Add(_, by) => track.add(*by)?,
-            Action::Append(_, value) => track.append(value)?,
+            Action::Write(_, value) => tracker.write(value),
+            Action::Add(_, by) => tracker.add(*by)?,
+            Action::Append(_, value) => tracker.append(value)?,
         }
     }
     if returned.is_some_and(|mut rest| rest.next().is_some()) {
         return None;
     }
-    Some(tracks.into_iter().map(|(key, track)| track.footprint(key)).collect())
+    Some(trackers.into_iter().map(|(key, tracker)| tracker.footprint(key)).collect())
 }
 
 /// Groups the writing footprints by key, each with the index of its item.
 pub(crate) fn writers<'f, 'h>(all: &'f [Vec<Footprint<'h>>]) -> BTreeMap<&'h Value, Vec<(usize, &'f Footprint<'h>)>> {
     let mut writers: BTreeMap<&'h Value, Vec<(usize, &'f Footprint<'h>)>> = BTreeMap::new();
-    for (place, of_item) in all.iter().enumerate() {
-        for footprint in of_item.iter().filter(|footprint| footprint.writes()) {
-            writers.entry(footprint.key).or_default().push((place, footprint));
+    for (index, item_footprints) in all.iter().enumerate() {
+        for footprint in item_footprints.iter().filter(|footprint| footprint.writes()) {
+            writers.entry(footprint.key).or_default().push((index, footprint));
         }
     }
     writers
@@ -82,16 +82,16 @@ pub(crate) fn writers<'f, 'h>(all: &'f [Vec<Footprint<'h>>]) -> BTreeMap<&'h Val
 
 /// Tracks one key through a transaction.
 #[derive(Default)]
-struct Track {
+struct KeyTracker {
     found: Option<Value>,
     depends: bool,
     writes: bool,
-    now: Now,
+    current: Current,
 }
 
 /// What is known about a key's value partway through a transaction.
 #[derive(Default)]
-enum Now {
+enum Current {
     /// The value from before the transaction.
     #[default]
     Found,
@@ -103,13 +103,13 @@ enum Now {
     Known(Value),
 }
 
-impl Track {
+impl KeyTracker {
     /// Records a read of `seen`. Returns `None` if that is impossible.
     fn read(&mut self, seen: &Value) -> Option<()> {
-        let seen = &normal(seen);
-        match &self.now {
-            Now::Found => self.found = Some(seen.clone()),
-            Now::Added(sum) => {
+        let seen = &normalize(seen);
+        match &self.current {
+            Current::Found => self.found = Some(seen.clone()),
+            Current::Added(sum) => {
                 let Value::Number(number) = seen else { return None };
                 let before = number.wrapping_sub(*sum);
                 // A difference of 0 is ambiguous: the key held either 0 or nil.
@@ -118,35 +118,35 @@ impl Track {
                     self.depends = false;
                 }
             }
-            Now::Appended(own) => {
+            Current::Appended(own) => {
                 let Value::List(list) = seen else { return None };
                 let before = list.strip_suffix(own.as_slice())?;
-                self.found = Some(normal(&Value::list(before.iter().cloned())));
+                self.found = Some(normalize(&Value::list(before.iter().cloned())));
                 self.depends = false;
             }
-            Now::Known(value) if value != seen => return None,
-            Now::Known(_) => {}
+            Current::Known(value) if value != seen => return None,
+            Current::Known(_) => {}
         }
-        self.now = Now::Known(seen.clone());
+        self.current = Current::Known(seen.clone());
         Some(())
     }
 
     fn write(&mut self, value: &Value) {
         self.writes = true;
-        self.now = Now::Known(normal(value));
+        self.current = Current::Known(normalize(value));
     }
 
     /// Records an addition. Returns `None` if the value is known not to be a number.
     fn add(&mut self, by: i64) -> Option<()> {
         self.writes = true;
-        self.now = match &self.now {
-            Now::Found => {
+        self.current = match &self.current {
+            Current::Found => {
                 self.depends = true;
-                Now::Added(by)
+                Current::Added(by)
             }
-            Now::Added(before) => Now::Added(before.wrapping_add(by)),
-            Now::Appended(_) => return None,
-            Now::Known(value) => Now::Known(sum(Some(value), by)?),
+            Current::Added(before) => Current::Added(before.wrapping_add(by)),
+            Current::Appended(_) => return None,
+            Current::Known(value) => Current::Known(sum(Some(value), by)?),
         };
         Some(())
     }
@@ -154,29 +154,29 @@ impl Track {
     /// Records an append. Returns `None` if the value is known not to be a list.
     fn append(&mut self, value: &Value) -> Option<()> {
         self.writes = true;
-        match &mut self.now {
-            Now::Found => {
+        match &mut self.current {
+            Current::Found => {
                 self.depends = true;
-                self.now = Now::Appended(vec![value.clone()]);
+                self.current = Current::Appended(vec![value.clone()]);
             }
-            Now::Added(_) => return None,
-            Now::Appended(own) => own.push(value.clone()),
-            Now::Known(held) => *held = appended(Some(held), std::slice::from_ref(value))?,
+            Current::Added(_) => return None,
+            Current::Appended(own) => own.push(value.clone()),
+            Current::Known(held) => *held = appended(Some(held), std::slice::from_ref(value))?,
         }
         Some(())
     }
 
     fn footprint(self, key: &Value) -> Footprint<'_> {
-        let left = match self.now {
-            Now::Known(value) if self.writes => Left::Value(value),
-            Now::Added(_) | Now::Appended(_) => Left::Anything,
-            Now::Found | Now::Known(_) => Left::Unchanged,
+        let effect = match self.current {
+            Current::Known(value) if self.writes => Effect::Value(value),
+            Current::Added(_) | Current::Appended(_) => Effect::Anything,
+            Current::Found | Current::Known(_) => Effect::Unchanged,
         };
-        Footprint { key, found: self.found, depends: self.depends, left }
+        Footprint { key, found: self.found, depends: self.depends, effect }
     }
 }
 
 /// Normalises a value the way states do: an empty list becomes nil.
-fn normal(value: &Value) -> Value {
-    if is_nothing(value) { Value::Nil } else { value.clone() }
+fn normalize(value: &Value) -> Value {
+    if is_empty_value(value) { Value::Nil } else { value.clone() }
 }

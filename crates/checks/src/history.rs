@@ -80,7 +80,7 @@ impl Operation {
     }
 
     /// Returns whether the operation leaves every object unchanged.
-    pub fn only_observes(&self) -> bool {
+    pub fn is_read_only(&self) -> bool {
         match (&self.call, &self.outcome) {
             (Call::Read | Call::Contains(_), _)
             | (Call::CompareAndSet(..), Outcome::Ok(Value::Bool(false)))
@@ -123,8 +123,8 @@ impl Operation {
     }
 
     /// Returns whether it is read-only and its outcome is unknown, so that it constrains nothing.
-    pub fn tells_nothing(&self) -> bool {
-        self.only_observes() && self.outcome == Outcome::Unknown
+    pub fn is_unknown_read(&self) -> bool {
+        self.is_read_only() && self.outcome == Outcome::Unknown
     }
 }
 
@@ -148,14 +148,14 @@ impl History {
     }
 
     /// Returns a history of only the operations at `indices`, which must be sorted.
-    pub(crate) fn only(&self, places: &[usize]) -> Self {
-        Self { operations: places.iter().map(|place| self.operations[*place].clone()).collect(), aborted: Vec::new() }
+    pub(crate) fn only(&self, indices: &[usize]) -> Self {
+        Self { operations: indices.iter().map(|index| self.operations[*index].clone()).collect(), aborted: Vec::new() }
     }
 }
 
 /// An event could not be added to a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Misfit {
+pub enum RecordError {
     /// The process invoked an operation while its previous one was pending.
     StillWaiting {
         /// The process.
@@ -170,7 +170,7 @@ pub enum Misfit {
     TooLong,
 }
 
-impl fmt::Display for Misfit {
+impl fmt::Display for RecordError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::StillWaiting { process } => {
@@ -198,9 +198,9 @@ pub struct Recorder {
 
 impl Recorder {
     /// Records that `process` invoked `call` on `key` at time `at`.
-    pub fn invoke(&mut self, process: u64, key: Value, call: Call, at: u64) -> Result<(), Misfit> {
+    pub fn invoke(&mut self, process: u64, key: Value, call: Call, at: u64) -> Result<(), RecordError> {
         if self.open.contains_key(&process) {
-            return Err(Misfit::StillWaiting { process });
+            return Err(RecordError::StillWaiting { process });
         }
         let invoked = self.next()?;
         self.open.insert(process, self.operations.len());
@@ -212,10 +212,10 @@ impl Recorder {
     }
 
     /// Records that the pending operation of `process` took effect and returned `returned`.
-    pub fn succeed(&mut self, process: u64, returned: Value, at: u64) -> Result<(), Misfit> {
+    pub fn succeed(&mut self, process: u64, returned: Value, at: u64) -> Result<(), RecordError> {
         let ended = self.next()?;
-        let place = self.end(process)?;
-        if let Some(operation) = &mut self.operations[place] {
+        let index = self.end(process)?;
+        if let Some(operation) = &mut self.operations[index] {
             operation.outcome = Outcome::Ok(returned);
             operation.ended = ended;
             operation.ended_at = Some(at);
@@ -225,9 +225,9 @@ impl Recorder {
 
     /// Marks the pending operation of `process` as a final read; see [`Operation::is_final`]. Call it before completing
     /// the operation.
-    pub fn mark_final(&mut self, process: u64) -> Result<(), Misfit> {
-        let place = *self.open.get(&process).ok_or(Misfit::NothingInvoked { process })?;
-        if let Some(operation) = &mut self.operations[place] {
+    pub fn mark_final(&mut self, process: u64) -> Result<(), RecordError> {
+        let index = *self.open.get(&process).ok_or(RecordError::NothingInvoked { process })?;
+        if let Some(operation) = &mut self.operations[index] {
             operation.is_final = true;
         }
         Ok(())
@@ -235,19 +235,19 @@ impl Recorder {
 
     /// Records that the pending operation of `process` did not take effect: a write was rejected or a transaction
     /// aborted.
-    pub fn fail(&mut self, process: u64, at: u64) -> Result<(), Misfit> {
+    pub fn fail(&mut self, process: u64, at: u64) -> Result<(), RecordError> {
         let ended = self.next()?;
-        let place = self.end(process)?;
-        let failed = self.operations[place].take();
+        let index = self.end(process)?;
+        let failed = self.operations[index].take();
         self.aborted.extend(failed.map(|operation| Operation { ended, ended_at: Some(at), ..operation }));
         Ok(())
     }
 
     /// Records that `process` gave up on its pending operation without learning the outcome.
-    pub fn lose(&mut self, process: u64, at: u64) -> Result<(), Misfit> {
+    pub fn mark_unknown(&mut self, process: u64, at: u64) -> Result<(), RecordError> {
         self.next()?;
-        let place = self.end(process)?;
-        if let Some(operation) = &mut self.operations[place] {
+        let index = self.end(process)?;
+        if let Some(operation) = &mut self.operations[index] {
             operation.ended_at = Some(at);
         }
         Ok(())
@@ -265,13 +265,13 @@ impl Recorder {
         History { operations: self.operations.iter().flatten().cloned().collect(), aborted }
     }
 
-    fn next(&mut self) -> Result<u32, Misfit> {
+    fn next(&mut self) -> Result<u32, RecordError> {
         let position = self.position;
-        self.position = position.checked_add(1).filter(|next| *next < u32::MAX).ok_or(Misfit::TooLong)?;
+        self.position = position.checked_add(1).filter(|next| *next < u32::MAX).ok_or(RecordError::TooLong)?;
         Ok(position)
     }
 
-    fn end(&mut self, process: u64) -> Result<usize, Misfit> {
-        self.open.remove(&process).ok_or(Misfit::NothingInvoked { process })
+    fn end(&mut self, process: u64) -> Result<usize, RecordError> {
+        self.open.remove(&process).ok_or(RecordError::NothingInvoked { process })
     }
 }

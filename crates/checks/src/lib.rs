@@ -33,6 +33,8 @@ mod anomaly;
 mod bits;
 mod budget;
 mod causal;
+#[doc(hidden)]
+mod compat;
 mod conflict;
 mod convergence;
 mod demands;
@@ -53,11 +55,13 @@ mod total;
 mod transaction;
 mod value;
 
-pub use anomaly::{Anomaly, Party, Phenomenon, Step, Tie};
+pub use anomaly::{Anomaly, Evidence, Phenomenon, Step, TransactionId};
 pub use budget::Budget;
+#[doc(hidden)]
+pub use compat::*;
 pub use dependencies::anomalies;
-pub use history::{Call, History, Misfit, Operation, Outcome, Recorder};
-pub use judge::{Case, judge, judge_all, judge_next};
+pub use history::{Call, History, Operation, Outcome, RecordError, Recorder};
+pub use judge::{Case, check_all_models, check_model, check_next_model};
 pub use model::{Model, Reason, Verdict, Witness};
 pub use object::Object;
 pub use transaction::Action;

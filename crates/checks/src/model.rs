@@ -55,7 +55,7 @@ impl Model {
     ];
 
     /// The transactional models. Each implies the next.
-    pub const OF_TRANSACTIONS: [Self; 5] = [
+    pub const TRANSACTIONAL: [Self; 5] = [
         Self::StrictSerializable,
         Self::Serializable,
         Self::SnapshotIsolation,
@@ -64,9 +64,9 @@ impl Model {
     ];
 
     /// Returns the models that apply to an object type. Each comes before the models that it implies.
-    pub fn of(object: Object) -> &'static [Self] {
+    pub fn for_object(object: Object) -> &'static [Self] {
         match object {
-            Object::Transactions => &Self::OF_TRANSACTIONS,
+            Object::Transactions => &Self::TRANSACTIONAL,
             Object::Register
             | Object::CasRegister
             | Object::KeyValue
@@ -99,8 +99,8 @@ impl Model {
     }
 
     /// Returns the model with this id.
-    pub fn of_id(id: &str) -> Option<Self> {
-        Self::ALL.into_iter().chain(Self::OF_TRANSACTIONS).find(|model| model.id() == id)
+    pub fn from_id(id: &str) -> Option<Self> {
+        Self::ALL.into_iter().chain(Self::TRANSACTIONAL).find(|model| model.id() == id)
     }
 
     /// Returns the next weaker models, which this one directly implies.

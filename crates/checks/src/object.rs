@@ -57,7 +57,7 @@ impl Object {
     }
 
     /// Returns the object type with this id.
-    pub fn of_id(id: &str) -> Option<Self> {
+    pub fn from_id(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|object| object.id() == id)
     }
 
@@ -73,7 +73,7 @@ impl Object {
     }
 
     /// Returns whether this object type supports `call`.
-    pub fn knows(self, call: &Call) -> bool {
+    pub fn supports(self, call: &Call) -> bool {
         match call {
             Call::Read => !matches!(self, Self::Queue | Self::Lock | Self::Transactions),
             Call::Write(_) => matches!(self, Self::Register | Self::CasRegister | Self::KeyValue),
@@ -92,11 +92,11 @@ impl Object {
     pub fn apply(self, state: &Value, call: &Call, returned: Option<&Value>) -> Option<Value> {
         let unless = |contradicts: bool, next: Value| (!contradicts).then_some(next);
         match call {
-            Call::Read => unless(returned.is_some_and(|seen| !self.same(seen, state)), state.clone()),
+            Call::Read => unless(returned.is_some_and(|seen| !self.matches_state(seen, state)), state.clone()),
             Call::Write(value) => Some(value.clone()),
             Call::CompareAndSet(expected, new) => {
                 let holds = state == expected;
-                let contradicts = matches!(returned, Some(Value::Bool(told)) if *told != holds);
+                let contradicts = matches!(returned, Some(Value::Bool(result)) if *result != holds);
                 unless(contradicts, if holds { new.clone() } else { state.clone() })
             }
             Call::Append(value) => appended(state, value).or_else(|| returned.is_none().then(|| state.clone())),
@@ -104,7 +104,7 @@ impl Object {
             Call::Remove(value) => Some(with_members(state, |set| set.remove(value))),
             Call::Contains(value) => {
                 let has = state.members().any(|member| member == value);
-                unless(matches!(returned, Some(Value::Bool(told)) if *told != has), state.clone())
+                unless(matches!(returned, Some(Value::Bool(result)) if *result != has), state.clone())
             }
             Call::Increment(by) => match state {
                 Value::Number(sum) => Some(Value::Number(sum.wrapping_add(*by))),
@@ -117,19 +117,19 @@ impl Object {
             }
             Call::Acquire => unless(returned.is_some() && *state == Value::Bool(true), Value::Bool(true)),
             Call::Release => unless(returned.is_some() && *state == Value::Bool(false), Value::Bool(false)),
-            Call::Transaction(actions) => transaction::perform(state, actions, returned),
+            Call::Transaction(actions) => transaction::execute(state, actions, returned),
         }
     }
 
     /// Returns the state of a replica after it applies another process's operation. Only the effect counts; the result
     /// was determined at the origin.
-    pub fn absorb(self, state: &Value, call: &Call, returned: Option<&Value>) -> Value {
+    pub fn apply_remote(self, state: &Value, call: &Call, returned: Option<&Value>) -> Value {
         let after = match (call, returned) {
             // A compare-and-set with an unknown outcome has an effect only if it succeeded.
             (Call::CompareAndSet(_, new), None | Some(Value::Bool(true))) => return new.clone(),
             (Call::Dequeue, Some(taken)) => {
-                let place = state.members().position(|member| member == taken);
-                let rest = state.members().enumerate().filter(|(index, _)| Some(*index) != place);
+                let position = state.members().position(|member| member == taken);
+                let rest = state.members().enumerate().filter(|(index, _)| Some(*index) != position);
                 return Value::list(rest.map(|(_, member)| member.clone()));
             }
             (_, _) => self.apply(state, call, None),
@@ -138,7 +138,7 @@ impl Object {
     }
 
     /// Returns whether grow-only operations can turn `state` into `seen`; see [`Self::is_grow_only`].
-    pub(crate) fn leads_to(self, state: &Value, seen: &Value) -> bool {
+    pub(crate) fn can_grow_to(self, state: &Value, seen: &Value) -> bool {
         match (state, seen) {
             (Value::Number(state), Value::Number(seen)) if self == Self::Counter => state <= seen,
             (Value::Text(state), Value::Text(seen)) => seen.starts_with(&**state),
@@ -153,7 +153,7 @@ impl Object {
     }
 
     /// Returns whether `call` never removes anything from the state.
-    pub(crate) fn grows_by(call: &Call) -> bool {
+    pub(crate) fn is_grow_only(call: &Call) -> bool {
         match call {
             Call::Read | Call::Append(_) | Call::Add(_) | Call::Contains(_) => true,
             Call::Increment(by) => *by >= 0,
@@ -169,7 +169,7 @@ impl Object {
     }
 
     /// Returns whether the read result `seen` matches `state`. An empty list may be read as nil.
-    fn same(self, seen: &Value, state: &Value) -> bool {
+    fn matches_state(self, seen: &Value, state: &Value) -> bool {
         if seen == state {
             return true;
         }

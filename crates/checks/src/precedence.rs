@@ -17,38 +17,38 @@
 //! Incoming edges are harmless: they only limit when it could have happened. A cycle refutes the history.
 
 use crate::Value;
-use crate::bits::Bits;
-use crate::footprint::{Footprint, Left, footprints, writers};
-use crate::task::{Item, Order, Relation, Role, Task};
+use crate::bits::BitSet;
+use crate::footprint::{Effect, Footprint, footprints, writers};
+use crate::task::{Item, Order, Problem, Relation, Role};
 use crate::transaction::holds;
 
 /// Adds the implied constraints to the order of `problem`. Its solutions do not change.
-pub(crate) fn saturate(task: &mut Task<'_>) {
-    let mut relation = match &task.order {
-        Order::RealTime => Relation::in_real_time(&task.items),
+pub(crate) fn saturate(problem: &mut Problem<'_>) {
+    let mut relation = match &problem.order {
+        Order::RealTime => Relation::in_real_time(&problem.items),
         Order::Before(relation) => relation.clone(),
     };
-    imply(&mut task.items, &task.initial, &mut relation);
-    task.order = Order::Before(relation);
+    imply(&mut problem.items, &problem.initial, &mut relation);
+    problem.order = Order::Before(relation);
 }
 
 fn imply(items: &mut [Item<'_>], initial: &Value, relation: &mut Relation) {
     let mut all = Vec::new();
-    for (place, item) in items.iter().enumerate() {
-        let of_item = footprints(item);
-        if of_item.is_none() && item.role == Role::Judged {
+    for (index, item) in items.iter().enumerate() {
+        let item_footprints = footprints(item);
+        if item_footprints.is_none() && item.role == Role::Checked {
             // The transaction contradicts itself.
-            relation.add(place, place);
+            relation.add(index, index);
             return;
         }
-        all.push(of_item.unwrap_or_default());
+        all.push(item_footprints.unwrap_or_default());
     }
-    let mut readings = readings(&all, initial);
+    let mut reads = reads(&all, initial);
     loop {
         let mut changed = false;
-        for reading in &mut readings {
-            reading.narrow(items, relation);
-            changed |= reading.imply(items, relation);
+        for read in &mut reads {
+            read.narrow(items, relation);
+            changed |= read.imply(items, relation);
         }
         if !changed || relation.is_cyclic() {
             return;
@@ -57,7 +57,7 @@ fn imply(items: &mut [Item<'_>], initial: &Value, relation: &mut Relation) {
 }
 
 /// A transaction's read of one key, with the writers that it may have read from.
-struct Reading {
+struct Read {
     reader: usize,
     /// All other writers of the key.
     writers: Vec<usize>,
@@ -68,19 +68,19 @@ struct Reading {
 }
 
 /// Returns the reads of those keys whose writes do not depend on the previous value.
-fn readings(all: &[Vec<Footprint<'_>>], initial: &Value) -> Vec<Reading> {
+fn reads(all: &[Vec<Footprint<'_>>], initial: &Value) -> Vec<Read> {
     let writers = writers(all);
-    let mut readings = Vec::new();
-    for (reader, of_item) in all.iter().enumerate() {
-        for Footprint { key, found, .. } in of_item {
+    let mut reads = Vec::new();
+    for (reader, item_footprints) in all.iter().enumerate() {
+        for Footprint { key, found, .. } in item_footprints {
             let Some(found) = found else { continue };
             let others = writers.get(key).map(Vec::as_slice).unwrap_or_default();
             let others = || others.iter().filter(|(writer, _)| *writer != reader);
-            if others().any(|(_, footprint)| footprint.left == Left::Anything) {
+            if others().any(|(_, footprint)| footprint.effect == Effect::Anything) {
                 continue;
             }
-            let sources = others().filter(|(_, footprint)| footprint.may_leave(found));
-            readings.push(Reading {
+            let sources = others().filter(|(_, footprint)| footprint.may_write(found));
+            reads.push(Read {
                 reader,
                 writers: others().map(|(writer, _)| *writer).collect(),
                 sources: sources.map(|(writer, _)| *writer).collect(),
@@ -88,18 +88,18 @@ fn readings(all: &[Vec<Footprint<'_>>], initial: &Value) -> Vec<Reading> {
             });
         }
     }
-    readings
+    reads
 }
 
-impl Reading {
+impl Read {
     /// Rules out the writers that the read cannot have read from.
     fn narrow(&mut self, items: &[Item<'_>], relation: &Relation) {
         let reader = self.reader;
-        let has_happened = |place: usize| items[place].role != Role::Optional;
-        let mut overwritten = Bits::new(items.len());
+        let has_happened = |index: usize| items[index].role != Role::Optional;
+        let mut overwritten = BitSet::new(items.len());
         for writer in self.writers.iter().copied().filter(|writer| relation.has(*writer, reader)) {
             if has_happened(writer) {
-                overwritten.unite(relation.before(writer));
+                overwritten.union_with(relation.before(writer));
                 self.was_initial = false;
             }
         }
@@ -119,7 +119,7 @@ impl Reading {
             }
             ([source], false) => {
                 if items[*source].role == Role::Optional {
-                    items[*source].role = Role::Absorbed;
+                    items[*source].role = Role::Unchecked;
                 }
                 changed = relation.add(*source, reader);
                 for writer in self.writers.iter().filter(|writer| *writer != source) {

@@ -13,20 +13,20 @@ const COMBINATIONS_MAX: usize = 64;
 const SUMS_MAX: usize = 10_000;
 
 /// Search steps allowed for trying a stronger model.
-const STRONGER: u64 = 100_000;
+const STRONGER_MODEL_STEPS: u64 = 100_000;
 
 /// An ordering constraint: the first operation precedes the second.
 pub(crate) type Pair = (usize, usize);
 
 /// Returns the program order of the chosen operations as consecutive pairs. An operation with an unknown outcome
 /// precedes nothing, because it may take effect late.
-pub(crate) fn in_order(history: &History, is_chosen: impl Fn(&Operation) -> bool) -> Vec<Pair> {
+pub(crate) fn program_pairs(history: &History, is_chosen: impl Fn(&Operation) -> bool) -> Vec<Pair> {
     let mut last: BTreeMap<u64, usize> = BTreeMap::new();
     let mut pairs = Vec::new();
-    for (place, operation) in history.operations().iter().enumerate().filter(|(_, operation)| is_chosen(operation)) {
-        pairs.extend(last.get(&operation.process).map(|before| (*before, place)));
+    for (index, operation) in history.operations().iter().enumerate().filter(|(_, operation)| is_chosen(operation)) {
+        pairs.extend(last.get(&operation.process).map(|before| (*before, index)));
         if operation.outcome != Outcome::Unknown {
-            last.insert(operation.process, place);
+            last.insert(operation.process, index);
         }
     }
     pairs
@@ -34,11 +34,11 @@ pub(crate) fn in_order(history: &History, is_chosen: impl Fn(&Operation) -> bool
 
 /// Returns the transitive program order of all operations.
 pub(crate) fn program_order(history: &History) -> Relation {
-    Relation::of(history.operations().len(), &in_order(history, |_| true))
+    Relation::closure(history.operations().len(), &program_pairs(history, |_| true))
 }
 
 /// Extends `conflict` with the operations on the shortest paths between its members.
-pub(crate) fn tied(count: usize, pairs: &[Pair], conflict: &[usize]) -> Vec<usize> {
+pub(crate) fn with_paths(count: usize, pairs: &[Pair], conflict: &[usize]) -> Vec<usize> {
     let mut after: Vec<Vec<usize>> = vec![Vec::new(); count];
     for (first, second) in pairs {
         after[*first].push(*second);
@@ -48,17 +48,17 @@ pub(crate) fn tied(count: usize, pairs: &[Pair], conflict: &[usize]) -> Vec<usiz
         // Search through operations outside the conflict, and stop at the first one inside it.
         let mut came_from: BTreeMap<usize, usize> = BTreeMap::new();
         let mut queue = VecDeque::from([*from]);
-        while let Some(place) = queue.pop_front() {
-            for next in &after[place] {
+        while let Some(index) = queue.pop_front() {
+            for next in &after[index] {
                 if next == from || came_from.contains_key(next) {
                     continue;
                 }
-                came_from.insert(*next, place);
+                came_from.insert(*next, index);
                 if !conflict.contains(next) {
                     queue.push_back(*next);
                     continue;
                 }
-                let mut between = place;
+                let mut between = index;
                 while between != *from {
                     all.insert(between);
                     between = came_from[&between];
@@ -73,27 +73,29 @@ pub(crate) fn tied(count: usize, pairs: &[Pair], conflict: &[usize]) -> Vec<usiz
 /// pairs.
 ///
 /// If reads are ambiguous, the history is valid when some assignment is, and invalid when none is.
-pub(crate) fn in_some_answer(
+pub(crate) fn for_some_reads_from(
     case: Case<'_>,
     budget: &mut Budget<'_>,
-    mut judge: impl FnMut(&[Pair], &mut Budget<'_>) -> Verdict,
+    mut check: impl FnMut(&[Pair], &mut Budget<'_>) -> Verdict,
 ) -> Verdict {
     let (known, open) = sources(case);
-    let combinations = open.iter().map(|source| source.ways.len()).try_fold(1_usize, usize::checked_mul);
+    let combinations = open.iter().map(|source| source.alternatives.len()).try_fold(1_usize, usize::checked_mul);
     let Some(combinations) = combinations.filter(|count| *count <= COMBINATIONS_MAX) else {
         // Ignore the ambiguous reads: a conflict found without them is still a conflict.
-        let verdict = judge(&known, budget);
-        return if verdict.is_valid() == Some(true) { by_stronger(case, budget) } else { verdict };
+        let verdict = check(&known, budget);
+        return if verdict.is_valid() == Some(true) { check_total_order(case, budget) } else { verdict };
     };
     let mut conflicts = Vec::new();
     let mut undecided = None;
     for mut number in 0..combinations {
-        let mut learned = known.clone();
+        let mut reads_from = known.clone();
         for source in &open {
-            learned.extend(source.ways[number % source.ways.len()].iter().map(|writer| (*writer, source.reader)));
-            number /= source.ways.len();
+            reads_from.extend(
+                source.alternatives[number % source.alternatives.len()].iter().map(|writer| (*writer, source.reader)),
+            );
+            number /= source.alternatives.len();
         }
-        match judge(&learned, budget) {
+        match check(&reads_from, budget) {
             Verdict::Valid { witness } => return Verdict::Valid { witness },
             Verdict::Invalid { conflict } => conflicts.push(conflict),
             Verdict::Undecided { reason } => undecided = Some(reason),
@@ -107,8 +109,8 @@ pub(crate) fn in_some_answer(
 
 /// Returns a valid verdict if the history is linearizable or sequentially consistent. A total order serves as every
 /// process's view, whichever writes the reads observed.
-fn by_stronger(case: Case<'_>, budget: &Budget<'_>) -> Verdict {
-    let (first, second) = (budget.beside(STRONGER), budget.beside(STRONGER));
+fn check_total_order(case: Case<'_>, budget: &Budget<'_>) -> Verdict {
+    let (first, second) = (budget.with_steps(STRONGER_MODEL_STEPS), budget.with_steps(STRONGER_MODEL_STEPS));
     for stronger in [total::linearizable(case, &mut { first }), total::sequential(case, &mut { second })] {
         if let Verdict::Valid { witness } = stronger {
             return Verdict::Valid { witness };
@@ -118,26 +120,26 @@ fn by_stronger(case: Case<'_>, budget: &Budget<'_>) -> Verdict {
 }
 
 /// An ambiguous observation. Each alternative is a set of operations that the reader may have read from.
-struct Source {
+struct AmbiguousRead {
     reader: usize,
-    ways: Vec<Vec<usize>>,
+    alternatives: Vec<Vec<usize>>,
 }
 
 /// Returns the certain reads-from pairs and the ambiguous observations.
-fn sources(case: Case<'_>) -> (Vec<Pair>, Vec<Source>) {
+fn sources(case: Case<'_>) -> (Vec<Pair>, Vec<AmbiguousRead>) {
     let operations = case.history.operations();
     let mut writers: BTreeMap<&Value, Vec<usize>> = BTreeMap::new();
-    for (place, operation) in operations.iter().enumerate().filter(|(_, operation)| !operation.only_observes()) {
-        writers.entry(&operation.key).or_default().push(place);
+    for (index, operation) in operations.iter().enumerate().filter(|(_, operation)| !operation.is_read_only()) {
+        writers.entry(&operation.key).or_default().push(index);
     }
     let (mut known, mut open) = (Vec::new(), Vec::new());
     for (reader, operation) in operations.iter().enumerate() {
-        let of_key = writers.get(&operation.key).map(Vec::as_slice).unwrap_or_default();
-        for ways in ways(case, reader, of_key) {
-            match ways.as_slice() {
+        let key_operations = writers.get(&operation.key).map(Vec::as_slice).unwrap_or_default();
+        for alternatives in alternatives(case, reader, key_operations) {
+            match alternatives.as_slice() {
                 [] => {}
-                [way] => known.extend(way.iter().map(|writer| (*writer, reader))),
-                _ => open.push(Source { reader, ways }),
+                [alternative] => known.extend(alternative.iter().map(|writer| (*writer, reader))),
+                _ => open.push(AmbiguousRead { reader, alternatives }),
             }
         }
     }
@@ -145,7 +147,7 @@ fn sources(case: Case<'_>) -> (Vec<Pair>, Vec<Source>) {
 }
 
 /// Returns, for each value that `reader` observed, the alternative sets of writers. Initial values need no writer.
-fn ways(case: Case<'_>, reader: usize, writers: &[usize]) -> Vec<Vec<Vec<usize>>> {
+fn alternatives(case: Case<'_>, reader: usize, writers: &[usize]) -> Vec<Vec<Vec<usize>>> {
     let operations = case.history.operations();
     let operation = &operations[reader];
     match (&operation.call, operation.returned(), case.initial) {
@@ -168,12 +170,13 @@ fn ways(case: Case<'_>, reader: usize, writers: &[usize]) -> Vec<Vec<Vec<usize>>
             vec![others.into_iter().map(|other| vec![other]).collect()]
         }
         (_, _, initial) => {
-            let of_one = |seen: Value| -> Vec<Vec<usize>> {
-                let did = |other: &&usize| **other != reader && does(&operations[**other], case.object, &seen);
-                writers.iter().filter(did).map(|writer| vec![*writer]).collect()
+            let writers_of = |seen: Value| -> Vec<Vec<usize>> {
+                let wrote =
+                    |other: &&usize| **other != reader && may_have_written(&operations[**other], case.object, &seen);
+                writers.iter().filter(wrote).map(|writer| vec![*writer]).collect()
             };
-            let was_there = |seen: &Value| seen == initial || initial.members().any(|member| member == seen);
-            seen_by(operation).into_iter().filter(|seen| !was_there(seen)).map(of_one).collect()
+            let is_initial = |seen: &Value| seen == initial || initial.members().any(|member| member == seen);
+            observed_values(operation).into_iter().filter(|seen| !is_initial(seen)).map(writers_of).collect()
         }
     }
 }
@@ -193,37 +196,37 @@ fn increments(operations: &[Operation], reader: usize, writers: &[usize], sum: i
     let own: i128 = writers.iter().copied().filter(|writer| is_certain(*writer)).map(by).sum();
     // The minimum and maximum that the increments from each index onwards can add up to.
     let mut reach = vec![(0, 0); open.len() + 1];
-    for place in (0..open.len()).rev() {
-        let (least, most) = reach[place + 1];
-        let by = by(open[place]);
-        reach[place] = (least + by.min(0), most + by.max(0));
+    for index in (0..open.len()).rev() {
+        let (min, max) = reach[index + 1];
+        let by = by(open[index]);
+        reach[index] = (min + by.min(0), max + by.max(0));
     }
-    let mut ways = Vec::new();
+    let mut alternatives = Vec::new();
     let mut left = SUMS_MAX;
     let mut stack: Vec<(usize, i128, Vec<usize>)> = vec![(0, i128::from(sum) - own, Vec::new())];
-    while let Some((place, missing, chosen)) = stack.pop() {
-        let (least, most) = reach[place];
-        if left == 0 || ways.len() > COMBINATIONS_MAX {
+    while let Some((index, missing, chosen)) = stack.pop() {
+        let (min, max) = reach[index];
+        if left == 0 || alternatives.len() > COMBINATIONS_MAX {
             return vec![Vec::new(); COMBINATIONS_MAX + 1];
         }
         left -= 1;
-        if missing < least || missing > most {
+        if missing < min || missing > max {
             continue;
         }
-        match open.get(place) {
-            None => ways.push(chosen),
+        match open.get(index) {
+            None => alternatives.push(chosen),
             Some(writer) => {
                 let with = chosen.iter().copied().chain([*writer]).collect();
-                stack.push((place + 1, missing, chosen));
-                stack.push((place + 1, missing - by(*writer), with));
+                stack.push((index + 1, missing, chosen));
+                stack.push((index + 1, missing - by(*writer), with));
             }
         }
     }
-    ways
+    alternatives
 }
 
 /// Returns the values that an operation observed, or the members of an observed list or set.
-fn seen_by(operation: &Operation) -> Vec<Value> {
+fn observed_values(operation: &Operation) -> Vec<Value> {
     let Some(returned) = operation.returned() else { return Vec::new() };
     match (&operation.call, returned) {
         (Call::Read, Value::List(_) | Value::Set(_)) => {
@@ -239,7 +242,7 @@ fn seen_by(operation: &Operation) -> Vec<Value> {
 }
 
 /// Returns whether `operation` may have written `seen`.
-fn does(operation: &Operation, object: Object, seen: &Value) -> bool {
+fn may_have_written(operation: &Operation, object: Object, seen: &Value) -> bool {
     match &operation.call {
         Call::Write(value) | Call::CompareAndSet(_, value) => {
             value == seen || object == Object::KeyValue && value.members().any(|member| member == seen)

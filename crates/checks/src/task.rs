@@ -1,7 +1,7 @@
 //! The ordering problem that every search-based checker poses: does some order of these operations explain their
 //! results?
 
-use crate::bits::Bits;
+use crate::bits::BitSet;
 use crate::demands;
 use crate::{Object, Operation, Outcome, Value};
 use std::collections::{BTreeMap, BTreeSet};
@@ -16,7 +16,7 @@ pub(crate) struct Item<'h> {
     pub(crate) cell: usize,
     pub(crate) role: Role,
     /// Whether it is another process's operation applied to a replica, so that its result was determined elsewhere.
-    pub(crate) is_foreign: bool,
+    pub(crate) is_remote: bool,
     /// Invocation position: operations that completed earlier precede it in real time.
     pub(crate) since: u32,
     /// Completion position: operations invoked later follow it in real time.
@@ -26,9 +26,9 @@ pub(crate) struct Item<'h> {
 impl<'h> Item<'h> {
     /// Creates an item with the operation's own interval. An unknown outcome makes it optional.
     pub(crate) fn new(id: usize, operation: &'h Operation, cell: usize, role: Role) -> Self {
-        let is_foreign = role == Role::Absorbed;
+        let is_remote = role == Role::Unchecked;
         let role = if operation.outcome == Outcome::Unknown { Role::Optional } else { role };
-        Self { operation, id, cell, role, is_foreign, since: operation.invoked, until: operation.ended }
+        Self { operation, id, cell, role, is_remote, since: operation.invoked, until: operation.ended }
     }
 }
 
@@ -36,16 +36,16 @@ impl<'h> Item<'h> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Role {
     /// It must be in the order, and the operations before it must explain its result.
-    Judged,
+    Checked,
     /// It must be in the order, but its result is not checked.
-    Absorbed,
+    Unchecked,
     /// It may be omitted, and no operation has to follow it.
     Optional,
 }
 
 /// A set of operations to order, with the constraints on that order.
 #[derive(Clone, Debug)]
-pub(crate) struct Task<'h> {
+pub(crate) struct Problem<'h> {
     pub(crate) object: Object,
     pub(crate) initial: Value,
     pub(crate) items: Vec<Item<'h>>,
@@ -65,15 +65,15 @@ pub(crate) enum Order {
 
 /// A transitive relation, stored as each item's set of predecessors.
 #[derive(Clone, Debug)]
-pub(crate) struct Relation(Vec<Bits>);
+pub(crate) struct Relation(Vec<BitSet>);
 
 impl Relation {
     pub(crate) fn new(count: usize) -> Self {
-        Self(vec![Bits::new(count); count])
+        Self(vec![BitSet::new(count); count])
     }
 
     /// Returns the transitive closure of `pairs`.
-    pub(crate) fn of(count: usize, pairs: &[(usize, usize)]) -> Self {
+    pub(crate) fn closure(count: usize, pairs: &[(usize, usize)]) -> Self {
         let mut relation = Self::new(count);
         let mut after: Vec<Vec<usize>> = vec![Vec::new(); count];
         let mut waits_for = vec![0_usize; count];
@@ -86,7 +86,7 @@ impl Relation {
             let mut earlier = relation.0[first].clone();
             earlier.insert(first);
             for second in &after[first] {
-                relation.0[*second].unite(&earlier);
+                relation.0[*second].union_with(&earlier);
                 waits_for[*second] -= 1;
                 if waits_for[*second] == 0 {
                     ready.push(*second);
@@ -117,7 +117,7 @@ impl Relation {
     }
 
     /// Returns the predecessors of `item`.
-    pub(crate) fn before(&self, item: usize) -> &Bits {
+    pub(crate) fn before(&self, item: usize) -> &BitSet {
         &self.0[item]
     }
 
@@ -132,9 +132,9 @@ impl Relation {
         }
         let mut earlier = self.0[first].clone();
         earlier.insert(first);
-        for later in 0..self.0.len() {
-            if later == second || self.0[later].has(second) {
-                self.0[later].unite(&earlier);
+        for successor in 0..self.0.len() {
+            if successor == second || self.0[successor].has(second) {
+                self.0[successor].union_with(&earlier);
             }
         }
         true
@@ -148,10 +148,10 @@ impl Relation {
     /// Restricts the relation to the `chosen` items, renumbered in that order.
     pub(crate) fn among(&self, chosen: &[usize]) -> Self {
         let mut relation = Self::new(chosen.len());
-        for (later, of) in chosen.iter().enumerate() {
+        for (successor, item) in chosen.iter().enumerate() {
             for (earlier, other) in chosen.iter().enumerate() {
-                if self.has(*other, *of) {
-                    relation.0[later].insert(earlier);
+                if self.has(*other, *item) {
+                    relation.0[successor].insert(earlier);
                 }
             }
         }
@@ -159,7 +159,7 @@ impl Relation {
     }
 }
 
-impl<'h> Task<'h> {
+impl<'h> Problem<'h> {
     /// Creates a problem from some operations of a history, constrained by a `relation` over the whole history.
     pub(crate) fn ordered(object: Object, initial: &Value, items: Vec<Item<'h>>, relation: &Relation) -> Self {
         let ids: Vec<usize> = items.iter().map(|item| item.id).collect();
@@ -169,13 +169,13 @@ impl<'h> Task<'h> {
     /// Creates a problem from items and a relation between them. An optional item that precedes another becomes
     /// required.
     pub(crate) fn new(object: Object, initial: &Value, mut items: Vec<Item<'h>>, among: Relation) -> Self {
-        let comes_first = among.0.iter().fold(Bits::new(items.len()), |mut all, before| {
-            all.unite(before);
+        let comes_first = among.0.iter().fold(BitSet::new(items.len()), |mut all, before| {
+            all.union_with(before);
             all
         });
         for item in comes_first.iter() {
             if items[item].role == Role::Optional {
-                items[item].role = Role::Absorbed;
+                items[item].role = Role::Unchecked;
             }
         }
         let cells = items.iter().map(|item| item.cell + 1).max().unwrap_or(0);
@@ -185,20 +185,21 @@ impl<'h> Task<'h> {
     /// Returns a copy of `problem` in which only the `strict` items are constrained. Any other update may take effect
     /// at any time or never, and its result is not checked. A conflict in the relaxed problem is also one in the
     /// original.
-    pub(crate) fn relaxed(&self, strict: &Bits) -> Self {
-        let matter = self.that_matter(strict);
-        let kept: Vec<usize> = (0..self.items.len()).filter(|item| strict.has(*item) || matter.has(*item)).collect();
-        let items = kept.iter().map(|index| {
+    pub(crate) fn relaxed(&self, strict: &BitSet) -> Self {
+        let relevant = self.relevant_items(strict);
+        let retained: Vec<usize> =
+            (0..self.items.len()).filter(|item| strict.has(*item) || relevant.has(*item)).collect();
+        let items = retained.iter().map(|index| {
             let item = self.items[*index];
             if strict.has(*index) { item } else { Item { role: Role::Optional, since: 0, until: u32::MAX, ..item } }
         });
         let order = match &self.order {
             Order::RealTime => Order::RealTime,
             Order::Before(relation) => {
-                let mut among = relation.among(&kept);
-                for (place, _) in kept.iter().enumerate().filter(|(_, index)| !strict.has(**index)) {
-                    among.0.iter_mut().for_each(|before| before.remove(place));
-                    among.0[place] = Bits::new(kept.len());
+                let mut among = relation.among(&retained);
+                for (position, _) in retained.iter().enumerate().filter(|(_, index)| !strict.has(**index)) {
+                    among.0.iter_mut().for_each(|before| before.remove(position));
+                    among.0[position] = BitSet::new(retained.len());
                 }
                 Order::Before(among)
             }
@@ -207,9 +208,9 @@ impl<'h> Task<'h> {
     }
 
     /// Returns the items outside `strict` that may affect those in it.
-    fn that_matter(&self, strict: &Bits) -> Bits {
+    fn relevant_items(&self, strict: &BitSet) -> BitSet {
         match self.object {
-            Object::Transactions => demands::that_matter(self, strict),
+            Object::Transactions => demands::relevant_transactions(self, strict),
             Object::Register
             | Object::CasRegister
             | Object::KeyValue
@@ -218,9 +219,9 @@ impl<'h> Task<'h> {
             | Object::Counter
             | Object::Queue
             | Object::Lock => {
-                let needed = Needed::of(self, strict);
+                let needed = Needed::new(self, strict);
                 let count = self.items.len();
-                Bits::of(count, (0..count).filter(|item| !strict.has(*item) && needed.has(self, *item)))
+                BitSet::with_members(count, (0..count).filter(|item| !strict.has(*item) && needed.has(self, *item)))
             }
         }
     }
@@ -233,17 +234,17 @@ struct Needed {
 }
 
 impl Needed {
-    fn of(task: &Task<'_>, strict: &Bits) -> Self {
+    fn new(problem: &Problem<'_>, strict: &BitSet) -> Self {
         let mut needed = Self { values: BTreeMap::new() };
-        for item in strict.iter().map(|index| &task.items[index]) {
-            needed.note(task.object, item);
+        for item in strict.iter().map(|index| &problem.items[index]) {
+            needed.record(problem.object, item);
         }
         // A compare-and-set that may have written a needed value makes its expected value needed too.
         loop {
             let before = needed.size();
-            for (index, item) in task.items.iter().enumerate() {
-                if !strict.has(index) && needed.has(task, index) {
-                    needed.note_expected(item);
+            for (index, item) in problem.items.iter().enumerate() {
+                if !strict.has(index) && needed.has(problem, index) {
+                    needed.record_expected(item);
                 }
             }
             if needed.size() == before {
@@ -256,10 +257,10 @@ impl Needed {
         self.values.values().flatten().map(BTreeSet::len).sum()
     }
 
-    fn note(&mut self, object: Object, item: &Item<'_>) {
+    fn record(&mut self, object: Object, item: &Item<'_>) {
         use crate::Call;
         let is_cell = matches!(object, Object::Register | Object::CasRegister | Object::KeyValue | Object::ListAppend);
-        let Some(returned) = item.operation.returned().filter(|_| item.role == Role::Judged) else { return };
+        let Some(returned) = item.operation.returned().filter(|_| item.role == Role::Checked) else { return };
         let values = self.values.entry(item.cell).or_insert_with(|| Some(BTreeSet::new()));
         match (&item.operation.call, returned) {
             (call, seen) if !is_cell || matches!((call, seen), (Call::CompareAndSet(..), Value::Bool(false))) => {
@@ -276,7 +277,7 @@ impl Needed {
         }
     }
 
-    fn note_expected(&mut self, item: &Item<'_>) {
+    fn record_expected(&mut self, item: &Item<'_>) {
         if let crate::Call::CompareAndSet(expected, _) = &item.operation.call
             && let Some(Some(needed)) = self.values.get_mut(&item.cell)
         {
@@ -285,10 +286,10 @@ impl Needed {
     }
 
     /// Returns whether a non-strict item may affect the strict ones.
-    fn has(&self, task: &Task<'_>, index: usize) -> bool {
+    fn has(&self, problem: &Problem<'_>, index: usize) -> bool {
         use crate::Call;
-        let item = &task.items[index];
-        if item.operation.only_observes() {
+        let item = &problem.items[index];
+        if item.operation.is_read_only() {
             return false;
         }
         match self.values.get(&item.cell) {

@@ -31,7 +31,7 @@ impl Action {
 
 /// Returns the state after a transaction whose reads returned the list `returned`, if known. Returns `None` if a read
 /// contradicts the state, or an addition or append meets a value of the wrong type.
-pub(crate) fn perform(state: &Value, actions: &[Action], returned: Option<&Value>) -> Option<Value> {
+pub(crate) fn execute(state: &Value, actions: &[Action], returned: Option<&Value>) -> Option<Value> {
     let mut changed: BTreeMap<&Value, Value> = BTreeMap::new();
     let mut returned = returned.map(Value::members);
     for action in actions {
@@ -68,8 +68,8 @@ pub(crate) fn holds(state: &Value, key: &Value, value: &Value) -> bool {
 }
 
 /// Adds `by` to a key's value. Returns `None` if the value is not a number.
-pub(crate) fn sum(held: Option<&Value>, by: i64) -> Option<Value> {
-    match held {
+pub(crate) fn sum(current: Option<&Value>, by: i64) -> Option<Value> {
+    match current {
         None | Some(Value::Nil) => Some(Value::Number(by)),
         Some(Value::Number(number)) => Some(Value::Number(number.wrapping_add(by))),
         Some(Value::Bool(_) | Value::Text(_) | Value::List(_) | Value::Set(_)) => None,
@@ -77,8 +77,8 @@ pub(crate) fn sum(held: Option<&Value>, by: i64) -> Option<Value> {
 }
 
 /// Appends `more` to a key's value. Returns `None` if the value is not a list.
-pub(crate) fn appended(held: Option<&Value>, more: &[Value]) -> Option<Value> {
-    match held {
+pub(crate) fn appended(current: Option<&Value>, more: &[Value]) -> Option<Value> {
+    match current {
         None | Some(Value::Nil) => Some(Value::list(more.iter().cloned())),
         Some(Value::List(list)) => Some(Value::list(list.iter().chain(more).cloned())),
         Some(Value::Bool(_) | Value::Number(_) | Value::Text(_) | Value::Set(_)) => None,
@@ -86,7 +86,7 @@ pub(crate) fn appended(held: Option<&Value>, more: &[Value]) -> Option<Value> {
 }
 
 /// Returns whether `value` is nil or an empty list.
-pub(crate) fn is_nothing(value: &Value) -> bool {
+pub(crate) fn is_empty_value(value: &Value) -> bool {
     match value {
         Value::Nil => true,
         Value::List(list) => list.is_empty(),
@@ -94,14 +94,15 @@ pub(crate) fn is_nothing(value: &Value) -> bool {
     }
 }
 
-fn is_value(held: Option<&Value>, value: &Value) -> bool {
-    held.map_or(is_nothing(value), |held| held == value || is_nothing(held) && is_nothing(value))
+fn is_value(current: Option<&Value>, value: &Value) -> bool {
+    current
+        .map_or(is_empty_value(value), |current| current == value || is_empty_value(current) && is_empty_value(value))
 }
 
 /// Returns the value of `key` in `state`.
 fn value_of<'s>(state: &'s Value, key: &Value) -> Option<&'s Value> {
     let Value::List(pairs) = state else { return None };
-    pairs.iter().filter_map(pair).find(|(held, _)| *held == key).map(|(_, value)| value)
+    pairs.iter().filter_map(pair).find(|(current, _)| *current == key).map(|(_, value)| value)
 }
 
 fn pair(member: &Value) -> Option<(&Value, &Value)> {
@@ -118,7 +119,7 @@ fn with(state: &Value, changed: BTreeMap<&Value, Value>) -> Value {
     let pairs = state.members().filter_map(|member| Some((pair(member)?.0, member.clone())));
     let mut pairs: BTreeMap<&Value, Value> = pairs.collect();
     for (key, value) in changed {
-        if is_nothing(&value) {
+        if is_empty_value(&value) {
             pairs.remove(key);
         } else {
             pairs.insert(key, Value::list([key.clone(), value]));

@@ -58,15 +58,15 @@ impl fmt::Display for Value {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (open, close) = match self {
             Self::Nil => return formatter.write_str("nil"),
-            Self::Bool(yes) => return write!(formatter, "{yes}"),
+            Self::Bool(boolean) => return write!(formatter, "{boolean}"),
             Self::Number(number) => return write!(formatter, "{number}"),
             Self::Text(text) => return write!(formatter, "{text:?}"),
             Self::List(_) => ("[", "]"),
             Self::Set(_) => ("{", "}"),
         };
         formatter.write_str(open)?;
-        for (place, member) in self.members().enumerate() {
-            if place > 0 {
+        for (index, member) in self.members().enumerate() {
+            if index > 0 {
                 formatter.write_str(" ")?;
             }
             write!(formatter, "{member}")?;

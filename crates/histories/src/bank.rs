@@ -2,14 +2,14 @@
 
 use crate::operation::Operation;
 use crate::record::Kind;
-use crate::{Mistake, Sentence};
+use crate::{Message, ParseError};
 use consistory_checks::{Action, Call, History, Value};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
 /// The invariants of a bank.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Terms {
+pub struct BankInvariants {
     /// The existing accounts. Empty if unspecified.
     pub accounts: BTreeSet<Value>,
     /// The sum of all balances, if specified.
@@ -20,16 +20,16 @@ pub struct Terms {
 
 /// A violation of a bank's invariants.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Breach {
+pub struct BankViolation {
     /// History indices of the offending read, or of two reads that disagree.
     pub reads: Vec<usize>,
     /// A description of the violation.
-    pub told: Sentence,
+    pub told: Message,
 }
 
-impl Terms {
+impl BankInvariants {
     /// Derives the invariants from the initial balances, a list of (account, balance) pairs.
-    pub fn beginning_with(balances: &Value) -> Self {
+    pub fn from_balances(balances: &Value) -> Self {
         let pairs: Vec<(Value, i64)> = balances.members().filter_map(balance).collect();
         let total = pairs.iter().try_fold(0_i64, |sum, (_, balance)| sum.checked_add(*balance));
         let accounts = pairs.into_iter().map(|(account, _)| account).collect();
@@ -37,40 +37,40 @@ impl Terms {
     }
 
     /// Returns the first violation in `history`. If no total is specified, all reads must agree on one.
-    pub fn breach(&self, history: &History) -> Option<Breach> {
+    pub fn find_violation(&self, history: &History) -> Option<BankViolation> {
         let mut first: Option<(usize, i64)> = None;
-        for (place, operation) in history.operations().iter().enumerate() {
+        for (index, operation) in history.operations().iter().enumerate() {
             let Call::Transaction(actions) = &operation.call else { continue };
-            let Some(returned) = operation.returned().filter(|_| operation.only_observes()) else { continue };
+            let Some(returned) = operation.returned().filter(|_| operation.is_read_only()) else { continue };
             let seen: Vec<(&Value, &Value)> = actions.iter().map(Action::key).zip(returned.members()).collect();
-            let breach = |told: Sentence| Some(Breach { reads: vec![place], told });
+            let violation = |message: Message| Some(BankViolation { reads: vec![index], told: message });
             let mut sum = 0_i64;
             for (account, balance) in seen {
-                let about = |key| Sentence::new(key).with("account", account).with("balance", balance);
+                let about = |key| Message::new(key).with("account", account).with("balance", balance);
                 let is_known = self.accounts.is_empty() || self.accounts.contains(account);
                 match balance {
-                    Value::Nil if is_known => return breach(about("bank.missing")),
+                    Value::Nil if is_known => return violation(about("bank.missing")),
                     Value::Nil => {}
-                    _ if !is_known => return breach(about("bank.unexpected")),
+                    _ if !is_known => return violation(about("bank.unexpected")),
                     Value::Number(balance) if *balance < 0 && !self.may_be_negative => {
-                        return breach(about("bank.negative"));
+                        return violation(about("bank.negative"));
                     }
                     Value::Number(balance) => sum = sum.saturating_add(*balance),
                     Value::Bool(_) | Value::Text(_) | Value::List(_) | Value::Set(_) => {
-                        return breach(about("bank.no-number"));
+                        return violation(about("bank.no-number"));
                     }
                 }
             }
             let (other, total) = match (self.total, first) {
                 (Some(total), _) => (None, total),
-                (None, Some((place, total))) => (Some(place), total),
+                (None, Some((index, total))) => (Some(index), total),
                 (None, None) => (None, sum),
             };
-            first = first.or(Some((place, sum)));
+            first = first.or(Some((index, sum)));
             if sum != total {
                 let key = if sum < total { "bank.lost" } else { "bank.made" };
-                let told = Sentence::new(key).with("sum", sum).with("total", total);
-                return Some(Breach { reads: other.into_iter().chain([place]).collect(), told });
+                let told = Message::new(key).with("sum", sum).with("total", total);
+                return Some(BankViolation { reads: other.into_iter().chain([index]).collect(), told });
             }
         }
         None
@@ -98,7 +98,7 @@ pub(crate) fn reads(operations: &[Operation<'_>], initial: &Value) -> Rc<[Action
 }
 
 /// Converts a bank operation to a transaction and its read results.
-pub(crate) fn call(operation: &Operation<'_>, reads: &Rc<[Action]>) -> Result<(Call, Value), Mistake> {
+pub(crate) fn call(operation: &Operation<'_>, reads: &Rc<[Action]>) -> Result<(Call, Value), ParseError> {
     if !operation.is_read() {
         let (from, to, amount) = transfer(operation)?;
         let actions = [Action::Add(from, amount.wrapping_neg()), Action::Add(to, amount)];
@@ -106,24 +106,25 @@ pub(crate) fn call(operation: &Operation<'_>, reads: &Rc<[Action]>) -> Result<(C
     }
     let balances = match operation.returned() {
         Some(Value::List(pairs)) => pairs.iter().filter_map(pair).collect(),
-        Some(_) => return Err(operation.mistake(Sentence::new("bank.read"))),
-        None if operation.kind() == Kind::Ok => return Err(operation.mistake(Sentence::new("bank.read"))),
+        Some(_) => return Err(operation.error(Message::new("bank.read"))),
+        None if operation.kind() == Kind::Ok => return Err(operation.error(Message::new("bank.read"))),
         None => Vec::new(),
     };
-    let of = |account: &Value| balances.iter().find(|(known, _)| *known == account).map(|(_, balance)| *balance);
-    let seen = reads.iter().map(|read| of(read.key()).cloned().unwrap_or_default());
+    let balance_of =
+        |account: &Value| balances.iter().find(|(known, _)| *known == account).map(|(_, balance)| *balance);
+    let seen = reads.iter().map(|read| balance_of(read.key()).cloned().unwrap_or_default());
     Ok((Call::Transaction(Rc::clone(reads)), Value::list(seen)))
 }
 
 /// Parses the source account, target account and amount of a transfer.
-fn transfer(operation: &Operation<'_>) -> Result<(Value, Value, i64), Mistake> {
+fn transfer(operation: &Operation<'_>) -> Result<(Value, Value, i64), ParseError> {
     let field = |name: &str| {
         let found = operation.value.members().filter_map(pair).find(|(field, _)| **field == Value::text(name));
         found.map(|(_, value)| value.clone())
     };
     match (field("from"), field("to"), field("amount")) {
         (Some(from), Some(to), Some(Value::Number(amount))) => Ok((from, to, amount)),
-        _ => Err(operation.mistake(Sentence::new("bank.transfer"))),
+        _ => Err(operation.error(Message::new("bank.transfer"))),
     }
 }
 

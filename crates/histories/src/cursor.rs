@@ -1,6 +1,6 @@
 //! A cursor that tracks line and column incrementally, so its cost does not depend on the length of the text.
 
-use crate::Place;
+use crate::Position;
 
 /// A position in a text.
 #[derive(Clone, Copy, Debug)]
@@ -12,13 +12,13 @@ pub(crate) struct Cursor<'t> {
 /// A saved cursor position that does not borrow the text.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Mark {
-    position: usize,
-    place: Place,
+    offset: usize,
+    position: Position,
 }
 
 impl<'t> Cursor<'t> {
     pub(crate) fn new(text: &'t str) -> Self {
-        Self { text, mark: Mark { position: 0, place: Place { line: 1, column: 1 } } }
+        Self { text, mark: Mark { offset: 0, position: Position { line: 1, column: 1 } } }
     }
 
     /// Resumes from a `mark` in the same text.
@@ -31,34 +31,34 @@ impl<'t> Cursor<'t> {
     }
 
     pub(crate) fn rest(&self) -> &'t str {
-        &self.text[self.mark.position..]
+        &self.text[self.mark.offset..]
     }
 
-    pub(crate) fn place(&self) -> Place {
-        self.mark.place
+    pub(crate) fn position(&self) -> Position {
+        self.mark.position
     }
 
     /// Advances by `bytes` bytes, and returns the text consumed.
-    pub(crate) fn pass(&mut self, bytes: usize) -> &'t str {
-        let passed = &self.rest()[..bytes];
-        self.mark.position += bytes;
-        let column = match passed.rfind('\n') {
+    pub(crate) fn advance(&mut self, bytes: usize) -> &'t str {
+        let consumed = &self.rest()[..bytes];
+        self.mark.offset += bytes;
+        let column = match consumed.rfind('\n') {
             Some(last) => {
-                self.mark.place.line += passed.matches('\n').count();
-                self.mark.place.column = 1;
-                &passed[last + 1..]
+                self.mark.position.line += consumed.matches('\n').count();
+                self.mark.position.column = 1;
+                &consumed[last + 1..]
             }
-            None => passed,
+            None => consumed,
         };
-        self.mark.place.column += column.chars().count();
-        passed
+        self.mark.position.column += column.chars().count();
+        consumed
     }
 
     /// Returns the position `bytes` bytes ahead.
-    pub(crate) fn place_after(mut self, bytes: usize) -> Place {
+    pub(crate) fn position_after(mut self, bytes: usize) -> Position {
         let bytes = bytes.min(self.rest().len());
         let boundary = (0..=bytes).rev().find(|byte| self.rest().is_char_boundary(*byte));
-        self.pass(boundary.unwrap_or(0));
-        self.mark.place
+        self.advance(boundary.unwrap_or(0));
+        self.mark.position
     }
 }

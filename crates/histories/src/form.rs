@@ -1,8 +1,8 @@
 //! The data model that EDN and JSON share.
 
-use crate::Sentence;
+use crate::Message;
 use crate::cursor::Cursor;
-use crate::document::refuse_too_deep;
+use crate::document::check_depth;
 use clojure_reader::edn::Edn;
 use consistory_checks::Value;
 use serde::Deserialize;
@@ -18,7 +18,7 @@ pub(crate) enum Form<'t> {
     Bool(bool),
     Number(i64),
     /// A floating-point number, or an integer that does not fit in an `i64`.
-    Fraction(f64),
+    Float(f64),
     Text(Cow<'t, str>),
     /// An EDN keyword or symbol.
     Word(Cow<'t, str>),
@@ -35,7 +35,7 @@ impl Form<'_> {
             Self::Nil
             | Self::Bool(_)
             | Self::Number(_)
-            | Self::Fraction(_)
+            | Self::Float(_)
             | Self::List(_)
             | Self::Set(_)
             | Self::Map(_) => None,
@@ -43,54 +43,54 @@ impl Form<'_> {
     }
 
     /// Converts the form to a history value.
-    pub(crate) fn value(&self) -> Result<Value, Sentence> {
+    pub(crate) fn value(&self) -> Result<Value, Message> {
         let all = |members: &[Self]| members.iter().map(Self::value).collect::<Result<Vec<_>, _>>();
         Ok(match self {
             Self::Nil => Value::Nil,
-            Self::Bool(yes) => Value::Bool(*yes),
+            Self::Bool(boolean) => Value::Bool(*boolean),
             Self::Number(number) => Value::Number(*number),
-            Self::Fraction(number) => match whole(*number) {
+            Self::Float(number) => match exact_integer(*number) {
                 Some(number) => Value::Number(number),
-                None => return Err(Sentence::new("value.fraction").with("number", number)),
+                None => return Err(Message::new("value.fraction").with("number", number)),
             },
             Self::Text(text) | Self::Word(text) => Value::text(text),
             Self::List(members) => Value::list(all(members)?),
             Self::Set(members) => Value::set(all(members)?),
-            Self::Map(_) => return Err(Sentence::new("value.map")),
+            Self::Map(_) => return Err(Message::new("value.map")),
         })
     }
 
     /// Like [`Self::value`], but converts a map to a list of pairs.
-    pub(crate) fn value_with_map(&self) -> Result<Value, Sentence> {
+    pub(crate) fn value_with_map(&self) -> Result<Value, Message> {
         let Self::Map(pairs) = self else { return self.value() };
         let pair = |(key, value): &(Self, Self)| Ok(Value::list([number_or_value(key)?, number_or_value(value)?]));
-        Ok(Value::list(pairs.iter().map(pair).collect::<Result<Vec<_>, Sentence>>()?))
+        Ok(Value::list(pairs.iter().map(pair).collect::<Result<Vec<_>, Message>>()?))
     }
 }
 
 /// Converts a float such as `2.0` to an integer. Returns `None` if it has a fraction or is too large to be exact.
-pub(crate) fn whole(number: f64) -> Option<i64> {
+pub(crate) fn exact_integer(number: f64) -> Option<i64> {
     const EXACT: f64 = 9_007_199_254_740_992.0;
-    #[expect(clippy::cast_possible_truncation, reason = "whole, and far within 64 bits")]
+    #[expect(clippy::cast_possible_truncation, reason = "the value is an integer well within 64 bits")]
     (number.fract() == 0.0 && number.abs() < EXACT).then_some(number as i64)
 }
 
 /// Converts a form to a value, treating numeric strings as numbers, because JSON object keys are always strings.
-fn number_or_value(form: &Form<'_>) -> Result<Value, Sentence> {
+fn number_or_value(form: &Form<'_>) -> Result<Value, Message> {
     let number = form.word().and_then(|word| word.parse().ok());
     number.map_or_else(|| form.value(), |number| Ok(Value::Number(number)))
 }
 
 /// Parses a value entered by the user.
-pub(crate) fn typed(text: &str) -> Result<Value, Sentence> {
+pub(crate) fn parse_user_value(text: &str) -> Result<Value, Message> {
     let form = match serde_json::from_str(text) {
         Ok(form) => form,
         // Input that is not JSON is EDN if it starts like EDN, and a plain string otherwise.
         Err(_) if text == "nil" => Form::Nil,
         Err(_) if text.starts_with(['[', '(', '{', '#', ':', '"']) => {
-            let refused = || Sentence::new("value.typed");
-            refuse_too_deep(Cursor::new(text), text).map_err(|_| refused())?;
-            clojure_reader::edn::read_string(text).map_err(|_| refused())?.into()
+            let invalid = || Message::new("value.typed");
+            check_depth(Cursor::new(text), text).map_err(|_| invalid())?;
+            clojure_reader::edn::read_string(text).map_err(|_| invalid())?.into()
         }
         Err(_) => Form::Text(Cow::Borrowed(text)),
     };
@@ -102,7 +102,7 @@ impl<'t> From<Edn<'t>> for Form<'t> {
         let all = |members: &mut Vec<Edn<'t>>| take(members).into_iter().map(Self::from).collect();
         match &mut form {
             Edn::Nil => Self::Nil,
-            Edn::Bool(yes) => Self::Bool(*yes),
+            Edn::Bool(boolean) => Self::Bool(*boolean),
             Edn::Int(number) => Self::Number(*number),
             Edn::Str(text) => Self::Text(take(text)),
             Edn::Key(text) | Edn::Symbol(text) => Self::Word(take(text)),
@@ -138,8 +138,8 @@ impl<'t> Visitor<'t> for Json {
         Ok(Form::Nil)
     }
 
-    fn visit_bool<E>(self, yes: bool) -> Result<Form<'t>, E> {
-        Ok(Form::Bool(yes))
+    fn visit_bool<E>(self, boolean: bool) -> Result<Form<'t>, E> {
+        Ok(Form::Bool(boolean))
     }
 
     fn visit_i64<E>(self, number: i64) -> Result<Form<'t>, E> {
@@ -147,12 +147,15 @@ impl<'t> Visitor<'t> for Json {
     }
 
     fn visit_u64<E>(self, number: u64) -> Result<Form<'t>, E> {
-        #[expect(clippy::cast_precision_loss, reason = "only for numbers that are refused, with about their value")]
-        Ok(i64::try_from(number).map_or(Form::Fraction(number as f64), Form::Number))
+        #[expect(
+            clippy::cast_precision_loss,
+            reason = "such numbers are rejected; the error needs only an approximation"
+        )]
+        Ok(i64::try_from(number).map_or(Form::Float(number as f64), Form::Number))
     }
 
     fn visit_f64<E>(self, number: f64) -> Result<Form<'t>, E> {
-        Ok(Form::Fraction(number))
+        Ok(Form::Float(number))
     }
 
     fn visit_borrowed_str<E>(self, text: &'t str) -> Result<Form<'t>, E> {

@@ -21,7 +21,7 @@ impl Format {
         if !text.starts_with(['[', '(', '{', '#', ';']) {
             return if text.lines().any(table::is_row) { Self::Table } else { Self::of_name(name) };
         }
-        let inside = text.trim_start_matches(|letter: char| letter.is_whitespace() || "[({,".contains(letter));
+        let inside = text.trim_start_matches(|character: char| character.is_whitespace() || "[({,".contains(character));
         // A JSON object starts with a quoted field name followed by a colon.
         let after_field = inside.strip_prefix('"').and_then(|field| field.split_once('"'));
         match after_field {

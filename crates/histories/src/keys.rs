@@ -1,9 +1,9 @@
 //! Jepsen's independent keys, where each operation's value is a `[key value]` pair.
 
-use crate::Mistake;
-use crate::Sentence;
+use crate::Message;
+use crate::ParseError;
 use crate::operation::Operation;
-use crate::passed::Passed;
+use crate::passed::SkipLog;
 use crate::record::Kind;
 use consistory_checks::Value;
 
@@ -19,10 +19,10 @@ enum Shape {
 
 /// Splits keys out of the values, if they have them. Returns whether to keep each operation: one with no key and no
 /// known outcome is dropped.
-pub(crate) fn separate(operations: &mut [Operation<'_>], passed: &mut Passed) -> Result<Vec<bool>, Mistake> {
-    let mut is_kept = vec![true; operations.len()];
+pub(crate) fn separate(operations: &mut [Operation<'_>], skipped: &mut SkipLog) -> Result<Vec<bool>, ParseError> {
+    let mut keep = vec![true; operations.len()];
     if operations.iter().any(|operation| operation.key != Value::Nil) {
-        return Ok(is_kept);
+        return Ok(keep);
     }
     let shapes: Vec<Shape> = operations.iter().map(|one| shape(one, &one.value)).collect();
     // A read of a single object is never invoked with a value.
@@ -35,32 +35,32 @@ pub(crate) fn separate(operations: &mut [Operation<'_>], passed: &mut Passed) ->
     };
     let has_keys = shapes.iter().any(|shape| matches!(shape, Shape::Keyed(..)));
     if !has_keys || (!is_certain && operations.iter().zip(&shapes).any(contradicts)) {
-        return Ok(is_kept);
+        return Ok(keep);
     }
-    for ((operation, shape), is_kept) in operations.iter_mut().zip(shapes).zip(&mut is_kept) {
-        let answer = operation.answer.take();
-        let answered = answer.as_ref().map(|answer| self::shape(operation, answer));
-        match (shape, answered) {
-            (Shape::Keyed(key, value), answered) => {
+    for ((operation, shape), keep) in operations.iter_mut().zip(shapes).zip(&mut keep) {
+        let result = operation.result.take();
+        let result_shape = result.as_ref().map(|result| self::shape(operation, result));
+        match (shape, result_shape) {
+            (Shape::Keyed(key, value), result_shape) => {
                 (operation.key, operation.value) = (key, value);
-                operation.answer = match answered {
+                operation.result = match result_shape {
                     Some(Shape::Keyed(_, value)) => Some(value),
-                    Some(Shape::Bare | Shape::Plain) | None => answer,
+                    Some(Shape::Bare | Shape::Plain) | None => result,
                 };
             }
             (Shape::Bare, Some(Shape::Keyed(key, value))) if is_known(operation) => {
-                (operation.key, operation.answer) = (key, Some(value));
+                (operation.key, operation.result) = (key, Some(value));
             }
             (Shape::Bare, _) if !is_known(operation) => {
-                *is_kept = false;
+                *keep = false;
                 if operation.kind() == Kind::Info {
-                    passed.add("passed.no-key", operation.begun.place);
+                    skipped.add("passed.no-key", operation.invocation.position);
                 }
             }
-            (Shape::Bare | Shape::Plain, _) => return Err(operation.mistake(Sentence::new("operation.no-key"))),
+            (Shape::Bare | Shape::Plain, _) => return Err(operation.error(Message::new("operation.no-key"))),
         }
     }
-    Ok(is_kept)
+    Ok(keep)
 }
 
 fn shape(operation: &Operation<'_>, value: &Value) -> Shape {

@@ -30,6 +30,8 @@
 
 mod bank;
 mod call;
+#[doc(hidden)]
+mod compat;
 mod cursor;
 mod document;
 mod form;
@@ -49,13 +51,15 @@ mod table;
 mod text;
 mod txn;
 
-pub use bank::{Breach, Terms};
+pub use bank::{BankInvariants, BankViolation};
+#[doc(hidden)]
+pub use compat::*;
 pub use format::Format;
-pub use mistake::{Mistake, Place};
+pub use mistake::{ParseError, Position};
 pub use reader::Reader;
-pub use sentence::{Sentence, WORDS};
-pub use subject::Subject;
-pub use text::{BYTES_MAX, refuse_too_large};
+pub use sentence::{Message, WORDS};
+pub use subject::Workload;
+pub use text::{BYTES_MAX, check_size};
 
 use consistory_checks::{History, Value};
 use std::borrow::Cow;
@@ -66,13 +70,13 @@ pub const OPERATIONS_MAX: usize = 1_000_000;
 
 /// Options for reading a history file.
 #[derive(Clone, Copy, Debug)]
-pub struct Reading<'a> {
+pub struct ReadOptions<'a> {
     /// The file name. Its extension decides the format if the content does not.
     pub name: &'a str,
     /// The format, or `None` to detect it.
     pub format: Option<Format>,
     /// The workload, or `None` to infer it from the operations.
-    pub subject: Option<Subject>,
+    pub subject: Option<Workload>,
     /// The initial state of each object, or `None` for the object type's default.
     pub initial: Option<&'a Value>,
     /// The maximum number of operations.
@@ -81,18 +85,18 @@ pub struct Reading<'a> {
     pub most_bytes: u64,
 }
 
-impl<'a> Reading<'a> {
+impl<'a> ReadOptions<'a> {
     /// Returns options that detect everything from the file and use the default limits.
-    pub fn of(name: &'a str) -> Self {
+    pub fn new(name: &'a str) -> Self {
         Self { name, format: None, subject: None, initial: None, most: OPERATIONS_MAX, most_bytes: BYTES_MAX }
     }
 }
 
 /// The contents of a history file.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Recorded {
+pub struct ParsedHistory {
     /// The workload.
-    pub subject: Subject,
+    pub subject: Workload,
     /// The client history.
     pub history: History,
     /// The initial state of each object.
@@ -100,31 +104,31 @@ pub struct Recorded {
     /// The names of the processes that the file does not number, by their number in the history.
     pub processes: BTreeMap<u64, String>,
     /// The records that were skipped, grouped by reason.
-    pub passed_over: Vec<PassedOver>,
+    pub passed_over: Vec<SkippedRecords>,
     /// Notes for the user on how the file was interpreted.
-    pub notes: Vec<Sentence>,
+    pub notes: Vec<Message>,
     /// The faults that Jepsen's nemesis injected.
     pub faults: Vec<Fault>,
     /// Whether the file has timestamps, which are then in nanoseconds. Otherwise times are record indices.
     pub is_timed: bool,
 }
 
-impl Recorded {
+impl ParsedHistory {
     /// Returns the name that the file uses for a process.
-    pub fn process(&self, number: u64) -> String {
+    pub fn process_name(&self, number: u64) -> String {
         self.processes.get(&number).cloned().unwrap_or_else(|| number.to_string())
     }
 }
 
 /// Records that were left out of the history for one reason.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct PassedOver {
+pub struct SkippedRecords {
     /// The number of records.
     pub count: usize,
     /// The position of the first one.
-    pub first: Place,
+    pub first: Position,
     /// The reason, as a clause.
-    pub reason: Sentence,
+    pub reason: Message,
 }
 
 /// An interval during which a fault was active.
@@ -139,13 +143,13 @@ pub struct Fault {
 }
 
 /// Parses a whole history file.
-pub fn read(bytes: &[u8], reading: &Reading<'_>) -> Result<Recorded, Mistake> {
-    let mut reader = Reader::new(Cow::Borrowed(bytes), reading)?;
-    while reader.go_on(usize::MAX)? {}
-    reader.finish(reading)
+pub fn read(bytes: &[u8], options: &ReadOptions<'_>) -> Result<ParsedHistory, ParseError> {
+    let mut reader = Reader::new(Cow::Borrowed(bytes), options)?;
+    while reader.read_records(usize::MAX)? {}
+    reader.finish(options)
 }
 
 /// Parses a value entered by the user: JSON, EDN, or otherwise a plain string. A map becomes a list of pairs.
-pub fn typed_value(text: &str) -> Result<Value, Sentence> {
-    form::typed(text)
+pub fn parse_value(text: &str) -> Result<Value, Message> {
+    form::parse_user_value(text)
 }

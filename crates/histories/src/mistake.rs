@@ -1,18 +1,18 @@
 //! The error for a file that cannot be parsed.
 
-use crate::Sentence;
+use crate::Message;
 use std::fmt;
 
 /// A position in a file. Lines and columns start at 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Place {
+pub struct Position {
     /// The line.
     pub line: usize,
     /// The column, in characters.
     pub column: usize,
 }
 
-impl fmt::Display for Place {
+impl fmt::Display for Position {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(formatter, "{}:{}", self.line, self.column)
     }
@@ -20,33 +20,33 @@ impl fmt::Display for Place {
 
 /// A history file could not be parsed. Holds the position and a message with a suggested fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Mistake {
+pub struct ParseError {
     /// The position, or `None` if the error concerns the whole file.
-    pub place: Option<Place>,
+    pub place: Option<Position>,
     /// The message, including the suggested fix.
-    pub sentence: Sentence,
+    pub sentence: Message,
 }
 
-impl Mistake {
-    pub(crate) fn at(place: Place, sentence: Sentence) -> Self {
+impl ParseError {
+    pub(crate) fn at(place: Position, sentence: Message) -> Self {
         Self { place: Some(place), sentence }
     }
 
-    pub(crate) fn of_file(sentence: Sentence) -> Self {
+    pub(crate) fn whole_file(sentence: Message) -> Self {
         Self { place: None, sentence }
     }
 }
 
 /// Formats the error in English, as a suffix for the file name: `:line:column: message`.
-impl fmt::Display for Mistake {
+impl fmt::Display for ParseError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let sentence = self.sentence.to_string();
-        let mut letters = sentence.chars();
-        let first = letters.next().map(|first| first.to_ascii_lowercase()).into_iter();
-        let told: String = first.chain(letters).collect();
+        let mut characters = sentence.chars();
+        let first = characters.next().map(|first| first.to_ascii_lowercase()).into_iter();
+        let text: String = first.chain(characters).collect();
         match self.place {
-            Some(place) => write!(formatter, ":{place}: {told}"),
-            None => write!(formatter, ": {told}"),
+            Some(place) => write!(formatter, ":{place}: {text}"),
+            None => write!(formatter, ": {text}"),
         }
     }
 }

@@ -15,46 +15,46 @@ pub(crate) fn faults<'r>(records: impl Iterator<Item = (&'r Record, u64)>) -> Ve
         }
         begun = Some(function);
         let is_open = |fault: &Fault| fault.until.is_none();
-        match turn(function, faults.iter().any(|fault| is_open(fault) && fault.what == "kill")) {
-            Some(Turn::Begins(what)) if !faults.iter().any(|fault| is_open(fault) && fault.what == what) => {
+        match event(function, faults.iter().any(|fault| is_open(fault) && fault.what == "kill")) {
+            Some(Event::Begins(what)) if !faults.iter().any(|fault| is_open(fault) && fault.what == what) => {
                 faults.push(Fault { what: what.to_owned(), from: time, until: None });
             }
-            Some(Turn::Ends(what)) => {
+            Some(Event::Ends(what)) => {
                 let ends = |fault: &&mut Fault| is_open(fault) && what.is_none_or(|what| fault.what == what);
                 for fault in faults.iter_mut().filter(ends) {
                     fault.until = Some(time);
                 }
             }
-            Some(Turn::Begins(_)) | None => {}
+            Some(Event::Begins(_)) | None => {}
         }
     }
     faults
 }
 
-enum Turn<'f> {
+enum Event<'f> {
     Begins(&'f str),
     /// Ends the named fault, or all faults if `None`.
     Ends(Option<&'f str>),
 }
 
 /// Interprets a nemesis function by the names that Jepsen's built-in nemeses use.
-fn turn(function: &str, has_killed: bool) -> Option<Turn<'_>> {
+fn event(function: &str, has_killed: bool) -> Option<Event<'_>> {
     Some(match function {
         // After a kill, `start` restarts the database and ends the fault.
-        "start" if has_killed => Turn::Ends(Some("kill")),
-        "start" => Turn::Begins("fault"),
-        "stop" | "heal" | "recover" => Turn::Ends(None),
-        "resume" => Turn::Ends(Some("pause")),
-        "restart" => Turn::Ends(Some("kill")),
-        "reset-clock" | "reset" => Turn::Ends(Some("clock")),
-        "bump-clock" | "strobe-clock" | "bump" | "strobe" => Turn::Begins("clock"),
-        "kill" | "pause" | "isolate" | "partition" => Turn::Begins(function),
+        "start" if has_killed => Event::Ends(Some("kill")),
+        "start" => Event::Begins("fault"),
+        "stop" | "heal" | "recover" => Event::Ends(None),
+        "resume" => Event::Ends(Some("pause")),
+        "restart" => Event::Ends(Some("kill")),
+        "reset-clock" | "reset" => Event::Ends(Some("clock")),
+        "bump-clock" | "strobe-clock" | "bump" | "strobe" => Event::Begins("clock"),
+        "kill" | "pause" | "isolate" | "partition" => Event::Begins(function),
         other => match (other.strip_prefix("start-"), other.strip_prefix("stop-")) {
-            (Some(what), _) => Turn::Begins(what),
-            (_, Some(what)) => Turn::Ends(Some(what)),
+            (Some(what), _) => Event::Begins(what),
+            (_, Some(what)) => Event::Ends(Some(what)),
             (None, None) => match (other.strip_suffix("-start"), other.strip_suffix("-stop")) {
-                (Some(what), _) => Turn::Begins(what),
-                (_, Some(what)) => Turn::Ends(Some(what)),
+                (Some(what), _) => Event::Begins(what),
+                (_, Some(what)) => Event::Ends(Some(what)),
                 (None, None) => return None,
             },
         },

@@ -5,30 +5,30 @@ use consistory_checks::{Action, Call, Object, Value};
 use std::collections::BTreeSet;
 
 /// Tracks which objects can hold nil.
-pub(crate) struct Nil {
+pub(crate) struct NilPolicy {
     object: Object,
     /// Whether objects are nil initially.
     is_initial: bool,
     /// For transactions, the keys that have an initial value.
-    begun: BTreeSet<Value>,
+    initialized: BTreeSet<Value>,
     /// The keys to which nil is written.
     written: BTreeSet<Value>,
 }
 
-impl Nil {
-    pub(crate) fn of(operations: &[Operation<'_>], object: Object, initial: &Value) -> Self {
+impl NilPolicy {
+    pub(crate) fn new(operations: &[Operation<'_>], object: Object, initial: &Value) -> Self {
         let key_of = |pair: &Value| pair.members().next().cloned();
-        let begun =
+        let initialized =
             if object == Object::Transactions { initial.members().filter_map(key_of).collect() } else { [].into() };
         let is_initial = object == Object::Transactions || *initial == Value::Nil;
-        let mut nil = Self { object, is_initial, begun, written: BTreeSet::new() };
+        let mut nil = Self { object, is_initial, initialized, written: BTreeSet::new() };
         for operation in operations {
-            nil.learn(operation);
+            nil.record_writes(operation);
         }
         nil
     }
 
-    fn learn(&mut self, operation: &Operation<'_>) {
+    fn record_writes(&mut self, operation: &Operation<'_>) {
         match (operation.function(), &operation.value) {
             (Some("write"), Value::Nil) => {
                 self.written.insert(operation.key.clone());
@@ -51,41 +51,49 @@ impl Nil {
     }
 
     /// Returns whether the object at `key` can hold nil.
-    fn is_value(&self, key: &Value) -> bool {
+    fn can_hold_nil(&self, key: &Value) -> bool {
         match self.object {
             // An empty list is read as nil.
             Object::ListAppend | Object::Queue | Object::Lock => true,
             Object::Set | Object::Counter => false,
             Object::Register | Object::CasRegister | Object::KeyValue | Object::Transactions => {
-                (self.is_initial && !self.begun.contains(key)) || self.written.contains(key)
+                (self.is_initial && !self.initialized.contains(key)) || self.written.contains(key)
             }
         }
     }
 
     /// Removes the uninformative nil reads from an operation. Returns the remaining call, its result (`None` for an
     /// ignored plain read), and the number of reads removed.
-    pub(crate) fn heed(&self, key: &Value, call: Call, returned: Value) -> (Call, Option<Value>, usize) {
+    pub(crate) fn drop_uninformative_reads(
+        &self,
+        key: &Value,
+        call: Call,
+        returned: Value,
+    ) -> (Call, Option<Value>, usize) {
         match &call {
-            Call::Read if returned == Value::Nil && !self.is_value(key) => (call, None, 1),
+            Call::Read if returned == Value::Nil && !self.can_hold_nil(key) => (call, None, 1),
             Call::Read if returned == Value::Nil && self.object == Object::ListAppend => {
                 (call, Some(Value::list([])), 0)
             }
             Call::Transaction(actions) => {
                 let reads = actions.iter().filter(|action| matches!(action, Action::Read(_)));
-                let says = |(read, seen): &(&Action, &Value)| **seen != Value::Nil || self.is_value(read.key());
+                let is_informative =
+                    |(read, seen): &(&Action, &Value)| **seen != Value::Nil || self.can_hold_nil(read.key());
                 let seen: Vec<Value> =
-                    reads.zip(returned.members()).filter(says).map(|(_, seen)| seen.clone()).collect();
-                let silent = returned.members().count() - seen.len();
-                if silent == 0 {
+                    reads.zip(returned.members()).filter(is_informative).map(|(_, seen)| seen.clone()).collect();
+                let ignored = returned.members().count() - seen.len();
+                if ignored == 0 {
                     return (call, Some(returned), 0);
                 }
-                let mut answers = returned.members();
-                let mut is_kept = |action: &&Action| match action {
-                    Action::Read(key) => answers.next().is_none_or(|seen| *seen != Value::Nil || self.is_value(key)),
+                let mut results = returned.members();
+                let mut keep = |action: &&Action| match action {
+                    Action::Read(key) => {
+                        results.next().is_none_or(|seen| *seen != Value::Nil || self.can_hold_nil(key))
+                    }
                     Action::Write(..) | Action::Add(..) | Action::Append(..) => true,
                 };
-                let kept = actions.iter().filter(|action| is_kept(action)).cloned().collect();
-                (Call::Transaction(kept), Some(Value::list(seen)), silent)
+                let retained = actions.iter().filter(|action| keep(action)).cloned().collect();
+                (Call::Transaction(retained), Some(Value::list(seen)), ignored)
             }
             _ => (call, Some(returned), 0),
         }

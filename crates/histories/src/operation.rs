@@ -1,8 +1,8 @@
 //! Pairs each invocation record with its completion record.
 
-use crate::passed::Passed;
+use crate::passed::SkipLog;
 use crate::record::{Actor, Kind, Record};
-use crate::{Mistake, Sentence};
+use crate::{Message, ParseError};
 use consistory_checks::Value;
 use std::collections::BTreeMap;
 
@@ -10,21 +10,21 @@ use std::collections::BTreeMap;
 #[derive(Clone, Debug)]
 pub(crate) struct Operation<'r> {
     pub(crate) process: u64,
-    pub(crate) begun: &'r Record,
+    pub(crate) invocation: &'r Record,
     /// The completion, or `None` if the file ends first.
-    pub(crate) ended: Option<&'r Record>,
+    pub(crate) completion: Option<&'r Record>,
     /// The key and the argument, as in the records unless both were packed into the value.
     pub(crate) key: Value,
     pub(crate) value: Value,
     /// The value of the completion record.
-    pub(crate) answer: Option<Value>,
+    pub(crate) result: Option<Value>,
     /// Set if the completion names a different function than the invocation.
-    pub(crate) misfit: Option<Mistake>,
+    pub(crate) mismatch: Option<ParseError>,
 }
 
 /// The invocation or completion of the operation with this index.
 #[derive(Clone, Copy, Debug)]
-pub(crate) enum Turn {
+pub(crate) enum Event {
     Begins(usize),
     Ends(usize),
 }
@@ -32,7 +32,7 @@ pub(crate) enum Turn {
 impl Operation<'_> {
     /// Returns the canonical function name.
     pub(crate) fn function(&self) -> Option<&str> {
-        let function = self.begun.function.as_deref().or_else(|| self.ended?.function.as_deref())?;
+        let function = self.invocation.function.as_deref().or_else(|| self.completion?.function.as_deref())?;
         Some(canonical(function))
     }
 
@@ -42,21 +42,21 @@ impl Operation<'_> {
 
     /// Returns the type of the completion, or `Info` if there is none.
     pub(crate) fn kind(&self) -> Kind {
-        self.ended.map_or(Kind::Info, |ended| ended.kind)
+        self.completion.map_or(Kind::Info, |completion| completion.kind)
     }
 
     /// Returns whether either record marks this as a final read.
     pub(crate) fn is_final(&self) -> bool {
-        self.begun.is_final || self.ended.is_some_and(|ended| ended.is_final)
+        self.invocation.is_final || self.completion.is_some_and(|completion| completion.is_final)
     }
 
     /// Returns the value of the completion, if the operation succeeded. For a write it repeats the argument.
     pub(crate) fn returned(&self) -> Option<&Value> {
-        self.answer.as_ref().filter(|_| self.kind() == Kind::Ok)
+        self.result.as_ref().filter(|_| self.kind() == Kind::Ok)
     }
 
-    pub(crate) fn mistake(&self, sentence: Sentence) -> Mistake {
-        Mistake::at(self.begun.place, sentence)
+    pub(crate) fn error(&self, message: Message) -> ParseError {
+        ParseError::at(self.invocation.position, message)
     }
 }
 
@@ -74,51 +74,59 @@ pub(crate) fn canonical(function: &str) -> &str {
 }
 
 /// Invocations and completions, in record order.
-pub(crate) type Turns<'r> = Vec<(Turn, &'r Record)>;
+pub(crate) type Events<'r> = Vec<(Event, &'r Record)>;
 
 /// Returns the client operations and the sequence of their invocations and completions.
 pub(crate) fn operations<'r>(
     records: &'r [Record],
     numbers: &BTreeMap<&Actor, u64>,
-    passed: &mut Passed,
-) -> Result<(Vec<Operation<'r>>, Turns<'r>), Mistake> {
+    skipped: &mut SkipLog,
+) -> Result<(Vec<Operation<'r>>, Events<'r>), ParseError> {
     let mut operations: Vec<Operation<'r>> = Vec::new();
-    let mut turns = Vec::new();
+    let mut events = Vec::new();
     let mut open: BTreeMap<u64, usize> = BTreeMap::new();
     for record in records.iter().filter(|record| record.actor != Actor::Nemesis) {
         let process = numbers.get(&record.actor).copied().unwrap_or_default();
-        let mistake = |key| Mistake::at(record.place, Sentence::new(key).with("process", name(&record.actor)));
+        let error = |key| ParseError::at(record.position, Message::new(key).with("process", name(&record.actor)));
         if record.kind == Kind::Invoke {
             if open.insert(process, operations.len()).is_some() {
-                return Err(mistake("operation.still-waiting"));
+                return Err(error("operation.still-waiting"));
             }
-            turns.push((Turn::Begins(operations.len()), record));
+            events.push((Event::Begins(operations.len()), record));
             let (key, value) = (record.key.clone(), record.value.clone().unwrap_or_default());
-            operations.push(Operation { process, begun: record, ended: None, key, value, answer: None, misfit: None });
+            operations.push(Operation {
+                process,
+                invocation: record,
+                completion: None,
+                key,
+                value,
+                result: None,
+                mismatch: None,
+            });
             continue;
         }
-        let Some(place) = open.remove(&process) else {
+        let Some(index) = open.remove(&process) else {
             if record.kind == Kind::Info {
-                passed.add("passed.told", record.place);
+                skipped.add("passed.told", record.position);
                 continue;
             }
-            return Err(mistake("operation.not-invoked"));
+            return Err(error("operation.not-invoked"));
         };
-        let operation = &mut operations[place];
+        let operation = &mut operations[index];
         let function = record.function.as_deref().map(canonical);
-        if function.is_some() && operation.begun.function.is_some() && function != operation.function() {
-            operation.misfit = Some(mistake("operation.another"));
+        if function.is_some() && operation.invocation.function.is_some() && function != operation.function() {
+            operation.mismatch = Some(error("operation.another"));
         }
-        operation.ended = Some(record);
-        operation.answer.clone_from(&record.value);
+        operation.completion = Some(record);
+        operation.result.clone_from(&record.value);
         // As in Knossos, take the argument from the completion if the invocation has none.
-        let is_told = operation.is_read() || matches!(operation.function(), None | Some("txn"));
-        if record.kind == Kind::Ok && operation.value == Value::Nil && !is_told {
+        let returns_result = operation.is_read() || matches!(operation.function(), None | Some("txn"));
+        if record.kind == Kind::Ok && operation.value == Value::Nil && !returns_result {
             operation.value = record.value.clone().unwrap_or_default();
         }
-        turns.push((Turn::Ends(place), record));
+        events.push((Event::Ends(index), record));
     }
-    Ok((operations, turns))
+    Ok((operations, events))
 }
 
 /// Returns the name that the file uses for an actor.
@@ -126,7 +134,7 @@ pub(crate) fn name(actor: &Actor) -> String {
     match actor {
         Actor::Numbered(number) => number.to_string(),
         Actor::Named(name) => name.to_string(),
-        Actor::Nobody => "0".to_owned(),
+        Actor::Anonymous => "0".to_owned(),
         Actor::Nemesis => "nemesis".to_owned(),
     }
 }
@@ -141,7 +149,7 @@ pub(crate) fn numbers(records: &[Record]) -> BTreeMap<&Actor, u64> {
             next = next.max(number.saturating_add(1));
         }
     }
-    for record in records.iter().filter(|record| matches!(record.actor, Actor::Named(_) | Actor::Nobody)) {
+    for record in records.iter().filter(|record| matches!(record.actor, Actor::Named(_) | Actor::Anonymous)) {
         numbers.entry(&record.actor).or_insert_with(|| {
             next += 1;
             next - 1

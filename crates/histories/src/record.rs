@@ -1,8 +1,8 @@
 //! Format-independent records: an invocation, a completion, or another event.
 
 use crate::cursor::Cursor;
-use crate::form::{Form, whole};
-use crate::{Format, Mistake, Place, Sentence};
+use crate::form::{Form, exact_integer};
+use crate::{Format, Message, ParseError, Position};
 use consistory_checks::Value;
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ pub(crate) enum Kind {
 }
 
 impl Kind {
-    pub(crate) fn of(word: &str) -> Option<Self> {
+    pub(crate) fn parse(word: &str) -> Option<Self> {
         let kinds = [("invoke", Self::Invoke), ("ok", Self::Ok), ("fail", Self::Fail), ("info", Self::Info)];
         kinds.into_iter().find(|(name, _)| word.eq_ignore_ascii_case(name)).map(|(_, kind)| kind)
     }
@@ -28,7 +28,7 @@ pub(crate) enum Actor {
     Numbered(u64),
     Named(Rc<str>),
     /// The only client, in a file that names no processes.
-    Nobody,
+    Anonymous,
     /// Jepsen's fault injector.
     Nemesis,
 }
@@ -43,7 +43,7 @@ pub(crate) enum Time {
 /// One record of a history file.
 #[derive(Clone, Debug)]
 pub(crate) struct Record {
-    pub(crate) place: Place,
+    pub(crate) position: Position,
     pub(crate) actor: Actor,
     pub(crate) kind: Kind,
     /// The function, such as `read` or `write`, if the record names one.
@@ -52,7 +52,7 @@ pub(crate) struct Record {
     /// `None` if the record has no value or the value is not needed.
     pub(crate) value: Option<Value>,
     /// The position of the value if it is a map, which only the bank workload allows.
-    pub(crate) map: Option<Place>,
+    pub(crate) map: Option<Position>,
     /// Whether a compare-and-set succeeded, or a set contained a member.
     pub(crate) result: Option<bool>,
     pub(crate) time: Option<Time>,
@@ -72,13 +72,13 @@ pub(crate) struct Origin<'t> {
 
 impl Origin<'_> {
     /// Returns the position of a field, or of the record if the field cannot be located.
-    fn place(&self, field: &str) -> Place {
+    fn position(&self, field: &str) -> Position {
         let found = if self.format == Format::Json { self.text.find(&format!("\"{field}\"")) } else { None };
-        found.map_or(self.start.place(), |bytes| self.start.place_after(bytes))
+        found.map_or(self.start.position(), |bytes| self.start.position_after(bytes))
     }
 
-    fn mistake(&self, field: &str, sentence: Sentence) -> Mistake {
-        Mistake::at(self.place(field), sentence)
+    fn error(&self, field: &str, message: Message) -> ParseError {
+        ParseError::at(self.position(field), message)
     }
 
     /// Picks the message key whose example matches the format.
@@ -89,21 +89,21 @@ impl Origin<'_> {
 
 impl Record {
     /// Parses a record from a map.
-    pub(crate) fn of(form: &Form<'_>, origin: &Origin<'_>) -> Result<Self, Mistake> {
+    pub(crate) fn parse(form: &Form<'_>, origin: &Origin<'_>) -> Result<Self, ParseError> {
         let Form::Map(fields) = form else {
-            let sentence = Sentence::new(origin.key("record.edn", "record.json"));
-            return Err(Mistake::at(origin.start.place(), sentence));
+            let message = Message::new(origin.key("record.edn", "record.json"));
+            return Err(ParseError::at(origin.start.position(), message));
         };
         let field = |wanted: &str| {
             let found = fields.iter().find(|(name, _)| name.word() == Some(wanted));
             found.map(|(_, value)| value).filter(|value| **value != Form::Nil)
         };
-        let actor = field("process").map_or(Some(Actor::Nobody), actor);
-        let missing = |field: &str, edn, json| origin.mistake(field, Sentence::new(origin.key(edn, json)));
-        let is_named = actor.as_ref().is_some_and(|actor| *actor != Actor::Nobody || !origin.names_processes);
+        let actor = field("process").map_or(Some(Actor::Anonymous), actor);
+        let missing = |field: &str, edn, json| origin.error(field, Message::new(origin.key(edn, json)));
+        let is_named = actor.as_ref().is_some_and(|actor| *actor != Actor::Anonymous || !origin.names_processes);
         let actor = actor.filter(|_| is_named);
         let actor = actor.ok_or_else(|| missing("process", "record.edn.process", "record.json.process"))?;
-        let kind = field("type").and_then(Form::word).and_then(Kind::of);
+        let kind = field("type").and_then(Form::word).and_then(Kind::parse);
         let kind = kind.ok_or_else(|| missing("type", "record.edn.type", "record.json.type"))?;
         let function = field("f").and_then(Form::word).map(Rc::from);
         let time = field("time").map(|form| time(form, origin)).transpose()?.flatten();
@@ -112,17 +112,17 @@ impl Record {
             Some(Form::Bool(result)) => Some(*result),
             _ => None,
         };
-        let place = origin.start.place();
+        let position = origin.start.position();
         let (key, value, map) = (Value::Nil, None, None);
-        let mut record = Self { place, actor, kind, function, key, value, map, result, time, is_final };
+        let mut record = Self { position, actor, kind, function, key, value, map, result, time, is_final };
         // The value of a `fail` or `info` record describes the error, so it is not parsed.
         if record.actor != Actor::Nemesis && matches!(kind, Kind::Invoke | Kind::Ok) {
-            let read = |name: &str, form: &Form<'_>| form.value().map_err(|told| origin.mistake(name, told));
+            let read = |name: &str, form: &Form<'_>| form.value().map_err(|message| origin.error(name, message));
             record.key = field("key").map(|form| read("key", form)).transpose()?.unwrap_or_default();
             let form = fields.iter().find(|(name, _)| name.word() == Some("value")).map(|(_, form)| form);
-            record.map = matches!(form, Some(Form::Map(_))).then(|| origin.place("value"));
+            record.map = matches!(form, Some(Form::Map(_))).then(|| origin.position("value"));
             let value = form.map(Form::value_with_map).transpose();
-            record.value = value.map_err(|told| origin.mistake("value", told))?;
+            record.value = value.map_err(|message| origin.error("value", message))?;
         }
         Ok(record)
     }
@@ -131,7 +131,7 @@ impl Record {
 fn actor(form: &Form<'_>) -> Option<Actor> {
     let number = match form {
         Form::Number(number) => Some(*number),
-        Form::Fraction(number) => Some(whole(*number)?),
+        Form::Float(number) => Some(exact_integer(*number)?),
         _ => None,
     };
     if let Some(number) = number {
@@ -147,18 +147,18 @@ fn actor(form: &Form<'_>) -> Option<Actor> {
 }
 
 /// Parses a time. An invalid one is an error in JSON, and ignored in EDN.
-fn time(form: &Form<'_>, origin: &Origin<'_>) -> Result<Option<Time>, Mistake> {
+fn time(form: &Form<'_>, origin: &Origin<'_>) -> Result<Option<Time>, ParseError> {
     let nanoseconds = |number: i64| u64::try_from(number).ok().map(Time::Nanoseconds);
     let time = match form {
         Form::Number(number) => nanoseconds(*number),
-        Form::Fraction(number) if *number >= 0.0 => Some(Time::Seconds(*number)),
+        Form::Float(number) if *number >= 0.0 => Some(Time::Seconds(*number)),
         Form::Text(text) => text.parse().ok().and_then(nanoseconds),
-        Form::Nil | Form::Fraction(_) | Form::Bool(_) | Form::Word(_) | Form::List(_) | Form::Set(_) | Form::Map(_) => {
+        Form::Nil | Form::Float(_) | Form::Bool(_) | Form::Word(_) | Form::List(_) | Form::Set(_) | Form::Map(_) => {
             None
         }
     };
     if time.is_none() && origin.format == Format::Json {
-        return Err(origin.mistake("time", Sentence::new("record.time")));
+        return Err(origin.error("time", Message::new("record.time")));
     }
     Ok(time)
 }

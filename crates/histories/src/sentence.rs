@@ -8,20 +8,20 @@ pub const WORDS: Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));
 
 /// A sentence or clause: a key of [`WORDS`], and the arguments for its `%{name}` placeholders.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sentence {
+pub struct Message {
     /// The template key.
     pub key: &'static str,
     /// The arguments by placeholder name: excerpts from the file, ids and numbers.
     pub args: Vec<(&'static str, String)>,
 }
 
-impl Sentence {
+impl Message {
     pub(crate) fn new(key: &'static str) -> Self {
         Self { key, args: Vec::new() }
     }
 
     #[must_use]
-    #[expect(clippy::needless_pass_by_value, reason = "what fills a hole is mostly made for it")]
+    #[expect(clippy::needless_pass_by_value, reason = "most arguments are temporaries")]
     pub(crate) fn with(mut self, name: &'static str, value: impl ToString) -> Self {
         self.args.push((name, value.to_string()));
         self
@@ -29,14 +29,14 @@ impl Sentence {
 }
 
 /// Formats the message in English.
-impl fmt::Display for Sentence {
+impl fmt::Display for Message {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut rest = WORDS.en.template(self.key).unwrap_or(self.key);
         while let Some((before, after)) = rest.split_once("%{") {
             formatter.write_str(before)?;
-            let (hole, after) = after.split_once('}').unwrap_or((after, ""));
-            let filled = self.args.iter().find(|(name, _)| *name == hole);
-            formatter.write_str(filled.map_or(hole, |(_, value)| value))?;
+            let (placeholder, after) = after.split_once('}').unwrap_or((after, ""));
+            let filled = self.args.iter().find(|(name, _)| *name == placeholder);
+            formatter.write_str(filled.map_or(placeholder, |(_, value)| value))?;
             rest = after;
         }
         formatter.write_str(rest)

@@ -5,7 +5,7 @@ use consistory_checks::{Object, Value};
 
 /// The workload of a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Subject {
+pub enum Workload {
     /// Objects of one type.
     Of(Object),
     /// Bank accounts, with transfers and reads of all balances. A [`History`](consistory_checks::History) represents
@@ -13,7 +13,7 @@ pub enum Subject {
     Bank,
 }
 
-impl Subject {
+impl Workload {
     /// Iterates over all workloads.
     pub fn all() -> impl Iterator<Item = Self> {
         Object::ALL.into_iter().map(Self::Of).chain([Self::Bank])
@@ -28,7 +28,7 @@ impl Subject {
     }
 
     /// Returns the workload with this id.
-    pub fn of_id(id: &str) -> Option<Self> {
+    pub fn from_id(id: &str) -> Option<Self> {
         Self::all().find(|subject| subject.id() == id)
     }
 

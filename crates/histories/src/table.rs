@@ -1,19 +1,19 @@
 //! Jepsen's `history.txt` and logs: one record per line, with process, type, function and value.
 
 use crate::cursor::Cursor;
-use crate::document::{edn, refuse_too_deep};
+use crate::document::{check_depth, edn};
 use crate::form::Form;
 use crate::record::{Kind, Origin, Record};
-use crate::{Format, Mistake};
+use crate::{Format, ParseError};
 use std::borrow::Cow;
 
 /// The number of leading words of a line that are searched for the columns, to allow for a log prefix.
-const WORDS_BEFORE: usize = 12;
+const PREFIX_WORDS_MAX: usize = 12;
 
 /// Parses the record on a line. Returns `None` for other log lines.
-pub(crate) fn record(line: &str, start: Cursor<'_>) -> Result<Option<Record>, Mistake> {
+pub(crate) fn record(line: &str, start: Cursor<'_>) -> Result<Option<Record>, ParseError> {
     let Some(row) = row(line, start)? else { return Ok(None) };
-    Record::of(&row, &Origin { start, text: line, format: Format::Table, names_processes: true }).map(Some)
+    Record::parse(&row, &Origin { start, text: line, format: Format::Table, names_processes: true }).map(Some)
 }
 
 /// Returns whether a line is a record.
@@ -23,10 +23,10 @@ pub(crate) fn is_row(line: &str) -> bool {
 
 /// Returns the process, type and function columns, and the byte offset at which they end.
 fn columns(line: &str) -> Option<([&str; 3], usize)> {
-    let is_type = |word: &str| word.strip_prefix(':').is_some_and(|word| Kind::of(word).is_some());
+    let is_type = |word: &str| word.strip_prefix(':').is_some_and(|word| Kind::parse(word).is_some());
     let mut last = ["", ""];
     let mut length = 0;
-    for _ in 0..WORDS_BEFORE {
+    for _ in 0..PREFIX_WORDS_MAX {
         let rest = line[length..].trim_start();
         let end = rest.find(char::is_whitespace).unwrap_or(rest.len());
         length = line.len() - rest.len() + end;
@@ -39,15 +39,15 @@ fn columns(line: &str) -> Option<([&str; 3], usize)> {
 }
 
 /// Converts the record on a line to a map.
-fn row<'t>(line: &'t str, start: Cursor<'t>) -> Result<Option<Form<'t>>, Mistake> {
+fn row<'t>(line: &'t str, start: Cursor<'t>) -> Result<Option<Form<'t>>, ParseError> {
     let Some(([process, kind, function], length)) = columns(line) else { return Ok(None) };
     let mut cursor = start;
-    cursor.pass(length);
-    refuse_too_deep(cursor, &line[length..])?;
+    cursor.advance(length);
+    check_depth(cursor, &line[length..])?;
     // The value of a `fail` or `info` record is an error description, which need not be EDN.
-    let tells = matches!(Kind::of(kind.trim_start_matches(':')), Some(Kind::Invoke | Kind::Ok));
+    let is_value_edn = matches!(Kind::parse(kind.trim_start_matches(':')), Some(Kind::Invoke | Kind::Ok));
     let has_value = !line[length..].trim().is_empty();
-    let value = if has_value && tells { edn(&cursor)?.0 } else { Form::Nil };
+    let value = if has_value && is_value_edn { edn(&cursor)?.0 } else { Form::Nil };
     let word = |word: &'t str| if word == "nil" { Form::Nil } else { Form::Word(Cow::Borrowed(word)) };
     let fields = [("process", word(process)), ("type", word(kind)), ("f", word(function)), ("value", value)];
     Ok(Some(Form::Map(fields.into_iter().map(|(name, value)| (word(name), value)).collect())))

@@ -1,6 +1,6 @@
 //! Decodes a file to text: UTF-8 or UTF-16, with or without a byte-order mark, optionally gzipped.
 
-use crate::{Mistake, Sentence};
+use crate::{Message, ParseError};
 use flate2::read::MultiGzDecoder;
 use std::borrow::Cow;
 use std::io::Read;
@@ -10,43 +10,43 @@ pub const BYTES_MAX: u64 = 512 << 20;
 
 const GZIP: [u8; 2] = [0x1f, 0x8b];
 const ZIP: &[u8] = b"PK\x03\x04";
-const MARK: &str = "\u{feff}";
+const BYTE_ORDER_MARK: &str = "\u{feff}";
 
 /// Decodes a file of at most `bytes_max` bytes.
-pub(crate) fn decode(bytes: Cow<'_, [u8]>, most: u64) -> Result<Cow<'_, str>, Mistake> {
-    refuse_too_large(bytes.len() as u64, most)?;
+pub(crate) fn decode(bytes: Cow<'_, [u8]>, bytes_max: u64) -> Result<Cow<'_, str>, ParseError> {
+    check_size(bytes.len() as u64, bytes_max)?;
     if !bytes.starts_with(&GZIP) {
-        return text(bytes).map(with_lines);
+        return text(bytes).map(normalize_newlines);
     }
     let mut unpacked = Vec::new();
-    let read = MultiGzDecoder::new(&*bytes).take(most + 1).read_to_end(&mut unpacked);
-    read.map_err(|error| Mistake::of_file(Sentence::new("file.gzip").with("why", error)))?;
-    refuse_too_large(unpacked.len() as u64, most)?;
-    text(Cow::Owned(unpacked)).map(with_lines)
+    let read = MultiGzDecoder::new(&*bytes).take(bytes_max + 1).read_to_end(&mut unpacked);
+    read.map_err(|error| ParseError::whole_file(Message::new("file.gzip").with("why", error)))?;
+    check_size(unpacked.len() as u64, bytes_max)?;
+    text(Cow::Owned(unpacked)).map(normalize_newlines)
 }
 
 /// Returns an error if a file of `bytes` bytes exceeds `bytes_max`.
-pub fn refuse_too_large(bytes: u64, most: u64) -> Result<(), Mistake> {
-    if bytes <= most {
+pub fn check_size(bytes: u64, bytes_max: u64) -> Result<(), ParseError> {
+    if bytes <= bytes_max {
         return Ok(());
     }
-    Err(Mistake::of_file(Sentence::new("file.too-large").with("limit", most >> 20)))
+    Err(ParseError::whole_file(Message::new("file.too-large").with("limit", bytes_max >> 20)))
 }
 
 /// Converts the line endings of old programs, which use a lone carriage return.
-fn with_lines(text: Cow<'_, str>) -> Cow<'_, str> {
+fn normalize_newlines(text: Cow<'_, str>) -> Cow<'_, str> {
     if text.contains('\n') || !text.contains('\r') { text } else { Cow::Owned(text.replace('\r', "\n")) }
 }
 
-fn text(bytes: Cow<'_, [u8]>) -> Result<Cow<'_, str>, Mistake> {
+fn text(bytes: Cow<'_, [u8]>) -> Result<Cow<'_, str>, ParseError> {
     if bytes.starts_with(ZIP) {
-        return Err(Mistake::of_file(Sentence::new("file.zip")));
+        return Err(ParseError::whole_file(Message::new("file.zip")));
     }
     if let Some(units) = utf16(&bytes) {
-        let text = String::from_utf16(&units).map_err(|_| Mistake::of_file(Sentence::new("file.utf-16")))?;
+        let text = String::from_utf16(&units).map_err(|_| ParseError::whole_file(Message::new("file.utf-16")))?;
         return Ok(Cow::Owned(text));
     }
-    let not_utf8 = |place: usize| Mistake::of_file(Sentence::new("file.utf-8").with("byte", place + 1));
+    let not_utf8 = |offset: usize| ParseError::whole_file(Message::new("file.utf-8").with("byte", offset + 1));
     let text = match bytes {
         Cow::Borrowed(bytes) => {
             Cow::Borrowed(std::str::from_utf8(bytes).map_err(|error| not_utf8(error.valid_up_to()))?)
@@ -56,8 +56,8 @@ fn text(bytes: Cow<'_, [u8]>) -> Result<Cow<'_, str>, Mistake> {
         }
     };
     Ok(match text {
-        Cow::Borrowed(text) => Cow::Borrowed(text.strip_prefix(MARK).unwrap_or(text)),
-        Cow::Owned(text) if text.starts_with(MARK) => Cow::Owned(text[MARK.len()..].to_owned()),
+        Cow::Borrowed(text) => Cow::Borrowed(text.strip_prefix(BYTE_ORDER_MARK).unwrap_or(text)),
+        Cow::Owned(text) if text.starts_with(BYTE_ORDER_MARK) => Cow::Owned(text[BYTE_ORDER_MARK.len()..].to_owned()),
         Cow::Owned(text) => Cow::Owned(text),
     })
 }

@@ -1,6 +1,6 @@
 //! Jepsen's transaction format: a list of micro-operations, each with a name, a key and a value.
 
-use crate::Sentence;
+use crate::Message;
 use consistory_checks::{Action, Value};
 
 /// The transaction in one record.
@@ -11,12 +11,12 @@ pub(crate) struct Txn {
 }
 
 /// Parses a transaction from the value of a record.
-pub(crate) fn read(value: &Value) -> Result<Txn, Sentence> {
-    let Value::List(list) = value else { return Err(Sentence::new("txn.value")) };
+pub(crate) fn read(value: &Value) -> Result<Txn, Message> {
+    let Value::List(list) = value else { return Err(Message::new("txn.value")) };
     let mut txn = Txn { actions: Vec::new(), seen: Vec::new() };
-    for (place, action) in list.iter().enumerate() {
-        let mistake = |key: &'static str| Sentence::new(key).with("number", place + 1);
-        let Some((name, key, value)) = parts(action) else { return Err(mistake("txn.action")) };
+    for (index, action) in list.iter().enumerate() {
+        let error = |key: &'static str| Message::new(key).with("number", index + 1);
+        let Some((name, key, value)) = parts(action) else { return Err(error("txn.action")) };
         let action = match (name.trim_start_matches(':'), value) {
             ("r" | "read", seen) => {
                 txn.seen.push(seen);
@@ -25,8 +25,8 @@ pub(crate) fn read(value: &Value) -> Result<Txn, Sentence> {
             ("w" | "write", value) => Action::Write(key, value),
             ("append", value) => Action::Append(key, value),
             ("add", Value::Number(by)) => Action::Add(key, by),
-            ("add", _) => return Err(mistake("txn.add")),
-            (other, _) => return Err(mistake("txn.unknown").with("name", other)),
+            ("add", _) => return Err(error("txn.add")),
+            (other, _) => return Err(error("txn.unknown").with("name", other)),
         };
         txn.actions.push(action);
     }

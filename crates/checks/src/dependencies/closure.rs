@@ -1,36 +1,36 @@
 //! Deduces version order constraints in bulk, from the transitive closure of a window of the topological order.
 
-use super::timeline::Timeline;
-use super::versions::{Trouble, Versions};
-use crate::bits::Bits;
+use super::timeline::TopoOrder;
+use super::versions::{Versions, Violation};
+use crate::bits::BitSet;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 /// The successors and predecessors of each node in a window, by position in the window.
 struct Closure {
-    after: Vec<Bits>,
-    before: Vec<Bits>,
+    after: Vec<BitSet>,
+    before: Vec<BitSet>,
 }
 
 impl Closure {
-    fn of(part: &[u32], start: u32, timeline: &Timeline<'_, '_, '_>) -> Self {
-        let count = part.len();
-        let mut after = vec![Bits::new(count); count];
+    fn new(window: &[u32], start: u32, topo: &TopoOrder<'_, '_, '_>) -> Self {
+        let count = window.len();
+        let mut after = vec![BitSet::new(count); count];
         let mut before = after.clone();
-        let place = |node: u32| (timeline.place(node) - start) as usize;
-        let next = |place: &usize| *place < count;
+        let position = |node: u32| (topo.position(node) - start) as usize;
+        let next = |position: &usize| *position < count;
         for at in (0..count).rev() {
             let (earlier, later) = after.split_at_mut(at + 1);
-            for to in timeline.after(part[at]).map(place).filter(next) {
+            for to in topo.after(window[at]).map(position).filter(next) {
                 earlier[at].insert(to);
-                earlier[at].unite(&later[to - at - 1]);
+                earlier[at].union_with(&later[to - at - 1]);
             }
         }
         for at in 0..count {
             let (earlier, later) = before.split_at_mut(at + 1);
-            for to in timeline.after(part[at]).map(place).filter(next) {
+            for to in topo.after(window[at]).map(position).filter(next) {
                 later[to - at - 1].insert(at);
-                later[to - at - 1].unite(&earlier[at]);
+                later[to - at - 1].union_with(&earlier[at]);
             }
         }
         Self { after, before }
@@ -40,42 +40,42 @@ impl Closure {
 /// Returns the version pairs in a window whose order is forced because the alternative would close a cycle. A write
 /// that precedes a read also precedes the version it read; a write that follows that version also follows the read.
 pub(super) fn implied(
-    places: Range<u32>,
-    timeline: &Timeline<'_, '_, '_>,
+    positions: Range<u32>,
+    topo: &TopoOrder<'_, '_, '_>,
     versions: &Versions<'_, '_>,
-) -> Vec<(u32, u32, Trouble)> {
-    let order = timeline.order();
-    let part = &order[places.start as usize..places.end as usize];
-    let closure = Closure::of(part, places.start, timeline);
-    let place = |node: u32| {
-        let place = timeline.place(node);
-        places.contains(&place).then(|| (place - places.start) as usize)
+) -> Vec<(u32, u32, Violation)> {
+    let order = topo.order();
+    let window = &order[positions.start as usize..positions.end as usize];
+    let closure = Closure::new(window, positions.start, topo);
+    let position = |node: u32| {
+        let position = topo.position(node);
+        positions.contains(&position).then(|| (position - positions.start) as usize)
     };
     // For each key, the positions at which its versions were written.
     let mut writes: BTreeMap<u32, Vec<(usize, u32)>> = BTreeMap::new();
-    for (at, node) in part.iter().enumerate() {
+    for (at, node) in window.iter().enumerate() {
         for version in versions.written_at(*node) {
             writes.entry(versions.key(*version)).or_default().push((at, *version));
         }
     }
     let mut implied = Vec::new();
-    for of_key in writes.values() {
-        let all = Bits::of(part.len(), of_key.iter().map(|(at, _)| *at));
-        let version_at = |at: usize| of_key.binary_search_by_key(&at, |(at, _)| *at).map(|place| of_key[place].1);
-        for (written, version) in of_key {
-            let Some(begun) = place(versions.begun(*version)) else { continue };
+    for by_key in writes.values() {
+        let all = BitSet::with_members(window.len(), by_key.iter().map(|(at, _)| *at));
+        let version_at = |at: usize| by_key.binary_search_by_key(&at, |(at, _)| *at).map(|position| by_key[position].1);
+        for (written, version) in by_key {
+            let Some(begun) = position(versions.begun(*version)) else { continue };
             for reader in versions.readers(*version) {
-                let Some(read) = place(versions.read_at(*reader)) else { continue };
+                let Some(read) = position(versions.read_at(*reader)) else { continue };
                 let others = |at: &usize| at != written && *at != read;
-                let earlier = closure.before[read].beyond(&closure.before[begun], &all).filter(others);
-                let later = closure.after[begun].beyond(&closure.after[read], &all).filter(others);
+                let earlier = closure.before[read].difference_in(&closure.before[begun], &all).filter(others);
+                let later = closure.after[begun].difference_in(&closure.after[read], &all).filter(others);
                 // By transitivity, only the last of the earlier writes and the first of the later ones are needed.
                 let earlier: Vec<usize> = earlier.collect();
                 let last = outermost(earlier.into_iter().rev(), &closure.before);
                 let first = outermost(later, &closure.after);
                 let others = last.into_iter().chain(first);
                 let others = others.filter_map(|other| version_at(other).ok());
-                implied.extend(others.map(|other| (*version, other, Trouble::Late(*reader))));
+                implied.extend(others.map(|other| (*version, other, Violation::StaleRead(*reader))));
             }
         }
     }
@@ -83,7 +83,7 @@ pub(super) fn implied(
 }
 
 /// Returns the `nodes` that no earlier chosen node covers.
-fn outermost(nodes: impl Iterator<Item = usize>, covers: &[Bits]) -> Vec<usize> {
+fn outermost(nodes: impl Iterator<Item = usize>, covers: &[BitSet]) -> Vec<usize> {
     let mut chosen: Vec<usize> = Vec::new();
     for node in nodes {
         if !chosen.iter().any(|other| covers[*other].has(node)) {

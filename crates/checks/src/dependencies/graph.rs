@@ -22,7 +22,7 @@ pub(super) enum Kind {
 
 /// A dependency edge: `from` precedes `to`.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Link<'h> {
+pub(super) struct Edge<'h> {
     pub(super) from: u32,
     pub(super) to: u32,
     pub(super) kind: Kind,
@@ -32,33 +32,33 @@ pub(super) struct Link<'h> {
     /// The value that the second transaction wrote.
     pub(super) second: Option<&'h Value>,
     /// Whether the edge is assumed: it holds only in some version orders.
-    pub(super) is_supposed: bool,
+    pub(super) is_assumed: bool,
 }
 
 /// Transactions, auxiliary nodes, and the edges between them.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Links<'h> {
+pub(super) struct Edges<'h> {
     /// Nodes below this number are transactions.
     pub(super) txns: u32,
     /// Nodes from `txns` up to this number are auxiliary.
     pub(super) nodes: u32,
-    pub(super) all: Vec<Link<'h>>,
+    pub(super) all: Vec<Edge<'h>>,
 }
 
-impl<'h> Links<'h> {
+impl<'h> Edges<'h> {
     pub(super) fn new(txns: u32) -> Self {
         Self { txns, nodes: txns, all: Vec::new() }
     }
 
-    pub(super) fn passage(&mut self) -> u32 {
+    pub(super) fn add_auxiliary(&mut self) -> u32 {
         self.nodes += 1;
         self.nodes - 1
     }
 
     /// Adds an edge, unless it is a self-loop.
-    pub(super) fn add(&mut self, link: Link<'h>) {
-        if link.from != link.to {
-            self.all.push(link);
+    pub(super) fn add(&mut self, edge: Edge<'h>) {
+        if edge.from != edge.to {
+            self.all.push(edge);
         }
     }
 }
@@ -92,11 +92,11 @@ impl Shape {
     }
 
     /// Returns the nodes that an edge connects.
-    pub(super) fn ends(self, link: &Link<'_>, txns: u32) -> (u32, u32) {
-        if link.kind == Kind::ReadWrite {
-            (self.start(link.from, txns), self.end(link.to, txns))
+    pub(super) fn ends(self, edge: &Edge<'_>, txns: u32) -> (u32, u32) {
+        if edge.kind == Kind::ReadWrite {
+            (self.start(edge.from, txns), self.end(edge.to, txns))
         } else {
-            (self.end(link.from, txns), self.start(link.to, txns))
+            (self.end(edge.from, txns), self.start(edge.to, txns))
         }
     }
 }
@@ -107,7 +107,7 @@ pub(super) const WITHIN: u32 = u32::MAX;
 /// The strongly connected components of a graph.
 pub(super) struct Components {
     /// The component of each node.
-    of: Vec<u32>,
+    ids: Vec<u32>,
     /// The number of nodes in each component.
     sizes: Vec<u32>,
 }
@@ -115,64 +115,65 @@ pub(super) struct Components {
 impl Components {
     /// Returns whether the graph has a cycle. There are no self-loops, so a cycle means a component with several nodes.
     pub(super) fn has_cycles(&self) -> bool {
-        self.sizes.len() < self.of.len()
+        self.sizes.len() < self.ids.len()
     }
 }
 
 /// A subset of the edges, in compressed sparse row form.
 pub(super) struct Graph<'l, 'h> {
-    links: &'l Links<'h>,
+    edges: &'l Edges<'h>,
     shape: Shape,
     /// The offset of each node's outgoing edges.
     offsets: Vec<u32>,
     /// The target node and the number of each edge.
-    edges: Vec<(u32, u32)>,
+    adjacency: Vec<(u32, u32)>,
 }
 
 impl<'l, 'h> Graph<'l, 'h> {
-    pub(super) fn new(links: &'l Links<'h>, shape: Shape, has: impl Fn(&Link<'h>) -> bool) -> Self {
+    pub(super) fn new(edges: &'l Edges<'h>, shape: Shape, has: impl Fn(&Edge<'h>) -> bool) -> Self {
         let within =
-            (0..if shape == Shape::Snapshots { links.txns } else { 0 }).map(|txn| (txn, txn + links.txns, WITHIN));
-        let chosen = links.all.iter().zip(0..).filter(|(link, _)| has(link));
-        let ends = |(link, number)| {
-            let (from, to) = shape.ends(link, links.txns);
+            (0..if shape == Shape::Snapshots { edges.txns } else { 0 }).map(|txn| (txn, txn + edges.txns, WITHIN));
+        let chosen = edges.all.iter().zip(0..).filter(|(edge, _)| has(edge));
+        let ends = |(edge, number)| {
+            let (from, to) = shape.ends(edge, edges.txns);
             (from, to, number)
         };
-        let edges = within.chain(chosen.map(ends)).collect();
-        let nodes = links.nodes + if shape == Shape::Snapshots { links.txns } else { 0 };
-        Self::of(links, shape, nodes, edges)
+        let adjacency = within.chain(chosen.map(ends)).collect();
+        let nodes = edges.nodes + if shape == Shape::Snapshots { edges.txns } else { 0 };
+        Self::from_triples(edges, shape, nodes, adjacency)
     }
 
     /// Builds a graph from (source, target, edge number) triples.
-    fn of(links: &'l Links<'h>, shape: Shape, nodes: u32, edges: Vec<(u32, u32, u32)>) -> Self {
+    fn from_triples(edges: &'l Edges<'h>, shape: Shape, nodes: u32, adjacency: Vec<(u32, u32, u32)>) -> Self {
         // Counting sort by source node.
         let mut offsets = vec![0; nodes as usize + 2];
-        for (from, _, _) in &edges {
+        for (from, _, _) in &adjacency {
             offsets[*from as usize + 2] += 1;
         }
         for node in 2..offsets.len() {
             offsets[node] += offsets[node - 1];
         }
-        let mut sorted = vec![(0, 0); edges.len()];
-        for (from, to, link) in edges {
-            let place = &mut offsets[from as usize + 1];
-            sorted[*place as usize] = (to, link);
-            *place += 1;
+        let mut sorted = vec![(0, 0); adjacency.len()];
+        for (from, to, edge) in adjacency {
+            let position = &mut offsets[from as usize + 1];
+            sorted[*position as usize] = (to, edge);
+            *position += 1;
         }
         offsets.pop();
-        Self { links, shape, offsets, edges: sorted }
+        Self { edges, shape, offsets, adjacency: sorted }
     }
 
     /// Returns the graph with every edge reversed.
     pub(super) fn reversed(&self) -> Self {
         let nodes = u32::try_from(self.count()).unwrap_or(u32::MAX);
-        let edges = (0..nodes).flat_map(|from| self.edges_of(from).iter().map(move |(to, link)| (*to, from, *link)));
-        Self::of(self.links, self.shape, nodes, edges.collect())
+        let adjacency =
+            (0..nodes).flat_map(|from| self.edges_of(from).iter().map(move |(to, edge)| (*to, from, *edge)));
+        Self::from_triples(self.edges, self.shape, nodes, adjacency.collect())
     }
 
     /// Returns the nodes that an edge connects.
-    fn ends(&self, link: &Link<'_>) -> (u32, u32) {
-        self.shape.ends(link, self.links.txns)
+    fn ends(&self, edge: &Edge<'_>) -> (u32, u32) {
+        self.shape.ends(edge, self.edges.txns)
     }
 
     fn count(&self) -> usize {
@@ -181,13 +182,13 @@ impl<'l, 'h> Graph<'l, 'h> {
 
     /// Returns the target and the number of each edge out of `node`.
     pub(super) fn edges_of(&self, node: u32) -> &[(u32, u32)] {
-        &self.edges[self.offsets[node as usize] as usize..self.offsets[node as usize + 1] as usize]
+        &self.adjacency[self.offsets[node as usize] as usize..self.offsets[node as usize + 1] as usize]
     }
 
     /// Returns whether an edge only continues a step: it leaves an auxiliary node, or joins a transaction's start and
     /// end.
-    fn goes_on(&self, link: u32) -> bool {
-        link == WITHIN || self.links.all[link as usize].from >= self.links.txns
+    fn continues_step(&self, edge: u32) -> bool {
+        edge == WITHIN || self.edges.all[edge as usize].from >= self.edges.txns
     }
 
     /// Computes the strongly connected components (Tarjan 1972).
@@ -228,7 +229,7 @@ impl<'l, 'h> Graph<'l, 'h> {
                 if low[at] == index[at] {
                     let number = u32::try_from(sizes.len()).unwrap_or(u32::MAX);
                     let size =
-                        stack.iter().rev().position(|member| *member as usize == at).map_or(1, |place| place + 1);
+                        stack.iter().rev().position(|member| *member as usize == at).map_or(1, |position| position + 1);
                     for member in stack.drain(stack.len() - size..) {
                         component[member as usize] = number;
                     }
@@ -236,20 +237,20 @@ impl<'l, 'h> Graph<'l, 'h> {
                 }
             }
         }
-        Components { of: component, sizes }
+        Components { ids: component, sizes }
     }
 
     /// Returns whether both ends of an edge are in the same component.
-    pub(super) fn is_inside(&self, components: &Components, link: &Link<'_>) -> bool {
-        let (from, to) = self.ends(link);
-        components.of[from as usize] == components.of[to as usize]
+    pub(super) fn is_inside(&self, components: &Components, edge: &Edge<'_>) -> bool {
+        let (from, to) = self.ends(edge);
+        components.ids[from as usize] == components.ids[to as usize]
     }
 
     /// Returns a topological order that always picks the ready node with the lowest `rank`, or `None` if there is a
     /// cycle.
     pub(super) fn order(&self, rank: impl Fn(u32) -> u32) -> Option<Vec<u32>> {
         let mut waits_for = vec![0_u32; self.count()];
-        for (to, _) in &self.edges {
+        for (to, _) in &self.adjacency {
             waits_for[*to as usize] += 1;
         }
         let free = (0..).zip(&waits_for).filter(|(_, count)| **count == 0);
@@ -272,28 +273,28 @@ impl<'l, 'h> Graph<'l, 'h> {
     pub(super) fn cycle(
         &self,
         components: &Components,
-        through: impl Fn(&Link<'h>) -> bool,
-        mut patience: u64,
+        through: impl Fn(&Edge<'h>) -> bool,
+        mut fuel: u64,
     ) -> Option<Vec<u32>> {
-        let candidate = |(link, number): (&Link<'h>, u32)| {
-            let is_candidate = link.from < self.links.txns && through(link) && self.is_inside(components, link);
-            let of = components.of[self.ends(link).0 as usize];
-            is_candidate.then(|| (components.sizes[of as usize], of, number))
+        let candidate = |(edge, number): (&Edge<'h>, u32)| {
+            let is_candidate = edge.from < self.edges.txns && through(edge) && self.is_inside(components, edge);
+            let ids = components.ids[self.ends(edge).0 as usize];
+            is_candidate.then(|| (components.sizes[ids as usize], ids, number))
         };
-        let mut candidates: Vec<(u32, u32, u32)> = self.links.all.iter().zip(0..).filter_map(candidate).collect();
+        let mut candidates: Vec<(u32, u32, u32)> = self.edges.all.iter().zip(0..).filter_map(candidate).collect();
         candidates.sort_unstable();
         let mut search = Search::new(self.count());
         let mut best: Option<(u32, u32, Vec<u32>)> = None;
-        for (_, of, number) in candidates {
+        for (_, ids, number) in candidates {
             let below = best.as_ref().map_or(u32::MAX, |(length, _, _)| *length);
-            let is_done = below <= 2 || best.as_ref().is_some_and(|(_, found_in, _)| *found_in != of);
-            if is_done || patience == 0 {
+            let is_done = below <= 2 || best.as_ref().is_some_and(|(_, found_in, _)| *found_in != ids);
+            if is_done || fuel == 0 {
                 break;
             }
-            let (from, to) = self.ends(&self.links.all[number as usize]);
-            if let Some((steps, mut path)) = search.path(self, &components.of, (to, from), below - 1, &mut patience) {
+            let (from, to) = self.ends(&self.edges.all[number as usize]);
+            if let Some((steps, mut path)) = search.path(self, &components.ids, (to, from), below - 1, &mut fuel) {
                 path.insert(0, number);
-                best = Some((steps + 1, of, path));
+                best = Some((steps + 1, ids, path));
             }
         }
         best.map(|(_, _, path)| path)
@@ -302,14 +303,16 @@ impl<'l, 'h> Graph<'l, 'h> {
 
 impl<'h> Graph<'_, 'h> {
     /// Returns any cycle, if there is one.
-    pub(super) fn any_cycle(&self) -> Option<Vec<Link<'h>>> {
-        let Components { of, .. } = self.components();
-        let nodes = (0..).zip(&of).take(self.count());
-        let edges = nodes.flat_map(|(from, _)| self.edges_of(from).iter().map(move |(to, link)| (from, *to, *link)));
-        let is_inside = |(from, to, link): &(u32, u32, u32)| *link != WITHIN && of[*from as usize] == of[*to as usize];
-        let (from, to, link) = edges.into_iter().find(is_inside)?;
-        let (_, way) = Search::new(self.count()).path(self, &of, (to, from), u32::MAX, &mut u64::MAX.clone())?;
-        Some([link].iter().chain(&way).map(|number| self.links.all[*number as usize]).collect())
+    pub(super) fn any_cycle(&self) -> Option<Vec<Edge<'h>>> {
+        let Components { ids, .. } = self.components();
+        let nodes = (0..).zip(&ids).take(self.count());
+        let adjacency =
+            nodes.flat_map(|(from, _)| self.edges_of(from).iter().map(move |(to, edge)| (from, *to, *edge)));
+        let is_inside =
+            |(from, to, edge): &(u32, u32, u32)| *edge != WITHIN && ids[*from as usize] == ids[*to as usize];
+        let (from, to, edge) = adjacency.into_iter().find(is_inside)?;
+        let (_, path) = Search::new(self.count()).path(self, &ids, (to, from), u32::MAX, &mut u64::MAX.clone())?;
+        Some([edge].iter().chain(&path).map(|number| self.edges.all[*number as usize]).collect())
     }
 }
 
@@ -318,12 +321,12 @@ struct Search {
     seen: Vec<u32>,
     round: u32,
     /// For each node: its distance in steps, its predecessor, and the edge that reached it.
-    came: Vec<(u32, u32, u32)>,
+    parent: Vec<(u32, u32, u32)>,
 }
 
 impl Search {
     fn new(nodes: usize) -> Self {
-        Self { seen: vec![0; nodes], round: 0, came: vec![(0, 0, 0); nodes] }
+        Self { seen: vec![0; nodes], round: 0, parent: vec![(0, 0, 0); nodes] }
     }
 
     /// Returns the length and edges of a shortest path within a component, if it has fewer than `below` steps.
@@ -333,46 +336,46 @@ impl Search {
         component: &[u32],
         (from, to): (u32, u32),
         below: u32,
-        patience: &mut u64,
+        fuel: &mut u64,
     ) -> Option<(u32, Vec<u32>)> {
         self.round += 1;
         let mut open = VecDeque::from([(from, 0)]);
         self.seen[from as usize] = self.round;
-        self.came[from as usize] = (0, from, WITHIN);
+        self.parent[from as usize] = (0, from, WITHIN);
         while let Some((node, steps)) = open.pop_front() {
-            if steps > self.came[node as usize].0 {
+            if steps > self.parent[node as usize].0 {
                 continue;
             }
             if node == to || steps >= below {
                 break;
             }
-            for (next, link) in graph.edges_of(node) {
-                *patience = patience.saturating_sub(1);
+            for (next, edge) in graph.edges_of(node) {
+                *fuel = fuel.saturating_sub(1);
                 if component[*next as usize] != component[node as usize] {
                     continue;
                 }
-                let goes_on = graph.goes_on(*link);
-                let steps = steps + u32::from(!goes_on);
-                if self.seen[*next as usize] == self.round && self.came[*next as usize].0 <= steps {
+                let continues_step = graph.continues_step(*edge);
+                let steps = steps + u32::from(!continues_step);
+                if self.seen[*next as usize] == self.round && self.parent[*next as usize].0 <= steps {
                     continue;
                 }
                 self.seen[*next as usize] = self.round;
-                self.came[*next as usize] = (steps, node, *link);
-                if goes_on { open.push_front((*next, steps)) } else { open.push_back((*next, steps)) }
+                self.parent[*next as usize] = (steps, node, *edge);
+                if continues_step { open.push_front((*next, steps)) } else { open.push_back((*next, steps)) }
             }
-            if *patience == 0 {
+            if *fuel == 0 {
                 return None;
             }
         }
-        if self.seen[to as usize] != self.round || self.came[to as usize].0 >= below {
+        if self.seen[to as usize] != self.round || self.parent[to as usize].0 >= below {
             return None;
         }
-        let length = self.came[to as usize].0;
+        let length = self.parent[to as usize].0;
         let (mut path, mut node) = (Vec::new(), to);
         while node != from {
-            let (_, before, link) = self.came[node as usize];
-            if link != WITHIN {
-                path.push(link);
+            let (_, before, edge) = self.parent[node as usize];
+            if edge != WITHIN {
+                path.push(edge);
             }
             node = before;
         }

@@ -1,17 +1,17 @@
 //! Keys that hold lists, where each read reveals the order of all earlier appends (Elle's list-append).
 
-use super::accesses::{Deed, OfKey};
-use super::found::{Found, Version};
+use super::accesses::{Access, KeyAccesses};
+use super::found::{Findings, Version};
 use super::graph::Kind;
 use crate::Value;
-use crate::anomaly::{Party, Phenomenon, Tie};
+use crate::anomaly::{Evidence, Phenomenon, TransactionId};
 use std::collections::BTreeMap;
 
 /// A list whose elements were each appended once.
 pub(super) struct List<'h> {
     /// The distinct elements of the longest read, in order.
     elements: Vec<Element<'h>>,
-    places: BTreeMap<&'h Value, u32>,
+    indices: BTreeMap<&'h Value, u32>,
     /// The longest read and its transaction.
     longest: (&'h [Value], u32),
     has_duplicates: bool,
@@ -40,53 +40,53 @@ fn elements(value: &Value) -> Option<&[Value]> {
 impl<'h> List<'h> {
     /// Analyses a key as a list. Returns `None` if it was written or added to, or an observed element was appended
     /// twice.
-    pub(super) fn of(of_key: &OfKey<'h>) -> Option<Self> {
+    pub(super) fn new(by_key: &KeyAccesses<'h>) -> Option<Self> {
         let mut longest: (&'h [Value], u32) = (&[], 0);
-        for (txn, deed) in &of_key.deeds {
-            match deed {
-                Deed::Read(seen) => {
+        for (txn, access) in &by_key.accesses {
+            match access {
+                Access::Read(seen) => {
                     let seen = elements(seen).unwrap_or_default();
                     if seen.len() > longest.0.len() {
                         longest = (seen, *txn);
                     }
                 }
-                Deed::Append(_) => {}
-                Deed::Write(_) | Deed::Add => return None,
+                Access::Append(_) => {}
+                Access::Write(_) | Access::Add => return None,
             }
         }
-        let (mut list, mut places) = (Vec::new(), BTreeMap::new());
+        let (mut list, mut indices) = (Vec::new(), BTreeMap::new());
         for value in longest.0 {
-            places.entry(value).or_insert_with(|| {
+            indices.entry(value).or_insert_with(|| {
                 list.push(Element { value, writer: None, is_last: true, aborted: None });
                 u32::try_from(list.len() - 1).unwrap_or(u32::MAX)
             });
         }
         let mut unseen = Vec::new();
-        for (txn, deeds) in of_key.by_transaction() {
+        for (txn, accesses) in by_key.by_transaction() {
             let mut before: Option<u32> = None;
-            for (_, deed) in deeds {
-                let Deed::Append(value) = deed else { continue };
-                let place = places.get(value).copied();
-                match place {
-                    Some(place) if list[place as usize].writer.is_some() => return None,
-                    Some(place) => list[place as usize].writer = Some(txn),
+            for (_, access) in accesses {
+                let Access::Append(value) = access else { continue };
+                let index = indices.get(value).copied();
+                match index {
+                    Some(index) if list[index as usize].writer.is_some() => return None,
+                    Some(index) => list[index as usize].writer = Some(txn),
                     None => unseen.push((txn, *value)),
                 }
                 if let Some(before) = before {
                     list[before as usize].is_last = false;
                 }
-                before = place;
+                before = index;
             }
         }
-        for (place, value) in &of_key.aborted {
-            if let Some(element) = places.get(value).map(|place| &mut list[*place as usize])
+        for (index, value) in &by_key.aborted {
+            if let Some(element) = indices.get(value).map(|index| &mut list[*index as usize])
                 && element.writer.is_none()
             {
-                element.aborted = Some(*place);
+                element.aborted = Some(*index);
             }
         }
         let has_duplicates = list.len() < longest.0.len();
-        Some(Self { elements: list, places, longest, has_duplicates, unseen })
+        Some(Self { elements: list, indices, longest, has_duplicates, unseen })
     }
 
     /// Iterates over the transactions whose appends were read.
@@ -95,153 +95,158 @@ impl<'h> List<'h> {
     }
 
     /// Adds this key's dependencies and anomalies to `found`.
-    pub(super) fn tell(&self, of_key: &OfKey<'h>, found: &mut Found<'h>) {
-        let key = of_key.key;
+    pub(super) fn analyze(&self, by_key: &KeyAccesses<'h>, found: &mut Findings<'h>) {
+        let key = by_key.key;
         if !self.elements.is_empty() {
-            found.tellers.insert(key, self.longest.1);
+            found.order_readers.insert(key, self.longest.1);
         }
-        self.tell_elements(key, found);
+        self.check_elements(key, found);
         let mut readers: Vec<Vec<u32>> = vec![Vec::new(); self.elements.len() + 1];
         let mut replaced_by: Vec<Option<u32>> = vec![None; self.elements.len() + 1];
-        for (txn, deeds) in of_key.by_transaction() {
+        for (txn, accesses) in by_key.by_transaction() {
             let mut own = Own::default();
-            for (_, deed) in deeds {
-                match deed {
-                    Deed::Read(seen) => {
+            for (_, access) in accesses {
+                match access {
+                    Access::Read(seen) => {
                         let Some(list) = elements(seen) else {
-                            let party = found.party(txn);
-                            let tie = || Tie::Unexplained { key: key.clone(), seen: (*seen).clone() };
-                            found.note(Phenomenon::GarbageRead, party, party, tie);
+                            let txn_id = found.txn_id(txn);
+                            let tie = || Evidence::Unexplained { key: key.clone(), seen: (*seen).clone() };
+                            found.report(Phenomenon::GarbageRead, txn_id, txn_id, tie);
                             continue;
                         };
                         if !own.expects(list) {
-                            let party = found.party(txn);
-                            let expected =
-                                || Tie::Expected { key: key.clone(), seen: (*seen).clone(), expected: own.expected() };
-                            found.note(Phenomenon::Internal, party, party, expected);
+                            let txn_id = found.txn_id(txn);
+                            let expected = || Evidence::Expected {
+                                key: key.clone(),
+                                seen: (*seen).clone(),
+                                expected: own.expected(),
+                            };
+                            found.report(Phenomenon::Internal, txn_id, txn_id, expected);
                         }
-                        if let Some(place) = self.read(key, txn, list, found) {
-                            if readers[place].last() != Some(&txn) {
-                                readers[place].push(txn);
+                        if let Some(index) = self.read(key, txn, list, found) {
+                            if readers[index].last() != Some(&txn) {
+                                readers[index].push(txn);
                             }
-                            own.seen_up_to = own.seen_up_to.max(place);
+                            own.seen_up_to = own.seen_up_to.max(index);
                             if own.is_untouched() {
-                                own.found = Some(place);
+                                own.found = Some(index);
                             }
                         }
                         own.read(list);
                     }
-                    Deed::Append(value) => {
+                    Access::Append(value) => {
                         self.append(key, txn, value, &own, found);
-                        if let Some(place) = own.found.take() {
-                            let seen = self.last_before(place).cloned().unwrap_or_default();
-                            if let Some(other) = replaced_by[place] {
-                                let (other, party) = (found.party(other), found.party(txn));
-                                let tie = || Tie::BothReplaced { key: key.clone(), seen };
-                                found.note(Phenomenon::LostUpdate, other, party, tie);
+                        if let Some(index) = own.found.take() {
+                            let seen = self.last_before(index).cloned().unwrap_or_default();
+                            if let Some(other) = replaced_by[index] {
+                                let (other, txn_id) = (found.txn_id(other), found.txn_id(txn));
+                                let tie = || Evidence::BothReplaced { key: key.clone(), seen };
+                                found.report(Phenomenon::LostUpdate, other, txn_id, tie);
                             } else {
-                                replaced_by[place] = Some(txn);
+                                replaced_by[index] = Some(txn);
                             }
                         }
-                        own.append(value, self.places.get(value).copied());
+                        own.append(value, self.indices.get(value).copied());
                     }
-                    Deed::Write(_) | Deed::Add => {}
+                    Access::Write(_) | Access::Add => {}
                 }
             }
         }
-        self.link(key, &readers, found);
+        self.edge(key, &readers, found);
     }
 
     /// Reports the elements that are duplicated or that no committed transaction appended.
-    fn tell_elements(&self, key: &'h Value, found: &mut Found<'h>) {
+    fn check_elements(&self, key: &'h Value, found: &mut Findings<'h>) {
         let (longest, reader) = self.longest;
-        let reader = found.party(reader);
+        let reader = found.txn_id(reader);
         if self.has_duplicates {
-            let mut places = longest.iter().enumerate();
+            let mut indices = longest.iter().enumerate();
             let twice =
-                places.find(|(place, value)| self.elements.get(*place).is_none_or(|element| element.value != *value));
-            let tie =
-                || Tie::Repeated { key: key.clone(), seen: twice.map(|(_, value)| value.clone()).unwrap_or_default() };
-            found.note(Phenomenon::DuplicateElements, reader, reader, tie);
+                indices.find(|(index, value)| self.elements.get(*index).is_none_or(|element| element.value != *value));
+            let tie = || Evidence::Repeated {
+                key: key.clone(),
+                seen: twice.map(|(_, value)| value.clone()).unwrap_or_default(),
+            };
+            found.report(Phenomenon::DuplicateElements, reader, reader, tie);
         }
         for element in self.elements.iter().filter(|element| element.writer.is_none()) {
             let value = || element.value.clone();
             if let Some(aborted) = element.aborted {
-                let tie = || Tie::Read { key: key.clone(), value: value() };
-                found.note(Phenomenon::AbortedRead, Party::Aborted(aborted), reader, tie);
+                let tie = || Evidence::Read { key: key.clone(), value: value() };
+                found.report(Phenomenon::AbortedRead, TransactionId::Aborted(aborted), reader, tie);
             } else {
-                let tie = || Tie::Unexplained { key: key.clone(), seen: value() };
-                found.note(Phenomenon::GarbageRead, reader, reader, tie);
+                let tie = || Evidence::Unexplained { key: key.clone(), seen: value() };
+                found.report(Phenomenon::GarbageRead, reader, reader, tie);
             }
         }
     }
 
     /// Records a read, and returns the length of the prefix of the element order that it saw. Returns `None` if its
     /// last element is not in that order.
-    fn read(&self, key: &'h Value, txn: u32, list: &'h [Value], found: &mut Found<'h>) -> Option<usize> {
+    fn read(&self, key: &'h Value, txn: u32, list: &'h [Value], found: &mut Findings<'h>) -> Option<usize> {
         let (longest, reader) = self.longest;
         let is_compatible = longest.starts_with(list);
         if !is_compatible {
-            let (reader, party) = (found.party(reader), found.party(txn));
+            let (reader, txn_id) = (found.txn_id(reader), found.txn_id(txn));
             let pair = || list.iter().zip(longest).find(|(one, other)| one != other);
             let tie = || {
                 let (first, second) = pair().map(|(one, other)| (one.clone(), other.clone())).unwrap_or_default();
-                Tie::Diverged { key: key.clone(), first, second }
+                Evidence::Diverged { key: key.clone(), first, second }
             };
-            found.note(Phenomenon::IncompatibleOrder, party, reader, tie);
+            found.report(Phenomenon::IncompatibleOrder, txn_id, reader, tie);
         }
         let Some(newest) = list.last() else { return Some(0) };
-        let place =
-            if is_compatible && !self.has_duplicates { list.len() - 1 } else { *self.places.get(newest)? as usize };
-        let element = &self.elements[place];
+        let index =
+            if is_compatible && !self.has_duplicates { list.len() - 1 } else { *self.indices.get(newest)? as usize };
+        let element = &self.elements[index];
         if let Some(writer) = element.writer.filter(|writer| *writer != txn) {
-            found.link(Kind::WriteRead, (writer, txn), key, [Some(element.value), None]);
+            found.edge(Kind::WriteRead, (writer, txn), key, [Some(element.value), None]);
             if !element.is_last {
-                let tie = || Tie::Read { key: key.clone(), value: element.value.clone() };
-                found.note(Phenomenon::IntermediateRead, found.party(writer), found.party(txn), tie);
+                let tie = || Evidence::Read { key: key.clone(), value: element.value.clone() };
+                found.report(Phenomenon::IntermediateRead, found.txn_id(writer), found.txn_id(txn), tie);
             }
         }
-        Some(place + 1)
+        Some(index + 1)
     }
 
     /// Checks an append against its transaction's earlier reads and appends.
-    fn append(&self, key: &'h Value, txn: u32, value: &'h Value, own: &Own<'h>, found: &mut Found<'h>) {
-        let place = self.places.get(value).copied();
-        let party = found.party(txn);
-        if place.is_some_and(|place| (place as usize) < own.seen_up_to) {
-            let tie = || Tie::Read { key: key.clone(), value: value.clone() };
-            found.note(Phenomenon::FutureRead, party, party, tie);
+    fn append(&self, key: &'h Value, txn: u32, value: &'h Value, own: &Own<'h>, found: &mut Findings<'h>) {
+        let index = self.indices.get(value).copied();
+        let txn_id = found.txn_id(txn);
+        if index.is_some_and(|index| (index as usize) < own.seen_up_to) {
+            let tie = || Evidence::Read { key: key.clone(), value: value.clone() };
+            found.report(Phenomenon::FutureRead, txn_id, txn_id, tie);
         }
         // An element that was never read comes after all that were.
-        let place = place.unwrap_or(u32::MAX);
-        if own.appended.is_some_and(|(_, before)| place < before) {
+        let index = index.unwrap_or(u32::MAX);
+        if own.appended.is_some_and(|(_, before)| index < before) {
             let first = own.appended.map(|(value, _)| value.clone()).unwrap_or_default();
-            let tie = || Tie::Reordered { key: key.clone(), first, second: value.clone() };
-            found.note(Phenomenon::IncompatibleOrder, party, found.party(self.longest.1), tie);
+            let tie = || Evidence::Reordered { key: key.clone(), first, second: value.clone() };
+            found.report(Phenomenon::IncompatibleOrder, txn_id, found.txn_id(self.longest.1), tie);
         }
     }
 
     /// Returns the last of the first `index` elements, if any.
-    fn last_before(&self, place: usize) -> Option<&'h Value> {
-        place.checked_sub(1).map(|last| self.elements[last].value)
+    fn last_before(&self, index: usize) -> Option<&'h Value> {
+        index.checked_sub(1).map(|last| self.elements[last].value)
     }
 
     /// Orders each append after the previous append and after the reads that missed it.
-    fn link(&self, key: &'h Value, readers: &[Vec<u32>], found: &mut Found<'h>) {
+    fn edge(&self, key: &'h Value, readers: &[Vec<u32>], found: &mut Findings<'h>) {
         let mut last: Option<(u32, &'h Value)> = None;
         // The readers of the states since the last committed append.
         let mut waiting: Vec<(Option<&'h Value>, Vec<u32>)> = vec![(None, readers[0].clone())];
-        for (place, element) in self.elements.iter().enumerate() {
+        for (index, element) in self.elements.iter().enumerate() {
             if let Some(writer) = element.writer {
                 if let Some((before, value)) = last {
-                    found.link(Kind::WriteWrite, (before, writer), key, [Some(value), Some(element.value)]);
+                    found.edge(Kind::WriteWrite, (before, writer), key, [Some(value), Some(element.value)]);
                 }
                 for (seen, readers) in waiting.drain(..) {
                     found.missed(key, seen, &readers, &[(writer, element.value)]);
                 }
                 last = Some((writer, element.value));
             }
-            waiting.push((Some(element.value), readers[place + 1].clone()));
+            waiting.push((Some(element.value), readers[index + 1].clone()));
         }
         let mut unseen: Vec<(u32, &'h Value)> = Vec::new();
         for (txn, value) in &self.unseen {
@@ -251,7 +256,7 @@ impl<'h> List<'h> {
         }
         if let Some((before, value)) = last {
             for (writer, written) in &unseen {
-                found.link(Kind::WriteWrite, (before, *writer), key, [Some(value), Some(*written)]);
+                found.edge(Kind::WriteWrite, (before, *writer), key, [Some(value), Some(*written)]);
             }
         }
         for (seen, readers) in waiting {
@@ -301,8 +306,8 @@ impl<'h> Own<'h> {
         self.since.clear();
     }
 
-    fn append(&mut self, value: &'h Value, place: Option<u32>) {
+    fn append(&mut self, value: &'h Value, index: Option<u32>) {
         self.since.push(value);
-        self.appended = Some((value, place.unwrap_or(u32::MAX)));
+        self.appended = Some((value, index.unwrap_or(u32::MAX)));
     }
 }

@@ -18,15 +18,15 @@ mod verdict;
 mod versions;
 
 pub use verdict::anomalies;
-pub(crate) use verdict::judge;
+pub(crate) use verdict::check_transactions;
 
 use crate::anomaly::Anomaly;
 use crate::transaction::holds;
 use crate::{History, Model, Operation, Outcome, Value};
-use accesses::{OfKey, Txn, of_keys};
+use accesses::{KeyAccesses, Txn, group_by_key};
 use cycles::{cycles, weakest};
-use found::Found;
-use graph::{Kind, Link, Links};
+use found::Findings;
+use graph::{Edge, Edges, Kind};
 use lists::List;
 use registers::Register;
 use std::collections::BTreeMap;
@@ -34,9 +34,9 @@ use std::collections::BTreeMap;
 /// The dependencies between the transactions of a history.
 pub(crate) struct Dependencies<'h> {
     txns: Vec<Txn<'h>>,
-    found: Found<'h>,
+    found: Findings<'h>,
     /// Whether every key is a list or register with unique values, so that each read can be traced to its write.
-    is_clear: bool,
+    is_traceable: bool,
 }
 
 /// How a key's reads are traced to its writes.
@@ -44,15 +44,15 @@ enum Versions<'h> {
     List(List<'h>),
     Register(Register<'h>),
     /// A value was written twice or the key was added to, so reads cannot be traced to writes.
-    Unclear,
+    Untraceable,
 }
 
 impl<'h> Dependencies<'h> {
     /// Infers the dependencies of a history. Returns `None` if a transaction's results do not match its reads.
-    pub(crate) fn of(history: &'h History, initial: &'h Value) -> Option<Self> {
-        let txn = |(place, operation): (usize, &'h Operation)| Txn {
+    pub(crate) fn new(history: &'h History, initial: &'h Value) -> Option<Self> {
+        let txn = |(index, operation): (usize, &'h Operation)| Txn {
             operation,
-            place,
+            index,
             is_certain: operation.outcome != Outcome::Unknown,
             since: operation.invoked,
             until: operation.ended,
@@ -63,12 +63,12 @@ impl<'h> Dependencies<'h> {
     /// Infers the dependencies of the `relevant` transactions. Those not in `strict` may take effect at any time or
     /// never.
     fn relaxed(history: &'h History, initial: &'h Value, relevant: &[usize], strict: &[usize]) -> Option<Self> {
-        let txn = |place: usize| {
-            let operation = &history.operations()[place];
-            let is_strict = strict.binary_search(&place).is_ok();
+        let txn = |index: usize| {
+            let operation = &history.operations()[index];
+            let is_strict = strict.binary_search(&index).is_ok();
             Txn {
                 operation,
-                place,
+                index,
                 is_certain: is_strict && operation.outcome != Outcome::Unknown,
                 since: if is_strict { operation.invoked } else { 0 },
                 until: if is_strict { operation.ended } else { u32::MAX },
@@ -78,10 +78,10 @@ impl<'h> Dependencies<'h> {
     }
 
     fn among(txns: Vec<Txn<'h>>, aborted: &'h [Operation], initial: &'h Value) -> Option<Self> {
-        let keys = of_keys(&txns, aborted)?;
-        let versions: Vec<Versions<'h>> = keys.iter().map(|of_key| Versions::of(of_key, initial)).collect();
+        let keys = group_by_key(&txns, aborted)?;
+        let versions: Vec<Versions<'h>> = keys.iter().map(|by_key| Versions::new(by_key, initial)).collect();
         let mut happened: Vec<bool> = txns.iter().map(|txn| txn.is_certain).collect();
-        for (of_key, versions) in keys.iter().zip(&versions) {
+        for (by_key, versions) in keys.iter().zip(&versions) {
             match versions {
                 Versions::List(list) => {
                     for writer in list.seen_writers() {
@@ -89,67 +89,59 @@ impl<'h> Dependencies<'h> {
                     }
                 }
                 Versions::Register(register) => {
-                    for writer in register.seen_writers(of_key) {
+                    for writer in register.seen_writers(by_key) {
                         happened[writer as usize] = true;
                     }
                 }
-                Versions::Unclear => {}
+                Versions::Untraceable => {}
             }
         }
         let count = u32::try_from(txns.len()).ok()?;
-        let places = txns.iter().map(|txn| txn.place).collect();
-        let mut found = Found {
-            links: Links::new(count),
+        let indices = txns.iter().map(|txn| txn.index).collect();
+        let mut found = Findings {
+            edges: Edges::new(count),
             anomalies: Vec::new(),
             open: Vec::new(),
-            tellers: BTreeMap::new(),
+            order_readers: BTreeMap::new(),
             happened,
-            places,
+            indices,
         };
-        let mut is_clear = true;
-        for (of_key, versions) in keys.iter().zip(&versions) {
+        let mut is_traceable = true;
+        for (by_key, versions) in keys.iter().zip(&versions) {
             match versions {
-                Versions::List(list) => list.tell(of_key, &mut found),
-                Versions::Register(register) => register.tell(of_key, &mut found),
-                Versions::Unclear => is_clear = false,
+                Versions::List(list) => list.analyze(by_key, &mut found),
+                Versions::Register(register) => register.analyze(by_key, &mut found),
+                Versions::Untraceable => is_traceable = false,
             }
         }
-        let mut dependencies = Self { txns, found, is_clear };
-        dependencies.link_in_real_time();
+        let mut dependencies = Self { txns, found, is_traceable };
+        dependencies.add_real_time_edges();
         Some(dependencies)
     }
 
     /// Adds the real-time edges. Completions are chained through auxiliary nodes, so the number of edges stays linear.
-    fn link_in_real_time(&mut self) {
+    fn add_real_time_edges(&mut self) {
         let numbered = || (0..).zip(&self.txns).filter(|(txn, _)| self.found.happened[*txn as usize]);
         let mut ends: Vec<(u32, u32)> =
             numbered().filter(|(_, txn)| txn.until != u32::MAX).map(|(number, txn)| (txn.until, number)).collect();
         ends.sort_unstable();
         let mut begins: Vec<(u32, u32)> = numbered().map(|(number, txn)| (txn.since, number)).collect();
         begins.sort_unstable();
-        let links = &mut self.found.links;
-        let link = |links: &mut Links<'h>, from, to| {
-            links.add(Link {
-                from,
-                to,
-                kind: Kind::RealTime,
-                key: None,
-                first: None,
-                second: None,
-                is_supposed: false,
-            });
+        let edges = &mut self.found.edges;
+        let edge = |edges: &mut Edges<'h>, from, to| {
+            edges.add(Edge { from, to, kind: Kind::RealTime, key: None, first: None, second: None, is_assumed: false });
         };
         let (mut ends, mut last) = (ends.into_iter().peekable(), None);
         for (since, txn) in begins {
             while let Some((_, ended)) = ends.next_if(|(until, _)| *until < since) {
-                let passage = links.passage();
-                link(links, ended, passage);
-                if let Some(before) = last.replace(passage) {
-                    link(links, before, passage);
+                let auxiliary = edges.add_auxiliary();
+                edge(edges, ended, auxiliary);
+                if let Some(before) = last.replace(auxiliary) {
+                    edge(edges, before, auxiliary);
                 }
             }
             if let Some(last) = last {
-                link(links, last, txn);
+                edge(edges, last, txn);
             }
         }
     }
@@ -165,10 +157,10 @@ impl<'h> Dependencies<'h> {
 }
 
 impl<'h> Versions<'h> {
-    fn of(of_key: &OfKey<'h>, initial: &'h Value) -> Self {
-        if of_key.is_list && holds(initial, of_key.key, &Value::Nil) {
-            return List::of(of_key).map_or(Self::Unclear, Self::List);
+    fn new(by_key: &KeyAccesses<'h>, initial: &'h Value) -> Self {
+        if by_key.is_list && holds(initial, by_key.key, &Value::Nil) {
+            return List::new(by_key).map_or(Self::Untraceable, Self::List);
         }
-        Register::of(of_key, initial).map_or(Self::Unclear, Self::Register)
+        Register::new(by_key, initial).map_or(Self::Untraceable, Self::Register)
     }
 }

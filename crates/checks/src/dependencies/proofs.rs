@@ -1,6 +1,6 @@
 //! Guessed edges, the learned conflicts between them, and the proofs of those conflicts.
 
-use super::graph::Link;
+use super::graph::Edge;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The id of an edge that may or may not hold.
@@ -11,7 +11,7 @@ pub(super) type Name = (Option<u32>, u32, u32);
 
 /// An edge of a cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Along {
+pub(super) enum CycleEdge {
     /// A certain edge, by its number.
     Known(u32),
     /// A guessed edge.
@@ -24,7 +24,7 @@ pub(super) struct Reason {
     /// The guesses that together contradict it.
     pub(super) from: Vec<Guess>,
     /// The cycles that it would close.
-    pub(super) cycles: Vec<Vec<Along>>,
+    pub(super) cycles: Vec<Vec<CycleEdge>>,
     /// The proofs that it depends on.
     pub(super) proofs: Vec<usize>,
 }
@@ -47,7 +47,7 @@ struct Conflict {
 
 /// Cycles, one of which occurs under each alternative, together with the proofs that cover the remaining cases.
 struct Proof {
-    cycles: Vec<Vec<Along>>,
+    cycles: Vec<Vec<CycleEdge>>,
     proofs: Vec<usize>,
 }
 
@@ -55,7 +55,7 @@ struct Proof {
 #[derive(Default)]
 pub(super) struct Proofs<'h> {
     names: BTreeMap<Name, Guess>,
-    links: Vec<Link<'h>>,
+    edges: Vec<Edge<'h>>,
     conflicts: Vec<Conflict>,
     /// The conflicts that each guess watches. Each conflict is watched by a guess that is not on the trail.
     watched: Vec<Vec<u32>>,
@@ -64,20 +64,20 @@ pub(super) struct Proofs<'h> {
 
 impl<'h> Proofs<'h> {
     /// Returns the id of a guess, registering it if it is new.
-    pub(super) fn guess(&mut self, name: Name, link: Link<'h>) -> Guess {
+    pub(super) fn guess(&mut self, name: Name, edge: Edge<'h>) -> Guess {
         *self.names.entry(name).or_insert_with(|| {
-            self.links.push(link);
+            self.edges.push(edge);
             self.watched.push(Vec::new());
-            u32::try_from(self.links.len() - 1).unwrap_or(u32::MAX)
+            u32::try_from(self.edges.len() - 1).unwrap_or(u32::MAX)
         })
     }
 
-    pub(super) fn link(&self, guess: Guess) -> &Link<'h> {
-        &self.links[guess as usize]
+    pub(super) fn edge(&self, guess: Guess) -> &Edge<'h> {
+        &self.edges[guess as usize]
     }
 
     /// Records a proof and returns its id.
-    pub(super) fn prove(&mut self, cycles: Vec<Vec<Along>>, proofs: Vec<usize>) -> usize {
+    pub(super) fn prove(&mut self, cycles: Vec<Vec<CycleEdge>>, proofs: Vec<usize>) -> usize {
         self.known.push(Proof { cycles, proofs });
         self.known.len() - 1
     }
@@ -91,13 +91,13 @@ impl<'h> Proofs<'h> {
     }
 
     /// Returns a learned conflict that rules out `guess`, given the guesses on the trail.
-    pub(super) fn contradicts(&mut self, guess: Guess, is_there: impl Fn(Guess) -> bool) -> Option<Reason> {
+    pub(super) fn contradicts(&mut self, guess: Guess, is_assigned: impl Fn(Guess) -> bool) -> Option<Reason> {
         let mut watched = std::mem::take(&mut self.watched[guess as usize]);
         let mut found = None;
         while let Some(number) = watched.pop() {
             let Conflict { guesses, proof } = &self.conflicts[number as usize];
             let others = || guesses.iter().copied().filter(|other| *other != guess);
-            if let Some(other) = others().find(|other| !is_there(*other)) {
+            if let Some(other) = others().find(|other| !is_assigned(*other)) {
                 self.watched[other as usize].push(number);
                 continue;
             }
@@ -110,17 +110,17 @@ impl<'h> Proofs<'h> {
     }
 
     /// Returns the cycles of a proof and of all proofs that it depends on.
-    pub(super) fn cycles_of(mut self, proof: usize, known: &[Link<'h>]) -> Vec<Vec<Link<'h>>> {
+    pub(super) fn cycles_of(mut self, proof: usize, known: &[Edge<'h>]) -> Vec<Vec<Edge<'h>>> {
         let (mut open, mut cycles) = (BTreeSet::from([proof]), Vec::new());
         while let Some(next) = open.pop_last() {
             let proof = &mut self.known[next];
             cycles.append(&mut proof.cycles);
             open.extend(proof.proofs.iter().copied());
         }
-        let link = |along: &Along| match along {
-            Along::Known(number) => known[*number as usize],
-            Along::Guessed(guess) => self.links[*guess as usize],
+        let edge = |via: &CycleEdge| match via {
+            CycleEdge::Known(number) => known[*number as usize],
+            CycleEdge::Guessed(guess) => self.edges[*guess as usize],
         };
-        cycles.iter().map(|cycle| cycle.iter().map(link).collect()).collect()
+        cycles.iter().map(|cycle| cycle.iter().map(edge).collect()).collect()
     }
 }

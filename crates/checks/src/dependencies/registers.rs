@@ -3,12 +3,12 @@
 //! The version order is partly known: the initial value precedes every write, and a transaction that reads a version
 //! and then writes overwrites exactly that version.
 
-use super::accesses::{Deed, OfKey};
-use super::found::{Found, Version};
+use super::accesses::{Access, KeyAccesses};
+use super::found::{Findings, Version};
 use super::graph::Kind;
 use crate::Value;
-use crate::anomaly::{Party, Phenomenon, Tie};
-use crate::transaction::{holds, is_nothing};
+use crate::anomaly::{Evidence, Phenomenon, TransactionId};
+use crate::transaction::{holds, is_empty_value};
 use std::collections::BTreeMap;
 
 /// A register whose written values are unique and differ from the initial value.
@@ -31,16 +31,16 @@ struct Write {
 
 impl<'h> Register<'h> {
     /// Analyses a key as a register. Returns `None` if it was appended or added to, or its values are not unique.
-    pub(super) fn of(of_key: &OfKey<'h>, initial: &'h Value) -> Option<Self> {
+    pub(super) fn new(by_key: &KeyAccesses<'h>, initial: &'h Value) -> Option<Self> {
         let mut writes: BTreeMap<&'h Value, Write> = BTreeMap::new();
         let mut before: Option<(u32, &'h Value)> = None;
-        for (at, (txn, deed)) in of_key.deeds.iter().enumerate() {
-            let value = match deed {
-                Deed::Read(_) => continue,
-                Deed::Append(_) | Deed::Add => return None,
-                Deed::Write(value) => value,
+        for (at, (txn, access)) in by_key.accesses.iter().enumerate() {
+            let value = match access {
+                Access::Read(_) => continue,
+                Access::Append(_) | Access::Add => return None,
+                Access::Write(value) => value,
             };
-            let is_known = is_nothing(value) || holds(initial, of_key.key, value);
+            let is_known = is_empty_value(value) || holds(initial, by_key.key, value);
             if is_known || writes.insert(value, Write { writer: *txn, is_last: true, at }).is_some() {
                 return None;
             }
@@ -55,47 +55,48 @@ impl<'h> Register<'h> {
     }
 
     /// Returns the transactions whose writes were read.
-    pub(super) fn seen_writers(&self, of_key: &OfKey<'h>) -> Vec<u32> {
-        let seen = |(_, deed): &(u32, Deed<'h>)| match deed {
-            Deed::Read(seen) => self.writes.get(seen).map(|write| write.writer),
-            Deed::Write(_) | Deed::Append(_) | Deed::Add => None,
+    pub(super) fn seen_writers(&self, by_key: &KeyAccesses<'h>) -> Vec<u32> {
+        let seen = |(_, access): &(u32, Access<'h>)| match access {
+            Access::Read(seen) => self.writes.get(seen).map(|write| write.writer),
+            Access::Write(_) | Access::Append(_) | Access::Add => None,
         };
-        of_key.deeds.iter().filter_map(seen).collect()
+        by_key.accesses.iter().filter_map(seen).collect()
     }
 
     /// Adds this key's dependencies and anomalies to `found`.
-    pub(super) fn tell(&self, of_key: &OfKey<'h>, found: &mut Found<'h>) {
-        let key = of_key.key;
+    pub(super) fn analyze(&self, by_key: &KeyAccesses<'h>, found: &mut Findings<'h>) {
+        let key = by_key.key;
         // The readers and the overwriter of each version. `None` is the initial version.
         let mut readers: BTreeMap<Option<&'h Value>, Vec<u32>> = BTreeMap::new();
         let mut replaced: BTreeMap<Option<&'h Value>, (u32, &'h Value)> = BTreeMap::new();
         let mut writers: Vec<(u32, &'h Value)> = Vec::new();
         let mut at = 0;
-        for (txn, deeds) in of_key.by_transaction() {
+        for (txn, accesses) in by_key.by_transaction() {
             let (mut known, mut first): (Option<&'h Value>, Option<Option<&'h Value>>) = (None, None);
             let mut written: Option<&'h Value> = None;
-            for (_, deed) in deeds {
+            for (_, access) in accesses {
                 at += 1;
-                match deed {
-                    Deed::Read(seen) => {
-                        let is_same = known.is_none_or(|known| known == *seen || is_nothing(known) && is_nothing(seen));
+                match access {
+                    Access::Read(seen) => {
+                        let is_same =
+                            known.is_none_or(|known| known == *seen || is_empty_value(known) && is_empty_value(seen));
                         if !is_same {
-                            let party = found.party(txn);
+                            let txn_id = found.txn_id(txn);
                             let expected = || known.cloned().unwrap_or_default();
                             let tie =
-                                || Tie::Expected { key: key.clone(), seen: (*seen).clone(), expected: expected() };
-                            found.note(Phenomenon::Internal, party, party, tie);
+                                || Evidence::Expected { key: key.clone(), seen: (*seen).clone(), expected: expected() };
+                            found.report(Phenomenon::Internal, txn_id, txn_id, tie);
                         }
-                        let version = self.read(of_key, (txn, at), seen, found);
+                        let version = self.read(by_key, (txn, at), seen, found);
                         if known.is_none() {
                             first = version;
                         }
                         known = Some(seen);
                     }
-                    Deed::Write(value) => {
+                    Access::Write(value) => {
                         (known, written) = (Some(*value), Some(*value));
                     }
-                    Deed::Append(_) | Deed::Add => {}
+                    Access::Append(_) | Access::Add => {}
                 }
             }
             if let Some(version) = first {
@@ -105,10 +106,10 @@ impl<'h> Register<'h> {
             writers.push((txn, written));
             let Some(version) = first else { continue };
             if let Some((other, _)) = replaced.get(&version) {
-                let (other, party) = (found.party(*other), found.party(txn));
+                let (other, txn_id) = (found.txn_id(*other), found.txn_id(txn));
                 let seen = || version.cloned().unwrap_or_default();
-                let tie = || Tie::BothReplaced { key: key.clone(), seen: seen() };
-                found.note(Phenomenon::LostUpdate, other, party, tie);
+                let tie = || Evidence::BothReplaced { key: key.clone(), seen: seen() };
+                found.report(Phenomenon::LostUpdate, other, txn_id, tie);
             } else {
                 replaced.insert(version, (txn, written));
             }
@@ -122,8 +123,8 @@ impl<'h> Register<'h> {
         }
         if writers.len() > 1 {
             let version = |(writer, value): (u32, &'h Value)| {
-                let of_version = readers.get(&Some(value)).into_iter().flatten().copied();
-                Version { writer, value, readers: of_version.filter(|reader| *reader != writer).collect() }
+                let version_readers = readers.get(&Some(value)).into_iter().flatten().copied();
+                Version { writer, value, readers: version_readers.filter(|reader| *reader != writer).collect() }
             };
             found.open.push((key, writers.into_iter().map(version).collect()));
         }
@@ -132,39 +133,39 @@ impl<'h> Register<'h> {
     /// Records a read. Returns the version it saw, if that version is visible to other transactions.
     fn read(
         &self,
-        of_key: &OfKey<'h>,
+        by_key: &KeyAccesses<'h>,
         (txn, at): (u32, usize),
         seen: &'h Value,
-        found: &mut Found<'h>,
+        found: &mut Findings<'h>,
     ) -> Option<Origin<'h>> {
-        let key = of_key.key;
+        let key = by_key.key;
         if holds(self.initial, key, seen) {
             return Some(None);
         }
-        let party = found.party(txn);
-        let tie = || Tie::Read { key: key.clone(), value: seen.clone() };
+        let txn_id = found.txn_id(txn);
+        let tie = || Evidence::Read { key: key.clone(), value: seen.clone() };
         match self.writes.get(seen) {
             Some(write) if write.writer == txn => {
                 if write.at >= at {
-                    found.note(Phenomenon::FutureRead, party, party, tie);
+                    found.report(Phenomenon::FutureRead, txn_id, txn_id, tie);
                 }
                 None
             }
             Some(Write { writer, is_last: true, .. }) => {
-                found.link(Kind::WriteRead, (*writer, txn), key, [Some(seen), None]);
+                found.edge(Kind::WriteRead, (*writer, txn), key, [Some(seen), None]);
                 Some(Some(seen))
             }
             Some(Write { writer, is_last: false, .. }) => {
-                found.note(Phenomenon::IntermediateRead, found.party(*writer), party, tie);
+                found.report(Phenomenon::IntermediateRead, found.txn_id(*writer), txn_id, tie);
                 None
             }
             None => {
-                let writer = of_key.aborted.iter().find(|(_, value)| *value == seen).map(|(place, _)| *place);
-                if let Some(place) = writer.or(of_key.aborted_sum.filter(|_| matches!(seen, Value::Number(_)))) {
-                    found.note(Phenomenon::AbortedRead, Party::Aborted(place), party, tie);
+                let writer = by_key.aborted.iter().find(|(_, value)| *value == seen).map(|(index, _)| *index);
+                if let Some(index) = writer.or(by_key.aborted_sum.filter(|_| matches!(seen, Value::Number(_)))) {
+                    found.report(Phenomenon::AbortedRead, TransactionId::Aborted(index), txn_id, tie);
                 } else {
-                    let tie = || Tie::Unexplained { key: key.clone(), seen: seen.clone() };
-                    found.note(Phenomenon::GarbageRead, party, party, tie);
+                    let tie = || Evidence::Unexplained { key: key.clone(), seen: seen.clone() };
+                    found.report(Phenomenon::GarbageRead, txn_id, txn_id, tie);
                 }
                 None
             }

@@ -9,11 +9,11 @@ use std::collections::VecDeque;
 const NONE: u32 = u32::MAX;
 
 /// A topological order of a graph plus some added edges.
-pub(super) struct Timeline<'g, 'l, 'h> {
+pub(super) struct TopoOrder<'g, 'l, 'h> {
     out: &'g Graph<'l, 'h>,
     into: Graph<'l, 'h>,
     /// The position of each node.
-    places: Vec<u32>,
+    positions: Vec<u32>,
     added: Vec<Added>,
     /// For each node, the newest added outgoing edge and the newest added incoming edge.
     newest: Vec<(u32, u32)>,
@@ -29,7 +29,7 @@ struct Added {
 
 /// An edge on a path.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Way {
+pub(super) enum PathEdge {
     /// An edge of the graph, by its number.
     Known(u32),
     /// An added edge, by its index among those.
@@ -41,7 +41,7 @@ struct Search {
     round: u32,
     seen: Vec<u32>,
     /// Each node's predecessor and the edge that reached it. The edge is `None` within a transaction.
-    came: Vec<(u32, Option<Way>)>,
+    parent: Vec<(u32, Option<PathEdge>)>,
     /// Number of edges visited so far.
     steps: u64,
 }
@@ -52,35 +52,35 @@ impl Search {
     }
 
     /// Marks `node` as reached. Returns whether it is new.
-    fn reach(&mut self, node: u32, came: (u32, Option<Way>)) -> bool {
+    fn reach(&mut self, node: u32, parent: (u32, Option<PathEdge>)) -> bool {
         let is_new = self.seen[node as usize] != self.round;
         if is_new {
             self.seen[node as usize] = self.round;
-            self.came[node as usize] = came;
+            self.parent[node as usize] = parent;
         }
         is_new
     }
 }
 
-impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
+impl<'g, 'l, 'h> TopoOrder<'g, 'l, 'h> {
     /// Starts from `order`, a topological order of `out`.
     pub(super) fn new(out: &'g Graph<'l, 'h>, order: &[u32]) -> Self {
-        let mut places = vec![0; order.len()];
-        for (node, place) in order.iter().zip(0..) {
-            places[*node as usize] = place;
+        let mut positions = vec![0; order.len()];
+        for (node, position) in order.iter().zip(0..) {
+            positions[*node as usize] = position;
         }
         let count = order.len();
-        let search = Search { round: 0, seen: vec![0; count], came: vec![(0, None); count], steps: 0 };
-        Self { out, into: out.reversed(), places, added: Vec::new(), newest: vec![(NONE, NONE); count], search }
+        let search = Search { round: 0, seen: vec![0; count], parent: vec![(0, None); count], steps: 0 };
+        Self { out, into: out.reversed(), positions, added: Vec::new(), newest: vec![(NONE, NONE); count], search }
     }
 
-    pub(super) fn place(&self, node: u32) -> u32 {
-        self.places[node as usize]
+    pub(super) fn position(&self, node: u32) -> u32 {
+        self.positions[node as usize]
     }
 
     /// Returns the number of nodes.
     pub(super) fn count(&self) -> u32 {
-        u32::try_from(self.places.len()).unwrap_or(NONE)
+        u32::try_from(self.positions.len()).unwrap_or(NONE)
     }
 
     /// Returns the number of edges visited so far.
@@ -90,9 +90,9 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
 
     /// Returns the nodes in order.
     pub(super) fn order(&self) -> Vec<u32> {
-        let mut order = vec![0; self.places.len()];
-        for (place, node) in self.places.iter().zip(0..) {
-            order[*place as usize] = node;
+        let mut order = vec![0; self.positions.len()];
+        for (position, node) in self.positions.iter().zip(0..) {
+            order[*position as usize] = node;
         }
         order
     }
@@ -100,30 +100,32 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
     /// Iterates over the direct successors of `node`.
     pub(super) fn after(&self, node: u32) -> impl Iterator<Item = u32> {
         let newest = self.added.get(self.newest[node as usize].0 as usize);
-        let added = std::iter::successors(newest, |link| self.added.get(link.before.0 as usize));
-        self.out.edges_of(node).iter().map(|(to, _)| *to).chain(added.map(|link| link.to))
+        let added = std::iter::successors(newest, |edge| self.added.get(edge.before.0 as usize));
+        self.out.edges_of(node).iter().map(|(to, _)| *to).chain(added.map(|edge| edge.to))
     }
 
     /// Returns a shortest path between two nodes.
-    pub(super) fn way(&mut self, from: u32, to: u32) -> Option<Vec<Way>> {
-        if self.place(from) > self.place(to) || self.forward(from, self.place(to), Some(to)).last() != Some(&to) {
+    pub(super) fn path(&mut self, from: u32, to: u32) -> Option<Vec<PathEdge>> {
+        if self.position(from) > self.position(to)
+            || self.forward(from, self.position(to), Some(to)).last() != Some(&to)
+        {
             return None;
         }
-        let (mut way, mut node) = (Vec::new(), to);
+        let (mut path, mut node) = (Vec::new(), to);
         while node != from {
-            let (before, along) = self.search.came[node as usize];
-            way.extend(along);
+            let (before, via) = self.search.parent[node as usize];
+            path.extend(via);
             node = before;
         }
-        way.reverse();
-        Some(way)
+        path.reverse();
+        Some(path)
     }
 
     /// Returns, for each of `nodes`, whether `from` reaches it and whether it reaches `to`.
     pub(super) fn between(&mut self, (from, to): (u32, u32), nodes: &[u32]) -> Vec<[bool; 2]> {
-        self.forward(from, self.place(to), None);
+        self.forward(from, self.position(to), None);
         let after: Vec<bool> = nodes.iter().map(|node| self.search.has_reached(*node)).collect();
-        self.backward(self.place(from), to);
+        self.backward(self.position(from), to);
         after.into_iter().zip(nodes).map(|(after, node)| [after, self.search.has_reached(*node)]).collect()
     }
 
@@ -140,15 +142,17 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
             }
             let known = self.out.edges_of(node);
             self.search.steps += known.len() as u64 + 1;
-            for (next, link) in known {
-                let along = (*link != WITHIN).then_some(Way::Known(*link));
-                if self.places[*next as usize] <= end && self.search.reach(*next, (node, along)) {
+            for (next, edge) in known {
+                let via = (*edge != WITHIN).then_some(PathEdge::Known(*edge));
+                if self.positions[*next as usize] <= end && self.search.reach(*next, (node, via)) {
                     open.push_back(*next);
                 }
             }
             let mut newest = self.newest[node as usize].0;
             while let Some(Added { to: next, before, .. }) = self.added.get(newest as usize) {
-                if self.places[*next as usize] <= end && self.search.reach(*next, (node, Some(Way::Added(newest)))) {
+                if self.positions[*next as usize] <= end
+                    && self.search.reach(*next, (node, Some(PathEdge::Added(newest))))
+                {
                     open.push_back(*next);
                 }
                 newest = before.0;
@@ -168,13 +172,13 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
             let known = self.into.edges_of(node);
             self.search.steps += known.len() as u64 + 1;
             for (before, _) in known {
-                if self.places[*before as usize] >= start && self.search.reach(*before, (node, None)) {
+                if self.positions[*before as usize] >= start && self.search.reach(*before, (node, None)) {
                     reached.push(*before);
                 }
             }
             let mut newest = self.newest[node as usize].1;
             while let Some(Added { from: earlier, before, .. }) = self.added.get(newest as usize) {
-                if self.places[*earlier as usize] >= start && self.search.reach(*earlier, (node, None)) {
+                if self.positions[*earlier as usize] >= start && self.search.reach(*earlier, (node, None)) {
                     reached.push(*earlier);
                 }
                 newest = before.1;
@@ -189,18 +193,18 @@ impl<'g, 'l, 'h> Timeline<'g, 'l, 'h> {
         let before = (self.newest[from as usize].0, self.newest[to as usize].1);
         self.added.push(Added { from, to, before });
         (self.newest[from as usize].0, self.newest[to as usize].1) = (number, number);
-        if self.place(from) < self.place(to) {
+        if self.position(from) < self.position(to) {
             return Vec::new();
         }
-        let mut later = self.forward(to, self.place(from), None);
-        let mut earlier = self.backward(self.place(to), from);
-        earlier.sort_unstable_by_key(|node| self.place(*node));
-        later.sort_unstable_by_key(|node| self.place(*node));
-        let moved: Vec<(u32, u32)> = earlier.into_iter().chain(later).map(|node| (node, self.place(node))).collect();
-        let mut free: Vec<u32> = moved.iter().map(|(_, place)| *place).collect();
+        let mut later = self.forward(to, self.position(from), None);
+        let mut earlier = self.backward(self.position(to), from);
+        earlier.sort_unstable_by_key(|node| self.position(*node));
+        later.sort_unstable_by_key(|node| self.position(*node));
+        let moved: Vec<(u32, u32)> = earlier.into_iter().chain(later).map(|node| (node, self.position(node))).collect();
+        let mut free: Vec<u32> = moved.iter().map(|(_, position)| *position).collect();
         free.sort_unstable();
-        for ((node, _), place) in moved.iter().zip(free) {
-            self.places[*node as usize] = place;
+        for ((node, _), position) in moved.iter().zip(free) {
+            self.positions[*node as usize] = position;
         }
         moved
     }

@@ -1,36 +1,36 @@
 //! Derives a verdict from the dependency graph, and falls back on search when the graph cannot decide.
 
-use super::graph::{Kind, Link, Shape};
+use super::graph::{Edge, Kind, Shape};
 use super::orders::{Completion, complete};
 use super::{Dependencies, weakest};
 use crate::Budget;
-use crate::anomaly::{Anomaly, Party, Phenomenon};
+use crate::anomaly::{Anomaly, Phenomenon, TransactionId};
 use crate::judge::Case;
 use crate::model::Witness;
 use crate::{Action, Call, Model, Operation, Reason, Value, Verdict, total};
 use std::collections::BTreeSet;
 
 /// Search steps allowed for transactions. Each state holds all keys, so this takes a few hundred megabytes.
-const PLACES: u64 = 500_000;
+const SEARCH_STEPS: u64 = 500_000;
 
 /// Search steps allowed for one attempt to drop transactions from a conflict.
-const ATTEMPT: u64 = 100_000;
+const ATTEMPT_STEPS: u64 = 100_000;
 
 /// Maximum number of transactions for which a search tries to shrink a conflict further.
-const SEARCHED: usize = 200;
+const SEARCH_TRANSACTIONS_MAX: usize = 200;
 
 /// Which transactions must respect real-time order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Pace {
+enum RealTimeScope {
     All,
     /// Only transactions that write.
     Updates,
-    Nobody,
+    Off,
 }
 
 /// Checks a transactional model.
-pub(crate) fn judge(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
-    if let Some(dependencies) = Dependencies::of(case.history, case.initial) {
+pub(crate) fn check_transactions(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
+    if let Some(dependencies) = Dependencies::new(case.history, case.initial) {
         if let Some(first) = dependencies.anomalies(model).first() {
             return Verdict::Invalid { conflict: conflict(case, model, dependencies.candidates(first)) };
         }
@@ -42,7 +42,7 @@ pub(crate) fn judge(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Ve
             Completion::GaveUp => {}
         }
     }
-    budget.lend(PLACES, |budget| search(case, model, budget))
+    budget.with_limit(SEARCH_STEPS, |budget| search(case, model, budget))
 }
 
 /// Decides by search, for histories whose reads cannot be traced to writes.
@@ -65,7 +65,7 @@ fn search(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Verdict {
 /// If reads do not reveal the version order and no order is valid, returns an anomaly such that every order contains it
 /// or a more severe one. It is taken from the transactions in the conflict of `verdict`.
 pub fn anomalies(case: Case<'_>, model: Model, verdict: &Verdict) -> Vec<Anomaly> {
-    let dependencies = Dependencies::of(case.history, case.initial);
+    let dependencies = Dependencies::new(case.history, case.initial);
     let found = dependencies.map(|dependencies| dependencies.anomalies(model)).unwrap_or_default();
     match verdict {
         Verdict::Invalid { conflict } if found.is_empty() => {
@@ -79,8 +79,8 @@ pub fn anomalies(case: Case<'_>, model: Model, verdict: &Verdict) -> Vec<Anomaly
 fn in_every_order(case: Case<'_>, model: Model, conflict: &[usize]) -> Option<Anomaly> {
     let relevant = relevant(case.history.operations(), conflict, true);
     let dependencies = Dependencies::relaxed(case.history, case.initial, &relevant, conflict)?;
-    let weaker = Model::OF_TRANSACTIONS.into_iter().rev().filter(|weaker| model.is_at_least(*weaker));
-    weaker.into_iter().find_map(|weaker| match dependencies.completion(weaker, &mut Budget::of(ATTEMPT)) {
+    let weaker = Model::TRANSACTIONAL.into_iter().rev().filter(|weaker| model.is_at_least(*weaker));
+    weaker.into_iter().find_map(|weaker| match dependencies.completion(weaker, &mut Budget::new(ATTEMPT_STEPS)) {
         Completion::Impossible(cycles) => weakest(&dependencies.found, &cycles),
         Completion::Order(_) | Completion::GaveUp => None,
     })
@@ -91,7 +91,7 @@ impl Dependencies<'_> {
     /// cannot be traced to writes.
     fn completion(&self, model: Model, budget: &mut Budget<'_>) -> Completion<'_> {
         let is_contradictory = |known: &Anomaly| known.phenomenon == Phenomenon::IncompatibleOrder;
-        if !self.is_clear || self.found.anomalies.iter().any(is_contradictory) {
+        if !self.is_traceable || self.found.anomalies.iter().any(is_contradictory) {
             return Completion::GaveUp;
         }
         let shape = match model {
@@ -101,31 +101,31 @@ impl Dependencies<'_> {
             _ => return Completion::Order(Vec::new()),
         };
         if model == Model::StrictSerializable {
-            return self.complete(shape, Pace::All, budget);
+            return self.complete(shape, RealTimeScope::All, budget);
         }
         // Try real-time order first, then real-time order of the updates only. Either satisfies every model and is
         // found much faster.
-        for pace in [Pace::All, Pace::Updates] {
-            let quick = (self.found.links.all.len() as u64).min(budget.left / 4);
-            let completion = budget.lend(quick, |attempt| self.complete(shape, pace, attempt));
-            let needs_time = |cycles: &[Vec<Link<'_>>]| cycles.iter().flatten().any(|link| link.kind == Kind::RealTime);
+        for scope in [RealTimeScope::All, RealTimeScope::Updates] {
+            let quick = (self.found.edges.all.len() as u64).min(budget.left / 4);
+            let completion = budget.with_limit(quick, |attempt| self.complete(shape, scope, attempt));
+            let needs_time = |cycles: &[Vec<Edge<'_>>]| cycles.iter().flatten().any(|edge| edge.kind == Kind::RealTime);
             match completion {
                 Completion::Order(order) => return Completion::Order(order),
                 Completion::Impossible(cycles) if !needs_time(&cycles) => return Completion::Impossible(cycles),
                 Completion::Impossible(_) | Completion::GaveUp => {}
             }
         }
-        self.complete(shape, Pace::Nobody, budget)
+        self.complete(shape, RealTimeScope::Off, budget)
     }
 
-    fn complete(&self, shape: Shape, pace: Pace, budget: &mut Budget<'_>) -> Completion<'_> {
-        let only_reads = |node: u32| self.txns.get(node as usize).is_some_and(|txn| txn.operation.only_observes());
-        let keeps = |node: u32| match pace {
-            Pace::All => true,
-            Pace::Updates => !only_reads(node),
-            Pace::Nobody => false,
+    fn complete(&self, shape: Shape, scope: RealTimeScope, budget: &mut Budget<'_>) -> Completion<'_> {
+        let only_reads = |node: u32| self.txns.get(node as usize).is_some_and(|txn| txn.operation.is_read_only());
+        let keeps = |node: u32| match scope {
+            RealTimeScope::All => true,
+            RealTimeScope::Updates => !only_reads(node),
+            RealTimeScope::Off => false,
         };
-        let counts = |link: &Link<'_>| link.kind != Kind::RealTime || keeps(link.from) && keeps(link.to);
+        let counts = |edge: &Edge<'_>| edge.kind != Kind::RealTime || keeps(edge.from) && keeps(edge.to);
         let count = self.txns.len();
         let rank = |node: u32| {
             let (txn, has_starts) = (node as usize, shape == Shape::Snapshots);
@@ -137,7 +137,7 @@ impl Dependencies<'_> {
                 None => self.txns.get(txn - count).filter(|_| has_starts).map_or(0, |txn| txn.until),
             }
         };
-        complete(&self.found.links, &self.found.open, shape, counts, rank, budget)
+        complete(&self.found.edges, &self.found.open, shape, counts, rank, budget)
     }
 
     /// Returns the serial order as a witness. Models weaker than serializability have none.
@@ -146,27 +146,28 @@ impl Dependencies<'_> {
             return Vec::new();
         }
         let txns = order.iter().map(|node| *node as usize).filter(|node| *node < self.txns.len());
-        let order = txns.filter(|txn| self.found.happened[*txn]).map(|txn| self.txns[txn].place).collect();
+        let order = txns.filter(|txn| self.found.happened[*txn]).map(|txn| self.txns[txn].index).collect();
         vec![Witness { process: None, order }]
     }
 
     /// Returns the history indices of all transactions in `cycles`.
-    fn members(&self, cycles: &[Vec<Link<'_>>]) -> Vec<usize> {
-        let nodes = cycles.iter().flatten().flat_map(|link| [link.from, link.to]);
-        let places = nodes.filter_map(|node| self.txns.get(node as usize).map(|txn| txn.place));
-        places.collect::<BTreeSet<usize>>().into_iter().collect()
+    fn members(&self, cycles: &[Vec<Edge<'_>>]) -> Vec<usize> {
+        let nodes = cycles.iter().flatten().flat_map(|edge| [edge.from, edge.to]);
+        let indices = nodes.filter_map(|node| self.txns.get(node as usize).map(|txn| txn.index));
+        indices.collect::<BTreeSet<usize>>().into_iter().collect()
     }
 
     /// Returns the transactions involved in an anomaly, and those whose reads reveal the version order of its keys.
     fn candidates(&self, anomaly: &Anomaly) -> Vec<usize> {
-        let parties = anomaly.steps.iter().flat_map(|step| [step.from, step.to]);
+        let transactions = anomaly.steps.iter().flat_map(|step| [step.from, step.to]);
         let keys = anomaly.steps.iter().filter_map(|step| step.tie.key());
-        let tellers = keys.filter_map(|key| self.found.tellers.get(key)).map(|teller| self.found.party(*teller));
-        let places = parties.chain(tellers).filter_map(|party| match party {
-            Party::Committed(place) => Some(place),
-            Party::Aborted(_) => None,
+        let order_readers =
+            keys.filter_map(|key| self.found.order_readers.get(key)).map(|reader| self.found.txn_id(*reader));
+        let indices = transactions.chain(order_readers).filter_map(|txn_id| match txn_id {
+            TransactionId::Committed(index) => Some(index),
+            TransactionId::Aborted(_) => None,
         });
-        places.collect::<BTreeSet<usize>>().into_iter().collect()
+        indices.collect::<BTreeSet<usize>>().into_iter().collect()
     }
 }
 
@@ -176,33 +177,38 @@ fn conflict(case: Case<'_>, model: Model, candidates: Vec<usize>) -> Vec<usize> 
     let operations = case.history.operations();
     let contradicts = |relevant: &[usize], strict: &[usize]| {
         let Some(relaxed) = Dependencies::relaxed(case.history, case.initial, relevant, strict) else { return true };
-        let is_impossible = || matches!(relaxed.completion(model, &mut Budget::of(ATTEMPT)), Completion::Impossible(_));
+        let is_impossible =
+            || matches!(relaxed.completion(model, &mut Budget::new(ATTEMPT_STEPS)), Completion::Impossible(_));
         !relaxed.anomalies(model).is_empty() || is_impossible()
     };
     // Additions make reads untraceable, so ignore them if the conflict holds anyway.
     let with_sums = relevant(operations, &candidates, true);
     let without_sums = relevant(operations, &candidates, false);
-    let mut fewest = reduced(candidates.clone(), |strict| contradicts(&without_sums, strict));
-    if with_sums != without_sums && !contradicts(&with_sums, &fewest) {
-        fewest = reduced(candidates, |strict| contradicts(&with_sums, strict));
+    let mut minimal = shrink(candidates.clone(), |strict| contradicts(&without_sums, strict));
+    if with_sums != without_sums && !contradicts(&with_sums, &minimal) {
+        minimal = shrink(candidates, |strict| contradicts(&with_sums, strict));
     }
     // If reads are untraceable, a search finds conflicts that the dependency graph misses.
-    let relaxed = Dependencies::relaxed(case.history, case.initial, &with_sums, &fewest);
-    let is_clear = relaxed.is_some_and(|dependencies| dependencies.is_clear);
-    if is_clear || with_sums.len() > SEARCHED { fewest } else { total::fewest(case, model, &with_sums, fewest) }
+    let relaxed = Dependencies::relaxed(case.history, case.initial, &with_sums, &minimal);
+    let is_traceable = relaxed.is_some_and(|dependencies| dependencies.is_traceable);
+    if is_traceable || with_sums.len() > SEARCH_TRANSACTIONS_MAX {
+        minimal
+    } else {
+        total::minimize_conflict(case, model, &with_sums, minimal)
+    }
 }
 
 /// Shrinks `strict` to a minimal subset for which `contradicts` still holds.
-fn reduced(mut strict: Vec<usize>, contradicts: impl Fn(&[usize]) -> bool) -> Vec<usize> {
+fn shrink(mut strict: Vec<usize>, contradicts: impl Fn(&[usize]) -> bool) -> Vec<usize> {
     let mut size = strict.len().div_ceil(2);
     while size > 0 {
         let mut end = strict.len();
         // Try the latest transactions first, because a conflict is detected at its last one.
         while end > 0 {
             let start = end.saturating_sub(size);
-            let fewer = [&strict[..start], &strict[end..]].concat();
-            if contradicts(&fewer) {
-                strict = fewer;
+            let smaller = [&strict[..start], &strict[end..]].concat();
+            if contradicts(&smaller) {
+                strict = smaller;
             }
             end = start;
         }
@@ -216,7 +222,7 @@ fn reduced(mut strict: Vec<usize>, contradicts: impl Fn(&[usize]) -> bool) -> Ve
 fn relevant(operations: &[Operation], candidates: &[usize], with_sums: bool) -> Vec<usize> {
     let mut read: BTreeSet<(&Value, &Value)> = BTreeSet::new();
     let mut keys_read: BTreeSet<&Value> = BTreeSet::new();
-    for operation in candidates.iter().map(|place| &operations[*place]) {
+    for operation in candidates.iter().map(|index| &operations[*index]) {
         let keys = actions(operation).iter().filter(|action| matches!(action, Action::Read(_))).map(Action::key);
         for (key, seen) in keys.zip(operation.returned().into_iter().flat_map(Value::members)) {
             keys_read.insert(key);
@@ -235,7 +241,7 @@ fn relevant(operations: &[Operation], candidates: &[usize], with_sums: bool) -> 
             }
         })
     };
-    let is_relevant = |place: &usize| candidates.binary_search(place).is_ok() || wrote(&operations[*place]);
+    let is_relevant = |index: &usize| candidates.binary_search(index).is_ok() || wrote(&operations[*index]);
     (0..operations.len()).filter(is_relevant).collect()
 }
 

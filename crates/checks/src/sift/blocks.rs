@@ -5,7 +5,7 @@
 //! Korach (1997) show that two blocks cannot be linearized if each has an operation that completed before one in the
 //! other began, and that a linearization exists if there is no such pair.
 
-use super::register::{Found, Register};
+use super::register::{Observed, Register};
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
@@ -21,20 +21,20 @@ struct Blocks {
 }
 
 /// A set of conflicting entries.
-type Contradiction = Vec<usize>;
+type Conflict = Vec<usize>;
 
 impl Blocks {
-    fn of(register: &Register) -> Result<Self, Contradiction> {
+    fn new(register: &Register) -> Result<Self, Conflict> {
         let count = register.entries.len();
         // Indexed by the write that was read. The last index stands for the initial value.
         let mut readers: Vec<Vec<usize>> = vec![Vec::new(); count + 1];
         let mut replaced_by: Vec<Option<usize>> = vec![None; count + 1];
         for (index, entry) in register.entries.iter().enumerate() {
             let holder = match entry.found {
-                Found::Nothing => continue,
-                Found::Unwritten => return Err(vec![index]),
-                Found::First => count,
-                Found::Written(writer) => writer,
+                Observed::Nothing => continue,
+                Observed::Unwritten => return Err(vec![index]),
+                Observed::Initial => count,
+                Observed::Written(writer) => writer,
             };
             if !entry.writes {
                 readers[holder].push(index);
@@ -44,7 +44,7 @@ impl Blocks {
         }
         let starts = (0..count).filter(|index| {
             let entry = &register.entries[*index];
-            entry.writes && entry.found == Found::Nothing
+            entry.writes && entry.found == Observed::Nothing
         });
         let mut all = Self { members: Vec::new(), block: vec![usize::MAX; count], phase: vec![0; count] };
         for start in [count].into_iter().chain(starts) {
@@ -75,7 +75,7 @@ fn chain(register: &Register, from: usize) -> Vec<usize> {
     let (mut chain, mut next) = (Vec::new(), Some(from));
     while let Some(index) = next.filter(|index| !std::mem::replace(&mut seen[*index], true)) {
         chain.push(index);
-        next = if let Found::Written(writer) = register.entries[index].found { Some(writer) } else { None };
+        next = if let Observed::Written(writer) = register.entries[index].found { Some(writer) } else { None };
     }
     chain
 }
@@ -88,8 +88,8 @@ struct Zone {
 }
 
 /// Returns a linearization, or conflicting entries.
-pub(super) fn linearizable(register: &Register) -> Result<Vec<usize>, Contradiction> {
-    let all = Blocks::of(register)?;
+pub(super) fn linearizable(register: &Register) -> Result<Vec<usize>, Conflict> {
+    let all = Blocks::new(register)?;
     let entries = &register.entries;
     let mut zones = Vec::with_capacity(all.members.len());
     for (number, members) in all.members.iter().enumerate() {
@@ -139,12 +139,12 @@ pub(super) fn linearizable(register: &Register) -> Result<Vec<usize>, Contradict
 }
 
 /// Returns a total order that preserves program order, or conflicting entries.
-pub(super) fn sequential(register: &Register) -> Result<Vec<usize>, Contradiction> {
-    let all = Blocks::of(register)?;
+pub(super) fn sequential(register: &Register) -> Result<Vec<usize>, Conflict> {
+    let all = Blocks::new(register)?;
     let count = all.members.len();
     let mut after: Vec<Vec<usize>> = vec![Vec::new(); count];
     let mut before: Vec<Vec<(usize, usize)>> = vec![Vec::new(); count];
-    for (first, second) in register.in_order() {
+    for (first, second) in register.program_order() {
         let (from, to) = (all.block[first], all.block[second]);
         if from != to {
             after[from].push(to);
@@ -173,12 +173,12 @@ pub(super) fn sequential(register: &Register) -> Result<Vec<usize>, Contradictio
     }
     match (0..count).find(|block| waits_for[*block] > 0) {
         None => Ok(order),
-        Some(stuck) => Err(circle(&all, &before, &waits_for, stuck)),
+        Some(stuck) => Err(cycle(&all, &before, &waits_for, stuck)),
     }
 }
 
 /// Follows predecessors from the block `stuck` until one repeats, and returns the entries that form that cycle.
-fn circle(all: &Blocks, before: &[Vec<(usize, usize)>], waits_for: &[usize], stuck: usize) -> Contradiction {
+fn cycle(all: &Blocks, before: &[Vec<(usize, usize)>], waits_for: &[usize], stuck: usize) -> Conflict {
     let mut at = vec![usize::MAX; before.len()];
     let (mut path, mut block) = (Vec::new(), stuck);
     while at[block] == usize::MAX {

@@ -20,8 +20,8 @@ impl Row {
     }
 
     /// Returns the operations up to a position in the chain.
-    fn until(&self, place: u32) -> &[usize] {
-        let count = self.counts.get(place as usize).map_or(self.operations.len(), |count| *count as usize);
+    fn until(&self, position: u32) -> &[usize] {
+        let count = self.counts.get(position as usize).map_or(self.operations.len(), |count| *count as usize);
         &self.operations[..count]
     }
 }
@@ -30,7 +30,7 @@ impl Row {
 #[derive(Clone, Debug)]
 pub(super) struct Clocks {
     pub(super) graph: Graph,
-    lines: usize,
+    chains: usize,
     /// Each operation's chain and its 1-based position there. A chain is a totally ordered sequence of operations.
     at: Vec<(usize, u32)>,
     /// The vector clock of each node: the length of each chain's prefix that precedes it, itself included.
@@ -40,40 +40,40 @@ pub(super) struct Clocks {
 impl Clocks {
     /// Creates clocks with one chain per process. An operation with an unknown outcome, given as `None`, gets its own
     /// chain. Returns `None` if the clocks would be too large.
-    pub(super) fn of(graph: Graph, processes: impl Iterator<Item = Option<usize>> + Clone) -> Option<Self> {
+    pub(super) fn new(graph: Graph, processes: impl Iterator<Item = Option<usize>> + Clone) -> Option<Self> {
         let mut lengths = vec![0; processes.clone().flatten().map(|process| process + 1).max().unwrap_or(0)];
         let at = processes.map(|process| {
-            let line = process.unwrap_or(lengths.len());
-            if line == lengths.len() {
+            let chain = process.unwrap_or(lengths.len());
+            if chain == lengths.len() {
                 lengths.push(0);
             }
-            lengths[line] += 1;
-            (line, lengths[line])
+            lengths[chain] += 1;
+            (chain, lengths[chain])
         });
         let at = at.collect();
-        let lines = lengths.len();
-        let is_small = graph.nodes().checked_mul(lines).is_some_and(|numbers| numbers <= NUMBERS_MAX);
-        is_small.then_some(Self { graph, lines, at, known: Vec::new() })
+        let chains = lengths.len();
+        let is_small = graph.nodes().checked_mul(chains).is_some_and(|numbers| numbers <= NUMBERS_MAX);
+        is_small.then_some(Self { graph, chains, at, known: Vec::new() })
     }
 
     /// Returns the chain of an operation.
-    pub(super) fn line(&self, operation: usize) -> usize {
+    pub(super) fn chain(&self, operation: usize) -> usize {
         self.at[operation].0
     }
 
     /// Recomputes the clocks from the graph. Returns the operations of a cycle as the error.
-    pub(super) fn count(&mut self) -> Result<(), Vec<usize>> {
-        let lines = self.lines;
+    pub(super) fn recompute(&mut self) -> Result<(), Vec<usize>> {
+        let chains = self.chains;
         let mut clocks = std::mem::take(&mut self.known);
         clocks.clear();
-        clocks.resize(lines * self.graph.nodes(), 0);
-        for (operation, (line, place)) in self.at.iter().enumerate() {
-            clocks[operation * lines + line] = *place;
+        clocks.resize(chains * self.graph.nodes(), 0);
+        for (operation, (chain, position)) in self.at.iter().enumerate() {
+            clocks[operation * chains + chain] = *position;
         }
-        self.graph.order_telling(|first, second| {
-            for line in 0..lines {
-                let known = clocks[first * lines + line];
-                let also = &mut clocks[second * lines + line];
+        self.graph.order_visiting(|first, second| {
+            for chain in 0..chains {
+                let known = clocks[first * chains + chain];
+                let also = &mut clocks[second * chains + chain];
                 *also = known.max(*also);
             }
         })?;
@@ -83,18 +83,18 @@ impl Clocks {
 
     /// Returns whether `first` precedes or equals `second`, as of the last [`Self::recompute`].
     pub(super) fn comes_before(&self, first: usize, second: usize) -> bool {
-        let (line, place) = self.at[first];
-        self.known[second * self.lines + line] >= place
+        let (chain, position) = self.at[first];
+        self.known[second * self.chains + chain] >= position
     }
 
     /// Returns the last operation in `row` that strictly precedes `other`.
     pub(super) fn last_before(&self, row: &Row, other: usize) -> Option<usize> {
-        let known = self.known[other * self.lines + self.line(row.first()?)];
+        let known = self.known[other * self.chains + self.chain(row.first()?)];
         row.until(known).iter().rev().copied().find(|operation| *operation != other)
     }
 
     /// Appends an operation to a row of its chain.
-    pub(super) fn put(&self, operation: usize, row: &mut Row) {
+    pub(super) fn push_to_row(&self, operation: usize, row: &mut Row) {
         let count = row.counts.last().copied().unwrap_or(0);
         row.counts.resize(self.at[operation].1 as usize, count);
         row.counts.push(count + 1);

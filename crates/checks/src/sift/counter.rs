@@ -1,7 +1,7 @@
 //! A single counter that is only incremented by 1, so a read reveals how many increments it saw and their origin does
 //! not matter.
 
-use super::Sifted;
+use super::FastVerdict;
 use crate::judge::Case;
 use crate::{Call, Model, Object, Operation, Value};
 use std::cmp::Reverse;
@@ -16,11 +16,11 @@ struct Own {
     /// The index and the result of its last read.
     read: Option<(usize, i64)>,
     /// The part of that result that its own successful increments do not account for.
-    foreign: i64,
+    from_others: i64,
 }
 
 /// Checks a counter. Returns `None` if the fast path cannot decide.
-pub(super) fn look(case: Case<'_>, model: Model) -> Option<Sifted> {
+pub(super) fn check(case: Case<'_>, model: Model) -> Option<FastVerdict> {
     let (Object::Counter, Value::Number(initial)) = (case.object, case.initial) else { return None };
     let operations = case.history.operations();
     let is_simple = |operation: &Operation| match (&operation.call, operation.returned()) {
@@ -31,20 +31,23 @@ pub(super) fn look(case: Case<'_>, model: Model) -> Option<Sifted> {
     if !operations.iter().all(|operation| is_simple(operation) && operation.key == operations[0].key) {
         return None;
     }
-    let valid = || Some(Sifted::Valid(Vec::new()));
+    let valid = || Some(FastVerdict::Valid(Vec::new()));
     match model {
-        Model::Sequential => Some(in_one_order(operations, *initial).map_or_else(Sifted::Invalid, Sifted::Valid)),
-        Model::Pram | Model::ReadYourWrites | Model::MonotonicReads => {
-            Some(for_each(operations, *initial, model).map_or_else(Sifted::Invalid, |()| Sifted::Valid(Vec::new())))
+        Model::Sequential => {
+            Some(total_order(operations, *initial).map_or_else(FastVerdict::Invalid, FastVerdict::Valid))
         }
+        Model::Pram | Model::ReadYourWrites | Model::MonotonicReads => Some(
+            check_each_process(operations, *initial, model)
+                .map_or_else(FastVerdict::Invalid, |()| FastVerdict::Valid(Vec::new())),
+        ),
         // Causality depends on which increments were seen, but a total order is a valid view for every process
         // regardless.
-        Model::Causal => match for_each(operations, *initial, Model::Pram) {
-            Err(conflict) => Some(Sifted::Invalid(conflict)),
-            Ok(()) => in_one_order(operations, *initial).ok().and_then(|_| valid()),
+        Model::Causal => match check_each_process(operations, *initial, Model::Pram) {
+            Err(conflict) => Some(FastVerdict::Invalid(conflict)),
+            Ok(()) => total_order(operations, *initial).ok().and_then(|_| valid()),
         },
-        Model::WritesFollowReads => in_one_order(operations, *initial).ok().and_then(|_| valid()),
-        Model::MonotonicWrites => for_each(operations, *initial, Model::Pram).ok().and_then(|()| valid()),
+        Model::WritesFollowReads => total_order(operations, *initial).ok().and_then(|_| valid()),
+        Model::MonotonicWrites => check_each_process(operations, *initial, Model::Pram).ok().and_then(|()| valid()),
         Model::Linearizable
         | Model::Eventual
         | Model::StrictSerializable
@@ -64,7 +67,7 @@ fn seen(operation: &Operation, initial: i64) -> Option<i64> {
 }
 
 /// Checks each process's reads against its own increments and the number of increments by others.
-fn for_each(operations: &[Operation], initial: i64, model: Model) -> Result<(), Vec<usize>> {
+fn check_each_process(operations: &[Operation], initial: i64, model: Model) -> Result<(), Vec<usize>> {
     let adds = |operation: &&Operation| operation.call != Call::Read;
     let count =
         |operations: &mut dyn Iterator<Item = &Operation>| i64::try_from(operations.count()).unwrap_or(i64::MAX);
@@ -74,7 +77,7 @@ fn for_each(operations: &[Operation], initial: i64, model: Model) -> Result<(), 
         *by_process.entry(operation.process).or_default() += 1;
     }
     let mut processes: BTreeMap<u64, Own> = BTreeMap::new();
-    for (place, operation) in operations.iter().enumerate() {
+    for (index, operation) in operations.iter().enumerate() {
         let own = processes.entry(operation.process).or_default();
         let Some(seen) = seen(operation, initial) else {
             own.added += i64::from(operation.call != Call::Read && operation.returned().is_some());
@@ -82,20 +85,20 @@ fn for_each(operations: &[Operation], initial: i64, model: Model) -> Result<(), 
             continue;
         };
         let (before, last) = own.read.unzip();
-        let foreign = seen.saturating_sub(own.added);
+        let from_others = seen.saturating_sub(own.added);
         let fits = match model {
-            Model::ReadYourWrites => own.added == 0 || foreign >= 0 && seen <= all,
+            Model::ReadYourWrites => own.added == 0 || from_others >= 0 && seen <= all,
             Model::MonotonicReads => seen >= last.unwrap_or(0) && seen <= all,
             _ => {
                 let others = all - by_process.get(&operation.process).copied().unwrap_or(0);
-                foreign >= own.foreign && foreign <= others + own.tried
+                from_others >= own.from_others && from_others <= others + own.tried
             }
         };
         if !fits {
-            return Err(before.into_iter().chain([place]).collect());
+            return Err(before.into_iter().chain([index]).collect());
         }
-        own.read = Some((place, seen));
-        own.foreign = foreign;
+        own.read = Some((index, seen));
+        own.from_others = from_others;
     }
     Ok(())
 }
@@ -104,31 +107,31 @@ fn for_each(operations: &[Operation], initial: i64, model: Model) -> Result<(), 
 ///
 /// An increment between two reads of a process must take effect while the count moves from the first result to the
 /// second. Increments are scheduled earliest deadline first; if that misses a deadline, every order does.
-fn in_one_order(operations: &[Operation], initial: i64) -> Result<Vec<usize>, Vec<usize>> {
+fn total_order(operations: &[Operation], initial: i64) -> Result<Vec<usize>, Vec<usize>> {
     // For each process, the index and result of its next read, scanning backwards.
     let mut next: BTreeMap<u64, (usize, i64)> = BTreeMap::new();
     let mut until: Vec<Option<(usize, i64)>> = vec![None; operations.len()];
-    for (place, operation) in operations.iter().enumerate().rev() {
+    for (index, operation) in operations.iter().enumerate().rev() {
         if operation.returned().is_some() {
-            until[place] = next.get(&operation.process).copied();
+            until[index] = next.get(&operation.process).copied();
         }
         if let Some(seen) = seen(operation, initial) {
-            next.insert(operation.process, (place, seen));
+            next.insert(operation.process, (index, seen));
         }
     }
     let mut last: BTreeMap<u64, (usize, i64)> = BTreeMap::new();
     let mut reads: Vec<(i64, usize)> = Vec::new();
     let mut adds: Vec<(i64, usize)> = Vec::new();
-    for (place, operation) in operations.iter().enumerate() {
+    for (index, operation) in operations.iter().enumerate() {
         let since = last.get(&operation.process).copied();
         if let Some(seen) = seen(operation, initial) {
             if seen < since.map_or(0, |(_, seen)| seen) {
-                return Err(since.map(|(before, _)| before).into_iter().chain([place]).collect());
+                return Err(since.map(|(before, _)| before).into_iter().chain([index]).collect());
             }
-            last.insert(operation.process, (place, seen));
-            reads.push((seen, place));
+            last.insert(operation.process, (index, seen));
+            reads.push((seen, index));
         } else if operation.call != Call::Read {
-            adds.push((since.map_or(0, |(_, seen)| seen), place));
+            adds.push((since.map_or(0, |(_, seen)| seen), index));
         }
     }
     reads.sort_unstable();
@@ -140,24 +143,24 @@ fn in_one_order(operations: &[Operation], initial: i64) -> Result<Vec<usize>, Ve
     let mut count = 0;
     for (seen, read) in reads {
         while count < seen {
-            while let Some((_, place)) = adds.next_if(|(since, _)| *since <= count) {
-                let by = until[place].map_or(i64::MAX, |(_, seen)| seen);
-                open.push(Reverse((by, operations[place].returned().is_none(), place)));
+            while let Some((_, index)) = adds.next_if(|(since, _)| *since <= count) {
+                let by = until[index].map_or(i64::MAX, |(_, seen)| seen);
+                open.push(Reverse((by, operations[index].returned().is_none(), index)));
             }
             // No remaining increment can have taken effect by then.
-            let Some(Reverse((by, _, place))) = open.pop() else { return Err(vec![read]) };
+            let Some(Reverse((by, _, index))) = open.pop() else { return Err(vec![read]) };
             if by <= count {
-                return Err(until[place].map(|(read, _)| read).into_iter().chain([place, read]).collect());
+                return Err(until[index].map(|(read, _)| read).into_iter().chain([index, read]).collect());
             }
-            order.push(place);
+            order.push(index);
             count += 1;
         }
         order.push(read);
     }
-    let rest = adds.map(|(_, place)| place).chain(open.into_iter().map(|Reverse((_, _, place))| place));
-    let mut rest: Vec<usize> = rest.filter(|place| operations[*place].returned().is_some()).collect();
-    if let Some((place, (read, _))) = rest.iter().find_map(|place| Some((*place, until[*place]?))) {
-        return Err(vec![place, read]);
+    let rest = adds.map(|(_, index)| index).chain(open.into_iter().map(|Reverse((_, _, index))| index));
+    let mut rest: Vec<usize> = rest.filter(|index| operations[*index].returned().is_some()).collect();
+    if let Some((index, (read, _))) = rest.iter().find_map(|index| Some((*index, until[*index]?))) {
+        return Err(vec![index, read]);
     }
     rest.sort_unstable();
     order.extend(rest);

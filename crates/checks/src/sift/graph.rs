@@ -5,15 +5,15 @@ use std::collections::{BTreeSet, BinaryHeap, VecDeque};
 
 /// The reason for an edge. Consecutive edges with the same reason can be collapsed in an explanation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Tie {
+pub(super) enum EdgeKind {
     /// Program order of this process.
     Process(u32),
     /// Real-time order.
-    Time,
+    RealTime,
     /// This operation saw the two in that order.
     SeenBy(u32),
     /// One of the two saw, or missed, the other.
-    Sight,
+    Visibility,
 }
 
 /// A graph whose first nodes are the operations, by history index. The remaining nodes are auxiliary.
@@ -22,22 +22,22 @@ pub(super) struct Graph {
     operations: usize,
     nodes: usize,
     /// Uses `u32` to save memory, since there are several edges per operation.
-    edges: Vec<(u32, u32, Tie)>,
+    edges: Vec<(u32, u32, EdgeKind)>,
 }
 
 /// The outgoing edges of each node.
-struct Leaving {
+struct Outgoing {
     from: Vec<u32>,
     edges: Vec<u32>,
 }
 
 /// Narrows a node or edge index to `u32`. A history has fewer operations than that.
-pub(super) fn small(number: usize) -> u32 {
+pub(super) fn narrow(number: usize) -> u32 {
     u32::try_from(number).unwrap_or(u32::MAX)
 }
 
 /// Number of cycles compared to find a short one.
-const CIRCLES: usize = 16;
+const CYCLE_CANDIDATES: usize = 16;
 
 impl Graph {
     pub(super) fn new(operations: usize) -> Self {
@@ -47,26 +47,26 @@ impl Graph {
     /// Builds the real-time order from (invocation, completion) positions, sorted by invocation.
     pub(super) fn in_real_time(spans: &[(u32, u32)]) -> Self {
         let mut graph = Self::new(spans.len());
-        let mut ended: Vec<usize> = (0..spans.len()).filter(|place| spans[*place].1 < u32::MAX).collect();
-        ended.sort_by_key(|place| spans[*place].1);
+        let mut ended: Vec<usize> = (0..spans.len()).filter(|index| spans[*index].1 < u32::MAX).collect();
+        ended.sort_by_key(|index| spans[*index].1);
         let mut ended = ended.into_iter().peekable();
         // An auxiliary node that follows every operation completed so far.
         let mut now = None;
-        for (place, (since, _)) in spans.iter().enumerate() {
+        for (index, (since, _)) in spans.iter().enumerate() {
             let mut is_new = true;
             while let Some(earlier) = ended.next_if(|earlier| spans[*earlier].1 < *since) {
                 if std::mem::take(&mut is_new) {
-                    let next = graph.join();
+                    let next = graph.add_auxiliary();
                     if let Some(before) = now.replace(next) {
-                        graph.add(before, next, Tie::Time);
+                        graph.add(before, next, EdgeKind::RealTime);
                     }
                 }
                 if let Some(now) = now {
-                    graph.add(earlier, now, Tie::Time);
+                    graph.add(earlier, now, EdgeKind::RealTime);
                 }
             }
             if let Some(now) = now {
-                graph.add(now, place, Tie::Time);
+                graph.add(now, index, EdgeKind::RealTime);
             }
         }
         graph
@@ -78,13 +78,13 @@ impl Graph {
     }
 
     /// Adds an auxiliary node.
-    pub(super) fn join(&mut self) -> usize {
+    pub(super) fn add_auxiliary(&mut self) -> usize {
         self.nodes += 1;
         self.nodes - 1
     }
 
-    pub(super) fn add(&mut self, first: usize, second: usize, tie: Tie) {
-        self.edges.push((small(first), small(second), tie));
+    pub(super) fn add(&mut self, first: usize, second: usize, edge_kind: EdgeKind) {
+        self.edges.push((narrow(first), narrow(second), edge_kind));
     }
 
     /// Returns the number of edges.
@@ -94,12 +94,12 @@ impl Graph {
 
     /// Returns a topological order with ties broken by invocation, or the operations of a cycle as the error.
     pub(super) fn order(&self) -> Result<Vec<usize>, Vec<usize>> {
-        self.order_telling(|_, _| {})
+        self.order_visiting(|_, _| {})
     }
 
     /// Like [`Self::order`], and calls `visit` for each edge after all edges into its source.
-    pub(super) fn order_telling(&self, tell: impl FnMut(usize, usize)) -> Result<Vec<usize>, Vec<usize>> {
-        self.sorted(tell).map_err(|(leaving, waits_for)| self.circle(&leaving, &waits_for))
+    pub(super) fn order_visiting(&self, visit: impl FnMut(usize, usize)) -> Result<Vec<usize>, Vec<usize>> {
+        self.sorted(visit).map_err(|(outgoing, waits_for)| self.cycle(&outgoing, &waits_for))
     }
 
     /// Returns whether the graph is acyclic. This is cheaper than finding a cycle.
@@ -108,8 +108,8 @@ impl Graph {
     }
 
     /// Returns a topological order, or each node's number of unvisited predecessors as the error.
-    fn sorted(&self, mut tell: impl FnMut(usize, usize)) -> Result<Vec<usize>, (Leaving, Vec<u32>)> {
-        let leaving = self.leaving();
+    fn sorted(&self, mut visit: impl FnMut(usize, usize)) -> Result<Vec<usize>, (Outgoing, Vec<u32>)> {
+        let outgoing = self.outgoing();
         let mut waits_for = vec![0_u32; self.nodes];
         for (_, second, _) in &self.edges {
             waits_for[*second as usize] += 1;
@@ -119,24 +119,24 @@ impl Graph {
         let mut order = Vec::with_capacity(self.nodes);
         while let Some(Reverse((_, node))) = ready.pop() {
             order.push(node);
-            for edge in leaving.of(node) {
+            for edge in outgoing.at(node) {
                 let next = self.edges[*edge as usize].1 as usize;
-                tell(node, next);
+                visit(node, next);
                 waits_for[next] -= 1;
                 if waits_for[next] == 0 {
                     ready.push(key(next));
                 }
             }
         }
-        if order.len() == self.nodes { Ok(order) } else { Err((leaving, waits_for)) }
+        if order.len() == self.nodes { Ok(order) } else { Err((outgoing, waits_for)) }
     }
 
     /// Returns the operations on a short path between two nodes, including both ends.
-    pub(super) fn way(&self, from: usize, to: usize) -> Vec<usize> {
-        self.path(&self.leaving(), from, to, |_| true).map(|path| self.told(&path)).unwrap_or_default()
+    pub(super) fn operations_between(&self, from: usize, to: usize) -> Vec<usize> {
+        self.path(&self.outgoing(), from, to, |_| true).map(|path| self.explain(&path)).unwrap_or_default()
     }
 
-    fn leaving(&self) -> Leaving {
+    fn outgoing(&self) -> Outgoing {
         let mut from = vec![0_u32; self.nodes + 1];
         for (first, _, _) in &self.edges {
             from[*first as usize + 1] += 1;
@@ -148,14 +148,14 @@ impl Graph {
         let mut edges = vec![0; self.edges.len()];
         for (edge, (first, _, _)) in self.edges.iter().enumerate() {
             let next = &mut next[*first as usize];
-            edges[*next as usize] = small(edge);
+            edges[*next as usize] = narrow(edge);
             *next += 1;
         }
-        Leaving { from, edges }
+        Outgoing { from, edges }
     }
 
     /// Finds a short cycle among the unsorted nodes, each of which is on a cycle or reachable from one.
-    fn circle(&self, leaving: &Leaving, waits_for: &[u32]) -> Vec<usize> {
+    fn cycle(&self, outgoing: &Outgoing, waits_for: &[u32]) -> Vec<usize> {
         let mut before = vec![None; self.nodes];
         for (first, second, _) in &self.edges {
             if waits_for[*first as usize] > 0 && waits_for[*second as usize] > 0 {
@@ -163,26 +163,27 @@ impl Graph {
             }
         }
         // Walk backwards from any of them until a node repeats.
-        let mut passed = vec![false; self.nodes];
+        let mut visited = vec![false; self.nodes];
         let mut node = waits_for.iter().position(|waits_for| *waits_for > 0);
-        while let Some(at) = node.filter(|at| !std::mem::replace(&mut passed[*at], true)) {
+        while let Some(at) = node.filter(|at| !std::mem::replace(&mut visited[*at], true)) {
             node = before[at];
         }
         let Some(start) = node else { return Vec::new() };
         let mut starts = vec![start];
-        while let Some(next) = before[starts[starts.len() - 1]].filter(|next| *next != start && starts.len() < CIRCLES)
+        while let Some(next) =
+            before[starts[starts.len() - 1]].filter(|next| *next != start && starts.len() < CYCLE_CANDIDATES)
         {
             starts.push(next);
         }
-        let circles = starts.into_iter().filter_map(|start| {
-            let path = self.path(leaving, start, start, |node| waits_for[node] > 0)?;
-            Some(self.told(&path))
+        let cycles = starts.into_iter().filter_map(|start| {
+            let path = self.path(outgoing, start, start, |node| waits_for[node] > 0)?;
+            Some(self.explain(&path))
         });
-        circles.min_by_key(Vec::len).unwrap_or_default()
+        cycles.min_by_key(Vec::len).unwrap_or_default()
     }
 
     /// Returns the edges of a path with as few visibility edges as possible.
-    fn path(&self, leaving: &Leaving, from: usize, to: usize, may_pass: impl Fn(usize) -> bool) -> Option<Vec<u32>> {
+    fn path(&self, outgoing: &Outgoing, from: usize, to: usize, may_pass: impl Fn(usize) -> bool) -> Option<Vec<u32>> {
         let mut came_by: Vec<Option<u32>> = vec![None; self.nodes];
         let mut cost = vec![usize::MAX; self.nodes];
         let mut queue = VecDeque::from([(from, 0)]);
@@ -193,10 +194,10 @@ impl Graph {
             if spent > cost[node] {
                 continue;
             }
-            for edge in leaving.of(node) {
-                let (_, next, tie) = self.edges[*edge as usize];
+            for edge in outgoing.at(node) {
+                let (_, next, edge_kind) = self.edges[*edge as usize];
                 let next = next as usize;
-                let step = usize::from(tie == Tie::Sight);
+                let step = usize::from(edge_kind == EdgeKind::Visibility);
                 if may_pass(next) && spent + step < cost[next] {
                     cost[next] = spent + step;
                     came_by[next] = Some(*edge);
@@ -221,29 +222,29 @@ impl Graph {
     }
 
     /// Returns the operations that explain a path, omitting those between two edges with the same reason.
-    fn told(&self, path: &[u32]) -> Vec<usize> {
+    fn explain(&self, path: &[u32]) -> Vec<usize> {
         let mut all = BTreeSet::new();
-        let is_circle = self.edges[path[0] as usize].0 == self.edges[path[path.len() - 1] as usize].1;
-        let mut before = path.last().filter(|_| is_circle).map(|edge| self.edges[*edge as usize].2);
+        let is_cycle = self.edges[path[0] as usize].0 == self.edges[path[path.len() - 1] as usize].1;
+        let mut before = path.last().filter(|_| is_cycle).map(|edge| self.edges[*edge as usize].2);
         for edge in path {
-            let (first, second, tie) = self.edges[*edge as usize];
-            if tie == Tie::Sight || before != Some(tie) {
+            let (first, second, edge_kind) = self.edges[*edge as usize];
+            if edge_kind == EdgeKind::Visibility || before != Some(edge_kind) {
                 all.insert(first);
             }
-            if let Tie::SeenBy(read) = tie {
+            if let EdgeKind::SeenBy(read) = edge_kind {
                 all.insert(read);
             }
-            if !is_circle && Some(edge) == path.last() {
+            if !is_cycle && Some(edge) == path.last() {
                 all.insert(second);
             }
-            before = Some(tie);
+            before = Some(edge_kind);
         }
         all.into_iter().map(|node| node as usize).filter(|node| *node < self.operations).collect()
     }
 }
 
-impl Leaving {
-    fn of(&self, node: usize) -> &[u32] {
+impl Outgoing {
+    fn at(&self, node: usize) -> &[u32] {
         &self.edges[self.from[node] as usize..self.from[node + 1] as usize]
     }
 }

@@ -1,13 +1,13 @@
 //! Grow-only lists and sets under the session guarantees that constrain each read separately.
 
-use super::graph::{Graph, Tie, small};
-use super::growth::{Deed, Growth};
+use super::graph::{EdgeKind, Graph, narrow};
+use super::growth::{Access, GrowOnly};
 use super::orders;
 use crate::Budget;
 use std::collections::BTreeMap;
 
 /// A set of conflicting operations.
-type Contradiction = Vec<usize>;
+type Conflict = Vec<usize>;
 
 /// The successful additions, grouped into one line per process and object, in program order.
 struct Lines {
@@ -22,7 +22,7 @@ struct Lines {
 }
 
 impl Lines {
-    fn of(growth: &Growth) -> Self {
+    fn new(growth: &GrowOnly) -> Self {
         let count = growth.entries.len();
         let mut all = Self {
             line: Vec::with_capacity(count),
@@ -32,7 +32,7 @@ impl Lines {
             by_process_and_key: BTreeMap::new(),
         };
         let mut added_by = vec![0; growth.processes];
-        for (place, entry) in growth.entries.iter().enumerate() {
+        for (index, entry) in growth.entries.iter().enumerate() {
             let next = all.added.len();
             let line = *all.by_process_and_key.entry((entry.process, entry.key)).or_insert(next);
             if line == next {
@@ -41,8 +41,8 @@ impl Lines {
             all.line.push(line);
             all.before.push(all.added[line].len());
             all.before_of_all.push(added_by[entry.process]);
-            if entry.is_known && entry.deed == Deed::Adds {
-                all.added[line].push(place);
+            if entry.is_known && entry.access == Access::Adds {
+                all.added[line].push(index);
                 added_by[entry.process] += 1;
             }
         }
@@ -51,7 +51,7 @@ impl Lines {
 
     /// Returns how many additions of each line `read` saw. Fails unless it saw a prefix of each line, in order if it is
     /// a list.
-    fn seen(&self, growth: &Growth, read: usize) -> Result<BTreeMap<usize, usize>, Contradiction> {
+    fn seen(&self, growth: &GrowOnly, read: usize) -> Result<BTreeMap<usize, usize>, Conflict> {
         let seen = growth.seen(read)?;
         let is_known = |by: usize| growth.entries[by].is_known;
         let mut counts: BTreeMap<usize, usize> = BTreeMap::new();
@@ -71,19 +71,19 @@ impl Lines {
     }
 
     /// Returns an addition that should have been seen before `by` but was not.
-    fn missing(&self, growth: &Growth, seen: &[usize], by: usize) -> Option<usize> {
-        let places: BTreeMap<usize, usize> = seen.iter().enumerate().map(|(place, by)| (*by, place)).collect();
-        let is_missing = |other: &&usize| match places.get(*other) {
+    fn missing(&self, growth: &GrowOnly, seen: &[usize], by: usize) -> Option<usize> {
+        let indices: BTreeMap<usize, usize> = seen.iter().enumerate().map(|(index, by)| (*by, index)).collect();
+        let is_missing = |other: &&usize| match indices.get(*other) {
             None => true,
-            Some(place) => growth.is_list && *place > places[&by],
+            Some(index) => growth.is_list && *index > indices[&by],
         };
         self.added[self.line[by]][..self.before[by]].iter().find(is_missing).copied()
     }
 }
 
 /// Checks read your writes: a read contains its process's earlier additions to the object.
-pub(super) fn read_your_writes(growth: &Growth) -> Result<(), Contradiction> {
-    let lines = Lines::of(growth);
+pub(super) fn read_your_writes(growth: &GrowOnly) -> Result<(), Conflict> {
+    let lines = Lines::new(growth);
     for read in growth.reads().filter(|read| lines.before[*read] > 0) {
         let line = lines.line[read];
         let count = lines.seen(growth, read)?.get(&line).copied().unwrap_or(0);
@@ -103,8 +103,8 @@ struct Needed {
 }
 
 /// Checks monotonic writes: a process that saw an addition also sees the earlier additions of the same process.
-pub(super) fn monotonic_writes(growth: &Growth, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
-    let lines = Lines::of(growth);
+pub(super) fn monotonic_writes(growth: &GrowOnly, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
+    let lines = Lines::new(growth);
     // For each process, what it must see of every other process.
     let mut needed: Vec<BTreeMap<usize, Needed>> = vec![BTreeMap::new(); growth.processes];
     for read in growth.reads() {
@@ -119,9 +119,9 @@ pub(super) fn monotonic_writes(growth: &Growth, budget: &mut Budget<'_>) -> Opti
         let needed = &mut needed[entry.process];
         for by in growth.seen(read).unwrap_or_default() {
             let count = lines.before_of_all[*by];
-            let of_process = needed.entry(growth.entries[*by].process).or_default();
-            if count > of_process.count {
-                *of_process = Needed { count, by: *by, read };
+            let from_process = needed.entry(growth.entries[*by].process).or_default();
+            if count > from_process.count {
+                *from_process = Needed { count, by: *by, read };
             }
         }
         for (process, Needed { count, by, read: first }) in needed.iter() {
@@ -139,7 +139,7 @@ pub(super) fn monotonic_writes(growth: &Growth, budget: &mut Budget<'_>) -> Opti
 const CHAINS_MAX: usize = 64;
 
 /// The order between reads and the additions that follow them. Node `count + i` is operation `i` as a reader.
-struct Reading {
+struct ReadOrder {
     graph: Graph,
     order: Vec<usize>,
     /// For each operation, the previous read of its process.
@@ -148,59 +148,59 @@ struct Reading {
     learned: Vec<Vec<usize>>,
 }
 
-impl Reading {
-    fn of(growth: &Growth) -> Result<Self, Contradiction> {
+impl ReadOrder {
+    fn new(growth: &GrowOnly) -> Result<Self, Conflict> {
         let count = growth.entries.len();
         let mut graph = Graph::new(2 * count);
         let mut last: Vec<Option<usize>> = vec![None; growth.processes];
         let mut earlier = Vec::with_capacity(count);
-        for (place, entry) in growth.entries.iter().enumerate() {
-            let is_read = matches!(entry.deed, Deed::Saw(_) | Deed::SawOther);
+        for (index, entry) in growth.entries.iter().enumerate() {
+            let is_read = matches!(entry.access, Access::Saw(_) | Access::SawGarbage);
             let before = last[entry.process];
             if let Some(read) = before {
                 graph.add(
                     count + read,
-                    if is_read { count + place } else { place },
-                    Tie::Process(small(entry.process)),
+                    if is_read { count + index } else { index },
+                    EdgeKind::Process(narrow(entry.process)),
                 );
             }
             if is_read {
-                last[entry.process] = Some(place);
+                last[entry.process] = Some(index);
             }
             earlier.push(before);
         }
         let mut learned = vec![Vec::new(); count];
-        growth.learn(|by, read| {
-            graph.add(by, count + read, Tie::Sight);
+        growth.visit_first_reads(|by, read| {
+            graph.add(by, count + read, EdgeKind::Visibility);
             learned[read].push(by);
         })?;
-        let order = graph.order().map_err(|circle| circle.into_iter().map(|node| node % count).collect::<Vec<_>>())?;
+        let order = graph.order().map_err(|cycle| cycle.into_iter().map(|node| node % count).collect::<Vec<_>>())?;
         Ok(Self { graph, order, earlier, learned })
     }
 
     /// Returns the operations on a path from an addition to another addition or a read.
-    fn way(&self, from: usize, to: usize) -> impl Iterator<Item = usize> + '_ {
+    fn operations_between(&self, from: usize, to: usize) -> impl Iterator<Item = usize> + '_ {
         let count = self.earlier.len();
-        self.graph.way(from, to).into_iter().map(move |node| node % count)
+        self.graph.operations_between(from, to).into_iter().map(move |node| node % count)
     }
 
     /// Checks that each read in `chain` contains whatever was read before an addition that its process has seen. A
     /// position in the chain is the number of members seen.
-    fn holds(&self, growth: &Growth, chain: &[usize]) -> Result<(), Contradiction> {
+    fn holds(&self, growth: &GrowOnly, chain: &[usize]) -> Result<(), Conflict> {
         let count = growth.entries.len();
         let Some(longest) = chain.last() else { return Ok(()) };
         let key = growth.entries[*longest].key;
-        let mut place_of = vec![0; count];
-        for (place, entry) in growth.entries.iter().enumerate() {
-            if entry.key == key && entry.deed == Deed::Adds {
-                place_of[place] = usize::MAX;
+        let mut position_of = vec![0; count];
+        for (index, entry) in growth.entries.iter().enumerate() {
+            if entry.key == key && entry.access == Access::Adds {
+                position_of[index] = usize::MAX;
             }
         }
         for read in chain {
             let seen = growth.seen(*read)?;
-            for (place, by) in seen.iter().enumerate() {
-                if place_of[*by] == usize::MAX {
-                    place_of[*by] = if growth.is_list { place + 1 } else { seen.len() };
+            for (index, by) in seen.iter().enumerate() {
+                if position_of[*by] == usize::MAX {
+                    position_of[*by] = if growth.is_list { index + 1 } else { seen.len() };
                 }
             }
         }
@@ -209,33 +209,36 @@ impl Reading {
         // For each read: the highest position read before an addition that its process has seen, and both additions.
         let mut needed: Vec<(usize, usize, usize)> = vec![(0, 0, 0); count];
         for node in &self.order {
-            let place = node % count;
-            let earlier = self.earlier[place];
+            let index = node % count;
+            let earlier = self.earlier[index];
             let before = earlier.map_or((0, 0), |read| known[count + read]);
             if *node < count {
                 known[*node] = before;
                 continue;
             }
             let mut now = before;
-            needed[place] = earlier.map_or((0, 0, 0), |read| needed[read]);
-            for by in &self.learned[place] {
+            needed[index] = earlier.map_or((0, 0, 0), |read| needed[read]);
+            for by in &self.learned[index] {
                 let (last, other) = known[*by];
-                needed[place] = needed[place].max((last, other, *by));
-                now = now.max((last, other)).max((place_of[*by], *by));
+                needed[index] = needed[index].max((last, other, *by));
+                now = now.max((last, other)).max((position_of[*by], *by));
             }
             known[*node] = now;
         }
         for read in chain {
             let (last, missing, by) = needed[*read];
             if last > growth.seen(*read)?.len() {
-                let all = self.way(missing, by).chain(self.way(by, count + *read)).chain([*read]);
+                let all = self
+                    .operations_between(missing, by)
+                    .chain(self.operations_between(by, count + *read))
+                    .chain([*read]);
                 return Err(all.collect());
             }
         }
         for by in growth.seen(*longest)?.iter().filter(|_| growth.is_list) {
             let (last, other) = known[*by];
-            if last >= place_of[*by] {
-                return Err(self.way(other, *by).chain([*longest]).collect());
+            if last >= position_of[*by] {
+                return Err(self.operations_between(other, *by).chain([*longest]).collect());
             }
         }
         Ok(())
@@ -243,9 +246,9 @@ impl Reading {
 }
 
 /// Checks writes follow reads: a process that saw an addition also sees what its writer had read before.
-pub(super) fn writes_follow_reads(growth: &Growth, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
-    let reading = match Reading::of(growth) {
-        Ok(reading) => reading,
+pub(super) fn writes_follow_reads(growth: &GrowOnly, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
+    let read_order = match ReadOrder::new(growth) {
+        Ok(read_order) => read_order,
         Err(conflict) => return Some(Err(conflict)),
     };
     let Some(chains) = chains(growth) else {
@@ -256,7 +259,7 @@ pub(super) fn writes_follow_reads(growth: &Growth, budget: &mut Budget<'_>) -> O
         if !budget.has_time() {
             return None;
         }
-        if let Err(conflict) = reading.holds(growth, &chain) {
+        if let Err(conflict) = read_order.holds(growth, &chain) {
             return Some(Err(conflict));
         }
     }
@@ -265,7 +268,7 @@ pub(super) fn writes_follow_reads(growth: &Growth, budget: &mut Budget<'_>) -> O
 
 /// Groups the reads of each object into chains in which each read extends the previous one. Returns `None` if there are
 /// too many chains.
-fn chains(growth: &Growth) -> Option<Vec<Vec<usize>>> {
+fn chains(growth: &GrowOnly) -> Option<Vec<Vec<usize>>> {
     let size = |read: &usize| growth.seen(*read).map_or(0, <[usize]>::len);
     let mut reads: Vec<usize> = growth.reads().collect();
     reads.sort_by_key(|read| (growth.entries[*read].key, size(read)));

@@ -16,12 +16,12 @@ mod views;
 
 use crate::judge::Case;
 use crate::{Budget, Model, Object};
-use growth::Growth;
+use growth::GrowOnly;
 use queue::Queues;
-use register::{Found, Register, registers};
+use register::{Observed, Register, registers};
 
 /// The verdict of a fast path.
-pub(crate) enum Sifted {
+pub(crate) enum FastVerdict {
     /// The model holds. Contains a total order as history indices, if the model has one.
     Valid(Vec<usize>),
     /// These operations alone violate the model.
@@ -29,15 +29,15 @@ pub(crate) enum Sifted {
 }
 
 /// Checks a history without search. Returns `None` if no fast path can decide it.
-pub(crate) fn sift(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Option<Sifted> {
-    if let Some(growth) = Growth::of(case) {
-        return look_at_growth(&growth, model, budget);
+pub(crate) fn check_fast(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Option<FastVerdict> {
+    if let Some(growth) = GrowOnly::new(case) {
+        return check_grow_only(&growth, model, budget);
     }
-    if let Some(queues) = Queues::of(case) {
-        return queue::look(&queues, model, budget);
+    if let Some(queues) = Queues::new(case) {
+        return queue::check(&queues, model, budget);
     }
     if case.object == Object::Counter {
-        return counter::look(case, model);
+        return counter::check(case, model);
     }
     let registers = registers(case)?;
     let mut orders = Vec::new();
@@ -45,36 +45,37 @@ pub(crate) fn sift(case: Case<'_>, model: Model, budget: &mut Budget<'_>) -> Opt
         if !budget.has_time() {
             return None;
         }
-        match look(register, model)? {
+        match check(register, model)? {
             Ok(order) => orders.push(order),
-            Err(hint) => return core(register, hint, budget, |some, _| look(some, model)).map(Sifted::Invalid),
+            Err(hint) => {
+                return shrink(register, hint, budget, |subset, _| check(subset, model)).map(FastVerdict::Invalid);
+            }
         }
     }
     match (model, orders.as_slice()) {
-        (_, [order]) => Some(Sifted::Valid(order.iter().map(|index| registers[0].entries[*index].id).collect())),
+        (_, [order]) => Some(FastVerdict::Valid(order.iter().map(|index| registers[0].entries[*index].id).collect())),
         // These models place no constraints across registers.
-        (Model::ReadYourWrites | Model::MonotonicReads, _) => Some(Sifted::Valid(Vec::new())),
-        (Model::Linearizable, _) => Some(Sifted::Valid(in_real_time(&registers, &orders))),
+        (Model::ReadYourWrites | Model::MonotonicReads, _) => Some(FastVerdict::Valid(Vec::new())),
+        (Model::Linearizable, _) => Some(FastVerdict::Valid(merge_linearizations(&registers, &orders))),
         (_, _) => {
-            let all = Register::together(case, &registers);
-            match look_together(&all, model, budget)? {
-                Ok(order) => Some(Sifted::Valid(order.into_iter().map(|index| all.entries[index].id).collect())),
-                Err(hint) => {
-                    core(&all, hint, budget, |some, budget| look_together(some, model, budget)).map(Sifted::Invalid)
-                }
+            let all = Register::merge(case, &registers);
+            match check_merged(&all, model, budget)? {
+                Ok(order) => Some(FastVerdict::Valid(order.into_iter().map(|index| all.entries[index].id).collect())),
+                Err(hint) => shrink(&all, hint, budget, |subset, budget| check_merged(subset, model, budget))
+                    .map(FastVerdict::Invalid),
             }
         }
     }
 }
 
 /// Checks several registers together, each of which satisfies the model by itself.
-fn look_together(all: &Register, model: Model, budget: &mut Budget<'_>) -> Option<Result<Vec<usize>, Vec<usize>>> {
-    let for_nobody = |result: Result<(), Vec<usize>>| result.map(|()| Vec::new());
+fn check_merged(all: &Register, model: Model, budget: &mut Budget<'_>) -> Option<Result<Vec<usize>, Vec<usize>>> {
+    let without_order = |result: Result<(), Vec<usize>>| result.map(|()| Vec::new());
     match model {
         Model::Sequential => together::sequential(all, budget),
-        Model::Causal => together::causal(all, budget).map(for_nobody),
-        Model::Pram => together::pram(all, budget).map(for_nobody),
-        Model::MonotonicWrites | Model::WritesFollowReads => look(all, model),
+        Model::Causal => together::causal(all, budget).map(without_order),
+        Model::Pram => together::pram(all, budget).map(without_order),
+        Model::MonotonicWrites | Model::WritesFollowReads => check(all, model),
         Model::Linearizable
         | Model::ReadYourWrites
         | Model::MonotonicReads
@@ -88,17 +89,17 @@ fn look_together(all: &Register, model: Model, budget: &mut Budget<'_>) -> Optio
 }
 
 /// Checks grow-only lists and sets.
-fn look_at_growth(growth: &Growth, model: Model, budget: &mut Budget<'_>) -> Option<Sifted> {
-    let for_nobody = |result: Result<(), Vec<usize>>| result.map(|()| Vec::new());
-    let looked = match model {
+fn check_grow_only(growth: &GrowOnly, model: Model, budget: &mut Budget<'_>) -> Option<FastVerdict> {
+    let without_order = |result: Result<(), Vec<usize>>| result.map(|()| Vec::new());
+    let result = match model {
         Model::Linearizable => orders::linearizable(growth),
         Model::Sequential => orders::sequential(growth),
-        Model::Causal => for_nobody(orders::causal(growth, budget)?),
-        Model::Pram => for_nobody(orders::pram(growth, budget)?),
-        Model::ReadYourWrites => for_nobody(guarantees::read_your_writes(growth)),
-        Model::MonotonicReads => for_nobody(orders::monotonic_reads(growth, budget)?),
-        Model::MonotonicWrites => for_nobody(guarantees::monotonic_writes(growth, budget)?),
-        Model::WritesFollowReads => for_nobody(guarantees::writes_follow_reads(growth, budget)?),
+        Model::Causal => without_order(orders::causal(growth, budget)?),
+        Model::Pram => without_order(orders::pram(growth, budget)?),
+        Model::ReadYourWrites => without_order(guarantees::read_your_writes(growth)),
+        Model::MonotonicReads => without_order(orders::monotonic_reads(growth, budget)?),
+        Model::MonotonicWrites => without_order(guarantees::monotonic_writes(growth, budget)?),
+        Model::WritesFollowReads => without_order(guarantees::writes_follow_reads(growth, budget)?),
         Model::Eventual
         | Model::StrictSerializable
         | Model::Serializable
@@ -106,23 +107,23 @@ fn look_at_growth(growth: &Growth, model: Model, budget: &mut Budget<'_>) -> Opt
         | Model::ReadCommitted
         | Model::ReadUncommitted => return None,
     };
-    Some(looked.map_or_else(Sifted::Invalid, Sifted::Valid))
+    Some(result.map_or_else(FastVerdict::Invalid, FastVerdict::Valid))
 }
 
 /// Checks one register. Returns a total order of the entries (empty if the model has none), or entries involved in a
 /// violation. Returns `None` if there is no fast path for the model.
-fn look(register: &Register, model: Model) -> Option<Result<Vec<usize>, Vec<usize>>> {
-    let of_views = |result: Result<(), usize>| Some(result.map(|()| Vec::new()).map_err(|misfit| vec![misfit]));
+fn check(register: &Register, model: Model) -> Option<Result<Vec<usize>, Vec<usize>>> {
+    let from_view = |result: Result<(), usize>| Some(result.map(|()| Vec::new()).map_err(|offender| vec![offender]));
     match model {
         Model::Linearizable => Some(blocks::linearizable(register)),
         Model::Sequential => Some(blocks::sequential(register)),
-        Model::Causal | Model::Pram if reads_its_late_comparison(register) => None,
-        Model::Causal => of_views(views::causal(register)),
-        Model::Pram => of_views(views::pram(register)),
-        Model::ReadYourWrites => of_views(views::read_your_writes(register)),
-        Model::MonotonicReads => of_views(views::monotonic_reads(register)),
-        Model::MonotonicWrites => of_views(views::monotonic_writes(register)),
-        Model::WritesFollowReads => of_views(views::writes_follow_reads(register)),
+        Model::Causal | Model::Pram if reads_own_unknown_cas(register) => None,
+        Model::Causal => from_view(views::causal(register)),
+        Model::Pram => from_view(views::pram(register)),
+        Model::ReadYourWrites => from_view(views::read_your_writes(register)),
+        Model::MonotonicReads => from_view(views::monotonic_reads(register)),
+        Model::MonotonicWrites => from_view(views::monotonic_writes(register)),
+        Model::WritesFollowReads => from_view(views::writes_follow_reads(register)),
         Model::Eventual
         | Model::StrictSerializable
         | Model::Serializable
@@ -134,18 +135,18 @@ fn look(register: &Register, model: Model) -> Option<Result<Vec<usize>, Vec<usiz
 
 /// Returns whether a process reads the value of its own compare-and-set with an unknown outcome, which must then have
 /// succeeded in its view.
-fn reads_its_late_comparison(register: &Register) -> bool {
+fn reads_own_unknown_cas(register: &Register) -> bool {
     register.entries.iter().any(|entry| match entry.found {
-        Found::Written(write) => {
-            let of_write = &register.entries[write];
-            of_write.process == entry.process && !of_write.is_known && of_write.found != Found::Nothing
+        Observed::Written(write) => {
+            let source_entry = &register.entries[write];
+            source_entry.process == entry.process && !source_entry.is_known && source_entry.found != Observed::Nothing
         }
-        Found::Nothing | Found::First | Found::Unwritten => false,
+        Observed::Nothing | Observed::Initial | Observed::Unwritten => false,
     })
 }
 
 /// Merges the linearizations of several registers.
-fn in_real_time(registers: &[Register], orders: &[Vec<usize>]) -> Vec<usize> {
+fn merge_linearizations(registers: &[Register], orders: &[Vec<usize>]) -> Vec<usize> {
     let mut points = Vec::new();
     for (register, order) in registers.iter().zip(orders) {
         let mut point = 0;
@@ -160,19 +161,19 @@ fn in_real_time(registers: &[Register], orders: &[Vec<usize>]) -> Vec<usize> {
 }
 
 /// Returns a small set of operations, starting from `hint`, that still violates the model.
-fn core(
+fn shrink(
     register: &Register,
     hint: Vec<usize>,
     budget: &mut Budget<'_>,
-    look: impl Fn(&Register, &mut Budget<'_>) -> Option<Result<Vec<usize>, Vec<usize>>>,
+    check: impl Fn(&Register, &mut Budget<'_>) -> Option<Result<Vec<usize>, Vec<usize>>>,
 ) -> Option<Vec<usize>> {
-    let breaks =
-        |chosen: &[usize], budget: &mut Budget<'_>| matches!(look(&register.only(chosen), budget), Some(Err(_)));
+    let violates =
+        |chosen: &[usize], budget: &mut Budget<'_>| matches!(check(&register.only(chosen), budget), Some(Err(_)));
     let last = hint.iter().copied().max()?;
     let mut chosen = hint;
     // The conflicting operations are usually nearby.
     let mut reach = 8;
-    while !breaks(&chosen, budget) {
+    while !violates(&chosen, budget) {
         if reach > 2 * register.entries.len() {
             return None;
         }
@@ -185,9 +186,9 @@ fn core(
         // Try the latest operations first, because a conflict is detected at its last one.
         while end > 0 {
             let start = end.saturating_sub(size);
-            let fewer: Vec<usize> = chosen[..start].iter().chain(&chosen[end..]).copied().collect();
-            if breaks(&fewer, budget) {
-                chosen = fewer;
+            let smaller: Vec<usize> = chosen[..start].iter().chain(&chosen[end..]).copied().collect();
+            if violates(&smaller, budget) {
+                chosen = smaller;
             }
             end = start;
         }

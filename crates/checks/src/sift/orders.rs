@@ -3,71 +3,71 @@
 //! Reads that share an order see a growing state, and the members by which two consecutive reads differ were added
 //! between them. An order therefore exists unless these constraints form a cycle.
 
-use super::graph::{Graph, Tie, small};
-use super::growth::{Deed, Entry, Growth};
+use super::graph::{EdgeKind, Graph, narrow};
+use super::growth::{Access, Entry, GrowOnly};
 use crate::Budget;
 use std::collections::BTreeMap;
 
 /// A set of conflicting operations.
-type Contradiction = Vec<usize>;
+type Conflict = Vec<usize>;
 
 /// Returns a linearization, or a conflict.
-pub(super) fn linearizable(growth: &Growth) -> Result<Vec<usize>, Contradiction> {
+pub(super) fn linearizable(growth: &GrowOnly) -> Result<Vec<usize>, Conflict> {
     let spans: Vec<(u32, u32)> = growth.entries.iter().map(|entry| (entry.since, entry.until)).collect();
-    for_everybody(growth, Graph::in_real_time(&spans))
+    total_order(growth, Graph::in_real_time(&spans))
 }
 
 /// Returns a total order that preserves program order, or a conflict.
-pub(super) fn sequential(growth: &Growth) -> Result<Vec<usize>, Contradiction> {
-    for_everybody(growth, one_after_another(growth, |_| Some(())))
+pub(super) fn sequential(growth: &GrowOnly) -> Result<Vec<usize>, Conflict> {
+    total_order(growth, program_order(growth, |_| Some(())))
 }
 
-fn for_everybody(growth: &Growth, mut graph: Graph) -> Result<Vec<usize>, Contradiction> {
-    let is_seen = agree(growth, &mut graph, growth.reads())?;
+fn total_order(growth: &GrowOnly, mut graph: Graph) -> Result<Vec<usize>, Conflict> {
+    let is_seen = order_additions(growth, &mut graph, growth.reads())?;
     let has_happened =
-        |place: &usize| growth.entries.get(*place).is_some_and(|entry| entry.is_known || is_seen[*place]);
+        |index: &usize| growth.entries.get(*index).is_some_and(|entry| entry.is_known || is_seen[*index]);
     Ok(graph.order()?.into_iter().filter(has_happened).collect())
 }
 
 /// Checks PRAM: every process sees each process's additions in program order. Returns `None` if time runs out.
-pub(super) fn pram(growth: &Growth, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
-    in_every_view(growth, &one_after_another(growth, |_| Some(())), budget)
+pub(super) fn pram(growth: &GrowOnly, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
+    check_views(growth, &program_order(growth, |_| Some(())), budget)
 }
 
 /// Checks causal memory: PRAM, and an addition after a read follows everything that the read saw.
-pub(super) fn causal(growth: &Growth, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
-    let mut graph = one_after_another(growth, |_| Some(()));
-    match growth.learn(|by, read| graph.add(by, read, Tie::Sight)) {
-        Ok(()) => in_every_view(growth, &graph, budget),
+pub(super) fn causal(growth: &GrowOnly, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
+    let mut graph = program_order(growth, |_| Some(()));
+    match growth.visit_first_reads(|by, read| graph.add(by, read, EdgeKind::Visibility)) {
+        Ok(()) => check_views(growth, &graph, budget),
         Err(conflict) => Some(Err(conflict)),
     }
 }
 
 /// Checks monotonic reads: a process sees each object in one order that preserves the program order of the additions.
-pub(super) fn monotonic_reads(growth: &Growth, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
-    let graph = one_after_another(growth, |entry| Some((entry.key, entry.deed == Deed::Adds)));
-    in_every_view(growth, &graph, budget)
+pub(super) fn monotonic_reads(growth: &GrowOnly, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
+    let graph = program_order(growth, |entry| Some((entry.key, entry.access == Access::Adds)));
+    check_views(growth, &graph, budget)
 }
 
 /// Builds the program order between operations of the same `kind`.
-pub(super) fn one_after_another<K: Ord>(growth: &Growth, kind: impl Fn(&Entry) -> Option<K>) -> Graph {
+pub(super) fn program_order<K: Ord>(growth: &GrowOnly, kind: impl Fn(&Entry) -> Option<K>) -> Graph {
     let mut graph = Graph::new(growth.entries.len());
     let mut last: BTreeMap<(usize, K), usize> = BTreeMap::new();
-    for (place, entry) in growth.entries.iter().enumerate() {
+    for (index, entry) in growth.entries.iter().enumerate() {
         let Some(kind) = kind(entry) else { continue };
-        let of_kind = (entry.process, kind);
-        if let Some(before) = last.get(&of_kind) {
-            graph.add(*before, place, Tie::Process(small(entry.process)));
+        let group = (entry.process, kind);
+        if let Some(before) = last.get(&group) {
+            graph.add(*before, index, EdgeKind::Process(narrow(entry.process)));
         }
         if entry.is_known {
-            last.insert(of_kind, place);
+            last.insert(group, index);
         }
     }
     graph
 }
 
 /// Checks that each process's reads have an order consistent with `graph`.
-fn in_every_view(growth: &Growth, graph: &Graph, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
+fn check_views(growth: &GrowOnly, graph: &Graph, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
     let mut reads: Vec<Vec<usize>> = vec![Vec::new(); growth.processes];
     for read in growth.reads() {
         reads[growth.entries[read].process].push(read);
@@ -75,17 +75,17 @@ fn in_every_view(growth: &Growth, graph: &Graph, budget: &mut Budget<'_>) -> Opt
     reads.retain(|reads| !reads.is_empty());
     // Check processes in groups, and split a group only if it has no common order.
     let mut open = vec![reads.as_slice()];
-    while let Some(together) = open.pop().filter(|together| !together.is_empty()) {
+    while let Some(batch) = open.pop().filter(|batch| !batch.is_empty()) {
         if !budget.has_time() {
             return None;
         }
         let mut graph = graph.clone();
-        let agreed = agree(growth, &mut graph, together.iter().flatten().copied());
-        if agreed.is_err() || !graph.has_order() {
-            if together.len() == 1 {
-                return Some(agreed.and_then(|_| graph.order()).map(|_| ()));
+        let ordered = order_additions(growth, &mut graph, batch.iter().flatten().copied());
+        if ordered.is_err() || !graph.has_order() {
+            if batch.len() == 1 {
+                return Some(ordered.and_then(|_| graph.order()).map(|_| ()));
             }
-            let (first, second) = together.split_at(together.len() / 2);
+            let (first, second) = batch.split_at(batch.len() / 2);
             open.extend([second, first]);
         }
     }
@@ -94,18 +94,22 @@ fn in_every_view(growth: &Growth, graph: &Graph, budget: &mut Budget<'_>) -> Opt
 
 /// Orders the additions between `reads`, which must share one order. Returns, for each operation, whether one of them
 /// saw it.
-fn agree(growth: &Growth, graph: &mut Graph, reads: impl Iterator<Item = usize>) -> Result<Vec<bool>, Contradiction> {
-    let mut of_keys: BTreeMap<usize, Vec<(usize, usize)>> = BTreeMap::new();
+fn order_additions(
+    growth: &GrowOnly,
+    graph: &mut Graph,
+    reads: impl Iterator<Item = usize>,
+) -> Result<Vec<bool>, Conflict> {
+    let mut by_key: BTreeMap<usize, Vec<(usize, usize)>> = BTreeMap::new();
     for read in reads {
-        of_keys.entry(growth.entries[read].key).or_default().push((growth.seen(read)?.len(), read));
+        by_key.entry(growth.entries[read].key).or_default().push((growth.seen(read)?.len(), read));
     }
     let mut is_seen = vec![false; growth.entries.len()];
     // For each object, the node after its last read.
     let mut ends = vec![None; growth.keys];
-    for (key, mut reads) in of_keys {
+    for (key, mut reads) in by_key {
         reads.sort_unstable();
         let (mut before, mut last): (&[usize], Option<usize>) = (&[], None);
-        let (mut begin, mut end) = (graph.join(), graph.join());
+        let (mut begin, mut end) = (graph.add_auxiliary(), graph.add_auxiliary());
         for (_, read) in reads {
             let seen = growth.seen(read)?;
             let is_new = |by: &&usize| !is_seen[**by];
@@ -118,28 +122,28 @@ fn agree(growth: &Growth, graph: &mut Graph, reads: impl Iterator<Item = usize>)
                 return Err(last.into_iter().chain([read]).collect());
             };
             if !new.is_empty() {
-                let next = (graph.join(), graph.join());
+                let next = (graph.add_auxiliary(), graph.add_auxiliary());
                 for by in &new {
-                    graph.add(end, *by, Tie::Sight);
-                    graph.add(*by, next.0, Tie::Sight);
+                    graph.add(end, *by, EdgeKind::Visibility);
+                    graph.add(*by, next.0, EdgeKind::Visibility);
                     is_seen[*by] = true;
                 }
                 (begin, end) = next;
             }
-            graph.add(begin, read, Tie::Sight);
-            graph.add(read, end, Tie::Sight);
+            graph.add(begin, read, EdgeKind::Visibility);
+            graph.add(read, end, EdgeKind::Visibility);
             (before, last) = (seen, Some(read));
         }
         if let Some(last) = last.filter(|_| growth.is_list) {
             for pair in before.windows(2) {
-                graph.add(pair[0], pair[1], Tie::SeenBy(small(last)));
+                graph.add(pair[0], pair[1], EdgeKind::SeenBy(narrow(last)));
             }
         }
         ends[key] = Some(end);
     }
-    for (place, entry) in growth.entries.iter().enumerate() {
-        if let Some(end) = ends[entry.key].filter(|_| entry.deed == Deed::Adds && !is_seen[place]) {
-            graph.add(end, place, Tie::Sight);
+    for (index, entry) in growth.entries.iter().enumerate() {
+        if let Some(end) = ends[entry.key].filter(|_| entry.access == Access::Adds && !is_seen[index]) {
+            graph.add(end, index, EdgeKind::Visibility);
         }
     }
     Ok(is_seen)

@@ -3,9 +3,9 @@
 //! If a is dequeued before b, it was enqueued before b, and so on. These rules are applied until they produce a cycle
 //! or a fixed point, and then one order consistent with them is tried. If that fails, the result is undecided.
 
-use super::Sifted;
+use super::FastVerdict;
 use super::clocks::{Clocks, Row};
-use super::graph::{Graph, Tie, small};
+use super::graph::{EdgeKind, Graph, narrow};
 use crate::judge::Case;
 use crate::{Budget, Call, Model, Object, Outcome, Value};
 use std::cmp::Reverse;
@@ -13,13 +13,13 @@ use std::collections::{BTreeMap, BinaryHeap, VecDeque};
 
 /// What an operation did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Deed {
+enum Access {
     /// It enqueued a value, which this entry dequeued, if any did.
-    Puts(Option<usize>),
+    Enqueue(Option<usize>),
     /// It dequeued the value that this entry enqueued.
-    Takes(usize),
+    Dequeue(usize),
     /// It found the queue empty.
-    FindsNothing,
+    EmptyDequeue,
 }
 
 /// An operation that is known to have taken effect.
@@ -30,7 +30,7 @@ struct Entry {
     key: usize,
     process: usize,
     span: (u32, u32),
-    deed: Deed,
+    access: Access,
 }
 
 /// A history of queues.
@@ -40,18 +40,18 @@ pub(super) struct Queues {
     keys: usize,
     processes: usize,
     /// Operations that no total order explains: a value was dequeued twice or never enqueued.
-    broken: Option<Contradiction>,
+    violation: Option<Conflict>,
 }
 
 /// A set of conflicting operations.
-type Contradiction = Vec<usize>;
+type Conflict = Vec<usize>;
 
 /// Maximum number of saturation rounds.
 const ROUNDS_MAX: usize = 100;
 
 impl Queues {
     /// Interprets a history as queues. Returns `None` if a value is enqueued twice or a dequeue has an unknown outcome.
-    pub(super) fn of(case: Case<'_>) -> Option<Self> {
+    pub(super) fn new(case: Case<'_>) -> Option<Self> {
         if case.object != Object::Queue || case.initial.members().next().is_some() {
             return None;
         }
@@ -60,70 +60,70 @@ impl Queues {
         let mut processes: BTreeMap<u64, usize> = BTreeMap::new();
         let mut put: BTreeMap<(usize, &Value), usize> = BTreeMap::new();
         let mut taken: BTreeMap<(usize, &Value), usize> = BTreeMap::new();
-        let mut broken = None;
-        for (place, operation) in operations.iter().enumerate() {
+        let mut violation = None;
+        for (index, operation) in operations.iter().enumerate() {
             let next = keys.len();
             let key = *keys.entry(&operation.key).or_insert(next);
             match (&operation.call, operation.returned()) {
                 (Call::Enqueue(value), _) if *value != Value::Nil => {
-                    if put.insert((key, value), place).is_some() {
+                    if put.insert((key, value), index).is_some() {
                         return None;
                     }
                 }
                 (Call::Dequeue, Some(Value::Nil)) => {}
                 (Call::Dequeue, Some(value)) => {
-                    if let Some(other) = taken.insert((key, value), place) {
-                        broken.get_or_insert_with(|| vec![other, place]);
+                    if let Some(other) = taken.insert((key, value), index) {
+                        violation.get_or_insert_with(|| vec![other, index]);
                     }
                 }
                 (_, _) => return None,
             }
         }
-        if let Some((_, taker)) = taken.iter().find(|(value, _)| !put.contains_key(value)) {
-            broken = Some(vec![*taker]);
+        if let Some((_, dequeuer)) = taken.iter().find(|(value, _)| !put.contains_key(value)) {
+            violation = Some(vec![*dequeuer]);
         }
-        if broken.is_some() {
-            return Some(Self { entries: Vec::new(), keys: 0, processes: 0, broken });
+        if violation.is_some() {
+            return Some(Self { entries: Vec::new(), keys: 0, processes: 0, violation });
         }
         let is_left_out = |key: usize, operation: &crate::Operation| match &operation.call {
             Call::Enqueue(value) => operation.outcome == Outcome::Unknown && !taken.contains_key(&(key, value)),
             _ => false,
         };
-        let mut kept = Vec::new();
+        let mut retained = Vec::new();
         let mut at = vec![usize::MAX; operations.len()];
-        for (place, operation) in operations.iter().enumerate() {
+        for (index, operation) in operations.iter().enumerate() {
             let key = keys[&operation.key];
             if !is_left_out(key, operation) {
-                at[place] = kept.len();
-                kept.push((place, key, operation));
+                at[index] = retained.len();
+                retained.push((index, key, operation));
             }
         }
-        let mut entries = Vec::with_capacity(kept.len());
-        for (id, key, operation) in kept {
+        let mut entries = Vec::with_capacity(retained.len());
+        for (id, key, operation) in retained {
             let next = processes.len();
-            let deed = match (&operation.call, operation.returned()) {
-                (Call::Enqueue(value), _) => Deed::Puts(taken.get(&(key, value)).map(|place| at[*place])),
-                (_, None | Some(Value::Nil)) => Deed::FindsNothing,
-                (_, Some(value)) => Deed::Takes(at[*put.get(&(key, value))?]),
+            let access = match (&operation.call, operation.returned()) {
+                (Call::Enqueue(value), _) => Access::Enqueue(taken.get(&(key, value)).map(|index| at[*index])),
+                (_, None | Some(Value::Nil)) => Access::EmptyDequeue,
+                (_, Some(value)) => Access::Dequeue(at[*put.get(&(key, value))?]),
             };
             entries.push(Entry {
                 id,
                 key,
                 process: *processes.entry(operation.process).or_insert(next),
                 span: (operation.invoked, operation.ended),
-                deed,
+                access,
             });
         }
-        Some(Self { entries, keys: keys.len(), processes: processes.len(), broken: None })
+        Some(Self { entries, keys: keys.len(), processes: processes.len(), violation: None })
     }
 
     /// Builds the program order. An operation with an unknown outcome precedes nothing.
-    fn in_order(&self) -> Graph {
+    fn program_order(&self) -> Graph {
         let mut graph = Graph::new(self.entries.len());
         let mut last: Vec<Option<usize>> = vec![None; self.processes];
         for (index, entry) in self.entries.iter().enumerate() {
             if let Some(before) = last[entry.process] {
-                graph.add(before, index, Tie::Process(small(entry.process)));
+                graph.add(before, index, EdgeKind::Process(narrow(entry.process)));
             }
             if entry.is_known() {
                 last[entry.process] = Some(index);
@@ -140,7 +140,7 @@ impl Entry {
 }
 
 /// Checks queues. Returns `None` if the fast path cannot decide.
-pub(super) fn look(queues: &Queues, model: Model, budget: &mut Budget<'_>) -> Option<Sifted> {
+pub(super) fn check(queues: &Queues, model: Model, budget: &mut Budget<'_>) -> Option<FastVerdict> {
     let graph = match model {
         Model::Linearizable => {
             let spans: Vec<(u32, u32)> = queues.entries.iter().map(|entry| entry.span).collect();
@@ -158,17 +158,17 @@ pub(super) fn look(queues: &Queues, model: Model, budget: &mut Budget<'_>) -> Op
         | Model::ReadYourWrites
         | Model::MonotonicReads
         | Model::MonotonicWrites
-        | Model::WritesFollowReads => queues.in_order(),
+        | Model::WritesFollowReads => queues.program_order(),
     };
-    if let Some(conflict) = &queues.broken {
-        let is_one = matches!(model, Model::Linearizable | Model::Sequential);
-        return is_one.then(|| Sifted::Invalid(conflict.clone()));
+    if let Some(conflict) = &queues.violation {
+        let needs_total_order = matches!(model, Model::Linearizable | Model::Sequential);
+        return needs_total_order.then(|| FastVerdict::Invalid(conflict.clone()));
     }
-    let mut order = Order::of(queues, graph)?;
-    let to_ids = |places: Vec<usize>| places.into_iter().map(|index| queues.entries[index].id).collect();
-    match (order.settle(budget)?, model) {
-        (Ok(()), _) => order.perform().map(|order| Sifted::Valid(to_ids(order))),
-        (Err(conflict), Model::Linearizable | Model::Sequential) => Some(Sifted::Invalid(to_ids(conflict))),
+    let mut order = Order::new(queues, graph)?;
+    let to_ids = |indices: Vec<usize>| indices.into_iter().map(|index| queues.entries[index].id).collect();
+    match (order.saturate(budget)?, model) {
+        (Ok(()), _) => order.execute().map(|order| FastVerdict::Valid(to_ids(order))),
+        (Err(conflict), Model::Linearizable | Model::Sequential) => Some(FastVerdict::Invalid(to_ids(conflict))),
         // Each process may still have a valid view of its own.
         (Err(_), _) => None,
     }
@@ -179,93 +179,94 @@ struct Order<'q> {
     queues: &'q Queues,
     clocks: Clocks,
     /// For each queue and chain: the enqueues, the dequeues, and the dequeues that found it empty.
-    lines: Vec<BTreeMap<usize, [Row; 3]>>,
+    chains: Vec<BTreeMap<usize, [Row; 3]>>,
 }
 
 impl<'q> Order<'q> {
-    fn of(queues: &'q Queues, mut graph: Graph) -> Option<Self> {
+    fn new(queues: &'q Queues, mut graph: Graph) -> Option<Self> {
         let entries = &queues.entries;
         // Every dequeued value was enqueued before any value that remains in the queue.
-        let ends: Vec<usize> = (0..queues.keys).map(|_| graph.join()).collect();
+        let ends: Vec<usize> = (0..queues.keys).map(|_| graph.add_auxiliary()).collect();
         for (index, entry) in entries.iter().enumerate() {
-            match entry.deed {
-                Deed::Puts(Some(taker)) => {
-                    graph.add(index, taker, Tie::Sight);
-                    graph.add(index, ends[entry.key], Tie::Sight);
+            match entry.access {
+                Access::Enqueue(Some(dequeuer)) => {
+                    graph.add(index, dequeuer, EdgeKind::Visibility);
+                    graph.add(index, ends[entry.key], EdgeKind::Visibility);
                 }
-                Deed::Puts(None) => graph.add(ends[entry.key], index, Tie::Sight),
-                Deed::Takes(_) => {}
-                Deed::FindsNothing => graph.add(index, ends[entry.key], Tie::Sight),
+                Access::Enqueue(None) => graph.add(ends[entry.key], index, EdgeKind::Visibility),
+                Access::Dequeue(_) => {}
+                Access::EmptyDequeue => graph.add(index, ends[entry.key], EdgeKind::Visibility),
             }
         }
-        let clocks = Clocks::of(graph, entries.iter().map(|entry| entry.is_known().then_some(entry.process)))?;
-        let mut lines: Vec<BTreeMap<usize, [Row; 3]>> = vec![BTreeMap::new(); queues.keys];
+        let clocks = Clocks::new(graph, entries.iter().map(|entry| entry.is_known().then_some(entry.process)))?;
+        let mut chains: Vec<BTreeMap<usize, [Row; 3]>> = vec![BTreeMap::new(); queues.keys];
         for (index, entry) in entries.iter().enumerate() {
-            let kind = match entry.deed {
-                Deed::Puts(_) => 0,
-                Deed::Takes(_) => 1,
-                Deed::FindsNothing => 2,
+            let kind = match entry.access {
+                Access::Enqueue(_) => 0,
+                Access::Dequeue(_) => 1,
+                Access::EmptyDequeue => 2,
             };
-            clocks.put(index, &mut lines[entry.key].entry(clocks.line(index)).or_default()[kind]);
+            clocks.push_to_row(index, &mut chains[entry.key].entry(clocks.chain(index)).or_default()[kind]);
         }
-        Some(Self { queues, clocks, lines })
+        Some(Self { queues, clocks, chains })
     }
 
     /// Adds the constraints that FIFO order implies, until a fixed point or a cycle.
-    fn settle(&mut self, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
+    fn saturate(&mut self, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
         for _ in 0..ROUNDS_MAX {
             if !budget.has_time() {
                 return None;
             }
-            if let Err(circle) = self.clocks.count() {
-                return Some(Err(circle));
+            if let Err(cycle) = self.clocks.recompute() {
+                return Some(Err(cycle));
             }
             let mut pairs = Vec::new();
             for (index, entry) in self.queues.entries.iter().enumerate() {
-                for line in self.lines[entry.key].values() {
-                    self.follow(index, line, &mut pairs);
+                for chain in self.chains[entry.key].values() {
+                    self.follow(index, chain, &mut pairs);
                 }
             }
             if pairs.is_empty() {
                 return Some(Ok(()));
             }
             for (first, second) in pairs {
-                self.clocks.graph.add(first, second, Tie::Sight);
+                self.clocks.graph.add(first, second, EdgeKind::Visibility);
             }
         }
         None
     }
 
     /// Collects the constraints that an operation's latest predecessors in one chain imply.
-    fn follow(&self, index: usize, [puts, takes, nothing]: &[Row; 3], pairs: &mut Vec<(usize, usize)>) {
+    fn follow(&self, index: usize, [enqueues, dequeues, empties]: &[Row; 3], pairs: &mut Vec<(usize, usize)>) {
         let entries = &self.queues.entries;
         let mut add = |first: usize, second: usize| {
             if !self.clocks.comes_before(first, second) {
                 pairs.push((first, second));
             }
         };
-        let taken_by = |put: usize| if let Deed::Puts(by) = entries[put].deed { by } else { None };
-        match entries[index].deed {
+        let dequeued_by = |put: usize| if let Access::Enqueue(by) = entries[put].access { by } else { None };
+        match entries[index].access {
             // A value enqueued earlier was dequeued earlier.
-            Deed::Puts(Some(own)) => {
-                if let Some(other) = self.clocks.last_before(puts, index).and_then(taken_by) {
+            Access::Enqueue(Some(own)) => {
+                if let Some(other) = self.clocks.last_before(enqueues, index).and_then(dequeued_by) {
                     add(other, own);
                 }
             }
-            Deed::Puts(None) => {}
+            Access::Enqueue(None) => {}
             // A value dequeued earlier was enqueued earlier, and an earlier empty dequeue precedes this value's
             // enqueue.
-            Deed::Takes(own) => {
-                if let Some(Deed::Takes(other)) = self.clocks.last_before(takes, index).map(|other| entries[other].deed)
+            Access::Dequeue(own) => {
+                if let Some(Access::Dequeue(other)) =
+                    self.clocks.last_before(dequeues, index).map(|other| entries[other].access)
                 {
                     add(other, own);
                 }
-                if let Some(other) = self.clocks.last_before(nothing, index) {
+                if let Some(other) = self.clocks.last_before(empties, index) {
                     add(other, own);
                 }
             }
-            Deed::FindsNothing => {
-                if let Some(other) = self.clocks.last_before(puts, index).and_then(taken_by) {
+            Access::EmptyDequeue => {
+                if let Some(other) = self.clocks.last_before(enqueues, index).and_then(dequeued_by) {
                     add(other, index);
                 }
             }
@@ -273,51 +274,51 @@ impl<'q> Order<'q> {
     }
 
     /// Executes each operation as soon as the queue allows. Returns the order, or `None` if it gets stuck.
-    fn perform(&self) -> Option<Vec<usize>> {
+    fn execute(&self) -> Option<Vec<usize>> {
         let entries = &self.queues.entries;
         let graph = &self.clocks.graph;
         let mut after: Vec<Vec<usize>> = vec![Vec::new(); graph.nodes()];
         let mut waits_for = vec![0_usize; graph.nodes()];
-        let tell = |first: usize, second: usize| {
+        let visit = |first: usize, second: usize| {
             after[first].push(second);
             waits_for[second] += 1;
         };
-        graph.order_telling(tell).ok()?;
+        graph.order_visiting(visit).ok()?;
         let mut held: Vec<VecDeque<usize>> = vec![VecDeque::new(); self.queues.keys];
         // Blocked operations: dequeues, indexed by their enqueue, and empty dequeues, indexed by queue.
-        let mut takers = vec![false; entries.len()];
-        let mut finders: Vec<Vec<usize>> = vec![Vec::new(); self.queues.keys];
+        let mut blocked_dequeues = vec![false; entries.len()];
+        let mut blocked_empties: Vec<Vec<usize>> = vec![Vec::new(); self.queues.keys];
         // Dequeues go first, to keep the queue as short as possible.
-        let key = |node: usize| match entries.get(node).map(|entry| entry.deed) {
+        let key = |node: usize| match entries.get(node).map(|entry| entry.access) {
             None => Reverse((0, node)),
-            Some(Deed::Takes(_) | Deed::FindsNothing) => Reverse((1, node)),
-            Some(Deed::Puts(_)) => Reverse((2, node)),
+            Some(Access::Dequeue(_) | Access::EmptyDequeue) => Reverse((1, node)),
+            Some(Access::Enqueue(_)) => Reverse((2, node)),
         };
         let mut ready: BinaryHeap<_> = (0..graph.nodes()).filter(|node| waits_for[*node] == 0).map(key).collect();
         let mut done = Vec::with_capacity(entries.len());
         while let Some(Reverse((_, node))) = ready.pop() {
-            if let Some(Entry { key: of_key, deed, .. }) = entries.get(node).copied() {
-                let held = &mut held[of_key];
-                match deed {
-                    Deed::Puts(_) => held.push_back(node),
-                    Deed::Takes(put) if held.front() == Some(&put) => {
+            if let Some(Entry { key: queue, access, .. }) = entries.get(node).copied() {
+                let held = &mut held[queue];
+                match access {
+                    Access::Enqueue(_) => held.push_back(node),
+                    Access::Dequeue(put) if held.front() == Some(&put) => {
                         held.pop_front();
                     }
-                    Deed::Takes(put) => {
-                        takers[put] = true;
+                    Access::Dequeue(put) => {
+                        blocked_dequeues[put] = true;
                         continue;
                     }
-                    Deed::FindsNothing if held.is_empty() => {}
-                    Deed::FindsNothing => {
-                        finders[of_key].push(node);
+                    Access::EmptyDequeue if held.is_empty() => {}
+                    Access::EmptyDequeue => {
+                        blocked_empties[queue].push(node);
                         continue;
                     }
                 }
                 match held.front() {
-                    None => ready.extend(finders[of_key].drain(..).map(key)),
-                    Some(first) if std::mem::take(&mut takers[*first]) => {
-                        if let Deed::Puts(Some(taker)) = entries[*first].deed {
-                            ready.push(key(taker));
+                    None => ready.extend(blocked_empties[queue].drain(..).map(key)),
+                    Some(first) if std::mem::take(&mut blocked_dequeues[*first]) => {
+                        if let Access::Enqueue(Some(dequeuer)) = entries[*first].access {
+                            ready.push(key(dequeuer));
                         }
                     }
                     Some(_) => {}

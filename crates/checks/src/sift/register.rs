@@ -6,11 +6,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// The value that an operation observed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Found {
+pub(super) enum Observed {
     /// It did not read.
     Nothing,
     /// The initial value.
-    First,
+    Initial,
     /// The value that this entry wrote.
     Written(usize),
     /// A value that was never written.
@@ -31,7 +31,7 @@ pub(super) struct Entry {
     /// Completion position: operations invoked later follow it in real time.
     pub(super) until: u32,
     /// The value it observed. A compare-and-set with an unknown outcome saw its expected value if it had any effect.
-    pub(super) found: Found,
+    pub(super) found: Observed,
     pub(super) writes: bool,
     /// Whether its outcome is known. If not, it precedes nothing in program order.
     pub(super) is_known: bool,
@@ -50,15 +50,15 @@ pub(super) fn registers(case: Case<'_>) -> Option<Vec<Register>> {
         return None;
     }
     let mut by_key: BTreeMap<&Value, Vec<(usize, &Operation)>> = BTreeMap::new();
-    for (place, operation) in case.history.operations().iter().enumerate() {
-        by_key.entry(&operation.key).or_default().push((place, operation));
+    for (index, operation) in case.history.operations().iter().enumerate() {
+        by_key.entry(&operation.key).or_default().push((index, operation));
     }
-    by_key.values().map(|of_key| register(case.initial, of_key)).collect()
+    by_key.values().map(|key_operations| register(case.initial, key_operations)).collect()
 }
 
 /// Returns the value that an operation reads and the value that it writes, or `None` if the fast path does not support
 /// it.
-fn told(operation: &Operation) -> Option<(Option<&Value>, Option<&Value>)> {
+fn read_and_write(operation: &Operation) -> Option<(Option<&Value>, Option<&Value>)> {
     match (&operation.call, operation.returned()) {
         (Call::Read, returned) => Some((returned, None)),
         (Call::Write(value), _) => Some((None, Some(value))),
@@ -75,7 +75,7 @@ pub(super) enum Key<'h> {
 }
 
 impl<'h> Key<'h> {
-    pub(super) fn of(value: &'h Value) -> Self {
+    pub(super) fn new(value: &'h Value) -> Self {
         if let Value::Number(number) = value { Self::Number(*number) } else { Self::Other(value) }
     }
 }
@@ -85,7 +85,7 @@ pub(super) struct Writers<'h>(Vec<(Key<'h>, usize)>);
 
 impl<'h> Writers<'h> {
     /// Builds the index. Returns `None` if a value was written twice.
-    pub(super) fn of(mut written: Vec<(Key<'h>, usize)>) -> Option<Self> {
+    pub(super) fn new(mut written: Vec<(Key<'h>, usize)>) -> Option<Self> {
         written.sort_unstable();
         let is_repeated = written.windows(2).any(|pair| pair[0].0 == pair[1].0);
         (!is_repeated).then_some(Self(written))
@@ -105,21 +105,21 @@ impl<'h> Writers<'h> {
             reach *= 4;
         }
         let within = self.0.get(from..to)?;
-        let place = from + within.binary_search_by(|(other, _)| other.cmp(&value)).ok()?;
-        *near = place + 1;
-        Some(self.0[place].1)
+        let position = from + within.binary_search_by(|(other, _)| other.cmp(&value)).ok()?;
+        *near = position + 1;
+        Some(self.0[position].1)
     }
 }
 
 fn register(initial: &Value, operations: &[(usize, &Operation)]) -> Option<Register> {
-    let initial = Key::of(initial);
+    let initial = Key::new(initial);
     let mut written = Vec::new();
     let mut all_expected = Vec::with_capacity(operations.len());
     let mut entries = Vec::with_capacity(operations.len());
     let mut processes: BTreeMap<u64, usize> = BTreeMap::new();
     for (index, (id, operation)) in operations.iter().enumerate() {
-        let (expected, left) = told(operation)?;
-        let (expected, left) = (expected.map(Key::of), left.map(Key::of));
+        let (expected, left) = read_and_write(operation)?;
+        let (expected, left) = (expected.map(Key::new), left.map(Key::new));
         if left.is_some_and(|left| left == initial || expected == Some(left)) {
             return None;
         }
@@ -132,18 +132,18 @@ fn register(initial: &Value, operations: &[(usize, &Operation)]) -> Option<Regis
             process: *processes.entry(operation.process).or_insert(next),
             since: operation.invoked,
             until: operation.ended,
-            found: Found::Nothing,
+            found: Observed::Nothing,
             writes: left.is_some(),
             is_known: operation.outcome != Outcome::Unknown,
         });
     }
-    let writers = Writers::of(written)?;
+    let writers = Writers::new(written)?;
     let mut near = 0;
     for (entry, expected) in entries.iter_mut().zip(all_expected) {
         entry.found = match expected {
-            None => Found::Nothing,
-            Some(value) if value == initial => Found::First,
-            Some(value) => writers.find(value, &mut near).map_or(Found::Unwritten, Found::Written),
+            None => Observed::Nothing,
+            Some(value) if value == initial => Observed::Initial,
+            Some(value) => writers.find(value, &mut near).map_or(Observed::Unwritten, Observed::Written),
         };
     }
     let register = Register { entries, processes: processes.len() };
@@ -162,13 +162,13 @@ fn register(initial: &Value, operations: &[(usize, &Operation)]) -> Option<Regis
 
 impl Register {
     /// Merges several registers into one history.
-    pub(super) fn together(case: Case<'_>, registers: &[Self]) -> Self {
-        let of_register = |(key, register): (usize, &Self)| (0..register.entries.len()).map(move |index| (key, index));
-        let mut all: Vec<(usize, usize)> = registers.iter().enumerate().flat_map(of_register).collect();
+    pub(super) fn merge(case: Case<'_>, registers: &[Self]) -> Self {
+        let entries_of = |(key, register): (usize, &Self)| (0..register.entries.len()).map(move |index| (key, index));
+        let mut all: Vec<(usize, usize)> = registers.iter().enumerate().flat_map(entries_of).collect();
         all.sort_unstable_by_key(|(key, index)| registers[*key].entries[*index].id);
-        let mut places: Vec<Vec<usize>> = registers.iter().map(|register| vec![0; register.entries.len()]).collect();
-        for (place, (key, index)) in all.iter().enumerate() {
-            places[*key][*index] = place;
+        let mut positions: Vec<Vec<usize>> = registers.iter().map(|register| vec![0; register.entries.len()]).collect();
+        for (position, (key, index)) in all.iter().enumerate() {
+            positions[*key][*index] = position;
         }
         let mut processes: BTreeMap<u64, usize> = BTreeMap::new();
         let entries = all.into_iter().map(|(key, index)| {
@@ -176,8 +176,8 @@ impl Register {
             let next = processes.len();
             let process = *processes.entry(case.history.operations()[entry.id].process).or_insert(next);
             let found = match entry.found {
-                Found::Written(writer) => Found::Written(places[key][writer]),
-                Found::Nothing | Found::First | Found::Unwritten => entry.found,
+                Observed::Written(writer) => Observed::Written(positions[key][writer]),
+                Observed::Nothing | Observed::Initial | Observed::Unwritten => entry.found,
             };
             Entry { key, process, found, ..entry }
         });
@@ -186,7 +186,7 @@ impl Register {
     }
 
     /// Iterates over the program order as consecutive pairs. An operation with an unknown outcome precedes nothing.
-    pub(super) fn in_order(&self) -> impl Iterator<Item = (usize, usize)> + '_ {
+    pub(super) fn program_order(&self) -> impl Iterator<Item = (usize, usize)> + '_ {
         let mut last: Vec<Option<usize>> = vec![None; self.processes];
         self.entries.iter().enumerate().filter_map(move |(index, entry)| {
             let before = last[entry.process];
@@ -202,7 +202,7 @@ impl Register {
         let mut all: BTreeSet<usize> = chosen.iter().copied().collect();
         let mut open = chosen.to_vec();
         while let Some(index) = open.pop() {
-            if let Found::Written(writer) = self.entries[index].found
+            if let Observed::Written(writer) = self.entries[index].found
                 && all.insert(writer)
             {
                 open.push(writer);
@@ -216,16 +216,16 @@ impl Register {
     pub(super) fn with_witnesses(&self, chosen: &[usize]) -> Vec<usize> {
         let mut seen_by: Vec<Option<usize>> = vec![None; self.entries.len()];
         for (index, entry) in self.entries.iter().enumerate() {
-            if let Found::Written(writer) = entry.found
+            if let Observed::Written(writer) = entry.found
                 && seen_by[writer].is_none_or(|other| !self.entries[other].is_known)
             {
                 seen_by[writer] = Some(index);
             }
         }
         let mut all = self.with_sources(chosen);
-        let mut place = 0;
-        while let Some(index) = all.get(place).copied() {
-            place += 1;
+        let mut position = 0;
+        while let Some(index) = all.get(position).copied() {
+            position += 1;
             all.extend(seen_by[index].filter(|other| !self.entries[index].is_known && !all.contains(other)));
         }
         self.with_sources(&all)
@@ -233,12 +233,14 @@ impl Register {
 
     /// Restricts the register to the `chosen` entries and the writes they read from.
     pub(super) fn only(&self, chosen: &[usize]) -> Self {
-        let kept = self.with_sources(chosen);
-        let entries = kept.iter().map(|index| {
+        let retained = self.with_sources(chosen);
+        let entries = retained.iter().map(|index| {
             let entry = self.entries[*index];
             let found = match entry.found {
-                Found::Written(writer) => kept.binary_search(&writer).map_or(Found::Unwritten, Found::Written),
-                Found::Nothing | Found::First | Found::Unwritten => entry.found,
+                Observed::Written(writer) => {
+                    retained.binary_search(&writer).map_or(Observed::Unwritten, Observed::Written)
+                }
+                Observed::Nothing | Observed::Initial | Observed::Unwritten => entry.found,
             };
             Entry { found, ..entry }
         });

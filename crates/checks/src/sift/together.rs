@@ -6,46 +6,46 @@
 //! One greedy order is tried, and if it fails the result is undecided.
 
 use super::clocks::{Clocks, Row};
-use super::graph::{Graph, Tie, small};
-use super::register::{Entry, Found, Register};
+use super::graph::{EdgeKind, Graph, narrow};
+use super::register::{Entry, Observed, Register};
 use crate::Budget;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BinaryHeap};
 
 /// Operations that conflict, or are involved in a conflict.
-type Contradiction = Vec<usize>;
+type Conflict = Vec<usize>;
 
 /// Maximum number of saturation rounds.
 const ROUNDS_MAX: usize = 100;
 
 /// Checks sequential consistency. Returns `None` if neither an order nor a conflict is found quickly.
-pub(super) fn sequential(register: &Register, budget: &mut Budget<'_>) -> Option<Result<Vec<usize>, Contradiction>> {
-    let mut order = Order::of(register)?;
+pub(super) fn sequential(register: &Register, budget: &mut Budget<'_>) -> Option<Result<Vec<usize>, Conflict>> {
+    let mut order = Order::new(register)?;
     let readers: Vec<usize> = readers(register).collect();
-    order.learn(&readers);
-    match order.settle(&readers, true, budget)? {
-        Ok(()) => order.perform().map(Ok),
+    order.add_reads_from(&readers);
+    match order.saturate(&readers, true, budget)? {
+        Ok(()) => order.execute().map(Ok),
         Err(conflict) => Some(Err(conflict)),
     }
 }
 
 /// Checks causal memory: a write after a read follows the write that the read observed.
-pub(super) fn causal(register: &Register, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
-    let mut order = Order::of(register)?;
-    order.learn(&readers(register).collect::<Vec<_>>());
-    in_every_view(&order, budget)
+pub(super) fn causal(register: &Register, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
+    let mut order = Order::new(register)?;
+    order.add_reads_from(&readers(register).collect::<Vec<_>>());
+    check_views(&order, budget)
 }
 
 /// Checks PRAM: every process sees each process's writes in program order.
-pub(super) fn pram(register: &Register, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
-    in_every_view(&Order::of(register)?, budget)
+pub(super) fn pram(register: &Register, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
+    check_views(&Order::new(register)?, budget)
 }
 
 fn readers(register: &Register) -> impl Iterator<Item = usize> + '_ {
-    (0..register.entries.len()).filter(|index| register.entries[*index].found != Found::Nothing)
+    (0..register.entries.len()).filter(|index| register.entries[*index].found != Observed::Nothing)
 }
 
-fn in_every_view(order: &Order<'_>, budget: &mut Budget<'_>) -> Option<Result<(), Contradiction>> {
+fn check_views(order: &Order<'_>, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
     let register = order.register;
     // A compare-and-set with an unknown outcome succeeded for its readers, but perhaps not in its own process's view.
     if readers(register).any(|index| !register.entries[index].is_known) {
@@ -58,15 +58,15 @@ fn in_every_view(order: &Order<'_>, budget: &mut Budget<'_>) -> Option<Result<()
     views.retain(|view| !view.is_empty());
     // Check processes in groups, and split a group only if it has no common order.
     let mut open = vec![views.as_slice()];
-    while let Some(together) = open.pop().filter(|together| !together.is_empty()) {
+    while let Some(batch) = open.pop().filter(|batch| !batch.is_empty()) {
         let mut order = order.clone();
-        let readers = together.concat();
-        order.learn(&readers);
-        if let Err(conflict) = order.settle(&readers, false, budget)? {
-            if together.len() == 1 {
+        let readers = batch.concat();
+        order.add_reads_from(&readers);
+        if let Err(conflict) = order.saturate(&readers, false, budget)? {
+            if batch.len() == 1 {
                 return Some(Err(conflict));
             }
-            let (first, second) = together.split_at(together.len() / 2);
+            let (first, second) = batch.split_at(batch.len() / 2);
             open.extend([second, first]);
         }
     }
@@ -84,44 +84,39 @@ struct Order<'r> {
 
 impl<'r> Order<'r> {
     /// Starts from program order. Returns `None` if the clocks would be too large.
-    fn of(register: &'r Register) -> Option<Self> {
+    fn new(register: &'r Register) -> Option<Self> {
         let entries = &register.entries;
         let mut graph = Graph::new(entries.len());
-        for (first, second) in register.in_order() {
-            graph.add(first, second, Tie::Process(small(entries[second].process)));
+        for (first, second) in register.program_order() {
+            graph.add(first, second, EdgeKind::Process(narrow(entries[second].process)));
         }
-        let clocks = Clocks::of(graph, entries.iter().map(|entry| entry.is_known.then_some(entry.process)))?;
+        let clocks = Clocks::new(graph, entries.iter().map(|entry| entry.is_known.then_some(entry.process)))?;
         let keys = entries.iter().map(|entry| entry.key + 1).max().unwrap_or(0);
         let mut writes: Vec<BTreeMap<usize, Row>> = vec![BTreeMap::new(); keys];
         for (index, entry) in entries.iter().enumerate().filter(|(_, entry)| entry.writes) {
-            clocks.put(index, writes[entry.key].entry(clocks.line(index)).or_default());
+            clocks.push_to_row(index, writes[entry.key].entry(clocks.chain(index)).or_default());
         }
         Some(Self { register, clocks, writes })
     }
 
     /// Orders each of `readers` after the write that it observed.
-    fn learn(&mut self, readers: &[usize]) {
+    fn add_reads_from(&mut self, readers: &[usize]) {
         for reader in readers {
-            if let Found::Written(writer) = self.register.entries[*reader].found {
-                self.clocks.graph.add(writer, *reader, Tie::Sight);
+            if let Observed::Written(writer) = self.register.entries[*reader].found {
+                self.clocks.graph.add(writer, *reader, EdgeKind::Visibility);
             }
         }
     }
 
     /// Adds the constraints that `readers` imply, until a fixed point or a conflict. If `is_total` is set, they share
     /// one total order, which implies more.
-    fn settle(
-        &mut self,
-        readers: &[usize],
-        is_one: bool,
-        budget: &mut Budget<'_>,
-    ) -> Option<Result<(), Contradiction>> {
+    fn saturate(&mut self, readers: &[usize], is_total: bool, budget: &mut Budget<'_>) -> Option<Result<(), Conflict>> {
         for _ in 0..ROUNDS_MAX {
             if !budget.has_time() {
                 return None;
             }
-            if let Err(circle) = self.clocks.count() {
-                return Some(Err(circle));
+            if let Err(cycle) = self.clocks.recompute() {
+                return Some(Err(cycle));
             }
             let before = self.clocks.graph.len();
             for reader in readers {
@@ -129,7 +124,7 @@ impl<'r> Order<'r> {
                     return Some(Err(conflict));
                 }
             }
-            if is_one {
+            if is_total {
                 self.put_before_next(readers);
             }
             if self.clocks.graph.len() == before {
@@ -145,21 +140,21 @@ impl<'r> Order<'r> {
     }
 
     /// Orders the writes that precede `reader` before the write that it observed.
-    fn put_before_source(&mut self, reader: usize) -> Result<(), Contradiction> {
+    fn put_before_source(&mut self, reader: usize) -> Result<(), Conflict> {
         let Entry { key, found, .. } = self.register.entries[reader];
         let others: Vec<usize> = self.last_writes(key, reader).collect();
         match found {
-            Found::Nothing => {}
-            Found::Unwritten => return Err(vec![reader]),
-            Found::First => {
+            Observed::Nothing => {}
+            Observed::Unwritten => return Err(vec![reader]),
+            Observed::Initial => {
                 if let Some(other) = others.first() {
                     return Err(vec![*other, reader]);
                 }
             }
-            Found::Written(source) => {
+            Observed::Written(source) => {
                 for other in others.into_iter().filter(|other| *other != source) {
                     if !self.clocks.comes_before(other, source) {
-                        self.clocks.graph.add(other, source, Tie::SeenBy(small(reader)));
+                        self.clocks.graph.add(other, source, EdgeKind::SeenBy(narrow(reader)));
                     }
                 }
             }
@@ -173,22 +168,22 @@ impl<'r> Order<'r> {
         let mut readers_of: Vec<Vec<usize>> = vec![Vec::new(); entries.len()];
         for reader in readers {
             match entries[*reader].found {
-                Found::Written(source) => readers_of[source].push(*reader),
-                Found::First => {
+                Observed::Written(source) => readers_of[source].push(*reader),
+                Observed::Initial => {
                     for first in self.writes[entries[*reader].key].values().filter_map(Row::first) {
                         if first != *reader && !self.clocks.comes_before(*reader, first) {
-                            self.clocks.graph.add(*reader, first, Tie::Sight);
+                            self.clocks.graph.add(*reader, first, EdgeKind::Visibility);
                         }
                     }
                 }
-                Found::Nothing | Found::Unwritten => {}
+                Observed::Nothing | Observed::Unwritten => {}
             }
         }
         for write in (0..entries.len()).filter(|index| entries[*index].writes) {
             let before: Vec<usize> = self.last_writes(entries[write].key, write).collect();
             for reader in before.into_iter().flat_map(|other| &readers_of[other]) {
                 if *reader != write && !self.clocks.comes_before(*reader, write) {
-                    self.clocks.graph.add(*reader, write, Tie::Sight);
+                    self.clocks.graph.add(*reader, write, EdgeKind::Visibility);
                 }
             }
         }
@@ -196,13 +191,13 @@ impl<'r> Order<'r> {
 
     /// Executes each operation as soon as no pending read needs the value it overwrites. Returns the order, or `None`
     /// if it gets stuck.
-    fn perform(&self) -> Option<Vec<usize>> {
+    fn execute(&self) -> Option<Vec<usize>> {
         let entries = &self.register.entries;
         let mut after: Vec<Vec<usize>> = vec![Vec::new(); entries.len()];
         let mut waits_for = vec![0_usize; entries.len()];
         self.clocks
             .graph
-            .order_telling(|first, second| {
+            .order_visiting(|first, second| {
                 after[first].push(second);
                 waits_for[second] += 1;
             })
@@ -210,7 +205,7 @@ impl<'r> Order<'r> {
         // The number of pending reads of each write; below, each register's last write and its blocked writes.
         let mut unread = vec![0_usize; entries.len()];
         for entry in entries {
-            if let Found::Written(source) = entry.found {
+            if let Observed::Written(source) = entry.found {
                 unread[source] += 1;
             }
         }
@@ -221,15 +216,15 @@ impl<'r> Order<'r> {
         let mut done = Vec::with_capacity(entries.len());
         while let Some(Reverse(index)) = ready.pop() {
             let Entry { key, found, writes, .. } = entries[index];
-            let own = usize::from(matches!(found, Found::Written(_)));
+            let own = usize::from(matches!(found, Observed::Written(_)));
             if writes && last[key].is_some_and(|last| unread[last] > own) {
                 held[key].push(index);
                 continue;
             }
-            if found == Found::First && last[key].is_some() {
+            if found == Observed::Initial && last[key].is_some() {
                 return None;
             }
-            if let Found::Written(source) = found {
+            if let Observed::Written(source) = found {
                 if last[key] != Some(source) {
                     return None;
                 }

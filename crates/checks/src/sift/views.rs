@@ -4,7 +4,7 @@
 //! explains both. On a single register this is the only possible violation, so one pass decides. The models differ in
 //! which writes a process knows.
 
-use super::register::{Entry, Found, Register};
+use super::register::{Entry, Observed, Register};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
@@ -13,7 +13,7 @@ use std::rc::Rc;
 struct Clock(Vec<usize>);
 
 impl Clock {
-    fn of(&self, process: usize) -> usize {
+    fn get(&self, process: usize) -> usize {
         self.0.get(process).copied().unwrap_or(0)
     }
 
@@ -22,7 +22,7 @@ impl Clock {
         self.0.iter().copied().enumerate().filter(|(_, count)| *count > 0)
     }
 
-    fn note(&mut self, process: usize, count: usize) {
+    fn raise(&mut self, process: usize, count: usize) {
         if self.0.len() <= process {
             self.0.resize(process + 1, 0);
         }
@@ -44,9 +44,9 @@ struct Writes {
     /// For each entry, the number of successful writes by its process, up to and including the entry.
     count: Vec<usize>,
     /// Like `count`, but only for the entry's register.
-    of_key: Vec<usize>,
+    key_count: Vec<usize>,
     /// Like `count`, but only for successful compare-and-sets.
-    comparisons: Vec<usize>,
+    cas_count: Vec<usize>,
     /// For each entry, the `count` of its process's next successful write to the same register.
     next: Vec<usize>,
     /// For each register and process, the `count` of the first write.
@@ -54,29 +54,29 @@ struct Writes {
 }
 
 impl Writes {
-    fn of(register: &Register) -> Self {
+    fn new(register: &Register) -> Self {
         let entries = &register.entries;
         let mut all = Self {
             count: Vec::with_capacity(entries.len()),
-            of_key: Vec::with_capacity(entries.len()),
-            comparisons: Vec::with_capacity(entries.len()),
+            key_count: Vec::with_capacity(entries.len()),
+            cas_count: Vec::with_capacity(entries.len()),
             next: vec![usize::MAX; entries.len()],
             first: BTreeMap::new(),
         };
         let mut done = vec![(0, 0); register.processes];
-        let mut of_keys: BTreeMap<(usize, usize), usize> = BTreeMap::new();
+        let mut key_counts: BTreeMap<(usize, usize), usize> = BTreeMap::new();
         for entry in entries {
-            let (writes, comparisons) = &mut done[entry.process];
-            let of_key = of_keys.entry((entry.key, entry.process)).or_default();
+            let (writes, cas_count) = &mut done[entry.process];
+            let key_count = key_counts.entry((entry.key, entry.process)).or_default();
             if entry.writes && entry.is_known {
                 *writes += 1;
-                *of_key += 1;
-                *comparisons += usize::from(entry.found != Found::Nothing);
+                *key_count += 1;
+                *cas_count += usize::from(entry.found != Observed::Nothing);
                 all.first.entry((entry.key, entry.process)).or_insert(*writes);
             }
             all.count.push(*writes);
-            all.comparisons.push(*comparisons);
-            all.of_key.push(*of_key);
+            all.cas_count.push(*cas_count);
+            all.key_count.push(*key_count);
         }
         let mut next: BTreeMap<(usize, usize), usize> = BTreeMap::new();
         for (index, entry) in entries.iter().enumerate().rev().filter(|(_, entry)| entry.writes && entry.is_known) {
@@ -97,13 +97,13 @@ struct Known {
 impl Known {
     fn has(&self, register: &Register, writes: &Writes, write: usize) -> bool {
         let Entry { process, is_known, .. } = register.entries[write];
-        if is_known { self.clock.of(process) >= writes.count[write] } else { self.late.contains(&write) }
+        if is_known { self.clock.get(process) >= writes.count[write] } else { self.late.contains(&write) }
     }
 
     /// Adds a write and the earlier writes of the same process.
     fn learn(&mut self, register: &Register, writes: &Writes, write: usize) {
         let Entry { process, is_known, .. } = register.entries[write];
-        self.clock.note(process, writes.count[write]);
+        self.clock.raise(process, writes.count[write]);
         if !is_known {
             self.late.insert(write);
         }
@@ -111,51 +111,55 @@ impl Known {
 }
 
 /// The index of the first entry whose result is impossible in its process's view.
-type Misfit = usize;
+type Offender = usize;
 
 /// Checks PRAM: a process knows each write it read and the writer's earlier writes.
-pub(super) fn pram(register: &Register) -> Result<(), Misfit> {
-    let writes = Writes::of(register);
-    let mut views: Vec<(Known, Found)> = vec![(Known::default(), Found::First); register.processes];
+pub(super) fn pram(register: &Register) -> Result<(), Offender> {
+    let writes = Writes::new(register);
+    let mut views: Vec<(Known, Observed)> = vec![(Known::default(), Observed::Initial); register.processes];
     for (index, entry) in register.entries.iter().enumerate() {
         let (known, now) = &mut views[entry.process];
-        if entry.is_known && entry.found != Found::Nothing {
+        if entry.is_known && entry.found != Observed::Nothing {
             match entry.found {
                 found if found == *now => {}
                 // It cannot read its own future write.
-                Found::Written(write) if register.entries[write].process == entry.process && write > index => {
+                Observed::Written(write) if register.entries[write].process == entry.process && write > index => {
                     return Err(index);
                 }
-                Found::Written(write) if !known.has(register, &writes, write) => known.learn(register, &writes, write),
-                Found::Nothing | Found::First | Found::Written(_) | Found::Unwritten => return Err(index),
+                Observed::Written(write) if !known.has(register, &writes, write) => {
+                    known.learn(register, &writes, write);
+                }
+                Observed::Nothing | Observed::Initial | Observed::Written(_) | Observed::Unwritten => {
+                    return Err(index);
+                }
             }
             *now = entry.found;
         }
         if entry.writes && entry.is_known {
             known.learn(register, &writes, index);
-            *now = Found::Written(index);
+            *now = Observed::Written(index);
         }
     }
     Ok(())
 }
 
 /// Sorts the entries topologically by `pairs` and reads-from. If there is a cycle, returns an entry that it blocks.
-fn by_cause(register: &Register, pairs: impl Iterator<Item = (usize, usize)>) -> Result<Vec<usize>, Misfit> {
+fn causal_order(register: &Register, pairs: impl Iterator<Item = (usize, usize)>) -> Result<Vec<usize>, Offender> {
     let count = register.entries.len();
     let mut after: Vec<Vec<usize>> = vec![Vec::new(); count];
     let mut waits_for = vec![0_usize; count];
     let read_from = register.entries.iter().enumerate().filter_map(|(index, entry)| match entry.found {
-        Found::Written(write) if entry.is_known => Some((write, index)),
-        Found::Nothing | Found::First | Found::Written(_) | Found::Unwritten => None,
+        Observed::Written(write) if entry.is_known => Some((write, index)),
+        Observed::Nothing | Observed::Initial | Observed::Written(_) | Observed::Unwritten => None,
     });
     for (first, second) in read_from.chain(pairs) {
         after[first].push(second);
         waits_for[second] += 1;
     }
     let mut order: Vec<usize> = (0..count).filter(|index| waits_for[*index] == 0).collect();
-    let mut place = 0;
-    while let Some(first) = order.get(place).copied() {
-        place += 1;
+    let mut position = 0;
+    while let Some(first) = order.get(position).copied() {
+        position += 1;
         for second in &after[first] {
             waits_for[*second] -= 1;
             if waits_for[*second] == 0 {
@@ -170,29 +174,31 @@ fn by_cause(register: &Register, pairs: impl Iterator<Item = (usize, usize)>) ->
 }
 
 /// Checks causal memory: a process knows each write it read and everything the writer knew at the time.
-pub(super) fn causal(register: &Register) -> Result<(), Misfit> {
-    let writes = Writes::of(register);
-    let mut views: Vec<(Rc<Known>, Found)> = vec![(Rc::default(), Found::First); register.processes];
+pub(super) fn causal(register: &Register) -> Result<(), Offender> {
+    let writes = Writes::new(register);
+    let mut views: Vec<(Rc<Known>, Observed)> = vec![(Rc::default(), Observed::Initial); register.processes];
     // What each write's process knew when it wrote.
     let mut at_write: Vec<Option<Rc<Known>>> = vec![None; register.entries.len()];
-    for index in by_cause(register, register.in_order())? {
+    for index in causal_order(register, register.program_order())? {
         let entry = &register.entries[index];
         // A process's own writes stay out of its clock, so they cause no copy.
         let is_own =
             |write: usize| register.entries[write].process == entry.process && register.entries[write].is_known;
         let (known, now) = &mut views[entry.process];
-        if entry.is_known && entry.found != Found::Nothing {
+        if entry.is_known && entry.found != Observed::Nothing {
             match entry.found {
                 found if found == *now => {}
-                Found::Written(write) if !is_own(write) && !known.has(register, &writes, write) => {
+                Observed::Written(write) if !is_own(write) && !known.has(register, &writes, write) => {
                     let known = Rc::make_mut(known);
-                    if let Some(of_writer) = &at_write[write] {
-                        known.clock.join(&of_writer.clock);
-                        known.late.extend(of_writer.late.iter());
+                    if let Some(writer_knew) = &at_write[write] {
+                        known.clock.join(&writer_knew.clock);
+                        known.late.extend(writer_knew.late.iter());
                     }
                     known.learn(register, &writes, write);
                 }
-                Found::Nothing | Found::First | Found::Written(_) | Found::Unwritten => return Err(index),
+                Observed::Nothing | Observed::Initial | Observed::Written(_) | Observed::Unwritten => {
+                    return Err(index);
+                }
             }
             *now = entry.found;
         }
@@ -200,18 +206,18 @@ pub(super) fn causal(register: &Register) -> Result<(), Misfit> {
             at_write[index] = Some(Rc::clone(known));
         }
         if entry.writes && entry.is_known {
-            *now = Found::Written(index);
+            *now = Observed::Written(index);
         }
     }
     Ok(())
 }
 
 /// Checks monotonic reads: a process knows each write it read and the writer's earlier writes.
-pub(super) fn monotonic_reads(register: &Register) -> Result<(), Misfit> {
-    let writes = Writes::of(register);
-    let mut views: Vec<(Known, Found)> = vec![(Known::default(), Found::First); register.processes];
+pub(super) fn monotonic_reads(register: &Register) -> Result<(), Offender> {
+    let writes = Writes::new(register);
+    let mut views: Vec<(Known, Observed)> = vec![(Known::default(), Observed::Initial); register.processes];
     for (index, entry) in register.entries.iter().enumerate() {
-        if !entry.is_known || entry.found == Found::Nothing {
+        if !entry.is_known || entry.found == Observed::Nothing {
             continue;
         }
         if entry.writes && !follows_own(register, &writes, index) {
@@ -221,19 +227,19 @@ pub(super) fn monotonic_reads(register: &Register) -> Result<(), Misfit> {
         match entry.found {
             found if found == *now => {}
             // It cannot read its own write from a later compare-and-set onwards, because that is a read too.
-            Found::Written(write)
+            Observed::Written(write)
                 if register.entries[write].process == entry.process
-                    && writes.comparisons[write] > writes.comparisons[index] =>
+                    && writes.cas_count[write] > writes.cas_count[index] =>
             {
                 return Err(index);
             }
-            Found::Written(write) if !known.has(register, &writes, write) => known.learn(register, &writes, write),
-            Found::Nothing | Found::First | Found::Written(_) | Found::Unwritten => return Err(index),
+            Observed::Written(write) if !known.has(register, &writes, write) => known.learn(register, &writes, write),
+            Observed::Nothing | Observed::Initial | Observed::Written(_) | Observed::Unwritten => return Err(index),
         }
         *now = entry.found;
         if entry.writes {
             known.learn(register, &writes, index);
-            *now = Found::Written(index);
+            *now = Observed::Written(index);
         }
     }
     Ok(())
@@ -242,34 +248,34 @@ pub(super) fn monotonic_reads(register: &Register) -> Result<(), Misfit> {
 /// Returns whether a successful compare-and-set can be ordered between its process's earlier and later writes.
 fn follows_own(register: &Register, writes: &Writes, index: usize) -> bool {
     let entry = &register.entries[index];
-    let earlier = writes.of_key[index] - 1;
+    let earlier = writes.key_count[index] - 1;
     match entry.found {
-        Found::Nothing => true,
-        Found::Unwritten => false,
-        Found::First => earlier == 0,
-        Found::Written(write) => {
-            let of_write = &register.entries[write];
-            let is_own = of_write.process == entry.process;
-            !is_own || write < index && (!of_write.is_known || writes.of_key[write] == earlier)
+        Observed::Nothing => true,
+        Observed::Unwritten => false,
+        Observed::Initial => earlier == 0,
+        Observed::Written(write) => {
+            let source_entry = &register.entries[write];
+            let is_own = source_entry.process == entry.process;
+            !is_own || write < index && (!source_entry.is_known || writes.key_count[write] == earlier)
         }
     }
 }
 
 /// Checks read your writes: a process reads its own latest write or another process's write.
-pub(super) fn read_your_writes(register: &Register) -> Result<(), Misfit> {
-    let writes = Writes::of(register);
+pub(super) fn read_your_writes(register: &Register) -> Result<(), Offender> {
+    let writes = Writes::new(register);
     for (index, entry) in register.entries.iter().enumerate() {
         let earlier = writes.count[index] - usize::from(entry.writes && entry.is_known);
-        if !entry.is_known || entry.found == Found::Nothing || earlier == 0 {
+        if !entry.is_known || entry.found == Observed::Nothing || earlier == 0 {
             continue;
         }
         let fits = match entry.found {
-            Found::Written(write) if !entry.writes => {
-                let of_write = &register.entries[write];
-                of_write.process != entry.process || !of_write.is_known || writes.count[write] >= earlier
+            Observed::Written(write) if !entry.writes => {
+                let source_entry = &register.entries[write];
+                source_entry.process != entry.process || !source_entry.is_known || writes.count[write] >= earlier
             }
-            Found::Written(_) => follows_own(register, &writes, index),
-            Found::Nothing | Found::First | Found::Unwritten => false,
+            Observed::Written(_) => follows_own(register, &writes, index),
+            Observed::Nothing | Observed::Initial | Observed::Unwritten => false,
         };
         if !fits {
             return Err(index);
@@ -279,32 +285,32 @@ pub(super) fn read_your_writes(register: &Register) -> Result<(), Misfit> {
 }
 
 /// Checks monotonic writes: a process that saw a write also sees the writer's earlier writes to any register.
-pub(super) fn monotonic_writes(register: &Register) -> Result<(), Misfit> {
-    let writes = Writes::of(register);
+pub(super) fn monotonic_writes(register: &Register) -> Result<(), Offender> {
+    let writes = Writes::new(register);
     // For each process, how many writes of every other process it must see.
     let mut needed: Vec<Clock> = vec![Clock::default(); register.processes];
     for (index, entry) in register.entries.iter().enumerate() {
-        if !entry.is_known || entry.found == Found::Nothing {
+        if !entry.is_known || entry.found == Observed::Nothing {
             continue;
         }
         let needed = &mut needed[entry.process];
         let fits = match entry.found {
-            Found::Nothing => true,
-            Found::Unwritten => false,
-            Found::First => needed
+            Observed::Nothing => true,
+            Observed::Unwritten => false,
+            Observed::Initial => needed
                 .iter()
                 .all(|(process, count)| writes.first.get(&(entry.key, process)).is_none_or(|first| *first > count)),
-            Found::Written(write) => {
-                let of_write = &register.entries[write];
-                let before = writes.count[write] - usize::from(of_write.is_known);
+            Observed::Written(write) => {
+                let source_entry = &register.entries[write];
+                let before = writes.count[write] - usize::from(source_entry.is_known);
                 if before > 0 {
-                    needed.note(of_write.process, before);
+                    needed.raise(source_entry.process, before);
                 }
-                !of_write.is_known || needed.of(of_write.process) < writes.next[write]
+                !source_entry.is_known || needed.get(source_entry.process) < writes.next[write]
             }
         };
         // A process that has seen one of its own later writes would need this compare-and-set to precede itself.
-        let finds_itself = entry.writes && needed.of(entry.process) >= writes.count[index];
+        let finds_itself = entry.writes && needed.get(entry.process) >= writes.count[index];
         if !fits || finds_itself || entry.writes && !follows_own(register, &writes, index) {
             return Err(index);
         }
@@ -315,9 +321,9 @@ pub(super) fn monotonic_writes(register: &Register) -> Result<(), Misfit> {
 /// The reads-from relation, indexed for writes follow reads.
 struct Reads {
     /// Each process's read results, in program order.
-    found: Vec<Vec<Found>>,
+    found: Vec<Vec<Observed>>,
     /// For each write, the number of each process's first read of it.
-    of_write: Vec<BTreeMap<usize, usize>>,
+    source_entry: Vec<BTreeMap<usize, usize>>,
     /// For each write, the reads that precede it.
     before: Vec<Option<Rc<Clock>>>,
 }
@@ -333,9 +339,9 @@ struct Reach {
 impl Reach {
     fn extend(&mut self, register: &Register, reads: &Reads, to: &Clock) {
         for (process, count) in to.iter() {
-            let known = self.clock.of(process);
+            let known = self.clock.get(process);
             for found in reads.found[process].get(known..count).unwrap_or_default() {
-                let Found::Written(write) = found else { continue };
+                let Observed::Written(write) = found else { continue };
                 let replaced = self.replaced.entry(register.entries[*write].key).or_default();
                 if let Some(before) = &reads.before[*write] {
                     replaced.join(before);
@@ -346,21 +352,21 @@ impl Reach {
     }
 
     /// Returns whether `found` can still be current after all the writes that these reads observed.
-    fn leaves(&self, reads: &Reads, key: usize, found: Found) -> bool {
+    fn may_be_current(&self, reads: &Reads, key: usize, found: Observed) -> bool {
         match (found, self.replaced.get(&key)) {
-            (Found::Unwritten, _) | (Found::First, Some(_)) => false,
-            (Found::Nothing, _) | (_, None) => true,
-            (Found::Written(write), Some(replaced)) => {
-                !reads.of_write[write].iter().any(|(process, read)| replaced.of(*process) >= *read)
+            (Observed::Unwritten, _) | (Observed::Initial, Some(_)) => false,
+            (Observed::Nothing, _) | (_, None) => true,
+            (Observed::Written(write), Some(replaced)) => {
+                !reads.source_entry[write].iter().any(|(process, read)| replaced.get(*process) >= *read)
             }
         }
     }
 }
 
 /// Checks writes follow reads: a process that saw a write also sees what the writer had read before, transitively.
-pub(super) fn writes_follow_reads(register: &Register) -> Result<(), Misfit> {
+pub(super) fn writes_follow_reads(register: &Register) -> Result<(), Offender> {
     let entries = &register.entries;
-    let has_read = |entry: &Entry| entry.is_known && entry.found != Found::Nothing;
+    let has_read = |entry: &Entry| entry.is_known && entry.found != Observed::Nothing;
     // Order each operation after the previous read of its process.
     let mut last: Vec<Option<usize>> = vec![None; register.processes];
     let mut pairs = Vec::new();
@@ -370,17 +376,17 @@ pub(super) fn writes_follow_reads(register: &Register) -> Result<(), Misfit> {
             last[entry.process] = Some(index);
         }
     }
-    let order = by_cause(register, pairs.into_iter())?;
+    let order = causal_order(register, pairs.into_iter())?;
     let mut reads = Reads {
         found: vec![Vec::new(); register.processes],
-        of_write: vec![BTreeMap::new(); entries.len()],
+        source_entry: vec![BTreeMap::new(); entries.len()],
         before: vec![None; entries.len()],
     };
     for entry in entries.iter().filter(|entry| has_read(entry)) {
         let found = &mut reads.found[entry.process];
         found.push(entry.found);
-        if let Found::Written(write) = entry.found {
-            reads.of_write[write].entry(entry.process).or_insert(found.len());
+        if let Observed::Written(write) = entry.found {
+            reads.source_entry[write].entry(entry.process).or_insert(found.len());
         }
     }
     let compares = entries.iter().any(|entry| entry.writes && has_read(entry));
@@ -395,16 +401,16 @@ pub(super) fn writes_follow_reads(register: &Register) -> Result<(), Misfit> {
         let known = &mut known[process];
         if has_read(entry) {
             // A successful compare-and-set is a write, so it follows everything its process has read.
-            let is_late = entry.writes && !known.leaves(&reads, entry.key, entry.found);
-            let before = if let Found::Written(write) = entry.found { reads.before[write].clone() } else { None };
+            let is_late = entry.writes && !known.may_be_current(&reads, entry.key, entry.found);
+            let before = if let Observed::Written(write) = entry.found { reads.before[write].clone() } else { None };
             read_count[process] += 1;
             let mut now = Clock::default();
-            now.note(process, read_count[process]);
+            now.raise(process, read_count[process]);
             if let Some(before) = before {
                 needed[process].extend(register, &reads, &before);
                 now.join(&before);
             }
-            if is_late || !needed[process].leaves(&reads, entry.key, entry.found) {
+            if is_late || !needed[process].may_be_current(&reads, entry.key, entry.found) {
                 return Err(index);
             }
             shared[process] = None;

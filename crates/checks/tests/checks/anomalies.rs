@@ -2,7 +2,7 @@
 
 use crate::notation::{check, history, verdict};
 use consistory_checks::Object::Transactions;
-use consistory_checks::{Anomaly, Case, Model, Party, Phenomenon, Step, Tie, Value, anomalies};
+use consistory_checks::{Anomaly, Case, Evidence, Model, Phenomenon, Step, TransactionId, Value, anomalies};
 
 fn found(text: &str, model: Model) -> Vec<Anomaly> {
     let history = history(text, Transactions);
@@ -15,7 +15,7 @@ fn found(text: &str, model: Model) -> Vec<Anomaly> {
 #[track_caller]
 fn check_names(text: &str, expected: &[(&str, &str)]) {
     let mut known = "";
-    for model in Model::OF_TRANSACTIONS.into_iter().rev() {
+    for model in Model::TRANSACTIONAL.into_iter().rev() {
         known = expected.iter().find(|(id, _)| *id == model.id()).map_or(known, |(_, names)| names);
         let names: Vec<&str> = found(text, model).iter().map(Anomaly::name).collect();
         assert_eq!(names.join(" "), known, "{} of:\n{text}", model.id());
@@ -29,7 +29,7 @@ fn names_belong_to_the_weakest_model_that_forbids_them() {
         let one = |in_real_time| Anomaly { phenomenon, in_real_time, steps: Vec::new() };
         assert_eq!(one(false).forbidden_by(), phenomenon.forbidden_by());
         assert_eq!(one(true).forbidden_by(), Model::StrictSerializable);
-        assert_eq!(one(false).parties(), []);
+        assert_eq!(one(false).transactions(), []);
     }
 }
 
@@ -42,32 +42,32 @@ fn interleaved_writes() {
         c4 10..11 txn r:y -> [[2,1]]";
     check_names(text, &[("read-uncommitted", "G0")]);
     let [cycle] = found(text, Model::ReadUncommitted).try_into().expect("one anomaly");
-    let parties = |place: usize| (cycle.steps[place].from, cycle.steps[place].to);
-    let (one, other) = (Party::Committed(0), Party::Committed(1));
-    assert_eq!((parties(0), parties(1)), ((one, other), (other, one)));
-    let tie = |key, first, second, teller| Tie::Overwrote {
+    let transactions = |index: usize| (cycle.steps[index].from, cycle.steps[index].to);
+    let (one, other) = (TransactionId::Committed(0), TransactionId::Committed(1));
+    assert_eq!((transactions(0), transactions(1)), ((one, other), (other, one)));
+    let tie = |key, first, second, reader| Evidence::Overwrote {
         key: Value::text(key),
         first: Value::Number(first),
         second: Value::Number(second),
-        told_by: Some(Party::Committed(teller)),
+        told_by: Some(TransactionId::Committed(reader)),
     };
     assert_eq!([&cycle.steps[0].tie, &cycle.steps[1].tie], [&tie("x", 1, 2, 2), &tie("y", 2, 1, 3)]);
 }
 
 #[test]
-fn what_was_aborted_is_read() {
+fn aborted_read() {
     let text = "
         c1 0..9 txn append:x:1 -> aborted
         c2 0..9 txn r:x -> [[1]]";
     check_names(text, &[("read-committed", "G1a")]);
     check_names(&text.replace("append", "w").replace("[[1]]", "[1]"), &[("read-committed", "G1a")]);
-    assert_eq!(found(text, Model::ReadCommitted)[0].steps[0].from, Party::Aborted(0));
+    assert_eq!(found(text, Model::ReadCommitted)[0].steps[0].from, TransactionId::Aborted(0));
     // The aborted write is not read.
     check_names(&text.replace("[[1]]", "[[]]"), &[]);
 }
 
 #[test]
-fn what_its_writer_replaced_is_read() {
+fn intermediate_read() {
     let text = "
         c1 0..9 txn append:x:1 append:x:2
         c2 0..9 txn r:x -> [[1]]";
@@ -76,7 +76,7 @@ fn what_its_writer_replaced_is_read() {
 }
 
 #[test]
-fn information_flows_in_a_circle() {
+fn circular_information_flow() {
     let text = "
         c1 0..9 txn append:x:1 r:y -> [[1]]
         c2 0..9 txn append:y:1 r:x -> [[1]]";
@@ -85,7 +85,7 @@ fn information_flows_in_a_circle() {
 }
 
 #[test]
-fn reads_that_no_history_explains() {
+fn garbage_duplicate_and_future_reads() {
     check_names("c1 0..9 txn r:x -> [7]", &[("read-uncommitted", "garbage-read")]);
     let twice = "c1 0..9 txn append:x:1\nc2 0..9 txn r:x -> [[1,1]]";
     check_names(twice, &[("read-uncommitted", "duplicate-elements")]);
@@ -103,7 +103,7 @@ fn lists_that_diverge() {
     let names = found(text, Model::ReadCommitted);
     assert_eq!(names.iter().map(Anomaly::name).collect::<Vec<_>>(), ["incompatible-order"]);
     let (first, second) = (Value::Number(2), Value::Number(1));
-    assert_eq!(names[0].steps[0].tie, Tie::Diverged { key: Value::text("x"), first, second });
+    assert_eq!(names[0].steps[0].tie, Evidence::Diverged { key: Value::text("x"), first, second });
     // The true order is unknown, so it is undecided whether the writes were interleaved.
     check(Transactions, text, "read-committed:no read-uncommitted:open");
     let own = "c1 0..9 txn append:x:1 append:x:2\nc2 0..9 txn r:x -> [[2,1]]";
@@ -145,12 +145,12 @@ fn a_lost_update_a_read_skew_a_long_fork_and_a_write_skew() {
 }
 
 #[test]
-fn real_time_makes_anomalies_of_its_own() {
+fn real_time_anomalies() {
     let stale = "
         c1 0..1 txn append:x:1
         c2 2..3 txn r:x -> [[]]";
     check_names(stale, &[("strict-serializable", "G-single-realtime")]);
-    assert_eq!(found(stale, Model::StrictSerializable)[0].steps.len(), 2, "a miss, and that it had ended");
+    assert_eq!(found(stale, Model::StrictSerializable)[0].steps.len(), 2, "an anti-dependency and a real-time edge");
     let late = "
         c1 2..3 txn append:x:1
         c2 0..1 txn append:x:2
@@ -161,7 +161,7 @@ fn real_time_makes_anomalies_of_its_own() {
 
 /// Two unread appends have no known order. The other reads of their transactions decide whether one exists.
 #[test]
-fn what_was_never_read_is_given_an_order() {
+fn unread_appends_are_ordered() {
     let text = "
         c1 0..9 txn r:y append:x:1 append:z:1 -> [[]]
         c2 0..9 txn r:z append:x:2 append:y:1 -> [[]]";
@@ -171,7 +171,7 @@ fn what_was_never_read_is_given_an_order() {
 }
 
 #[test]
-fn what_is_wrong_in_every_order_has_a_name() {
+fn an_anomaly_in_every_version_order_is_named() {
     // Either order of the two writers makes the reader see half of a transaction.
     let text = "
         c1 0..9 txn w:x:1 w:y:1
@@ -179,7 +179,7 @@ fn what_is_wrong_in_every_order_has_a_name() {
         c3 0..9 txn r:x r:y -> [1,2]";
     check_names(text, &[("snapshot-isolation", "G-single")]);
     let [skew] = found(text, Model::Serializable).try_into().expect("one anomaly");
-    let supposed = |step: &Step| matches!(&step.tie, Tie::Supposed { key, .. } if *key == Value::text("x") || *key == Value::text("y"));
+    let supposed = |step: &Step| matches!(&step.tie, Evidence::Supposed { key, .. } if *key == Value::text("x") || *key == Value::text("y"));
     assert_eq!(skew.steps.iter().filter(|step| supposed(step)).count(), 1, "{skew:#?}");
     // Again the write order is unknown, but here each transaction missed the other's write.
     let text = "
@@ -191,7 +191,7 @@ fn what_is_wrong_in_every_order_has_a_name() {
 
 /// Many-to-many anti-dependencies go through an auxiliary node, which must not create a cycle.
 #[test]
-fn many_who_missed_the_same_are_no_contradiction() {
+fn many_to_many_anti_dependencies_form_no_cycle() {
     let reader = |client: usize| format!("c{client} 0..9 txn r:x -> [[]]\n");
     let writer = |client: usize| format!("c{client} 10..? txn append:x:{client}\n");
     let readers: String = (1..40).map(reader).collect();

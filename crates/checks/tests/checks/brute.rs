@@ -8,17 +8,17 @@ use std::collections::{BTreeMap, BTreeSet};
 fn some_order(
     case: Case<'_>,
     items: &[usize],
-    judged: &dyn Fn(usize) -> bool,
+    checked: &dyn Fn(usize) -> bool,
     before: &dyn Fn(usize, usize) -> bool,
 ) -> bool {
-    some_order_with(case, items, judged, before, &|_| false)
+    some_order_with(case, items, checked, before, &|_| false)
 }
 
 /// Like [`some_order`], but operations selected by `has_happened` cannot be omitted.
 fn some_order_with(
     case: Case<'_>,
     items: &[usize],
-    judged: &dyn Fn(usize) -> bool,
+    checked: &dyn Fn(usize) -> bool,
     before: &dyn Fn(usize, usize) -> bool,
     has_happened: &dyn Fn(usize) -> bool,
 ) -> bool {
@@ -26,10 +26,10 @@ fn some_order_with(
     let optional: Vec<usize> = items.iter().copied().filter(is_open).collect();
     (0..1_u32 << optional.len()).any(|choice| {
         let left_out = |item: usize| {
-            optional.iter().position(|other| *other == item).is_some_and(|place| choice >> place & 1 == 0)
+            optional.iter().position(|other| *other == item).is_some_and(|index| choice >> index & 1 == 0)
         };
         let chosen: Vec<usize> = items.iter().copied().filter(|item| !left_out(*item)).collect();
-        extend(case, &mut Vec::new(), &chosen, judged, before)
+        extend(case, &mut Vec::new(), &chosen, checked, before)
     })
 }
 
@@ -41,11 +41,11 @@ fn extend(
     case: Case<'_>,
     done: &mut Vec<usize>,
     items: &[usize],
-    judged: &dyn Fn(usize) -> bool,
+    checked: &dyn Fn(usize) -> bool,
     before: &dyn Fn(usize, usize) -> bool,
 ) -> bool {
     if done.len() == items.len() {
-        return explains(case, done, judged);
+        return explains(case, done, checked);
     }
     for item in items {
         let waits = items.iter().any(|other| !done.contains(other) && before(*other, *item));
@@ -53,7 +53,7 @@ fn extend(
             continue;
         }
         done.push(*item);
-        let found = extend(case, done, items, judged, before);
+        let found = extend(case, done, items, checked, before);
         done.pop();
         if found {
             return true;
@@ -63,22 +63,22 @@ fn extend(
 }
 
 /// Executes the operations in `order`, and returns whether the `checked` ones match their recorded results.
-fn explains(case: Case<'_>, order: &[usize], judged: &dyn Fn(usize) -> bool) -> bool {
+fn explains(case: Case<'_>, order: &[usize], checked: &dyn Fn(usize) -> bool) -> bool {
     let operations = case.history.operations();
     if case.object == Object::Transactions {
         let mut values = BTreeMap::new();
-        return order.iter().all(|item| transaction(&operations[*item], &mut values) || !judged(*item));
+        return order.iter().all(|item| transaction(&operations[*item], &mut values) || !checked(*item));
     }
     let mut values = BTreeMap::new();
     for item in order {
         let operation = &operations[*item];
         let value = values.entry(&operation.key).or_insert_with(|| case.initial.clone());
         let members = || value.members().cloned();
-        let (changed, told) = match &operation.call {
+        let (changed, result) = match &operation.call {
             Call::Read => (value.clone(), value.clone()),
             Call::Write(new) => (new.clone(), Value::Nil),
             // A remote compare-and-set was decided at its origin. If it has an effect, it succeeded.
-            Call::CompareAndSet(_, new) if !judged(*item) && operation.returned() != Some(&Value::Bool(false)) => {
+            Call::CompareAndSet(_, new) if !checked(*item) && operation.returned() != Some(&Value::Bool(false)) => {
                 (new.clone(), Value::Nil)
             }
             Call::CompareAndSet(expected, new) if value == expected => (new.clone(), Value::Bool(true)),
@@ -86,27 +86,27 @@ fn explains(case: Case<'_>, order: &[usize], judged: &dyn Fn(usize) -> bool) -> 
             Call::Append(new) | Call::Enqueue(new) => (Value::list(members().chain([new.clone()])), Value::Nil),
             Call::Add(new) => (Value::set(members().chain([new.clone()])), Value::Nil),
             // A remote dequeue removes its value from any position.
-            Call::Dequeue if !judged(*item) && operation.returned().is_some() => {
-                let place = members().position(|member| Some(&member) == operation.returned());
-                let rest = members().enumerate().filter(|(index, _)| Some(*index) != place);
+            Call::Dequeue if !checked(*item) && operation.returned().is_some() => {
+                let position = members().position(|member| Some(&member) == operation.returned());
+                let rest = members().enumerate().filter(|(index, _)| Some(*index) != position);
                 (Value::list(rest.map(|(_, member)| member)), Value::Nil)
             }
             Call::Dequeue => (Value::list(members().skip(1)), members().next().unwrap_or_default()),
             Call::Increment(by) => match value {
                 Value::Number(sum) => (Value::Number(*sum + by), Value::Nil),
-                other => panic!("{other} is no number"),
+                other => panic!("{other} is not a valid number"),
             },
             Call::Acquire | Call::Release => {
                 let takes = operation.call == Call::Acquire;
-                if judged(*item) && operation.returned().is_some() && *value == Value::Bool(takes) {
+                if checked(*item) && operation.returned().is_some() && *value == Value::Bool(takes) {
                     return false;
                 }
                 (Value::Bool(takes), Value::Nil)
             }
-            other => panic!("{other:?} is not tried here"),
+            other => panic!("{other:?} is not supported by this test"),
         };
         *value = changed;
-        if judged(*item) && operation.returned().is_some_and(|returned| *returned != told) {
+        if checked(*item) && operation.returned().is_some_and(|returned| *returned != result) {
             return false;
         }
     }
@@ -116,7 +116,7 @@ fn explains(case: Case<'_>, order: &[usize], judged: &dyn Fn(usize) -> bool) -> 
 /// Executes a transaction on `values`, and returns whether its reads match. Assumes that additions target numbers and
 /// appends target lists.
 fn transaction<'h>(operation: &'h Operation, values: &mut BTreeMap<&'h Value, Value>) -> bool {
-    let Call::Transaction(actions) = &operation.call else { panic!("{operation:?} is no transaction") };
+    let Call::Transaction(actions) = &operation.call else { panic!("{operation:?} is not a valid transaction") };
     let mut seen = Vec::new();
     for action in &**actions {
         let held = values.get(action.key()).cloned().unwrap_or_default();
@@ -166,11 +166,11 @@ pub(crate) fn snapshot_isolated(case: Case<'_>) -> bool {
     let optional: Vec<usize> = items.iter().copied().filter(|item| is_optional(case, *item)).collect();
     (0..1_u32 << optional.len()).any(|choice| {
         let left_out = |item: &usize| {
-            optional.iter().position(|other| other == item).is_some_and(|place| choice >> place & 1 == 0)
+            optional.iter().position(|other| other == item).is_some_and(|index| choice >> index & 1 == 0)
         };
         let chosen: Vec<&Operation> =
             items.iter().filter(|item| !left_out(item)).map(|item| &case.history.operations()[*item]).collect();
-        Store::default().goes_on(&chosen, &mut Vec::new())
+        Store::default().can_commit_all(&chosen, &mut Vec::new())
     })
 }
 
@@ -184,38 +184,38 @@ struct Store<'h> {
 impl<'h> Store<'h> {
     /// Returns whether all `waiting` and `begun` transactions can commit. Each begun one has its writes and the number
     /// of commits at its start.
-    fn goes_on(&self, waiting: &[&'h Operation], begun: &mut Vec<(BTreeMap<&'h Value, Value>, usize)>) -> bool {
+    fn can_commit_all(&self, waiting: &[&'h Operation], begun: &mut Vec<(BTreeMap<&'h Value, Value>, usize)>) -> bool {
         if waiting.is_empty() && begun.is_empty() {
             return true;
         }
-        for place in 0..waiting.len() {
+        for index in 0..waiting.len() {
             let mut snapshot = self.values.clone();
-            if !transaction(waiting[place], &mut snapshot) {
+            if !transaction(waiting[index], &mut snapshot) {
                 continue;
             }
-            let Call::Transaction(actions) = &waiting[place].call else { panic!("it is no transaction") };
+            let Call::Transaction(actions) = &waiting[index].call else { panic!("it is not a valid transaction") };
             let written = actions.iter().filter(|action| !matches!(action, Action::Read(_))).map(Action::key);
             let writes = written.map(|key| (key, snapshot[key].clone())).collect();
             begun.push((writes, self.commits.len()));
-            let rest = [&waiting[..place], &waiting[place + 1..]].concat();
-            if self.goes_on(&rest, begun) {
+            let rest = [&waiting[..index], &waiting[index + 1..]].concat();
+            if self.can_commit_all(&rest, begun) {
                 return true;
             }
             begun.pop();
         }
-        for place in 0..begun.len() {
-            let (writes, since) = begun[place].clone();
+        for index in 0..begun.len() {
+            let (writes, since) = begun[index].clone();
             if self.commits[since..].iter().any(|other| other.keys().any(|key| writes.contains_key(key))) {
                 continue;
             }
             let mut next = self.clone();
             next.values.extend(writes.clone());
             next.commits.push(writes.clone());
-            begun.remove(place);
-            if next.goes_on(waiting, begun) {
+            begun.remove(index);
+            if next.can_commit_all(waiting, begun) {
                 return true;
             }
-            begun.insert(place, (writes, since));
+            begun.insert(index, (writes, since));
         }
         false
     }
@@ -231,18 +231,18 @@ pub(crate) fn is_explained_by(case: Case<'_>, order: &[usize]) -> bool {
 
 /// Returns whether `order` respects real time.
 pub(crate) fn keeps_real_time(case: Case<'_>, order: &[usize]) -> bool {
-    keeps(case, order, &real_time)
+    respects(case, order, &real_time)
 }
 
 /// Returns whether `order` respects program order.
 pub(crate) fn keeps_program_order(case: Case<'_>, order: &[usize]) -> bool {
-    keeps(case, order, &program)
+    respects(case, order, &program)
 }
 
-fn keeps(case: Case<'_>, order: &[usize], before: &dyn Fn(&Operation, &Operation) -> bool) -> bool {
+fn respects(case: Case<'_>, order: &[usize], before: &dyn Fn(&Operation, &Operation) -> bool) -> bool {
     let operations = case.history.operations();
-    order.iter().enumerate().all(|(place, item)| {
-        let mut earlier = order[..place].iter();
+    order.iter().enumerate().all(|(index, item)| {
+        let mut earlier = order[..index].iter();
         earlier.all(|other| !before(&operations[*item], &operations[*other]))
     })
 }
@@ -262,19 +262,22 @@ pub(crate) fn pram(case: Case<'_>) -> bool {
 pub(crate) fn causal(case: Case<'_>) -> bool {
     let operations = case.history.operations();
     let count = operations.len();
-    let mut answers: Vec<Vec<(usize, usize)>> = vec![Vec::new()];
+    let mut assignments: Vec<Vec<(usize, usize)>> = vec![Vec::new()];
     for reader in 0..count {
-        let ways = ways(case, reader);
-        let with = |answer: &Vec<(usize, usize)>, way: &Vec<usize>| {
-            answer.iter().copied().chain(way.iter().map(|writer| (*writer, reader))).collect()
+        let alternatives = alternatives(case, reader);
+        let with = |reads_from: &Vec<(usize, usize)>, alternative: &Vec<usize>| {
+            reads_from.iter().copied().chain(alternative.iter().map(|writer| (*writer, reader))).collect()
         };
-        answers = answers.iter().flat_map(|answer| ways.iter().map(move |way| with(answer, way))).collect();
+        assignments = assignments
+            .iter()
+            .flat_map(|reads_from| alternatives.iter().map(move |alternative| with(reads_from, alternative)))
+            .collect();
     }
-    answers.iter().any(|answer| {
+    assignments.iter().any(|reads_from| {
         let mut before = vec![vec![false; count]; count];
         for (first, row) in before.iter_mut().enumerate() {
             for (second, cell) in row.iter_mut().enumerate() {
-                *cell = program(&operations[first], &operations[second]) || answer.contains(&(first, second));
+                *cell = program(&operations[first], &operations[second]) || reads_from.contains(&(first, second));
             }
         }
         for middle in 0..count {
@@ -292,11 +295,11 @@ pub(crate) fn causal(case: Case<'_>) -> bool {
 }
 
 /// Returns the alternative sets of operations that `reader` may have read from.
-fn ways(case: Case<'_>, reader: usize) -> Vec<Vec<usize>> {
+fn alternatives(case: Case<'_>, reader: usize) -> Vec<Vec<usize>> {
     let operations = case.history.operations();
     let others: Vec<usize> = (0..operations.len())
         .filter(|other| *other != reader && operations[*other].key == operations[reader].key)
-        .filter(|other| !operations[*other].only_observes())
+        .filter(|other| !operations[*other].is_read_only())
         .collect();
     let wrote = |seen: &Value| -> Vec<Vec<usize>> {
         let wrote = others.iter().filter(|other| match &operations[**other].call {
@@ -309,25 +312,27 @@ fn ways(case: Case<'_>, reader: usize) -> Vec<Vec<usize>> {
         });
         wrote.map(|writer| vec![*writer]).collect()
     };
-    let nobody = || vec![Vec::new()];
+    let no_source = || vec![Vec::new()];
     match (&operations[reader].call, operations[reader].returned()) {
         (Call::Read, Some(Value::Number(seen))) if case.object == Object::Counter => {
             let sum = |set: &Vec<usize>| -> i64 {
                 set.iter().map(|item| if let Call::Increment(by) = operations[*item].call { by } else { 0 }).sum()
             };
             let subsets = (0..1_u32 << others.len()).map(|choice| {
-                let chosen = others.iter().enumerate().filter(|(place, _)| choice >> place & 1 == 1);
+                let chosen = others.iter().enumerate().filter(|(index, _)| choice >> index & 1 == 1);
                 chosen.map(|(_, item)| *item).collect()
             });
             subsets.filter(|set| sum(set) == *seen).collect()
         }
         (Call::Read, Some(seen @ (Value::List(_) | Value::Set(_)))) => {
-            let mut all = nobody();
+            let mut all = no_source();
             for member in seen.members() {
-                let ways = wrote(member);
+                let alternatives = wrote(member);
                 all = all
                     .iter()
-                    .flat_map(|set| ways.iter().map(move |way| [set.clone(), way.clone()].concat()))
+                    .flat_map(|set| {
+                        alternatives.iter().map(move |alternative| [set.clone(), alternative.clone()].concat())
+                    })
                     .collect();
             }
             all
@@ -341,7 +346,7 @@ fn ways(case: Case<'_>, reader: usize) -> Vec<Vec<usize>> {
             wrote(seen)
         }
         (Call::Dequeue, Some(seen)) if *seen != Value::Nil => wrote(seen),
-        (_, _) => nobody(),
+        (_, _) => no_source(),
     }
 }
 
@@ -353,7 +358,7 @@ fn in_views_with(case: Case<'_>, before: &dyn Fn(usize, usize) -> bool, has_happ
     let operations = case.history.operations();
     let processes: BTreeSet<u64> = operations.iter().map(|operation| operation.process).collect();
     processes.into_iter().all(|process| {
-        let seen = |item: &usize| operations[*item].process == process || !operations[*item].only_observes();
+        let seen = |item: &usize| operations[*item].process == process || !operations[*item].is_read_only();
         let items: Vec<usize> = (0..operations.len()).filter(seen).collect();
         some_order_with(case, &items, &|item| operations[item].process == process, before, has_happened)
     })
@@ -366,7 +371,7 @@ pub(crate) fn read_your_writes(case: Case<'_>) -> bool {
         let is_own = |write: usize| is_write(case, write) && all[write].key == all[read].key;
         let needed = |write: usize| is_own(write) && program(&all[write], &all[read]);
         !(0..all.len()).any(needed)
-            || finds(case, &[read], &|write, other| {
+            || can_order_reads(case, &[read], &|write, other| {
                 other == read && needed(write) || written_in_order(case, write, other)
             })
     })
@@ -380,24 +385,24 @@ pub(crate) fn monotonic_reads(case: Case<'_>) -> bool {
         let alike: Vec<usize> = reads(case).filter(is_alike).collect();
         let are_reads = |one: usize, other: usize| alike.contains(&one) && alike.contains(&other);
         let in_order = |one, other| are_reads(one, other) && program(&all[one], &all[other]);
-        finds(case, &alike, &|one, other| in_order(one, other) || written_in_order(case, one, other))
+        can_order_reads(case, &alike, &|one, other| in_order(one, other) || written_in_order(case, one, other))
     })
 }
 
 /// Checks monotonic writes: a process that saw a write also sees the writer's earlier writes.
 pub(crate) fn monotonic_writes(case: Case<'_>) -> bool {
     let all = case.history.operations();
-    each_finds_what_came_before(case, &|_, first, second| program(&all[first], &all[second]))
+    reads_see_predecessors(case, &|_, first, second| program(&all[first], &all[second]))
 }
 
 /// Checks writes follow reads: a process that saw a write also sees what the writer had read before, transitively.
 pub(crate) fn writes_follow_reads(case: Case<'_>) -> bool {
     let all = case.history.operations();
-    let has_read = |answer: &Answer, process_of: usize, write: usize| {
+    let has_read = |reads_from: &ReadsFrom, process_of: usize, write: usize| {
         let earlier = |read: &usize| *read == process_of || program(&all[*read], &all[process_of]);
-        reads(case).filter(earlier).any(|read| answer[read].contains(&write))
+        reads(case).filter(earlier).any(|read| reads_from[read].contains(&write))
     };
-    each_finds_what_came_before(case, &|answer, first, second| has_read(answer, second, first))
+    reads_see_predecessors(case, &|reads_from, first, second| has_read(reads_from, second, first))
 }
 
 /// Returns whether both operations are writes, in program order.
@@ -406,39 +411,50 @@ fn written_in_order(case: Case<'_>, first: usize, second: usize) -> bool {
     is_write(case, first) && is_write(case, second) && program(&all[first], &all[second])
 }
 
-fn is_write(case: Case<'_>, place: usize) -> bool {
-    !case.history.operations()[place].only_observes()
+fn is_write(case: Case<'_>, index: usize) -> bool {
+    !case.history.operations()[index].is_read_only()
 }
 
 fn reads(case: Case<'_>) -> impl Iterator<Item = usize> + '_ {
-    (0..case.history.operations().len()).filter(move |place| case.history.operations()[*place].has_read())
+    (0..case.history.operations().len()).filter(move |index| case.history.operations()[*index].has_read())
 }
 
 /// For each operation, the writes that it observed.
-type Answer = Vec<Vec<usize>>;
+type ReadsFrom = Vec<Vec<usize>>;
 
 /// Returns whether, under some reads-from assignment, each read reflects all predecessors of the writes that its
 /// process has seen so far.
-fn each_finds_what_came_before(case: Case<'_>, comes_before: &dyn Fn(&Answer, usize, usize) -> bool) -> bool {
-    let mut answers: Vec<Answer> = vec![Vec::new()];
+fn reads_see_predecessors(case: Case<'_>, comes_before: &dyn Fn(&ReadsFrom, usize, usize) -> bool) -> bool {
+    let mut assignments: Vec<ReadsFrom> = vec![Vec::new()];
     for reader in 0..case.history.operations().len() {
-        let mut ways = ways(case, reader);
-        if ways.is_empty() {
+        let mut alternatives = alternatives(case, reader);
+        if alternatives.is_empty() {
             // The value was never written, so no order will explain it either.
-            ways.push(Vec::new());
+            alternatives.push(Vec::new());
         }
-        let with = |answer: &Answer, way: &Vec<usize>| answer.iter().chain([way]).cloned().collect();
-        answers = answers.iter().flat_map(|answer| ways.iter().map(move |way| with(answer, way))).collect();
+        let with = |reads_from: &ReadsFrom, alternative: &Vec<usize>| {
+            reads_from.iter().chain([alternative]).cloned().collect()
+        };
+        assignments = assignments
+            .iter()
+            .flat_map(|reads_from| alternatives.iter().map(move |alternative| with(reads_from, alternative)))
+            .collect();
     }
-    answers.iter().any(|answer| each_finds(case, answer, &|first, second| comes_before(answer, first, second)))
+    assignments.iter().any(|reads_from| {
+        reads_see_predecessors_under(case, reads_from, &|first, second| comes_before(reads_from, first, second))
+    })
 }
 
-fn each_finds(case: Case<'_>, answer: &Answer, comes_before: &dyn Fn(usize, usize) -> bool) -> bool {
+fn reads_see_predecessors_under(
+    case: Case<'_>,
+    reads_from: &ReadsFrom,
+    comes_before: &dyn Fn(usize, usize) -> bool,
+) -> bool {
     let all = case.history.operations();
     let count = all.len();
     let mut before = vec![vec![false; count]; count];
-    for first in (0..count).filter(|place| is_write(case, *place)) {
-        for second in (0..count).filter(|place| is_write(case, *place)) {
+    for first in (0..count).filter(|index| is_write(case, *index)) {
+        for second in (0..count).filter(|index| is_write(case, *index)) {
             before[first][second] = comes_before(first, second);
         }
     }
@@ -451,18 +467,18 @@ fn each_finds(case: Case<'_>, answer: &Answer, comes_before: &dyn Fn(usize, usiz
     }
     reads(case).all(|read| {
         let so_far = reads(case).filter(|other| *other == read || program(&all[*other], &all[read]));
-        let seen: Vec<usize> = so_far.flat_map(|read| answer[read].iter().copied()).collect();
+        let seen: Vec<usize> = so_far.flat_map(|read| reads_from[read].iter().copied()).collect();
         let is_needed = |write: usize| seen.iter().any(|seen| before[write][*seen]);
-        finds(case, &[read], &|first, second| before[first][second] || second == read && is_needed(first))
+        can_order_reads(case, &[read], &|first, second| before[first][second] || second == read && is_needed(first))
     })
 }
 
 /// Returns whether `reads` of one object can be ordered among all its writes, consistently with `before`.
-fn finds(case: Case<'_>, reads: &[usize], before: &dyn Fn(usize, usize) -> bool) -> bool {
+fn can_order_reads(case: Case<'_>, reads: &[usize], before: &dyn Fn(usize, usize) -> bool) -> bool {
     let all = case.history.operations();
-    let of_key = |place: &usize| all[*place].key == all[reads[0]].key;
+    let of_key = |index: &usize| all[*index].key == all[reads[0]].key;
     let items: Vec<usize> =
-        (0..all.len()).filter(of_key).filter(|place| is_write(case, *place) || reads.contains(place)).collect();
+        (0..all.len()).filter(of_key).filter(|index| is_write(case, *index) || reads.contains(index)).collect();
     let has_happened = |item: usize| items.iter().any(|later| before(item, *later));
     some_order_with(case, &items, &|item| reads.contains(&item), before, &has_happened)
 }

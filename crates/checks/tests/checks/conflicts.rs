@@ -37,12 +37,12 @@ fn a_read_that_misses_a_write_contradicts_it() {
 }
 
 #[test]
-fn a_value_that_nobody_wrote_contradicts_by_itself() {
+fn a_garbage_read_is_a_conflict_by_itself() {
     check(Object::Register, Model::Pram, "c1 0..1 write 1\nc2 2..3 read -> 7", &[1]);
 }
 
 #[test]
-fn only_the_key_that_is_broken_is_named() {
+fn a_conflict_covers_only_the_violating_key() {
     let text = "
         c1 0..1 write x 1
         c2 0..1 write y 1
@@ -53,7 +53,7 @@ fn only_the_key_that_is_broken_is_named() {
 }
 
 #[test]
-fn the_order_that_explains_a_history_joins_its_keys_in_real_time() {
+fn the_witness_merges_keys_in_real_time() {
     let text = "
         c1 0..9 write x 1
         c2 1..2 read x -> nil

@@ -7,11 +7,11 @@ use consistory_checks::{Call, History, Model, Object, Recorder, Value, Verdict};
 const WRITES: i64 = 3_000;
 
 /// One process writes 1, 2, … while another reads. A last read returns the state after `last_seen` writes.
-fn written_and_read(object: Object, in_the_end: i64) -> History {
+fn written_and_read(object: Object, last_seen: i64) -> History {
     let mut recorder = Recorder::default();
     let mut one = |process, call, returned| {
-        recorder.invoke(process, Value::Nil, call, 0).expect("it is free");
-        recorder.succeed(process, returned, 0).expect("it has begun");
+        recorder.invoke(process, Value::Nil, call, 0).expect("the process is idle");
+        recorder.succeed(process, returned, 0).expect("the process has a pending operation");
     };
     let seen = |count: i64| match object {
         ListAppend | Set => Value::list((1..=count).map(Value::Number)),
@@ -30,13 +30,13 @@ fn written_and_read(object: Object, in_the_end: i64) -> History {
             one(2, Call::Read, seen(number));
         }
     }
-    one(2, Call::Read, seen(in_the_end));
+    one(2, Call::Read, seen(last_seen));
     recorder.history()
 }
 
 #[track_caller]
-fn check(object: Object, models: &[Model], in_the_end: i64, holds: bool) {
-    let history = written_and_read(object, in_the_end);
+fn check(object: Object, models: &[Model], last_seen: i64, holds: bool) {
+    let history = written_and_read(object, last_seen);
     for model in models {
         match verdict(&history, object, *model) {
             Verdict::Valid { .. } => assert!(holds, "{} {}", object.id(), model.id()),
@@ -51,14 +51,14 @@ fn check(object: Object, models: &[Model], in_the_end: i64, holds: bool) {
 }
 
 #[test]
-fn what_is_right_satisfies_every_model() {
+fn a_correct_history_satisfies_every_model() {
     for object in [Register, ListAppend, Set] {
         check(object, &Model::ALL, WRITES, true);
     }
 }
 
 #[test]
-fn a_read_of_what_is_long_gone_is_found() {
+fn a_very_stale_read_is_found() {
     let broken = [
         Model::Linearizable,
         Model::Sequential,

@@ -2,7 +2,7 @@
 //! one clock, and `read -> 1 final` marks a final read. A transaction is `c1 0..10 txn r:x w:y:2 add:z:-10 append:l:1
 //! -> [1]`, followed by its read results or by `-> aborted`.
 
-use consistory_checks::{Action, Budget, Call, Case, History, Model, Object, Recorder, Value, Verdict, judge};
+use consistory_checks::{Action, Budget, Call, Case, History, Model, Object, Recorder, Value, Verdict, check_model};
 
 /// Parses a value: a number, `nil`, `true`, `false`, `[1,2]` or `{1,2}`.
 pub(crate) fn value(text: &str) -> Value {
@@ -17,16 +17,16 @@ pub(crate) fn value(text: &str) -> Value {
         "nil" => Value::Nil,
         "true" => Value::Bool(true),
         "false" => Value::Bool(false),
-        number => Value::Number(number.parse().unwrap_or_else(|_| panic!("{number} is no value"))),
+        number => Value::Number(number.parse().unwrap_or_else(|_| panic!("{number} is not a valid value"))),
     }
 }
 
 /// Splits the inside of a list at its top-level commas.
 fn members(inside: &str) -> Vec<&str> {
     let mut depth = 0;
-    let parts = inside.split(|letter| {
-        depth += i32::from(matches!(letter, '[' | '{')) - i32::from(matches!(letter, ']' | '}'));
-        letter == ',' && depth == 0
+    let parts = inside.split(|character| {
+        depth += i32::from(matches!(character, '[' | '{')) - i32::from(matches!(character, ']' | '}'));
+        character == ',' && depth == 0
     });
     parts.filter(|part| !part.is_empty()).collect()
 }
@@ -46,7 +46,7 @@ fn call(words: &[&str], object: Object) -> Call {
         ["acquire"] => Call::Acquire,
         ["release"] => Call::Release,
         ["txn", actions @ ..] => Call::Transaction(actions.iter().map(|text| action(text)).collect()),
-        other => panic!("{other:?} is no operation"),
+        other => panic!("{other:?} is not a valid operation"),
     }
 }
 
@@ -57,11 +57,11 @@ fn action(text: &str) -> Action {
         ["w", key, new] => Action::Write(Value::text(key), value(new)),
         ["add", key, by] => Action::Add(Value::text(key), by.parse().expect("a number")),
         ["append", key, new] => Action::Append(Value::text(key), value(new)),
-        other => panic!("{other:?} is no action"),
+        other => panic!("{other:?} is not a valid action"),
     }
 }
 
-enum Turn {
+enum Event {
     Begin(Value, Call),
     End(Value),
     EndFinally(Value),
@@ -70,43 +70,43 @@ enum Turn {
 
 /// Parses a history with one operation per line. At equal times, completions precede invocations.
 pub(crate) fn history(text: &str, object: Object) -> History {
-    let mut turns: Vec<(u64, bool, u64, Turn)> = Vec::new();
+    let mut events: Vec<(u64, bool, u64, Event)> = Vec::new();
     for line in text.lines().map(str::trim).filter(|line| !line.is_empty()) {
-        let (asked, returned) = line.split_once(" -> ").unwrap_or((line, ""));
-        let mut words = asked.split_whitespace();
+        let (request, returned) = line.split_once(" -> ").unwrap_or((line, ""));
+        let mut words = request.split_whitespace();
         let process: u64 =
             words.next().and_then(|name| name.strip_prefix('c')?.parse().ok()).expect("a client such as c1");
         let (from, to) = words.next().and_then(|span| span.split_once("..")).expect("a span such as 0..10");
         let mut words: Vec<&str> = words.collect();
         let is_key = |word: &&str| word.len() == 1 && word.chars().all(char::is_alphabetic);
-        let key = words.iter().position(is_key).map(|place| Value::text(words.remove(place))).unwrap_or_default();
+        let key = words.iter().position(is_key).map(|index| Value::text(words.remove(index))).unwrap_or_default();
         let call = call(&words, object);
         let held = if matches!(call, Call::CompareAndSet(..)) { Value::Bool(true) } else { Value::Nil };
         let end = match returned {
-            "" => Turn::End(held),
-            "aborted" => Turn::Abort,
+            "" => Event::End(held),
+            "aborted" => Event::Abort,
             returned => match returned.strip_suffix(" final") {
-                Some(returned) => Turn::EndFinally(value(returned)),
-                None => Turn::End(value(returned)),
+                Some(returned) => Event::EndFinally(value(returned)),
+                None => Event::End(value(returned)),
             },
         };
-        turns.push((from.parse().expect("a time"), true, process, Turn::Begin(key, call)));
+        events.push((from.parse().expect("a time"), true, process, Event::Begin(key, call)));
         if to != "?" {
-            turns.push((to.parse().expect("a time"), false, process, end));
+            events.push((to.parse().expect("a time"), false, process, end));
         }
     }
-    turns.sort_by_key(|(time, begins, _, _)| (*time, *begins));
+    events.sort_by_key(|(time, begins, _, _)| (*time, *begins));
     let mut recorder = Recorder::default();
-    for (time, _, process, turn) in turns {
-        let done = match turn {
-            Turn::Begin(key, call) => recorder.invoke(process, key, call, time),
-            Turn::End(returned) => recorder.succeed(process, returned, time),
-            Turn::EndFinally(returned) => {
+    for (time, _, process, event) in events {
+        let done = match event {
+            Event::Begin(key, call) => recorder.invoke(process, key, call, time),
+            Event::End(returned) => recorder.succeed(process, returned, time),
+            Event::EndFinally(returned) => {
                 recorder.mark_final(process).and_then(|()| recorder.succeed(process, returned, time))
             }
-            Turn::Abort => recorder.fail(process, time),
+            Event::Abort => recorder.fail(process, time),
         };
-        done.unwrap_or_else(|misfit| panic!("{misfit} in:\n{text}"));
+        done.unwrap_or_else(|error| panic!("{error} in:\n{text}"));
     }
     recorder.history()
 }
@@ -114,7 +114,7 @@ pub(crate) fn history(text: &str, object: Object) -> History {
 /// Checks one model with the default budget and initial state.
 pub(crate) fn verdict(history: &History, object: Object, model: Model) -> Verdict {
     let initial = object.initial();
-    judge(Case { history, object, initial: &initial }, model, &mut Budget::default())
+    check_model(Case { history, object, initial: &initial }, model, &mut Budget::default())
 }
 
 /// Asserts the verdicts, given as `linearizable:no sequential:yes eventual:open`.
@@ -123,13 +123,13 @@ pub(crate) fn check(object: Object, text: &str, expected: &str) {
     let history = history(text, object);
     for word in expected.split_whitespace() {
         let (id, holds) = word.split_once(':').expect("a model and yes, no or open");
-        let model = Model::of_id(id).unwrap_or_else(|| panic!("{id} is no model"));
+        let model = Model::from_id(id).unwrap_or_else(|| panic!("{id} is not a valid model"));
         let found = verdict(&history, object, model);
-        let told = match found.is_valid() {
+        let actual = match found.is_valid() {
             Some(true) => "yes",
             Some(false) => "no",
             None => "open",
         };
-        assert_eq!(told, holds, "{id} of:\n{text}\n{found:?}");
+        assert_eq!(actual, holds, "{id} of:\n{text}\n{found:?}");
     }
 }

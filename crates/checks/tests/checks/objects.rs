@@ -4,11 +4,11 @@ use crate::notation::check;
 use consistory_checks::Object::{self, Counter, KeyValue, ListAppend, Lock, Queue, Set};
 
 #[test]
-fn ids_are_read_back() {
+fn ids_round_trip() {
     for object in Object::ALL {
-        assert_eq!(Object::of_id(object.id()), Some(object));
+        assert_eq!(Object::from_id(object.id()), Some(object));
     }
-    assert_eq!(Object::of_id("stack"), None);
+    assert_eq!(Object::from_id("stack"), None);
 }
 
 #[test]

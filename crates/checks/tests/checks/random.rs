@@ -3,7 +3,7 @@
 use crate::brute;
 use crate::notation::verdict;
 use consistory_checks::{
-    Budget, Call, Case, History, Model, Object, Reason, Recorder, Value, Verdict, judge, judge_all,
+    Budget, Call, Case, History, Model, Object, Reason, Recorder, Value, Verdict, check_all_models, check_model,
 };
 use proptest::prelude::*;
 
@@ -13,40 +13,40 @@ enum Move {
     Read { key: u8, pick: u8 },
     Write { key: u8 },
     End,
-    Lose,
+    TimeOut,
 }
 
 fn moves() -> impl Strategy<Value = Vec<(u8, Move)>> {
-    let one = prop_oneof![
+    let event = prop_oneof![
         4 => (0..2_u8, 0..4_u8).prop_map(|(key, pick)| Move::Read { key, pick }),
         3 => (0..2_u8).prop_map(|key| Move::Write { key }),
         7 => Just(Move::End),
-        1 => Just(Move::Lose),
+        1 => Just(Move::TimeOut),
     ];
-    proptest::collection::vec((0..3_u8, one), 1..18)
+    proptest::collection::vec((0..3_u8, event), 1..18)
 }
 
 /// Builds a history with unique writes, in which each read returns nil or a value written at any time.
 fn history(moves: &[(u8, Move)], keys: u8) -> History {
     let mut recorder = Recorder::default();
     let mut written = 0;
-    let writes = moves.iter().filter(|(_, one)| matches!(one, Move::Write { .. })).count() as u64;
+    let writes = moves.iter().filter(|(_, event)| matches!(event, Move::Write { .. })).count() as u64;
     let mut picks = [0_u8; 3];
     let mut operations = 0;
-    for (process, one) in moves {
+    for (process, event) in moves {
         let id = u64::from(*process);
         let waiting = recorder.pending(id).map(|operation| operation.call.clone());
         let key = |key: &u8| Value::Number(i64::from(key % keys));
-        let told = match (one, waiting) {
-            (Move::Read { key: of, pick }, None) if operations < 7 => {
+        let outcome = match (event, waiting) {
+            (Move::Read { key: key_index, pick }, None) if operations < 7 => {
                 operations += 1;
                 picks[usize::from(*process)] = *pick;
-                recorder.invoke(id, key(of), Call::Read, 0)
+                recorder.invoke(id, key(key_index), Call::Read, 0)
             }
-            (Move::Write { key: of }, None) if operations < 7 => {
+            (Move::Write { key: key_index }, None) if operations < 7 => {
                 operations += 1;
                 written += 1;
-                recorder.invoke(id, key(of), Call::Write(Value::Number(written)), 0)
+                recorder.invoke(id, key(key_index), Call::Write(Value::Number(written)), 0)
             }
             (Move::End, Some(Call::Read)) => {
                 let seen = u64::from(picks[usize::from(*process)]) % (writes + 1);
@@ -54,10 +54,10 @@ fn history(moves: &[(u8, Move)], keys: u8) -> History {
                 recorder.succeed(id, seen.map(Value::Number).unwrap_or_default(), 0)
             }
             (Move::End, Some(_)) => recorder.succeed(id, Value::Nil, 0),
-            (Move::Lose, Some(_)) => recorder.lose(id, 0),
+            (Move::TimeOut, Some(_)) => recorder.mark_unknown(id, 0),
             _ => Ok(()),
         };
-        told.expect("a process does one thing at a time");
+        outcome.expect("a process does one thing at a time");
     }
     recorder.history()
 }
@@ -66,27 +66,27 @@ fn history(moves: &[(u8, Move)], keys: u8) -> History {
 pub(crate) fn relaxed(history: &History, strict: &[usize]) -> History {
     let mut recorder = Recorder::default();
     let operations = history.operations();
-    for (place, operation) in operations.iter().enumerate() {
-        if !strict.contains(&place) && !operation.only_observes() {
-            let told = recorder.invoke(100 + place as u64, operation.key.clone(), operation.call.clone(), 0);
-            told.expect("a process of its own");
+    for (index, operation) in operations.iter().enumerate() {
+        if !strict.contains(&index) && !operation.is_read_only() {
+            let outcome = recorder.invoke(100 + index as u64, operation.key.clone(), operation.call.clone(), 0);
+            outcome.expect("each operation has its own process");
         }
     }
-    let mut turns: Vec<(u32, usize)> = Vec::new();
-    for place in strict {
-        turns.push((operations[*place].invoked, *place));
-        turns.extend(operations[*place].returned().map(|_| (operations[*place].ended, *place)));
+    let mut events: Vec<(u32, usize)> = Vec::new();
+    for index in strict {
+        events.push((operations[*index].invoked, *index));
+        events.extend(operations[*index].returned().map(|_| (operations[*index].ended, *index)));
     }
-    turns.sort_unstable();
-    for (position, place) in turns {
-        let operation = &operations[place];
-        let process = 100 + place as u64;
-        let told = if position == operation.invoked {
+    events.sort_unstable();
+    for (position, index) in events {
+        let operation = &operations[index];
+        let process = 100 + index as u64;
+        let outcome = if position == operation.invoked {
             recorder.invoke(process, operation.key.clone(), operation.call.clone(), 0)
         } else {
             recorder.succeed(process, operation.returned().cloned().unwrap_or_default(), 0)
         };
-        told.expect("a process of its own");
+        outcome.expect("each operation has its own process");
     }
     recorder.history()
 }
@@ -105,7 +105,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(400))]
 
     #[test]
-    fn judges_agree_with_every_order(moves in moves(), keys in 1..3_u8) {
+    fn checkers_agree_with_brute_force(moves in moves(), keys in 1..3_u8) {
         let history = history(&moves, keys);
         let case = Case { history: &history, object: Object::KeyValue, initial: &Value::Nil };
         agree(&history, Model::Linearizable, brute::linearizable(case))?;
@@ -115,7 +115,7 @@ proptest! {
     }
 
     #[test]
-    fn what_satisfies_a_model_satisfies_those_below(moves in moves(), keys in 1..3_u8) {
+    fn a_model_implies_weaker_models(moves in moves(), keys in 1..3_u8) {
         let history = history(&moves, keys);
         let verdicts = Model::ALL.map(|model| (model, verdict(&history, Object::KeyValue, model).is_valid()));
         for (strong, holds) in verdicts {
@@ -128,7 +128,7 @@ proptest! {
     }
 
     #[test]
-    fn no_operation_of_a_contradiction_can_be_left_out(moves in moves(), keys in 1..3_u8) {
+    fn conflicts_are_minimal(moves in moves(), keys in 1..3_u8) {
         let history = history(&moves, keys);
         let Verdict::Invalid { conflict } = verdict(&history, Object::KeyValue, Model::Linearizable) else { return Ok(()) };
         let is_linearizable = |strict: &[usize]| {
@@ -139,17 +139,17 @@ proptest! {
         };
         prop_assert_eq!(is_linearizable(&conflict), Some(false), "{:?} of {:#?}", &conflict, &history);
         for left_out in &conflict {
-            let rest: Vec<usize> = conflict.iter().copied().filter(|place| place != left_out).collect();
+            let rest: Vec<usize> = conflict.iter().copied().filter(|index| index != left_out).collect();
             prop_assert_eq!(is_linearizable(&rest), Some(true), "{:?} of {:#?}", &rest, &history);
         }
     }
 
     #[test]
-    fn all_verdicts_are_those_of_each(moves in moves(), keys in 1..3_u8) {
+    fn checking_all_models_matches_checking_each(moves in moves(), keys in 1..3_u8) {
         let history = history(&moves, keys);
         let case = Case { history: &history, object: Object::KeyValue, initial: &Value::Nil };
-        for (model, found) in judge_all(case, Budget::default()) {
-            let alone = judge(case, model, &mut Budget::default());
+        for (model, found) in check_all_models(case, Budget::default()) {
+            let alone = check_model(case, model, &mut Budget::default());
             // Eventual consistency alone is undecided if a write may be late, but linearizability implies it.
             if alone.is_valid().is_some() {
                 prop_assert_eq!(found.is_valid(), alone.is_valid(), "{}", model.id());

@@ -2,7 +2,7 @@
 //! with brute force and with each other.
 
 use crate::brute;
-use consistory_checks::{Budget, Call, Case, History, Model, Object, Recorder, Value, Verdict, judge};
+use consistory_checks::{Budget, Call, Case, History, Model, Object, Recorder, Value, Verdict, check_model};
 use proptest::prelude::*;
 
 /// The next event of a process: an invocation, a completion, or an unknown outcome.
@@ -10,16 +10,16 @@ use proptest::prelude::*;
 enum Move {
     Invoke { key: u8, kind: u8, value: u8 },
     End { seen: u8 },
-    Lose,
+    TimeOut,
 }
 
 fn moves() -> impl Strategy<Value = Vec<(u8, Move)>> {
-    let one = prop_oneof![
+    let event = prop_oneof![
         6 => (0..2_u8, 0..4_u8, 0..6_u8).prop_map(|(key, kind, value)| Move::Invoke { key, kind, value }),
         6 => (0..8_u8).prop_map(|seen| Move::End { seen }),
-        1 => Just(Move::Lose),
+        1 => Just(Move::TimeOut),
     ];
-    proptest::collection::vec((0..3_u8, one), 4..18)
+    proptest::collection::vec((0..3_u8, event), 4..18)
 }
 
 /// Generates a call for `object`.
@@ -70,10 +70,10 @@ fn distinct(call: Call, number: i64) -> Call {
 fn history(moves: &[(u8, Move)], object: Object, keys: u8, is_distinct: bool) -> History {
     let mut recorder = Recorder::default();
     let (mut operations, mut written) = (0, 0);
-    for (process, one) in moves {
+    for (process, event) in moves {
         let process = u64::from(*process);
         let waiting = recorder.pending(process).map(|operation| operation.call.clone());
-        let told = match (one, waiting) {
+        let outcome = match (event, waiting) {
             (Move::Invoke { key, kind, value }, None) if operations < 6 => {
                 operations += 1;
                 let mut call = call(object, *kind, *value);
@@ -84,10 +84,10 @@ fn history(moves: &[(u8, Move)], object: Object, keys: u8, is_distinct: bool) ->
                 recorder.invoke(process, Value::from(i64::from(key % keys)), call, 0)
             }
             (Move::End { seen }, Some(call)) => recorder.succeed(process, returned(object, &call, *seen), 0),
-            (Move::Lose, Some(_)) => recorder.lose(process, 0),
+            (Move::TimeOut, Some(_)) => recorder.mark_unknown(process, 0),
             _ => Ok(()),
         };
-        told.expect("a process does one thing at a time");
+        outcome.expect("a process does one thing at a time");
     }
     recorder.history()
 }
@@ -107,7 +107,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(1_500))]
 
     #[test]
-    fn judges_agree_with_every_order(moves in moves(), object in objects(), keys in 1..3_u8, is_distinct: bool) {
+    fn checkers_agree_with_brute_force(moves in moves(), object in objects(), keys in 1..3_u8, is_distinct: bool) {
         let history = history(&moves, object, keys, is_distinct);
         prop_assume!(!history.operations().is_empty());
         let case = Case { history: &history, object, initial: &object.initial() };
@@ -118,16 +118,16 @@ proptest! {
             (Model::Pram, brute::pram(case)),
         ];
         for (model, expected) in by_brute_force {
-            let found = judge(case, model, &mut Budget::default());
+            let found = check_model(case, model, &mut Budget::default());
             prop_assert_eq!(found.is_valid(), Some(expected), "{} {} {:?} of {:#?}", object.id(), model.id(), found, history);
         }
     }
 
     #[test]
-    fn what_satisfies_a_model_satisfies_those_below(moves in moves(), object in objects(), keys in 1..3_u8, is_distinct: bool) {
+    fn a_model_implies_weaker_models(moves in moves(), object in objects(), keys in 1..3_u8, is_distinct: bool) {
         let history = history(&moves, object, keys, is_distinct);
         let case = Case { history: &history, object, initial: &object.initial() };
-        let verdicts = Model::ALL.map(|model| (model, judge(case, model, &mut Budget::default())));
+        let verdicts = Model::ALL.map(|model| (model, check_model(case, model, &mut Budget::default())));
         for (strong, verdict) in &verdicts {
             let Verdict::Valid { .. } = verdict else { continue };
             for (weak, also) in verdicts.iter().filter(|(weak, _)| strong.is_at_least(*weak)) {

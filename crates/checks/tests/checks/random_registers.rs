@@ -12,27 +12,27 @@ use std::collections::BTreeMap;
 type Txn = (Vec<(bool, u8)>, u8, u8);
 
 /// Corrupts a read: the index of the read, and the index of the write to its key that it returns instead.
-type Slip = (usize, usize);
+type Corruption = (usize, usize);
 
-fn txns(most: usize) -> impl Strategy<Value = Vec<Txn>> {
+fn txns(count_max: usize) -> impl Strategy<Value = Vec<Txn>> {
     let actions = proptest::collection::vec((any::<bool>(), 0..3_u8), 1..4);
-    proptest::collection::vec((actions, 0..9_u8, 0..9_u8), 2..=most)
+    proptest::collection::vec((actions, 0..9_u8, 0..9_u8), 2..=count_max)
 }
 
-fn slips() -> impl Strategy<Value = Vec<Slip>> {
+fn corruptions() -> impl Strategy<Value = Vec<Corruption>> {
     proptest::collection::vec((any::<usize>(), any::<usize>()), 0..4)
 }
 
 /// Builds the history of a serial execution with overlapping intervals, then applies `corruptions`.
-fn history(txns: &[Txn], slips: &[Slip]) -> History {
+fn history(txns: &[Txn], corruptions: &[Corruption]) -> History {
     let mut store: BTreeMap<u8, i64> = BTreeMap::new();
     let mut written: BTreeMap<u8, Vec<i64>> = BTreeMap::new();
     let mut reads: Vec<(u8, Option<i64>)> = Vec::new();
     let mut calls: Vec<(Vec<Action>, usize)> = Vec::new();
     let mut count = 0;
-    for (deeds, ..) in txns {
+    for (accesses, ..) in txns {
         let mut actions = Vec::new();
-        for (writes, key) in deeds {
+        for (writes, key) in accesses {
             let name = Value::Number(i64::from(*key));
             if *writes {
                 count += 1;
@@ -46,11 +46,11 @@ fn history(txns: &[Txn], slips: &[Slip]) -> History {
         }
         calls.push((actions, reads.len()));
     }
-    for (read, write) in slips {
-        let Some(place) = read.checked_rem(reads.len()) else { continue };
-        let (key, seen) = &mut reads[place];
-        let of_key = written.get(key).map(Vec::as_slice).unwrap_or_default();
-        *seen = write.checked_rem(of_key.len()).map(|write| of_key[write]);
+    for (read, write) in corruptions {
+        let Some(index) = read.checked_rem(reads.len()) else { continue };
+        let (key, seen) = &mut reads[index];
+        let key_writes = written.get(key).map(Vec::as_slice).unwrap_or_default();
+        *seen = write.checked_rem(key_writes.len()).map(|write| key_writes[write]);
     }
     let mut recorder = Recorder::default();
     let at = |number: usize, jitter: u8| number * 2 + usize::from(jitter);
@@ -62,13 +62,13 @@ fn history(txns: &[Txn], slips: &[Slip]) -> History {
         let process = number as u64;
         let (actions, until) = &calls[number];
         let since = number.checked_sub(1).map_or(0, |before| calls[before].1);
-        let told = if ends == 0 {
+        let outcome = if ends == 0 {
             recorder.invoke(process, Value::Nil, Call::Transaction(actions.clone().into()), 0)
         } else {
             let seen = reads[since..*until].iter().map(|(_, seen)| seen.map_or(Value::Nil, Value::Number));
             recorder.succeed(process, Value::list(seen), 0)
         };
-        told.expect("each process has one transaction");
+        outcome.expect("each process has one transaction");
     }
     recorder.history()
 }
@@ -81,8 +81,8 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(600))]
 
     #[test]
-    fn judges_agree_with_every_order(txns in txns(6), slips in slips()) {
-        let history = history(&txns, &slips);
+    fn checkers_agree_with_brute_force(txns in txns(6), corruptions in corruptions()) {
+        let history = history(&txns, &corruptions);
         for model in [Model::StrictSerializable, Model::Serializable] {
             let expected = match model {
                 Model::Serializable => brute::serializable(case(&history)),
@@ -94,17 +94,17 @@ proptest! {
     }
 
     #[test]
-    fn snapshots_agree_with_every_sequence(txns in txns(5), slips in slips()) {
-        let history = history(&txns, &slips);
+    fn snapshot_isolation_agrees_with_brute_force(txns in txns(5), corruptions in corruptions()) {
+        let history = history(&txns, &corruptions);
         let expected = brute::snapshot_isolated(case(&history));
         let found = verdict(&history, Transactions, Model::SnapshotIsolation);
         prop_assert_eq!(found.is_valid(), Some(expected), "{:#?}", &history);
     }
 
     #[test]
-    fn what_is_wrong_has_a_name_that_fits(txns in txns(12), slips in slips()) {
-        let history = history(&txns, &slips);
-        for model in Model::OF_TRANSACTIONS {
+    fn every_violation_has_a_matching_anomaly(txns in txns(12), corruptions in corruptions()) {
+        let history = history(&txns, &corruptions);
+        for model in Model::TRANSACTIONAL {
             let found = verdict(&history, Transactions, model);
             let anomalies = anomalies(case(&history), model, &found);
             prop_assert_eq!(anomalies.is_empty(), found.is_valid() == Some(true), "{} of {:#?}", model.id(), &history);
@@ -121,12 +121,12 @@ proptest! {
     }
 
     #[test]
-    fn what_an_order_explains_is_never_wrong(txns in txns(60), slips in slips()) {
-        for slips in [&[], slips.as_slice()] {
-            let history = history(&txns, slips);
-            for model in Model::OF_TRANSACTIONS {
+    fn serial_histories_are_valid_and_witnesses_hold(txns in txns(60), corruptions in corruptions()) {
+        for corruptions in [&[], corruptions.as_slice()] {
+            let history = history(&txns, corruptions);
+            for model in Model::TRANSACTIONAL {
                 let found = verdict(&history, Transactions, model);
-                prop_assert!(!slips.is_empty() || found.is_valid() == Some(true), "{} of {:#?}", model.id(), &history);
+                prop_assert!(!corruptions.is_empty() || found.is_valid() == Some(true), "{} of {:#?}", model.id(), &history);
                 let Verdict::Valid { witness } = found else { continue };
                 for witness in witness {
                     let order = &witness.order;

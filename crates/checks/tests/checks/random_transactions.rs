@@ -13,7 +13,7 @@ type Store = BTreeMap<Value, Value>;
 
 /// An action whose key and value are not chosen yet.
 #[derive(Clone, Copy, Debug)]
-enum Deed {
+enum Access {
     Read,
     Write,
     Add(i64),
@@ -25,7 +25,7 @@ enum Deed {
 /// The next event of a process. Some events simulate weak isolation.
 #[derive(Clone, Debug)]
 enum Move {
-    Begin(Vec<(Deed, u8)>),
+    Begin(Vec<(Access, u8)>),
     /// The transaction takes effect at its completion.
     End,
     /// Like `End`, but its reads see the snapshot from its start.
@@ -33,28 +33,28 @@ enum Move {
     /// Like `End`, but its reads return an arbitrary value.
     EndOnNoise(u8),
     /// Its outcome is unknown. The flag says whether it took effect.
-    Lose(bool),
+    TimeOut(bool),
     /// It aborts. The flag says whether its writes leak.
     Abort(bool),
 }
 
 fn moves() -> impl Strategy<Value = Vec<(u8, Move)>> {
-    let deed = prop_oneof![
-        4 => Just(Deed::Read),
-        3 => Just(Deed::Write),
-        1 => (-1..3_i64).prop_map(Deed::Add),
-        2 => Just(Deed::Append),
-        1 => Just(Deed::ReadList),
+    let access = prop_oneof![
+        4 => Just(Access::Read),
+        3 => Just(Access::Write),
+        1 => (-1..3_i64).prop_map(Access::Add),
+        2 => Just(Access::Append),
+        1 => Just(Access::ReadList),
     ];
-    let one = prop_oneof![
-        8 => proptest::collection::vec((deed, 0..3_u8), 1..4).prop_map(Move::Begin),
+    let event = prop_oneof![
+        8 => proptest::collection::vec((access, 0..3_u8), 1..4).prop_map(Move::Begin),
         5 => Just(Move::End),
         2 => Just(Move::EndOnSnapshot),
         1 => (0..9_u8).prop_map(Move::EndOnNoise),
-        1 => any::<bool>().prop_map(Move::Lose),
+        1 => any::<bool>().prop_map(Move::TimeOut),
         1 => any::<bool>().prop_map(Move::Abort),
     ];
-    proptest::collection::vec((0..3_u8, one), 1..18)
+    proptest::collection::vec((0..3_u8, event), 1..18)
 }
 
 /// Executes `actions` on `store`, and returns the read results.
@@ -80,24 +80,24 @@ fn run(actions: &[Action], store: &mut Store) -> Vec<Value> {
 }
 
 /// Builds a transaction's actions. Writes cycle through `values` distinct values.
-fn actions(deeds: &[(Deed, u8)], keys: u8, values: i64, written: &mut i64) -> Vec<Action> {
-    let action = |(deed, key): &(Deed, u8)| {
+fn actions(accesses: &[(Access, u8)], keys: u8, values: i64, written: &mut i64) -> Vec<Action> {
+    let action = |(access, key): &(Access, u8)| {
         let key = Value::Number(i64::from(key % keys));
-        match deed {
-            Deed::Read => Action::Read(key),
-            Deed::Write => {
+        match access {
+            Access::Read => Action::Read(key),
+            Access::Write => {
                 *written += 1;
                 Action::Write(key, Value::Number(*written % values))
             }
-            Deed::Add(by) => Action::Add(key, *by),
-            Deed::ReadList => Action::Read(Value::list([key])),
-            Deed::Append => {
+            Access::Add(by) => Action::Add(key, *by),
+            Access::ReadList => Action::Read(Value::list([key])),
+            Access::Append => {
                 *written += 1;
                 Action::Append(Value::list([key]), Value::Number(*written % values))
             }
         }
     };
-    deeds.iter().map(action).collect()
+    accesses.iter().map(action).collect()
 }
 
 /// Builds a history of at most six transactions.
@@ -106,12 +106,12 @@ fn history(moves: &[(u8, Move)], keys: u8, values: i64) -> History {
     let mut store = Store::new();
     let mut open: BTreeMap<u64, (Vec<Action>, Store)> = BTreeMap::new();
     let (mut begun, mut written) = (0, 0);
-    for (process, one) in moves {
+    for (process, event) in moves {
         let id = u64::from(*process);
-        let told = match (one, open.remove(&id)) {
-            (Move::Begin(deeds), None) if begun < 6 => {
+        let outcome = match (event, open.remove(&id)) {
+            (Move::Begin(accesses), None) if begun < 6 => {
                 begun += 1;
-                let actions = actions(deeds, keys, values, &mut written);
+                let actions = actions(accesses, keys, values, &mut written);
                 open.insert(id, (actions.clone(), store.clone()));
                 recorder.invoke(id, Value::Nil, Call::Transaction(actions.into()), 0)
             }
@@ -130,11 +130,11 @@ fn history(moves: &[(u8, Move)], keys: u8, values: i64) -> History {
                 let noise = if *noise == 0 { Value::Nil } else { Value::Number(i64::from(*noise) % values) };
                 recorder.succeed(id, Value::list(seen.iter().map(|_| noise.clone())), 0)
             }
-            (Move::Lose(happens), Some((actions, _))) => {
+            (Move::TimeOut(happens), Some((actions, _))) => {
                 if *happens {
                     run(&actions, &mut store);
                 }
-                recorder.lose(id, 0)
+                recorder.mark_unknown(id, 0)
             }
             (Move::Abort(leaks), Some((actions, _))) => {
                 if *leaks {
@@ -143,7 +143,7 @@ fn history(moves: &[(u8, Move)], keys: u8, values: i64) -> History {
                 recorder.fail(id, 0)
             }
         };
-        told.expect("a process does one thing at a time");
+        outcome.expect("a process does one thing at a time");
     }
     recorder.history()
 }
@@ -163,7 +163,7 @@ fn by_brute_force(history: &History, model: Model) -> bool {
         Model::StrictSerializable => brute::strict_serializable(case(history)),
         Model::Serializable => brute::serializable(case(history)),
         Model::SnapshotIsolation => brute::snapshot_isolated(case(history)),
-        other => panic!("{} is not tried here", other.id()),
+        other => panic!("{} is not supported by this test", other.id()),
     }
 }
 
@@ -171,7 +171,7 @@ proptest! {
     #![proptest_config(ProptestConfig::with_cases(600))]
 
     #[test]
-    fn judges_agree_with_every_order(moves in moves(), keys in 1..4_u8, values in values()) {
+    fn checkers_agree_with_brute_force(moves in moves(), keys in 1..4_u8, values in values()) {
         let history = history(&moves, keys, values);
         for model in [Model::StrictSerializable, Model::Serializable] {
             let found = verdict(&history, Transactions, model);
@@ -192,7 +192,7 @@ proptest! {
     }
 
     #[test]
-    fn snapshots_agree_with_every_sequence(moves in moves(), keys in 1..4_u8, values in values()) {
+    fn snapshot_isolation_agrees_with_brute_force(moves in moves(), keys in 1..4_u8, values in values()) {
         let history = history(&moves, keys, values);
         if !(1..=5).contains(&history.operations().len()) {
             return Ok(());
@@ -200,16 +200,16 @@ proptest! {
         let found = verdict(&history, Transactions, Model::SnapshotIsolation);
         let expected = by_brute_force(&history, Model::SnapshotIsolation);
         // Repeated values and additions make reads untraceable.
-        let is_clear = values == 100 && !format!("{history:?}").contains("Add(");
-        if is_clear || found.is_valid().is_some() {
+        let is_traceable = values == 100 && !format!("{history:?}").contains("Add(");
+        if is_traceable || found.is_valid().is_some() {
             prop_assert_eq!(found.is_valid(), Some(expected), "{:#?}", &history);
         }
     }
 
     #[test]
-    fn what_satisfies_a_model_satisfies_weaker_ones(moves in moves(), keys in 1..4_u8, values in values()) {
+    fn a_model_implies_weaker_models(moves in moves(), keys in 1..4_u8, values in values()) {
         let history = history(&moves, keys, values);
-        let verdicts = Model::OF_TRANSACTIONS.map(|model| (model, verdict(&history, Transactions, model).is_valid()));
+        let verdicts = Model::TRANSACTIONAL.map(|model| (model, verdict(&history, Transactions, model).is_valid()));
         for (stronger, holds) in verdicts {
             for (weaker, also) in verdicts.iter().filter(|(weaker, _)| stronger.is_at_least(*weaker)) {
                 prop_assert!(holds != Some(true) || *also == Some(true), "{} of {:#?}", weaker.id(), &history);
@@ -219,19 +219,19 @@ proptest! {
     }
 
     #[test]
-    fn no_transaction_of_a_contradiction_can_be_left_out(moves in moves(), keys in 1..4_u8, values in values()) {
-        none_can_be_left_out(&history(&moves, keys, values))?;
+    fn conflicts_are_minimal(moves in moves(), keys in 1..4_u8, values in values()) {
+        assert_conflicts_are_minimal(&history(&moves, keys, values))?;
     }
 }
 
 /// Asserts that each conflict violates its model, and no longer does when any one operation is relaxed.
-fn none_can_be_left_out(history: &History) -> Result<(), TestCaseError> {
+fn assert_conflicts_are_minimal(history: &History) -> Result<(), TestCaseError> {
     for model in [Model::StrictSerializable, Model::Serializable] {
         let Verdict::Invalid { conflict } = verdict(history, Transactions, model) else { continue };
         let holds = |strict: &[usize]| by_brute_force(&relaxed(history, strict), model);
         prop_assert!(!holds(&conflict), "{:?} of {:#?}", &conflict, history);
         for left_out in &conflict {
-            let rest: Vec<usize> = conflict.iter().copied().filter(|place| place != left_out).collect();
+            let rest: Vec<usize> = conflict.iter().copied().filter(|index| index != left_out).collect();
             prop_assert!(holds(&rest), "{:?} of {:#?}", &rest, history);
         }
     }
@@ -239,8 +239,8 @@ fn none_can_be_left_out(history: &History) -> Result<(), TestCaseError> {
 }
 
 #[test]
-fn sums_do_not_hide_who_can_be_left_out() {
-    use Deed::{Add, Append, Read, Write};
+fn conflicts_with_additions_are_minimal() {
+    use Access::{Add, Append, Read, Write};
     let moves = [
         (0, Move::Begin(vec![(Write, 1), (Read, 2), (Read, 0)])),
         (0, Move::EndOnNoise(3)),
@@ -249,12 +249,12 @@ fn sums_do_not_hide_who_can_be_left_out() {
         (1, Move::Begin(vec![(Write, 0), (Add(0), 2)])),
         (0, Move::Begin(vec![(Read, 0)])),
     ];
-    none_can_be_left_out(&history(&moves, 3, 100)).expect("the smallest contradiction");
+    assert_conflicts_are_minimal(&history(&moves, 3, 100)).expect("the conflict is minimal");
 }
 
 #[test]
-fn a_sum_may_come_of_any_number() {
-    use Deed::{Add, Append, Read, Write};
+fn a_sum_may_derive_from_any_write() {
+    use Access::{Add, Append, Read, Write};
     let moves = [
         (2, Move::Begin(vec![(Read, 1), (Read, 0), (Write, 0)])),
         (2, Move::EndOnNoise(3)),
@@ -264,12 +264,12 @@ fn a_sum_may_come_of_any_number() {
         (1, Move::End),
         (1, Move::Begin(vec![(Write, 0)])),
     ];
-    none_can_be_left_out(&history(&moves, 2, 3)).expect("the smallest contradiction");
+    assert_conflicts_are_minimal(&history(&moves, 2, 3)).expect("the conflict is minimal");
 }
 
 #[test]
-fn repeated_values_do_not_hide_who_can_be_left_out() {
-    use Deed::{Read, Write};
+fn conflicts_with_repeated_values_are_minimal() {
+    use Access::{Read, Write};
     let moves = [
         (2, Move::Begin(vec![(Write, 1), (Read, 0), (Write, 0)])),
         (1, Move::Begin(vec![(Write, 0), (Write, 2)])),
@@ -277,5 +277,5 @@ fn repeated_values_do_not_hide_who_can_be_left_out() {
         (0, Move::Begin(vec![(Write, 0), (Read, 1)])),
         (0, Move::EndOnNoise(0)),
     ];
-    none_can_be_left_out(&history(&moves, 3, 3)).expect("the smallest contradiction");
+    assert_conflicts_are_minimal(&history(&moves, 3, 3)).expect("the conflict is minimal");
 }

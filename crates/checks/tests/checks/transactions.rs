@@ -3,7 +3,7 @@
 use crate::notation::{check, history, verdict};
 use consistory_checks::Object::{self, KeyValue, Transactions};
 use consistory_checks::{
-    Action, Budget, Call, Case, History, Model, Reason, Recorder, Value, Verdict, judge, judge_all,
+    Action, Budget, Call, Case, History, Model, Reason, Recorder, Value, Verdict, check_all_models, check_model,
 };
 use std::collections::BTreeMap;
 
@@ -24,11 +24,11 @@ fn check_conflict(model: Model, text: &str, expected: &[usize]) {
 
 #[test]
 fn models_belong_to_objects() {
-    for model in Model::ALL.into_iter().chain(Model::OF_TRANSACTIONS) {
-        assert_eq!(Model::of_id(model.id()), Some(model));
+    for model in Model::ALL.into_iter().chain(Model::TRANSACTIONAL) {
+        assert_eq!(Model::from_id(model.id()), Some(model));
     }
-    assert_eq!(Model::of(Transactions), Model::OF_TRANSACTIONS);
-    assert_eq!(Model::of(KeyValue), Model::ALL);
+    assert_eq!(Model::for_object(Transactions), Model::TRANSACTIONAL);
+    assert_eq!(Model::for_object(KeyValue), Model::ALL);
     assert!(Model::StrictSerializable.is_at_least(Model::Serializable));
     assert!(!Model::Serializable.is_at_least(Model::StrictSerializable));
     let undecided = |object: Object, model: Model| {
@@ -40,7 +40,7 @@ fn models_belong_to_objects() {
 }
 
 #[test]
-fn a_read_sees_what_its_own_transaction_did() {
+fn a_transaction_reads_its_own_writes() {
     let text = |seen| format!("c1 0..1 txn r:x w:x:1 r:x add:x:2 r:x r:y -> {seen}");
     check_both(&text("[nil,1,3,nil]"), "yes", "yes");
     for seen in ["[nil,nil,3,nil]", "[nil,1,1,nil]", "[1,1,3,nil]", "[nil,1,3]", "[nil,1,3,nil,nil]"] {
@@ -49,7 +49,7 @@ fn a_read_sees_what_its_own_transaction_did() {
 }
 
 #[test]
-fn numbers_are_added_to_and_nothing_counts_as_0() {
+fn additions_treat_nil_as_zero() {
     let text = |seen| format!("c1 0..1 txn add:x:5\nc2 2..3 txn add:x:-2 w:y:1 add:y:1\nc3 4..5 txn r:x r:y -> {seen}");
     check_both(&text("[3,2]"), "yes", "yes");
     check_both(&text("[5,nil]"), "no", "yes");
@@ -67,7 +67,7 @@ fn numbers_are_added_to_and_nothing_counts_as_0() {
 }
 
 #[test]
-fn lists_are_appended_to_and_nothing_is_an_empty_list() {
+fn appends_treat_nil_as_an_empty_list() {
     let text = |seen| format!("c1 0..1 txn append:x:1\nc2 2..3 txn append:x:2 r:x r:y -> {seen}");
     check_both(&text("[[1,2],[]]"), "yes", "yes");
     check_both(&text("[[1,2],nil]"), "yes", "yes");
@@ -106,7 +106,7 @@ fn a_write_skew() {
 }
 
 #[test]
-fn a_dirty_read_of_what_was_aborted() {
+fn a_dirty_read() {
     let text = |end| format!("c1 0..3 txn w:x:1 -> {end}\nc2 1..2 txn r:x -> [1]");
     check_both(&text("[]"), "yes", "yes");
     check_both(&text("aborted"), "no", "no");
@@ -158,7 +158,7 @@ fn a_stale_read_is_serializable_and_not_strictly() {
 
 /// A reader sees the later of two consecutive writes but not the earlier one.
 #[test]
-fn what_was_committed_later_is_not_seen_alone() {
+fn a_later_commit_is_not_visible_without_an_earlier_one() {
     let text = "
         c1 0..1 txn w:x:1
         c2 2..3 txn w:y:1
@@ -169,7 +169,7 @@ fn what_was_committed_later_is_not_seen_alone() {
 }
 
 #[test]
-fn an_unknown_transaction_happens_late_or_never_but_whole() {
+fn an_unknown_transaction_is_atomic_and_may_be_late_or_absent() {
     let text = |first, second| {
         format!("c1 0..? txn w:x:1 w:y:1\nc2 5..6 txn r:x r:y -> {first}\nc2 7..8 txn r:x r:y -> {second}")
     };
@@ -186,18 +186,18 @@ fn an_unknown_transaction_happens_late_or_never_but_whole() {
 }
 
 #[test]
-fn the_first_values_may_be_given() {
+fn initial_values_can_be_given() {
     let history = history("c1 0..1 txn r:x r:y add:x:-5 -> [10,nil]\nc2 2..3 txn r:x -> [5]", Transactions);
     let initial = Value::list([Value::list([Value::text("x"), Value::Number(10)])]);
     let case = Case { history: &history, object: Transactions, initial: &initial };
     for model in [Model::StrictSerializable, Model::Serializable] {
-        assert_eq!(judge(case, model, &mut Budget::default()).is_valid(), Some(true), "{}", model.id());
+        assert_eq!(check_model(case, model, &mut Budget::default()).is_valid(), Some(true), "{}", model.id());
         assert_eq!(verdict(&history, Transactions, model).is_valid(), Some(false), "{}", model.id());
     }
 }
 
 #[test]
-fn an_order_explains_what_holds() {
+fn a_valid_history_has_a_witness() {
     let text = "
         c1 0..9 txn w:x:1
         c2 1..2 txn r:x -> [nil]
@@ -210,7 +210,7 @@ fn an_order_explains_what_holds() {
     assert_eq!(witness.len(), 1);
     assert_eq!((witness[0].process, witness[0].order.as_slice()), (None, [1, 0, 2, 3].as_slice()));
     let initial = Transactions.initial();
-    let all = judge_all(Case { history: &history, object: Transactions, initial: &initial }, Budget::default());
+    let all = check_all_models(Case { history: &history, object: Transactions, initial: &initial }, Budget::default());
     let ids: Vec<&str> = all.iter().map(|(model, _)| model.id()).collect();
     let weaker = ["snapshot-isolation", "read-committed", "read-uncommitted"];
     assert_eq!(ids, [["strict-serializable", "serializable"].as_slice(), &weaker].concat());
@@ -218,9 +218,9 @@ fn an_order_explains_what_holds() {
 }
 
 /// A deterministic random number generator.
-struct Dice(u64);
+struct Lcg(u64);
 
-impl Dice {
+impl Lcg {
     fn below(&mut self, bound: u64) -> u64 {
         self.0 = self.0.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         (self.0 >> 33) % bound
@@ -240,19 +240,19 @@ struct Planned {
 
 /// Plans 100 atomic transactions by ten concurrent clients, sorted by the time they take effect.
 fn planned(seed: u64) -> Vec<Planned> {
-    let mut dice = Dice(seed);
+    let mut rng = Lcg(seed);
     let mut written = 0;
     let mut planned = Vec::new();
     for client in 0..10 {
         let mut free = 0;
         for _ in 0..10 {
-            let invoked = free + 1 + dice.below(5);
-            let ended = invoked + 10 + dice.below(40);
-            let effect = invoked + dice.below(ended - invoked);
+            let invoked = free + 1 + rng.below(5);
+            let ended = invoked + 10 + rng.below(40);
+            let effect = invoked + rng.below(ended - invoked);
             let mut actions = Vec::new();
             for _ in 0..3 {
-                let key = Value::Number(i64::try_from(dice.below(8)).expect("it is small"));
-                if dice.below(3) == 0 {
+                let key = Value::Number(i64::try_from(rng.below(8)).expect("the key fits in an i64"));
+                if rng.below(3) == 0 {
                     written += 1;
                     actions.push(Action::Write(key, Value::Number(written)));
                 } else {
@@ -270,7 +270,7 @@ fn planned(seed: u64) -> Vec<Planned> {
 /// Records the history of executing `planned` in order.
 fn record(planned: &[Planned]) -> History {
     let mut store: BTreeMap<Value, Value> = BTreeMap::new();
-    let mut turns: Vec<(u64, u64, Result<Call, Value>)> = Vec::new();
+    let mut events: Vec<(u64, u64, Result<Call, Value>)> = Vec::new();
     for Planned { client, span, actions, seen, .. } in planned {
         let mut found = Vec::new();
         for action in actions {
@@ -279,35 +279,35 @@ fn record(planned: &[Planned]) -> History {
                 Action::Write(key, value) => {
                     store.insert(key.clone(), value.clone());
                 }
-                Action::Add(..) | Action::Append(..) => panic!("nobody adds here"),
+                Action::Add(..) | Action::Append(..) => panic!("planned transactions only read and write"),
             }
         }
-        turns.push((span.0, *client, Ok(Call::Transaction(actions.as_slice().into()))));
-        turns.push((span.1, *client, Err(seen.clone().unwrap_or_else(|| Value::list(found)))));
+        events.push((span.0, *client, Ok(Call::Transaction(actions.as_slice().into()))));
+        events.push((span.1, *client, Err(seen.clone().unwrap_or_else(|| Value::list(found)))));
     }
-    turns.sort_by_key(|(time, client, _)| (*time, *client));
+    events.sort_by_key(|(time, client, _)| (*time, *client));
     let mut recorder = Recorder::default();
-    for (time, client, turn) in turns {
-        let told = match turn {
+    for (time, client, event) in events {
+        let outcome = match event {
             Ok(call) => recorder.invoke(client, Value::Nil, call, time),
             Err(returned) => recorder.succeed(client, returned, time),
         };
-        told.expect("a client does one thing at a time");
+        outcome.expect("a client does one thing at a time");
     }
     recorder.history()
 }
 
 /// Checks both models with a budget that leaves almost no room for backtracking.
-fn judge_quickly(history: &History) -> [Verdict; 2] {
+fn check_with_small_budget(history: &History) -> [Verdict; 2] {
     let initial = Transactions.initial();
     let case = Case { history, object: Transactions, initial: &initial };
-    [Model::StrictSerializable, Model::Serializable].map(|model| judge(case, model, &mut Budget::of(5_000)))
+    [Model::StrictSerializable, Model::Serializable].map(|model| check_model(case, model, &mut Budget::new(5_000)))
 }
 
 #[test]
 fn a_hundred_transactions_of_ten_clients_are_decided_at_once() {
     for seed in 0..8 {
-        let [strict, plain] = judge_quickly(&record(&planned(seed)));
+        let [strict, plain] = check_with_small_budget(&record(&planned(seed)));
         assert_eq!((strict.is_valid(), plain.is_valid()), (Some(true), Some(true)), "seed {seed}");
     }
 }
@@ -317,13 +317,13 @@ fn a_stale_read_among_a_hundred_is_found() {
     for seed in 0..8 {
         let mut planned = planned(seed);
         let written = planned.iter().flat_map(|one| &one.actions).find(|action| matches!(action, Action::Write(..)));
-        let actions = vec![Action::Read(written.expect("somebody writes").key().clone())];
+        let actions = vec![Action::Read(written.expect("some transaction writes").key().clone())];
         // The read starts long after the other transactions.
         let (span, effect) = ((1_000, 1_001), 1_000);
         planned.push(Planned { client: 20, span, effect, actions, seen: Some(Value::list([Value::Nil])) });
-        let [strict, plain] = judge_quickly(&record(&planned));
+        let [strict, plain] = check_with_small_budget(&record(&planned));
         let Verdict::Invalid { conflict } = strict else { panic!("{strict:?}, seed {seed}") };
-        assert_eq!((conflict.len(), conflict.last()), (2, Some(&100)), "a writer, and who missed it; seed {seed}");
+        assert_eq!((conflict.len(), conflict.last()), (2, Some(&100)), "a writer and the stale reader; seed {seed}");
         assert_eq!(plain.is_valid(), Some(true), "seed {seed}");
     }
 }
@@ -341,9 +341,9 @@ fn a_write_skew_among_a_hundred_is_found() {
         let mut planned = planned(seed);
         planned.extend([skewed(20, &one), skewed(21, &other)]);
         let history = record(&planned);
-        for verdict in judge_quickly(&history) {
+        for verdict in check_with_small_budget(&history) {
             let Verdict::Invalid { conflict } = verdict else { panic!("{verdict:?}, seed {seed}") };
-            let processes: Vec<u64> = conflict.iter().map(|place| history.operations()[*place].process).collect();
+            let processes: Vec<u64> = conflict.iter().map(|index| history.operations()[*index].process).collect();
             assert_eq!(processes, [20, 21], "seed {seed}");
         }
     }

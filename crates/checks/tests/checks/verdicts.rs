@@ -54,7 +54,7 @@ fn the_newest_of_its_own_writes_counts() {
 }
 
 #[test]
-fn reads_do_not_go_back() {
+fn reads_are_monotonic() {
     let text = "
         c1 0..1 write 1
         c1 2..3 write 2
@@ -89,7 +89,7 @@ fn writes_of_a_process_are_seen_in_their_order() {
 }
 
 #[test]
-fn what_was_read_comes_before_what_is_written_after() {
+fn writes_follow_reads() {
     let text = "
         c1 0..1 write x 1
         c2 2..3 read x -> 1
@@ -129,7 +129,7 @@ fn store_buffering_is_not_sequential() {
 
 /// Sequential consistency is not local: it can hold for each key but not for the whole history.
 #[test]
-fn keys_that_are_sequential_do_not_make_a_whole_that_is() {
+fn sequential_consistency_is_not_local() {
     let text = "
         c1 0..1 write x 1
         c1 2..3 write y 1
@@ -137,9 +137,10 @@ fn keys_that_are_sequential_do_not_make_a_whole_that_is() {
         c2 0..1 write y 2
         c2 2..3 write x 2
         c2 4..5 read y -> 1";
-    let of = |key: &str| text.lines().filter(|line| line.contains(&format!(" {key} "))).collect::<Vec<_>>().join("\n");
-    check(KeyValue, &of("x"), "sequential:yes");
-    check(KeyValue, &of("y"), "sequential:yes");
+    let lines_of =
+        |key: &str| text.lines().filter(|line| line.contains(&format!(" {key} "))).collect::<Vec<_>>().join("\n");
+    check(KeyValue, &lines_of("x"), "sequential:yes");
+    check(KeyValue, &lines_of("y"), "sequential:yes");
     check(KeyValue, text, "sequential:yes");
     let crossed = "
         c1 0..1 write x 1
@@ -169,7 +170,7 @@ fn an_unknown_write_may_be_late_or_never_but_not_twice() {
 }
 
 #[test]
-fn a_comparison_that_did_not_hold_is_an_observation() {
+fn a_failed_cas_is_a_read() {
     let text = |held| format!("c1 0..1 write 1\nc2 2..3 cas 1 2 -> {held}\nc3 4..5 read -> 1");
     check(CasRegister, &text("false"), "linearizable:no");
     check(CasRegister, &text("true"), "linearizable:no");
@@ -203,7 +204,7 @@ fn last_reads_agree_once_all_is_written() {
 }
 
 #[test]
-fn what_has_an_order_for_everybody_is_causal_however_many_writes_a_read_can_have_seen() {
+fn a_linearizable_history_with_ambiguous_reads_is_causal() {
     let lines = (0..12).map(|at: u64| match at % 3 {
         0 => format!("c1 {}..{} write 1", 2 * at, 2 * at + 1),
         1 => format!("c2 {}..{} write 1", 2 * at, 2 * at + 1),
@@ -215,7 +216,7 @@ fn what_has_an_order_for_everybody_is_causal_however_many_writes_a_read_can_have
 }
 
 #[test]
-fn a_read_that_several_can_have_written_is_tried_with_each() {
+fn an_ambiguous_read_is_tried_with_each_writer() {
     let text = "
         c1 0..1 write x 1
         c1 2..3 write y 1

@@ -4,7 +4,7 @@ use crate::notation::check;
 use consistory_checks::Object::{CasRegister, Counter, KeyValue, ListAppend, Lock, Register};
 
 #[test]
-fn the_same_unknown_operation_on_another_key_is_another_one() {
+fn equal_unknown_operations_on_different_keys_are_distinct() {
     let text = "
         c1 0..? append x 1
         c2 1..? append y 1
@@ -16,7 +16,7 @@ fn the_same_unknown_operation_on_another_key_is_another_one() {
 }
 
 #[test]
-fn an_unknown_comparison_of_somebody_else_can_have_held() {
+fn a_remote_cas_with_unknown_outcome_may_have_succeeded() {
     let text = "
         c1 0..1 write 1
         c1 2..3 write 3
@@ -27,7 +27,7 @@ fn an_unknown_comparison_of_somebody_else_can_have_held() {
 }
 
 #[test]
-fn who_compares_has_read() {
+fn a_cas_counts_as_a_read() {
     let text = "
         c1 0..1 write 1
         c1 2..3 write 2
@@ -58,7 +58,7 @@ fn one_write_that_two_reads_see_differently_is_left_to_monotonic_reads() {
 }
 
 #[test]
-fn a_read_that_two_can_have_answered_breaks_a_model_where_each_answer_does() {
+fn an_ambiguous_read_violates_a_model_if_every_writer_does() {
     let text = "
         c1 0..1 write x 1
         c1 2..3 write y 1
@@ -71,7 +71,7 @@ fn a_read_that_two_can_have_answered_breaks_a_model_where_each_answer_does() {
 }
 
 #[test]
-fn a_count_tells_whose_increments_were_seen() {
+fn a_counter_read_reveals_the_increments_it_saw() {
     let text = "
         c1 0..1 add x 1
         c2 2..3 read x -> 1
@@ -83,7 +83,7 @@ fn a_count_tells_whose_increments_were_seen() {
 }
 
 #[test]
-fn a_lock_is_judged_as_each_process_sees_it() {
+fn a_lock_is_checked_in_each_view() {
     let text = "
         c1 0..1 acquire
         c2 2..3 acquire";

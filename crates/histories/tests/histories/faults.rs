@@ -1,22 +1,22 @@
 //! Nemesis records become fault intervals.
 
-use crate::recorded;
+use crate::parsed;
 
 /// Logs each nemesis action twice, before and after, and returns the resulting intervals.
-fn faults(acts: &[&str]) -> Vec<(String, u64, Option<u64>)> {
-    let lines = acts.iter().enumerate().flat_map(|(place, act)| {
+fn faults(actions: &[&str]) -> Vec<(String, u64, Option<u64>)> {
+    let lines = actions.iter().enumerate().flat_map(|(index, act)| {
         let line = |time: usize| format!("{{:process :nemesis, :type :info, :f :{act}, :time {time}}}\n");
-        [line(place * 10), line(place * 10 + 5)]
+        [line(index * 10), line(index * 10 + 5)]
     });
-    let faults = recorded(&lines.collect::<String>()).faults;
+    let faults = parsed(&lines.collect::<String>()).faults;
     faults.into_iter().map(|fault| (fault.what, fault.from, fault.until)).collect()
 }
 
 #[test]
-fn bands_have_the_names_of_jepsen() {
-    let check = |acts: &[&str], expect: &[(&str, u64, Option<u64>)]| {
+fn faults_use_jepsens_names() {
+    let check = |actions: &[&str], expect: &[(&str, u64, Option<u64>)]| {
         let expect: Vec<_> = expect.iter().map(|(what, from, until)| ((*what).to_owned(), *from, *until)).collect();
-        assert_eq!(faults(acts), expect, "{acts:?}");
+        assert_eq!(faults(actions), expect, "{actions:?}");
     };
     check(&["start", "stop", "start"], &[("fault", 0, Some(10)), ("fault", 20, None)]);
     check(

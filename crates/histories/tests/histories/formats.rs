@@ -1,7 +1,7 @@
 //! Every format and encoding yields the same history.
 
-use crate::{bytes, passed, recorded};
-use consistory_histories::{Reading, read};
+use crate::{bytes, parsed, skipped};
+use consistory_histories::{ReadOptions, read};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use std::io::Write;
@@ -32,8 +32,8 @@ fn utf16(text: &str, is_little: bool) -> Vec<u8> {
 }
 
 #[test]
-fn every_way_to_save_it_gives_the_same() {
-    let plain = recorded(JSON);
+fn every_encoding_gives_the_same_history() {
+    let plain = parsed(JSON);
     assert_eq!(plain.history.operations().len(), 2);
     let check = |saved: Vec<u8>, name: &str, how: &str| assert_eq!(bytes(&saved, name), plain, "{name} {how}");
     for text in [JSON, EDN, TABLE] {
@@ -58,16 +58,16 @@ fn every_way_to_save_it_gives_the_same() {
 }
 
 #[test]
-fn records_stand_alone_or_in_a_list() {
-    let plain = recorded(JSON);
+fn records_may_be_wrapped_in_a_list() {
+    let plain = parsed(JSON);
     let lines: Vec<&str> = JSON.lines().collect();
     let pretty = JSON.replace(',', ",\n  ").replace('{', "{\n  ");
     for text in [format!("[{}]", lines.join(",")), format!("[\n{}\n]\n", lines.join(",\n")), pretty, lines.concat()] {
-        assert_eq!(recorded(&text), plain, "{text}");
+        assert_eq!(parsed(&text), plain, "{text}");
     }
     let tagged = EDN.replace("{:process", "#jepsen.history.Op{:process");
     for text in [format!("[{EDN}]"), format!("({EDN})"), format!("; by hand\n[{EDN}]"), tagged] {
-        assert_eq!(recorded(&text), plain, "{text}");
+        assert_eq!(parsed(&text), plain, "{text}");
     }
 }
 
@@ -75,25 +75,25 @@ fn records_stand_alone_or_in_a_list() {
 fn a_log_has_other_lines_too() {
     let log: String = TABLE.lines().map(|line| ["INFO  jepsen.util - ", line, "\n"].concat()).collect();
     let log = format!("INFO  jepsen.core - Everything is up\n{log}INFO  jepsen.core - done\n");
-    let recorded = bytes(log.as_bytes(), "etcd.log");
-    assert_eq!(recorded.history, crate::recorded(TABLE).history);
-    assert_eq!(passed(&recorded), [(2, "passed.no-operation")]);
+    let parsed = bytes(log.as_bytes(), "etcd.log");
+    assert_eq!(parsed.history, crate::parsed(TABLE).history);
+    assert_eq!(skipped(&parsed), [(2, "passed.no-operation")]);
 }
 
 #[test]
-fn what_is_no_text_is_refused_with_a_remedy() {
+fn undecodable_files_are_rejected() {
     let refuses = |bytes: &[u8], key: &str| {
-        let mistake = read(bytes, &Reading::of("history")).expect_err(key);
-        assert_eq!(mistake.sentence.key, key, "{mistake}");
+        let error = read(bytes, &ReadOptions::new("history")).expect_err(key);
+        assert_eq!(error.sentence.key, key, "{error}");
     };
     refuses(b"{\"process\":1,\"type\":\"invoke\",\"f\":\"\xfc\"}", "file.utf-8");
     refuses(b"PK\x03\x04\x14\x00", "file.zip");
     let packed = gzip(JSON.as_bytes());
     refuses(&packed[..packed.len() - 6], "file.gzip");
     refuses(&[0xff, 0xfe, 0x00, 0xd8, b'a', 0], "file.utf-16");
-    let reading = Reading { most: 1, ..Reading::of("history") };
-    let mistake = read(JSON.as_bytes(), &reading).expect_err("two operations");
-    assert_eq!(mistake.to_string().split(',').next(), Some(":3:1: this is more than 1 operations"));
+    let options = ReadOptions { most: 1, ..ReadOptions::new("history") };
+    let error = read(JSON.as_bytes(), &options).expect_err("two operations");
+    assert_eq!(error.to_string().split(',').next(), Some(":3:1: this is more than 1 operations"));
 }
 
 #[test]
@@ -102,7 +102,7 @@ fn times_order_json_in_any_unit() {
         let lines = JSON.lines().zip(times).map(|(line, time)| line.replace('}', &format!(",\"time\":{time}}}")));
         let mut lines: Vec<String> = lines.collect();
         lines.reverse();
-        recorded(&lines.join("\n"))
+        parsed(&lines.join("\n"))
     };
     let nanoseconds = timed(["1", "20", "300", "4000"]);
     assert_eq!(nanoseconds.history.operations()[0].process, 1);

@@ -1,17 +1,17 @@
 //! Parse errors have a position and a suggested fix in every language, and no input panics.
 
-use consistory_histories::{Format, Reading, WORDS, read, typed_value};
+use consistory_histories::{Format, ReadOptions, WORDS, parse_value, read};
 use proptest::prelude::*;
 
 #[track_caller]
 fn check(text: &str, start: &str, words: &str) {
-    let mistake = read(text.as_bytes(), &Reading::of("history")).expect_err(text);
-    let told = mistake.to_string();
-    assert!(told.starts_with(start) && told.contains(words), "{start}…{words}: {told}");
+    let error = read(text.as_bytes(), &ReadOptions::new("history")).expect_err(text);
+    let message = error.to_string();
+    assert!(message.starts_with(start) && message.contains(words), "{start}…{words}: {message}");
 }
 
 #[test]
-fn mistakes_have_places() {
+fn errors_have_positions() {
     check("[\n{:process 1, :type :invoke, :f :read}", ":2:38:", "inside of its list");
     check("{:process 1, :type :invoke, :f :read, :value 99999999999999999999}", ":1:", "9223372036854775807");
     check("{\"process\":1,\"type\":\"invoke\",\"f\":\"write\",\"value\":99999999999999999999}", ":1:42:", "as a text");
@@ -23,14 +23,14 @@ fn mistakes_have_places() {
     check(&format!("{{:process {deep}"), ":1:", "deep");
     check(&format!("{{\"process\":{deep}"), ":1:", "recursion");
     check(&format!("0 :ok :read {deep}"), ":1:", "deep");
-    assert!(typed_value(&deep).is_err());
+    assert!(parse_value(&deep).is_err());
 }
 
 #[test]
-fn every_word_is_said_in_both_languages() {
-    let holes = |text: &str| text.matches("%{").count();
+fn every_message_is_translated() {
+    let placeholders = |text: &str| text.matches("%{").count();
     for ((key, english), (other, chinese)) in WORDS.en.entries().zip(WORDS.zh.entries()) {
-        assert_eq!((key, holes(english)), (other, holes(chinese)));
+        assert_eq!((key, placeholders(english)), (other, placeholders(chinese)));
     }
 }
 
@@ -45,14 +45,14 @@ proptest! {
     ) {
         let text = pieces.concat();
         for format in [None, Some(Format::Edn), Some(Format::Json), Some(Format::Table)] {
-            let _ = read(text.as_bytes(), &Reading { format, ..Reading::of("history") });
+            let _ = read(text.as_bytes(), &ReadOptions { format, ..ReadOptions::new("history") });
         }
-        let _ = typed_value(&text);
+        let _ = parse_value(&text);
     }
 
     #[test]
     fn no_bytes_panic(bytes in prop::collection::vec(any::<u8>(), 0..200)) {
-        let _ = read(&bytes, &Reading::of("history"));
-        let _ = read(&[&[0x1f, 0x8b], &bytes[..]].concat(), &Reading::of("history"));
+        let _ = read(&bytes, &ReadOptions::new("history"));
+        let _ = read(&[&[0x1f, 0x8b], &bytes[..]].concat(), &ReadOptions::new("history"));
     }
 }

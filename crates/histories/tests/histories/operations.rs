@@ -1,15 +1,15 @@
-//! What records say of operations: names, keys, values, and what they leave out.
+//! How records become operations: names, keys, values and omitted fields.
 
-use crate::{about, holds, notes, passed, recorded};
+use crate::{holds, notes, parsed, parsed_as, skipped};
 use consistory_checks::{Call, Model, Value};
-use consistory_histories::{Reading, Subject, read};
+use consistory_histories::{ReadOptions, Workload, read};
 
 #[track_caller]
 fn check(text: &str, object: &str, model: Model, is_valid: bool) {
-    let recorded = about(text, object);
-    assert_eq!(holds(&recorded, model), Some(is_valid), "{text}");
-    // What it is about is told by the operations.
-    assert_eq!(crate::recorded(text).history, recorded.history, "{text}");
+    let parsed = parsed_as(text, object);
+    assert_eq!(holds(&parsed, model), Some(is_valid), "{text}");
+    // Inferring the workload gives the same history.
+    assert_eq!(crate::parsed(text).history, parsed.history, "{text}");
 }
 
 #[test]
@@ -21,14 +21,14 @@ fn processes_have_names() {
 {"process":4,"type":"invoke","f":"read"}
 {"process":"4","type":"ok","f":"read","value":1.0}"#;
     check(text, "register", Model::Linearizable, false);
-    let recorded = recorded(text);
+    let parsed = parsed(text);
     let names: Vec<String> =
-        recorded.history.operations().iter().map(|operation| recorded.process(operation.process)).collect();
+        parsed.history.operations().iter().map(|operation| parsed.process_name(operation.process)).collect();
     assert_eq!(names, ["alice", "bob", "4"]);
 }
 
 #[test]
-fn keys_may_stand_before_values() {
+fn values_may_be_key_value_pairs() {
     let keyed = "{:process 0, :type :invoke, :f :write, :value [\"a\" 1]}
 {:process 0, :type :ok, :f :write, :value [\"a\" 1]}
 {:process 1, :type :invoke, :f :cas, :value CAS}
@@ -41,9 +41,9 @@ fn keys_may_stand_before_values() {
         let seen = |seen: &str| keyed.replace("CAS", cas).replace("SEEN", seen);
         check(&seen("2"), "kv", Model::Linearizable, true);
         check(&seen("1"), "kv", Model::Linearizable, false);
-        let recorded = recorded(&seen("2"));
-        assert_eq!(passed(&recorded), [(1, "passed.no-key")]);
-        assert!(recorded.history.operations().iter().all(|operation| operation.key == Value::text("a")));
+        let parsed = parsed(&seen("2"));
+        assert_eq!(skipped(&parsed), [(1, "passed.no-key")]);
+        assert!(parsed.history.operations().iter().all(|operation| operation.key == Value::text("a")));
     }
 }
 
@@ -58,43 +58,43 @@ fn pairs_without_keys_stay_values() {
     check(lists, "list-append", Model::Linearizable, true);
     let cas = "{:process 0, :type :invoke, :f :cas, :value [1 2]}
 {:process 0, :type :info, :f :cas, :value :timed-out}";
-    let recorded = about(cas, "cas-register");
-    assert_eq!(recorded.history.operations()[0].call, Call::CompareAndSet(1.into(), 2.into()));
+    let parsed = parsed_as(cas, "cas-register");
+    assert_eq!(parsed.history.operations()[0].call, Call::CompareAndSet(1.into(), 2.into()));
 }
 
 #[test]
-fn a_read_of_nil_says_nothing_where_nil_is_no_value() {
+fn a_nil_read_is_ignored_if_the_object_cannot_hold_nil() {
     let text = "{:process 0, :type :invoke, :f :write, :value 4}
 {:process 0, :type :ok, :f :write, :value 4}
 {:process 1, :type :invoke, :f :read, :value nil}
 {:process 1, :type :ok, :f :read, :value nil}";
-    let beginning = |text: &str, initial: &Value| {
-        let reading = Reading { initial: Some(initial), ..Reading::of("history") };
-        read(text.as_bytes(), &reading).expect("a history")
+    let with_initial = |text: &str, initial: &Value| {
+        let options = ReadOptions { initial: Some(initial), ..ReadOptions::new("history") };
+        read(text.as_bytes(), &options).expect("a history")
     };
-    let from_zero = beginning(text, &0.into());
+    let from_zero = with_initial(text, &0.into());
     assert_eq!((holds(&from_zero, Model::Linearizable), notes(&from_zero)), (Some(true), vec!["note.nil"]));
-    // Where it begins with nil, or somebody writes nil, it is a value as any other.
-    let from_nil = recorded(text);
+    // If nil is the initial value or is written, it is an ordinary value.
+    let from_nil = parsed(text);
     assert_eq!((holds(&from_nil, Model::Linearizable), notes(&from_nil)), (Some(false), vec!["note.old-nil"]));
     let written = format!(
         "{{:process 5, :type :invoke, :f :write, :value nil}}{{:process 5, :type :ok, :f :write, :value nil}}{text}"
     );
-    assert_eq!(holds(&beginning(&written, &0.into()), Model::Linearizable), Some(false));
+    assert_eq!(holds(&with_initial(&written, &0.into()), Model::Linearizable), Some(false));
 }
 
 #[test]
-fn a_number_in_quotation_marks_is_what_it_is_at_first() {
+fn the_initial_value_matches_quoted_numbers() {
     let text = r#"{"process": 1, "type": "invoke", "f": "read"}
 {"process": 1, "type": "ok", "f": "read", "value": "0"}
 {"process": 1, "type": "invoke", "f": "cas", "value": ["0", "1"]}
 {"process": 1, "type": "ok", "f": "cas", "value": ["0", "1"]}"#;
     let holds_from_zero = |text: &str| {
-        let reading = Reading { initial: Some(&0.into()), ..Reading::of("history") };
-        holds(&read(text.as_bytes(), &reading).expect("a history"), Model::Linearizable)
+        let options = ReadOptions { initial: Some(&0.into()), ..ReadOptions::new("history") };
+        holds(&read(text.as_bytes(), &options).expect("a history"), Model::Linearizable)
     };
     assert_eq!(holds_from_zero(text), Some(true));
-    // Where there are numbers besides, a text is none.
+    // If the file also has unquoted numbers, a string is not a number.
     assert_eq!(holds_from_zero(&text.replace(r#""1"]"#, "1]")), Some(false));
 }
 
@@ -115,7 +115,7 @@ fn a_drain_takes_everything() {
     check(&queue("[5 7]"), "queue", Model::Linearizable, true);
     check(&queue("[5 7 6]"), "queue", Model::Linearizable, true);
     check(&queue("[7 5]"), "queue", Model::Linearizable, false);
-    // What is left in the queue is lost.
+    // A drain that leaves a value in the queue has lost it.
     check(&queue("[5]"), "queue", Model::Linearizable, false);
     check(&queue("nil"), "queue", Model::Linearizable, false);
 }
@@ -132,16 +132,16 @@ fn drains_may_overlap_and_fail() {
     };
     check(&queue(":ok, :f :drain, :value [5]", ":ok, :f :drain, :value [7]"), "queue", Model::Linearizable, true);
     check(&queue(":ok, :f :drain, :value [5]", ":ok, :f :drain, :value []"), "queue", Model::Linearizable, false);
-    // Nobody knows what a drain took that did not answer.
+    // A drain with an unknown outcome may have taken any value.
     check(&queue(":ok, :f :drain, :value [5]", ":info, :f :drain"), "queue", Model::Linearizable, true);
     check(&queue(":ok, :f :drain, :value [5]", ":fail, :f :drain"), "queue", Model::Linearizable, false);
-    let recorded = recorded(&queue(":ok, :f :drain, :value [5]", ":ok, :f :drain, :value [7]"));
-    let last = recorded.history.operations().last().expect("dequeues");
-    assert_eq!((recorded.process(last.process).as_str(), notes(&recorded)), ("1", vec!["note.drain"]));
+    let parsed = parsed(&queue(":ok, :f :drain, :value [5]", ":ok, :f :drain, :value [7]"));
+    let last = parsed.history.operations().last().expect("dequeues");
+    assert_eq!((parsed.process_name(last.process).as_str(), notes(&parsed)), ("1", vec!["note.drain"]));
 }
 
 #[test]
-fn texts_grow_from_an_empty_one() {
+fn appended_strings_start_empty() {
     let text = r#"{:process 0, :type :invoke, :f :get, :key "7", :value nil}
 {:process 0, :type :ok, :f :get, :key "7", :value ""}
 {:process 0, :type :invoke, :f :append, :key "0", :value "x 0 0 y"}
@@ -174,12 +174,12 @@ fn a_file_with_one_client_need_not_name_it() {
 }
 
 #[test]
-fn what_somebody_only_tells_is_left_out() {
+fn info_records_without_an_invocation_are_skipped() {
     let text = "{:process 0, :type :info, :f :log, :value {:a 1}}
 {:process :nemesis, :type :info, :f :start, :value {\"n1\" #{\"n2\"}}}
 {:process :nemesis, :type :info, :f :start, :value nil}";
-    let recorded = about(text, "register");
-    assert_eq!(recorded.history.operations().len(), 0);
-    assert_eq!(passed(&recorded), [(1, "passed.told"), (2, "passed.nemesis")]);
-    assert_eq!(Subject::of_id("bank"), Some(Subject::Bank));
+    let parsed = parsed_as(text, "register");
+    assert_eq!(parsed.history.operations().len(), 0);
+    assert_eq!(skipped(&parsed), [(1, "passed.told"), (2, "passed.nemesis")]);
+    assert_eq!(Workload::from_id("bank"), Some(Workload::Bank));
 }

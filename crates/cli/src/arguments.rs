@@ -1,8 +1,8 @@
-//! What can be asked of `consistory`, and how it is typed.
+//! The command-line arguments and their parsers. Doc comments on the clap items are the help text.
 
 use clap::{Args, Parser, Subcommand, ValueEnum};
 use consistory_checks::Model;
-use consistory_histories::Subject;
+use consistory_histories::Workload;
 use consistory_kernel::Time;
 use consistory_lab::explore::STATES_MAX;
 use consistory_protocols::script::parse_duration;
@@ -248,7 +248,7 @@ pub(crate) struct Check {
     /// What the history is about: register, cas-register, kv, list-append, set, counter, queue, lock, transactions or bank;
     /// without it, told by the operations
     #[arg(long, value_parser = subject)]
-    pub(crate) object: Option<Subject>,
+    pub(crate) object: Option<Workload>,
     /// How the history is written; without it, told by its content
     #[arg(long)]
     pub(crate) format: Option<Format>,
@@ -310,21 +310,21 @@ pub(crate) struct Bench {
     pub(crate) list: bool,
 }
 
-/// Seeds, both ends included.
+/// An inclusive range of seeds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Seeds {
     pub(crate) first: u64,
     pub(crate) last: u64,
 }
 
-/// Every `of`-th seed, from the `number`-th on, counted from 1.
+/// Shard `number` of `of`, counted from 1: every `of`-th seed, starting with the `number`-th.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Shard {
     pub(crate) number: u64,
     pub(crate) of: u64,
 }
 
-/// No sweep is longer than this.
+/// The maximum number of seeds in a sweep.
 const SEEDS_MAX: u64 = 100_000_000;
 
 fn seeds(text: &str) -> Result<Seeds, String> {
@@ -374,13 +374,13 @@ fn duration(text: &str) -> Result<Time, String> {
 }
 
 fn model(text: &str) -> Result<Model, String> {
-    let known = || Model::ALL.into_iter().chain(Model::OF_TRANSACTIONS).map(Model::id).collect::<Vec<_>>();
-    Model::of_id(text).ok_or_else(|| format!("the models are {}", known().join(", ")))
+    let known = || Model::ALL.into_iter().chain(Model::TRANSACTIONAL).map(Model::id).collect::<Vec<_>>();
+    Model::from_id(text).ok_or_else(|| format!("the models are {}", known().join(", ")))
 }
 
-fn subject(text: &str) -> Result<Subject, String> {
-    let known = || Subject::all().map(Subject::id).collect::<Vec<_>>();
-    Subject::of_id(text).ok_or_else(|| format!("the objects are {}", known().join(", ")))
+fn subject(text: &str) -> Result<Workload, String> {
+    let known = || Workload::all().map(Workload::id).collect::<Vec<_>>();
+    Workload::from_id(text).ok_or_else(|| format!("the objects are {}", known().join(", ")))
 }
 
 fn virtual_time(text: &str) -> Result<Time, String> {
@@ -398,12 +398,12 @@ mod tests {
     use clap::CommandFactory;
 
     #[test]
-    fn the_definition_is_consistent() {
+    fn the_clap_definition_is_valid() {
         Arguments::command().debug_assert();
     }
 
     #[test]
-    fn ranges_and_shards_are_read() {
+    fn parses_seed_ranges_and_shards() {
         assert_eq!(seeds("1..20"), Ok(Seeds { first: 1, last: 20 }));
         assert_eq!(shard("2/3"), Ok(Shard { number: 2, of: 3 }));
         for text in ["", "1", "1..", "3..1", "-1..2", "1...3", "0..100000000"] {
@@ -417,7 +417,7 @@ mod tests {
     }
 
     #[test]
-    fn assignments_and_limits_of_states_are_read() {
+    fn parses_assignments_and_state_limits() {
         assert_eq!(assignment("ballots=3=4"), Ok(("ballots".to_owned(), "3=4".to_owned())));
         assert!(assignment("ballots").is_err());
         assert_eq!((states("1"), states("4294967294")), (Ok(1), Ok(4_294_967_294)));

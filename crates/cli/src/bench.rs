@@ -1,40 +1,40 @@
-//! `consistory bench`: figures of the core on this machine. Medians of several rounds.
+//! `consistory bench`: measures the simulator's performance on this machine, as medians of several rounds.
 
 use crate::arguments::Bench as Arguments;
-use crate::output::{Complaint, Status, number, print, print_json};
-use consistory_checks::{self as checks, Budget, Call, Case, History, Model, Object, Recorder, judge};
+use crate::output::{CliError, Status, number, print, print_json};
+use consistory_checks::{self as checks, Budget, Call, Case, History, Model, Object, Recorder, check_model};
 use consistory_kernel::{Chooser, MS, Moment, ProcessId, Purpose, Time, Timeline};
 use consistory_lab::workload;
 use consistory_session::{Command, Disk, EditCommand, Session, ViewState, codec, gallery, open};
 use serde_json::{Map, Value, json};
 use std::time::Instant;
 
-/// Events of the run that is recorded and scrubbed.
+/// Number of events in the run that is recorded and scrubbed.
 const EVENTS: u32 = 200_000;
 
-/// Events of the run of a crowd: nearly as many as a run may have.
-const CROWD_EVENTS: u32 = 1_900_000;
+/// Number of events in the large-cluster run, close to the limit for a run.
+const LARGE_CLUSTER_EVENTS: u32 = 1_900_000;
 
-/// Rounds of which the median counts.
+/// Number of rounds that the median is taken over.
 const ROUNDS: usize = 7;
 
-/// Random places that are sought.
+/// Number of random seeks.
 const SEEKS: usize = 1_000;
 
-/// A figure with its unit.
-struct Figure {
+/// One measurement with its unit.
+struct Measurement {
     name: &'static str,
     value: Value,
     unit: &'static str,
 }
 
-/// Figures that are measured together.
+/// Measurements that are taken together.
 struct Group {
     names: &'static [&'static str],
-    measure: fn() -> Result<Vec<Figure>, Complaint>,
+    measure: fn() -> Result<Vec<Measurement>, CliError>,
 }
 
-/// Memory comes first: later figures would leave freed memory behind that hides what the run takes.
+/// Memory is measured first, because memory freed by other benchmarks would hide the run's allocations.
 const GROUPS: [Group; 8] = [
     Group { names: &["timeline_bytes", "timeline_bytes_per_event"], measure: || Ok(timeline_bytes()) },
     Group {
@@ -52,49 +52,53 @@ const GROUPS: [Group; 8] = [
     Group { names: &["digest_check"], measure: || Ok(digest_check()) },
 ];
 
-pub(crate) fn perform(arguments: &Arguments) -> Result<Status, Complaint> {
+pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
     let wanted = arguments.name.as_deref().unwrap_or_default();
     let known = || GROUPS.iter().flat_map(|group| group.names).copied();
     let names: Vec<&str> = known().filter(|name| name.starts_with(wanted)).collect();
     if names.is_empty() {
         let known = known().collect::<Vec<_>>().join(", ");
-        return Err(Complaint::new(format!("NAME {wanted}: there is no such figure; known are {known}.")));
+        return Err(CliError::new(format!("NAME {wanted}: there is no such figure; known are {known}.")));
     }
     if arguments.list {
         print(&(names.join("\n") + "\n"))?;
-        return Ok(Status::Fine);
+        return Ok(Status::Success);
     }
-    let mut figures = Map::new();
+    let mut measurements = Map::new();
     for group in GROUPS.iter().filter(|group| group.names.iter().any(|name| names.contains(name))) {
-        for Figure { name, value, unit } in (group.measure)()? {
+        for Measurement { name, value, unit } in (group.measure)()? {
             assert!(group.names.contains(&name), "{name} is not among the names of its group");
             if names.contains(&name) {
-                figures.insert(name.to_owned(), json!({"value": value, "unit": unit}));
+                measurements.insert(name.to_owned(), json!({"value": value, "unit": unit}));
             }
         }
     }
     if arguments.json {
-        print_json(&Value::Object(figures))?;
+        print_json(&Value::Object(measurements))?;
     } else {
-        let line = |(name, figure): (&String, &Value)| {
-            format!("{name:<28} {:>14} {}\n", figure["value"].to_string(), figure["unit"].as_str().unwrap_or_default())
+        let line = |(name, measurement): (&String, &Value)| {
+            format!(
+                "{name:<28} {:>14} {}\n",
+                measurement["value"].to_string(),
+                measurement["unit"].as_str().unwrap_or_default()
+            )
         };
-        print(&figures.iter().map(line).collect::<Vec<_>>().concat())?;
+        print(&measurements.iter().map(line).collect::<Vec<_>>().concat())?;
     }
-    Ok(Status::Fine)
+    Ok(Status::Success)
 }
 
-fn figure(name: &'static str, value: Value, unit: &'static str) -> Figure {
-    Figure { name, value, unit }
+fn measurement(name: &'static str, value: Value, unit: &'static str) -> Measurement {
+    Measurement { name, value, unit }
 }
 
-/// A register's history: 200 operations of 10 clients that overlap, and few different values.
+/// Generates a register history of 200 operations by 10 concurrent clients, with few distinct values.
 fn overlapping(seed: u64) -> History {
     const CLIENTS: u64 = 10;
     const OPERATIONS: u64 = 200;
     let mut chooser = Chooser::seeded(seed);
     let mut draw = |low, high| chooser.range(Purpose::Timers, low, high);
-    // When each takes effect, its client, its span, and what it writes unless it reads.
+    // Each operation as (linearization point, client, invocation, completion, value if it writes).
     let mut operations: Vec<(Time, u64, Time, Time, Option<u64>)> = Vec::new();
     for client in 0..CLIENTS {
         let mut free = 0;
@@ -108,55 +112,55 @@ fn overlapping(seed: u64) -> History {
         }
     }
     operations.sort_unstable();
-    let value = |of: u64| checks::Value::from(i64::try_from(of).unwrap_or(0));
-    let mut held = checks::Value::Nil;
-    let mut turns: Vec<(Time, u64, Result<Call, checks::Value>)> = Vec::new();
+    let value = |number: u64| checks::Value::from(i64::try_from(number).unwrap_or(0));
+    let mut current = checks::Value::Nil;
+    let mut events: Vec<(Time, u64, Result<Call, checks::Value>)> = Vec::new();
     for (_, client, invoked, ended, writes) in operations {
         let (call, returned) = match writes {
             Some(new) => {
-                held = value(new);
-                (Call::Write(held.clone()), checks::Value::Nil)
+                current = value(new);
+                (Call::Write(current.clone()), checks::Value::Nil)
             }
-            None => (Call::Read, held.clone()),
+            None => (Call::Read, current.clone()),
         };
-        turns.push((invoked, client, Ok(call)));
-        turns.push((ended, client, Err(returned)));
+        events.push((invoked, client, Ok(call)));
+        events.push((ended, client, Err(returned)));
     }
-    turns.sort_by_key(|(time, client, _)| (*time, *client));
+    events.sort_by_key(|(time, client, _)| (*time, *client));
     let mut recorder = Recorder::default();
-    for (time, client, turn) in turns {
-        let fits = match turn {
+    for (time, client, event) in events {
+        let result = match event {
             Ok(call) => recorder.invoke(client, checks::Value::Nil, call, time),
             Err(returned) => recorder.succeed(client, returned, time),
         };
-        assert!(fits.is_ok(), "a client does one thing at a time");
+        assert!(result.is_ok(), "a client does one thing at a time");
     }
     recorder.history()
 }
 
-/// How long it takes to find an order that explains such a history.
-fn linearizable_ms() -> Vec<Figure> {
+/// Measures how long the linearizability check of such a history takes.
+fn linearizable_ms() -> Vec<Measurement> {
     let mut times: Vec<f64> = (1..=9)
         .map(|seed| {
             let history = overlapping(seed);
             let case = Case { history: &history, object: Object::Register, initial: &checks::Value::Nil };
             let start = Instant::now();
-            let verdict = judge(case, Model::Linearizable, &mut Budget::default());
+            let verdict = check_model(case, Model::Linearizable, &mut Budget::default());
             assert_eq!(verdict.is_valid(), Some(true), "each operation has an instant at which it took effect");
             start.elapsed().as_secs_f64() * 1_000.0
         })
         .collect();
     times.sort_by(f64::total_cmp);
     let [median, worst] = [times[times.len() / 2], times[times.len() - 1]].map(rounded);
-    vec![figure("linearizable_200_ms", median, "ms"), figure("linearizable_200_ms_max", worst, "ms at worst")]
+    vec![measurement("linearizable_200_ms", median, "ms"), measurement("linearizable_200_ms_max", worst, "ms at worst")]
 }
 
-/// The run that is recorded and scrubbed.
+/// Records the run that the timeline benchmarks use.
 fn recorded() -> Timeline {
     workload::recorded(EVENTS)
 }
 
-fn events_per_second(name: &'static str, run: fn() -> u32) -> Vec<Figure> {
+fn events_per_second(name: &'static str, run: fn() -> u32) -> Vec<Measurement> {
     let mut rates = Vec::new();
     for _ in 0..ROUNDS {
         let started = Instant::now();
@@ -164,21 +168,21 @@ fn events_per_second(name: &'static str, run: fn() -> u32) -> Vec<Figure> {
         let seconds = started.elapsed().as_secs_f64();
         rates.push(f64::from(events) / seconds);
     }
-    vec![figure(name, number(median(&mut rates).round()), "events/s")]
+    vec![measurement(name, number(median(&mut rates).round()), "events/s")]
 }
 
-fn seek_ms() -> Vec<Figure> {
+fn seek_ms() -> Vec<Measurement> {
     let (median, worst) = seek_times(&mut recorded(), SEEKS);
-    vec![figure("seek_ms", rounded(worst), "ms at worst"), figure("seek_ms_median", rounded(median), "ms")]
+    vec![measurement("seek_ms", rounded(worst), "ms at worst"), measurement("seek_ms_median", rounded(median), "ms")]
 }
 
-/// The median and the worst time in milliseconds to come to so many random moments of a run.
+/// Returns the median and maximum time, in milliseconds, of `seeks` seeks to random moments.
 fn seek_times(timeline: &mut Timeline, seeks: usize) -> (f64, f64) {
     let until = timeline.tip().time();
-    let mut dice = Chooser::seeded(1);
+    let mut rng = Chooser::seeded(1);
     let mut times = Vec::new();
     for _ in 0..seeks {
-        let to: Time = dice.range(Purpose::Faults, 0, until);
+        let to: Time = rng.range(Purpose::Faults, 0, until);
         let started = Instant::now();
         timeline.seek(Moment::after(to));
         times.push(started.elapsed().as_secs_f64() * 1_000.0);
@@ -187,31 +191,34 @@ fn seek_times(timeline: &mut Timeline, seeks: usize) -> (f64, f64) {
     (median, times.last().copied().unwrap_or_default())
 }
 
-/// Ten thousand nodes: how fast they go on, how long it takes to come to any moment, and what that takes of memory.
-fn crowd() -> Vec<Figure> {
+/// Measures event rate, seek time and memory for a cluster of 10,000 nodes.
+fn crowd() -> Vec<Measurement> {
     let before = resident_bytes();
     let started = Instant::now();
-    let mut timeline = workload::crowd(CROWD_EVENTS);
+    let mut timeline = workload::crowd(LARGE_CLUSTER_EVENTS);
     let rate = f64::from(timeline.tip().steps().0) / started.elapsed().as_secs_f64();
     let bytes = before.and_then(|before| Some(resident_bytes()?.saturating_sub(before)));
     let (_, worst) = seek_times(&mut timeline, 200);
-    let mut figures = vec![
-        figure("crowd_events_per_second", number(rate.round()), "events/s"),
-        figure("crowd_seek_ms", rounded(worst), "ms at worst"),
+    let mut measurements = vec![
+        measurement("crowd_events_per_second", number(rate.round()), "events/s"),
+        measurement("crowd_seek_ms", rounded(worst), "ms at worst"),
     ];
-    figures.extend(bytes.map(|bytes| figure("crowd_bytes", json!(bytes), "bytes")));
-    figures
+    measurements.extend(bytes.map(|bytes| measurement("crowd_bytes", json!(bytes), "bytes")));
+    measurements
 }
 
-/// How much the memory of this process grows; only Linux tells.
-fn timeline_bytes() -> Vec<Figure> {
+/// Measures the growth of resident memory while recording a run. Available only on Linux.
+fn timeline_bytes() -> Vec<Measurement> {
     let Some(before) = resident_bytes() else { return Vec::new() };
     let timeline = recorded();
     let after = resident_bytes().unwrap_or(before);
     let steps = timeline.tip().steps().0;
     let per_event = (after.saturating_sub(before)) / u64::from(steps.max(1));
     let bytes = json!(after.saturating_sub(before));
-    vec![figure("timeline_bytes", bytes, "bytes"), figure("timeline_bytes_per_event", json!(per_event), "bytes")]
+    vec![
+        measurement("timeline_bytes", bytes, "bytes"),
+        measurement("timeline_bytes_per_event", json!(per_event), "bytes"),
+    ]
 }
 
 fn resident_bytes() -> Option<u64> {
@@ -221,7 +228,7 @@ fn resident_bytes() -> Option<u64> {
     Some(kibibytes * 1_024)
 }
 
-fn link_characters() -> Result<Vec<Figure>, Complaint> {
+fn link_characters() -> Result<Vec<Measurement>, CliError> {
     let mut longest = 0;
     for item in gallery() {
         longest = longest.max(opened(&format!("#/p/{}", item.id))?.link(ViewState::default(), codec()).len());
@@ -232,7 +239,7 @@ fn link_characters() -> Result<Vec<Figure>, Complaint> {
         edit(&mut *session, Command::Advance { to })?;
         let node = ProcessId(number / 4 % 5);
         let other = ProcessId((node.0 + 1) % 5);
-        let done = match number % 4 {
+        let action = match number % 4 {
             0 => EditCommand::Crash(node, Disk::Kept),
             1 => EditCommand::Invoke {
                 client: ProcessId(5),
@@ -242,35 +249,35 @@ fn link_characters() -> Result<Vec<Figure>, Complaint> {
             2 => EditCommand::Restart(node),
             _ => EditCommand::Cut(node, other),
         };
-        edit(&mut *session, Command::Edit(done))?;
+        edit(&mut *session, Command::Edit(action))?;
     }
-    let of_40_edits = session.link(ViewState::default(), codec()).len();
+    let with_40_edits = session.link(ViewState::default(), codec()).len();
     Ok(vec![
-        figure("link_characters_gallery", json!(longest), "characters"),
-        figure("link_characters_40_edits", json!(of_40_edits), "characters"),
+        measurement("link_characters_gallery", json!(longest), "characters"),
+        measurement("link_characters_40_edits", json!(with_40_edits), "characters"),
     ])
 }
 
-fn opened(address: &str) -> Result<Box<dyn Session>, Complaint> {
-    let opened = open(address).map_err(|problem| Complaint::new(crate::output::words(&problem)))?;
+fn opened(address: &str) -> Result<Box<dyn Session>, CliError> {
+    let opened = open(address).map_err(|problem| CliError::new(crate::output::describe_problem(&problem)))?;
     Ok(opened.session)
 }
 
-fn edit(session: &mut dyn Session, command: Command) -> Result<(), Complaint> {
-    session.apply(command).map(|_| ()).map_err(|problem| Complaint::new(crate::output::words(&problem)))
+fn edit(session: &mut dyn Session, command: Command) -> Result<(), CliError> {
+    session.apply(command).map(|_| ()).map_err(|problem| CliError::new(crate::output::describe_problem(&problem)))
 }
 
-/// The digest of one run, to be compared between machines and targets, after a seek to the middle and back.
-fn digest_check() -> Vec<Figure> {
+/// Returns the digest of one run, for comparison across machines and targets. Asserts that seeking does not change it.
+fn digest_check() -> Vec<Measurement> {
     let mut timeline = recorded();
     let (digest, until) = (timeline.tip().digest(), timeline.tip().time());
     timeline.seek(Moment::after(until / 2));
     timeline.seek(Moment::after(until));
     assert_eq!(timeline.world().digest(), digest, "a seek changed the run");
-    vec![figure("digest_check", json!(format!("{digest:016x}")), "digest")]
+    vec![measurement("digest_check", json!(format!("{digest:016x}")), "digest")]
 }
 
-/// Sorts, and gives the middle.
+/// Sorts `values` and returns the median.
 fn median(values: &mut [f64]) -> f64 {
     values.sort_by(f64::total_cmp);
     values.get(values.len() / 2).copied().unwrap_or_default()

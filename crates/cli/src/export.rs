@@ -1,7 +1,7 @@
-//! `consistory export`: a run for other tools.
+//! `consistory export`: prints a run in a format for other tools.
 
 use crate::arguments::{Export, ExportFormat};
-use crate::output::{Complaint, Status, print};
+use crate::output::{CliError, Status, print};
 use crate::source;
 use consistory_kernel::{ProcessId, StepId};
 use consistory_session::export::{Wording, mermaid, shiviz};
@@ -9,15 +9,15 @@ use consistory_session::still::{self, Colours, Theme};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, LiveRun, Opened, Session, open_run};
 
-pub(crate) fn perform(arguments: &Export) -> Result<Status, Complaint> {
+pub(crate) fn execute(arguments: &Export) -> Result<Status, CliError> {
     let loaded = source::load(&arguments.course.scenario.name)?;
-    let overrides = source::overrides_of(&arguments.course);
+    let overrides = source::run_overrides(&arguments.course);
     let theme = if arguments.dark { Theme::Dark } else { Theme::Light };
     let colours = Colours::of_style_sheet(STYLE_SHEET, theme).expect("the page's style sheet has every colour");
     let writer = Writer { format: arguments.format, colours };
     let text = open_run(loaded.source(), &overrides).map(|opened| writer.write(opened));
-    print(&text.map_err(|problem| loaded.complaint(&problem, &overrides))?)?;
-    Ok(Status::Fine)
+    print(&text.map_err(|problem| loaded.error_for(&problem, &overrides))?)?;
+    Ok(Status::Success)
 }
 
 struct Writer {
@@ -25,13 +25,13 @@ struct Writer {
     colours: Colours,
 }
 
-/// The colours of the page.
+/// The colours of the web page: an excerpt of `styles/tokens.css`, which a test keeps in sync.
 const STYLE_SHEET: &str = include_str!(env!("STYLE_SHEET"));
 
 impl Writer {
     fn write(&self, opened: Opened<LiveRun>) -> String {
         let mut run = opened.session;
-        // The end of the run; a session has no limit there that it could refuse.
+        // Seeking to the end of the run cannot fail.
         let _ = run.apply(Command::SeekStep { step: StepId::NONE });
         let world = run.timeline().tip();
         let names = run.timeline().names();

@@ -1,4 +1,4 @@
-//! The history of the clients' operations, one JSON object a line, as the contract has it.
+//! Writes a client history as JSON Lines.
 
 use consistory_checks::{Action, Call, Value};
 use consistory_kernel::StepId;
@@ -6,7 +6,7 @@ use consistory_protocols::Recording;
 use consistory_session::history::{Stage, Turn, turns};
 use serde_json::{Value as Json, json};
 
-/// The lines of the current branch.
+/// Returns the history of the current branch, one line per event.
 pub(crate) fn lines(timeline: &Recording) -> String {
     let lines = turns(timeline, StepId::NONE).into_iter().map(|turn| format!("{}\n", line(&turn)));
     lines.collect()
@@ -29,7 +29,7 @@ fn line(turn: &Turn) -> Json {
     line
 }
 
-/// The name of an operation, and the value that its line in a history has.
+/// Returns the `f` and `value` fields of an operation's record.
 pub(crate) fn parts(call: &Call, returned: Option<&Value>) -> (&'static str, Value) {
     let returned = || returned.cloned().unwrap_or_default();
     match call {
@@ -49,8 +49,8 @@ pub(crate) fn parts(call: &Call, returned: Option<&Value>) -> (&'static str, Val
     }
 }
 
-/// A transaction as Jepsen writes it: for each action its name, its key, and what it read, wrote or added. What a read saw
-/// is nil where that is unknown.
+/// Converts a transaction to Jepsen's micro-operations: a name, a key and a value for each action. An unknown read
+/// result is nil.
 fn micro_operations(actions: &[Action], returned: &Value) -> Value {
     let mut seen = returned.members();
     let micro_operation = |action: &Action| {
@@ -65,11 +65,11 @@ fn micro_operations(actions: &[Action], returned: &Value) -> Value {
     Value::list(actions.iter().map(micro_operation))
 }
 
-/// A value as JSON.
+/// Converts a value to JSON.
 pub(crate) fn value_json(value: &Value) -> Json {
     match value {
         Value::Nil => Json::Null,
-        Value::Bool(yes) => json!(yes),
+        Value::Bool(boolean) => json!(boolean),
         Value::Number(number) => json!(number),
         Value::Text(text) => json!(&**text),
         Value::List(_) | Value::Set(_) => Json::Array(value.members().map(value_json).collect()),

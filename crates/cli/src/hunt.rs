@@ -1,80 +1,76 @@
-//! `consistory hunt`.
+//! `consistory hunt`: searches for a counterexample to a property and minimises it.
 
 use crate::arguments::Hunt as Arguments;
-use crate::output::{self, Complaint, Status, print, print_json};
+use crate::output::{self, CliError, Status, print, print_json};
 use consistory_lab::{Disks, Hunted, Quarry, hunt, link_of};
 use consistory_protocols::{AnySpec, IDS, spec_of};
 use serde_json::{Value, json};
 use std::time::{Duration, Instant};
 
-/// Runs that are tried without a limit of one's own.
-const RUNS: u64 = 10_000;
+/// The default limit on the number of runs.
+const DEFAULT_RUNS_MAX: u64 = 10_000;
 
-pub(crate) fn perform(arguments: &Arguments) -> Result<Status, Complaint> {
+pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
     let id = arguments.protocol.as_str();
-    search(spec_of(id).ok_or_else(|| no_protocol("PROTOCOL", id))?, arguments)
+    search(spec_of(id).ok_or_else(|| unknown_protocol("PROTOCOL", id))?, arguments)
 }
 
-pub(crate) fn no_protocol(argument: &str, id: &str) -> Complaint {
-    Complaint::new(format!("{argument} {id}: there is no such protocol; known are {}.", IDS.join(", ")))
+pub(crate) fn unknown_protocol(argument: &str, id: &str) -> CliError {
+    CliError::new(format!("{argument} {id}: there is no such protocol; known are {}.", IDS.join(", ")))
 }
 
-fn search(spec: &'static AnySpec, arguments: &Arguments) -> Result<Status, Complaint> {
-    let quarry = quarry(spec, arguments)?;
+fn search(spec: &'static AnySpec, arguments: &Arguments) -> Result<Status, CliError> {
+    let target = search_target(spec, arguments)?;
     let started = Instant::now();
     let budget = arguments.budget.map(Duration::from_micros);
-    let most = arguments.runs.unwrap_or(if budget.is_some() { u64::MAX } else { RUNS });
-    let hunted = hunt(spec, quarry, |runs| {
+    let runs_max = arguments.runs.unwrap_or(if budget.is_some() { u64::MAX } else { DEFAULT_RUNS_MAX });
+    let hunted = hunt(spec, target, |runs| {
         if runs.is_multiple_of(128) {
             output::progress(&format!("{runs} runs"));
         }
-        runs < most && budget.is_none_or(|budget| started.elapsed() < budget)
+        runs < runs_max && budget.is_none_or(|budget| started.elapsed() < budget)
     });
     output::progress_done();
-    let told = told(spec, &hunted, quarry);
+    let report = to_json(spec, &hunted, target);
     if arguments.json {
-        print_json(&told)?;
+        print_json(&report)?;
     } else {
-        print(&in_words(&told))?;
+        print(&format_text(&report))?;
     }
     Ok(if hunted.catch.is_some() { Status::Violated } else { Status::Undecided })
 }
 
-fn quarry(spec: &'static AnySpec, arguments: &Arguments) -> Result<Quarry, Complaint> {
+fn search_target(spec: &'static AnySpec, arguments: &Arguments) -> Result<Quarry, CliError> {
     let mut mutants = 0;
     for id in &arguments.mutants {
-        let place = spec.mutants.iter().position(|mutant| mutant.id == id).ok_or_else(|| {
+        let index = spec.mutants.iter().position(|mutant| mutant.id == id).ok_or_else(|| {
             let known: Vec<&str> = spec.mutants.iter().map(|mutant| mutant.id).collect();
-            Complaint::new(format!(
+            CliError::new(format!(
                 "--mutant {id}: {} has no such rule to switch off; known are {}.",
                 spec.id,
                 known.join(", ")
             ))
         })?;
-        mutants |= 1 << place;
+        mutants |= 1 << index;
     }
     let property = arguments.property.as_deref().map(|id| {
         let found = (0_u8..).zip(spec.properties).find(|(_, property)| property.id == id);
         found.map(|(number, _)| number).ok_or_else(|| {
             let known: Vec<&str> = spec.properties.iter().map(|property| property.id).collect();
-            Complaint::new(format!(
-                "--property {id}: {} has no such property; known are {}.",
-                spec.id,
-                known.join(", ")
-            ))
+            CliError::new(format!("--property {id}: {} has no such property; known are {}.", spec.id, known.join(", ")))
         })
     });
     let disks = if arguments.lose_disk { Disks::SometimesLost } else { Disks::Kept };
-    let quarry = Quarry::without(spec, mutants, disks);
-    Ok(Quarry { property: property.transpose()?.or(quarry.property), ..quarry })
+    let target = Quarry::without(spec, mutants, disks);
+    Ok(Quarry { property: property.transpose()?.or(target.property), ..target })
 }
 
-fn told(spec: &'static AnySpec, hunted: &Hunted, quarry: Quarry) -> Value {
+fn to_json(spec: &'static AnySpec, hunted: &Hunted, target: Quarry) -> Value {
     let id = |property: u8| spec.properties[usize::from(property)].id;
     let Some(catch) = &hunted.catch else {
         return json!({
             "found": false,
-            "property": quarry.property.map(id),
+            "property": target.property.map(id),
             "runs": hunted.runs,
             "steps": null,
             "seed": null,
@@ -95,18 +91,18 @@ fn told(spec: &'static AnySpec, hunted: &Hunted, quarry: Quarry) -> Value {
     })
 }
 
-fn in_words(told: &Value) -> String {
+fn format_text(report: &Value) -> String {
     let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-    if told["found"] == json!(false) {
-        return format!("Nothing was violated in {} runs.\n", told["runs"]);
+    if report["found"] == json!(false) {
+        return format!("Nothing was violated in {} runs.\n", report["runs"]);
     }
     format!(
         "{} is violated: run {}, {} events and {} edits after shrinking.\n\n{}\n{}\n",
-        plain(&told["property"]),
-        told["runs"],
-        told["steps"],
-        told["edits"],
-        plain(&told["scenario"]),
-        plain(&told["link"]),
+        plain(&report["property"]),
+        report["runs"],
+        report["steps"],
+        report["edits"],
+        plain(&report["scenario"]),
+        plain(&report["link"]),
     )
 }

@@ -1,8 +1,8 @@
-//! `consistory list`.
+//! `consistory list`: describes the protocols and models.
 
 use crate::arguments::List;
 use crate::explore;
-use crate::output::{Complaint, Status, print, print_json};
+use crate::output::{CliError, Status, print, print_json};
 use consistory_kernel::Journal;
 use consistory_protocols::{AnySpec, SPECS};
 use consistory_scene::{Expectation, Text};
@@ -12,16 +12,16 @@ use consistory_session::{Dial, DialKind, gallery, parameters};
 use serde_json::{Value, json};
 use std::fmt::Write;
 
-pub(crate) fn perform(arguments: &List) -> Result<Status, Complaint> {
+pub(crate) fn execute(arguments: &List) -> Result<Status, CliError> {
     let protocols: Vec<Value> = SPECS.iter().map(|spec| describe(spec)).collect();
     let models = explore::models();
     if arguments.json {
         print_json(&json!({"protocols": protocols, "models": models}))?;
     } else {
-        let told = protocols.iter().map(in_words).chain(models.iter().map(explore::model_in_words));
-        print(&told.collect::<Vec<_>>().join("\n"))?;
+        let sections = protocols.iter().map(format_text).chain(models.iter().map(explore::format_model));
+        print(&sections.collect::<Vec<_>>().join("\n"))?;
     }
-    Ok(Status::Fine)
+    Ok(Status::Success)
 }
 
 fn describe(spec: &'static AnySpec) -> Value {
@@ -54,7 +54,7 @@ fn expect(expectation: Expectation) -> &'static str {
     }
 }
 
-/// A default is written as `--set` takes it, its unit included.
+/// Describes a parameter. Its default is in the syntax of `--set`, including the unit.
 fn parameter(dial: &Dial) -> Value {
     let (kind, unit) = match dial.kind {
         DialKind::Number { .. } => ("number", ""),
@@ -67,15 +67,15 @@ fn parameter(dial: &Dial) -> Value {
     json!({"name": dial.name, "kind": kind, "default": dial.value, "unit": unit})
 }
 
-fn in_words(protocol: &Value) -> String {
+fn format_text(protocol: &Value) -> String {
     let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
     let list = |key: &str| protocol[key].as_array().cloned().unwrap_or_default();
-    let mut told = format!("{}  {}\n", text(&protocol["id"]), text(&protocol["title"]["en"]));
+    let mut output = format!("{}  {}\n", text(&protocol["id"]), text(&protocol["title"]["en"]));
     let mut section = |name: &str, lines: Vec<String>| {
         // Writing to a string cannot fail.
-        let _ = writeln!(told, "  {name}");
+        let _ = writeln!(output, "  {name}");
         for line in lines {
-            let _ = writeln!(told, "    {line}");
+            let _ = writeln!(output, "    {line}");
         }
     };
     let pair = |one: &'static str, between: &'static str, other: &'static str| {
@@ -86,5 +86,5 @@ fn in_words(protocol: &Value) -> String {
     section("rules to switch off", list("mutants").iter().map(pair("id", ", breaks ", "breaks")).collect());
     section("scenarios", list("scenarios").iter().map(text).collect());
     section("metrics", list("metrics").iter().map(text).collect());
-    told
+    output
 }

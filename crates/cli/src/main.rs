@@ -1,4 +1,4 @@
-//! The `consistory` command: the same core in a terminal.
+//! The `consistory` command: the simulator and the checkers in a terminal.
 
 mod arguments;
 mod bench;
@@ -22,42 +22,42 @@ mod versus;
 
 use arguments::{Arguments, Command, LinkCommand};
 use clap::Parser;
-use output::{Complaint, Status};
+use output::{CliError, Status};
 use std::process::ExitCode;
 
 fn main() -> ExitCode {
     let arguments = match Arguments::try_parse() {
         Ok(arguments) => arguments,
-        Err(error) => return output::refuse(&error),
+        Err(error) => return output::report_usage_error(&error),
     };
-    match perform(&arguments.command) {
+    match execute(&arguments.command) {
         Ok(status) => ExitCode::from(status as u8),
-        Err(complaint) => output::complain(&complaint),
+        Err(error) => output::report_error(&error),
     }
 }
 
-fn perform(command: &Command) -> Result<Status, Complaint> {
+fn execute(command: &Command) -> Result<Status, CliError> {
     match command {
-        Command::List(arguments) => list::perform(arguments),
-        Command::Run(arguments) => run::perform(arguments),
+        Command::List(arguments) => list::execute(arguments),
+        Command::Run(arguments) => run::execute(arguments),
         Command::Transcript(arguments) => run::transcript(arguments),
-        Command::Sweep(arguments) => sweep::perform(arguments),
+        Command::Sweep(arguments) => sweep::execute(arguments),
         Command::SweepMerge(arguments) => shards::merge(arguments),
-        Command::Versus(arguments) => versus::perform(arguments),
-        Command::Hunt(arguments) => hunt::perform(arguments),
-        Command::Soak(arguments) => soak::perform(arguments),
-        Command::Explore(arguments) => explore::perform(arguments),
-        Command::Export(arguments) => export::perform(arguments),
-        Command::Check(arguments) => check::perform(arguments),
+        Command::Versus(arguments) => versus::execute(arguments),
+        Command::Hunt(arguments) => hunt::execute(arguments),
+        Command::Soak(arguments) => soak::execute(arguments),
+        Command::Explore(arguments) => explore::execute(arguments),
+        Command::Export(arguments) => export::execute(arguments),
+        Command::Check(arguments) => check::execute(arguments),
         Command::Link(LinkCommand::Encode { file }) => link::encode(file),
         Command::Link(LinkCommand::Decode { link }) => link::decode(link),
-        Command::Bench(arguments) => bench::perform(arguments),
-        Command::Grade { .. } => Err(later("grade")),
+        Command::Bench(arguments) => bench::execute(arguments),
+        Command::Grade { .. } => Err(not_implemented("grade")),
     }
 }
 
-fn later(command: &str) -> Complaint {
-    Complaint::new(format!(
+fn not_implemented(command: &str) -> CliError {
+    CliError::new(format!(
         "{command}: this version does not have that command yet; `consistory run --help` says how links are graded."
     ))
 }

@@ -1,4 +1,4 @@
-//! What leaves the command: text on standard output, one line on standard error, an exit status.
+//! The command's output: text on standard output, one-line errors on standard error, and the exit status.
 
 use clap::error::ErrorKind;
 use consistory_lab::Summary;
@@ -10,107 +10,107 @@ use std::io::{ErrorKind as IoErrorKind, IsTerminal, Write};
 use std::path::Path;
 use std::process::ExitCode;
 
-/// How it went, as the exit status says it.
+/// The exit status of a command that ran.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[repr(u8)]
 pub(crate) enum Status {
-    /// Fine.
-    Fine = 0,
+    /// No violation was found.
+    Success = 0,
     /// A property was violated, or an expectation of the scenario was not met.
     Violated = 1,
     /// Undecided within the budget.
     Undecided = 3,
 }
 
-/// Bad input has this exit status.
-const BAD_INPUT: u8 = 2;
+/// The exit status for invalid input.
+const EXIT_INVALID_INPUT: u8 = 2;
 
-/// Bad input, in one sentence that names the argument, the place and the remedy.
+/// An invalid input or an I/O failure, as one sentence that names the argument, the position and the fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Complaint(String);
+pub(crate) struct CliError(String);
 
-impl Complaint {
-    pub(crate) fn new(sentence: impl Into<String>) -> Self {
-        Self(sentence.into())
+impl CliError {
+    pub(crate) fn new(message: impl Into<String>) -> Self {
+        Self(message.into())
     }
 
-    /// What is wrong, without the name of the command.
-    pub(crate) fn sentence(&self) -> &str {
+    /// Returns the message without the command name.
+    pub(crate) fn message(&self) -> &str {
         &self.0
     }
 
-    /// About a file that cannot be read or written.
-    pub(crate) fn about_file(path: &Path, error: &std::io::Error) -> Self {
+    /// Creates the error for a file that cannot be read or written.
+    pub(crate) fn io(path: &Path, error: &std::io::Error) -> Self {
         Self(format!("{}: {error}; check the name and its permissions.", path.display()))
     }
 }
 
-impl fmt::Display for Complaint {
+impl fmt::Display for CliError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let words: Vec<&str> = self.0.split_whitespace().collect();
         write!(formatter, "consistory: {}", words.join(" "))
     }
 }
 
-/// Prints a complaint.
-pub(crate) fn complain(complaint: &Complaint) -> ExitCode {
-    // Where standard error is closed, the exit status is all there is to say.
-    let _ = writeln!(std::io::stderr(), "{complaint}");
-    ExitCode::from(BAD_INPUT)
+/// Prints an error to standard error, and returns the exit status for it.
+pub(crate) fn report_error(error: &CliError) -> ExitCode {
+    // If standard error is closed, the exit status has to suffice.
+    let _ = writeln!(std::io::stderr(), "{error}");
+    ExitCode::from(EXIT_INVALID_INPUT)
 }
 
-/// What clap could not read, in one line; help and version are no errors.
-pub(crate) fn refuse(error: &clap::Error) -> ExitCode {
+/// Reports a clap error on one line. Help and version requests are printed normally and succeed.
+pub(crate) fn report_usage_error(error: &clap::Error) -> ExitCode {
     if matches!(error.kind(), ErrorKind::DisplayHelp | ErrorKind::DisplayVersion) {
         return match print(&error.render().to_string()) {
             Ok(()) => ExitCode::SUCCESS,
-            Err(complaint) => complain(&complaint),
+            Err(error) => report_error(&error),
         };
     }
     if error.kind() == ErrorKind::DisplayHelpOnMissingArgumentOrSubcommand {
-        return complain(&Complaint::new("a command is missing; `consistory --help` lists them."));
+        return report_error(&CliError::new("a command is missing; `consistory --help` lists them."));
     }
     let rendered = error.render().to_string();
     let paragraphs = rendered.split("\n\n").map(str::trim);
-    let told = paragraphs.filter(|text| !text.starts_with("Usage:") && !text.starts_with("For more information"));
-    let told: Vec<&str> = told.map(|text| text.strip_prefix("error: ").unwrap_or(text)).collect();
-    complain(&Complaint::new(format!("{}; `consistory --help` explains the arguments.", told.join("; "))))
+    let messages = paragraphs.filter(|text| !text.starts_with("Usage:") && !text.starts_with("For more information"));
+    let messages: Vec<&str> = messages.map(|text| text.strip_prefix("error: ").unwrap_or(text)).collect();
+    report_error(&CliError::new(format!("{}; `consistory --help` explains the arguments.", messages.join("; "))))
 }
 
-/// Prints to standard output. A reader that has seen enough is no error.
-pub(crate) fn print(text: &str) -> Result<(), Complaint> {
+/// Prints to standard output. A closed pipe is not an error.
+pub(crate) fn print(text: &str) -> Result<(), CliError> {
     let mut out = std::io::stdout().lock();
     match out.write_all(text.as_bytes()).and_then(|()| out.flush()) {
         Err(error) if error.kind() != IoErrorKind::BrokenPipe => {
-            Err(Complaint::new(format!("standard output: {error}; check where it is sent.")))
+            Err(CliError::new(format!("standard output: {error}; check where it is sent.")))
         }
         Ok(()) | Err(_) => Ok(()),
     }
 }
 
-/// Prints a JSON object.
-pub(crate) fn print_json(value: &Value) -> Result<(), Complaint> {
+/// Prints a JSON value on one line.
+pub(crate) fn print_json(value: &Value) -> Result<(), CliError> {
     print(&format!("{value}\n"))
 }
 
-/// Shows how far a long command has come, on a terminal only.
+/// Shows a progress line, if standard error is a terminal.
 pub(crate) fn progress(text: &str) {
     if std::io::stderr().is_terminal() {
         let _ = write!(std::io::stderr(), "\r{text}\x1b[K");
     }
 }
 
-/// Takes the progress away again.
+/// Clears the progress line.
 pub(crate) fn progress_done() {
     progress("");
 }
 
-/// A problem of the core, in English.
-pub(crate) fn words(problem: &Problem) -> String {
+/// Formats a session error in English.
+pub(crate) fn describe_problem(problem: &Problem) -> String {
     sentence(Language::English, &problem.text, &|id| format!("n{}", id.0 + 1))
 }
 
-/// A number as JSON, whole numbers without a fraction.
+/// Converts a number to JSON, writing integers without a fraction.
 pub(crate) fn number(value: f64) -> Value {
     #[expect(clippy::cast_possible_truncation, reason = "only for whole numbers far below 2^53")]
     if value.fract() == 0.0 && value.abs() < 1e15 {
@@ -119,7 +119,7 @@ pub(crate) fn number(value: f64) -> Value {
     json!(value)
 }
 
-/// Statistics as the contract has them.
+/// Converts summary statistics to their documented JSON form.
 pub(crate) fn summary(count: usize, summary: Option<Summary>) -> Value {
     let Some(Summary { mean, min, p50, p90, p99, max }) = summary else {
         return json!({"n": count, "mean": null, "min": null, "p50": null, "p90": null, "p99": null, "max": null});

@@ -1,12 +1,12 @@
-//! Work on seeds by all cores, with results in the order of the seeds.
+//! Processes seeds on all cores and delivers the results in seed order.
 
 use std::thread;
 
-/// Seeds that the cores share between two looks at the results.
+/// Number of seeds processed in parallel before their results are delivered.
 const BATCH: u64 = 512;
 
-/// Works on every seed, and gives the results to `take` in the order of the seeds, until it declines by an error.
-pub(crate) fn in_order<T: Send, E>(
+/// Runs `work` for every seed, and passes the results to `take` in seed order. Stops at the first error from `take`.
+pub(crate) fn for_each_in_order<T: Send, E>(
     seeds: impl Iterator<Item = u64>,
     work: impl Fn(u64) -> T + Sync,
     mut take: impl FnMut(T) -> Result<(), E>,
@@ -33,12 +33,12 @@ pub(crate) fn in_order<T: Send, E>(
 
 #[cfg(test)]
 mod tests {
-    use super::in_order;
+    use super::for_each_in_order;
 
     #[test]
-    fn results_come_in_the_order_of_the_seeds_until_one_is_declined() {
+    fn results_arrive_in_seed_order_until_an_error() {
         let mut taken = Vec::new();
-        let ended = in_order(
+        let ended = for_each_in_order(
             1..=2_000,
             |seed| seed * 2,
             |double| {

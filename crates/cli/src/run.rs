@@ -1,7 +1,7 @@
 //! `consistory run` and `consistory transcript`.
 
 use crate::arguments::{Run, Scenario};
-use crate::output::{Complaint, Status, number, print, print_json, words};
+use crate::output::{CliError, Status, describe_problem, number, print, print_json};
 use crate::{grade, history, source};
 use consistory_kernel::{ProcessId, StepId};
 use consistory_scene::{Arg, Field};
@@ -13,65 +13,65 @@ use serde_json::{Map, Value, json};
 use std::fmt::Write;
 use std::path::Path;
 
-pub(crate) fn perform(arguments: &Run) -> Result<Status, Complaint> {
+pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
     if grade::is_asked(arguments) {
-        return grade::perform(arguments);
+        return grade::execute(arguments);
     }
     let loaded = source::load(&arguments.course.scenario.name)?;
-    let overrides = source::overrides_of(&arguments.course);
-    let report = Report { trace: arguments.trace.is_some(), history: arguments.history.is_some() };
-    let reported = open_run(loaded.source(), &overrides).map(|opened| report.of(opened));
-    let reported = reported.map_err(|problem| loaded.complaint(&problem, &overrides))?;
-    write(arguments.trace.as_deref(), &reported.trace)?;
-    write(arguments.history.as_deref(), &reported.history)?;
+    let overrides = source::run_overrides(&arguments.course);
+    let options = ReportOptions { trace: arguments.trace.is_some(), history: arguments.history.is_some() };
+    let report = open_run(loaded.source(), &overrides).map(|opened| options.build(opened));
+    let report = report.map_err(|problem| loaded.error_for(&problem, &overrides))?;
+    write(arguments.trace.as_deref(), &report.trace)?;
+    write(arguments.history.as_deref(), &report.history)?;
     if arguments.json {
-        print_json(&reported.value)?;
+        print_json(&report.value)?;
     } else {
-        print(&in_words(&reported.value))?;
+        print(&format_text(&report.value))?;
     }
-    Ok(if reported.is_fine { Status::Fine } else { Status::Violated })
+    Ok(if report.is_success { Status::Success } else { Status::Violated })
 }
 
-pub(crate) fn transcript(arguments: &Scenario) -> Result<Status, Complaint> {
+pub(crate) fn transcript(arguments: &Scenario) -> Result<Status, CliError> {
     let loaded = source::load(&arguments.name)?;
     let overrides = source::overrides(arguments);
-    let opened = open_with(loaded.source(), &overrides).map_err(|problem| loaded.complaint(&problem, &overrides))?;
+    let opened = open_with(loaded.source(), &overrides).map_err(|problem| loaded.error_for(&problem, &overrides))?;
     print(&opened.session.transcript())?;
-    Ok(Status::Fine)
+    Ok(Status::Success)
 }
 
-fn write(path: Option<&Path>, text: &str) -> Result<(), Complaint> {
+fn write(path: Option<&Path>, text: &str) -> Result<(), CliError> {
     let Some(path) = path else { return Ok(()) };
-    std::fs::write(path, text).map_err(|error| Complaint::about_file(path, &error))
+    std::fs::write(path, text).map_err(|error| CliError::io(path, &error))
 }
 
-/// What is wanted of a run besides its summary.
-struct Report {
+/// The outputs requested in addition to the summary.
+struct ReportOptions {
     trace: bool,
     history: bool,
 }
 
-struct Reported {
+struct Report {
     value: Value,
     trace: String,
     history: String,
-    is_fine: bool,
+    is_success: bool,
 }
 
-impl Report {
-    fn of(&self, opened: Opened<LiveRun>) -> Reported {
+impl ReportOptions {
+    fn build(&self, opened: Opened<LiveRun>) -> Report {
         let Opened { session: mut run, notice, unmet, .. } = opened;
-        // The end of the run; a session has no limit there that it could refuse.
+        // Seeking to the end of the run cannot fail.
         let _ = run.apply(Command::SeekStep { step: StepId::NONE });
         let trace = if self.trace { (&run as &dyn Session).trace() } else { String::new() };
         let history = if self.history { history::lines(run.timeline()) } else { String::new() };
-        let notes: Vec<String> = notice.iter().chain(&unmet).map(words).collect();
-        let is_fine = run.findings().is_empty() && unmet.is_empty() && run.timeline().tip().halted().is_none();
-        Reported { value: summary(&run, &notes), trace, history, is_fine }
+        let notes: Vec<String> = notice.iter().chain(&unmet).map(describe_problem).collect();
+        let is_success = run.findings().is_empty() && unmet.is_empty() && run.timeline().tip().halted().is_none();
+        Report { value: summary(&run, &notes), trace, history, is_success }
     }
 }
 
-fn summary(run: &LiveRun, told: &[String]) -> Value {
+fn summary(run: &LiveRun, notes: &[String]) -> Value {
     let world = run.timeline().tip();
     let counters = world.counters();
     let name = |id: ProcessId| run.setup().spec.names_of(world).name(id);
@@ -97,8 +97,8 @@ fn summary(run: &LiveRun, told: &[String]) -> Value {
     if let Some(title) = run.story().title.filter(Own::is) {
         value["title"] = json!(sentence(Language::English, &title, &name));
     }
-    if !told.is_empty() {
-        value["notes"] = json!(told);
+    if !notes.is_empty() {
+        value["notes"] = json!(notes);
     }
     if let Some(limit) = world.halted() {
         value["halted"] = json!(format!("{limit:?}").to_lowercase());
@@ -106,7 +106,7 @@ fn summary(run: &LiveRun, told: &[String]) -> Value {
     value
 }
 
-/// A metric that one run gives many values is their mean here; a sweep pools them.
+/// Converts the metrics to JSON. A metric with several values in one run is averaged; a sweep pools them instead.
 fn metrics(measured: &[Measured]) -> Map<String, Value> {
     let value = |measured: &Measured| {
         let count = u32::try_from(measured.values.len()).unwrap_or(u32::MAX);
@@ -128,10 +128,11 @@ fn node(run: &LiveRun, id: ProcessId) -> Value {
     json!({"id": named(id), "up": node.is_some(), "fields": fields})
 }
 
-/// `raft.field.voted_for` is `voted_for`, `raft.timer.election` is `timer_election`.
+/// Derives a JSON field name: `raft.field.voted_for` becomes `voted_for`, and `raft.timer.election` becomes
+/// `timer_election`.
 fn field_name(protocol: &str, field: &Field) -> String {
     let key = field.name.key;
-    // What a user named, such as an item of a store.
+    // A user-chosen name, such as a key in a store.
     if let ("plain", [(_, Arg::Plain(name))]) = (key, &field.name.args[..]) {
         return name.clone();
     }
@@ -148,12 +149,12 @@ fn field_value(field: &Field, name: &dyn Fn(ProcessId) -> String) -> Value {
     }
 }
 
-fn in_words(value: &Value) -> String {
+fn format_text(value: &Value) -> String {
     let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
-    let mut told = String::new();
+    let mut output = String::new();
     // Writing to a string cannot fail.
     let mut line = |text: String| {
-        let _ = writeln!(told, "{text}");
+        let _ = writeln!(output, "{text}");
     };
     if let Some(title) = value.get("title") {
         line(format!("title      {}", plain(title)));
@@ -178,5 +179,5 @@ fn in_words(value: &Value) -> String {
         line(format!("note       {}", plain(note)));
     }
     line(format!("link       {}", plain(&value["link"])));
-    told
+    output
 }

@@ -1,15 +1,15 @@
-//! Shards of a sweep: what each prints, and how `consistory sweep-merge` puts them together.
+//! Sharded sweeps: the output of one shard, and `consistory sweep-merge`.
 //!
-//! A shard carries every value, so that merged percentiles and means are those of the whole sweep to the last bit.
+//! A shard includes every value, so merged percentiles and means are bit-identical to those of an unsharded sweep.
 
 use crate::arguments::{Seeds, Shard, SweepMerge};
-use crate::output::{Complaint, Status, number, print, print_json};
+use crate::output::{CliError, Status, number, print, print_json};
 use crate::sweep;
 use consistory_lab::{Pool, Sample, Sweep};
 use serde_json::{Map, Value, json};
 use std::path::Path;
 
-/// What runs measured, and in how many a metric was at or below a value.
+/// The metrics of a sweep, and the number of runs within the `--at-most` bound.
 pub(crate) struct Measured {
     pub(crate) sweep: Sweep,
     pub(crate) at_most: Option<(String, f64)>,
@@ -19,22 +19,22 @@ pub(crate) struct Measured {
 impl Measured {
     pub(crate) fn add(&mut self, sample: &Sample) {
         if let Some((name, bound)) = &self.at_most {
-            let place = self.sweep.pools.iter().position(|(metric, _)| metric == name);
-            let values = place.and_then(|place| sample.values.get(place)).map_or(&[][..], Vec::as_slice);
-            // A run that does not define the metric has not kept within the bound.
+            let index = self.sweep.pools.iter().position(|(metric, _)| metric == name);
+            let values = index.and_then(|index| sample.values.get(index)).map_or(&[][..], Vec::as_slice);
+            // A run in which the metric is undefined does not count as within the bound.
             self.at_or_below += u64::from(!values.is_empty() && values.iter().all(|value| value <= bound));
         }
         self.sweep.add(sample);
     }
 
-    /// The fraction of runs at or below the bound.
+    /// Returns the fraction of runs at or below the bound.
     #[expect(clippy::cast_precision_loss, reason = "sweeps stay far below 2^52 runs")]
     pub(crate) fn fraction(&self) -> f64 {
         self.at_or_below as f64 / self.sweep.runs.max(1) as f64
     }
 }
 
-/// The contract's object, with what merging needs under `shard`.
+/// Returns the sweep's JSON output, with the data needed for merging under `shard`.
 pub(crate) fn to_json(measured: &Measured, shard: Shard, seeds: Seeds) -> Value {
     let pools = measured.sweep.pools.iter();
     let values = pools.map(|(name, pool)| (name.clone(), pool.values.iter().copied().map(number).collect::<Value>()));
@@ -51,55 +51,55 @@ pub(crate) fn to_json(measured: &Measured, shard: Shard, seeds: Seeds) -> Value 
     value
 }
 
-pub(crate) fn merge(arguments: &SweepMerge) -> Result<Status, Complaint> {
+pub(crate) fn merge(arguments: &SweepMerge) -> Result<Status, CliError> {
     let texts: Vec<(&Path, String)> = arguments.files.iter().map(|path| read(path)).collect::<Result<_, _>>()?;
     if texts.iter().all(|(_, text)| text.starts_with("seed,")) {
         print(&merge_rows(&texts)?)?;
-        return Ok(Status::Fine);
+        return Ok(Status::Success);
     }
     let mut merged = None;
     let mut numbers = Vec::new();
     for (path, text) in &texts {
-        let shard = Part::read(path, text)?;
+        let shard = ShardOutput::read(path, text)?;
         numbers.push(shard.number);
         match &mut merged {
             None => merged = Some(shard),
-            Some(merged) => merged.take(path, shard)?,
+            Some(merged) => merged.merge(path, shard)?,
         }
     }
-    let Some(merged) = merged else { return Err(Complaint::new("FILE: name the output of every shard.")) };
+    let Some(merged) = merged else { return Err(CliError::new("FILE: name the output of every shard.")) };
     let missing = (1..=merged.of).find(|number| numbers.iter().filter(|known| *known == number).count() != 1);
     if let Some(number) = missing {
         let of = merged.of;
-        return Err(Complaint::new(format!(
+        return Err(CliError::new(format!(
             "FILE: shard {number}/{of} is needed exactly once; name every shard's output."
         )));
     }
     print_json(&sweep::to_json(&merged.measured))?;
-    Ok(Status::Fine)
+    Ok(Status::Success)
 }
 
-fn read(path: &Path) -> Result<(&Path, String), Complaint> {
-    let text = std::fs::read_to_string(path).map_err(|error| Complaint::about_file(path, &error))?;
+fn read(path: &Path) -> Result<(&Path, String), CliError> {
+    let text = std::fs::read_to_string(path).map_err(|error| CliError::io(path, &error))?;
     Ok((path, text))
 }
 
-/// Rows of all shards, in the order of the seeds.
-fn merge_rows(texts: &[(&Path, String)]) -> Result<String, Complaint> {
+/// Merges the CSV rows of all shards in seed order.
+fn merge_rows(texts: &[(&Path, String)]) -> Result<String, CliError> {
     let mut header = None;
     let mut rows: Vec<(u64, &str)> = Vec::new();
     for (path, text) in texts {
         let mut lines = text.lines();
         let own = lines.next();
         if *header.get_or_insert(own) != own {
-            return Err(other_sweep(path));
+            return Err(different_sweep(path));
         }
-        for (place, line) in lines.enumerate() {
+        for (index, line) in lines.enumerate() {
             let seed = line.split(',').next().and_then(|seed| seed.parse().ok());
             let seed = seed.ok_or_else(|| {
-                let place = place + 2;
-                Complaint::new(format!(
-                    "{}:{place}: no seed begins this row; give the output of `sweep --csv`.",
+                let index = index + 2;
+                CliError::new(format!(
+                    "{}:{index}: no seed begins this row; give the output of `sweep --csv`.",
                     path.display()
                 ))
             })?;
@@ -112,32 +112,32 @@ fn merge_rows(texts: &[(&Path, String)]) -> Result<String, Complaint> {
     Ok(lines.join("\n") + "\n")
 }
 
-/// One shard's output, read back.
-struct Part {
+/// The parsed output of one shard.
+struct ShardOutput {
     number: u64,
     of: u64,
     seeds: String,
     measured: Measured,
 }
 
-impl Part {
-    fn read(path: &Path, text: &str) -> Result<Self, Complaint> {
+impl ShardOutput {
+    fn read(path: &Path, text: &str) -> Result<Self, CliError> {
         let value: Value = serde_json::from_str(text).map_err(|error| {
             let (line, column) = (error.line(), error.column());
-            Complaint::new(format!(
+            CliError::new(format!(
                 "{}:{line}:{column}: this is not JSON; give the output of `sweep --shard`.",
                 path.display()
             ))
         })?;
-        Self::of_json(&value).ok_or_else(|| {
-            Complaint::new(format!(
+        Self::from_json(&value).ok_or_else(|| {
+            CliError::new(format!(
                 "{}: this is not the output of a shard; give that of `sweep --shard`.",
                 path.display()
             ))
         })
     }
 
-    fn of_json(value: &Value) -> Option<Self> {
+    fn from_json(value: &Value) -> Option<Self> {
         let shard = value.get("shard")?;
         let pool = |(name, values): (&String, &Value)| {
             let values: Option<Vec<f64>> = values.as_array()?.iter().map(Value::as_f64).collect();
@@ -161,11 +161,11 @@ impl Part {
     }
 
     /// Adds another shard of the same sweep.
-    fn take(&mut self, path: &Path, other: Self) -> Result<(), Complaint> {
+    fn merge(&mut self, path: &Path, other: Self) -> Result<(), CliError> {
         let names = |part: &Self| part.measured.sweep.pools.iter().map(|(name, _)| name.clone()).collect::<Vec<_>>();
         let same = (self.of, &self.seeds, &self.measured.at_most) == (other.of, &other.seeds, &other.measured.at_most);
         if !same || names(self) != names(&other) {
-            return Err(other_sweep(path));
+            return Err(different_sweep(path));
         }
         self.measured.at_or_below += other.measured.at_or_below;
         self.measured.sweep.runs += other.measured.sweep.runs;
@@ -177,7 +177,7 @@ impl Part {
     }
 }
 
-fn other_sweep(path: &Path) -> Complaint {
+fn different_sweep(path: &Path) -> CliError {
     let path = path.display();
-    Complaint::new(format!("{path}: this belongs to another sweep than the first file; give shards of one sweep only."))
+    CliError::new(format!("{path}: this belongs to another sweep than the first file; give shards of one sweep only."))
 }

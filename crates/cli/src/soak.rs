@@ -1,35 +1,35 @@
-//! `consistory soak`: many seeds of random faults, in which nothing may break.
+//! `consistory soak`: runs protocols under random fault injection for many seeds, and expects no violation.
 
 use crate::arguments::{Seeds, Soak as Arguments};
-use crate::hunt::no_protocol;
-use crate::output::{self, Complaint, Status, print, print_json};
-use crate::parallel::in_order;
+use crate::hunt::unknown_protocol;
+use crate::output::{self, CliError, Status, print, print_json};
+use crate::parallel::for_each_in_order;
 use consistory_lab::{Soaked, link_of, soak};
 use consistory_protocols::{AnySpec, IDS, spec_of};
 use consistory_scene::Expectation;
 use serde_json::{Value, json};
 use std::fmt::Write;
 
-pub(crate) fn perform(arguments: &Arguments) -> Result<Status, Complaint> {
+pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
     let ids: Vec<&str> = match &arguments.protocol {
         Some(id) => vec![id],
         None => IDS.to_vec(),
     };
-    let mut told = Vec::new();
+    let mut reports = Vec::new();
     for id in ids {
-        let spec = spec_of(id).ok_or_else(|| no_protocol("--protocol", id))?;
-        told.push(storms(spec, arguments.seeds));
+        let spec = spec_of(id).ok_or_else(|| unknown_protocol("--protocol", id))?;
+        reports.push(soak_protocol(spec, arguments.seeds));
     }
-    let failed = told.iter().any(|one| !one["failure"].is_null());
+    let failed = reports.iter().any(|report| !report["failure"].is_null());
     if arguments.json {
-        print_json(&json!({"passed": !failed, "protocols": told}))?;
+        print_json(&json!({"passed": !failed, "protocols": reports}))?;
     } else {
-        print(&told.iter().map(in_words).collect::<Vec<_>>().concat())?;
+        print(&reports.iter().map(format_text).collect::<Vec<_>>().concat())?;
     }
-    Ok(if failed { Status::Violated } else { Status::Fine })
+    Ok(if failed { Status::Violated } else { Status::Success })
 }
 
-/// A storm that did harm, in words, so that it can leave its thread.
+/// A failed run, rendered as strings so that it can be sent between threads.
 struct Failed {
     seed: u64,
     trouble: String,
@@ -59,7 +59,7 @@ impl Total {
     }
 }
 
-fn storms(spec: &'static AnySpec, Seeds { first, last }: Seeds) -> Value {
+fn soak_protocol(spec: &'static AnySpec, Seeds { first, last }: Seeds) -> Value {
     let mut total = Total::default();
     let work = |seed| {
         let failed = |failure: consistory_lab::Failure| Failed {
@@ -69,7 +69,7 @@ fn storms(spec: &'static AnySpec, Seeds { first, last }: Seeds) -> Value {
         };
         soak(spec, seed, 0).map_err(failed)
     };
-    let ended = in_order(first..=last, work, |result| {
+    let ended = for_each_in_order(first..=last, work, |result| {
         total.add(&result?);
         if total.runs.is_multiple_of(256) {
             output::progress(&format!("{}: {} of {} storms", spec.id, total.runs, last - first + 1));
@@ -97,18 +97,18 @@ fn storms(spec: &'static AnySpec, Seeds { first, last }: Seeds) -> Value {
     })
 }
 
-fn in_words(told: &Value) -> String {
+fn format_text(report: &Value) -> String {
     let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
     let mut text = format!(
         "{}: {} storms, {} events, {} edits, {} operations ok, {} unknown\n",
-        plain(&told["protocol"]),
-        told["runs"],
-        told["events"],
-        told["edits"],
-        told["operations_ok"],
-        told["operations_unknown"],
+        plain(&report["protocol"]),
+        report["runs"],
+        report["events"],
+        report["edits"],
+        report["operations_ok"],
+        report["operations_unknown"],
     );
-    let failure = &told["failure"];
+    let failure = &report["failure"];
     if !failure.is_null() {
         let (seed, trouble) = (&failure["seed"], plain(&failure["trouble"]));
         let (scenario, link) = (plain(&failure["scenario"]), plain(&failure["link"]));

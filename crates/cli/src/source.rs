@@ -1,25 +1,25 @@
-//! SCENARIO: a file, a gallery id, a protocol's id, standard input or a share link.
+//! Resolves the SCENARIO argument: a file, a gallery id, a protocol id, standard input or a share link.
 
 use crate::arguments::{Course, Scenario};
-use crate::output::{Complaint, words};
+use crate::output::{CliError, describe_problem};
 use consistory_protocols::IDS;
 use consistory_scene::Arg;
 use consistory_session::{Opened, Overrides, Problem, Source, contest, find, fragment_in, open, open_text};
 use std::io::Read;
 use std::path::Path;
 
-/// A scenario, read.
+/// A scenario that has been located or read, but not parsed.
 pub(crate) enum Loaded {
-    /// An address that the session opens.
+    /// A URL for the session to open.
     Address {
-        /// What was typed.
-        typed: String,
-        /// The fragment of the address.
+        /// The argument as given.
+        argument: String,
+        /// The URL fragment.
         fragment: String,
     },
     /// A text in the scenario language.
     Text {
-        /// Where it was read from.
+        /// The name of its source, for error messages.
         name: String,
         /// The text.
         text: String,
@@ -34,33 +34,33 @@ impl Loaded {
         }
     }
 
-    /// Opens it as it is: a run, or a contest.
-    pub(crate) fn open(&self) -> Result<Opened, Complaint> {
+    /// Opens it without overrides, as a run or a comparison.
+    pub(crate) fn open(&self) -> Result<Opened, CliError> {
         let opened = match self {
             Self::Address { fragment, .. } => open(fragment),
             Self::Text { text, .. } => open_text(text),
         };
-        opened.map_err(|problem| self.complaint(&problem, &Overrides::default()))
+        opened.map_err(|problem| self.error_for(&problem, &Overrides::default()))
     }
 
-    /// A problem with this scenario, or with what was to take the place of parts of it.
-    pub(crate) fn complaint(&self, problem: &Problem, overrides: &Overrides) -> Complaint {
-        let told = words(problem);
+    /// Converts an error in this scenario or its overrides, prefixing the argument or position at fault.
+    pub(crate) fn error_for(&self, problem: &Problem, overrides: &Overrides) -> CliError {
+        let message = describe_problem(problem);
         if let Some(argument) = argument_of(problem, overrides) {
-            return Complaint::new(format!("{argument}: {told}"));
+            return CliError::new(format!("{argument}: {message}"));
         }
         let name = match self {
-            Self::Address { typed, .. } => shortened(typed),
+            Self::Address { argument, .. } => truncate(argument),
             Self::Text { name, .. } => name.clone(),
         };
         match (problem.line, problem.column) {
-            (Some(line), Some(column)) => Complaint::new(format!("{name}:{line}:{column}: {told}")),
-            _ => Complaint::new(format!("{name}: {told}")),
+            (Some(line), Some(column)) => CliError::new(format!("{name}:{line}:{column}: {message}")),
+            _ => CliError::new(format!("{name}: {message}")),
         }
     }
 }
 
-/// Which argument a problem without a place is about.
+/// Returns the `--set` or `--mutant` argument that caused an error without a position.
 fn argument_of(problem: &Problem, overrides: &Overrides) -> Option<String> {
     if problem.line.is_some() {
         return None;
@@ -74,89 +74,91 @@ fn argument_of(problem: &Problem, overrides: &Overrides) -> Option<String> {
     setting.or_else(|| mutant.map(|id| format!("--mutant {id}")))
 }
 
-/// A link can be long; its beginning tells which one it is.
-fn shortened(typed: &str) -> String {
-    match typed.char_indices().nth(40) {
-        Some((end, _)) => format!("{}…", &typed[..end]),
-        None => typed.to_owned(),
+/// Truncates a long link for an error message.
+fn truncate(argument: &str) -> String {
+    match argument.char_indices().nth(40) {
+        Some((end, _)) => format!("{}…", &argument[..end]),
+        None => argument.to_owned(),
     }
 }
 
-/// Reads what SCENARIO names.
-pub(crate) fn load(typed: &str) -> Result<Loaded, Complaint> {
-    if typed == "-" {
-        return load_text(typed);
+/// Resolves a SCENARIO argument.
+pub(crate) fn load(argument: &str) -> Result<Loaded, CliError> {
+    if argument == "-" {
+        return load_text(argument);
     }
-    if names_a_file(typed) {
-        return load_text(typed);
+    if is_file(argument) {
+        return load_text(argument);
     }
-    if find(typed).is_some() {
-        return Ok(Loaded::Address { typed: typed.to_owned(), fragment: format!("#/p/{typed}") });
+    if find(argument).is_some() {
+        return Ok(Loaded::Address { argument: argument.to_owned(), fragment: format!("#/p/{argument}") });
     }
-    if let Some(fragment) = link_in(typed) {
-        return Ok(Loaded::Address { typed: typed.to_owned(), fragment });
+    if let Some(fragment) = find_link(argument) {
+        return Ok(Loaded::Address { argument: argument.to_owned(), fragment });
     }
-    if contest::find(typed).is_some() {
-        // Whoever opens it says what it is, and which command is for it.
-        return Ok(Loaded::Address { typed: typed.to_owned(), fragment: format!("#/vs/{typed}") });
+    if contest::find(argument).is_some() {
+        // Opening it as a run fails with an error that names the right command.
+        return Ok(Loaded::Address { argument: argument.to_owned(), fragment: format!("#/vs/{argument}") });
     }
     let protocols = IDS.join(", ");
-    Err(Complaint::new(format!(
+    Err(CliError::new(format!(
         "SCENARIO {}: there is no such file, scenario or share link; `consistory list` names the scenarios, \
          and the protocols are {protocols}.",
-        shortened(typed)
+        truncate(argument)
     )))
 }
 
-/// Whether there is something to read under that name: a file, or a pipe as shells make it of `<(command)`.
-pub(crate) fn names_a_file(typed: &str) -> bool {
-    let path = Path::new(typed);
+/// Returns whether the argument names a file, or a pipe such as the shell's `<(command)`.
+pub(crate) fn is_file(argument: &str) -> bool {
+    let path = Path::new(argument);
     path.exists() && !path.is_dir()
 }
 
 /// Reads a scenario file, or standard input for `-`.
-pub(crate) fn load_text(typed: &str) -> Result<Loaded, Complaint> {
-    read_text(typed).map(|(name, text)| Loaded::Text { name, text })
+pub(crate) fn load_text(argument: &str) -> Result<Loaded, CliError> {
+    read_text(argument).map(|(name, text)| Loaded::Text { name, text })
 }
 
-/// Reads a file, or standard input for `-`: its name in messages, and its text.
-pub(crate) fn read_text(typed: &str) -> Result<(String, String), Complaint> {
-    let (name, bytes) = read_bytes(typed)?;
+/// Reads a file, or standard input for `-`. Returns its display name and its text.
+pub(crate) fn read_text(argument: &str) -> Result<(String, String), CliError> {
+    let (name, bytes) = read_bytes(argument)?;
     text(name, bytes)
 }
 
-/// Reads a file, or standard input for `-`: its name in messages, and its content.
-pub(crate) fn read_bytes(typed: &str) -> Result<(String, Vec<u8>), Complaint> {
-    if typed == "-" { standard_input() } else { file(Path::new(typed)) }
+/// Reads a file, or standard input for `-`. Returns its display name and its bytes.
+pub(crate) fn read_bytes(argument: &str) -> Result<(String, Vec<u8>), CliError> {
+    if argument == "-" { standard_input() } else { file(Path::new(argument)) }
 }
 
-/// The fragment that a text has a link with, or that its bare payload stands for.
-pub(crate) fn link_in(typed: &str) -> Option<String> {
-    let begins_as_payload = |typed: &&str| {
-        let is_of_payload = |sign: char| sign.is_ascii_alphanumeric() || sign == '-' || sign == '_';
-        let length = typed.find(|sign| !is_of_payload(sign)).unwrap_or(typed.len());
-        length > 20 && typed.starts_with(|first: char| first.is_ascii_digit())
+/// Extracts the URL fragment from a share link, or builds one from a bare payload.
+pub(crate) fn find_link(argument: &str) -> Option<String> {
+    let begins_as_payload = |argument: &&str| {
+        let is_payload_char =
+            |character: char| character.is_ascii_alphanumeric() || character == '-' || character == '_';
+        let length = argument.find(|character| !is_payload_char(character)).unwrap_or(argument.len());
+        length > 20 && argument.starts_with(|first: char| first.is_ascii_digit())
     };
-    fragment_in(typed).or_else(|| Some(typed.trim()).filter(begins_as_payload).map(|typed| format!("#/s/{typed}")))
+    fragment_in(argument)
+        .or_else(|| Some(argument.trim()).filter(begins_as_payload).map(|argument| format!("#/s/{argument}")))
 }
 
-fn file(path: &Path) -> Result<(String, Vec<u8>), Complaint> {
-    let bytes = std::fs::read(path).map_err(|error| Complaint::about_file(path, &error))?;
+fn file(path: &Path) -> Result<(String, Vec<u8>), CliError> {
+    let bytes = std::fs::read(path).map_err(|error| CliError::io(path, &error))?;
     Ok((path.display().to_string(), bytes))
 }
 
-fn standard_input() -> Result<(String, Vec<u8>), Complaint> {
+fn standard_input() -> Result<(String, Vec<u8>), CliError> {
     let mut bytes = Vec::new();
     let read = std::io::stdin().lock().read_to_end(&mut bytes);
-    read.map_err(|error| Complaint::new(format!("standard input: {error}; check where it comes from.")))?;
+    read.map_err(|error| CliError::new(format!("standard input: {error}; check where it comes from.")))?;
     Ok(("standard input".to_owned(), bytes))
 }
 
-/// A text as UTF-8, or as UTF-16 that says so with a byte-order mark, as programs for Windows write it.
-fn text(name: String, bytes: Vec<u8>) -> Result<(String, String), Complaint> {
+/// Decodes UTF-8, or UTF-16 with a byte-order mark as Windows programs write it.
+fn text(name: String, bytes: Vec<u8>) -> Result<(String, String), CliError> {
     let wide = |unit: fn([u8; 2]) -> u16| {
         let units = bytes[2..].chunks_exact(2).map(|pair| unit([pair[0], pair[1]]));
-        char::decode_utf16(units).map(|letter| letter.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
+        char::decode_utf16(units).map(|character| character.unwrap_or(char::REPLACEMENT_CHARACTER)).collect()
     };
     match bytes.as_slice() {
         [0xFF, 0xFE, ..] => return Ok((name, wide(u16::from_le_bytes))),
@@ -166,21 +168,21 @@ fn text(name: String, bytes: Vec<u8>) -> Result<(String, String), Complaint> {
     match String::from_utf8(bytes) {
         Ok(text) => Ok((name, text.strip_prefix('\u{FEFF}').map(str::to_owned).unwrap_or(text))),
         Err(error) => {
-            let place = error.utf8_error().valid_up_to() + 1;
-            Err(Complaint::new(format!("{name}: byte {place} is not UTF-8; save the file as UTF-8 text.")))
+            let offset = error.utf8_error().valid_up_to() + 1;
+            Err(CliError::new(format!("{name}: byte {offset} is not UTF-8; save the file as UTF-8 text.")))
         }
     }
 }
 
-/// What takes the place of parts of a scenario in one run of it.
-pub(crate) fn overrides_of(course: &Course) -> Overrides {
+/// Returns the overrides for a single run, including its seed and end time.
+pub(crate) fn run_overrides(course: &Course) -> Overrides {
     let mut overrides = overrides(&course.scenario);
     overrides.until = course.until;
     overrides.settings.extend(course.seed.map(|seed| ("seed".to_owned(), seed.to_string())));
     overrides
 }
 
-/// What takes the place of parts of a scenario.
+/// Returns the parameter and mutant overrides for a scenario.
 pub(crate) fn overrides(arguments: &Scenario) -> Overrides {
     Overrides { settings: arguments.settings.clone(), mutants: arguments.mutants.clone(), until: None }
 }

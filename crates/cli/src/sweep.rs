@@ -1,8 +1,8 @@
-//! `consistory sweep`.
+//! `consistory sweep`: runs a scenario with many seeds and summarises its metrics.
 
 use crate::arguments::{Seeds, Shard, Sweep as Arguments};
-use crate::output::{self, Complaint, Status, number, print, print_json};
-use crate::parallel::in_order;
+use crate::output::{self, CliError, Status, number, print, print_json};
+use crate::parallel::for_each_in_order;
 use crate::shards::{self, Measured};
 use crate::source::{self, Loaded};
 use consistory_lab::{Sample, Sweep, metrics_of, sample};
@@ -10,7 +10,7 @@ use consistory_session::Overrides;
 use serde_json::{Map, Value, json};
 use std::fmt::Write;
 
-pub(crate) fn perform(arguments: &Arguments) -> Result<Status, Complaint> {
+pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
     let loaded = source::load(&arguments.scenario.name)?;
     let mut overrides = source::overrides(&arguments.scenario);
     overrides.until = arguments.until;
@@ -20,8 +20,8 @@ pub(crate) fn perform(arguments: &Arguments) -> Result<Status, Complaint> {
     let mut measured = Measured { sweep: Sweep::of(&metrics), at_most: arguments.at_most.clone(), at_or_below: 0 };
     let work = |seed| sample(loaded.source(), &overrides, seed, &metrics);
     let total = seeds(arguments.seeds, arguments.shard).count();
-    let ended = in_order(seeds(arguments.seeds, arguments.shard), work, |result| {
-        let sample = result.map_err(|problem| loaded.complaint(&problem, &overrides))?;
+    let ended = for_each_in_order(seeds(arguments.seeds, arguments.shard), work, |result| {
+        let sample = result.map_err(|problem| loaded.error_for(&problem, &overrides))?;
         if arguments.csv {
             table.push_str(&row(&sample));
         }
@@ -40,9 +40,9 @@ pub(crate) fn perform(arguments: &Arguments) -> Result<Status, Complaint> {
     } else if arguments.json {
         print_json(&to_json(&measured))?;
     } else {
-        print(&in_words(&to_json(&measured)))?;
+        print(&format_text(&to_json(&measured)))?;
     }
-    Ok(Status::Fine)
+    Ok(Status::Success)
 }
 
 fn seeds(seeds: Seeds, shard: Option<Shard>) -> impl Iterator<Item = u64> {
@@ -50,15 +50,15 @@ fn seeds(seeds: Seeds, shard: Option<Shard>) -> impl Iterator<Item = u64> {
     (seeds.first..=seeds.last).filter(move |seed| (seed - seeds.first) % of == number - 1)
 }
 
-/// The metrics that are asked for, once each; the one that is counted among them.
-fn metrics(arguments: &Arguments, loaded: &Loaded, overrides: &Overrides) -> Result<Vec<String>, Complaint> {
-    let known = metrics_of(loaded.source(), overrides).map_err(|problem| loaded.complaint(&problem, overrides))?;
+/// Returns the requested metrics without duplicates, including that of `--at-most`.
+fn metrics(arguments: &Arguments, loaded: &Loaded, overrides: &Overrides) -> Result<Vec<String>, CliError> {
+    let known = metrics_of(loaded.source(), overrides).map_err(|problem| loaded.error_for(&problem, overrides))?;
     let mut metrics: Vec<String> = Vec::new();
     let counted = arguments.at_most.iter().map(|(name, _)| ("--at-most", name));
     for (argument, name) in arguments.metrics.iter().map(|name| ("--metric", name)).chain(counted) {
         if !known.contains(&name.as_str()) {
             let known = known.join(", ");
-            return Err(Complaint::new(format!("{argument} {name}: there is no such metric; known are {known}.")));
+            return Err(CliError::new(format!("{argument} {name}: there is no such metric; known are {known}.")));
         }
         if !metrics.contains(name) {
             metrics.push(name.clone());
@@ -67,7 +67,7 @@ fn metrics(arguments: &Arguments, loaded: &Loaded, overrides: &Overrides) -> Res
     Ok(metrics)
 }
 
-/// One run as a row; several values of one metric are divided by semicolons.
+/// Formats one run as a CSV row. Several values of one metric are separated by semicolons.
 fn row(sample: &Sample) -> String {
     let mut row = sample.seed.to_string();
     for values in &sample.values {
@@ -78,7 +78,7 @@ fn row(sample: &Sample) -> String {
     row
 }
 
-/// The contract's object.
+/// Returns the sweep's JSON output.
 pub(crate) fn to_json(measured: &Measured) -> Value {
     let pools = &measured.sweep.pools;
     let metrics = pools.iter().map(|(name, pool)| (name.clone(), output::summary(pool.values.len(), pool.summary())));
@@ -94,27 +94,27 @@ pub(crate) fn to_json(measured: &Measured) -> Value {
     value
 }
 
-fn in_words(value: &Value) -> String {
+fn format_text(value: &Value) -> String {
     let columns = ["n", "mean", "min", "p50", "p90", "p99", "max"];
-    let mut told = format!("{} runs\n{:<20}", value["runs"], "");
+    let mut output = format!("{} runs\n{:<20}", value["runs"], "");
     for column in columns {
-        let _ = write!(told, " {column:>12}");
+        let _ = write!(output, " {column:>12}");
     }
-    told.push_str("    undefined\n");
+    output.push_str("    undefined\n");
     for (name, summary) in value["metrics"].as_object().into_iter().flatten() {
-        let _ = write!(told, "{name:<20}");
+        let _ = write!(output, "{name:<20}");
         for column in columns {
             let cell = match summary[column].as_f64() {
                 Some(cell) if cell.fract() != 0.0 => format!("{cell:.3}"),
                 Some(cell) => format!("{cell}"),
                 None => "-".to_owned(),
             };
-            let _ = write!(told, " {cell:>12}");
+            let _ = write!(output, " {cell:>12}");
         }
-        let _ = writeln!(told, " {:>12}", value["undefined"][name].to_string());
+        let _ = writeln!(output, " {:>12}", value["undefined"][name].to_string());
     }
     if let Some(fraction) = value.get("at_most") {
-        let _ = writeln!(told, "at most: {fraction} of the runs");
+        let _ = writeln!(output, "at most: {fraction} of the runs");
     }
-    told
+    output
 }

@@ -1,11 +1,11 @@
-//! Tables for a terminal.
+//! Text tables for the terminal.
 
 use unicode_width::UnicodeWidthStr;
 
-/// A row: what it is about, and its cells.
+/// A row: its label and its cells.
 pub(crate) type Line = (String, Vec<String>);
 
-/// Columns that are as wide as what is in them.
+/// Formats a table in which each column is as wide as its widest cell.
 pub(crate) fn aligned(lines: &[Line]) -> String {
     let columns = lines.first().map_or(0, |(_, cells)| cells.len());
     let first = lines.iter().map(|(name, _)| name.width()).max().unwrap_or(0);
@@ -14,20 +14,20 @@ pub(crate) fn aligned(lines: &[Line]) -> String {
             lines.iter().filter_map(|(_, cells)| cells.get(column)).map(|cell| cell.width()).max().unwrap_or(0)
         })
         .collect();
-    let mut told = String::new();
+    let mut output = String::new();
     for (name, cells) in lines {
         let mut line = padded(name, first);
         for (cell, width) in cells.iter().zip(&widths) {
             line.push_str("  ");
             line.push_str(&padded(cell, *width));
         }
-        told.push_str(line.trim_end());
-        told.push('\n');
+        output.push_str(line.trim_end());
+        output.push('\n');
     }
-    told
+    output
 }
 
-/// A cell with spaces up to a width; a Chinese character is as wide as two others.
+/// Pads a cell to a display width. A Chinese character takes two columns.
 fn padded(cell: &str, width: usize) -> String {
     format!("{cell}{}", " ".repeat(width.saturating_sub(cell.width())))
 }

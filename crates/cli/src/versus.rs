@@ -1,8 +1,8 @@
-//! `consistory versus`: one script, many protocols, and their figures side by side.
+//! `consistory versus`: runs several protocols through one script and compares their metrics.
 
 use crate::arguments::Versus;
-use crate::output::{Complaint, Status, number, print, print_json, words};
-use crate::source::{link_in, names_a_file, read_text};
+use crate::output::{CliError, Status, describe_problem, number, print, print_json};
+use crate::source::{find_link, is_file, read_text};
 use crate::table::{Line, aligned};
 use consistory_scene::{Figure, Text};
 use consistory_session::cap::Cap;
@@ -15,62 +15,62 @@ use consistory_session::{Command, Problem, Session, ViewState, codec};
 use serde_json::{Map, Value, json};
 use std::fmt::Write;
 
-pub(crate) fn perform(arguments: &Versus) -> Result<Status, Complaint> {
+pub(crate) fn execute(arguments: &Versus) -> Result<Status, CliError> {
     let mut run = open(&arguments.contest)?;
     let to = run.contest().until;
-    // The end of the script; a session has no limit there that it could refuse.
+    // Seeking to the end of the script cannot fail.
     let _ = run.apply(Command::Seek { to });
-    let sides: Vec<Side> = run.entries().iter().map(Side::of).collect();
+    let participants: Vec<Participant> = run.entries().iter().map(Participant::new).collect();
     if arguments.json {
-        print_json(&as_json(&run, &sides))?;
+        print_json(&to_json(&run, &participants))?;
     } else {
-        print(&as_table(&run, &sides))?;
+        print(&format_table(&run, &participants))?;
     }
-    let is_violated = sides.iter().any(|side| !side.figures.violated.is_empty());
-    Ok(if is_violated { Status::Violated } else { Status::Fine })
+    let is_violated = participants.iter().any(|participant| !participant.figures.violated.is_empty());
+    Ok(if is_violated { Status::Violated } else { Status::Success })
 }
 
-/// Opens a contest by whatever names it.
-fn open(typed: &str) -> Result<ContestRun, Complaint> {
-    let placed = |name: &str, problem: &Problem| match (problem.line, problem.column) {
-        (Some(line), Some(column)) => Complaint::new(format!("{name}:{line}:{column}: {}", words(problem))),
-        _ => Complaint::new(format!("{name}: {}", words(problem))),
+/// Opens a comparison from a share link, a file, standard input or an id.
+fn open(argument: &str) -> Result<ContestRun, CliError> {
+    let located = |name: &str, problem: &Problem| match (problem.line, problem.column) {
+        (Some(line), Some(column)) => CliError::new(format!("{name}:{line}:{column}: {}", describe_problem(problem))),
+        _ => CliError::new(format!("{name}: {}", describe_problem(problem))),
     };
-    if let Some(fragment) = link_in(typed).filter(|fragment| contest::is_address(fragment)) {
-        return contest::open(&fragment).map_err(|problem| placed("CONTEST", &problem));
+    if let Some(fragment) = find_link(argument).filter(|fragment| contest::is_address(fragment)) {
+        return contest::open(&fragment).map_err(|problem| located("CONTEST", &problem));
     }
-    if typed == "-" || names_a_file(typed) {
-        let (name, text) = read_text(typed)?;
-        return ContestRun::of_text(&text).map_err(|problem| placed(&name, &problem));
+    if argument == "-" || is_file(argument) {
+        let (name, text) = read_text(argument)?;
+        return ContestRun::of_text(&text).map_err(|problem| located(&name, &problem));
     }
-    if contest::find(typed).is_some() {
-        return contest::open(&format!("#/vs/{typed}")).map_err(|problem| placed(typed, &problem));
+    if contest::find(argument).is_some() {
+        return contest::open(&format!("#/vs/{argument}")).map_err(|problem| located(argument, &problem));
     }
     let known: Vec<&str> = contests().map(|item| item.id).collect();
-    Err(Complaint::new(format!(
-        "CONTEST {typed}: there is no such file, contest or share link; the contests are {}.",
+    Err(CliError::new(format!(
+        "CONTEST {argument}: there is no such file, contest or share link; the contests are {}.",
         known.join(", ")
     )))
 }
 
-/// What came of a contestant.
-struct Side {
+/// The results of one protocol in the comparison.
+struct Participant {
     name: String,
     protocol: String,
     settings: Map<String, Value>,
     left_out: usize,
     figures: Figures,
-    /// The strongest consistency models that what its clients saw satisfies.
+    /// The strongest consistency models that its client history satisfies.
     strongest: Vec<String>,
-    /// What it kept while the network was divided.
-    divided: Option<Cap>,
+    /// Which of consistency and availability it kept during a partition.
+    cap: Option<Cap>,
     link: String,
 }
 
-impl Side {
-    fn of(entry: &Entry) -> Self {
+impl Participant {
+    fn new(entry: &Entry) -> Self {
         let session = entry.session.borrow();
-        let seen = ClientHistory::of(session.turns(), session.object(), &session.fault_turns());
+        let seen = ClientHistory::metrics(session.turns(), session.object(), &session.fault_turns());
         let verdicts = judge_clients(&seen);
         let strongest = if seen.operations.is_empty() { &[][..] } else { &verdicts.strongest };
         let settings = entry.contestant.settings.iter();
@@ -79,15 +79,15 @@ impl Side {
             protocol: entry.contestant.protocol.clone(),
             settings: settings.map(|(name, value)| (name.clone(), json!(value))).collect(),
             left_out: entry.left_out,
-            figures: Figures::of(&**session),
+            figures: Figures::metrics(&**session),
             strongest: strongest.iter().map(model).collect(),
-            divided: Cap::of(&seen, &verdicts),
+            cap: Cap::metrics(&seen, &verdicts),
             link: session.link(ViewState::default(), codec()),
         }
     }
 }
 
-/// The id of a model by the key of its name, which only the page has words for: `verdict.linearizable`.
+/// Derives a model's id from its word key, such as `verdict.linearizable`. Only the web page has the text for that key.
 fn model(name: &Text) -> String {
     name.key.rsplit('.').next().unwrap_or_default().to_owned()
 }
@@ -112,29 +112,29 @@ fn in_unit(value: Option<u64>, unit: Unit) -> Value {
     }
 }
 
-fn as_json(run: &ContestRun, sides: &[Side]) -> Value {
-    let contestants: Vec<Value> = sides
+fn to_json(run: &ContestRun, participants: &[Participant]) -> Value {
+    let contestants: Vec<Value> = participants
         .iter()
-        .map(|side| {
+        .map(|participant| {
             let figures: Map<String, Value> = ROWS
                 .iter()
-                .map(|row| (row.id.to_owned(), figure(row, &side.figures)))
-                .chain(side.figures.own.iter().map(|one| (one.id().to_owned(), own(one))))
+                .map(|row| (row.id.to_owned(), figure(row, &participant.figures)))
+                .chain(participant.figures.own.iter().map(|one| (one.id().to_owned(), own(one))))
                 .collect();
             json!({
-                "protocol": side.protocol,
-                "settings": side.settings,
-                "left_out": side.left_out,
+                "protocol": participant.protocol,
+                "settings": participant.settings,
+                "left_out": participant.left_out,
                 "figures": figures,
-                "strongest": side.strongest,
+                "strongest": participant.strongest,
                 "cap": {
-                    "kept": side.divided.map(Cap::id),
-                    "asked": side.divided.map_or(0, |cap| cap.asked),
-                    "answered": side.divided.map_or(0, |cap| cap.answered),
+                    "kept": participant.cap.map(Cap::id),
+                    "asked": participant.cap.map_or(0, |cap| cap.asked),
+                    "answered": participant.cap.map_or(0, |cap| cap.answered),
                 },
-                "violated": names(&side.figures.violated),
-                "given_up": names(&side.figures.given_up),
-                "link": side.link,
+                "violated": names(&participant.figures.violated),
+                "given_up": names(&participant.figures.given_up),
+                "link": participant.link,
             })
         })
         .collect();
@@ -146,11 +146,12 @@ fn as_json(run: &ContestRun, sides: &[Side]) -> Value {
     })
 }
 
-fn as_table(run: &ContestRun, sides: &[Side]) -> String {
-    let figures: Vec<Figures> = sides.iter().map(|side| side.figures.clone()).collect();
-    let mut lines: Vec<Line> = vec![(String::new(), sides.iter().map(|side| side.name.clone()).collect())];
+fn format_table(run: &ContestRun, participants: &[Participant]) -> String {
+    let figures: Vec<Figures> = participants.iter().map(|participant| participant.figures.clone()).collect();
+    let mut lines: Vec<Line> =
+        vec![(String::new(), participants.iter().map(|participant| participant.name.clone()).collect())];
     for row in &ROWS {
-        let cell = |(of, is_best): (&Figures, bool)| match figure(row, of) {
+        let cell = |(metrics, is_best): (&Figures, bool)| match figure(row, metrics) {
             Value::Null => "–".to_owned(),
             value if is_best => format!("{value} *"),
             value => value.to_string(),
@@ -164,14 +165,15 @@ fn as_table(run: &ContestRun, sides: &[Side]) -> String {
         ));
     }
     let joined = |list: &[String]| if list.is_empty() { "–".to_owned() } else { list.join("; ") };
-    let texts = |name: &str, cell: &dyn Fn(&Side) -> String| (name.to_owned(), sides.iter().map(cell).collect());
-    lines.push(texts("strongest", &|side| joined(&side.strongest)));
-    lines.push(texts("cap", &|side| side.divided.map_or("–", Cap::id).to_owned()));
-    lines.push(texts("violated", &|side| joined(&names(&side.figures.violated))));
-    lines.push(texts("given up", &|side| joined(&names(&side.figures.given_up))));
-    lines.push(texts("left out", &|side| side.left_out.to_string()));
-    let mut told = aligned(&lines);
+    let texts =
+        |name: &str, cell: &dyn Fn(&Participant) -> String| (name.to_owned(), participants.iter().map(cell).collect());
+    lines.push(texts("strongest", &|participant| joined(&participant.strongest)));
+    lines.push(texts("cap", &|participant| participant.cap.map_or("–", Cap::id).to_owned()));
+    lines.push(texts("violated", &|participant| joined(&names(&participant.figures.violated))));
+    lines.push(texts("given up", &|participant| joined(&names(&participant.figures.given_up))));
+    lines.push(texts("left out", &|participant| participant.left_out.to_string()));
+    let mut output = aligned(&lines);
     // Writing to a string cannot fail.
-    let _ = writeln!(told, "* the best\nlink  {}", (run as &dyn Session).link(ViewState::default(), codec()));
-    told
+    let _ = writeln!(output, "* the best\nlink  {}", (run as &dyn Session).link(ViewState::default(), codec()));
+    output
 }

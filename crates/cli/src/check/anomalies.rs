@@ -1,40 +1,40 @@
-//! Anomalies of transactions: their names, the transactions in them, and a sentence for each edge.
+//! Formats transaction anomalies: the name, the transactions involved, and one sentence per edge.
 
-use consistory_checks::{Anomaly, History, Operation, Party};
+use consistory_checks::{Anomaly, History, Operation, TransactionId};
 use consistory_scene::{Arg, Text};
 use consistory_session::anomalies::{name, step};
 use consistory_session::words::{Language, sentence};
 use serde_json::{Value as Json, json};
 use std::fmt::Write;
 
-/// An anomaly with its transactions as T1, T2, …, in the order of its edges.
-struct Told<'h> {
+/// An anomaly with its transactions labelled T1, T2, … in edge order.
+struct LabelledAnomaly<'h> {
     anomaly: &'h Anomaly,
-    transactions: Vec<(Party, &'h Operation)>,
+    transactions: Vec<(TransactionId, &'h Operation)>,
 }
 
-impl<'h> Told<'h> {
+impl<'h> LabelledAnomaly<'h> {
     fn new(anomaly: &'h Anomaly, history: &'h History) -> Self {
-        let mut told = Self { anomaly, transactions: Vec::new() };
-        for party in anomaly.parties() {
-            let operation = match party {
-                Party::Committed(place) => &history.operations()[place],
-                Party::Aborted(place) => &history.aborted()[place],
+        let mut labelled = Self { anomaly, transactions: Vec::new() };
+        for id in anomaly.transactions() {
+            let operation = match id {
+                TransactionId::Committed(index) => &history.operations()[index],
+                TransactionId::Aborted(index) => &history.aborted()[index],
             };
-            told.transactions.push((party, operation));
+            labelled.transactions.push((id, operation));
         }
-        told
+        labelled
     }
 
-    fn name_of(&self, party: Party) -> String {
-        let place = self.transactions.iter().position(|(known, _)| *known == party).unwrap_or_default();
-        format!("T{}", place + 1)
+    fn name_of(&self, id: TransactionId) -> String {
+        let index = self.transactions.iter().position(|(known, _)| *known == id).unwrap_or_default();
+        format!("T{}", index + 1)
     }
 
-    /// The sentence of each edge.
+    /// Iterates over the explanations of the edges.
     fn sentences(&self) -> impl Iterator<Item = String> + '_ {
-        let party = |party: Party| Arg::Plain(self.name_of(party));
-        self.anomaly.steps.iter().map(move |edge| in_english(&step(self.anomaly, edge, &party)))
+        let id = |id: TransactionId| Arg::Plain(self.name_of(id));
+        self.anomaly.steps.iter().map(move |edge| in_english(&step(self.anomaly, edge, &id)))
     }
 }
 
@@ -42,45 +42,45 @@ fn in_english(text: &Text) -> String {
     sentence(Language::English, text, &|id| id.to_string())
 }
 
-/// The anomalies as JSON; `operation` describes a transaction.
-pub(super) fn as_json(anomalies: &[Anomaly], history: &History, operation: &dyn Fn(usize, &Operation) -> Json) -> Json {
+/// Converts the anomalies to JSON, using `operation` for each transaction.
+pub(super) fn to_json(anomalies: &[Anomaly], history: &History, operation: &dyn Fn(usize, &Operation) -> Json) -> Json {
     let one = |anomaly: &Anomaly| {
-        let told = Told::new(anomaly, history);
-        let transaction = |(party, of_party): &(Party, &Operation)| {
-            let mut json = match party {
-                Party::Committed(place) => operation(*place, of_party),
-                Party::Aborted(_) => {
-                    let mut json = operation(0, of_party);
+        let labelled = LabelledAnomaly::new(anomaly, history);
+        let transaction = |(id, record): &(TransactionId, &Operation)| {
+            let mut json = match id {
+                TransactionId::Committed(index) => operation(*index, record),
+                TransactionId::Aborted(_) => {
+                    let mut json = operation(0, record);
                     json["index"] = Json::Null;
                     json["type"] = json!("fail");
                     json
                 }
             };
-            json["name"] = json!(told.name_of(*party));
+            json["name"] = json!(labelled.name_of(*id));
             json
         };
-        let edge = |(step, because): (&consistory_checks::Step, String)| json!({"from": told.name_of(step.from), "to": told.name_of(step.to), "because": because});
+        let edge = |(step, explanation): (&consistory_checks::Step, String)| json!({"from": labelled.name_of(step.from), "to": labelled.name_of(step.to), "because": explanation});
         json!({
             "name": anomaly.name(),
-            "operations": told.transactions.iter().map(transaction).collect::<Vec<_>>(),
-            "edges": anomaly.steps.iter().zip(told.sentences()).map(edge).collect::<Vec<_>>(),
+            "operations": labelled.transactions.iter().map(transaction).collect::<Vec<_>>(),
+            "edges": anomaly.steps.iter().zip(labelled.sentences()).map(edge).collect::<Vec<_>>(),
         })
     };
     anomalies.iter().map(one).collect()
 }
 
-/// The anomalies as text; `line` describes a transaction.
-pub(super) fn in_words(anomalies: &[Anomaly], history: &History, line: &dyn Fn(&Operation) -> String) -> String {
+/// Formats the anomalies as text, using `line` for each transaction.
+pub(super) fn format_text(anomalies: &[Anomaly], history: &History, line: &dyn Fn(&Operation) -> String) -> String {
     let mut text = String::new();
     for anomaly in anomalies {
-        let told = Told::new(anomaly, history);
+        let labelled = LabelledAnomaly::new(anomaly, history);
         // Writing to a string cannot fail.
         let _ = writeln!(text, "{}:", in_english(&name(anomaly)));
-        for (party, operation) in &told.transactions {
-            let _ = writeln!(text, "  {} ={}", told.name_of(*party), line(operation));
+        for (id, operation) in &labelled.transactions {
+            let _ = writeln!(text, "  {} ={}", labelled.name_of(*id), line(operation));
         }
-        for because in told.sentences() {
-            let _ = writeln!(text, "  {because}.");
+        for explanation in labelled.sentences() {
+            let _ = writeln!(text, "  {explanation}.");
         }
     }
     text

@@ -1,39 +1,40 @@
-//! A bank is judged by its balances first: money is neither made nor lost.
+//! Checks a bank history's invariants before any consistency model.
 
-use super::{Told, input, tell};
+use super::{Report, input, print_report};
 use crate::arguments::Check;
-use crate::output::{Complaint, Status};
+use crate::output::{CliError, Status};
 use consistory_checks::{Reason, Verdict};
-use consistory_histories::Recorded;
+use consistory_histories::ParsedHistory;
 
-/// What stands for a model where none is asked for.
+/// The model name that is reported for the invariant check.
 const TOTAL: &str = "bank";
 
-/// Whether the reads keep the terms of the bank; nothing where they do and a model is to be judged as well.
-pub(super) fn audit(arguments: &Check, recorded: &Recorded) -> Result<Option<Status>, Complaint> {
-    let terms = input::terms(arguments, recorded)?;
-    if let Some(breach) = terms.breach(&recorded.history) {
-        let why = breach.told.to_string();
-        let verdict = Verdict::Invalid { conflict: breach.reads };
-        tell(arguments, recorded, &Told { model: TOTAL, verdict: &verdict, why: Some(&why), anomalies: &[] })?;
+/// Checks the invariants and prints the verdict. Returns `None` without printing if they hold and a model remains to be
+/// checked.
+pub(super) fn check_invariants(arguments: &Check, parsed: &ParsedHistory) -> Result<Option<Status>, CliError> {
+    let invariants = input::invariants(arguments, parsed)?;
+    if let Some(violation) = invariants.find_violation(&parsed.history) {
+        let why = violation.told.to_string();
+        let verdict = Verdict::Invalid { conflict: violation.reads };
+        print_report(arguments, parsed, &Report { model: TOTAL, verdict: &verdict, why: Some(&why), anomalies: &[] })?;
         return Ok(Some(Status::Violated));
     }
     if let Some(model) = arguments.model {
         return match &arguments.initial {
             Some(_) => Ok(None),
-            None => Err(Complaint::new(format!(
+            None => Err(CliError::new(format!(
                 "--model {}: say what each account holds at first, such as --initial {{\"0\":10,\"1\":10}}, or leave --model out.",
                 model.id()
             ))),
         };
     }
-    let is_known = terms.total.is_some() && !recorded.history.operations().is_empty();
+    let is_known = invariants.total.is_some() && !parsed.history.operations().is_empty();
     let (verdict, why, status) = if is_known {
-        (Verdict::Valid { witness: Vec::new() }, None, Status::Fine)
+        (Verdict::Valid { witness: Vec::new() }, None, Status::Success)
     } else {
         let why = "the reads agree, but nobody says how much there is; add --total or --initial";
         (Verdict::Undecided { reason: Reason::Ambiguous }, Some(why), Status::Undecided)
     };
-    tell(arguments, recorded, &Told { model: TOTAL, verdict: &verdict, why, anomalies: &[] })?;
+    print_report(arguments, parsed, &Report { model: TOTAL, verdict: &verdict, why, anomalies: &[] })?;
     Ok(Some(status))
 }

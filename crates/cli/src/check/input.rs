@@ -1,16 +1,16 @@
-//! What is to be judged: the history of a file, and what else the arguments say of it.
+//! Reads the input of `consistory check`: the history file and the arguments that describe it.
 
 use crate::arguments::{Check, Format};
-use crate::output::Complaint;
+use crate::output::CliError;
 use crate::source::read_bytes;
 use consistory_checks::{Object, Value};
-use consistory_histories::{Reading, Recorded, Subject, Terms, read, typed_value};
+use consistory_histories::{BankInvariants, ParsedHistory, ReadOptions, Workload, parse_value, read};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeSet;
 use std::fmt::Write;
 
-/// Reads the history.
-pub(super) fn recorded(arguments: &Check) -> Result<Recorded, Complaint> {
+/// Reads and parses the history file.
+pub(super) fn read_history(arguments: &Check) -> Result<ParsedHistory, CliError> {
     let initial = arguments.initial.as_deref().map(|text| initial(text, arguments.object)).transpose()?;
     let (name, bytes) = read_bytes(&arguments.file)?;
     let format = arguments.format.map(|format| match format {
@@ -19,20 +19,20 @@ pub(super) fn recorded(arguments: &Check) -> Result<Recorded, Complaint> {
         Format::JepsenTxt => consistory_histories::Format::Table,
     });
     let (subject, initial) = (arguments.object, initial.as_ref());
-    let reading = Reading { format, subject, initial, ..Reading::of(&name) };
-    read(&bytes, &reading).map_err(|mistake| Complaint::new(format!("{name}{mistake}")))
+    let options = ReadOptions { format, subject, initial, ..ReadOptions::new(&name) };
+    read(&bytes, &options).map_err(|error| CliError::new(format!("{name}{error}")))
 }
 
-/// What an object holds at first.
-fn initial(text: &str, subject: Option<Subject>) -> Result<Value, Complaint> {
-    let complaint = |told: String| Complaint::new(format!("--initial {text}: {told}"));
-    let value = typed_value(text).map_err(|told| complaint(told.to_string()))?;
+/// Parses `--initial`.
+fn initial(text: &str, subject: Option<Workload>) -> Result<Value, CliError> {
+    let error = |message: String| CliError::new(format!("--initial {text}: {message}"));
+    let value = parse_value(text).map_err(|message| error(message.to_string()))?;
     if subject.is_none_or(|subject| subject.object() != Object::Transactions) || has_each_key_once(&value) {
         return Ok(value);
     }
-    let what = if subject == Some(Subject::Bank) { "a bank begins" } else { "transactions begin" };
+    let what = if subject == Some(Workload::Bank) { "a bank begins" } else { "transactions begin" };
     let example = "[[\"x\",1],[\"y\",2]] or {\"x\":1,\"y\":2}";
-    Err(complaint(format!("{what} with a list of keys, each once with its value, such as {example}.")))
+    Err(error(format!("{what} with a list of keys, each once with its value, such as {example}.")))
 }
 
 fn has_each_key_once(value: &Value) -> bool {
@@ -45,45 +45,46 @@ fn has_each_key_once(value: &Value) -> bool {
     keys.is_some_and(|keys| keys.len() == pairs.len())
 }
 
-/// What holds of a bank, by its balances at first and by the arguments.
-pub(super) fn terms(arguments: &Check, recorded: &Recorded) -> Result<Terms, Complaint> {
-    let begun = arguments.initial.as_ref().map(|_| Terms::beginning_with(&recorded.initial)).unwrap_or_default();
-    let accounts = arguments.accounts.iter().map(|text| typed_value(text));
+/// Derives a bank's invariants from its initial balances and the arguments.
+pub(super) fn invariants(arguments: &Check, parsed: &ParsedHistory) -> Result<BankInvariants, CliError> {
+    let from_initial =
+        arguments.initial.as_ref().map(|_| BankInvariants::from_balances(&parsed.initial)).unwrap_or_default();
+    let accounts = arguments.accounts.iter().map(|text| parse_value(text));
     let accounts = accounts.collect::<Result<BTreeSet<_>, _>>();
-    let accounts = accounts.map_err(|told| Complaint::new(format!("--accounts: {told}")))?;
-    Ok(Terms {
-        accounts: if accounts.is_empty() { begun.accounts } else { accounts },
-        total: arguments.total.or(begun.total),
+    let accounts = accounts.map_err(|message| CliError::new(format!("--accounts: {message}")))?;
+    Ok(BankInvariants {
+        accounts: if accounts.is_empty() { from_initial.accounts } else { accounts },
+        total: arguments.total.or(from_initial.total),
         may_be_negative: arguments.negative,
     })
 }
 
-/// What a reader should know of how the file was understood, a line each.
-pub(super) fn notes_in_words(recorded: &Recorded) -> String {
-    let mut told = String::new();
-    for note in &recorded.notes {
+/// Formats the parser's notes and skipped records, one per line.
+pub(super) fn format_notes(parsed: &ParsedHistory) -> String {
+    let mut output = String::new();
+    for note in &parsed.notes {
         // Writing to a string cannot fail.
-        let _ = writeln!(told, "note       {note}");
+        let _ = writeln!(output, "note       {note}");
     }
-    for passed in &recorded.passed_over {
-        let (count, first, reason) = (passed.count, passed.first, &passed.reason);
+    for skipped in &parsed.passed_over {
+        let (count, first, reason) = (skipped.count, skipped.first, &skipped.reason);
         let records = if count == 1 { "record" } else { "records" };
-        let _ = writeln!(told, "left out   {count} {records} {reason}; the first at {first}");
+        let _ = writeln!(output, "left out   {count} {records} {reason}; the first at {first}");
     }
-    told
+    output
 }
 
-/// The same as JSON, where there is any.
-pub(super) fn add_notes(json: &mut Json, recorded: &Recorded) {
-    if !recorded.notes.is_empty() {
-        json["notes"] = recorded.notes.iter().map(|note| json!(note.to_string())).collect();
+/// Adds the parser's notes and skipped records to `json`, if there are any.
+pub(super) fn add_notes(json: &mut Json, parsed: &ParsedHistory) {
+    if !parsed.notes.is_empty() {
+        json["notes"] = parsed.notes.iter().map(|note| json!(note.to_string())).collect();
     }
-    if !recorded.passed_over.is_empty() {
-        let passed = recorded.passed_over.iter();
-        let passed = passed.map(|passed| {
-            let (line, reason) = (passed.first.line, passed.reason.to_string());
-            json!({"count": passed.count, "first_line": line, "reason": reason})
+    if !parsed.passed_over.is_empty() {
+        let skipped = parsed.passed_over.iter();
+        let skipped = skipped.map(|skipped| {
+            let (line, reason) = (skipped.first.line, skipped.reason.to_string());
+            json!({"count": skipped.count, "first_line": line, "reason": reason})
         });
-        json["left_out"] = passed.collect();
+        json["left_out"] = skipped.collect();
     }
 }

@@ -1,4 +1,4 @@
-//! `consistory check`: whether a recorded history satisfies a consistency model.
+//! `consistory check`: checks a recorded history against a consistency model.
 
 mod anomalies;
 mod bank;
@@ -6,113 +6,118 @@ mod input;
 
 use crate::arguments::Check;
 use crate::history::{parts, value_json};
-use crate::output::{Complaint, Status, print, print_json, progress, progress_done};
+use crate::output::{CliError, Status, print, print_json, progress, progress_done};
 use consistory_checks::{
-    Anomaly, Budget, Call, Case, Model, Object, Operation, Reason, Value, Verdict, Witness, anomalies as named, judge,
+    Anomaly, Budget, Call, Case, Model, Object, Operation, Reason, Value, Verdict, Witness,
+    anomalies as find_anomalies, check_model,
 };
-use consistory_histories::{Recorded, Subject};
+use consistory_histories::{ParsedHistory, Workload};
 use consistory_kernel::Time;
 use serde_json::{Value as Json, json};
 use std::cell::Cell;
 use std::fmt::Write;
 use std::time::{Duration, Instant};
 
-/// How often a terminal is told how long a verdict takes.
-const PROGRESS: Duration = Duration::from_millis(200);
+/// The interval between progress updates.
+const PROGRESS_INTERVAL: Duration = Duration::from_millis(200);
 
-pub(crate) fn perform(arguments: &Check) -> Result<Status, Complaint> {
+pub(crate) fn execute(arguments: &Check) -> Result<Status, CliError> {
     if let Some(subject) = arguments.object {
-        require_model_of(subject, arguments.model)?;
+        require_applicable_model(subject, arguments.model)?;
     }
-    let recorded = input::recorded(arguments)?;
+    let parsed = input::read_history(arguments)?;
     if arguments.object.is_none() {
-        require_model_of(recorded.subject, arguments.model)?;
+        require_applicable_model(parsed.subject, arguments.model)?;
     }
-    if recorded.subject == Subject::Bank
-        && let Some(status) = bank::audit(arguments, &recorded)?
+    if parsed.subject == Workload::Bank
+        && let Some(status) = bank::check_invariants(arguments, &parsed)?
     {
         return Ok(status);
     }
     let Some(model) = arguments.model else {
-        return Err(Complaint::new("--model is missing; `consistory check --help` names the models."));
+        return Err(CliError::new("--model is missing; `consistory check --help` names the models."));
     };
-    let (object, initial) = (recorded.subject.object(), &recorded.initial);
-    let case = Case { history: &recorded.history, object, initial };
-    let verdict = in_time(arguments.budget, |budget| judge(case, model, budget));
+    let (object, initial) = (parsed.subject.object(), &parsed.initial);
+    let case = Case { history: &parsed.history, object, initial };
+    let verdict = run_with_time_limit(arguments.budget, |budget| check_model(case, model, budget));
     let anomalies = match &verdict {
-        Verdict::Invalid { .. } if object == Object::Transactions => named(case, model, &verdict),
+        Verdict::Invalid { .. } if object == Object::Transactions => find_anomalies(case, model, &verdict),
         Verdict::Invalid { .. } | Verdict::Valid { .. } | Verdict::Undecided { .. } => Vec::new(),
     };
-    tell(arguments, &recorded, &Told { model: model.id(), verdict: &verdict, why: None, anomalies: &anomalies })?;
+    print_report(
+        arguments,
+        &parsed,
+        &Report { model: model.id(), verdict: &verdict, why: None, anomalies: &anomalies },
+    )?;
     Ok(match verdict {
-        Verdict::Valid { .. } => Status::Fine,
+        Verdict::Valid { .. } => Status::Success,
         Verdict::Invalid { .. } => Status::Violated,
         Verdict::Undecided { .. } => Status::Undecided,
     })
 }
 
-/// Lets a judge search until the time is over, and shows on a terminal how long it has.
-fn in_time(allowed: Time, judge: impl FnOnce(&mut Budget<'_>) -> Verdict) -> Verdict {
-    let (begun, allowed) = (Instant::now(), Duration::from_micros(allowed));
-    let told = Cell::new(Duration::ZERO);
+/// Runs `check` with a time limit, and shows the elapsed time on a terminal.
+fn run_with_time_limit(allowed: Time, check: impl FnOnce(&mut Budget<'_>) -> Verdict) -> Verdict {
+    let (started, allowed) = (Instant::now(), Duration::from_micros(allowed));
+    let last_update = Cell::new(Duration::ZERO);
     let has_time = || {
-        let passed = begun.elapsed();
-        if passed >= told.get() + PROGRESS {
-            told.set(passed);
-            progress(&format!("judging, {} s of at most {} s", passed.as_secs(), allowed.as_secs()));
+        let elapsed = started.elapsed();
+        if elapsed >= last_update.get() + PROGRESS_INTERVAL {
+            last_update.set(elapsed);
+            progress(&format!("judging, {} s of at most {} s", elapsed.as_secs(), allowed.as_secs()));
         }
-        passed < allowed
+        elapsed < allowed
     };
-    let verdict = judge(&mut Budget::of(u64::MAX).while_time(&has_time));
+    let verdict = check(&mut Budget::new(u64::MAX).with_time_limit(&has_time));
     progress_done();
     verdict
 }
 
-/// What is said of a history.
-struct Told<'v> {
+/// The result to print.
+struct Report<'v> {
     model: &'v str,
     verdict: &'v Verdict,
-    /// Why it is so, where that is known in words.
+    /// An explanation of the verdict, if there is one.
     why: Option<&'v str>,
     anomalies: &'v [Anomaly],
 }
 
 /// Prints a verdict.
-fn tell(arguments: &Check, recorded: &Recorded, told: &Told<'_>) -> Result<(), Complaint> {
-    let Told { model, verdict, why, anomalies } = *told;
+fn print_report(arguments: &Check, parsed: &ParsedHistory, report: &Report<'_>) -> Result<(), CliError> {
+    let Report { model, verdict, why, anomalies } = *report;
     if arguments.json {
-        let mut json = as_json(recorded, model, verdict);
+        let mut json = to_json(parsed, model, verdict);
         if let Some(why) = why {
             json["why"] = json!(why);
         }
-        if recorded.subject == Subject::Of(Object::Transactions) {
-            let operation = |place: usize, operation: &Operation| operation_json(place, operation, recorded);
-            json["anomalies"] = anomalies::as_json(anomalies, &recorded.history, &operation);
+        if parsed.subject == Workload::Of(Object::Transactions) {
+            let operation = |index: usize, operation: &Operation| operation_json(index, operation, parsed);
+            json["anomalies"] = anomalies::to_json(anomalies, &parsed.history, &operation);
         }
-        input::add_notes(&mut json, recorded);
+        input::add_notes(&mut json, parsed);
         return print_json(&json);
     }
-    let line = |operation: &Operation| in_a_line(operation, recorded);
-    let anomalies = anomalies::in_words(anomalies, &recorded.history, &line);
-    print(&(in_words(recorded, model, verdict, why) + &anomalies + &input::notes_in_words(recorded)))
+    let line = |operation: &Operation| format_operation(operation, parsed);
+    let anomalies = anomalies::format_text(anomalies, &parsed.history, &line);
+    print(&(format_text(parsed, model, verdict, why) + &anomalies + &input::format_notes(parsed)))
 }
 
-fn require_model_of(subject: Subject, model: Option<Model>) -> Result<(), Complaint> {
-    let models = Model::of(subject.object());
+fn require_applicable_model(subject: Workload, model: Option<Model>) -> Result<(), CliError> {
+    let models = Model::for_object(subject.object());
     if model.is_none_or(|model| models.contains(&model)) {
         return Ok(());
     }
     let known = models.iter().copied().map(Model::id).collect::<Vec<_>>().join(", ");
     let (model, object) = (model.map_or("", Model::id), subject.id());
-    Err(Complaint::new(format!("--model {model}: that is no model of --object {object}; choose one of {known}.")))
+    Err(CliError::new(format!("--model {model}: that is no model of --object {object}; choose one of {known}.")))
 }
 
-fn as_json(recorded: &Recorded, model: &str, verdict: &Verdict) -> Json {
-    let operations = recorded.history.operations();
-    let operation_json = |place: &usize| operation_json(*place, &operations[*place], recorded);
-    let all = |places: &[usize]| places.iter().map(operation_json).collect();
+fn to_json(parsed: &ParsedHistory, model: &str, verdict: &Verdict) -> Json {
+    let operations = parsed.history.operations();
+    let operation_json = |index: &usize| operation_json(*index, &operations[*index], parsed);
+    let all = |indices: &[usize]| indices.iter().map(operation_json).collect();
     let (witness, conflict): (Vec<Json>, Vec<Json>) = match verdict {
-        Verdict::Valid { witness } => (witness_json(witness, recorded, &all), Vec::new()),
+        Verdict::Valid { witness } => (witness_json(witness, parsed, &all), Vec::new()),
         Verdict::Invalid { conflict } => (Vec::new(), all(conflict)),
         Verdict::Undecided { .. } => (Vec::new(), Vec::new()),
     };
@@ -129,28 +134,28 @@ fn as_json(recorded: &Recorded, model: &str, verdict: &Verdict) -> Json {
     json
 }
 
-/// One order for everybody is a list of operations; an order for each process is a list of those.
-fn witness_json(witness: &[Witness], recorded: &Recorded, all: &dyn Fn(&[usize]) -> Vec<Json>) -> Vec<Json> {
+/// Converts a witness to JSON: a total order as a list of operations, per-process views as a list of objects.
+fn witness_json(witness: &[Witness], parsed: &ParsedHistory, all: &dyn Fn(&[usize]) -> Vec<Json>) -> Vec<Json> {
     match witness {
         [Witness { process: None, order }] => all(order),
         views => {
-            let process = |view: &Witness| view.process.map(|process| process_json(process, recorded));
+            let process = |view: &Witness| view.process.map(|process| process_json(process, parsed));
             let view = |view: &Witness| json!({"process": process(view), "order": all(&view.order)});
             views.iter().map(view).collect()
         }
     }
 }
 
-/// A process as the file has it.
-fn process_json(process: u64, recorded: &Recorded) -> Json {
-    recorded.processes.get(&process).map_or(json!(process), |name| json!(name))
+/// Returns a process's name or number as in the file.
+fn process_json(process: u64, parsed: &ParsedHistory) -> Json {
+    parsed.processes.get(&process).map_or(json!(process), |name| json!(name))
 }
 
-fn operation_json(place: usize, operation: &Operation, recorded: &Recorded) -> Json {
+fn operation_json(index: usize, operation: &Operation, parsed: &ParsedHistory) -> Json {
     let (function, value) = parts(&operation.call, operation.returned());
     let mut json = json!({
-        "index": place,
-        "process": process_json(operation.process, recorded),
+        "index": index,
+        "process": process_json(operation.process, parsed),
         "f": function,
         "key": value_json(&operation.key),
         "value": value_json(&value),
@@ -164,8 +169,8 @@ fn operation_json(place: usize, operation: &Operation, recorded: &Recorded) -> J
     json
 }
 
-/// Why nobody can tell, in words.
-fn because(reason: Reason) -> &'static str {
+/// Explains why a verdict is undecided.
+fn describe_reason(reason: Reason) -> &'static str {
     match reason {
         Reason::Empty => "there is nothing to judge",
         Reason::OtherObject => "the model is not about such an object",
@@ -178,8 +183,8 @@ fn because(reason: Reason) -> &'static str {
     }
 }
 
-/// An operation as a line has it.
-fn in_a_line(operation: &Operation, recorded: &Recorded) -> String {
+/// Formats an operation as one line.
+fn format_operation(operation: &Operation, parsed: &ParsedHistory) -> String {
     let (function, value) = parts(&operation.call, operation.returned());
     let key = if operation.key == Value::Nil { String::new() } else { format!(" {}", operation.key) };
     let result = match operation.returned() {
@@ -187,27 +192,27 @@ fn in_a_line(operation: &Operation, recorded: &Recorded) -> String {
         Some(Value::Bool(false)) => "  (no)",
         Some(_) => "",
     };
-    format!("  process {:<4} {function}{key} {value}{result}", recorded.process(operation.process))
+    format!("  process {:<4} {function}{key} {value}{result}", parsed.process_name(operation.process))
 }
 
-fn in_words(recorded: &Recorded, model: &str, verdict: &Verdict, why: Option<&str>) -> String {
-    let operations = recorded.history.operations();
+fn format_text(parsed: &ParsedHistory, model: &str, verdict: &Verdict, why: Option<&str>) -> String {
+    let operations = parsed.history.operations();
     let count = operations.len();
-    let mut told = match verdict {
+    let mut output = match verdict {
         Verdict::Valid { .. } => format!("valid      {model}, {count} operations\n"),
         Verdict::Invalid { .. } => {
             let why = why.unwrap_or("these contradict each other");
             format!("invalid    not {model}, {count} operations; {why}:\n")
         }
         Verdict::Undecided { reason } => {
-            format!("undecided  whether {model}, {count} operations: {}\n", why.unwrap_or(because(*reason)))
+            format!("undecided  whether {model}, {count} operations: {}\n", why.unwrap_or(describe_reason(*reason)))
         }
     };
     if let Verdict::Invalid { conflict } = verdict {
-        for place in conflict {
+        for index in conflict {
             // Writing to a string cannot fail.
-            let _ = writeln!(told, "{}", in_a_line(&operations[*place], recorded));
+            let _ = writeln!(output, "{}", format_operation(&operations[*index], parsed));
         }
     }
-    told
+    output
 }

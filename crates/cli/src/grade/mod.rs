@@ -1,54 +1,54 @@
-//! `consistory run` of many links: whether each is the run that was assigned, and has come to what it should.
+//! `consistory run` with many links: grades whether each run matches the assignment and meets the expectations.
 
 mod given;
 mod submissions;
 
 use crate::arguments::Run;
-use crate::output::{Complaint, Status, print, print_json, words};
-use crate::parallel::in_order;
+use crate::output::{CliError, Status, describe_problem, print, print_json};
+use crate::parallel::for_each_in_order;
 use crate::source;
 use crate::table::{Line, aligned};
 use consistory_kernel::{StepId, Time};
 use consistory_session::{Command, LiveRun, Opened, Overrides, Problem, Session, is_script, open_run, scenario};
-use given::{Given, look};
+use given::{Assignment, validated};
 use serde_json::{Value, json};
 use submissions::{Submission, submissions};
 
-/// Whether the arguments ask for more than one run as it is.
-pub(crate) fn is_asked(arguments: &Run) -> bool {
-    let has_terms = !arguments.expect.is_empty() || arguments.from.is_some();
-    has_terms || arguments.csv || !arguments.more.is_empty()
+/// Returns whether the arguments ask for grading rather than a single run.
+pub(crate) fn is_requested(arguments: &Run) -> bool {
+    let has_criteria = !arguments.expect.is_empty() || arguments.from.is_some();
+    has_criteria || arguments.csv || !arguments.more.is_empty()
 }
 
-pub(crate) fn perform(arguments: &Run) -> Result<Status, Complaint> {
-    refuse_changes(arguments)?;
-    let given = arguments.from.as_deref().map(|name| assignment(name, &arguments.expect)).transpose()?;
-    let grader = Grader { expected: &arguments.expect, given: given.as_ref(), until: arguments.course.until };
+pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
+    reject_overrides(arguments)?;
+    let assignment = arguments.from.as_deref().map(|name| load_assignment(name, &arguments.expect)).transpose()?;
+    let grader = Grader { expected: &arguments.expect, assignment: assignment.as_ref(), until: arguments.course.until };
     let names = std::iter::once(&arguments.course.scenario.name).chain(&arguments.more);
     let submissions = submissions(names)?;
     let mut rows = Vec::with_capacity(submissions.len());
-    let places = 0..submissions.len() as u64;
+    let indices = 0..submissions.len() as u64;
     let row =
-        |place: u64| usize::try_from(place).ok().and_then(|place| submissions.get(place)).map(|one| grader.row(one));
-    in_order(places, row, |row| {
+        |index: u64| usize::try_from(index).ok().and_then(|index| submissions.get(index)).map(|one| grader.row(one));
+    for_each_in_order(indices, row, |row| {
         rows.extend(row);
-        Ok::<(), Complaint>(())
+        Ok::<(), CliError>(())
     })?;
     if arguments.json {
         print_json(&rows.iter().map(Row::to_json).collect())?;
     } else if arguments.csv {
-        print(&as_csv(&rows))?;
+        print(&format_csv(&rows))?;
     } else {
-        print(&as_table(&rows))?;
+        print(&format_table(&rows))?;
     }
     if rows.iter().all(|row| row.outcome.is_err()) {
-        return Err(Complaint::new("LINK: nothing could be graded; the rows say why."));
+        return Err(CliError::new("LINK: nothing could be graded; the rows say why."));
     }
-    Ok(if rows.iter().all(Row::is_met) { Status::Fine } else { Status::Violated })
+    Ok(if rows.iter().all(Row::is_met) { Status::Success } else { Status::Violated })
 }
 
-/// Runs are graded as they were handed in.
-fn refuse_changes(arguments: &Run) -> Result<(), Complaint> {
+/// Rejects arguments that do not apply to grading: submissions run unmodified.
+fn reject_overrides(arguments: &Run) -> Result<(), CliError> {
     let course = &arguments.course;
     let changes = [
         ("--set", !course.scenario.settings.is_empty()),
@@ -57,43 +57,43 @@ fn refuse_changes(arguments: &Run) -> Result<(), Complaint> {
         ("--trace", arguments.trace.is_some()),
         ("--history", arguments.history.is_some()),
     ];
-    match changes.iter().find(|(_, is_there)| *is_there) {
+    match changes.iter().find(|(_, is_set)| *is_set) {
         None => Ok(()),
-        Some((name, _)) => Err(Complaint::new(format!(
+        Some((name, _)) => Err(CliError::new(format!(
             "{name}: links are graded as they are; leave it out, or run one scenario without --expect, --from and --csv."
         ))),
     }
 }
 
-/// What `--from` fixes. A text that names no seed leaves it open.
-fn assignment(name: &str, expected: &[String]) -> Result<Given, Complaint> {
+/// Loads the `--from` scenario. If its text sets no seed, any seed is accepted.
+fn load_assignment(name: &str, expected: &[String]) -> Result<Assignment, CliError> {
     let loaded = source::load(name)?;
     let overrides = Overrides::default();
-    let given = open_run(loaded.source(), &overrides).map(|opened| look(&opened.session, expected));
-    let mut given = given.map_err(|problem| loaded.complaint(&problem, &overrides))??;
+    let assignment = open_run(loaded.source(), &overrides).map(|opened| validated(&opened.session, expected));
+    let mut assignment = assignment.map_err(|problem| loaded.error_for(&problem, &overrides))??;
     if let source::Loaded::Text { text, .. } = &loaded
         && is_script(text)
         && !text.split_whitespace().any(|word| word.starts_with("seed="))
     {
-        given.forget_seed();
+        assignment.forget_seed();
     }
-    Ok(given)
+    Ok(assignment)
 }
 
-/// What is asked of each run.
+/// The grading criteria.
 struct Grader<'a> {
     expected: &'a [String],
-    given: Option<&'a Given>,
+    assignment: Option<&'a Assignment>,
     until: Option<Time>,
 }
 
-/// What came of a link that opened.
+/// The result of grading a link that could be opened.
 struct Outcome {
-    /// What is not as it was assigned.
-    departures: Vec<String>,
-    /// What was expected and is not so.
+    /// The differences from the assignment.
+    deviations: Vec<String>,
+    /// The expectations that were not met.
     unmet: Vec<String>,
-    /// What the reader should know.
+    /// Notes for the user.
     notes: Vec<String>,
     digest: String,
 }
@@ -108,56 +108,57 @@ struct Row<'a> {
 impl Grader<'_> {
     fn row<'s>(&self, submission: &'s Submission) -> Row<'s> {
         let overrides = Overrides { until: self.until, ..Overrides::default() };
-        let outcome =
-            submission.source.as_ref().map_err(Clone::clone).and_then(|loaded| {
-                self.grade(open_run(loaded.source(), &overrides).map_err(|problem| words(&problem))?)
-            });
-        let judged = |is_asked: bool, fails: fn(&Outcome) -> &[String]| {
-            outcome.as_ref().ok().filter(|_| is_asked).map(|outcome| fails(outcome).is_empty())
+        let outcome = submission.source.as_ref().map_err(Clone::clone).and_then(|loaded| {
+            self.grade(open_run(loaded.source(), &overrides).map_err(|problem| describe_problem(&problem))?)
+        });
+        let passes = |is_requested: bool, fails: fn(&Outcome) -> &[String]| {
+            outcome.as_ref().ok().filter(|_| is_requested).map(|outcome| fails(outcome).is_empty())
         };
-        let is_assigned = judged(self.given.is_some(), |outcome| &outcome.departures);
-        let is_reached = judged(!self.expected.is_empty(), |outcome| &outcome.unmet);
+        let is_assigned = passes(self.assignment.is_some(), |outcome| &outcome.deviations);
+        let is_reached = passes(!self.expected.is_empty(), |outcome| &outcome.unmet);
         Row { submission, outcome, is_assigned, is_reached }
     }
 
     fn grade(&self, opened: Opened<LiveRun>) -> Result<Outcome, String> {
         let Opened { session: mut run, notice, .. } = opened;
-        let own = Given::of(&run);
-        // The end of the run, or that of the assignment; a session has no limit there that it could refuse.
+        let own = Assignment::new(&run);
+        // Run to the end, and on to the assignment's end if that is later. Neither can fail.
         let _ = run.apply(Command::SeekStep { step: StepId::NONE });
-        if let Some(given) = self.given.filter(|given| self.until.is_none() && given.until > own.until) {
-            let _ = run.apply(Command::Advance { to: given.until });
+        if let Some(assignment) =
+            self.assignment.filter(|assignment| self.until.is_none() && assignment.until > own.until)
+        {
+            let _ = run.apply(Command::Advance { to: assignment.until });
         }
-        let departures = self.given.map(|given| given.departures(&own)).unwrap_or_default();
+        let deviations = self.assignment.map(|assignment| assignment.deviations(&own)).unwrap_or_default();
         let mut unmet = Vec::new();
         for expected in self.expected {
             match scenario::expect(run.timeline(), expected) {
-                Ok(disappointed) => unmet.extend(disappointed.as_ref().map(words)),
-                // Another protocol than the assigned one need not know what is expected.
-                Err(problem) if !departures.is_empty() => unmet.push(words(&problem)),
-                Err(problem) => return Err(unknown(expected, &problem)),
+                Ok(failure) => unmet.extend(failure.as_ref().map(describe_problem)),
+                // A protocol other than the assigned one may not support the expectation.
+                Err(problem) if !deviations.is_empty() => unmet.push(describe_problem(&problem)),
+                Err(problem) => return Err(unsupported_expectation(expected, &problem)),
             }
         }
-        let notes = notice.iter().map(words).collect();
-        Ok(Outcome { departures, unmet, notes, digest: format!("{:016x}", run.digest()) })
+        let notes = notice.iter().map(describe_problem).collect();
+        Ok(Outcome { deviations, unmet, notes, digest: format!("{:016x}", run.digest()) })
     }
 }
 
-/// What is expected is nothing that the protocol knows.
-fn unknown(expected: &str, problem: &Problem) -> String {
-    format!("--expect \"{expected}\": {}", words(problem))
+/// Formats the error for an expectation that the protocol does not support.
+fn unsupported_expectation(expected: &str, problem: &Problem) -> String {
+    format!("--expect \"{expected}\": {}", describe_problem(problem))
 }
 
 impl Row<'_> {
     fn is_met(&self) -> bool {
-        self.outcome.as_ref().is_ok_and(|outcome| outcome.departures.is_empty() && outcome.unmet.is_empty())
+        self.outcome.as_ref().is_ok_and(|outcome| outcome.deviations.is_empty() && outcome.unmet.is_empty())
     }
 
-    /// Everything that stands against it, and what else should be known.
+    /// Returns the reasons why the submission failed, followed by the notes.
     fn why(&self) -> Vec<&str> {
         match &self.outcome {
-            Ok(Outcome { departures, unmet, notes, .. }) => {
-                departures.iter().chain(unmet).chain(notes).map(String::as_str).collect()
+            Ok(Outcome { deviations, unmet, notes, .. }) => {
+                deviations.iter().chain(unmet).chain(notes).map(String::as_str).collect()
             }
             Err(error) => vec![error],
         }
@@ -165,7 +166,7 @@ impl Row<'_> {
 
     fn to_json(&self) -> Value {
         let Submission { place, name, link, .. } = self.submission;
-        let failed = self.outcome.iter().flat_map(|outcome| outcome.departures.iter().chain(&outcome.unmet));
+        let failed = self.outcome.iter().flat_map(|outcome| outcome.deviations.iter().chain(&outcome.unmet));
         json!({
             "place": place,
             "name": name,
@@ -181,10 +182,10 @@ impl Row<'_> {
     }
 }
 
-/// The columns of the table and of CSV.
+/// The columns of the table and the CSV output.
 const COLUMNS: [&str; 8] = ["place", "name", "met", "assigned", "reached", "why", "digest", "link"];
 
-/// Cells in the order of [`COLUMNS`].
+/// Returns a row's cells in the order of [`COLUMNS`].
 fn cells(row: &Row<'_>) -> [String; COLUMNS.len()] {
     let answer = |answer: Option<bool>| answer.map_or("", |yes| if yes { "yes" } else { "no" }).to_owned();
     let Submission { place, name, link, .. } = row.submission;
@@ -193,22 +194,23 @@ fn cells(row: &Row<'_>) -> [String; COLUMNS.len()] {
     [place.clone(), name.clone(), met, answer(row.is_assigned), answer(row.is_reached), why, digest, link.clone()]
 }
 
-fn as_csv(rows: &[Row<'_>]) -> String {
+fn format_csv(rows: &[Row<'_>]) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
     let written = writer.write_record(COLUMNS);
-    let written = rows.iter().fold(written, |written, row| written.and(writer.write_record(cells(row).map(as_text))));
+    let written =
+        rows.iter().fold(written, |written, row| written.and(writer.write_record(cells(row).map(escape_formula))));
     let bytes = written.ok().and_then(|()| writer.into_inner().ok());
-    String::from_utf8(bytes.expect("memory takes every row")).expect("texts make a text")
+    String::from_utf8(bytes.expect("writing to memory cannot fail")).expect("all cells are UTF-8")
 }
 
-/// A cell that no spreadsheet takes for a formula, whoever wrote it.
-fn as_text(cell: String) -> String {
+/// Escapes a cell so that a spreadsheet does not evaluate it as a formula.
+fn escape_formula(cell: String) -> String {
     let is_formula = cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
     if is_formula || cell.starts_with(['\t', '\r', '\n']) { format!("'{cell}") } else { cell }
 }
 
-fn as_table(rows: &[Row<'_>]) -> String {
-    // What only machines compare is left to them.
+fn format_table(rows: &[Row<'_>]) -> String {
+    // The table omits the digest and the link, which only programs compare.
     const SHOWN: usize = 6;
     let line = |cells: [String; COLUMNS.len()]| -> Line {
         let [first, rest @ ..] = cells.map(|cell| cell.split_whitespace().collect::<Vec<_>>().join(" "));
@@ -222,15 +224,15 @@ fn as_table(rows: &[Row<'_>]) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::as_text;
+    use super::escape_formula;
 
     #[test]
     fn no_cell_becomes_a_formula() {
         for cell in ["=1+1", "+1", "-1", "@SUM(A1)", " =1", "\t=1", "\rx", "＝1"] {
-            assert_eq!(as_text(cell.to_owned()), format!("'{cell}"));
+            assert_eq!(escape_formula(cell.to_owned()), format!("'{cell}"));
         }
         for cell in ["Ann", "", "#/s/1a", "a=1", "https://x.example/?s=1a"] {
-            assert_eq!(as_text(cell.to_owned()), cell);
+            assert_eq!(escape_formula(cell.to_owned()), cell);
         }
     }
 }

@@ -1,16 +1,16 @@
-//! `consistory check`: histories in both formats, verdicts, and what a bad file gets.
+//! `consistory check`: input formats, verdicts and errors.
 
-use crate::command::{keys, say, say_to, scratch};
+use crate::command::{keys, run_cli, run_cli_with_input, temp_file};
 use serde_json::json;
 
-/// A write that is acknowledged, and a later read of another process that misses it.
+/// An acknowledged write, and a later read by another process that misses it.
 const STALE: &str = r#"{"process":1,"type":"invoke","f":"write","key":"x","value":1,"time":0}
 {"process":1,"type":"ok","f":"write","key":"x","value":1,"time":10}
 {"process":2,"type":"invoke","f":"read","key":"x","value":null,"time":20}
 {"process":2,"type":"ok","f":"read","key":"x","value":null,"time":30}
 "#;
 
-/// Two transactions that both see 10 and both write what follows: an update is lost. Then one that is aborted.
+/// A lost update: two transactions read 10 and both write. A third transaction aborts.
 const LOST: &str = r#"{"process":1,"type":"invoke","f":"txn","value":[["r","x",null],["w","x",11]],"time":0}
 {"process":2,"type":"invoke","f":"txn","value":[["r","x",null],["add","x",2]],"time":1}
 {"process":1,"type":"ok","f":"txn","value":[["r","x",10],["w","x",11]],"time":2}
@@ -19,18 +19,18 @@ const LOST: &str = r#"{"process":1,"type":"invoke","f":"txn","value":[["r","x",n
 {"process":3,"type":"fail","f":"txn","value":[["w","x",7]],"time":5}
 "#;
 
-/// The arguments for transactions that begin with 10 in x.
+/// The arguments for transactions with x initially 10.
 const TEN: &str = "--object transactions --initial [[\"x\",10]]";
 
 #[track_caller]
 fn check(arguments: &str, history: &str, status: i32) -> serde_json::Value {
-    let said = say_to(&format!("check - {arguments} --json"), history);
-    assert_eq!(said.status, status, "{arguments} of:\n{history}\n{}{}", said.out, said.err);
-    said.json()
+    let output = run_cli_with_input(&format!("check - {arguments} --json"), history);
+    assert_eq!(output.status, status, "{arguments} of:\n{history}\n{}{}", output.out, output.err);
+    output.json()
 }
 
 #[test]
-fn a_verdict_has_the_shape_of_the_contract() {
+fn a_verdict_has_the_documented_json_shape() {
     let invalid = check("--model linearizable --object register", STALE, 1);
     assert_eq!(keys(&invalid), ["valid", "model", "operations", "witness", "conflict"]);
     assert_eq!(invalid["valid"], json!(false));
@@ -52,17 +52,17 @@ fn a_verdict_has_the_shape_of_the_contract() {
 }
 
 #[test]
-fn lines_are_put_in_the_order_of_their_times() {
+fn records_are_sorted_by_time() {
     let lines: Vec<&str> = STALE.lines().collect();
     let mixed = [lines[2], lines[3], lines[0], lines[1]].join("\n");
     check("--model linearizable --object register", &mixed, 1);
-    // Without times the order of the lines is that of real time.
+    // Without timestamps, line order is real-time order.
     let untimed = mixed.lines().map(|line| format!("{}}}\n", line.rsplit_once(",\"time\"").expect("a time").0));
     check("--model linearizable --object register", &untimed.collect::<String>(), 0);
 }
 
 #[test]
-fn what_failed_never_took_effect_and_what_is_unknown_may_have() {
+fn failed_operations_have_no_effect_and_unknown_ones_may() {
     let text = |kind: &str| STALE.replace("\"ok\",\"f\":\"write\"", &format!("\"{kind}\",\"f\":\"write\""));
     check("--model linearizable --object register", &text("fail"), 0);
     check("--model linearizable --object register", &text("info"), 0);
@@ -72,7 +72,7 @@ fn what_failed_never_took_effect_and_what_is_unknown_may_have() {
 }
 
 #[test]
-fn a_comparison_that_did_not_hold_is_an_observation() {
+fn a_failed_cas_is_a_read() {
     let text = |result: &str| {
         format!(
             "{STALE}{}\n{}\n",
@@ -98,8 +98,8 @@ fn edn_is_a_vector_or_a_map_a_line() {
     check(arguments, &format!("[{lines}]"), 0);
     check(arguments, &format!("({lines})\n"), 0);
     check(arguments, &lines.replace(":ok, :f :read, :value 4", ":ok, :f :read, :value 5"), 1);
-    let file = scratch("history.edn", lines);
-    assert_eq!(say(&format!("check {file} --model linearizable --object register")).status, 0);
+    let file = temp_file("history.edn", lines);
+    assert_eq!(run_cli(&format!("check {file} --model linearizable --object register")).status, 0);
 }
 
 #[test]
@@ -135,19 +135,19 @@ fn transactions_are_lists_of_actions() {
     let witness: Vec<_> =
         valid["witness"].as_array().expect("a list").iter().map(|one| one["process"].clone()).collect();
     assert_eq!(witness, [1, 2]);
-    // What was aborted never took effect; what is unknown may have.
+    // An aborted transaction never took effect; one with an unknown outcome may have.
     let seen = r#"{"process":4,"type":"invoke","f":"txn","value":[["r","x",null]],"time":6}
 {"process":4,"type":"ok","f":"txn","value":[["r","x",7]],"time":7}"#;
     check(&format!("--model serializable {TEN}"), &format!("{later}{seen}"), 1);
     let unknown = later.replace("\"fail\"", "\"info\"");
     check(&format!("--model serializable {TEN}"), &format!("{unknown}{seen}"), 0);
-    let said = say_to(&format!("check - --model serializable {TEN}"), LOST);
-    assert!(said.out.starts_with("invalid    not serializable, 2 operations"), "{}", said.out);
-    assert!(said.out.contains(r#"txn [["r" "x" 10] ["w" "x" 11]]"#), "{}", said.out);
+    let output = run_cli_with_input(&format!("check - --model serializable {TEN}"), LOST);
+    assert!(output.out.starts_with("invalid    not serializable, 2 operations"), "{}", output.out);
+    assert!(output.out.contains(r#"txn [["r" "x" 10] ["w" "x" 11]]"#), "{}", output.out);
 }
 
 #[test]
-fn anomalies_are_told_by_name() {
+fn anomalies_are_reported_by_name() {
     let text = r#"{"process":1,"type":"invoke","f":"txn","value":[["append","x",1],["r","y",null]]}
 {"process":2,"type":"invoke","f":"txn","value":[["append","y",1],["r","x",null]]}
 {"process":1,"type":"ok","f":"txn","value":[["append","x",1],["r","y",[]]]}
@@ -159,140 +159,149 @@ fn anomalies_are_told_by_name() {
     let processes = [&skew["operations"][0]["process"], &skew["operations"][1]["process"]];
     assert!(processes == [1, 2] || processes == [2, 1], "{skew}");
     assert_eq!((&skew["edges"][1]["from"], &skew["edges"][1]["to"]), (&json!("T2"), &json!("T1")));
-    let said = say_to("check - --model serializable --object transactions", text);
-    let told =
+    let output = run_cli_with_input("check - --model serializable --object transactions", text);
+    let expected_text =
         ["G2-item, write skew:", "T1 did not see the 1 that T2 wrote to ", "T2 did not see the 1 that T1 wrote to "];
-    assert!(told.iter().all(|words| said.out.contains(words)), "{}", said.out);
+    assert!(expected_text.iter().all(|words| output.out.contains(words)), "{}", output.out);
 }
 
 #[test]
 fn transactions_in_edn_may_be_stale() {
-    // Two actions are no pair of a key and a value.
+    // A list of two actions must not be mistaken for a key–value pair.
     let lines = "{:process 0, :type :invoke, :f :txn, :value [[:w :x 1] [:w :y 1]]}
         {:process 0, :type :ok, :f :txn, :value [[:w :x 1] [:w :y 1]]}
         {:process 1, :type :invoke, :f :txn, :value [[:r :x nil] [:r :y nil]]}
         {:process 1, :type :ok, :f :txn, :value [[:r :x 1] [:r :y 1]]}";
-    let judged = |model: &str, text: &str, status: i32| {
+    let check_model = |model: &str, text: &str, status: i32| {
         check(&format!("--model {model} --object transactions --format jepsen-edn"), text, status);
     };
     let stale = lines.replace("[:r :x 1] [:r :y 1]", "[:r :x nil] [:r :y nil]");
     let fractured = lines.replace("[:r :x 1] [:r :y 1]", "[:r :x 1] [:r :y nil]");
     for (text, strict, plain) in [(lines, 0, 0), (stale.as_str(), 1, 0), (fractured.as_str(), 1, 1)] {
-        judged("strict-serializable", text, strict);
-        judged("serializable", text, plain);
+        check_model("strict-serializable", text, strict);
+        check_model("serializable", text, plain);
     }
 }
 
 #[test]
-fn models_are_of_objects() {
-    let refuses = |model: &str, object: &str, known: &str| {
-        let said = say(&format!("check - --model {model} --object {object}"));
-        assert_eq!((said.status, said.out.as_str(), said.err.lines().count()), (2, "", 1), "{}", said.err);
-        let told = [format!("--model {model}"), format!("--object {object}"), format!("choose one of {known}")];
-        assert!(told.iter().all(|words| said.err.contains(words)), "{}", said.err);
+fn the_model_must_apply_to_the_object() {
+    let rejects = |model: &str, object: &str, known: &str| {
+        let output = run_cli(&format!("check - --model {model} --object {object}"));
+        assert_eq!((output.status, output.out.as_str(), output.err.lines().count()), (2, "", 1), "{}", output.err);
+        let expected_text =
+            [format!("--model {model}"), format!("--object {object}"), format!("choose one of {known}")];
+        assert!(expected_text.iter().all(|words| output.err.contains(words)), "{}", output.err);
     };
-    refuses(
+    rejects(
         "linearizable",
         "transactions",
         "strict-serializable, serializable, snapshot-isolation, read-committed, read-uncommitted.",
     );
-    refuses("serializable", "kv", "linearizable, sequential, ");
-    refuses("strict-serializable", "register", "linearizable, sequential, ");
-    let said = say("check - --model quick --object transactions");
-    assert!(said.status == 2 && said.err.contains("strict-serializable"), "{}", said.err);
+    rejects("serializable", "kv", "linearizable, sequential, ");
+    rejects("strict-serializable", "register", "linearizable, sequential, ");
+    let output = run_cli("check - --model quick --object transactions");
+    assert!(output.status == 2 && output.err.contains("strict-serializable"), "{}", output.err);
     for initial in ["5", "[5]", "[[\"x\"]]", "[[\"x\",1],[\"x\",2]]"] {
-        let said = say_to(&format!("check - --model serializable --object transactions --initial {initial}"), LOST);
-        assert_eq!((said.status, said.err.lines().count()), (2, 1), "{}", said.err);
-        let told = format!("--initial {initial}: ");
-        assert!(said.err.contains(&told) && said.err.contains("each once"), "{}", said.err);
+        let output = run_cli_with_input(
+            &format!("check - --model serializable --object transactions --initial {initial}"),
+            LOST,
+        );
+        assert_eq!((output.status, output.err.lines().count()), (2, 1), "{}", output.err);
+        let expected_text = format!("--initial {initial}: ");
+        assert!(output.err.contains(&expected_text) && output.err.contains("each once"), "{}", output.err);
     }
 }
 
 #[test]
-fn a_mistake_in_a_transaction_is_placed() {
-    let complains = |text: &str, start: &str, word: &str| {
-        let said = say_to("check - --model serializable --object transactions", text);
-        assert_eq!((said.status, said.out.as_str(), said.err.lines().count()), (2, "", 1), "{text}{}", said.err);
+fn transaction_errors_have_positions() {
+    let fails_with = |text: &str, start: &str, word: &str| {
+        let output = run_cli_with_input("check - --model serializable --object transactions", text);
+        assert_eq!(
+            (output.status, output.out.as_str(), output.err.lines().count()),
+            (2, "", 1),
+            "{text}{}",
+            output.err
+        );
         let start = format!("consistory: standard input:{start}: ");
-        assert!(said.err.starts_with(&start) && said.err.contains(word), "{start}…{word}: {}", said.err);
+        assert!(output.err.starts_with(&start) && output.err.contains(word), "{start}…{word}: {}", output.err);
     };
     let edited = |from: &str, to: &str| LOST.replacen(from, to, 1);
-    complains(&edited(r#"[["r","x",null],["w","x",11]]"#, "null"), "1:1", "a list of actions");
-    complains(&edited(r#"["w","x",11]"#, r#"["w","x"]"#), "1:1", "action 2");
-    complains(&edited(r#"["w","x",11]"#, r#"["swap","x",11]"#), "1:1", "swap");
-    complains(&edited(r#"["add","x",2]"#, r#"["add","x","2"]"#), "2:1", "no whole number");
-    complains(&edited(r#""f":"txn","#, r#""f":"txn","key":"x","#), "1:1", "has no key");
-    complains(&edited(r#""f":"txn""#, r#""f":"read""#), "1:1", "a history of transactions has no read; it has txn");
-    complains(&edited(r#""f":"txn""#, r#""f":"dance""#), "1:1", "dance");
-    complains(&edited(r#"["w","x",11]],"time":2"#, r#"["w","x",12]],"time":2"#), "3:1", "repeat the actions");
-    complains(&edited(r#"["r","x",10]"#, r#"["r","y",10]"#), "3:1", "repeat the actions");
-    let said = say_to("check - --model linearizable --object register", LOST);
-    assert!(said.status == 2 && said.err.contains("1:1: txn is no operation"), "{}", said.err);
+    fails_with(&edited(r#"[["r","x",null],["w","x",11]]"#, "null"), "1:1", "a list of actions");
+    fails_with(&edited(r#"["w","x",11]"#, r#"["w","x"]"#), "1:1", "action 2");
+    fails_with(&edited(r#"["w","x",11]"#, r#"["swap","x",11]"#), "1:1", "swap");
+    fails_with(&edited(r#"["add","x",2]"#, r#"["add","x","2"]"#), "2:1", "no whole number");
+    fails_with(&edited(r#""f":"txn","#, r#""f":"txn","key":"x","#), "1:1", "has no key");
+    fails_with(&edited(r#""f":"txn""#, r#""f":"read""#), "1:1", "a history of transactions has no read; it has txn");
+    fails_with(&edited(r#""f":"txn""#, r#""f":"dance""#), "1:1", "dance");
+    fails_with(&edited(r#"["w","x",11]],"time":2"#, r#"["w","x",12]],"time":2"#), "3:1", "repeat the actions");
+    fails_with(&edited(r#"["r","x",10]"#, r#"["r","y",10]"#), "3:1", "repeat the actions");
+    let output = run_cli_with_input("check - --model linearizable --object register", LOST);
+    assert!(output.status == 2 && output.err.contains("1:1: txn is no operation"), "{}", output.err);
 }
 
 #[test]
-fn the_history_of_a_run_can_be_judged() {
-    let file = scratch("run-history.jsonl", "");
-    let said = say(&format!("run raft/stale-leader --history {file}"));
-    assert_eq!(said.status, 0, "{}", said.err);
-    let said = say(&format!("check {file} --model linearizable --object kv --json"));
-    assert_eq!(said.status, 0, "{}{}", said.out, said.err);
-    assert!(said.json()["operations"].as_u64() > Some(1));
+fn the_history_of_a_run_can_be_checked() {
+    let file = temp_file("run-history.jsonl", "");
+    let output = run_cli(&format!("run raft/stale-leader --history {file}"));
+    assert_eq!(output.status, 0, "{}", output.err);
+    let output = run_cli(&format!("check {file} --model linearizable --object kv --json"));
+    assert_eq!(output.status, 0, "{}{}", output.out, output.err);
+    assert!(output.json()["operations"].as_u64() > Some(1));
 }
 
 #[test]
-fn a_mistake_in_a_file_is_placed() {
-    let complains = |format: &str, text: &str, start: &str, word: &str| {
-        let said = say_to(&format!("check - --model linearizable --object register --format {format}"), text);
-        assert_eq!((said.status, said.out.as_str()), (2, ""), "{text}");
-        assert_eq!(said.err.lines().count(), 1, "{}", said.err);
+fn parse_errors_have_positions() {
+    let fails_with = |format: &str, text: &str, start: &str, word: &str| {
+        let output =
+            run_cli_with_input(&format!("check - --model linearizable --object register --format {format}"), text);
+        assert_eq!((output.status, output.out.as_str()), (2, ""), "{text}");
+        assert_eq!(output.err.lines().count(), 1, "{}", output.err);
         let start = format!("consistory: standard input:{start}: ");
         assert!(
-            said.err.starts_with(&start) && said.err.contains(word),
+            output.err.starts_with(&start) && output.err.contains(word),
             "{text} should give {start}…{word}: {}",
-            said.err
+            output.err
         );
     };
     let edited = |from: &str, to: &str| STALE.replacen(from, to, 1);
-    complains("jsonl", "\n{\"process\":1,", "2:13", "JSON");
-    complains("jsonl", "  [1]", "1:3", "object");
-    complains("jsonl", &edited("\"process\":1", "\"process\":-1"), "1:2", "process");
-    complains("jsonl", &edited("invoke", "begin"), "1:14", "type");
-    complains("jsonl", &edited("\"f\":\"write\"", "\"f\":\"dance\""), "1:1", "dance");
-    complains("jsonl", &edited("\"f\":\"write\"", "\"f\":\"cas\""), "1:1", "[expected, new]");
-    complains("jsonl", &edited("\"f\":\"write\"", "\"f\":\"append\""), "1:1", "a register has no append");
-    complains("jsonl", &edited("\"value\":1", "\"value\":1.5"), "1:52", "1.5");
-    complains("jsonl", &edited("\"type\":\"invoke\"", "\"type\":\"ok\""), "1:1", "never invoked");
-    complains("jsonl", &edited("\"type\":\"ok\"", "\"type\":\"invoke\""), "2:1", "has not ended");
-    complains("jsonl", &edited("\"ok\",\"f\":\"write\"", "\"ok\",\"f\":\"read\""), "2:1", "another operation");
-    complains(
+    fails_with("jsonl", "\n{\"process\":1,", "2:13", "JSON");
+    fails_with("jsonl", "  [1]", "1:3", "object");
+    fails_with("jsonl", &edited("\"process\":1", "\"process\":-1"), "1:2", "process");
+    fails_with("jsonl", &edited("invoke", "begin"), "1:14", "type");
+    fails_with("jsonl", &edited("\"f\":\"write\"", "\"f\":\"dance\""), "1:1", "dance");
+    fails_with("jsonl", &edited("\"f\":\"write\"", "\"f\":\"cas\""), "1:1", "[expected, new]");
+    fails_with("jsonl", &edited("\"f\":\"write\"", "\"f\":\"append\""), "1:1", "a register has no append");
+    fails_with("jsonl", &edited("\"value\":1", "\"value\":1.5"), "1:52", "1.5");
+    fails_with("jsonl", &edited("\"type\":\"invoke\"", "\"type\":\"ok\""), "1:1", "never invoked");
+    fails_with("jsonl", &edited("\"type\":\"ok\"", "\"type\":\"invoke\""), "2:1", "has not ended");
+    fails_with("jsonl", &edited("\"ok\",\"f\":\"write\"", "\"ok\",\"f\":\"read\""), "2:1", "another operation");
+    fails_with(
         "jsonl",
         &edited("\"key\":\"x\",\"value\":null,\"time\":30", "\"key\":\"x\",\"time\":30"),
         "4:1",
         "ok read",
     );
-    complains("jepsen-edn", "[{:process 1, :type :invoke, :f :read}", "1:39", "ends");
-    complains("jepsen-edn", "{:process 1 :type :invoke", "1:26", "ends");
-    complains("jepsen-edn", "\n {:process x :type :invoke :f :read}{:type :ok}", "2:37", ":process");
-    complains("jepsen-edn", "{:process 1, :type :invoke, :f :read, :value {:a 1}}", "1:1", "map");
-    complains("jepsen-edn", "[] 3", "1:4", "follows");
+    fails_with("jepsen-edn", "[{:process 1, :type :invoke, :f :read}", "1:39", "ends");
+    fails_with("jepsen-edn", "{:process 1 :type :invoke", "1:26", "ends");
+    fails_with("jepsen-edn", "\n {:process x :type :invoke :f :read}{:type :ok}", "2:37", ":process");
+    fails_with("jepsen-edn", "{:process 1, :type :invoke, :f :read, :value {:a 1}}", "1:1", "map");
+    fails_with("jepsen-edn", "[] 3", "1:4", "follows");
 }
 
 #[test]
-fn names_that_do_not_exist() {
-    let said = say("check - --model quick --object register");
-    assert!(said.status == 2 && said.err.contains("writes-follow-reads"), "{}", said.err);
-    let said = say("check - --model linearizable --object stack");
-    assert!(said.status == 2 && said.err.contains("list-append"), "{}", said.err);
-    let said = say("check no-such-file --model linearizable --object kv");
-    assert!(said.status == 2 && said.err.contains("no-such-file"), "{}", said.err);
-    let said = say_to("check - --model linearizable --object kv --initial 1.5", STALE);
-    assert!(said.status == 2 && said.err.contains("--initial 1.5"), "{}", said.err);
+fn unknown_names_are_rejected() {
+    let output = run_cli("check - --model quick --object register");
+    assert!(output.status == 2 && output.err.contains("writes-follow-reads"), "{}", output.err);
+    let output = run_cli("check - --model linearizable --object stack");
+    assert!(output.status == 2 && output.err.contains("list-append"), "{}", output.err);
+    let output = run_cli("check no-such-file --model linearizable --object kv");
+    assert!(output.status == 2 && output.err.contains("no-such-file"), "{}", output.err);
+    let output = run_cli_with_input("check - --model linearizable --object kv --initial 1.5", STALE);
+    assert!(output.status == 2 && output.err.contains("--initial 1.5"), "{}", output.err);
 }
 
-/// Fourteen members, each like another one, that come into a queue at once, in any order, and leave it in one that cannot be:
-/// one more like the first than there are.
-fn entangled() -> String {
+/// A hard queue history: seven values are each enqueued twice, all concurrently, and the first is dequeued three times.
+fn hard_queue_history() -> String {
     let line =
         |process: usize, kind: &str, call: &str| format!("{{\"process\":{process},\"type\":\"{kind}\",{call}}}\n");
     let enqueue = |kind| (0..14).map(move |one| line(one, kind, &format!("\"f\":\"enqueue\",\"value\":{}", one / 2)));
@@ -311,10 +320,10 @@ fn an_undecided_verdict_says_why() {
         assert_eq!((&found["valid"], &found["reason"]), (&json!(null), &json!(reason)));
     };
     undecided("--model eventual --object register", STALE, "not-yet");
-    undecided("--model linearizable --object queue --budget 0s", &entangled(), "budget");
+    undecided("--model linearizable --object queue --budget 0s", &hard_queue_history(), "budget");
     undecided("--model linearizable --object register", "\n", "empty");
-    let said = say_to("check - --model eventual --object register", STALE);
-    assert!(said.out.contains("mark reads after which nothing changes with \"final\": true"), "{}", said.out);
+    let output = run_cli_with_input("check - --model eventual --object register", STALE);
+    assert!(output.out.contains("mark reads after which nothing changes with \"final\": true"), "{}", output.out);
 }
 
 #[test]
@@ -323,22 +332,22 @@ fn processes_keep_their_names() {
     let invalid = check("--model linearizable --object register", &text, 1);
     let processes: Vec<_> = invalid["conflict"].as_array().expect("a list").iter().map(|one| &one["process"]).collect();
     assert_eq!(processes, [&json!("alice"), &json!(2)]);
-    let said = say_to("check - --model linearizable", &text);
-    assert!(said.out.contains("process alice") && said.out.contains("process 2"), "{}", said.out);
+    let output = run_cli_with_input("check - --model linearizable", &text);
+    assert!(output.out.contains("process alice") && output.out.contains("process 2"), "{}", output.out);
 }
 
 #[test]
 fn an_empty_history_is_never_valid() {
     let nemesis = "{:process :nemesis, :type :info, :f :start, :value nil}\n";
     for (text, left_out) in [("", 0), (nemesis, 1)] {
-        let said = say_to("check - --model linearizable --object register", text);
-        assert_eq!(said.status, 3, "{}{}", said.out, said.err);
-        assert!(said.out.contains("nothing to judge"), "{}", said.out);
+        let output = run_cli_with_input("check - --model linearizable --object register", text);
+        assert_eq!(output.status, 3, "{}{}", output.out, output.err);
+        assert!(output.out.contains("nothing to judge"), "{}", output.out);
         let json = check("--model linearizable --object register", text, 3);
         assert_eq!((&json["valid"], json["left_out"].as_array().map_or(0, Vec::len)), (&json!(null), left_out));
     }
-    let said = say_to("check - --model linearizable --object register", nemesis);
-    assert!(said.out.contains("left out   1 record told by the nemesis"), "{}", said.out);
+    let output = run_cli_with_input("check - --model linearizable --object register", nemesis);
+    assert!(output.out.contains("left out   1 record told by the nemesis"), "{}", output.out);
 }
 
 #[test]
@@ -363,30 +372,30 @@ fn a_bank_neither_makes_nor_loses_money() {
         ("--initial {\"0\":10,\"1\":10}", stale, 0),
         ("--initial {\"0\":10,\"1\":10} --model strict-serializable", stale, 1),
         ("--initial {\"0\":10,\"1\":10} --model serializable", stale, 0),
-        // Nobody says how much there should be.
+        // The expected total is unknown.
         ("--object bank", lost, 3),
     ] {
         check(arguments, &bank(balances), status);
     }
-    let said = say_to("check - --total 20", &bank(lost));
-    assert!(said.out.contains("money is lost: the accounts have 17 of 20 in all"), "{}", said.out);
-    let said = say_to("check - --object bank --model serializable", &bank(right));
-    assert!(said.status == 2 && said.err.contains("--initial"), "{}", said.err);
+    let output = run_cli_with_input("check - --total 20", &bank(lost));
+    assert!(output.out.contains("money is lost: the accounts have 17 of 20 in all"), "{}", output.out);
+    let output = run_cli_with_input("check - --object bank --model serializable", &bank(right));
+    assert!(output.status == 2 && output.err.contains("--initial"), "{}", output.err);
 }
 
 #[test]
-fn files_come_with_any_name_and_saved_by_any_program() {
+fn the_format_is_detected_despite_name_and_encoding() {
     let table = "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n1\t:invoke\t:cas\t[1 2]\n1\t:info\t:cas\t:timed-out
 2\t:invoke\t:read\tnil\n2\t:ok\t:read\t1\n2\t:invoke\t:read\tnil\n2\t:ok\t:read\t2\n";
-    let file = scratch("history.TXT", table);
-    assert_eq!(say(&format!("check {file} --model linearizable")).status, 0);
-    assert_eq!(say(&format!("check {file} --model linearizable --format jepsen-txt")).status, 0);
-    let file = scratch("marked.EDN", &format!("\u{feff}{}", STALE.replace('\n', "\r\n")));
-    assert_eq!(say(&format!("check {file} --model linearizable --object register")).status, 1);
+    let file = temp_file("history.TXT", table);
+    assert_eq!(run_cli(&format!("check {file} --model linearizable")).status, 0);
+    assert_eq!(run_cli(&format!("check {file} --model linearizable --format jepsen-txt")).status, 0);
+    let file = temp_file("marked.EDN", &format!("\u{feff}{}", STALE.replace('\n', "\r\n")));
+    assert_eq!(run_cli(&format!("check {file} --model linearizable --object register")).status, 1);
 }
 
 #[test]
-fn a_missing_model_is_told() {
-    let said = say_to("check -", STALE);
-    assert!(said.status == 2 && said.err.contains("--model is missing"), "{}", said.err);
+fn a_missing_model_is_an_error() {
+    let output = run_cli_with_input("check -", STALE);
+    assert!(output.status == 2 && output.err.contains("--model is missing"), "{}", output.err);
 }

@@ -1,57 +1,57 @@
-//! Calls the command and keeps what it says.
+//! Runs the command and captures its output.
 
 use serde_json::Value;
 use std::io::{ErrorKind, Write};
 use std::path::PathBuf;
 use std::process::{Command, Output, Stdio};
 
-/// What a call came to.
-pub(crate) struct Said {
+/// The exit status and output of one invocation.
+pub(crate) struct CliOutput {
     pub(crate) status: i32,
     pub(crate) out: String,
     pub(crate) err: String,
 }
 
-impl Said {
-    fn of(output: Output) -> Self {
+impl CliOutput {
+    fn new(output: Output) -> Self {
         Self {
-            status: output.status.code().expect("it was not killed"),
+            status: output.status.code().expect("the command was not killed by a signal"),
             out: String::from_utf8(output.stdout).expect("text"),
             err: String::from_utf8(output.stderr).expect("text"),
         }
     }
 
-    /// Standard output as the one JSON object that it must be.
+    /// Parses standard output, which must be a single line of JSON.
     pub(crate) fn json(&self) -> Value {
-        assert_eq!(self.err, "", "nothing but JSON is said");
+        assert_eq!(self.err, "", "JSON output leaves standard error empty");
         assert_eq!(self.out.lines().count(), 1, "one object, one line");
         serde_json::from_str(&self.out).expect("JSON")
     }
 }
 
-pub(crate) fn consistory<'a>(arguments: impl IntoIterator<Item = &'a str>) -> Said {
+pub(crate) fn consistory<'a>(arguments: impl IntoIterator<Item = &'a str>) -> CliOutput {
     let mut command = Command::new(env!("CARGO_BIN_EXE_consistory"));
-    Said::of(command.args(arguments).output().expect("it starts"))
+    CliOutput::new(command.args(arguments).output().expect("the command starts"))
 }
 
-/// As `consistory`, from a line of words without spaces in them.
-pub(crate) fn say(line: &str) -> Said {
+/// Runs the command with whitespace-separated arguments.
+pub(crate) fn run_cli(line: &str) -> CliOutput {
     consistory(line.split_whitespace())
 }
 
-/// As `say`, with a text on standard input.
-pub(crate) fn say_to(line: &str, input: &str) -> Said {
+/// Runs the command with whitespace-separated arguments and `input` on standard input.
+pub(crate) fn run_cli_with_input(line: &str, input: &str) -> CliOutput {
     let mut command = Command::new(env!("CARGO_BIN_EXE_consistory"));
     command.args(line.split_whitespace()).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
-    let mut child = command.spawn().expect("it starts");
-    let written = child.stdin.take().expect("it was piped").write_all(input.as_bytes());
-    // A command line that is refused ends before anything is read.
+    let mut child = command.spawn().expect("the command starts");
+    let written = child.stdin.take().expect("standard input is piped").write_all(input.as_bytes());
+    // With invalid arguments the command exits before it reads its input.
     assert!(written.as_ref().err().is_none_or(|error| error.kind() == ErrorKind::BrokenPipe), "{written:?}");
-    Said::of(child.wait_with_output().expect("it ends"))
+    CliOutput::new(child.wait_with_output().expect("the command exits"))
 }
 
-/// A file of this test run; each test uses names of its own.
-pub(crate) fn scratch(name: &str, text: &str) -> String {
+/// Writes a temporary file and returns its path. Each test must use its own names.
+pub(crate) fn temp_file(name: &str, text: &str) -> String {
     let path = PathBuf::from(env!("CARGO_TARGET_TMPDIR")).join(name);
     std::fs::write(&path, text).expect("a writable folder");
     path.to_str().expect("a plain path").to_owned()

@@ -1,6 +1,6 @@
-//! What `docs/` says of the command is what it does: the fields of its JSON, and the examples of sweeps on many machines.
+//! The command behaves as `docs/` describes: its JSON fields, and the examples of sharded sweeps.
 
-use crate::command::{say, scratch};
+use crate::command::{run_cli, temp_file};
 use serde_json::Value;
 use std::iter::Peekable;
 use std::process::Command;
@@ -9,13 +9,13 @@ use std::str::Chars;
 const COMMAND_LINE: &str = include_str!("../../../../docs/command-line.md");
 const MANY_MACHINES: &str = include_str!("../../../../docs/many-machines.md");
 
-/// The fields of a value, as the documentation writes them.
+/// The documented shape of a JSON value.
 #[derive(Debug)]
 enum Shape {
-    /// What is in it is not told.
+    /// The content is unspecified.
     Any,
     List(Box<Shape>),
-    /// Names, those with `?` are not always there; `*` is any name.
+    /// Field names. A trailing `?` marks an optional field, and `*` matches any name.
     Object(Vec<(String, Shape)>),
 }
 
@@ -31,12 +31,12 @@ impl Shape {
                 let mut fields = Vec::new();
                 while text.peek() != Some(&'}') {
                     let mut name = String::new();
-                    while let Some(sign) = text.next_if(|sign| !" \n:}".contains(*sign)) {
-                        name.push(sign);
+                    while let Some(character) = text.next_if(|character| !" \n:}".contains(*character)) {
+                        name.push(character);
                     }
                     let shape = if text.next_if_eq(&':').is_some() { Self::read(text) } else { Self::Any };
                     fields.extend((!name.is_empty()).then_some((name, shape)));
-                    while text.next_if(|sign| sign.is_whitespace()).is_some() {}
+                    while text.next_if(|character| character.is_whitespace()).is_some() {}
                 }
                 text.next();
                 Self::Object(fields)
@@ -45,30 +45,30 @@ impl Shape {
         }
     }
 
-    fn check(&self, value: &Value, place: &str) {
+    fn check(&self, value: &Value, path: &str) {
         match (self, value) {
             (Self::Any, _) => {}
             (Self::List(members), Value::Array(values)) => {
                 for value in values {
-                    members.check(value, &format!("{place}[]"));
+                    members.check(value, &format!("{path}[]"));
                 }
             }
             (Self::Object(fields), Value::Object(values)) => {
                 for (name, value) in values {
                     let known = fields.iter().find(|(field, _)| field.trim_end_matches('?') == name || field == "*");
-                    let (_, shape) = known.unwrap_or_else(|| panic!("{place}.{name} is not documented"));
-                    shape.check(value, &format!("{place}.{name}"));
+                    let (_, shape) = known.unwrap_or_else(|| panic!("{path}.{name} is not documented"));
+                    shape.check(value, &format!("{path}.{name}"));
                 }
                 let needed = fields.iter().filter(|(field, _)| field != "*" && !field.ends_with('?'));
                 let missing: Vec<_> = needed.filter(|(field, _)| !values.contains_key(field)).collect();
-                assert!(missing.is_empty(), "{place} has no {missing:?}");
+                assert!(missing.is_empty(), "{path} has no {missing:?}");
             }
-            (Self::List(_) | Self::Object(_), other) => panic!("{place} is documented otherwise: {other}"),
+            (Self::List(_) | Self::Object(_), other) => panic!("{path} is documented otherwise: {other}"),
         }
     }
 }
 
-/// The documented shape of a command's JSON.
+/// Returns the documented shape of a command's JSON output.
 fn shape(command: &str) -> Shape {
     let (_, block) = COMMAND_LINE.split_once("```json-fields\n").expect("the list of fields");
     let (block, _) = block.split_once("```").expect("its end");
@@ -78,9 +78,9 @@ fn shape(command: &str) -> Shape {
 }
 
 fn check(command: &str, call: &str) {
-    let said = say(&format!("{call} --json"));
-    assert_ne!(said.status, 2, "{call}: {}", said.err);
-    shape(command).check(&said.json(), command);
+    let output = run_cli(&format!("{call} --json"));
+    assert_ne!(output.status, 2, "{call}: {}", output.err);
+    shape(command).check(&output.json(), command);
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn json_has_the_documented_fields() {
     check("bench", "bench link_characters");
 }
 
-/// The block of the documentation that begins with that line, for three shards of twelve seeds.
+/// Returns the documentation's code block that starts with `first`, scaled down to three shards of twelve seeds.
 #[cfg(unix)]
 fn example(first: &str) -> String {
     let block = MANY_MACHINES
@@ -110,11 +110,11 @@ fn example(first: &str) -> String {
     text.replace("1..100000", "1..12").replace("/64", "/3")
 }
 
-/// Runs a script for each task as a batch system does, and merges what the shards have left.
+/// Runs a script once per task, as a batch system would, and checks that the merged shards equal the full sweep.
 #[cfg(unix)]
 fn check_shards(name: &str, script: &str, variable: &str, tasks: std::ops::Range<u32>) {
     let binary = std::path::Path::new(env!("CARGO_BIN_EXE_consistory"));
-    let folder = std::path::PathBuf::from(scratch(&format!("{name}.sh"), script)).with_extension("shards");
+    let folder = std::path::PathBuf::from(temp_file(&format!("{name}.sh"), script)).with_extension("shards");
     std::fs::create_dir_all(&folder).expect("a writable folder");
     let path = std::env::var("PATH").unwrap_or_default();
     let path = format!("{}:{path}", binary.parent().expect("a folder").display());
@@ -125,8 +125,8 @@ fn check_shards(name: &str, script: &str, variable: &str, tasks: std::ops::Range
     }
     let shards: Vec<String> =
         (1..=3).map(|number| folder.join(format!("shard-{number}.json")).display().to_string()).collect();
-    let merged = say(&format!("sweep-merge {}", shards.join(" ")));
-    let whole = say("sweep raft/wide-area --seeds 1..12 --metric time_to_leader_ms --json");
+    let merged = run_cli(&format!("sweep-merge {}", shards.join(" ")));
+    let whole = run_cli("sweep raft/wide-area --seeds 1..12 --metric time_to_leader_ms --json");
     assert_eq!((merged.err.as_str(), merged.out), ("", whole.out), "{name}");
 }
 

@@ -1,19 +1,19 @@
-//! Bad input gets exit status 2, and one line on standard error that names the argument, the place and the remedy.
+//! Invalid input gives exit status 2 and one line on standard error that names the argument, the position and the fix.
 
-use crate::command::{say, say_to, scratch};
+use crate::command::{run_cli, run_cli_with_input, temp_file};
 
-/// The line must hold each of these words.
+/// Asserts that the command fails with a one-line error containing all of `words`.
 fn check(line: &str, words: &[&str]) {
-    let said = say(line);
-    assert_eq!((said.status, said.out.as_str()), (2, ""), "{line}: {}", said.err);
-    assert_eq!(said.err.lines().count(), 1, "{line} says more than a line: {}", said.err);
+    let output = run_cli(line);
+    assert_eq!((output.status, output.out.as_str()), (2, ""), "{line}: {}", output.err);
+    assert_eq!(output.err.lines().count(), 1, "{line} prints more than one line: {}", output.err);
     for word in words {
-        assert!(said.err.contains(word), "{line} does not say {word}: {}", said.err);
+        assert!(output.err.contains(word), "{line} does not mention {word}: {}", output.err);
     }
 }
 
 #[test]
-fn arguments_that_cannot_be_read() {
+fn invalid_arguments_are_rejected() {
     check("", &["command is missing", "--help"]);
     check("dance", &["dance", "--help"]);
     check("run", &["SCENARIO", "--help"]);
@@ -32,7 +32,7 @@ fn arguments_that_cannot_be_read() {
 }
 
 #[test]
-fn names_that_do_not_exist() {
+fn unknown_names_are_rejected() {
     check("run no-such-thing", &["SCENARIO no-such-thing", "consistory list"]);
     check("run raft/no-such-thing", &["SCENARIO raft/no-such-thing"]);
     check("run raft --set colour=red", &["--set colour=red", "election_timeout"]);
@@ -53,24 +53,24 @@ fn names_that_do_not_exist() {
 }
 
 #[test]
-fn a_contest_is_for_another_command() {
-    let file = scratch("contest-to-run.vs", "# Two.\nversus raft, abd\nrun 10ms\n");
+fn run_refers_a_comparison_to_versus() {
+    let file = temp_file("contest-to-run.vs", "# Two.\nversus raft, abd\nrun 10ms\n");
     for name in ["partition", "#/vs/partition", &file] {
         check(&format!("run {name}"), &["consistory versus"]);
-        assert_eq!(say(&format!("versus {name}")).status, 0, "{name}");
+        assert_eq!(run_cli(&format!("versus {name}")).status, 0, "{name}");
     }
 }
 
 #[test]
-fn mistakes_in_texts_are_placed() {
-    let file = scratch("mistake.scn", "protocol raft\nset nodes=3\nat 5ms dance n1\n");
+fn scenario_errors_have_positions() {
+    let file = temp_file("mistake.scn", "protocol raft\nset nodes=3\nat 5ms dance n1\n");
     check(&format!("run {file}"), &["mistake.scn:3:8", "dance"]);
-    let said = say_to("transcript -", "protocol raft\ncrash n9\n");
-    assert_eq!(said.status, 2);
-    assert!(said.err.starts_with("consistory: standard input:2:7: "), "{}", said.err);
-    let directive = scratch("directive.scn", "protocol raft\nlog n5 1 1\nrun 10ms\n");
+    let output = run_cli_with_input("transcript -", "protocol raft\ncrash n9\n");
+    assert_eq!(output.status, 2);
+    assert!(output.err.starts_with("consistory: standard input:2:7: "), "{}", output.err);
+    let directive = temp_file("directive.scn", "protocol raft\nlog n5 1 1\nrun 10ms\n");
     check(&format!("run {directive} --set nodes=3"), &["directive.scn:2:5", "n5"]);
-    let path = scratch("bytes.scn", "");
+    let path = temp_file("bytes.scn", "");
     std::fs::write(&path, [b'p', 0xFF]).expect("a writable folder");
     check(&format!("run {path}"), &["bytes.scn", "byte 2", "UTF-8"]);
 }
@@ -83,22 +83,22 @@ fn damaged_links() {
 }
 
 #[test]
-fn commands_of_later_work() {
+fn unimplemented_commands_are_rejected() {
     check("grade x y", &["does not have that command yet"]);
 }
 
 #[test]
 fn shards_that_do_not_belong_together() {
     let shard = |seeds: &str, number: &str| {
-        let said = say(&format!("sweep raft --seeds {seeds} --metric messages --shard {number}"));
-        scratch(&format!("{}-{}.json", seeds.replace('.', "_"), number.replace('/', "_")), &said.out)
+        let output = run_cli(&format!("sweep raft --seeds {seeds} --metric messages --shard {number}"));
+        temp_file(&format!("{}-{}.json", seeds.replace('.', "_"), number.replace('/', "_")), &output.out)
     };
     let (one, two, other) = (shard("1..4", "1/2"), shard("1..4", "2/2"), shard("1..6", "2/2"));
     check(&format!("sweep-merge {one}"), &["shard 2/2"]);
     check(&format!("sweep-merge {one} {two} {two}"), &["shard 2/2"]);
     check(&format!("sweep-merge {one} {other}"), &["another sweep"]);
-    let text = scratch("no-shard.json", "{\"runs\": 3}");
+    let text = temp_file("no-shard.json", "{\"runs\": 3}");
     check(&format!("sweep-merge {text}"), &["no-shard.json", "sweep --shard"]);
-    let text = scratch("no-json.json", "hello");
+    let text = temp_file("no-json.json", "hello");
     check(&format!("sweep-merge {text}"), &["no-json.json:1:1"]);
 }

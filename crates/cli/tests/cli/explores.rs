@@ -1,35 +1,35 @@
-//! `explore`: exit statuses, the shape of its JSON, mistakes.
+//! `consistory explore`: exit statuses, JSON output and errors.
 
-use crate::command::{keys, say, say_to};
+use crate::command::{keys, run_cli, run_cli_with_input};
 use serde_json::{Value, json};
 use std::fmt::Write;
 
-/// One line that holds each of these words, and exit status 2.
-fn check_refused(line: &str, words: &[&str]) {
-    let said = say(line);
-    assert_eq!((said.status, said.out.as_str()), (2, ""), "{line}: {}", said.err);
-    assert_eq!(said.err.lines().count(), 1, "{line} says more than a line: {}", said.err);
+/// Asserts exit status 2 and a one-line error containing all of `words`.
+fn check_rejected(line: &str, words: &[&str]) {
+    let output = run_cli(line);
+    assert_eq!((output.status, output.out.as_str()), (2, ""), "{line}: {}", output.err);
+    assert_eq!(output.err.lines().count(), 1, "{line} prints more than one line: {}", output.err);
     for word in words {
-        assert!(said.err.contains(word), "{line} does not say {word}: {}", said.err);
+        assert!(output.err.contains(word), "{line} does not mention {word}: {}", output.err);
     }
 }
 
-/// All but the time that it took, which differs from call to call.
+/// Removes the elapsed time, which differs between invocations.
 fn without_seconds(mut explored: Value) -> Value {
-    let seconds = explored.as_object_mut().expect("an object").remove("seconds").expect("it is told");
+    let seconds = explored.as_object_mut().expect("an object").remove("seconds").expect("the elapsed time is reported");
     assert!(seconds.as_f64().expect("a number") >= 0.0);
     explored
 }
 
 #[test]
-fn a_model_that_keeps_its_properties_is_fine() {
-    let said = say("explore two-phase --json");
-    assert_eq!(said.status, 0, "{}", said.err);
-    let explored = said.json();
+fn a_correct_model_passes() {
+    let output = run_cli("explore two-phase --json");
+    assert_eq!(output.status, 0, "{}", output.err);
+    let explored = output.json();
     let expected =
         ["distinct", "generated", "depth", "complete", "findings", "seconds", "reached", "unreached", "outside"];
     assert_eq!(keys(&explored), expected);
-    let told = json!({
+    let expected_json = json!({
         "distinct": 288,
         "generated": 1_146,
         "depth": 11,
@@ -39,27 +39,31 @@ fn a_model_that_keeps_its_properties_is_fine() {
         "unreached": [],
         "outside": 0,
     });
-    assert_eq!(without_seconds(explored), told);
-    assert_eq!(without_seconds(say("explore two-phase --json").json()), told);
+    assert_eq!(without_seconds(explored), expected_json);
+    assert_eq!(without_seconds(run_cli("explore two-phase --json").json()), expected_json);
 }
 
 #[test]
-fn the_terminal_is_told_the_same() {
-    let said = say("explore chang-roberts");
-    assert_eq!((said.status, said.err.as_str()), (0, ""));
-    assert_eq!(said.out, "137 distinct states, 227 generated, depth 10: every reachable state.\nwon is reached.\n");
-    let said = say("explore two-phase --set resource_managers=2 --set mutant=commit-after-one");
-    assert_eq!((said.status, said.err.as_str()), (1, ""));
-    assert!(said.out.contains("\nconsistent is violated after 5 steps:\n\nrmState = [rm1: working"), "{}", said.out);
-    assert!(said.out.contains("\nTMCommit\n"), "{}", said.out);
-    assert_eq!(say("explore two-phase --set resource_managers=2 --set mutant=commit-after-one").out, said.out);
+fn text_output_reports_the_same_results() {
+    let output = run_cli("explore chang-roberts");
+    assert_eq!((output.status, output.err.as_str()), (0, ""));
+    assert_eq!(output.out, "137 distinct states, 227 generated, depth 10: every reachable state.\nwon is reached.\n");
+    let output = run_cli("explore two-phase --set resource_managers=2 --set mutant=commit-after-one");
+    assert_eq!((output.status, output.err.as_str()), (1, ""));
+    assert!(
+        output.out.contains("\nconsistent is violated after 5 steps:\n\nrmState = [rm1: working"),
+        "{}",
+        output.out
+    );
+    assert!(output.out.contains("\nTMCommit\n"), "{}", output.out);
+    assert_eq!(run_cli("explore two-phase --set resource_managers=2 --set mutant=commit-after-one").out, output.out);
 }
 
 #[test]
 fn a_violation_has_a_shortest_run_and_exit_status_1() {
-    let said = say("explore paxos --set mutant=lone-quorums --json");
-    assert_eq!(said.status, 1, "{}", said.err);
-    let explored = said.json();
+    let output = run_cli("explore paxos --set mutant=lone-quorums --json");
+    assert_eq!(output.status, 1, "{}", output.err);
+    let explored = output.json();
     assert_eq!(explored["complete"], json!(false));
     let findings = explored["findings"].as_array().expect("a list");
     assert_eq!(findings.len(), 1);
@@ -76,23 +80,23 @@ fn a_violation_has_a_shortest_run_and_exit_status_1() {
 
 #[test]
 fn a_limit_of_states_leaves_it_undecided_with_exit_status_3() {
-    let said = say("explore paxos --max-states 1000 --json");
-    assert_eq!(said.status, 3, "{}", said.err);
-    let explored = said.json();
+    let output = run_cli("explore paxos --max-states 1000 --json");
+    assert_eq!(output.status, 3, "{}", output.err);
+    let explored = output.json();
     assert_eq!((&explored["distinct"], &explored["complete"]), (&json!(1_000), &json!(false)));
     assert_eq!(explored["findings"], json!([]));
-    assert_eq!(say("explore paxos --max-states 3921").status, 0);
-    assert_eq!(say("explore paxos --max-states 3920").status, 3);
-    // What is found within the limit counts all the same.
-    assert_eq!(say("explore paxos --set mutant=lone-quorums --max-states 3000").status, 1);
+    assert_eq!(run_cli("explore paxos --max-states 3921").status, 0);
+    assert_eq!(run_cli("explore paxos --max-states 3920").status, 3);
+    // A violation found within the limit still counts.
+    assert_eq!(run_cli("explore paxos --set mutant=lone-quorums --max-states 3000").status, 1);
 }
 
 #[test]
 fn parameters_choose_the_space() {
     let distinct = |line: &str| {
-        let said = say(line);
-        assert_eq!(said.status, 0, "{line}: {}", said.err);
-        said.json()["distinct"].clone()
+        let output = run_cli(line);
+        assert_eq!(output.status, 0, "{line}: {}", output.err);
+        output.json()["distinct"].clone()
     };
     assert_eq!(distinct("explore transaction-commit --json"), 34);
     assert_eq!(distinct("explore transaction-commit --set resource_managers=5 --json"), 274);
@@ -103,24 +107,24 @@ fn parameters_choose_the_space() {
 }
 
 #[test]
-fn mistakes_name_the_argument_and_the_remedy() {
-    check_refused("explore", &["MODEL", "--help"]);
-    check_refused("explore three-phase", &["MODEL three-phase", "two-phase", "chang-roberts"]);
-    check_refused("explore paxos --set acceptors=9", &["--set acceptors=9", "1 to 5"]);
-    check_refused("explore paxos --set acceptors=0", &["--set acceptors=0", "1 to 5"]);
-    check_refused("explore paxos --set acceptors=x", &["--set acceptors=x", "1 to 5"]);
-    check_refused("explore paxos --set quorum=2", &["--set quorum=2", "acceptors, values, ballots, symmetry"]);
-    check_refused("explore paxos --set symmetry=yes", &["--set symmetry=yes", "off, on"]);
-    check_refused("explore chang-roberts --set symmetry=on", &["--set symmetry=on", "nodes"]);
-    check_refused("explore paxos --set acceptors", &["--set", "resource_managers=4"]);
-    check_refused("explore paxos --max-states 0", &["--max-states", "1 to 4294967294"]);
-    check_refused("explore paxos --max-states many", &["--max-states", "many"]);
-    check_refused("explore paxos --states 5", &["--states"]);
+fn errors_name_the_argument_and_the_fix() {
+    check_rejected("explore", &["MODEL", "--help"]);
+    check_rejected("explore three-phase", &["MODEL three-phase", "two-phase", "chang-roberts"]);
+    check_rejected("explore paxos --set acceptors=9", &["--set acceptors=9", "1 to 5"]);
+    check_rejected("explore paxos --set acceptors=0", &["--set acceptors=0", "1 to 5"]);
+    check_rejected("explore paxos --set acceptors=x", &["--set acceptors=x", "1 to 5"]);
+    check_rejected("explore paxos --set quorum=2", &["--set quorum=2", "acceptors, values, ballots, symmetry"]);
+    check_rejected("explore paxos --set symmetry=yes", &["--set symmetry=yes", "off, on"]);
+    check_rejected("explore chang-roberts --set symmetry=on", &["--set symmetry=on", "nodes"]);
+    check_rejected("explore paxos --set acceptors", &["--set", "resource_managers=4"]);
+    check_rejected("explore paxos --max-states 0", &["--max-states", "1 to 4294967294"]);
+    check_rejected("explore paxos --max-states many", &["--max-states", "many"]);
+    check_rejected("explore paxos --states 5", &["--states"]);
 }
 
 #[test]
 fn list_names_the_models() {
-    let listed = say("list --json").json();
+    let listed = run_cli("list --json").json();
     let models = listed["models"].as_array().expect("a list");
     let ids: Vec<&str> = models.iter().filter_map(|model| model["id"].as_str()).collect();
     assert_eq!(ids, ["transaction-commit", "two-phase", "paxos", "chang-roberts"]);
@@ -135,7 +139,7 @@ fn list_names_the_models() {
     });
     assert_eq!(parameters[0], first);
     assert_eq!(parameters[1]["choices"], json!(["off", "on"]));
-    // Each model runs as it is listed.
+    // Each model runs with its listed defaults.
     for model in models {
         let id = model["id"].as_str().expect("text");
         let mut line = format!("explore {id}");
@@ -143,23 +147,24 @@ fn list_names_the_models() {
             let text = |key: &str| parameter[key].as_str().expect("text");
             let _ = write!(line, " --set {}={}", text("name"), text("default"));
         }
-        let said = say(&line);
-        assert_eq!(said.status, 0, "{id}: {}", said.err);
+        let output = run_cli(&line);
+        assert_eq!(output.status, 0, "{id}: {}", output.err);
     }
-    assert!(say("list").out.contains("paxos  Single-decree Paxos\n"));
+    assert!(run_cli("list").out.contains("paxos  Single-decree Paxos\n"));
 }
 
 #[test]
 fn a_protocol_that_breaks_comes_with_a_scenario_that_breaks_it_again() {
-    let said = say("explore raft --set mutant=vote-twice --json");
-    assert_eq!(said.status, 1, "{}", said.err);
-    let explored = said.json();
+    let output = run_cli("explore raft --set mutant=vote-twice --json");
+    assert_eq!(output.status, 1, "{}", output.err);
+    let explored = output.json();
     let finding = &explored["findings"][0];
     let link = finding["link"].as_str().expect("a link");
     assert!(link.starts_with("#/s/"), "{link}");
-    for run in
-        [say_to("run - --json", finding["scenario"].as_str().expect("a scenario")), say(&format!("run {link} --json"))]
-    {
+    for run in [
+        run_cli_with_input("run - --json", finding["scenario"].as_str().expect("a scenario")),
+        run_cli(&format!("run {link} --json")),
+    ] {
         assert_eq!(run.status, 1, "{}", run.err);
         assert_eq!(run.json()["findings"][0]["property"], json!("election-safety"));
     }
@@ -167,9 +172,9 @@ fn a_protocol_that_breaks_comes_with_a_scenario_that_breaks_it_again() {
 
 #[test]
 fn a_model_hides_a_protocol_of_its_name_unless_that_is_asked_for() {
-    let model = say("explore paxos --set acceptors=3 --json").json();
-    let protocol = say("explore protocol:paxos --set timeouts=0 --json").json();
+    let model = run_cli("explore paxos --set acceptors=3 --json").json();
+    let protocol = run_cli("explore protocol:paxos --set timeouts=0 --json").json();
     assert_ne!(model["distinct"], protocol["distinct"]);
-    check_refused("explore protocol:paxos --set acceptors=3", &["--set acceptors=3", "phase1_quorum", "timeouts"]);
-    check_refused("explore raft --set timeouts=many", &["--set timeouts=many", "0 to 20"]);
+    check_rejected("explore protocol:paxos --set acceptors=3", &["--set acceptors=3", "phase1_quorum", "timeouts"]);
+    check_rejected("explore raft --set timeouts=many", &["--set timeouts=many", "0 to 20"]);
 }

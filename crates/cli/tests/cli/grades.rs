@@ -1,31 +1,31 @@
-//! `consistory run` of many links: a row each, whatever is in them.
+//! `consistory run` with many links: one row per link, valid or not.
 
-use crate::command::{Said, consistory, keys, say, say_to, scratch};
+use crate::command::{CliOutput, consistory, keys, run_cli, run_cli_with_input, temp_file};
 use serde_json::{Value, json};
 
-/// Asynchronous replication, and reads anywhere: a backup may answer with what is no longer so.
+/// Asynchronous replication with reads on any node, so a backup may return a stale value.
 const ASSIGNMENT: &str =
     "protocol primary-backup\nset nodes=3 clients=2 acks=0 reads=anywhere latency=const:10ms\nrun 500ms\n";
 const STALE: &str = "at 20ms client c1 via n1 write x 1\nat 100ms cut n1 -- n2\nat 105ms client c1 via n1 write x 2\n\
     at 160ms client c2 via n2 read x\ncursor 120ms\n";
 
 fn link(text: &str) -> String {
-    let said = say_to("link encode -", text);
-    assert_eq!(said.status, 0, "{}", said.err);
-    format!("https://x.example/c/{}", said.out.trim())
+    let output = run_cli_with_input("link encode -", text);
+    assert_eq!(output.status, 0, "{}", output.err);
+    format!("https://x.example/c/{}", output.out.trim())
 }
 
-/// What a student hands in: the assignment, changed and with something done in it.
+/// Builds a student's link: the assignment with one replacement and the statements in `done`.
 fn solution(change: (&str, &str), done: &str) -> String {
     link(&ASSIGNMENT.replace(change.0, change.1).replace("run 500ms\n", done))
 }
 
-fn rows(said: &Said) -> Vec<Value> {
-    said.json().as_array().expect("a list").clone()
+fn rows(output: &CliOutput) -> Vec<Value> {
+    output.json().as_array().expect("a list").clone()
 }
 
-fn graded(list: &str, name: &str) -> Said {
-    let (list, from) = (scratch(&format!("{name}.csv"), list), scratch(&format!("{name}.scn"), ASSIGNMENT));
+fn graded(list: &str, name: &str) -> CliOutput {
+    let (list, from) = (temp_file(&format!("{name}.csv"), list), temp_file(&format!("{name}.scn"), ASSIGNMENT));
     consistory(["run", &list, "--from", &from, "--expect", "idle", "--expect", "operations ok 1", "--json"])
 }
 
@@ -38,9 +38,9 @@ fn a_column_of_links_is_graded() {
         solution(("run 500ms", "run 500ms"), "run 500ms\n"),
         link("protocol raft\nat 20ms client c1 write x 1\n"),
     );
-    let said = graded(&list, "column");
-    assert_eq!(said.status, 1, "{}", said.err);
-    let rows = rows(&said);
+    let output = graded(&list, "column");
+    assert_eq!(output.status, 1, "{}", output.err);
+    let rows = rows(&output);
     let column = |name: &str| rows.iter().map(|row| row[name].clone()).collect::<Vec<_>>();
     assert_eq!(column("name"), ["Lee, Ann", "=1+1, late", "Bob", "Cy", "Di", "Eve", "Fay"]);
     assert_eq!(column("met"), [true, false, false, false, false, false, false]);
@@ -56,31 +56,31 @@ fn a_column_of_links_is_graded() {
 }
 
 #[test]
-fn a_goal_is_judged_at_the_end_and_not_where_the_link_opens() {
-    let from = scratch("goal.scn", ASSIGNMENT);
+fn expectations_are_checked_at_the_end_of_the_run() {
+    let from = temp_file("goal.scn", ASSIGNMENT);
     let (stale, calm) = (solution(("", ""), STALE), solution(("", ""), "at 20ms client c1 via n1 write x 1\n"));
     let turned = solution(("", ""), &format!("{STALE}at 300ms set loss=5%\n"));
     let seeded = solution(("acks=0", "acks=0 seed=77"), STALE);
-    let asked = ["run", &stale, &calm, &turned, &seeded, "--from", &from, "--expect", "stale-read reached"];
-    let said = consistory(asked.into_iter().chain(["--json"]));
-    let met: Vec<Value> = rows(&said).iter().map(|row| json!([row["assigned"], row["reached"]])).collect();
+    let arguments = ["run", &stale, &calm, &turned, &seeded, "--from", &from, "--expect", "stale-read reached"];
+    let output = consistory(arguments.into_iter().chain(["--json"]));
+    let met: Vec<Value> = rows(&output).iter().map(|row| json!([row["assigned"], row["reached"]])).collect();
     assert_eq!(
         met,
         [json!([true, true]), json!([true, false]), json!([false, true]), json!([true, true])],
         "{}",
-        said.out
+        output.out
     );
     assert_eq!(consistory(["run", &stale, "--from", &from, "--expect", "stale-read reached"]).status, 0);
-    let table = consistory(asked);
+    let table = consistory(arguments);
     assert_eq!((table.status, table.out.lines().count()), (1, 6), "{}", table.out);
     assert!(table.out.ends_with("2 of 4\n") && table.out.contains("“set loss=5%” at 300 ms"), "{}", table.out);
 }
 
 #[test]
-fn a_spreadsheet_takes_no_cell_for_a_formula() {
+fn csv_output_escapes_formulas() {
     let link = solution(("", ""), "run 1ms\n");
-    let said = say_to("run - --csv", &format!("=HYPERLINK(\"\"a\"\")\t{link}\n@Bob\t{link}\n"));
-    let lines: Vec<&str> = said.out.lines().collect();
+    let output = run_cli_with_input("run - --csv", &format!("=HYPERLINK(\"\"a\"\")\t{link}\n@Bob\t{link}\n"));
+    let lines: Vec<&str> = output.out.lines().collect();
     assert_eq!(lines[0], "place,name,met,assigned,reached,why,digest,link");
     assert!(
         lines[1].contains(",\"'=HYPERLINK(\"\"\"\"a\"\"\"\")\",yes,") || lines[1].contains(",'=HYPERLINK("),
@@ -91,11 +91,11 @@ fn a_spreadsheet_takes_no_cell_for_a_formula() {
 }
 
 #[test]
-fn what_cannot_be_graded_is_told() {
+fn grading_errors_are_reported() {
     let check = |call: &[&str], words: &str| {
-        let said = consistory(call.iter().copied());
-        assert_eq!(said.status, 2, "{call:?}: {}", said.out);
-        assert!(said.err.contains(words) && said.err.lines().count() == 1, "{call:?}: {}", said.err);
+        let output = consistory(call.iter().copied());
+        assert_eq!(output.status, 2, "{call:?}: {}", output.out);
+        assert!(output.err.contains(words) && output.err.lines().count() == 1, "{call:?}: {}", output.err);
     };
     check(&["run", "raft", "--expect", "joy reached", "--from", "raft"], "--expect \"joy reached\"");
     check(&["run", "raft", "abd", "--seed", "3"], "--seed");
@@ -105,7 +105,7 @@ fn what_cannot_be_graded_is_told() {
 }
 
 #[test]
-fn one_scenario_is_run_as_ever() {
-    assert_eq!(keys(&say("run raft/start --json").json())[0], "protocol");
-    assert!(say("run raft/start").out.starts_with("protocol   raft\n"));
+fn a_single_scenario_is_not_graded() {
+    assert_eq!(keys(&run_cli("run raft/start --json").json())[0], "protocol");
+    assert!(run_cli("run raft/start").out.starts_with("protocol   raft\n"));
 }

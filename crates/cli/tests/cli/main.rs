@@ -1,4 +1,4 @@
-//! The command from outside: exit statuses, shapes of JSON, the same bytes twice.
+//! End-to-end tests of the command: exit statuses, JSON output and determinism.
 
 mod checks;
 mod command;

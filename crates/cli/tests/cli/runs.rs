@@ -1,11 +1,11 @@
 //! `list`, `run`, `transcript` and `link`.
 
-use crate::command::{Said, consistory, keys, say, say_to, scratch};
+use crate::command::{CliOutput, consistory, keys, run_cli, run_cli_with_input, temp_file};
 use serde_json::{Value, json};
 
 #[test]
-fn list_has_the_shape_of_the_contract() {
-    let listed = say("list --json").json();
+fn list_has_the_documented_json_shape() {
+    let listed = run_cli("list --json").json();
     assert_eq!(keys(&listed), ["protocols", "models"]);
     let raft = &listed["protocols"][0];
     assert_eq!(keys(raft), ["id", "title", "params", "properties", "mutants", "scenarios", "metrics"]);
@@ -17,12 +17,12 @@ fn list_has_the_shape_of_the_contract() {
     let names = |list: &Value| list.as_array().expect("a list").clone();
     assert!(names(&raft["scenarios"]).contains(&json!("raft/split-vote")));
     assert!(names(&raft["metrics"]).contains(&json!("time_to_leader_ms")));
-    assert_eq!(say("list").status, 0);
+    assert_eq!(run_cli("list").status, 0);
 }
 
 #[test]
-fn run_has_the_shape_of_the_contract() {
-    let run = say("run raft/leader-crash --json").json();
+fn run_has_the_documented_json_shape() {
+    let run = run_cli("run raft/leader-crash --json").json();
     let expected = [
         "protocol",
         "seed",
@@ -45,9 +45,9 @@ fn run_has_the_shape_of_the_contract() {
 }
 
 #[test]
-fn who_has_left_or_crashed_is_not_up() {
+fn departed_and_crashed_nodes_are_not_up() {
     let text = "protocol epidemics\nset nodes=3\nat 1ms leave n2\nat 2ms crash n3\nrun 10ms\n";
-    let run = say_to("run - --json", text).json();
+    let run = run_cli_with_input("run - --json", text).json();
     let up: Vec<&Value> = run["nodes"].as_array().expect("a list").iter().map(|node| &node["up"]).collect();
     assert_eq!(up, [true, false, false]);
 }
@@ -55,10 +55,10 @@ fn who_has_left_or_crashed_is_not_up() {
 #[test]
 fn a_violation_is_reported_with_exit_status_1() {
     let text = "protocol raft\nset seed=1 latency=const:10ms\nat 1ms timeout n5\nat 1ms timeout n1\nrun 100ms\n";
-    assert_eq!(say_to("run - --json", text).status, 0);
-    let said = say_to("run - --json --mutant vote-twice", text);
-    assert_eq!(said.status, 1);
-    let finding = &said.json()["findings"][0];
+    assert_eq!(run_cli_with_input("run - --json", text).status, 0);
+    let output = run_cli_with_input("run - --json --mutant vote-twice", text);
+    assert_eq!(output.status, 1);
+    let finding = &output.json()["findings"][0];
     assert_eq!(keys(finding), ["property", "at_us", "nodes"]);
     assert_eq!(finding["property"], "election-safety");
     assert_eq!(finding["nodes"], json!(["n1", "n5"]));
@@ -66,27 +66,27 @@ fn a_violation_is_reported_with_exit_status_1() {
 
 #[test]
 fn an_expectation_that_is_not_met_is_reported_with_exit_status_1() {
-    let said = say_to("run - --json", "protocol raft\nrun 1ms\nexpect leader\n");
-    assert_eq!(said.status, 1);
-    assert!(said.json()["notes"][0].as_str().expect("a sentence").contains("leader"));
+    let output = run_cli_with_input("run - --json", "protocol raft\nrun 1ms\nexpect leader\n");
+    assert_eq!(output.status, 1);
+    assert!(output.json()["notes"][0].as_str().expect("a sentence").contains("leader"));
 }
 
 #[test]
 fn every_way_to_name_a_scenario_gives_the_same_run() {
-    let digest = |said: Said| {
-        assert_eq!(said.status, 0, "{}", said.err);
-        said.json()["digest"].clone()
+    let digest = |output: CliOutput| {
+        assert_eq!(output.status, 0, "{}", output.err);
+        output.json()["digest"].clone()
     };
-    let by_id = digest(say("run raft/split-vote --json"));
-    let link = say("run raft/split-vote --json").json()["link"].as_str().expect("a link").to_owned();
+    let by_id = digest(run_cli("run raft/split-vote --json"));
+    let link = run_cli("run raft/split-vote --json").json()["link"].as_str().expect("a link").to_owned();
     assert_eq!(digest(consistory(["run", &link, "--json"])), by_id, "the link that `run` gives");
     let whole = format!("https://example.org/consistory/?lang=zh{link}");
     assert_eq!(digest(consistory(["run", &whole, "--json"])), by_id, "a whole address");
-    let text = say("link decode #/p/raft/split-vote").out;
-    assert_eq!(digest(say_to("run - --json", &text)), by_id, "standard input");
-    let file = scratch("split.scn", &text);
-    assert_eq!(digest(say(&format!("run {file} --json"))), by_id, "a file");
-    let fragment = say(&format!("link encode {file}")).out.trim().to_owned();
+    let text = run_cli("link decode #/p/raft/split-vote").out;
+    assert_eq!(digest(run_cli_with_input("run - --json", &text)), by_id, "standard input");
+    let file = temp_file("split.scn", &text);
+    assert_eq!(digest(run_cli(&format!("run {file} --json"))), by_id, "a file");
+    let fragment = run_cli(&format!("link encode {file}")).out.trim().to_owned();
     assert!(fragment.starts_with("#/s/1"), "{fragment}");
     let payload = fragment.trim_start_matches("#/s/");
     let bare = digest(consistory(["run", payload, "--json", "--until", "414.714ms"]));
@@ -94,40 +94,47 @@ fn every_way_to_name_a_scenario_gives_the_same_run() {
     assert_eq!(digest(consistory(["run", &query, "--json", "--until", "414.714ms"])), bare, "?s=");
     assert_eq!(digest(consistory(["run", &file, "--json", "--until", "414.714ms"])), bare, "the file again");
     let decoded = consistory(["link", "decode", &fragment]).out;
-    assert_eq!(say_to("link encode -", &decoded).out.trim(), fragment, "decoding and encoding again changes nothing");
+    assert_eq!(
+        run_cli_with_input("link encode -", &decoded).out.trim(),
+        fragment,
+        "decoding and encoding again changes nothing"
+    );
 }
 
 #[test]
-fn what_replaces_parts_of_a_run_does() {
-    let run = say("run raft --json --seed 9 --set nodes=3 --set election_timeout=20ms..40ms --until 2s").json();
+fn overrides_apply() {
+    let run = run_cli("run raft --json --seed 9 --set nodes=3 --set election_timeout=20ms..40ms --until 2s").json();
     assert_eq!((&run["seed"], &run["until_us"]), (&json!(9), &json!(2_000_000)));
     assert_eq!(run["nodes"].as_array().expect("nodes").len(), 3);
-    let long = say("run raft/leader-crash --json").json();
-    let short = say("run raft/leader-crash --json --until 50ms").json();
+    let long = run_cli("run raft/leader-crash --json").json();
+    let short = run_cli("run raft/leader-crash --json --until 50ms").json();
     assert_eq!(short["until_us"], 50_000);
     assert!(short["events"].as_u64() < long["events"].as_u64());
-    let same = say("run raft/leader-crash --json --seed 77").json();
-    assert_eq!(say(&format!("run {} --json", same["link"].as_str().expect("a link"))).json()["digest"], same["digest"]);
+    let same = run_cli("run raft/leader-crash --json --seed 77").json();
+    assert_eq!(
+        run_cli(&format!("run {} --json", same["link"].as_str().expect("a link"))).json()["digest"],
+        same["digest"]
+    );
 }
 
 #[test]
 fn trace_and_history_are_json_lines() {
-    let (trace, history) = (scratch("trace.jsonl", ""), scratch("history.jsonl", ""));
+    let (trace, history) = (temp_file("trace.jsonl", ""), temp_file("history.jsonl", ""));
     let text = "protocol raft\nset clients=2 seed=3 client_give_up=300ms\nawait leader within 2s\nclient c1 write x 1\n\
                 await operations ok 1 within 1s\nclient c2 cas x 5 6\nawait operations ok 2 within 1s\n\
                 client c1 append x 1\nclient c1 read x\nclient c1 append l 4\nclient c1 read l\nrun 600ms\n\
                 partition {c2} {n1 n2 n3 n4 n5}\nclient c2 write x 2\nclient c2 read x\nrun 400ms\n";
-    let said = say_to(&format!("run - --json --trace {trace} --history {history}"), text);
-    assert_eq!(said.status, 0, "{}", said.err);
+    let output = run_cli_with_input(&format!("run - --json --trace {trace} --history {history}"), text);
+    assert_eq!(output.status, 0, "{}", output.err);
     let lines = |path: &str| -> Vec<Value> {
         let text = std::fs::read_to_string(path).expect("it was written");
         text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
     };
     let events = lines(&trace);
-    assert_eq!(events.len() as u64, said.json()["events"].as_u64().expect("a number"));
+    assert_eq!(events.len() as u64, output.json()["events"].as_u64().expect("a number"));
     assert_eq!(&keys(&events[0])[..4], ["step", "time_us", "kind", "process"]);
     assert!(events.iter().any(|event| event["edit"] == "client c1 write x 1"));
-    let told: Vec<String> = lines(&history)
+    let actual: Vec<String> = lines(&history)
         .iter()
         .map(|line| {
             assert!(line["time"].as_u64().expect("nanoseconds").is_multiple_of(1_000));
@@ -154,14 +161,14 @@ fn trace_and_history_are_json_lines() {
         "2 info write x 2",
         "4 invoke read x null",
     ];
-    assert_eq!(told, expected);
+    assert_eq!(actual, expected);
 }
 
 #[test]
 fn a_transcript_is_the_golden_text() {
     let golden = include_str!("../../../protocols/src/consensus/raft/scenarios/03-split-vote.scn");
     let (_, transcript) = golden.split_once("----\n").expect("it has a transcript");
-    assert_eq!(say("transcript raft/split-vote").out, transcript);
+    assert_eq!(run_cli("transcript raft/split-vote").out, transcript);
 }
 
 #[test]
@@ -177,7 +184,7 @@ fn two_calls_print_the_same_bytes() {
         "hunt raft --mutant forget-vote --runs 500 --json",
         "soak --seeds 1..40 --json",
     ] {
-        let (one, two) = (say(line), say(line));
+        let (one, two) = (run_cli(line), run_cli(line));
         assert_eq!((one.status, &one.out, &one.err), (two.status, &two.out, &two.err), "{line}");
         assert!(!one.out.is_empty(), "{line}: {}", one.err);
     }
@@ -185,7 +192,7 @@ fn two_calls_print_the_same_bytes() {
 
 #[test]
 fn a_run_ends_when_it_should_wherever_its_scenario_opens() {
-    let end = |call: &str| say(&format!("run {call} --json")).json()["until_us"].clone();
+    let end = |call: &str| run_cli(&format!("run {call} --json")).json()["until_us"].clone();
     assert_eq!(end("raft/start --until 50ms"), 50_000, "the gallery opens it at 150 ms");
     assert_eq!(end("raft/start --until 400ms"), 400_000);
 }
@@ -193,16 +200,16 @@ fn a_run_ends_when_it_should_wherever_its_scenario_opens() {
 #[test]
 fn a_link_goes_as_far_as_its_text() {
     let text = "protocol raft\nset seed=3\nat 20ms client c1 write x 1\ncursor 30ms\nrun 900ms\n";
-    let whole = say_to("run - --json", text).json();
-    let link = say_to("link encode -", text).out;
+    let whole = run_cli_with_input("run - --json", text).json();
+    let link = run_cli_with_input("link encode -", text).out;
     let again = consistory(["run", link.trim(), "--json"]).json();
     assert_eq!((&again["until_us"], &again["digest"]), (&json!(920_000), &whole["digest"]));
-    assert_eq!(say_to("link encode -", &say(&format!("link decode {link}")).out).out, link);
+    assert_eq!(run_cli_with_input("link encode -", &run_cli(&format!("link decode {link}")).out).out, link);
 }
 
-/// Shells make a pipe of `<(command)`, which is no ordinary file.
+/// The shell's `<(command)` is a pipe, not a regular file.
 #[cfg(unix)]
 #[test]
-fn a_scenario_may_come_from_a_pipe_with_a_name() {
-    assert_eq!(say_to("run /dev/stdin --json", "protocol abd\nrun 1ms\n").json()["protocol"], "abd");
+fn a_scenario_may_come_from_a_named_pipe() {
+    assert_eq!(run_cli_with_input("run /dev/stdin --json", "protocol abd\nrun 1ms\n").json()["protocol"], "abd");
 }

@@ -30,39 +30,27 @@
 #![forbid(unsafe_code)]
 
 mod anomaly;
-mod bits;
+mod bitset;
 mod budget;
-mod causal;
+mod check;
 #[doc(hidden)]
 mod compat;
-mod conflict;
-mod convergence;
-mod demands;
 mod dependencies;
-mod footprint;
+mod fast;
 mod history;
-mod judge;
 mod model;
-mod object;
-mod precedence;
-mod relations;
-mod saturate;
 mod search;
-mod sessions;
-mod sift;
-mod task;
-mod total;
-mod transaction;
-mod value;
 
 pub use anomaly::{Anomaly, Evidence, Phenomenon, Step, TransactionId};
 pub use budget::Budget;
+pub use check::{check_all_models, check_model, check_next_model};
 #[doc(hidden)]
 pub use compat::*;
 pub use dependencies::anomalies;
-pub use history::{Call, History, Operation, Outcome, RecordError, Recorder};
-pub use judge::{Case, check_all_models, check_model, check_next_model};
+pub use history::case::Case;
+pub use history::object::Object;
+pub use history::operation::{Call, Operation, Outcome};
+pub use history::recorder::{History, RecordError, Recorder};
+pub use history::transaction::Action;
+pub use history::value::Value;
 pub use model::{Model, Reason, Verdict, Witness};
-pub use object::Object;
-pub use transaction::Action;
-pub use value::Value;

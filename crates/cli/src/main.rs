@@ -1,27 +1,16 @@
 //! The `consistory` command: the simulator and the checkers in a terminal.
 
 mod arguments;
-mod bench;
-mod check;
-mod explore;
-mod export;
-mod grade;
+mod commands;
 mod history;
-mod hunt;
-mod link;
-mod list;
 mod output;
 mod parallel;
-mod run;
-mod shards;
-mod soak;
 mod source;
-mod sweep;
 mod table;
-mod versus;
 
 use arguments::{Arguments, Command, LinkCommand};
 use clap::Parser;
+use commands::{bench, check, explore, export, hunt, link, list, run, shards, soak, sweep, versus};
 use output::{CliError, Status};
 use std::process::ExitCode;
 

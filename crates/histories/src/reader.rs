@@ -1,8 +1,18 @@
 //! Reads a file, either at once or incrementally so that the caller can interleave other work.
 
-use crate::document::Document;
-use crate::{Format, ParseError, ParsedHistory, ReadOptions, history, text};
+use crate::assemble::assemble;
+use crate::parse::detect::detect_format;
+use crate::parse::document::Document;
+use crate::parse::text;
+use crate::{Format, ParseError, ParsedHistory, ReadOptions};
 use std::borrow::Cow;
+
+/// Parses a whole history file.
+pub fn read(bytes: &[u8], options: &ReadOptions<'_>) -> Result<ParsedHistory, ParseError> {
+    let mut reader = Reader::new(Cow::Borrowed(bytes), options)?;
+    while reader.read_records(usize::MAX)? {}
+    reader.finish(options)
+}
 
 /// An incremental parser for a history file.
 pub struct Reader<'t> {
@@ -15,7 +25,7 @@ impl<'t> Reader<'t> {
     /// Decodes the bytes of a file and prepares to parse them.
     pub fn new(bytes: Cow<'t, [u8]>, options: &ReadOptions<'_>) -> Result<Self, ParseError> {
         let text = text::decode(bytes, options.most_bytes)?;
-        let format = options.format.unwrap_or_else(|| Format::of(&text, options.name));
+        let format = options.format.unwrap_or_else(|| detect_format(&text, options.name));
         let document = Document::new(&text, format, options.most)?;
         Ok(Self { text, format, document })
     }
@@ -36,6 +46,6 @@ impl<'t> Reader<'t> {
         if format == Format::Json {
             document.sort_by_time();
         }
-        history::assemble(document, format, options)
+        assemble(document, format, options)
     }
 }

@@ -1,8 +1,8 @@
 //! Deduces version order constraints in bulk, from the transitive closure of a window of the topological order.
 
-use super::timeline::TopoOrder;
+use super::topo_order::TopoOrder;
 use super::versions::{Versions, Violation};
-use crate::bits::BitSet;
+use crate::bitset::BitSet;
 use std::collections::BTreeMap;
 use std::ops::Range;
 

@@ -1,6 +1,6 @@
 //! Finds dependency cycles and classifies them as anomalies.
 
-use super::found::Findings;
+use super::findings::Findings;
 use super::graph::{Edge, Graph, Kind, Shape};
 use crate::anomaly::{Anomaly, Evidence, Phenomenon, Step};
 use crate::{Model, Value};

@@ -1,7 +1,7 @@
 //! Keys that hold lists, where each read reveals the order of all earlier appends (Elle's list-append).
 
 use super::accesses::{Access, KeyAccesses};
-use super::found::{Findings, Version};
+use super::findings::{Findings, Version};
 use super::graph::Kind;
 use crate::Value;
 use crate::anomaly::{Evidence, Phenomenon, TransactionId};

@@ -4,11 +4,11 @@
 //! and then writes overwrites exactly that version.
 
 use super::accesses::{Access, KeyAccesses};
-use super::found::{Findings, Version};
+use super::findings::{Findings, Version};
 use super::graph::Kind;
 use crate::Value;
 use crate::anomaly::{Evidence, Phenomenon, TransactionId};
-use crate::transaction::{holds, is_empty_value};
+use crate::history::transaction::{holds, is_empty_value};
 use std::collections::BTreeMap;
 
 /// A register whose written values are unique and differ from the initial value.

@@ -1,13 +1,13 @@
 //! Derives a verdict from the dependency graph, and falls back on search when the graph cannot decide.
 
+use super::cycles::weakest;
 use super::graph::{Edge, Kind, Shape};
-use super::orders::{Completion, complete};
-use super::{Dependencies, weakest};
-use crate::Budget;
+use super::infer::Dependencies;
+use super::version_order::{Completion, complete};
 use crate::anomaly::{Anomaly, Phenomenon, TransactionId};
-use crate::judge::Case;
 use crate::model::Witness;
-use crate::{Action, Call, Model, Operation, Reason, Value, Verdict, total};
+use crate::search::models::total;
+use crate::{Action, Budget, Call, Case, Model, Operation, Reason, Value, Verdict};
 use std::collections::BTreeSet;
 
 /// Search steps allowed for transactions. Each state holds all keys, so this takes a few hundred megabytes.

@@ -3,9 +3,9 @@
 //! The order explains the reads if no version is read after the next one is written, and no two writers of a key
 //! overlap. When nodes move, only the affected versions are marked for rechecking.
 
-use super::found::Version;
-use super::graph::{Edge, Shape};
-use super::timeline::TopoOrder;
+use super::findings::Version;
+use super::graph::{Edge, Kind, Shape};
+use super::topo_order::TopoOrder;
 use crate::Value;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -121,7 +121,7 @@ impl<'s, 'h> Versions<'s, 'h> {
         Edge {
             from: first.writer,
             to: second.writer,
-            kind: super::Kind::WriteWrite,
+            kind: Kind::WriteWrite,
             key: Some(key),
             first: Some(first.value),
             second: Some(second.value),

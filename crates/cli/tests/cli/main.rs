@@ -2,12 +2,12 @@
 
 mod checks;
 mod command;
-mod contests;
 mod documented;
 mod errors;
 mod explores;
 mod exports;
-mod found;
 mod grades;
 mod runs;
+mod searches;
 mod sweeps;
+mod versus;

@@ -1,9 +1,9 @@
 //! Tests that real-world history files are parsed into the expected histories.
 
 mod banks;
+mod errors;
 mod faults;
 mod formats;
-mod mistakes;
 mod operations;
 
 use consistory_checks::{Budget, Case, Model, check_model};

@@ -1,0 +1,153 @@
+//! A client history, and the recorder that builds it from a stream of events.
+
+use crate::{Call, Operation, Outcome, Value};
+use std::collections::BTreeMap;
+use std::fmt;
+
+/// A client history, in invocation order.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct History {
+    operations: Vec<Operation>,
+    aborted: Vec<Operation>,
+}
+
+impl History {
+    /// Returns the operations that took effect or may have.
+    pub fn operations(&self) -> &[Operation] {
+        &self.operations
+    }
+
+    /// Returns the operations that failed, in invocation order. Models do not order them, but reading a value written
+    /// by an aborted transaction is an anomaly.
+    pub fn aborted(&self) -> &[Operation] {
+        &self.aborted
+    }
+
+    /// Returns a history of only the operations at `indices`, which must be sorted.
+    pub(crate) fn only(&self, indices: &[usize]) -> Self {
+        Self { operations: indices.iter().map(|index| self.operations[*index].clone()).collect(), aborted: Vec::new() }
+    }
+}
+
+/// An event could not be added to a history.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RecordError {
+    /// The process invoked an operation while its previous one was pending.
+    StillWaiting {
+        /// The process.
+        process: u64,
+    },
+    /// The process has no pending operation to complete.
+    NothingInvoked {
+        /// The process.
+        process: u64,
+    },
+    /// The history has more events than a `u32` position can count.
+    TooLong,
+}
+
+impl fmt::Display for RecordError {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::StillWaiting { process } => {
+                write!(
+                    formatter,
+                    "process {process} invokes an operation while its last one has not ended; a process does one thing at a time"
+                )
+            }
+            Self::NothingInvoked { process } => {
+                write!(formatter, "an operation of process {process} ends that was never invoked")
+            }
+            Self::TooLong => write!(formatter, "the history is too long"),
+        }
+    }
+}
+
+/// Builds a history from invocations and completions, given in real-time order.
+#[derive(Clone, Debug, Default)]
+pub struct Recorder {
+    operations: Vec<Option<Operation>>,
+    aborted: Vec<Operation>,
+    open: BTreeMap<u64, usize>,
+    position: u32,
+}
+
+impl Recorder {
+    /// Records that `process` invoked `call` on `key` at time `at`.
+    pub fn invoke(&mut self, process: u64, key: Value, call: Call, at: u64) -> Result<(), RecordError> {
+        if self.open.contains_key(&process) {
+            return Err(RecordError::StillWaiting { process });
+        }
+        let invoked = self.next()?;
+        self.open.insert(process, self.operations.len());
+        let outcome = Outcome::Unknown;
+        let (ended, ended_at, is_final) = (u32::MAX, None, false);
+        let operation = Operation { process, key, call, outcome, invoked, ended, invoked_at: at, ended_at, is_final };
+        self.operations.push(Some(operation));
+        Ok(())
+    }
+
+    /// Records that the pending operation of `process` took effect and returned `returned`.
+    pub fn succeed(&mut self, process: u64, returned: Value, at: u64) -> Result<(), RecordError> {
+        let ended = self.next()?;
+        let index = self.end(process)?;
+        if let Some(operation) = &mut self.operations[index] {
+            operation.outcome = Outcome::Ok(returned);
+            operation.ended = ended;
+            operation.ended_at = Some(at);
+        }
+        Ok(())
+    }
+
+    /// Marks the pending operation of `process` as a final read; see [`Operation::is_final`]. Call it before completing
+    /// the operation.
+    pub fn mark_final(&mut self, process: u64) -> Result<(), RecordError> {
+        let index = *self.open.get(&process).ok_or(RecordError::NothingInvoked { process })?;
+        if let Some(operation) = &mut self.operations[index] {
+            operation.is_final = true;
+        }
+        Ok(())
+    }
+
+    /// Records that the pending operation of `process` did not take effect: a write was rejected or a transaction
+    /// aborted.
+    pub fn fail(&mut self, process: u64, at: u64) -> Result<(), RecordError> {
+        let ended = self.next()?;
+        let index = self.end(process)?;
+        let failed = self.operations[index].take();
+        self.aborted.extend(failed.map(|operation| Operation { ended, ended_at: Some(at), ..operation }));
+        Ok(())
+    }
+
+    /// Records that `process` gave up on its pending operation without learning the outcome.
+    pub fn mark_unknown(&mut self, process: u64, at: u64) -> Result<(), RecordError> {
+        self.next()?;
+        let index = self.end(process)?;
+        if let Some(operation) = &mut self.operations[index] {
+            operation.ended_at = Some(at);
+        }
+        Ok(())
+    }
+
+    /// Returns the pending operation of `process`.
+    pub fn pending(&self, process: u64) -> Option<&Operation> {
+        self.operations.get(*self.open.get(&process)?)?.as_ref()
+    }
+
+    /// Returns the history so far. Pending operations have an unknown outcome.
+    pub fn history(&self) -> History {
+        let mut aborted = self.aborted.clone();
+        aborted.sort_by_key(|operation| operation.invoked);
+        History { operations: self.operations.iter().flatten().cloned().collect(), aborted }
+    }
+
+    fn next(&mut self) -> Result<u32, RecordError> {
+        let position = self.position;
+        self.position = position.checked_add(1).filter(|next| *next < u32::MAX).ok_or(RecordError::TooLong)?;
+        Ok(position)
+    }
+
+    fn end(&mut self, process: u64) -> Result<usize, RecordError> {
+        self.open.remove(&process).ok_or(RecordError::NothingInvoked { process })
+    }
+}

@@ -1,0 +1,260 @@
+//! Relations derived from a history: program order and reads-from.
+
+use super::total;
+use crate::search::conflict::union;
+use crate::search::problem::Relation;
+use crate::{Budget, Call, Case, History, Object, Operation, Outcome, Reason, Value, Verdict};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+
+/// Maximum number of reads-from assignments tried for ambiguous reads.
+const COMBINATIONS_MAX: usize = 64;
+
+/// Maximum number of partial sums explored to find the increments that a counter read observed.
+const SUMS_MAX: usize = 10_000;
+
+/// Search steps allowed for trying a stronger model.
+const STRONGER_MODEL_STEPS: u64 = 100_000;
+
+/// An ordering constraint: the first operation precedes the second.
+pub(crate) type Pair = (usize, usize);
+
+/// Returns the program order of the chosen operations as consecutive pairs. An operation with an unknown outcome
+/// precedes nothing, because it may take effect late.
+pub(crate) fn program_pairs(history: &History, is_chosen: impl Fn(&Operation) -> bool) -> Vec<Pair> {
+    let mut last: BTreeMap<u64, usize> = BTreeMap::new();
+    let mut pairs = Vec::new();
+    for (index, operation) in history.operations().iter().enumerate().filter(|(_, operation)| is_chosen(operation)) {
+        pairs.extend(last.get(&operation.process).map(|before| (*before, index)));
+        if operation.outcome != Outcome::Unknown {
+            last.insert(operation.process, index);
+        }
+    }
+    pairs
+}
+
+/// Returns the transitive program order of all operations.
+pub(crate) fn program_order(history: &History) -> Relation {
+    Relation::closure(history.operations().len(), &program_pairs(history, |_| true))
+}
+
+/// Extends `conflict` with the operations on the shortest paths between its members.
+pub(crate) fn with_paths(count: usize, pairs: &[Pair], conflict: &[usize]) -> Vec<usize> {
+    let mut after: Vec<Vec<usize>> = vec![Vec::new(); count];
+    for (first, second) in pairs {
+        after[*first].push(*second);
+    }
+    let mut all: BTreeSet<usize> = conflict.iter().copied().collect();
+    for from in conflict {
+        // Search through operations outside the conflict, and stop at the first one inside it.
+        let mut came_from: BTreeMap<usize, usize> = BTreeMap::new();
+        let mut queue = VecDeque::from([*from]);
+        while let Some(index) = queue.pop_front() {
+            for next in &after[index] {
+                if next == from || came_from.contains_key(next) {
+                    continue;
+                }
+                came_from.insert(*next, index);
+                if !conflict.contains(next) {
+                    queue.push_back(*next);
+                    continue;
+                }
+                let mut between = index;
+                while between != *from {
+                    all.insert(between);
+                    between = came_from[&between];
+                }
+            }
+        }
+    }
+    all.into_iter().collect()
+}
+
+/// Checks a model that depends on the reads-from relation. `check` decides one assignment, given as (writer, reader)
+/// pairs.
+///
+/// If reads are ambiguous, the history is valid when some assignment is, and invalid when none is.
+pub(crate) fn for_some_reads_from(
+    case: Case<'_>,
+    budget: &mut Budget<'_>,
+    mut check: impl FnMut(&[Pair], &mut Budget<'_>) -> Verdict,
+) -> Verdict {
+    let (known, open) = sources(case);
+    let combinations = open.iter().map(|source| source.alternatives.len()).try_fold(1_usize, usize::checked_mul);
+    let Some(combinations) = combinations.filter(|count| *count <= COMBINATIONS_MAX) else {
+        // Ignore the ambiguous reads: a conflict found without them is still a conflict.
+        let verdict = check(&known, budget);
+        return if verdict.is_valid() == Some(true) { check_total_order(case, budget) } else { verdict };
+    };
+    let mut conflicts = Vec::new();
+    let mut undecided = None;
+    for mut number in 0..combinations {
+        let mut reads_from = known.clone();
+        for source in &open {
+            reads_from.extend(
+                source.alternatives[number % source.alternatives.len()].iter().map(|writer| (*writer, source.reader)),
+            );
+            number /= source.alternatives.len();
+        }
+        match check(&reads_from, budget) {
+            Verdict::Valid { witness } => return Verdict::Valid { witness },
+            Verdict::Invalid { conflict } => conflicts.push(conflict),
+            Verdict::Undecided { reason } => undecided = Some(reason),
+        }
+    }
+    match undecided {
+        None => Verdict::Invalid { conflict: union(conflicts) },
+        Some(reason) => Verdict::Undecided { reason },
+    }
+}
+
+/// Returns a valid verdict if the history is linearizable or sequentially consistent. A total order serves as every
+/// process's view, whichever writes the reads observed.
+fn check_total_order(case: Case<'_>, budget: &Budget<'_>) -> Verdict {
+    let (first, second) = (budget.with_steps(STRONGER_MODEL_STEPS), budget.with_steps(STRONGER_MODEL_STEPS));
+    for stronger in [total::linearizable(case, &mut { first }), total::sequential(case, &mut { second })] {
+        if let Verdict::Valid { witness } = stronger {
+            return Verdict::Valid { witness };
+        }
+    }
+    Verdict::Undecided { reason: Reason::Ambiguous }
+}
+
+/// An ambiguous observation. Each alternative is a set of operations that the reader may have read from.
+struct AmbiguousRead {
+    reader: usize,
+    alternatives: Vec<Vec<usize>>,
+}
+
+/// Returns the certain reads-from pairs and the ambiguous observations.
+fn sources(case: Case<'_>) -> (Vec<Pair>, Vec<AmbiguousRead>) {
+    let operations = case.history.operations();
+    let mut writers: BTreeMap<&Value, Vec<usize>> = BTreeMap::new();
+    for (index, operation) in operations.iter().enumerate().filter(|(_, operation)| !operation.is_read_only()) {
+        writers.entry(&operation.key).or_default().push(index);
+    }
+    let (mut known, mut open) = (Vec::new(), Vec::new());
+    for (reader, operation) in operations.iter().enumerate() {
+        let key_operations = writers.get(&operation.key).map(Vec::as_slice).unwrap_or_default();
+        for alternatives in alternatives(case, reader, key_operations) {
+            match alternatives.as_slice() {
+                [] => {}
+                [alternative] => known.extend(alternative.iter().map(|writer| (*writer, reader))),
+                _ => open.push(AmbiguousRead { reader, alternatives }),
+            }
+        }
+    }
+    (known, open)
+}
+
+/// Returns, for each value that `reader` observed, the alternative sets of writers. Initial values need no writer.
+fn alternatives(case: Case<'_>, reader: usize, writers: &[usize]) -> Vec<Vec<Vec<usize>>> {
+    let operations = case.history.operations();
+    let operation = &operations[reader];
+    match (&operation.call, operation.returned(), case.initial) {
+        (Call::Read, Some(Value::Number(sum)), Value::Number(initial)) if case.object == Object::Counter => {
+            vec![increments(operations, reader, writers, sum.wrapping_sub(*initial))]
+        }
+        (call @ (Call::Acquire | Call::Release), Some(_), Value::Bool(held)) => {
+            let needs_held = *call == Call::Release;
+            let leaves = |other: &&usize| match operations[**other].call {
+                Call::Acquire => needs_held,
+                Call::Release => !needs_held,
+                _ => false,
+            };
+            let is_own = |other: &usize| operations[*other].process == operation.process && *other < reader;
+            let others: Vec<usize> = writers.iter().filter(|other| **other != reader).filter(leaves).copied().collect();
+            // The lock was in that state initially, or the process itself put it there.
+            if *held == needs_held || others.iter().any(is_own) {
+                return Vec::new();
+            }
+            vec![others.into_iter().map(|other| vec![other]).collect()]
+        }
+        (_, _, initial) => {
+            let writers_of = |seen: Value| -> Vec<Vec<usize>> {
+                let wrote =
+                    |other: &&usize| **other != reader && may_have_written(&operations[**other], case.object, &seen);
+                writers.iter().filter(wrote).map(|writer| vec![*writer]).collect()
+            };
+            let is_initial = |seen: &Value| seen == initial || initial.members().any(|member| member == seen);
+            observed_values(operation).into_iter().filter(|seen| !is_initial(seen)).map(writers_of).collect()
+        }
+    }
+}
+
+/// Returns the sets of other increments that add up to `sum` with the reader's own earlier ones. If there are too many
+/// to enumerate, returns more than [`COMBINATIONS_MAX`] placeholders.
+fn increments(operations: &[Operation], reader: usize, writers: &[usize], sum: i64) -> Vec<Vec<usize>> {
+    let is_own = |writer: usize| operations[writer].process == operations[reader].process;
+    let by = |writer: usize| match operations[writer].call {
+        Call::Increment(by) => i128::from(by),
+        _ => 0,
+    };
+    let is_certain =
+        |writer: usize| is_own(writer) && writer < reader && operations[writer].outcome != Outcome::Unknown;
+    let may_count = |writer: usize| !is_own(writer) || writer < reader && !is_certain(writer);
+    let open: Vec<usize> = writers.iter().copied().filter(|writer| may_count(*writer) && by(*writer) != 0).collect();
+    let own: i128 = writers.iter().copied().filter(|writer| is_certain(*writer)).map(by).sum();
+    // The minimum and maximum that the increments from each index onwards can add up to.
+    let mut reach = vec![(0, 0); open.len() + 1];
+    for index in (0..open.len()).rev() {
+        let (min, max) = reach[index + 1];
+        let by = by(open[index]);
+        reach[index] = (min + by.min(0), max + by.max(0));
+    }
+    let mut alternatives = Vec::new();
+    let mut left = SUMS_MAX;
+    let mut stack: Vec<(usize, i128, Vec<usize>)> = vec![(0, i128::from(sum) - own, Vec::new())];
+    while let Some((index, missing, chosen)) = stack.pop() {
+        let (min, max) = reach[index];
+        if left == 0 || alternatives.len() > COMBINATIONS_MAX {
+            return vec![Vec::new(); COMBINATIONS_MAX + 1];
+        }
+        left -= 1;
+        if missing < min || missing > max {
+            continue;
+        }
+        match open.get(index) {
+            None => alternatives.push(chosen),
+            Some(writer) => {
+                let with = chosen.iter().copied().chain([*writer]).collect();
+                stack.push((index + 1, missing, chosen));
+                stack.push((index + 1, missing - by(*writer), with));
+            }
+        }
+    }
+    alternatives
+}
+
+/// Returns the values that an operation observed, or the members of an observed list or set.
+fn observed_values(operation: &Operation) -> Vec<Value> {
+    let Some(returned) = operation.returned() else { return Vec::new() };
+    match (&operation.call, returned) {
+        (Call::Read, Value::List(_) | Value::Set(_)) => {
+            let distinct: BTreeSet<&Value> = returned.members().collect();
+            distinct.into_iter().cloned().collect()
+        }
+        (Call::Read, _) => vec![returned.clone()],
+        (Call::CompareAndSet(expected, _), Value::Bool(true)) => vec![expected.clone()],
+        (Call::Contains(member), Value::Bool(true)) => vec![member.clone()],
+        (Call::Dequeue, taken) if *taken != Value::Nil => vec![taken.clone()],
+        (_, _) => Vec::new(),
+    }
+}
+
+/// Returns whether `operation` may have written `seen`.
+fn may_have_written(operation: &Operation, object: Object, seen: &Value) -> bool {
+    match &operation.call {
+        Call::Write(value) | Call::CompareAndSet(_, value) => {
+            value == seen || object == Object::KeyValue && value.members().any(|member| member == seen)
+        }
+        Call::Append(value) | Call::Add(value) | Call::Enqueue(value) => value == seen,
+        Call::Read
+        | Call::Remove(_)
+        | Call::Contains(_)
+        | Call::Increment(_)
+        | Call::Dequeue
+        | Call::Acquire
+        | Call::Release
+        | Call::Transaction(_) => false,
+    }
+}

@@ -1,0 +1,41 @@
+//! Checks a bank history's invariants before any consistency model.
+
+use super::input;
+use super::report::{Report, print_report};
+use crate::arguments::Check;
+use crate::output::{CliError, Status};
+use consistory_checks::{Reason, Verdict};
+use consistory_histories::ParsedHistory;
+
+/// The model name that is reported for the invariant check.
+const TOTAL: &str = "bank";
+
+/// Checks the invariants and prints the verdict. Returns `None` without printing if they hold and a model remains to be
+/// checked.
+pub(super) fn check_invariants(arguments: &Check, parsed: &ParsedHistory) -> Result<Option<Status>, CliError> {
+    let invariants = input::invariants(arguments, parsed)?;
+    if let Some(violation) = invariants.find_violation(&parsed.history) {
+        let why = violation.told.to_string();
+        let verdict = Verdict::Invalid { conflict: violation.reads };
+        print_report(arguments, parsed, &Report { model: TOTAL, verdict: &verdict, why: Some(&why), anomalies: &[] })?;
+        return Ok(Some(Status::Violated));
+    }
+    if let Some(model) = arguments.model {
+        return match &arguments.initial {
+            Some(_) => Ok(None),
+            None => Err(CliError::new(format!(
+                "--model {}: say what each account holds at first, such as --initial {{\"0\":10,\"1\":10}}, or leave --model out.",
+                model.id()
+            ))),
+        };
+    }
+    let is_known = invariants.total.is_some() && !parsed.history.operations().is_empty();
+    let (verdict, why, status) = if is_known {
+        (Verdict::Valid { witness: Vec::new() }, None, Status::Success)
+    } else {
+        let why = "the reads agree, but nobody says how much there is; add --total or --initial";
+        (Verdict::Undecided { reason: Reason::Ambiguous }, Some(why), Status::Undecided)
+    };
+    print_report(arguments, parsed, &Report { model: TOTAL, verdict: &verdict, why, anomalies: &[] })?;
+    Ok(Some(status))
+}

@@ -1,0 +1,90 @@
+//! `consistory list`: describes the protocols and models.
+
+use super::explore;
+use crate::arguments::List;
+use crate::output::{CliError, Status, print, print_json};
+use consistory_kernel::Journal;
+use consistory_protocols::{AnySpec, SPECS};
+use consistory_scene::{Expectation, Text};
+use consistory_session::metrics::COMMON;
+use consistory_session::words::{Language, sentence};
+use consistory_session::{Dial, DialKind, gallery, parameters};
+use serde_json::{Value, json};
+use std::fmt::Write;
+
+pub(crate) fn execute(arguments: &List) -> Result<Status, CliError> {
+    let protocols: Vec<Value> = SPECS.iter().map(|spec| describe(spec)).collect();
+    let models = explore::models();
+    if arguments.json {
+        print_json(&json!({"protocols": protocols, "models": models}))?;
+    } else {
+        let sections = protocols.iter().map(format_text).chain(models.iter().map(explore::format_model));
+        print(&sections.collect::<Vec<_>>().join("\n"))?;
+    }
+    Ok(Status::Success)
+}
+
+fn describe(spec: &'static AnySpec) -> Value {
+    let title = |language| sentence(language, &Text::key(spec.title), &|id| id.to_string());
+    let setup = spec.defaults();
+    let world = setup.world(&mut Journal::off()).expect("a protocol can run with its defaults");
+    let dials = parameters::dials(&setup, &world);
+    let properties =
+        spec.properties.iter().map(|property| json!({"id": property.id, "expect": expect(property.expectation)}));
+    let mutants = spec.mutants.iter().map(|mutant| json!({"id": mutant.id, "breaks": mutant.breaks}));
+    let scenarios = gallery().iter().filter(|item| item.protocol == spec.id).map(|item| item.id);
+    let metrics = COMMON.into_iter().chain(spec.instruments().metrics().iter().map(|metric| metric.name));
+    let metrics = metrics.chain(spec.answers().figures(&world).into_iter().map(|figure| figure.id()));
+    json!({
+        "id": spec.id,
+        "title": {"en": title(Language::English), "zh": title(Language::Chinese)},
+        "params": dials.iter().map(parameter).collect::<Vec<_>>(),
+        "properties": properties.collect::<Vec<_>>(),
+        "mutants": mutants.collect::<Vec<_>>(),
+        "scenarios": scenarios.collect::<Vec<_>>(),
+        "metrics": metrics.collect::<Vec<_>>(),
+    })
+}
+
+fn expect(expectation: Expectation) -> &'static str {
+    match expectation {
+        Expectation::Always => "always",
+        Expectation::Sometimes => "sometimes",
+        Expectation::Eventually => "eventually",
+    }
+}
+
+/// Describes a parameter. Its default is in the syntax of `--set`, including the unit.
+fn parameter(dial: &Dial) -> Value {
+    let (kind, unit) = match dial.kind {
+        DialKind::Number { .. } => ("number", ""),
+        DialKind::Ratio { .. } => ("ratio", "%"),
+        DialKind::Duration { .. } => ("duration", "ms"),
+        DialKind::Range { .. } => ("range", "ms"),
+        DialKind::Latency => ("distribution", "ms"),
+        DialKind::Choice { .. } => ("choice", ""),
+    };
+    json!({"name": dial.name, "kind": kind, "default": dial.value, "unit": unit})
+}
+
+fn format_text(protocol: &Value) -> String {
+    let text = |value: &Value| value.as_str().unwrap_or_default().to_owned();
+    let list = |key: &str| protocol[key].as_array().cloned().unwrap_or_default();
+    let mut output = format!("{}  {}\n", text(&protocol["id"]), text(&protocol["title"]["en"]));
+    let mut section = |name: &str, lines: Vec<String>| {
+        // Writing to a string cannot fail.
+        let _ = writeln!(output, "  {name}");
+        for line in lines {
+            let _ = writeln!(output, "    {line}");
+        }
+    };
+    let pair = |one: &'static str, between: &'static str, other: &'static str| {
+        move |value: &Value| format!("{}{between}{}", text(&value[one]), text(&value[other]))
+    };
+    section("parameters", list("params").iter().map(pair("name", "=", "default")).collect());
+    section("properties", list("properties").iter().map(pair("id", ", ", "expect")).collect());
+    section("rules to switch off", list("mutants").iter().map(pair("id", ", breaks ", "breaks")).collect());
+    section("scenarios", list("scenarios").iter().map(text).collect());
+    section("metrics", list("metrics").iter().map(text).collect());
+    output
+}

@@ -1,0 +1,15 @@
+//! The implementations of the subcommands.
+
+pub(crate) mod bench;
+pub(crate) mod check;
+pub(crate) mod explore;
+pub(crate) mod export;
+mod grade;
+pub(crate) mod hunt;
+pub(crate) mod link;
+pub(crate) mod list;
+pub(crate) mod run;
+pub(crate) mod shards;
+pub(crate) mod soak;
+pub(crate) mod sweep;
+pub(crate) mod versus;

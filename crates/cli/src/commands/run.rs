@@ -1,0 +1,184 @@
+//! `consistory run` and `consistory transcript`.
+
+use super::grade;
+use crate::arguments::{Run, Scenario};
+use crate::output::{CliError, Status, describe_problem, number, print, print_json};
+use crate::{history, source};
+use consistory_kernel::{ProcessId, StepId};
+use consistory_scene::{Arg, Field};
+use consistory_session::metrics::{Measured, measure};
+use consistory_session::scenario::Own;
+use consistory_session::words::{Language, sentence};
+use consistory_session::{Command, LiveRun, Opened, Session, ViewState, codec, open_run, open_with};
+use serde_json::{Map, Value, json};
+use std::fmt::Write;
+use std::path::Path;
+
+pub(crate) fn execute(arguments: &Run) -> Result<Status, CliError> {
+    if grade::is_requested(arguments) {
+        return grade::execute(arguments);
+    }
+    let loaded = source::load(&arguments.course.scenario.name)?;
+    let overrides = source::run_overrides(&arguments.course);
+    let options = ReportOptions { trace: arguments.trace.is_some(), history: arguments.history.is_some() };
+    let report = open_run(loaded.source(), &overrides).map(|opened| options.build(opened));
+    let report = report.map_err(|problem| loaded.error_for(&problem, &overrides))?;
+    write(arguments.trace.as_deref(), &report.trace)?;
+    write(arguments.history.as_deref(), &report.history)?;
+    if arguments.json {
+        print_json(&report.value)?;
+    } else {
+        print(&format_text(&report.value))?;
+    }
+    Ok(if report.is_success { Status::Success } else { Status::Violated })
+}
+
+pub(crate) fn transcript(arguments: &Scenario) -> Result<Status, CliError> {
+    let loaded = source::load(&arguments.name)?;
+    let overrides = source::overrides(arguments);
+    let opened = open_with(loaded.source(), &overrides).map_err(|problem| loaded.error_for(&problem, &overrides))?;
+    print(&opened.session.transcript())?;
+    Ok(Status::Success)
+}
+
+fn write(path: Option<&Path>, text: &str) -> Result<(), CliError> {
+    let Some(path) = path else { return Ok(()) };
+    std::fs::write(path, text).map_err(|error| CliError::io(path, &error))
+}
+
+/// The outputs requested in addition to the summary.
+struct ReportOptions {
+    trace: bool,
+    history: bool,
+}
+
+struct Report {
+    value: Value,
+    trace: String,
+    history: String,
+    is_success: bool,
+}
+
+impl ReportOptions {
+    fn build(&self, opened: Opened<LiveRun>) -> Report {
+        let Opened { session: mut run, notice, unmet, .. } = opened;
+        // Seeking to the end of the run cannot fail.
+        let _ = run.apply(Command::SeekStep { step: StepId::NONE });
+        let trace = if self.trace { (&run as &dyn Session).trace() } else { String::new() };
+        let history = if self.history { history::lines(run.timeline()) } else { String::new() };
+        let notes: Vec<String> = notice.iter().chain(&unmet).map(describe_problem).collect();
+        let is_success = run.findings().is_empty() && unmet.is_empty() && run.timeline().tip().halted().is_none();
+        Report { value: summary(&run, &notes), trace, history, is_success }
+    }
+}
+
+fn summary(run: &LiveRun, remarks: &[String]) -> Value {
+    let world = run.timeline().tip();
+    let counters = world.counters();
+    let name = |id: ProcessId| run.setup().spec.names_of(world).name(id);
+    let findings = run.findings().into_iter().map(|finding| {
+        let nodes: Vec<String> = finding.nodes.iter().map(|id| name(*id)).collect();
+        json!({"property": finding.property, "at_us": finding.time, "nodes": nodes})
+    });
+    let nodes = (0..world.node_count()).map(|node| self::node(run, ProcessId(node)));
+    let mut value = json!({
+        "protocol": run.setup().spec.id,
+        "seed": run.seed(),
+        "until_us": world.time(),
+        "events": world.steps().0,
+        "sent": counters.sent,
+        "delivered": counters.delivered,
+        "dropped": counters.dropped,
+        "digest": format!("{:016x}", world.digest()),
+        "findings": findings.collect::<Vec<_>>(),
+        "nodes": nodes.collect::<Vec<_>>(),
+        "metrics": metrics(&measure(run.timeline())),
+        "link": (run as &dyn Session).link(ViewState::default(), codec()),
+    });
+    if let Some(title) = run.story().title.filter(Own::is) {
+        value["title"] = json!(sentence(Language::English, &title, &name));
+    }
+    if !remarks.is_empty() {
+        value["notes"] = json!(remarks);
+    }
+    if let Some(limit) = world.halted() {
+        value["halted"] = json!(format!("{limit:?}").to_lowercase());
+    }
+    value
+}
+
+/// Converts the metrics to JSON. A metric with several values in one run is averaged; a sweep pools them instead.
+fn metrics(measured: &[Measured]) -> Map<String, Value> {
+    let value = |measured: &Measured| {
+        let count = u32::try_from(measured.values.len()).unwrap_or(u32::MAX);
+        let mean = measured.values.iter().sum::<f64>() / f64::from(count);
+        if count == 0 { Value::Null } else { number(mean) }
+    };
+    measured.iter().map(|measured| (measured.name.to_owned(), value(measured))).collect()
+}
+
+fn node(run: &LiveRun, id: ProcessId) -> Value {
+    let world = run.timeline().tip();
+    let node = run.setup().spec.answers().node_fields(world, id);
+    let named = |id: ProcessId| run.setup().spec.names_of(world).name(id);
+    let fields: Map<String, Value> = node
+        .iter()
+        .flatten()
+        .map(|field| (field_name(run.setup().spec.id, field), field_value(field, &named)))
+        .collect();
+    json!({"id": named(id), "up": node.is_some(), "fields": fields})
+}
+
+/// Derives a JSON field name: `raft.field.voted_for` becomes `voted_for`, and `raft.timer.election` becomes
+/// `timer_election`.
+fn field_name(protocol: &str, field: &Field) -> String {
+    let key = field.name.key;
+    // A user-chosen name, such as a key in a store.
+    if let ("plain", [(_, Arg::Plain(name))]) = (key, &field.name.args[..]) {
+        return name.clone();
+    }
+    let own = key.strip_prefix(protocol).map_or(key, |rest| rest.trim_start_matches('.'));
+    own.strip_prefix("field.").unwrap_or(own).replace(['.', '-'], "_")
+}
+
+fn field_value(field: &Field, name: &dyn Fn(ProcessId) -> String) -> Value {
+    let text = sentence(Language::English, &field.value, name);
+    match text.parse::<i64>() {
+        Ok(number) => json!(number),
+        Err(_) if text == "–" => Value::Null,
+        Err(_) => json!(text),
+    }
+}
+
+fn format_text(value: &Value) -> String {
+    let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+    let mut output = String::new();
+    // Writing to a string cannot fail.
+    let mut line = |text: String| {
+        let _ = writeln!(output, "{text}");
+    };
+    if let Some(title) = value.get("title") {
+        line(format!("title      {}", plain(title)));
+    }
+    for name in ["protocol", "seed", "until_us", "events", "sent", "delivered", "dropped", "digest"] {
+        line(format!("{name:<10} {}", plain(&value[name])));
+    }
+    for node in value["nodes"].as_array().into_iter().flatten() {
+        let fields = node["fields"].as_object().into_iter().flatten();
+        let fields: Vec<String> = fields.map(|(name, value)| format!("{name}={}", plain(value))).collect();
+        let state = if node["up"] == json!(true) { fields.join("  ") } else { "down".to_owned() };
+        line(format!("{:<10} {state}", plain(&node["id"])));
+    }
+    for (name, metric) in value["metrics"].as_object().into_iter().flatten() {
+        line(format!("{name:<20} {}", if metric.is_null() { "undefined".to_owned() } else { plain(metric) }));
+    }
+    for finding in value["findings"].as_array().into_iter().flatten() {
+        let nodes: Vec<String> = finding["nodes"].as_array().into_iter().flatten().map(plain).collect();
+        line(format!("violated   {} at {} µs by {}", plain(&finding["property"]), finding["at_us"], nodes.join(" ")));
+    }
+    for note in value["notes"].as_array().into_iter().flatten() {
+        line(format!("note       {}", plain(note)));
+    }
+    line(format!("link       {}", plain(&value["link"])));
+    output
+}

@@ -1,0 +1,119 @@
+//! `consistory soak`: runs protocols under random fault injection for many seeds, and expects no violation.
+
+use super::hunt::unknown_protocol;
+use crate::arguments::{Seeds, Soak as Arguments};
+use crate::output::{self, CliError, Status, print, print_json};
+use crate::parallel::for_each_in_order;
+use consistory_lab::{Soaked, link_of, soak};
+use consistory_protocols::{AnySpec, IDS, spec_of};
+use consistory_scene::Expectation;
+use serde_json::{Value, json};
+use std::fmt::Write;
+
+pub(crate) fn execute(arguments: &Arguments) -> Result<Status, CliError> {
+    let ids: Vec<&str> = match &arguments.protocol {
+        Some(id) => vec![id],
+        None => IDS.to_vec(),
+    };
+    let mut reports = Vec::new();
+    for id in ids {
+        let spec = spec_of(id).ok_or_else(|| unknown_protocol("--protocol", id))?;
+        reports.push(soak_protocol(spec, arguments.seeds));
+    }
+    let failed = reports.iter().any(|report| !report["failure"].is_null());
+    if arguments.json {
+        print_json(&json!({"passed": !failed, "protocols": reports}))?;
+    } else {
+        print(&reports.iter().map(format_text).collect::<Vec<_>>().concat())?;
+    }
+    Ok(if failed { Status::Violated } else { Status::Success })
+}
+
+/// A failed run, rendered as strings so that it can be sent between threads.
+struct Failed {
+    seed: u64,
+    trouble: String,
+    scenario: String,
+}
+
+#[derive(Default)]
+struct Total {
+    runs: u64,
+    events: u64,
+    edits: u64,
+    ok: u64,
+    failed: u64,
+    unknown: u64,
+    reached: u64,
+}
+
+impl Total {
+    fn add(&mut self, soaked: &Soaked) {
+        self.runs += 1;
+        self.events += u64::from(soaked.events);
+        self.edits += soaked.edits as u64;
+        self.ok += soaked.counters.operations_ok;
+        self.failed += soaked.counters.operations_failed;
+        self.unknown += soaked.counters.operations_unknown;
+        self.reached |= soaked.reached;
+    }
+}
+
+fn soak_protocol(spec: &'static AnySpec, Seeds { first, last }: Seeds) -> Value {
+    let mut total = Total::default();
+    let work = |seed| {
+        let failed = |failure: consistory_lab::Failure| Failed {
+            seed,
+            trouble: failure.trouble.to_string(),
+            scenario: failure.run.text(),
+        };
+        soak(spec, seed, 0).map_err(failed)
+    };
+    let ended = for_each_in_order(first..=last, work, |result| {
+        total.add(&result?);
+        if total.runs.is_multiple_of(256) {
+            output::progress(&format!("{}: {} of {} storms", spec.id, total.runs, last - first + 1));
+        }
+        Ok(())
+    });
+    output::progress_done();
+    let failure = ended.err().map(|Failed { seed, trouble, scenario }| {
+        let link = link_of(&scenario).unwrap_or_default();
+        json!({"seed": seed, "trouble": trouble, "scenario": scenario, "link": link})
+    });
+    let sometimes =
+        spec.properties.iter().enumerate().filter(|(_, property)| property.expectation == Expectation::Sometimes);
+    let reached = sometimes.filter(|(number, _)| total.reached >> number & 1 == 1).map(|(_, property)| property.id);
+    json!({
+        "protocol": spec.id,
+        "runs": total.runs,
+        "events": total.events,
+        "edits": total.edits,
+        "operations_ok": total.ok,
+        "operations_failed": total.failed,
+        "operations_unknown": total.unknown,
+        "reached": reached.collect::<Vec<_>>(),
+        "failure": failure,
+    })
+}
+
+fn format_text(report: &Value) -> String {
+    let plain = |value: &Value| value.as_str().map_or_else(|| value.to_string(), str::to_owned);
+    let mut text = format!(
+        "{}: {} storms, {} events, {} edits, {} operations ok, {} unknown\n",
+        plain(&report["protocol"]),
+        report["runs"],
+        report["events"],
+        report["edits"],
+        report["operations_ok"],
+        report["operations_unknown"],
+    );
+    let failure = &report["failure"];
+    if !failure.is_null() {
+        let (seed, trouble) = (&failure["seed"], plain(&failure["trouble"]));
+        let (scenario, link) = (plain(&failure["scenario"]), plain(&failure["link"]));
+        // Writing to a string cannot fail.
+        let _ = write!(text, "seed {seed}: {trouble}\n\n{scenario}\n{link}\n");
+    }
+    text
+}

@@ -1,0 +1,179 @@
+//! `consistory versus`: runs several protocols through one script and compares their metrics.
+
+use crate::arguments::Versus;
+use crate::output::{CliError, Status, describe_problem, number, print, print_json};
+use crate::source::{find_link, is_file, read_text};
+use crate::table::{Line, aligned};
+use consistory_scene::{Figure, Text};
+use consistory_session::cap::Cap;
+use consistory_session::contest::{self, ContestRun, Entry, contests};
+use consistory_session::figures::{Figures, ROWS, Row, Unit, best, own_rows};
+use consistory_session::history::ClientHistory;
+use consistory_session::verdicts::judge_clients;
+use consistory_session::words::{Language, sentence};
+use consistory_session::{Command, Problem, Session, ViewState, codec};
+use serde_json::{Map, Value, json};
+use std::fmt::Write;
+
+pub(crate) fn execute(arguments: &Versus) -> Result<Status, CliError> {
+    let mut run = open(&arguments.contest)?;
+    let to = run.contest().until;
+    // Seeking to the end of the script cannot fail.
+    let _ = run.apply(Command::Seek { to });
+    let participants: Vec<Participant> = run.entries().iter().map(Participant::new).collect();
+    if arguments.json {
+        print_json(&to_json(&run, &participants))?;
+    } else {
+        print(&format_table(&run, &participants))?;
+    }
+    let is_violated = participants.iter().any(|participant| !participant.figures.violated.is_empty());
+    Ok(if is_violated { Status::Violated } else { Status::Success })
+}
+
+/// Opens a comparison from a share link, a file, standard input or an id.
+fn open(argument: &str) -> Result<ContestRun, CliError> {
+    let located = |name: &str, problem: &Problem| match (problem.line, problem.column) {
+        (Some(line), Some(column)) => CliError::new(format!("{name}:{line}:{column}: {}", describe_problem(problem))),
+        _ => CliError::new(format!("{name}: {}", describe_problem(problem))),
+    };
+    if let Some(fragment) = find_link(argument).filter(|fragment| contest::is_address(fragment)) {
+        return contest::open(&fragment).map_err(|problem| located("CONTEST", &problem));
+    }
+    if argument == "-" || is_file(argument) {
+        let (name, text) = read_text(argument)?;
+        return ContestRun::of_text(&text).map_err(|problem| located(&name, &problem));
+    }
+    if contest::find(argument).is_some() {
+        return contest::open(&format!("#/vs/{argument}")).map_err(|problem| located(argument, &problem));
+    }
+    let known: Vec<&str> = contests().map(|item| item.id).collect();
+    Err(CliError::new(format!(
+        "CONTEST {argument}: there is no such file, contest or share link; the contests are {}.",
+        known.join(", ")
+    )))
+}
+
+/// The results of one protocol in the comparison.
+struct Participant {
+    name: String,
+    protocol: String,
+    settings: Map<String, Value>,
+    left_out: usize,
+    figures: Figures,
+    /// The strongest consistency models that its client history satisfies.
+    strongest: Vec<String>,
+    /// Which of consistency and availability it kept during a partition.
+    cap: Option<Cap>,
+    link: String,
+}
+
+impl Participant {
+    fn new(entry: &Entry) -> Self {
+        let session = entry.session.borrow();
+        let seen = ClientHistory::of(session.turns(), session.object(), &session.fault_turns());
+        let verdicts = judge_clients(&seen);
+        let strongest = if seen.operations.is_empty() { &[][..] } else { &verdicts.strongest };
+        let settings = entry.contestant.settings.iter();
+        Self {
+            name: entry.contestant.print(),
+            protocol: entry.contestant.protocol.clone(),
+            settings: settings.map(|(name, value)| (name.clone(), json!(value))).collect(),
+            left_out: entry.left_out,
+            figures: Figures::of(&**session),
+            strongest: strongest.iter().map(model).collect(),
+            cap: Cap::of(&seen, &verdicts),
+            link: session.link(ViewState::default(), codec()),
+        }
+    }
+}
+
+/// Derives a model's id from its word key, such as `verdict.linearizable`. Only the web page has the text for that key.
+fn model(name: &Text) -> String {
+    name.key.rsplit('.').next().unwrap_or_default().to_owned()
+}
+
+fn names(properties: &[Text]) -> Vec<String> {
+    properties.iter().map(|name| sentence(Language::English, name, &|id| id.to_string())).collect()
+}
+
+fn figure(row: &Row, figures: &Figures) -> Value {
+    in_unit((row.value)(figures), row.unit)
+}
+
+fn own(figure: &Figure) -> Value {
+    in_unit(figure.value, if figure.id().ends_with("_ms") { Unit::Time } else { Unit::Count })
+}
+
+fn in_unit(value: Option<u64>, unit: Unit) -> Value {
+    match (value, unit) {
+        (None, _) => Value::Null,
+        (Some(value), Unit::Count) => json!(value),
+        (Some(value), Unit::Time) => number(consistory_protocols::numbers::real(value) / 1_000.0),
+    }
+}
+
+fn to_json(run: &ContestRun, participants: &[Participant]) -> Value {
+    let contestants: Vec<Value> = participants
+        .iter()
+        .map(|participant| {
+            let figures: Map<String, Value> = ROWS
+                .iter()
+                .map(|row| (row.id.to_owned(), figure(row, &participant.figures)))
+                .chain(participant.figures.own.iter().map(|one| (one.id().to_owned(), own(one))))
+                .collect();
+            json!({
+                "protocol": participant.protocol,
+                "settings": participant.settings,
+                "left_out": participant.left_out,
+                "figures": figures,
+                "strongest": participant.strongest,
+                "cap": {
+                    "kept": participant.cap.map(Cap::id),
+                    "asked": participant.cap.map_or(0, |cap| cap.asked),
+                    "answered": participant.cap.map_or(0, |cap| cap.answered),
+                },
+                "violated": names(&participant.figures.violated),
+                "given_up": names(&participant.figures.given_up),
+                "link": participant.link,
+            })
+        })
+        .collect();
+    json!({
+        "until_us": run.now(),
+        "digest": format!("{:016x}", run.digest()),
+        "contestants": contestants,
+        "link": (run as &dyn Session).link(ViewState::default(), codec()),
+    })
+}
+
+fn format_table(run: &ContestRun, participants: &[Participant]) -> String {
+    let figures: Vec<Figures> = participants.iter().map(|participant| participant.figures.clone()).collect();
+    let mut lines: Vec<Line> =
+        vec![(String::new(), participants.iter().map(|participant| participant.name.clone()).collect())];
+    for row in &ROWS {
+        let cell = |(metrics, is_best): (&Figures, bool)| match figure(row, metrics) {
+            Value::Null => "–".to_owned(),
+            value if is_best => format!("{value} *"),
+            value => value.to_string(),
+        };
+        lines.push((row.id.to_owned(), figures.iter().zip(best(row, &figures)).map(cell).collect()));
+    }
+    for row in own_rows(&figures) {
+        lines.push((
+            row[0].id().to_owned(),
+            row.iter().map(|one| one.value.map_or("–".to_owned(), |_| own(one).to_string())).collect(),
+        ));
+    }
+    let joined = |list: &[String]| if list.is_empty() { "–".to_owned() } else { list.join("; ") };
+    let texts =
+        |name: &str, cell: &dyn Fn(&Participant) -> String| (name.to_owned(), participants.iter().map(cell).collect());
+    lines.push(texts("strongest", &|participant| joined(&participant.strongest)));
+    lines.push(texts("cap", &|participant| participant.cap.map_or("–", Cap::id).to_owned()));
+    lines.push(texts("violated", &|participant| joined(&names(&participant.figures.violated))));
+    lines.push(texts("given up", &|participant| joined(&names(&participant.figures.given_up))));
+    lines.push(texts("left out", &|participant| participant.left_out.to_string()));
+    let mut output = aligned(&lines);
+    // Writing to a string cannot fail.
+    let _ = writeln!(output, "* the best\nlink  {}", (run as &dyn Session).link(ViewState::default(), codec()));
+    output
+}

@@ -1,0 +1,60 @@
+//! Converts the transfers and reads of the bank workload to transactions.
+
+use super::operation::Operation;
+use crate::bank::balance;
+use crate::parse::record::Kind;
+use crate::{Message, ParseError};
+use consistory_checks::{Action, Call, Value};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// Returns a read action for every account in the history or the initial state, sorted by account.
+pub(crate) fn reads(operations: &[Operation<'_>], initial: &Value) -> Rc<[Action]> {
+    let mut accounts: BTreeSet<Value> = initial.members().filter_map(balance).map(|(account, _)| account).collect();
+    for operation in operations {
+        if operation.is_read() {
+            let seen = operation.returned().into_iter().flat_map(Value::members);
+            accounts.extend(seen.filter_map(pair).map(|(account, _)| account.clone()));
+        } else if let Ok((from, to, _)) = transfer(operation) {
+            accounts.extend([from, to]);
+        }
+    }
+    accounts.into_iter().map(Action::Read).collect()
+}
+
+/// Converts a bank operation to a transaction and its read results.
+pub(crate) fn call(operation: &Operation<'_>, reads: &Rc<[Action]>) -> Result<(Call, Value), ParseError> {
+    if !operation.is_read() {
+        let (from, to, amount) = transfer(operation)?;
+        let actions = [Action::Add(from, amount.wrapping_neg()), Action::Add(to, amount)];
+        return Ok((Call::Transaction(actions.into()), Value::list([])));
+    }
+    let balances = match operation.returned() {
+        Some(Value::List(pairs)) => pairs.iter().filter_map(pair).collect(),
+        Some(_) => return Err(operation.error(Message::new("bank.read"))),
+        None if operation.kind() == Kind::Ok => return Err(operation.error(Message::new("bank.read"))),
+        None => Vec::new(),
+    };
+    let balance_of =
+        |account: &Value| balances.iter().find(|(known, _)| *known == account).map(|(_, balance)| *balance);
+    let seen = reads.iter().map(|read| balance_of(read.key()).cloned().unwrap_or_default());
+    Ok((Call::Transaction(Rc::clone(reads)), Value::list(seen)))
+}
+
+/// Parses the source account, target account and amount of a transfer.
+fn transfer(operation: &Operation<'_>) -> Result<(Value, Value, i64), ParseError> {
+    let field = |name: &str| {
+        let found = operation.value.members().filter_map(pair).find(|(field, _)| **field == Value::text(name));
+        found.map(|(_, value)| value.clone())
+    };
+    match (field("from"), field("to"), field("amount")) {
+        (Some(from), Some(to), Some(Value::Number(amount))) => Ok((from, to, amount)),
+        _ => Err(operation.error(Message::new("bank.transfer"))),
+    }
+}
+
+fn pair(member: &Value) -> Option<(&Value, &Value)> {
+    let Value::List(pair) = member else { return None };
+    let [first, second] = &**pair else { return None };
+    Some((first, second))
+}

@@ -1,0 +1,306 @@
+//! Assembles a history from the records of a file.
+
+use super::infer::infer_workload;
+use super::nil::NilPolicy;
+use super::operation::{Event, Operation, name, numbers, operations};
+use super::{bank, call, keys, nemesis};
+use crate::parse::document::Document;
+use crate::parse::record::{Actor, Kind, Record, Time, nanoseconds};
+use crate::{Format, Message, ParseError, ParsedHistory, ReadOptions, Workload};
+use consistory_checks::{Action, Call, Object, RecordError, Recorder, Value};
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// Builds the history of a parsed document.
+pub(crate) fn assemble(
+    document: Document,
+    format: Format,
+    options: &ReadOptions<'_>,
+) -> Result<ParsedHistory, ParseError> {
+    let Document { records, mut skipped, .. } = document;
+    let numbers = numbers(&records);
+    let (mut operations, events) = operations(&records, &numbers, &mut skipped)?;
+    let guess = options.subject.unwrap_or_else(|| infer_workload(&operations));
+    let keep = match guess.object() {
+        Object::Transactions => vec![true; operations.len()],
+        _ => keys::separate(&mut operations, &mut skipped)?,
+    };
+    let subject = options.subject.unwrap_or_else(|| infer_workload(&operations));
+    reject_maps(&operations, subject)?;
+    let clock = Clock::new(&records);
+    let is_nemesis = |(_, record): &(usize, &Record)| record.actor == Actor::Nemesis;
+    let nemesis = records.iter().enumerate().filter(is_nemesis);
+    let nemesis = nemesis.filter_map(|(index, record)| Some((record, clock.time(record, index)?)));
+    let mut notes = Vec::new();
+    let initial = match options.initial {
+        Some(Value::Number(number)) if writes_numbers_as_texts(&operations) => Value::text(&number.to_string()),
+        Some(initial) => initial.clone(),
+        None if appends_to_texts(&operations, subject) => {
+            notes.push(Message::new("note.texts"));
+            Value::text("")
+        }
+        None => subject.object().initial(),
+    };
+    let mut builder = Builder {
+        subject,
+        nil: NilPolicy::new(&operations, subject.object(), &initial),
+        accounts: if subject == Workload::Bank { bank::reads(&operations, &initial) } else { [].into() },
+        recorder: Recorder::default(),
+        next: numbers.values().max().map_or(0, |last| last.saturating_add(1)),
+        returned: BTreeMap::new(),
+        drained: BTreeMap::new(),
+        drain_processes: BTreeMap::new(),
+        ignored_nil_reads: 0,
+        overlapping_drains: 0,
+        stale_nil_reads: 0,
+        written: BTreeSet::new(),
+        initial: &initial,
+    };
+    for (index, (event, record)) in events.iter().enumerate() {
+        let time = clock.time(record, index).unwrap_or(index as u64);
+        let (Event::Begins(number) | Event::Ends(number)) = *event;
+        if keep[number] {
+            let is_alone = matches!(events.get(index + 1), Some((Event::Ends(next), _)) if *next == number);
+            match event {
+                Event::Begins(_) => builder.begin(number, &operations, is_alone, time)?,
+                Event::Ends(_) => builder.end(number, &operations[number], time)?,
+            }
+        }
+    }
+    let counted = |key, count: usize| (count > 0).then(|| Message::new(key).with("count", count));
+    notes.extend(counted("note.nil", builder.ignored_nil_reads));
+    // The difference from Knossos matters only to users of Jepsen's formats.
+    notes.extend(counted("note.old-nil", builder.stale_nil_reads).filter(|_| format != Format::Json));
+    notes.extend(counted("note.drain", builder.overlapping_drains));
+    let named = numbers.iter().filter(|(actor, _)| matches!(actor, Actor::Named(_)));
+    let mut processes: BTreeMap<u64, String> = named.map(|(actor, number)| (*number, name(actor))).collect();
+    for (process, owner) in &builder.drain_processes {
+        let name = processes.get(owner).cloned().unwrap_or_else(|| owner.to_string());
+        processes.insert(*process, name);
+    }
+    let history = builder.recorder.history();
+    let faults = nemesis::faults(nemesis);
+    for record in records.iter().filter(|record| record.actor == Actor::Nemesis) {
+        skipped.add("passed.nemesis", record.position);
+    }
+    Ok(ParsedHistory {
+        subject,
+        history,
+        initial,
+        processes,
+        passed_over: skipped.into_list(),
+        notes,
+        faults,
+        is_timed: clock.has_timestamps,
+    })
+}
+
+/// Rejects map values, which only the bank workload uses.
+fn reject_maps(operations: &[Operation<'_>], subject: Workload) -> Result<(), ParseError> {
+    let mut records =
+        operations.iter().flat_map(|operation| [Some(operation.invocation), operation.completion]).flatten();
+    match records.find_map(|record| record.map) {
+        Some(position) if subject != Workload::Bank => Err(ParseError::at(position, Message::new("value.map"))),
+        Some(_) | None => Ok(()),
+    }
+}
+
+/// Returns whether all numbers are quoted, as in a file converted from a table.
+fn writes_numbers_as_texts(operations: &[Operation<'_>]) -> bool {
+    let values = || operations.iter().flat_map(|one| [Some(&one.value), one.result.as_ref()]).flatten();
+    let is_text = |value: &Value| matches!(value, Value::Text(text) if text.parse::<i64>().is_ok());
+    let is_number = |value: &Value| matches!(value, Value::Number(_));
+    values().any(|value| contains(value, is_text)) && !values().any(|value| contains(value, is_number))
+}
+
+/// Returns whether `value` or any nested value satisfies `predicate`.
+fn contains(value: &Value, predicate: fn(&Value) -> bool) -> bool {
+    predicate(value) || value.members().any(|member| contains(member, predicate))
+}
+
+/// Returns whether strings are appended to strings, as in the key-value stores of university courses. An unwritten key
+/// is then the empty string.
+fn appends_to_texts(operations: &[Operation<'_>], subject: Workload) -> bool {
+    let appends = |one: &Operation<'_>| one.function() == Some("append") && matches!(one.value, Value::Text(_));
+    let reads_text = |one: &Operation<'_>| one.is_read() && matches!(one.returned(), Some(Value::Text(_)));
+    subject == Workload::Of(Object::KeyValue) && operations.iter().any(appends) && operations.iter().any(reads_text)
+}
+
+/// How the records of a file express time.
+struct Clock {
+    has_timestamps: bool,
+    is_in_seconds: bool,
+}
+
+impl Clock {
+    fn new(records: &[Record]) -> Self {
+        let clients = || records.iter().filter(|record| record.actor != Actor::Nemesis);
+        let has_timestamps = clients().all(|record| record.time.is_some());
+        Self { has_timestamps, is_in_seconds: clients().any(|record| matches!(record.time, Some(Time::Seconds(_)))) }
+    }
+
+    /// Returns the time of a record in nanoseconds, or `index` if some records have no time.
+    fn time(&self, record: &Record, index: usize) -> Option<u64> {
+        if !self.has_timestamps {
+            return Some(index as u64);
+        }
+        record.time.map(|time| nanoseconds(time, self.is_in_seconds))
+    }
+}
+
+/// Feeds the operations to a [`Recorder`] in order.
+struct Builder<'a> {
+    subject: Workload,
+    initial: &'a Value,
+    nil: NilPolicy,
+    accounts: Rc<[Action]>,
+    recorder: Recorder,
+    /// The next unused process number.
+    next: u64,
+    /// The result of each pending operation, or `None` if it carries no information.
+    returned: BTreeMap<usize, Option<Value>>,
+    /// The values that each pending drain dequeues.
+    drained: BTreeMap<usize, Drained>,
+    /// Maps each synthetic process of a drain to the real process.
+    drain_processes: BTreeMap<u64, u64>,
+    /// The number of nil reads that were ignored.
+    ignored_nil_reads: usize,
+    /// The number of nil reads after a write.
+    stale_nil_reads: usize,
+    /// The number of drains that overlap other operations.
+    overlapping_drains: usize,
+    /// The keys that have a completed write.
+    written: BTreeSet<Value>,
+}
+
+/// The values that a drain dequeues.
+enum Drained {
+    /// Sequential dequeues, starting at this time.
+    InOrder(u64, Vec<Value>),
+    /// Concurrent dequeues, each by its own synthetic process.
+    Concurrent(Vec<(u64, Value)>),
+}
+
+impl Builder<'_> {
+    fn begin(
+        &mut self,
+        number: usize,
+        operations: &[Operation<'_>],
+        is_alone: bool,
+        time: u64,
+    ) -> Result<(), ParseError> {
+        let operation = &operations[number];
+        if operation.function() == Some("drain") && self.subject == Workload::Of(Object::Queue) {
+            return self.drain(number, operations, is_alone, time);
+        }
+        let (mut call, returned) = match self.subject {
+            Workload::Bank => bank::call(operation, &self.accounts)?,
+            Workload::Of(object) => call::call(operation, object)?,
+        };
+        let mut returned = Some(returned);
+        if operation.kind() == Kind::Ok && self.subject != Workload::Bank {
+            if *self.initial == Value::text("") && call == Call::Read && returned == Some(Value::Nil) {
+                returned = Some(Value::text(""));
+            }
+            let ignored_nil_reads;
+            (call, returned, ignored_nil_reads) =
+                self.nil.drop_uninformative_reads(&operation.key, call, returned.unwrap_or_default());
+            self.ignored_nil_reads += ignored_nil_reads;
+            let is_stale = call == Call::Read && returned == Some(Value::Nil) && self.written.contains(&operation.key);
+            self.stale_nil_reads += usize::from(is_stale);
+        }
+        self.returned.insert(number, returned);
+        let invoked = self.recorder.invoke(operation.process, operation.key.clone(), call, time);
+        invoked.map_err(|error| record_error(operation, error))
+    }
+
+    fn end(&mut self, number: usize, operation: &Operation<'_>, time: u64) -> Result<(), ParseError> {
+        let process = operation.process;
+        if let Some(mismatch) = &operation.mismatch {
+            return Err(mismatch.clone());
+        }
+        if self.returned.contains_key(&number) && operation.is_final() {
+            self.recorder.mark_final(process).map_err(|error| record_error(operation, error))?;
+        }
+        let completed = match (operation.kind(), self.returned.remove(&number)) {
+            (_, None) => self.end_drain(number, operation, time),
+            (Kind::Fail, Some(_)) => self.recorder.fail(process, time),
+            (Kind::Ok, Some(Some(returned))) => {
+                if operation.function() == Some("write") && operation.value != Value::Nil {
+                    self.written.insert(operation.key.clone());
+                }
+                self.recorder.succeed(process, returned, time)
+            }
+            (Kind::Ok | Kind::Info | Kind::Invoke, Some(_)) => self.recorder.mark_unknown(process, time),
+        };
+        completed.map_err(|error| record_error(operation, error))
+    }
+
+    /// Expands a drain into dequeues until the queue is empty. If no other event occurs during the drain, its process
+    /// performs them in order. Otherwise their timing is unknown, so each gets its own process.
+    fn drain(
+        &mut self,
+        number: usize,
+        operations: &[Operation<'_>],
+        is_alone: bool,
+        time: u64,
+    ) -> Result<(), ParseError> {
+        let operation = &operations[number];
+        let taken: Vec<Value> = match (operation.kind(), operation.returned()) {
+            (Kind::Fail, _) => return Ok(()),
+            (Kind::Ok, Some(taken @ (Value::List(_) | Value::Set(_) | Value::Nil))) => {
+                taken.members().cloned().chain([Value::Nil]).collect()
+            }
+            (Kind::Ok, _) => return Err(operation.error(Message::new("operation.drain"))),
+            (Kind::Info | Kind::Invoke, _) => vec![Value::Nil; count_undequeued(operations)],
+        };
+        if is_alone && operation.kind() == Kind::Ok {
+            self.drained.insert(number, Drained::InOrder(time, taken));
+            return Ok(());
+        }
+        self.overlapping_drains += 1;
+        let mut concurrent = Vec::new();
+        for value in taken {
+            let invoked = self.recorder.invoke(self.next, operation.key.clone(), Call::Dequeue, time);
+            invoked.map_err(|error| record_error(operation, error))?;
+            self.drain_processes.insert(self.next, operation.process);
+            concurrent.push((self.next, value));
+            self.next += 1;
+        }
+        self.drained.insert(number, Drained::Concurrent(concurrent));
+        Ok(())
+    }
+
+    fn end_drain(&mut self, number: usize, operation: &Operation<'_>, time: u64) -> Result<(), RecordError> {
+        match self.drained.remove(&number) {
+            Some(Drained::InOrder(since, taken)) => {
+                for value in taken {
+                    self.recorder.invoke(operation.process, operation.key.clone(), Call::Dequeue, since)?;
+                    self.recorder.succeed(operation.process, value, time)?;
+                }
+            }
+            Some(Drained::Concurrent(taken)) if operation.kind() == Kind::Ok => {
+                for (process, value) in taken {
+                    self.recorder.succeed(process, value, time)?;
+                }
+            }
+            Some(Drained::Concurrent(_)) | None => {}
+        }
+        Ok(())
+    }
+}
+
+fn record_error(operation: &Operation<'_>, error: RecordError) -> ParseError {
+    operation.error(Message::new("operation.misfit").with("why", error))
+}
+
+/// Counts the enqueued values not known to be dequeued: the most that a drain with an unknown outcome can take.
+fn count_undequeued(operations: &[Operation<'_>]) -> usize {
+    let count = |operation: &Operation<'_>| match (operation.function(), operation.kind()) {
+        (Some("enqueue"), Kind::Ok | Kind::Info | Kind::Invoke) => 1,
+        (Some("dequeue"), Kind::Ok) if operation.returned() != Some(&Value::Nil) => -1,
+        (Some("drain"), Kind::Ok) => -operation.returned().map_or(0, |taken| taken.members().map(|_| 1).sum::<isize>()),
+        _ => 0,
+    };
+    usize::try_from(operations.iter().map(count).sum::<isize>()).unwrap_or(0)
+}

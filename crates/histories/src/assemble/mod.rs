@@ -1,0 +1,13 @@
+//! The second stage of reading: pairs records into operations and interprets them as a client history.
+
+mod bank;
+mod call;
+mod history;
+mod infer;
+mod keys;
+mod nemesis;
+mod nil;
+mod operation;
+mod txn;
+
+pub(crate) use history::assemble;

@@ -1,0 +1,62 @@
+//! Converts the records of Jepsen's nemesis to fault intervals.
+
+use crate::Fault;
+use crate::parse::record::Record;
+
+/// Returns the fault intervals, given each nemesis record with its time.
+pub(crate) fn faults<'r>(records: impl Iterator<Item = (&'r Record, u64)>) -> Vec<Fault> {
+    let mut faults: Vec<Fault> = Vec::new();
+    let mut begun = None;
+    for (record, time) in records {
+        let Some(function) = record.function.as_deref() else { continue };
+        // The nemesis logs each action twice: before and after.
+        if begun.take() == Some(function) {
+            continue;
+        }
+        begun = Some(function);
+        let is_open = |fault: &Fault| fault.until.is_none();
+        match event(function, faults.iter().any(|fault| is_open(fault) && fault.what == "kill")) {
+            Some(Event::Begins(what)) if !faults.iter().any(|fault| is_open(fault) && fault.what == what) => {
+                faults.push(Fault { what: what.to_owned(), from: time, until: None });
+            }
+            Some(Event::Ends(what)) => {
+                let ends = |fault: &&mut Fault| is_open(fault) && what.is_none_or(|what| fault.what == what);
+                for fault in faults.iter_mut().filter(ends) {
+                    fault.until = Some(time);
+                }
+            }
+            Some(Event::Begins(_)) | None => {}
+        }
+    }
+    faults
+}
+
+enum Event<'f> {
+    Begins(&'f str),
+    /// Ends the named fault, or all faults if `None`.
+    Ends(Option<&'f str>),
+}
+
+/// Interprets a nemesis function by the names that Jepsen's built-in nemeses use.
+fn event(function: &str, has_killed: bool) -> Option<Event<'_>> {
+    Some(match function {
+        // After a kill, `start` restarts the database and ends the fault.
+        "start" if has_killed => Event::Ends(Some("kill")),
+        "start" => Event::Begins("fault"),
+        "stop" | "heal" | "recover" => Event::Ends(None),
+        "resume" => Event::Ends(Some("pause")),
+        "restart" => Event::Ends(Some("kill")),
+        "reset-clock" | "reset" => Event::Ends(Some("clock")),
+        "bump-clock" | "strobe-clock" | "bump" | "strobe" => Event::Begins("clock"),
+        "kill" | "pause" | "isolate" | "partition" => Event::Begins(function),
+        other => match (other.strip_prefix("start-"), other.strip_prefix("stop-")) {
+            (Some(what), _) => Event::Begins(what),
+            (_, Some(what)) => Event::Ends(Some(what)),
+            (None, None) => match (other.strip_suffix("-start"), other.strip_suffix("-stop")) {
+                (Some(what), _) => Event::Begins(what),
+                (_, Some(what)) => Event::Ends(Some(what)),
+                (None, None) => return None,
+            },
+        },
+    })
+}

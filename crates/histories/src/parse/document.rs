@@ -1,0 +1,139 @@
+//! Splits a file into records, which either follow one another or are wrapped in one vector, list or array.
+
+use super::cursor::{Cursor, Mark};
+use super::form::{check_depth, edn, json};
+use super::record::{Actor, Kind, Origin, Record, Time, nanoseconds};
+use super::table;
+use crate::skip_log::SkipLog;
+use crate::{Format, Message, ParseError};
+
+/// The records parsed so far, and the state needed to continue.
+pub(crate) struct Document {
+    pub(crate) records: Vec<Record>,
+    /// The lines that are not records.
+    pub(crate) skipped: SkipLog,
+    /// The position up to which the text has been parsed.
+    mark: Mark,
+    /// The closing bracket of the list that wraps the records, if there is one.
+    closing: Option<char>,
+    invoked: usize,
+    operations_max: usize,
+}
+
+impl Document {
+    /// Starts parsing a text that may contain at most `operations_max` operations.
+    pub(crate) fn new(text: &str, format: Format, operations_max: usize) -> Result<Self, ParseError> {
+        let mut cursor = Cursor::new(text);
+        if format == Format::Edn {
+            check_depth(cursor, text)?;
+        }
+        let closing = if format == Format::Table { None } else { opening(&mut cursor) };
+        let (records, skipped) = (Vec::new(), SkipLog::default());
+        Ok(Self { records, skipped, mark: cursor.mark(), closing, invoked: 0, operations_max })
+    }
+
+    /// Parses the next record or line. Returns `false` at the end of the text.
+    pub(crate) fn read_next(&mut self, text: &str, format: Format) -> Result<bool, ParseError> {
+        let mut cursor = Cursor::at(text, self.mark);
+        let has_more = match format {
+            Format::Table => self.read_line(&mut cursor)?,
+            Format::Edn | Format::Json => self.read_form(&mut cursor, format)?,
+        };
+        self.mark = cursor.mark();
+        Ok(has_more)
+    }
+
+    fn read_line(&mut self, cursor: &mut Cursor<'_>) -> Result<bool, ParseError> {
+        if cursor.rest().is_empty() {
+            return Ok(false);
+        }
+        let start = *cursor;
+        let length = cursor.rest().find('\n').map_or(cursor.rest().len(), |end| end + 1);
+        let line = cursor.advance(length);
+        match table::record(line, start)? {
+            Some(record) => self.push(record)?,
+            None if line.trim().is_empty() => {}
+            None => self.skipped.add("passed.no-operation", start.position()),
+        }
+        Ok(true)
+    }
+
+    fn read_form(&mut self, cursor: &mut Cursor<'_>, format: Format) -> Result<bool, ParseError> {
+        skip(cursor);
+        match cursor.rest().chars().next() {
+            None if self.closing.is_some() => Err(ParseError::at(cursor.position(), Message::new("document.open"))),
+            None => Ok(false),
+            Some(character) if Some(character) == self.closing => {
+                cursor.advance(1);
+                skip(cursor);
+                if cursor.rest().is_empty() {
+                    // The list is closed, so the end of the text is no longer an error.
+                    self.closing = None;
+                    return Ok(false);
+                }
+                Err(ParseError::at(cursor.position(), Message::new("document.follows")))
+            }
+            Some(_) => {
+                let start = *cursor;
+                let (form, length) = if format == Format::Edn { edn(cursor)? } else { json(cursor)? };
+                let names_processes = self.records.first().is_some_and(|first| first.actor != Actor::Anonymous);
+                let origin = Origin { start, text: cursor.advance(length), format, names_processes };
+                self.push(Record::parse(&form, &origin)?)?;
+                Ok(true)
+            }
+        }
+    }
+
+    /// Sorts the records by time, if all client records have one.
+    pub(crate) fn sort_by_time(&mut self) {
+        let is_client = |record: &&Record| record.actor != Actor::Nemesis;
+        let times = || self.records.iter().filter(is_client).map(|record| record.time);
+        if times().all(|time| time.is_some()) {
+            let is_in_seconds = times().any(|time| matches!(time, Some(Time::Seconds(_))));
+            self.records.sort_by_key(|record| record.time.map(|time| nanoseconds(time, is_in_seconds)));
+        }
+    }
+
+    fn push(&mut self, record: Record) -> Result<(), ParseError> {
+        self.invoked += usize::from(record.kind == Kind::Invoke);
+        if self.invoked > self.operations_max {
+            let message = Message::new("document.too-long").with("limit", self.operations_max);
+            return Err(ParseError::at(record.position, message));
+        }
+        self.records.push(record);
+        Ok(())
+    }
+}
+
+/// Consumes the opening bracket of a list of records, if there is one, and returns the matching closing bracket.
+fn opening(cursor: &mut Cursor<'_>) -> Option<char> {
+    skip(cursor);
+    let closing = match cursor.rest().chars().next() {
+        Some('[') => ']',
+        Some('(') => ')',
+        _ => return None,
+    };
+    let mut inside = *cursor;
+    inside.advance(1);
+    skip(&mut inside);
+    // The list does not contain records, so let it fail as an invalid record itself.
+    if !inside.rest().starts_with(['{', '#', '[', '(', closing]) && !inside.rest().is_empty() {
+        return None;
+    }
+    *cursor = inside;
+    Some(closing)
+}
+
+/// Skips whitespace, commas and comments.
+fn skip(cursor: &mut Cursor<'_>) {
+    loop {
+        let rest = cursor.rest();
+        let is_space = |character: char| character.is_whitespace() || character == ',' || character == '\u{feff}';
+        let trimmed = rest.trim_start_matches(is_space);
+        let comment = if trimmed.starts_with(';') { trimmed.find('\n').unwrap_or(trimmed.len()) } else { 0 };
+        cursor.advance(rest.len() - trimmed.len() + comment);
+        if comment == 0 {
+            return;
+        }
+    }
+}

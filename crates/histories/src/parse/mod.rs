@@ -1,0 +1,9 @@
+//! The first stage of reading: decodes the bytes of a file and parses them into format-independent records.
+
+mod cursor;
+pub(crate) mod detect;
+pub(crate) mod document;
+pub(crate) mod form;
+pub(crate) mod record;
+mod table;
+pub(crate) mod text;

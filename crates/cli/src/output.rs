@@ -52,6 +52,8 @@ impl fmt::Display for CliError {
     }
 }
 
+impl std::error::Error for CliError {}
+
 /// Prints an error to standard error, and returns the exit status for it.
 pub(crate) fn report_error(error: &CliError) -> ExitCode {
     // If standard error is closed, the exit status has to suffice.
@@ -127,4 +129,16 @@ pub(crate) fn summary(count: usize, summary: Option<Summary>) -> Value {
     let numbers = [mean, min, p50, p90, p99, max].map(number);
     let [mean, min, p50, p90, p99, max] = numbers;
     json!({"n": count, "mean": mean, "min": min, "p50": p50, "p90": p90, "p99": p99, "max": max})
+}
+
+#[cfg(test)]
+mod tests {
+    use super::CliError;
+    use std::error::Error;
+
+    #[test]
+    fn an_error_is_one_line_after_the_command_name() {
+        let error: Box<dyn Error> = CliError::new("--seed x:\n  not a number").into();
+        assert_eq!(error.to_string(), "consistory: --seed x: not a number");
+    }
 }

@@ -50,3 +50,5 @@ impl fmt::Display for ParseError {
         }
     }
 }
+
+impl std::error::Error for ParseError {}

@@ -42,3 +42,6 @@ impl fmt::Display for Message {
         formatter.write_str(rest)
     }
 }
+
+/// A message is the error of [`parse_value`](crate::parse_value).
+impl std::error::Error for Message {}

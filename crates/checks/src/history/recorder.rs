@@ -63,6 +63,8 @@ impl fmt::Display for RecordError {
     }
 }
 
+impl std::error::Error for RecordError {}
+
 /// Builds a history from invocations and completions, given in real-time order.
 #[derive(Clone, Debug, Default)]
 pub struct Recorder {

@@ -10,6 +10,7 @@ mod random;
 mod random_objects;
 mod random_registers;
 mod random_transactions;
+mod recorder;
 mod replicas;
 mod transactions;
 mod verdicts;

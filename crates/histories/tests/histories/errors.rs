@@ -2,6 +2,7 @@
 
 use consistory_histories::{Format, ReadOptions, WORDS, parse_value, read};
 use proptest::prelude::*;
+use std::error::Error;
 
 #[track_caller]
 fn check(text: &str, start: &str, words: &str) {
@@ -24,6 +25,14 @@ fn errors_have_positions() {
     check(&format!("{{\"process\":{deep}"), ":1:", "recursion");
     check(&format!("0 :ok :read {deep}"), ":1:", "deep");
     assert!(parse_value(&deep).is_err());
+}
+
+#[test]
+fn errors_convert_to_boxed_errors() {
+    let error: Box<dyn Error> = read(b"\xff", &ReadOptions::new("history")).expect_err("it is not UTF-8").into();
+    assert!(error.to_string().starts_with(": byte 1 "), "{error}");
+    let error: Box<dyn Error> = parse_value("1.5").expect_err("it is not an integer").into();
+    assert!(error.to_string().contains("1.5"), "{error}");
 }
 
 #[test]

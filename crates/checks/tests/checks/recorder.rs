@@ -1,0 +1,17 @@
+//! The errors of recording a history.
+
+use consistory_checks::{Call, RecordError, Recorder, Value};
+use std::error::Error;
+
+#[test]
+fn a_completion_needs_an_invocation() {
+    let error: Box<dyn Error> = Recorder::default().succeed(3, Value::Nil, 0).expect_err("nothing is pending").into();
+    assert_eq!(error.to_string(), "an operation of process 3 ends that was never invoked");
+}
+
+#[test]
+fn a_process_has_one_pending_operation() {
+    let mut recorder = Recorder::default();
+    assert_eq!(recorder.invoke(3, Value::Nil, Call::Read, 0), Ok(()));
+    assert_eq!(recorder.invoke(3, Value::Nil, Call::Read, 1), Err(RecordError::StillWaiting { process: 3 }));
+}

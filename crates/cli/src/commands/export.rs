@@ -13,7 +13,7 @@ pub(crate) fn execute(arguments: &Export) -> Result<Status, CliError> {
     let loaded = source::load(&arguments.course.scenario.name)?;
     let overrides = source::run_overrides(&arguments.course);
     let theme = if arguments.dark { Theme::Dark } else { Theme::Light };
-    let colours = Colours::of_style_sheet(STYLE_SHEET, theme).expect("the page's style sheet has every colour");
+    let colours = Colours::of_style_sheet(STYLE_SHEET, theme).expect("tokens.css declares every colour");
     let writer = Writer { format: arguments.format, colours };
     let text = open_run(loaded.source(), &overrides).map(|opened| writer.write(opened));
     print(&text.map_err(|problem| loaded.error_for(&problem, &overrides))?)?;
@@ -26,7 +26,7 @@ struct Writer {
 }
 
 /// The colours of the web page: an excerpt of `styles/tokens.css`, which a test keeps in sync.
-const STYLE_SHEET: &str = include_str!(env!("STYLE_SHEET"));
+const STYLE_SHEET: &str = include_str!("../../tokens.css");
 
 impl Writer {
     fn write(&self, opened: Opened<LiveRun>) -> String {

@@ -10,4 +10,5 @@ mod grades;
 mod runs;
 mod searches;
 mod sweeps;
+mod tokens;
 mod versus;

@@ -50,8 +50,8 @@ impl Blocks {
         for start in [count].into_iter().chain(starts) {
             let (mut members, mut holder, mut phase) = (Vec::new(), Some(start), 0);
             while let Some(writer) = holder {
-                let of_phases = [if writer == count { &[][..] } else { &[writer][..] }, &readers[writer]];
-                for index in of_phases.into_iter().flat_map(|members| members.iter()) {
+                let phases = [if writer == count { &[][..] } else { &[writer][..] }, &readers[writer]];
+                for index in phases.into_iter().flat_map(|members| members.iter()) {
                     phase += usize::from(*index == writer);
                     (all.block[*index], all.phase[*index]) =
                         (all.members.len(), 2 * phase + usize::from(*index != writer));

@@ -1,6 +1,7 @@
 //! Models that need one order per process: causal memory and PRAM.
 
-use super::relations::{Pair, for_some_reads_from, program_pairs, with_paths};
+use super::program_order::{Pair, program_pairs, with_paths};
+use super::reads_from::for_some_reads_from;
 use crate::model::Witness;
 use crate::search::conflict::{conflict, solve};
 use crate::search::dfs::SearchResult;

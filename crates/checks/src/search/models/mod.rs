@@ -2,6 +2,7 @@
 
 pub(crate) mod causal;
 pub(crate) mod convergence;
-mod relations;
+mod program_order;
+mod reads_from;
 pub(crate) mod sessions;
 pub(crate) mod total;

@@ -11,7 +11,8 @@
 //!
 //! One process's writes to one object are taken in program order; otherwise "an earlier state" would be undefined.
 
-use super::relations::{Pair, for_some_reads_from, program_pairs, with_paths};
+use super::program_order::{Pair, program_pairs, with_paths};
+use super::reads_from::for_some_reads_from;
 use crate::bitset::BitSet;
 use crate::search::conflict::{conflict, solve};
 use crate::search::dfs::SearchResult;

@@ -1,6 +1,6 @@
 //! Models that need one total order: linearizability, sequential consistency and serializability.
 
-use super::relations::program_order;
+use super::program_order::program_order;
 use crate::model::Witness;
 use crate::search::conflict::{conflict, minimize_claimed, solve};
 use crate::search::dfs::SearchResult;

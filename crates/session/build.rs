@@ -1,4 +1,4 @@
-//! Compiles the words of this crate into tables, and the gallery of contests into lists.
+//! Compiles this crate's translations into tables, and the bundled comparisons into lists.
 
 use std::error::Error;
 use std::fmt::Write;
@@ -50,7 +50,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// The Rust expressions of a folder's contests and of their texts, in the order of the files' names.
+/// Returns Rust expressions for the list of comparisons in `folder` and for their texts, sorted by file name.
 fn contests(folder: &Path) -> Result<(String, String), Box<dyn Error>> {
     println!("cargo::rerun-if-changed={}", folder.display());
     let paths = std::fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
@@ -59,7 +59,7 @@ fn contests(folder: &Path) -> Result<(String, String), Box<dyn Error>> {
     let (mut items, mut texts) = (String::from("&[\n"), String::from("&[\n"));
     for file in paths.iter().filter(|path| path.extension().is_some_and(|ending| ending == "vs")) {
         let stem = file.file_stem().unwrap_or_default().to_string_lossy();
-        // A number and a hyphen before the name sort the files.
+        // A numeric prefix such as `01-` only orders the files; it is not part of the id.
         let number = stem.split_once('-').filter(|(number, _)| number.bytes().all(|byte| byte.is_ascii_digit()));
         let id = number.map_or(&*stem, |(_, id)| id);
         let text = std::fs::read_to_string(file).map_err(|error| format!("{}: {error}", file.display()))?;

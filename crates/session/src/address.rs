@@ -1,12 +1,14 @@
-//! Links as people send them: chats and mails put signs behind them, encode them, and wrap them into links of their own.
+//! Extracts links from pasted text. Chat and email clients append punctuation, percent-encode links and wrap them in
+//! redirect URLs.
 
 use percent_encoding::percent_decode_str;
 
-/// How often a link may be wrapped into another: what one mail server guards, the next may guard again.
+/// The maximum number of decoding passes: each mail server on the way may wrap the link again.
 const WRAPS: usize = 3;
 
-/// The fragment that a text is, or has a link with: what [`open()`](crate::open()) takes. `None` where there is no link,
-/// or where the text is a scenario or a contest, which may speak of one.
+/// Returns the URL fragment of the link in `text`, in the form that [`open()`](crate::open()) takes.
+///
+/// Returns `None` if there is no link, or if the text is a scenario or a comparison, which may mention one.
 pub fn fragment_in(text: &str) -> Option<String> {
     if is_script(text) {
         return None;
@@ -22,12 +24,12 @@ pub fn fragment_in(text: &str) -> Option<String> {
     None
 }
 
-/// Whether a text is a scenario or a contest, rather than something about one: its first statement names a protocol.
+/// Returns whether `text` is a scenario or a comparison: its first statement is `protocol` or `versus`.
 pub fn is_script(text: &str) -> bool {
     matches!(first_word(text), Some("protocol" | "versus"))
 }
 
-/// The first word of a script that is no comment.
+/// Returns the first word of a script outside comments.
 pub(crate) fn first_word(text: &str) -> Option<&str> {
     let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
     lines.next()?.split_whitespace().next()
@@ -40,27 +42,27 @@ fn plain_fragment_in(text: &str) -> Option<String> {
     let (_, query) = text.split_once('?')?;
     let value = query.split(['&', ';', '#']).find_map(|pair| pair.strip_prefix("s="))?;
     let value = decoded(value);
-    // What carries a run begins with a version; anything else names one, or a contest.
+    // A payload starts with its version; any other value names a gallery scenario or a comparison.
     Some(if value.starts_with(is_version) { format!("#/s/{value}") } else { format!("#/{value}") })
 }
 
-/// Whether a payload begins with that sign.
+/// Returns whether a payload can start with this character.
 fn is_version(sign: char) -> bool {
     sign.is_ascii_digit()
 }
 
-/// What an address says behind its sign, without what follows it in a text.
+/// Returns the decoded path of a URL fragment, without the leading `#/` or any text that follows the link.
 pub(crate) fn path_of(fragment: &str) -> String {
     let decoded = decoded(fragment).replace("&amp;", "&");
     let path = decoded.trim().trim_start_matches('#').trim_start_matches('/');
     let is_payload = path.starts_with("s/") || path.starts_with("v/") || path.starts_with(is_version);
-    // Where a payload ends is told by itself, even if somebody broke its line.
+    // The decoder finds the end of a payload itself, even across line breaks.
     let end = if is_payload { None } else { path.find(|sign| !is_of_address(sign)) };
     let path = &path[..end.unwrap_or(path.len())];
     path.trim_end_matches(|sign: char| !sign.is_ascii_alphanumeric() && sign != '%').to_owned()
 }
 
-/// Whether the addresses of the gallery have such a sign.
+/// Returns whether the character can occur in a gallery URL.
 fn is_of_address(sign: char) -> bool {
     sign.is_ascii_alphanumeric() || "/-_?&=%.,:*+".contains(sign)
 }

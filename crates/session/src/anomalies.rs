@@ -1,12 +1,12 @@
-//! What went wrong among transactions, in words.
+//! Describes transaction anomalies as translatable text.
 
 use consistory_checks::{Anomaly, Party, Phenomenon, Step, Tie, Value};
 use consistory_scene::{Arg, Text};
 
-/// Of a long list so many elements are shown, the last ones.
+/// The maximum number of list elements shown. Longer lists show their last elements.
 const SHOWN_MAX: usize = 8;
 
-/// The name of an anomaly, as the papers have it and in words: `G-single, read skew`.
+/// Returns the formal and the common name of an anomaly: `G-single, read skew`.
 pub fn name(anomaly: &Anomaly) -> Text {
     let words = match anomaly.phenomenon {
         Phenomenon::WriteCycle => "anomaly.write-cycle",
@@ -27,7 +27,7 @@ pub fn name(anomaly: &Anomaly) -> Text {
     Text::key("anomaly.name").with("id", Arg::Plain(anomaly.name().to_owned())).with("name", name)
 }
 
-/// Why one of the transactions of an anomaly comes before another, or contradicts it; `party` names a transaction.
+/// Describes one edge of an anomaly: why a transaction precedes or contradicts another. `party` names a transaction.
 pub fn step(anomaly: &Anomaly, step: &Step, party: &dyn Fn(Party) -> Arg) -> Text {
     let about = |key: &'static str, of: &Value| {
         Text::key(key).with("one", party(step.from)).with("other", party(step.to)).with("key", shown(of))
@@ -82,7 +82,7 @@ pub fn step(anomaly: &Anomaly, step: &Step, party: &dyn Fn(Party) -> Arg) -> Tex
     }
 }
 
-/// A value or a key; a text as it is.
+/// Formats a key or a value, with strings unquoted.
 fn shown(value: &Value) -> Arg {
     Arg::Plain(match value {
         Value::Text(text) => text.to_string(),

@@ -1,4 +1,4 @@
-//! The way in and the way out of a run, free of protocol types: [`Session`], [`Command`], [`Topics`].
+//! The protocol-independent interface to a run: [`Session`], [`Command`] and [`Topics`].
 
 use crate::compare::Instant;
 use crate::contest::ContestRun;
@@ -11,83 +11,83 @@ use consistory_scene::{FeedLine, Scene, Text, TimelineView};
 use std::any::Any;
 use std::rc::Rc;
 
-/// A live run: everything the page, a lesson, a test or an embedding host can see of it and do to it.
+/// A live run, as seen and controlled by the page, the command line, tests and embedding hosts.
 ///
-/// Between two commands a session is constant. Reading never changes it.
+/// A session changes only in [`Session::apply`].
 pub trait Session {
-    /// The protocol's id, for example `raft`.
+    /// Returns the protocol's id, for example `raft`.
     fn protocol(&self) -> &'static str;
-    /// The gallery scenario that the run started from, for example `raft/split-vote`, if any.
+    /// Returns the gallery scenario that the run started from, if any, for example `raft/split-vote`.
     fn scenario(&self) -> Option<&'static str>;
-    /// Does something to the run or its cursor. The only way in.
+    /// Edits the run or moves its cursor, and returns the topics that changed.
     fn apply(&mut self, command: Command) -> Result<Topics, Problem>;
 
-    /// Virtual time of the cursor, in microseconds.
+    /// Returns the cursor's virtual time, in microseconds.
     fn now(&self) -> Time;
-    /// Steps before the cursor on the current branch.
+    /// Returns the number of steps before the cursor on the current branch.
     fn step(&self) -> StepId;
-    /// When the next event on the current branch happens, if there is one. Playing up to it changes no picture.
+    /// Returns the time of the next event on the current branch, if any. The scene does not change before then.
     fn next_event(&self) -> Option<Time>;
-    /// The digest of the run up to the cursor.
+    /// Returns the digest of the run up to the cursor.
     fn digest(&self) -> u64;
-    /// Where the cursor stands: on which branch, and between which of its events.
+    /// Returns the cursor's position: its branch, and its moment on that branch.
     fn here(&self) -> Instant;
 
-    /// The stage at the cursor. The same `Rc` until a step changes it.
+    /// Returns the scene at the cursor. The same `Rc` is returned until a step changes the scene.
     fn scene(&self) -> Rc<Scene>;
-    /// The last `limit` feed lines before the cursor, newest first; `details` includes those that are not notable.
+    /// Returns the last `limit` feed lines before the cursor, newest first. `details` adds deliveries and timers.
     fn feed(&self, limit: usize, details: bool) -> Vec<FeedLine>;
-    /// The timeline of the current branch, and the branches.
+    /// Returns the timeline of the current branch, and the list of branches.
     fn timeline(&self) -> TimelineView;
-    /// The events of the current branch from a step on, as points in space and time.
+    /// Returns the events of the current branch from step `from` on, as points of a space-time diagram.
     fn spots(&self, from: StepId) -> Spots;
-    /// The event that a selection is about: itself, the send of a message, the last one at a process.
+    /// Returns the step that a selection refers to: the step itself, a message's send, or a process's last step.
     fn step_of(&self, selection: Selection) -> Option<StepId>;
-    /// What the clients share.
+    /// Returns the type of the object that the clients share.
     fn object(&self) -> Object;
-    /// An example of each operation that clients can ask, in the scenario language.
+    /// Returns an example of each client operation, in the scenario language.
     fn forms(&self) -> &'static [&'static str];
-    /// The story of the run: narration lines up to the cursor, what to try.
+    /// Returns the run's walkthrough: its title, its narration and a hint on what to try.
     fn story(&self) -> Story;
-    /// Violations up to the cursor.
+    /// Returns the property violations up to the cursor.
     fn findings(&self) -> Vec<FindingLine>;
-    /// The seed of the run.
+    /// Returns the run's seed.
     fn seed(&self) -> u64;
-    /// What was counted up to the cursor.
+    /// Returns the run's counters at the cursor.
     fn counters(&self) -> Counters;
-    /// How many acknowledged writes were lost up to the cursor; `None` where the protocol does not count them.
+    /// Returns the number of acknowledged writes lost up to the cursor, or `None` if the protocol does not count them.
     fn lost_writes(&self) -> Option<u64>;
-    /// The run itself, for what is asked of its type.
+    /// Returns the session as `Any`, for downcasting.
     fn as_any(&self) -> &dyn Any;
-    /// The contest, if this is several runs on one clock.
+    /// Returns the comparison, if this session is several runs on one clock.
     fn as_contest(&self) -> Option<&ContestRun> {
         None
     }
 }
 
-/// Where a client's answer came from.
+/// The origin of a response that a client received.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Answered {
-    /// The step in which a node sent it.
+    /// The step in which the node sent the response.
     pub step: StepId,
-    /// What that node was then, whom it could not reach, and who else led.
+    /// The node's role at that time, the nodes it could not reach, and any other leaders.
     pub facts: Vec<Text>,
 }
 
-/// A violated property.
+/// A property violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FindingLine {
-    /// Its id.
+    /// The property's id.
     pub property: &'static str,
-    /// The step that broke it first.
+    /// The first step that violated it.
     pub step: StepId,
-    /// When.
+    /// The time of that step, in microseconds.
     pub time: Time,
-    /// The nodes that break it.
+    /// The nodes involved.
     pub nodes: Vec<ProcessId>,
 }
 
-/// What to look at.
+/// An item selected for inspection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Selection {
     /// A node or a client.
@@ -96,20 +96,20 @@ pub enum Selection {
     Message(MessageId),
     /// A step.
     Step(StepId),
-    /// An entry of a node's log, counted from 1.
+    /// An entry of a node's log, by its 1-based index.
     Entry(ProcessId, u32),
 }
 
-/// The viewer's settings that travel in a link.
+/// The viewer's settings that a link stores.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct ViewState {
-    /// The selected panel, by number.
+    /// The index of the selected panel.
     pub panel: u8,
     /// Playback speed as an index into the page's speeds.
     pub speed: u8,
 }
 
-/// Everything that can be done to a run.
+/// A cursor movement or an edit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Moves the cursor forward to a time, running the simulation as needed.
@@ -117,15 +117,16 @@ pub enum Command {
         /// The virtual time to reach.
         to: Time,
     },
-    /// The same past at most so many events, so that nobody waits for a crowd that does something at the same instant:
-    /// playing is this, a few times a frame. Contests go all the way.
+    /// Advances like [`Command::Advance`], but stops after `events` events, so that a large cluster with many
+    /// simultaneous events does not block the caller. Playback sends this a few times per frame. Comparisons ignore the
+    /// limit.
     Play {
         /// The virtual time to reach.
         to: Time,
-        /// Events at most.
+        /// The maximum number of events to process.
         events: u32,
     },
-    /// Moves the cursor to any time on the current branch, simulating ahead if it is not known yet.
+    /// Moves the cursor to any time on the current branch, simulating ahead if necessary.
     Seek {
         /// The virtual time to reach.
         to: Time,
@@ -139,16 +140,16 @@ pub enum Command {
     Step(Direction),
     /// Moves the cursor to the next or previous notable event.
     Jump(Direction),
-    /// Puts the cursor on another branch, at its end or at the present time where that is earlier.
+    /// Moves the cursor to another branch: to the current time, or to the branch's end if that is earlier.
     SwitchBranch {
         /// The branch's number.
         branch: u32,
     },
-    /// Does something to the run, at the cursor. In the past it grows a branch.
+    /// Edits the run at the cursor. An edit in the past creates a branch.
     Edit(EditCommand),
 }
 
-/// Forward or back.
+/// The direction of a cursor movement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Direction {
     /// Toward the start.
@@ -157,14 +158,14 @@ pub enum Direction {
     Forward,
 }
 
-/// What somebody does to a run.
+/// A change to a run: a fault, a client request or a new parameter value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum EditCommand {
-    /// Stops a node; `lose_disk` in [`Disk`] says what becomes of its stable storage.
+    /// Crashes a node. [`Disk`] says what happens to its stable storage.
     Crash(ProcessId, Disk),
-    /// A node takes part no longer.
+    /// Removes a node from the cluster.
     Leave(ProcessId),
-    /// A new node takes the place of one that has left.
+    /// Starts a new node in the slot of one that has left.
     Join(ProcessId),
     /// Boots a crashed node.
     Restart(ProcessId),
@@ -182,41 +183,42 @@ pub enum EditCommand {
     AlignTimers,
     /// Cuts the link in that direction.
     Cut(ProcessId, ProcessId),
-    /// Mends the link in that direction.
+    /// Restores the link in that direction.
     Mend(ProcessId, ProcessId),
-    /// Divides the processes: a message passes only inside a group. Unnamed nodes form one more group; unnamed clients reach everyone.
+    /// Partitions the network: messages pass only within a group. Unlisted nodes form one more group; unlisted clients
+    /// reach every node.
     Partition(Vec<Vec<ProcessId>>),
-    /// Ends the partition and mends every link.
+    /// Ends the partition and restores every link.
     Heal,
     /// Drops a message.
     Drop(MessageId),
-    /// Stops a message where it is, until released.
+    /// Holds a message in flight until it is released.
     Hold(MessageId),
-    /// Lets a held message go on.
+    /// Releases a held message.
     Release(MessageId),
-    /// Makes a message arrive that much later, in microseconds.
+    /// Delays a message by the given number of microseconds.
     Delay(MessageId, Time),
-    /// Makes a message arrive now.
+    /// Delivers a message now.
     Deliver(MessageId),
-    /// A second copy of a message sets out.
+    /// Duplicates a message.
     Duplicate(MessageId),
-    /// A client invokes an operation, asking that node first if one is given.
+    /// Makes a client invoke an operation.
     Invoke {
-        /// Which client.
+        /// The client.
         client: ProcessId,
-        /// In the scenario language's words: `read x`, `write x 1`, `cas x 1 2`, `append x 3`.
+        /// The operation in the scenario language: `read x`, `write x 1`, `cas x 1 2`, `append x 3`.
         operation: String,
-        /// Which node it asks first.
+        /// The node to contact first, if not the client's own choice.
         target: Option<ProcessId>,
     },
-    /// Turns a dial: the parameter's name and its new value in the scenario language (`2%`, `10ms..20ms`).
+    /// Changes a parameter while the run is in progress.
     Set {
         /// The parameter's name, as in `set`.
         name: String,
-        /// The value's text.
+        /// The new value in the scenario language: `2%`, `10ms..20ms`.
         value: String,
     },
-    /// A statement of the scenario language that does something to the run, without a time: `slow n2 20ms`, `storm off`.
+    /// Executes an action of the scenario language, given without a time: `slow n2 20ms`, `storm off`.
     Statement(String),
 }
 
@@ -225,7 +227,7 @@ pub enum EditCommand {
 pub enum Disk {
     /// Everything that was persisted survives.
     Kept,
-    /// The node comes back empty.
+    /// The node restarts with empty storage.
     Lost,
 }
 
@@ -234,95 +236,96 @@ pub enum Disk {
 pub struct Dial {
     /// Its name in the scenario language, for example `election_timeout`.
     pub name: &'static str,
-    /// Its visible name.
+    /// Its display name.
     pub label: Text,
-    /// Its value now, in the scenario language.
+    /// Its value at the cursor, in the scenario language.
     pub value: String,
     /// The value that the run started with.
     pub at_start: String,
-    /// What kind of value it takes.
+    /// The type and range of its values.
     pub kind: DialKind,
-    /// Whether it can be turned during the run; otherwise a new run starts with it.
+    /// Whether it can change during the run. Otherwise a change starts a new run.
     pub live: bool,
 }
 
-/// A rule of the protocol that can be switched off.
+/// A protocol rule that can be disabled.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rule {
     /// The id of its mutant in the scenario language, for example `vote-twice`.
     pub id: &'static str,
-    /// What happens without it.
+    /// A description of the protocol's behaviour without the rule.
     pub says: Text,
-    /// The property that must then fail.
+    /// The property that fails without the rule.
     pub breaks: Option<Text>,
-    /// Whether the nodes keep it at the cursor.
+    /// Whether the rule is enabled at the cursor.
     pub now: RuleState,
-    /// Whether they kept it when the run began.
+    /// Whether the rule was enabled at the start of the run.
     pub at_start: RuleState,
 }
 
-/// The kind of value a parameter takes, with its limits.
+/// The type of a parameter's values, with their range.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DialKind {
-    /// One of these, by its name.
+    /// One of several named choices.
     Choice {
-        /// What there is to choose from.
+        /// The choices.
         choices: &'static [Choice],
     },
-    /// A whole number in a range.
+    /// An integer in a range.
     Number {
-        /// Least.
+        /// The minimum.
         min: u32,
-        /// Greatest.
+        /// The maximum.
         max: u32,
     },
     /// A probability, as parts per million.
     Ratio {
-        /// Greatest.
+        /// The maximum.
         max: Ppm,
     },
     /// A duration in microseconds.
     Duration {
-        /// Least.
+        /// The minimum.
         min: Time,
-        /// Greatest.
+        /// The maximum.
         max: Time,
     },
     /// A range of durations in microseconds.
     Range {
-        /// Least.
+        /// The minimum.
         min: Time,
-        /// Greatest.
+        /// The maximum.
         max: Time,
     },
     /// A latency distribution.
     Latency,
 }
 
-/// The story beside the stage.
+/// The walkthrough shown beside the cluster view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Story {
     /// The title: the scenario's, or the protocol's.
     pub title: Option<Text>,
-    /// What it is about.
+    /// A one-sentence summary.
     pub summary: Option<Text>,
-    /// What to try.
+    /// A suggestion of what to try.
     pub hint: Option<Text>,
-    /// Narration with its time; the last one at or before the cursor is current.
+    /// The narration, in time order. The last line at or before the cursor is the current one.
     pub lines: Vec<StoryLine>,
-    /// Where nobody tells it, what came of what was done: the turning points of the protocol.
+    /// The protocol's milestones, such as elections and commits. Filled only for a run without narration.
     pub turns: Vec<StoryLine>,
-    /// Whether somebody tells it: else the lines are what was done.
+    /// Whether the scenario has narration. Otherwise `lines` lists the edits and violations.
     pub is_narrated: bool,
 }
 
 impl Story {
-    /// The lines that have been told by a time.
+    /// Returns the lines at or before `time`.
     pub fn until(&self, time: Time) -> &[StoryLine] {
         &self.lines[..self.lines.iter().take_while(|line| line.time <= time).count()]
     }
 
-    /// Everything that there is to tell, in order: at one time first what was done, then what came of it, then what broke.
+    /// Returns lines and milestones merged in time order. At equal times edits come first, then milestones, then
+    /// violations.
     pub fn told(&self) -> Vec<StoryLine> {
         let mut told = self.lines.clone();
         for turn in &self.turns {
@@ -339,34 +342,34 @@ impl Story {
 pub struct StoryLine {
     /// The event's time.
     pub time: Time,
-    /// The words.
+    /// The text.
     pub text: Text,
 }
 
-/// What a command changed; panels that show nothing of it need no work.
+/// The set of topics that a command changed. A panel needs to update only for the topics that it shows.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Topics(pub u8);
 
 impl Topics {
-    /// Nothing but the cursor's clock.
+    /// Nothing changed, except perhaps the cursor's time.
     pub const NONE: Self = Self(0);
-    /// The scene: cards, flights, walls.
+    /// The scene: nodes, messages in flight and partitions.
     pub const SCENE: Self = Self(1);
-    /// The feed, the checks, and the line of narration that is current.
+    /// The feed, the property checks and the current line of narration.
     pub const FEED: Self = Self(2);
     /// The timeline's marks, bands or branches.
     pub const TIMELINE: Self = Self(4);
     /// The parameters.
     pub const DIALS: Self = Self(8);
-    /// Everything.
+    /// All topics.
     pub const ALL: Self = Self(15);
 
-    /// Whether any of the topics of `other` changed.
+    /// Returns whether the two sets have a topic in common.
     pub fn has(self, other: Self) -> bool {
         self.0 & other.0 != 0
     }
 
-    /// Both.
+    /// Returns the union of the two sets.
     #[must_use]
     pub fn and(self, other: Self) -> Self {
         Self(self.0 | other.0)

@@ -1,7 +1,7 @@
-//! What only a reader who looks around asks of a run.
+//! The queries on `dyn Session` that the first screen does not need.
 //!
-//! A page loads the code for it after the first screen. In the table of [`Session`]'s functions it would come with the first
-//! run; so it is found by the type of the run.
+//! As methods of the [`Session`] trait they would be in its vtable, and so in the page's first download. Dispatching on
+//! the concrete type instead lets the page load each query with the panel that calls it.
 
 use crate::api::{Answered, Dial, Rule, Selection, Session, ViewState};
 use crate::compare::{Comparison, Instant, NodeState};
@@ -12,7 +12,7 @@ use crate::live::LiveRun;
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::{Aspect, Board, Card, Check, Crowd, Curve, Figure, Inspection, Matrix, Subject, Why};
 
-/// The functions; [`Session`] has each of them for everybody else.
+/// The queries that runs and comparisons implement. Each is documented on the method of `dyn Session` that calls it.
 pub(crate) trait Asked {
     fn link(&self, view: ViewState, codec: Codec) -> String;
     fn whole(&self, view: ViewState, codec: Codec) -> Option<String>;
@@ -41,7 +41,7 @@ pub(crate) trait Asked {
     fn transcript(&self) -> String;
 }
 
-/// Asks a run or a contest. Not by way of `dyn Asked`, whose table would bring every function to whoever needs one.
+/// Dispatches a query statically: the vtable of a `dyn` object would link every query into each caller.
 macro_rules! ask {
     ($session:ident.$function:ident($($argument:expr),*)) => {
         match ($session.as_contest(), $session.as_any().downcast_ref::<LiveRun>()) {
@@ -53,140 +53,143 @@ macro_rules! ask {
 }
 
 impl dyn Session + '_ {
-    /// The share link's fragment (`#/s/…`; of a contest `#/v/…`) of the current branch: every edit, the cursor and the digest.
+    /// Returns the URL fragment that shares the current branch, with its edits, cursor and digest: `#/s/…`, or `#/v/…`
+    /// for a comparison.
     pub fn link(&self, view: ViewState, codec: Codec) -> String {
         ask!(self.link(view, codec))
     }
 
-    /// The whole run with all its branches, as a text that [`open_whole`](crate::open_whole) opens again; `None` of a
-    /// contest, whose link has everything.
+    /// Serialises the run with all its branches, for [`open_whole`](crate::open_whole). Returns `None` for a
+    /// comparison, whose link is already complete.
     pub fn whole(&self, view: ViewState, codec: Codec) -> Option<String> {
         ask!(self.whole(view, codec))
     }
 
-    /// The current branch in the scenario language.
+    /// Returns the current branch in the scenario language.
     pub fn scenario_text(&self) -> String {
         ask!(self.scenario_text())
     }
 
-    /// Every property with its state at the cursor.
+    /// Returns every property with its state at the cursor.
     pub fn checks(&self) -> Vec<Check> {
         ask!(self.checks())
     }
 
-    /// The log matrix at the cursor; `None` for protocols without logs.
+    /// Returns the log matrix at the cursor, or `None` for a protocol without logs.
     pub fn matrix(&self) -> Option<Matrix> {
         ask!(self.matrix())
     }
 
-    /// Who holds what at the cursor, beside the logs or in their place.
+    /// Returns the table of node state at the cursor that is shown beside the logs, or instead of them.
     pub fn board(&self) -> Option<Board> {
         ask!(self.board())
     }
 
-    /// What its protocol has counted up to the cursor.
+    /// Returns the protocol's own metrics at the cursor.
     pub fn figures(&self) -> Vec<Figure> {
         ask!(self.figures())
     }
 
-    /// By so many notches it is played faster than usual.
+    /// Returns how many speed levels faster than usual the protocol plays by default.
     pub fn haste(&self) -> u8 {
         crate::known::shown(self.protocol()).map_or(0, |spec| spec.haste)
     }
 
-    /// The word key of what the nodes hold, where that is no log.
+    /// Returns the translation key that labels the nodes' state, for a protocol whose state is not a log.
     pub fn held(&self) -> Option<&'static str> {
         crate::known::shown(self.protocol()).ok()?.held
     }
 
-    /// The card of a node at the cursor, also of one that the scene of a crowd has none of.
+    /// Returns a node's card at the cursor, even in a large cluster, whose scene omits cards.
     pub fn card(&self, id: ProcessId) -> Option<Card> {
         ask!(self.card(id))
     }
 
-    /// What the protocol counts while the run goes on, as far as the branch is known; `None` where it counts nothing.
+    /// Returns the protocol's time series over the simulated part of the branch, if it has one.
     pub fn curve(&self) -> Option<Curve> {
         ask!(self.curve())
     }
 
-    /// How something has come to a node: from whom to whom, and when, the first one first.
+    /// Returns the hops by which information reached a node, each with its time, earliest first.
     pub fn thread(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
         ask!(self.thread(id))
     }
 
-    /// What else the signs of a crowd can tell of its nodes.
+    /// Returns the node attributes that the large-cluster view can display.
     pub fn aspects(&self) -> &'static [Aspect] {
         ask!(self.aspects())
     }
 
-    /// The crowd at the cursor with signs that tell an aspect, by its place.
+    /// Returns the large-cluster view at the cursor, displaying the attribute with the given index.
     pub fn crowd_by(&self, aspect: usize) -> Option<Crowd> {
         ask!(self.crowd_by(aspect))
     }
 
-    /// What the clients did and saw up to the cursor, turn by turn; [`ClientHistory::of`] makes a history of it.
+    /// Returns the invocations and completions of client operations up to the cursor. [`ClientHistory`] is built from
+    /// them.
     ///
-    /// [`ClientHistory::of`]: crate::history::ClientHistory::of
+    /// [`ClientHistory`]: crate::history::ClientHistory
     pub fn turns(&self) -> Vec<Turn> {
         ask!(self.turns())
     }
 
-    /// The events of the current branch, with what caused them.
+    /// Returns the events of the current branch with their causes.
     pub fn happenings(&self) -> Vec<Happening> {
         ask!(self.happenings())
     }
 
-    /// The faults that somebody made or mended before the cursor.
+    /// Returns the starts and ends of faults before the cursor.
     pub fn fault_turns(&self) -> Vec<FaultTurn> {
         ask!(self.fault_turns())
     }
 
-    /// What the nodes know at an instant; `None` where there is no such branch, or it is not known so far.
+    /// Returns each node's state at an instant, or `None` if the branch does not exist or has not been simulated that
+    /// far.
     pub fn states(&self, at: Instant) -> Option<Vec<NodeState>> {
         ask!(self.states(at))
     }
 
-    /// Two branches side by side, up to the end of the one that is known less far; `None` where one does not exist.
+    /// Compares two branches up to the end of the shorter one. Returns `None` if either does not exist.
     pub fn compare(&self, one: u32, other: u32) -> Option<Comparison> {
         ask!(self.compare(one, other))
     }
 
-    /// What there is to know about a selection; `None` when it is gone.
+    /// Returns the details of a selection, or `None` if it no longer exists.
     pub fn inspect(&self, selection: Selection) -> Option<Inspection> {
         ask!(self.inspect(selection))
     }
 
-    /// Why something is so, or is not, at the cursor.
+    /// Explains the state of `subject` at the cursor.
     pub fn why(&self, subject: Subject) -> Vec<Why> {
         ask!(self.why(subject))
     }
 
-    /// What an event broke, and why: one answer a property.
+    /// Explains each property violation that `step` caused.
     pub fn why_broken(&self, step: StepId) -> Vec<Why> {
         ask!(self.why_broken(step))
     }
 
-    /// Where the answer came from that an event brought to a client; `None` where it brought none.
+    /// Returns the origin of the response that `step` delivered to a client, if it delivered one.
     pub fn answered(&self, step: StepId) -> Option<Answered> {
         ask!(self.answered(step))
     }
 
-    /// The dials: parameters that can be turned while the run goes on, with their values now, and those fixed at its start.
+    /// Returns every parameter with its value at the cursor, including those fixed at the start.
     pub fn dials(&self) -> Vec<Dial> {
         ask!(self.dials())
     }
 
-    /// The rules of the protocol that can be switched off.
+    /// Returns the protocol rules that can be disabled.
     pub fn rules(&self) -> Vec<Rule> {
         ask!(self.rules())
     }
 
-    /// Every event of the current branch, one JSON object a line.
+    /// Returns the events of the current branch as JSON Lines.
     pub fn trace(&self) -> String {
         ask!(self.trace())
     }
 
-    /// What happened on the current branch, one fact a line.
+    /// Returns the transcript of the current branch, one fact per line.
     pub fn transcript(&self) -> String {
         ask!(self.transcript())
     }

@@ -1,17 +1,17 @@
-//! Whom clients ask, and who answers them, as the record of a run tells it.
+//! Finds in a run's journal which node a client contacted and which node responded.
 
 use consistory_kernel::{Body, BranchId, Journal, ProcessId, StepId, StepKind, StepRecord};
 use consistory_protocols::Recording;
 
-/// At most so many events are searched for where a request went: it takes about as long as a message.
+/// The maximum number of events searched for a request's delivery, which follows the send by one message delay.
 const SEARCHED: u32 = 5_000;
 
-/// The process whose message was delivered in a step.
+/// Returns the sender of the message that `step` delivered.
 pub(crate) fn sender(journal: &Journal, step: StepId) -> Option<ProcessId> {
     journal.step(step).filter(|record| record.kind == StepKind::Deliver).map(|record| record.peer)
 }
 
-/// The node that a client asked in a step of a branch: the receiver of the request that the step sent.
+/// Returns the node to which `client` sent a request in `step` of `branch`.
 pub(crate) fn asked_in(timeline: &Recording, branch: BranchId, step: StepId, client: ProcessId) -> Option<ProcessId> {
     let tip = timeline.tip_of(branch)?;
     if let Some(request) = tip.flights().find(|flight| flight.cause == step && flight.from == client) {

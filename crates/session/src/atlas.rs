@@ -1,5 +1,4 @@
-//! The map of consistency models: what each survives, a history that it permits and the one above it does not, and one that
-//! it forbids.
+//! The hierarchy of consistency models: each model's availability, with example histories that it permits and forbids.
 
 use crate::history::{ClientHistory, SeenOperation};
 pub use consistory_checks::Model;
@@ -7,24 +6,25 @@ use consistory_checks::{Action, Call, Object, Operation, Recorder, Value};
 use consistory_kernel::{ProcessId, StepId};
 use consistory_scene::{OperationState, Text};
 
-/// The strongest models of single operations and of transactions; all others are below one of them.
+/// The strongest models for single operations and for transactions. Every other model is implied by one of them.
 pub const TOPS: [Model; 2] = [Model::Linearizable, Model::StrictSerializable];
 
-/// Who can be answered while the network is divided (Bailis et al. 2013, "Highly Available Transactions").
+/// Which clients can get responses during a partition (Bailis et al. 2013, "Highly Available Transactions").
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Availability {
     /// Every client that reaches any node.
     Total,
     /// Every client that stays with one node.
     Sticky,
-    /// Not everybody.
+    /// Some clients must block or fail.
     Unavailable,
 }
 
-/// A history, and the word key of what happens in it.
+/// An example history, and the translation key of its description.
 ///
-/// Operations are divided by `;`, or by `&` where they overlap. Each is a client's number and what it does: `w x 1` writes,
-/// `r x 1` reads (`-` nothing), `f x 1` is a final read, `a l 1` appends to the list `l` or `m`. Commas join a transaction.
+/// Sequential operations are separated by `;`, concurrent ones by `&`. Each is a client number and an action: `w x 1`
+/// writes, `r x 1` reads (`-` for no value), `f x 1` is a final read, `a l 1` appends to the list `l` or `m`. Commas
+/// join actions into a transaction.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Example(&'static str, pub &'static str);
 
@@ -43,8 +43,8 @@ const LOST: Example = Example("1 r x -, w x 1 & 2 r x -, w x 2", "atlas.lost");
 const DIRTY: Example = Example("1 w x 1, w x 2 & 2 r x 1", "atlas.dirty");
 const MIXED: Example = Example("1 a l 1, a m 1 & 2 a l 2, a m 2; 3 r l 12, r m 21", "atlas.mixed");
 
-/// Of a model: its availability; what it permits, and the model above it forbids; and what it forbids, of which no operation
-/// can be left out.
+/// Returns a model's availability, a history that it permits but the next stronger model forbids, and a minimal history
+/// that it forbids.
 pub fn entry(model: Model) -> (Availability, Example, Example) {
     use Availability::{Sticky, Total, Unavailable};
     match model {
@@ -66,7 +66,7 @@ pub fn entry(model: Model) -> (Availability, Example, Example) {
 }
 
 impl Example {
-    /// As a history that this model can judge. Clients are numbered from 1.
+    /// Returns the example as a history that can be checked against `model`. Clients are numbered from 1.
     pub fn seen(self, model: Model) -> ClientHistory {
         read(self.0, model).expect("an example is well written")
     }
@@ -105,7 +105,7 @@ fn read(text: &str, model: Model) -> Option<ClientHistory> {
     Some(ClientHistory { operations, history, object, initial: object.initial(), faults: Vec::new() })
 }
 
-/// An action as the stage would show it, but narrow.
+/// Returns a compact label for an action, such as `x←1`.
 fn label(action: &str) -> Option<String> {
     let [verb, key, digits] = action.split_whitespace().collect::<Vec<_>>()[..] else { return None };
     let values: Vec<String> = digits.chars().map(|digit| if digit == '-' { '∅' } else { digit }.into()).collect();
@@ -117,7 +117,7 @@ fn label(action: &str) -> Option<String> {
     Some([key, arrow, &values.join("·")].concat())
 }
 
-/// Its key, its call, and what it returns.
+/// Parses an operation into its key, its call and its return value.
 fn operation(text: &str, object: Object) -> Option<(Value, Call, Value)> {
     let (mut actions, mut reads) = (Vec::new(), Vec::new());
     for action in text.split(',') {
@@ -183,7 +183,7 @@ mod tests {
         }
     }
 
-    /// Without any one operation nothing is wrong, or somebody reads what nobody has written.
+    /// Removing any one operation makes the history valid, or leaves a read of a value that was never written.
     #[test]
     fn no_counterexample_has_an_operation_too_many() {
         for model in models() {

@@ -1,4 +1,4 @@
-//! Why an operation came out as it did: what its client saw, beside what the others had seen by then.
+//! Explains an operation's outcome by comparing it with what all clients had observed by then.
 
 use crate::api::{Answered, Session};
 use crate::history::{ClientHistory, SeenOperation, Stage, Turn};
@@ -7,18 +7,18 @@ use consistory_checks::{Budget, Call, Case, Model, Object, Operation, Value, Ver
 use consistory_kernel::StepId;
 use consistory_scene::{Arg, OperationState, Text, Why};
 
-/// Why something is so, of an event: the properties that it broke, and the operation that it began or ended.
+/// Explains a step: the properties that it violated, and the outcome of the operation that it completed.
 pub fn why_step(session: &dyn Session, step: StepId) -> Vec<Why> {
     let mut answers = session.why_broken(step);
     answers.extend(why_operation(session, step));
     answers
 }
 
-/// Why an operation that a step ended came out as it did. Of one that has not ended there is nothing to say.
+/// Explains the outcome of the operation that `step` completed, if it completed one.
 fn why_operation(session: &dyn Session, step: StepId) -> Option<Why> {
     let turns = session.turns();
     let turn = turns.iter().find(|turn| turn.step == step && turn.stage != Stage::Invoked)?;
-    // How it ended is said apart from what was asked.
+    // Use the invocation's label: the completion's label includes the outcome, which the claim states separately.
     let asked = |other: &&Turn| other.client == turn.client && other.step < step && other.stage == Stage::Invoked;
     let label = turns.iter().rev().find(asked).map_or(&turn.label, |asked| &asked.label);
     let of = |key| Text::key(key).with("client", Arg::Process(turn.client)).with("operation", boxed(label));
@@ -41,13 +41,13 @@ fn boxed(text: &Text) -> Arg {
     Arg::Text(Box::new(text.clone()))
 }
 
-/// What had happened to the same object when an operation ended. All keys of transactions are one object.
+/// Returns the events on the same object up to and including `last`. For transactions, all keys are one object.
 fn known_by(turns: &[Turn], last: &Turn, object: Object) -> Vec<Turn> {
     let is_same = |turn: &&Turn| object == Object::Transactions || turn.key == last.key;
     turns.iter().filter(|turn| turn.step <= last.step).filter(is_same).cloned().collect()
 }
 
-/// Whether it fits what everybody had seen by then, by the strongest model.
+/// Explains whether the operation at `position` is consistent with the history so far under the strongest model.
 fn judged(seen: &ClientHistory, position: usize, answered: Option<Answered>) -> Why {
     let (model, source) = if seen.object == Object::Transactions {
         (Model::StrictSerializable, "Papadimitriou 1979")
@@ -61,7 +61,7 @@ fn judged(seen: &ClientHistory, position: usize, answered: Option<Answered>) -> 
     let claim = match &verdict {
         Verdict::Undecided { .. } => "because.undecided",
         Verdict::Valid { .. } => "because.fits",
-        // Of several stale reads the contradiction names the first; each is stale.
+        // The conflict names only the first of several stale reads, so test each read separately.
         Verdict::Invalid { .. } if is_stale(seen, operation) => "because.stale",
         Verdict::Invalid { .. } if !conflict.contains(&position) => "because.spoilt",
         Verdict::Invalid { .. } => "because.misfits",
@@ -80,7 +80,7 @@ fn judged(seen: &ClientHistory, position: usize, answered: Option<Answered>) -> 
     }
 }
 
-/// After which operation it takes effect, in an order that explains everything.
+/// Names the operation that precedes the one at `position` in the witness order.
 fn before(seen: &ClientHistory, position: usize, verdict: &Verdict) -> Option<Text> {
     let Verdict::Valid { witness } = verdict else { return None };
     let place = seen.operations[position].place?;
@@ -95,8 +95,8 @@ fn before(seen: &ClientHistory, position: usize, verdict: &Verdict) -> Option<Te
     Some(text)
 }
 
-/// Whether a read returned what had been replaced before it began: another write had ended by then, and whatever wrote
-/// the value had ended before that one began.
+/// Returns whether a read returned an overwritten value: another write completed before the read began, and every write
+/// of the returned value completed before that write began.
 fn is_stale(seen: &ClientHistory, operation: &SeenOperation) -> bool {
     let operations = seen.history.operations();
     let Some(read) = operation.place.and_then(|place| operations.get(place)) else { return false };
@@ -113,7 +113,7 @@ fn is_stale(seen: &ClientHistory, operation: &SeenOperation) -> bool {
     operation.state == OperationState::Ok && operations.iter().any(replaced)
 }
 
-/// What an operation sets a register to.
+/// Returns the value that an operation wrote to a register, if any.
 fn written(operation: &Operation) -> Option<&Value> {
     if let Call::Write(value) = &operation.call {
         return Some(value);
@@ -132,8 +132,8 @@ mod tests {
     use consistory_kernel::{ProcessId, StepId};
     use consistory_scene::Text;
 
-    /// A history of a register from invocations and ends in order: who, and what; none ends what that client began,
-    /// a read with that value. Whether the operation that ends last is stale.
+    /// Returns whether the last operation to complete is a stale read. Each event is a client, a call and a value. A
+    /// call of `None` completes that client's operation, which returns the value.
     fn last_is_stale(turns: &[(u16, Option<Call>, i64)]) -> bool {
         let turn = |(step, (client, call, value)): (u32, &(u16, Option<Call>, i64))| Turn {
             step: StepId(step),
@@ -170,13 +170,13 @@ mod tests {
         assert!(!last_is_stale(&fresh));
         let initial = [(1, write(1), 0), (1, None, 0), (2, read(), 0), (2, None, 0)];
         assert!(last_is_stale(&initial), "what was there before any write");
-        // The write that replaces it has not ended when the read begins.
+        // The overwriting write has not completed when the read begins.
         let beside = [(1, write(1), 0), (1, None, 0), (1, write(2), 0), (2, read(), 0), (1, None, 0), (2, None, 1)];
         assert!(!last_is_stale(&beside));
-        // Of two writes at one time either may be the last.
+        // Either of two concurrent writes may be the last.
         let rivals = [(1, write(1), 0), (3, write(2), 0), (1, None, 0), (3, None, 0), (2, read(), 0), (2, None, 1)];
         assert!(!last_is_stale(&rivals));
-        // What nobody wrote is not stale, but wrong.
+        // A value that was never written is wrong, but not stale.
         let unheard = [(1, write(1), 0), (1, None, 0), (2, read(), 0), (2, None, 7)];
         assert!(!last_is_stale(&unheard));
         // A write is not stale.

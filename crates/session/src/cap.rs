@@ -1,8 +1,9 @@
-//! What a run shows of the CAP theorem: told from what its clients saw, never from a protocol's name.
+//! Classifies a run in terms of the CAP theorem, from its client history alone.
 //!
-//! Gilbert and Lynch, "Brewer's Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services", 2002,
-//! speak of atomic objects, which is linearizability, and of a response to every request that a node receives. A run can
-//! break either promise, and prove neither: whoever keeps both had clients that the wall kept from nothing.
+//! Gilbert and Lynch, "Brewer's Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web
+//! Services", 2002, define consistency as atomic objects (linearizability), and availability as a response to every
+//! request that a node receives. One run can refute either property but prove neither: if both hold, the partition did
+//! not affect the clients.
 
 use crate::figures::median;
 use crate::history::{ClientHistory, FaultKind, SeenOperation};
@@ -10,20 +11,19 @@ use crate::verdicts::Verdicts;
 use consistory_kernel::{Map, ProcessId, Time};
 use consistory_scene::{Arg, OperationState, Text};
 
-/// What was measured while the network was divided.
+/// Availability and consistency, as measured during network partitions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cap {
-    /// Operations that clients invoked meanwhile, without those that wait while it still is.
+    /// The number of operations invoked during a partition, excluding those still pending in one that has not healed.
     pub asked: u64,
-    /// Those that had their answer before the wall fell.
+    /// The number of those that succeeded before the partition healed.
     pub answered: u64,
-    /// Whether all that clients saw, before, meanwhile and afterwards, is linearizable.
+    /// Whether the entire client history, before, during and after the partition, is linearizable.
     pub is_linearizable: bool,
 }
 
 impl Cap {
-    /// Of a run with what was found of it; none where the network was never divided, or nobody can tell whether what clients
-    /// saw is linearizable.
+    /// Classifies a history. Returns `None` if there was no partition, or if linearizability is undecided.
     pub fn of(seen: &ClientHistory, verdicts: &Verdicts) -> Option<Self> {
         let sides = Sides::of(seen)?;
         let linearizable = verdicts.models.iter().find(|model| model.name.key == "verdict.linearizable")?;
@@ -31,7 +31,7 @@ impl Cap {
         Some(Self { asked, answered, is_linearizable: linearizable.holds? })
     }
 
-    /// Its name in files: what was kept.
+    /// Returns the id used in output files, which names the properties that held.
     pub fn id(self) -> &'static str {
         match (self.asked, self.answered == self.asked, self.is_linearizable) {
             (0, _, _) => "unasked",
@@ -42,7 +42,7 @@ impl Cap {
         }
     }
 
-    /// The same in words.
+    /// Returns the classification as translatable text.
     pub fn text(self) -> Text {
         let number = |count: u64| Arg::Number(i64::try_from(count).unwrap_or(i64::MAX));
         let text = Text::key(match self.id() {
@@ -56,17 +56,17 @@ impl Cap {
     }
 }
 
-/// What a wall did to each client, and to the time that answers take: the two halves of Abadi's PACELC.
+/// The effect of partitions on each client's availability and on latency: the two halves of Abadi's PACELC.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sides {
-    /// Of each client's operations while the network was divided: those that were answered before the wall fell, and all.
+    /// For each client, its operations during a partition: how many succeeded before it healed, and the total.
     pub clients: Map<ProcessId, [u64; 2]>,
-    /// The median time to an answer, of operations that began without a wall and with one.
+    /// The median latency in microseconds of operations invoked outside a partition, and of those invoked during one.
     pub latencies: [Option<Time>; 2],
 }
 
 impl Sides {
-    /// Of a run; none where the network was never divided.
+    /// Computes the statistics of a history. Returns `None` if there was no partition.
     pub fn of(seen: &ClientHistory) -> Option<Self> {
         let walls = || seen.faults.iter().filter(|fault| fault.kind == FaultKind::Partition);
         walls().next()?;

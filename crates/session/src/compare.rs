@@ -1,6 +1,6 @@
-//! Two instants or two branches side by side: what the nodes know in each, and what came of each.
+//! Compares two instants or two branches of a run: the state of the nodes, and the outcome of each branch.
 //!
-//! What needs a protocol's types is little, because every protocol has it once more. The rest works on plain values.
+//! The comparison works on plain values, because code that needs a protocol's types is compiled once per protocol.
 
 use crate::history::{self, Stage, Turn};
 use crate::{feed, known, metrics};
@@ -10,36 +10,36 @@ use consistory_protocols::{AnySpec, Recording, stage};
 use consistory_scene::{Card, Cell, FeedLine, Field, Holds, Status, Strip, Text};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// An instant of a branch.
+/// A position on a branch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Instant {
     /// The branch's number.
     pub branch: u32,
-    /// Between which of its events.
+    /// The position among the branch's events.
     pub moment: Moment,
 }
 
-/// What a node knows at an instant.
+/// A node's state at an instant.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeState {
-    /// Which node.
+    /// The node.
     pub id: ProcessId,
-    /// Whether it runs.
+    /// Whether it is up, paused, crashed or absent.
     pub status: Status,
     /// Its role, unless it is down.
     pub role: Option<Text>,
     /// Its badge, for example "term 2", unless it is down.
     pub badge: Option<Text>,
-    /// Its log, as far as its card shows it.
+    /// The part of its log that its card shows.
     pub log: Strip,
-    /// What the inspector tells of it, and the facts of its card.
+    /// Its inspector fields, followed by the fields of its card.
     pub fields: Vec<Field>,
 }
 
 impl NodeState {
     fn of(card: Card, known: Vec<Field>) -> Self {
         let Card { id, status, role, badge, strip, fields, .. } = card;
-        // A card says of a node that is down only that it is down.
+        // The role and badge of a crashed node's card only repeat its status.
         let unless_down = |text: Text| (status != Status::Crashed).then_some(text);
         let (role, badge) = (unless_down(role), unless_down(badge));
         Self {
@@ -53,28 +53,28 @@ impl NodeState {
     }
 }
 
-/// A value on either side; none where that side has no such thing.
+/// A value on each side of a comparison, or `None` on a side that lacks it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Change<T> {
-    /// On the one side.
+    /// The value on the first side.
     pub one: Option<T>,
-    /// On the other.
+    /// The value on the second side.
     pub other: Option<T>,
 }
 
 impl<T: Clone + PartialEq> Change<T> {
-    /// Both values, if they differ.
+    /// Returns both values if they differ.
     fn between(one: Option<&T>, other: Option<&T>) -> Option<Self> {
         (one != other).then(|| Self { one: one.cloned(), other: other.cloned() })
     }
 }
 
-/// What differs in one node.
+/// The differences in one node's state.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeDiff {
-    /// Which node.
+    /// The node.
     pub id: ProcessId,
-    /// Whether it runs, if that differs.
+    /// Its status, if that differs.
     pub status: Option<Change<Status>>,
     /// Its role, if that differs.
     pub role: Option<Change<Text>>,
@@ -105,7 +105,7 @@ impl NodeDiff {
     }
 }
 
-/// What differs between the nodes of two instants; nodes in which nothing does are left out.
+/// Returns the differences between the nodes at two instants, omitting nodes that are equal.
 pub fn diff(one: &[NodeState], other: &[NodeState]) -> Vec<NodeDiff> {
     let with_partner = |state: &NodeState| {
         let partner = other.iter().find(|partner| partner.id == state.id)?;
@@ -115,7 +115,7 @@ pub fn diff(one: &[NodeState], other: &[NodeState]) -> Vec<NodeDiff> {
 }
 
 fn changed_cells(one: &Strip, other: &Strip) -> Vec<Change<Cell>> {
-    // What a strip hides is unknown, and not gone.
+    // A cell that a strip hides is unknown, not deleted.
     let hidden = one.hidden.max(other.hidden);
     let listed = one.cells.iter().chain(&other.cells).map(|cell| cell.index);
     let indexes: BTreeSet<u32> = listed.filter(|index| *index > hidden).collect();
@@ -124,7 +124,7 @@ fn changed_cells(one: &Strip, other: &Strip) -> Vec<Change<Cell>> {
     indexes.into_iter().filter_map(change).collect()
 }
 
-/// The fields whose values differ. Several may have one name: the first belongs to the first, and so on.
+/// Returns the fields whose values differ. Fields with the same name are paired in order.
 fn changed_fields(one: &[Field], other: &[Field]) -> Vec<(Text, Change<Text>)> {
     let mut left: Vec<&Field> = other.iter().collect();
     let mut changes = Vec::new();
@@ -139,51 +139,51 @@ fn changed_fields(one: &[Field], other: &[Field]) -> Vec<(Text, Change<Text>)> {
     changes
 }
 
-/// Two branches, both up to the end of the one that is known less far: what is counted in them is comparable.
+/// Two branches, both cut at the end of the shorter one so that their counts are comparable.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Comparison {
-    /// When they part; none where they do not, as far as both are known.
+    /// The time at which they diverge, or `None` if they are equal as far as both have been simulated.
     pub parts_at: Option<Time>,
-    /// What the clients share.
+    /// The type of the object that the clients share.
     pub object: Object,
-    /// The one.
+    /// The first branch.
     pub one: Future,
-    /// The other.
+    /// The second branch.
     pub other: Future,
 }
 
-/// What came of a branch up to an instant that is its end in a [`Comparison`].
+/// The outcome of one branch of a [`Comparison`], up to the common end.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Future {
-    /// Its end.
+    /// The common end, on this branch.
     pub end: Instant,
-    /// The event at which it parts from the other: the first that is told differently there.
+    /// The first event that differs from the other branch.
     pub parting: Option<FeedLine>,
-    /// What the clients did and saw; [`ClientHistory::of`] makes a history of it.
+    /// The invocations and completions of client operations. [`ClientHistory`] is built from them.
     ///
-    /// [`ClientHistory::of`]: crate::history::ClientHistory::of
+    /// [`ClientHistory`]: crate::history::ClientHistory
     pub turns: Vec<Turn>,
-    /// What was counted since the start of the run.
+    /// The counters since the start of the run.
     pub counters: Counters,
     /// The names of the properties that were violated.
     pub findings: Vec<Text>,
 }
 
-/// How many operations there were, by how they ended.
+/// The number of operations with each outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Operations {
-    /// They took effect.
+    /// Operations that took effect.
     pub ok: u64,
-    /// They never took effect.
+    /// Operations that did not take effect.
     pub failed: u64,
-    /// Nobody knows.
+    /// Operations whose outcome is unknown.
     pub unknown: u64,
-    /// They wait for an answer.
+    /// Operations still waiting for a response.
     pub pending: u64,
 }
 
 impl Operations {
-    /// The operations of these turns.
+    /// Counts the operations in `events`.
     pub fn of(turns: &[Turn]) -> Self {
         let mut invoked: u64 = 0;
         let mut operations = Self::default();
@@ -201,22 +201,22 @@ impl Operations {
 }
 
 impl Future {
-    /// The clients' operations.
+    /// Counts the clients' operations by outcome.
     pub fn operations(&self) -> Operations {
         Operations::of(&self.turns)
     }
 
-    /// How long some operation had been waiting beyond a client's patience, in microseconds, as the metric
-    /// `unavailable_ms` counts it; none without operations.
+    /// Returns the time in microseconds during which an operation was overdue, as the metric `unavailable_ms` defines
+    /// it. Returns `None` if there were no operations.
     pub fn unavailable(&self) -> Option<Time> {
         unavailable(&self.turns, self.end.moment.time)
     }
 }
 
-/// How long some operation of these turns had been waiting beyond a client's patience by then; none without operations.
+/// Returns the time before `until` during which an operation was overdue, or `None` if there were no operations.
 pub(crate) fn unavailable(turns: &[Turn], until: Time) -> Option<Time> {
     let mut waits: Vec<(Time, Option<Time>)> = Vec::new();
-    // A client does one thing at a time.
+    // A client has at most one operation in progress.
     let mut open: BTreeMap<ProcessId, usize> = BTreeMap::new();
     for turn in turns {
         if turn.stage == Stage::Invoked {
@@ -229,15 +229,15 @@ pub(crate) fn unavailable(turns: &[Turn], until: Time) -> Option<Time> {
     (!waits.is_empty()).then(|| metrics::unavailable(waits.into_iter(), until))
 }
 
-/// Where the cursor stands.
+/// Returns the cursor's position.
 pub(crate) fn here(timeline: &Recording) -> Instant {
     let world = timeline.world();
-    // Not the world's own moment: that does not tell an event from an edit that was made right after it.
+    // The world's own moment does not distinguish an event from an edit made right after it.
     let moment = Moment { time: world.time(), ties: world.ties_at(world.time()) };
     Instant { branch: timeline.current().0, moment }
 }
 
-/// What the nodes know at an instant; `None` where there is no such branch, or it is not known so far.
+/// Returns each node's state at an instant, or `None` if the branch does not exist or has not been simulated that far.
 pub(crate) fn states(timeline: &Recording, at: Instant) -> Option<Vec<NodeState>> {
     if at == here(timeline) {
         return Some(states_of(timeline.spec, timeline.world()));
@@ -253,7 +253,7 @@ fn states_of(spec: &'static AnySpec, world: &AnyWorld) -> Vec<NodeState> {
     stage::scene(spec, world).cards.into_iter().map(state).collect()
 }
 
-/// Two branches side by side; `None` where one does not exist.
+/// Compares two branches. Returns `None` if either does not exist.
 pub(crate) fn compare(timeline: &Recording, one: BranchId, other: BranchId) -> Option<Comparison> {
     let moment = Moment::after(timeline.tip_of(one)?.time().min(timeline.tip_of(other)?.time()));
     let parted = first_difference(timeline, one, other);
@@ -274,8 +274,8 @@ pub(crate) fn compare(timeline: &Recording, one: BranchId, other: BranchId) -> O
     Some(Comparison { parts_at, object: timeline.spec.object, one, other })
 }
 
-/// The first step that the two branches tell differently, as far as both are known. It may come after the step where
-/// they were divided: somebody may have done the same thing twice.
+/// Returns the first step whose feed lines differ between two branches. It may be later than the fork, because the same
+/// edit may have been made on both.
 fn first_difference(timeline: &Recording, one: BranchId, other: BranchId) -> Option<StepId> {
     let paths = [timeline.path_of(one), timeline.path_of(other)];
     let known = paths.iter().filter_map(|path| path.last()).map(|segment| segment.until.0).min()?;
@@ -283,13 +283,13 @@ fn first_difference(timeline: &Recording, one: BranchId, other: BranchId) -> Opt
     (divided_at(&paths).0..known).map(StepId).find(|step| tell(one, *step) != tell(other, *step))
 }
 
-/// The first step that two paths do not have in common.
+/// Returns the first step that two paths do not share.
 fn divided_at([one, other]: &[Vec<Segment<'_>>; 2]) -> StepId {
     let common = one.iter().zip(other).take_while(|(one, other)| std::ptr::eq(one.journal, other.journal));
     common.last().map_or(StepId(0), |(one, other)| one.until.min(other.until))
 }
 
-/// The line that tells most of a step: a notable one, or else the last.
+/// Returns the line that best summarises a step: the first notable one, or else the last.
 fn gist(lines: Vec<FeedLine>) -> Option<FeedLine> {
     let place = lines.iter().position(|line| line.notable).or(lines.len().checked_sub(1))?;
     lines.into_iter().nth(place)

@@ -1,4 +1,4 @@
-//! Commands to kernel edits, and what goes wrong with them in words.
+//! Builds kernel edits, and converts the kernel's errors into user-facing ones.
 
 use crate::api::{Disk, EditCommand};
 use crate::error::Problem;
@@ -10,10 +10,10 @@ use consistory_kernel::{
 use consistory_protocols::{AnySetup, AnySpec};
 use consistory_scene::{Arg, Text};
 
-/// How far apart "spread timers" arms them: longer than a round trip of the default latency.
+/// The gap between timers after `spread`, in microseconds: longer than a round trip at the default latency.
 const SPREAD: u64 = 80 * MS;
 
-/// The edits that a command stands for, at this instant.
+/// Converts a command into kernel edits, given the world at the cursor.
 pub(crate) fn of_command(command: EditCommand, setup: &AnySetup, world: &AnyWorld) -> Result<Vec<Edit>, Problem> {
     let edit = match command {
         EditCommand::Crash(node, Disk::Kept) => Edit::Crash(node, DiskFate::Kept),
@@ -54,7 +54,7 @@ pub(crate) fn operation_of(spec: &'static AnySpec, text: &str) -> Result<Opaque,
     })
 }
 
-/// The nodes that wait for a time-out, by when theirs comes.
+/// Returns the running nodes that have a timeout armed, with its expiry time, earliest first.
 fn waiting(world: &AnyWorld) -> Vec<(u64, ProcessId)> {
     let nodes = (0..world.node_count()).map(ProcessId);
     let up = nodes.filter(|id| world.process(*id).is_some_and(|process| process.status == ProcessStatus::Up));
@@ -67,21 +67,21 @@ fn waiting(world: &AnyWorld) -> Vec<(u64, ProcessId)> {
     waiting
 }
 
-/// Arms the time-outs far apart, in their present order.
+/// Returns edits that rearm the timeouts far apart, in their current order.
 pub(crate) fn spread(world: &AnyWorld) -> Vec<Edit> {
     let waiting = waiting(world);
     let first = waiting.first().map_or(0, |(fires_at, _)| fires_at.saturating_sub(world.time()));
     (0..).zip(waiting).map(|(place, (_, id))| Edit::Rearm(id, first + place * SPREAD)).collect()
 }
 
-/// Arms the time-outs for the instant of the first of them.
+/// Returns edits that rearm all timeouts to expire with the earliest one.
 pub(crate) fn align(world: &AnyWorld) -> Vec<Edit> {
     let waiting = waiting(world);
     let first = waiting.first().map_or(0, |(fires_at, _)| fires_at.saturating_sub(world.time()));
     waiting.into_iter().map(|(_, id)| Edit::Rearm(id, first)).collect()
 }
 
-/// Why a run cannot start, in words.
+/// Converts the error of a run that cannot start.
 pub(crate) fn unfit(error: SetupError) -> Problem {
     Problem::new(match error {
         SetupError::NoNodes | SetupError::TooManyProcesses => Text::key("problem.setup.processes"),
@@ -90,7 +90,7 @@ pub(crate) fn unfit(error: SetupError) -> Problem {
     })
 }
 
-/// The word key of the limits that an edit's values have.
+/// Returns the translation key that describes the valid range of an edit's values.
 pub(crate) fn limits(edit: &Edit) -> &'static str {
     match edit {
         Edit::Storm(_) => "range.storm",
@@ -126,7 +126,7 @@ pub(crate) fn limits(edit: &Edit) -> &'static str {
     }
 }
 
-/// Why an edit with these limits is refused, in words.
+/// Converts the error of a rejected edit. `limits` is the translation key of the edit's valid range.
 pub(crate) fn refusal(error: EditError, limits: &'static str) -> Problem {
     let about = |key, id: ProcessId| Text::key(key).with("node", Arg::Process(id));
     let text = match error {

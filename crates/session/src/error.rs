@@ -1,39 +1,41 @@
-//! What bad input gets: one sentence that names the place and the remedy, as a word key.
+//! The error type for invalid input: a translatable message with an optional position.
 
 use crate::known::Lack;
 use consistory_scene::Text;
 
-/// Something from outside that cannot be used: a link, a scenario, a parameter, a command.
+/// A link, scenario, parameter or command could not be used.
+///
+/// Displays as the English message. Use [`words::sentence`] for another language or for process names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// What was wrong, where, and what to do.
+    /// The message: what was wrong and how to fix it.
     pub text: Text,
-    /// Line of a scenario text, from 1.
+    /// The 1-based line in the scenario text.
     pub line: Option<u32>,
-    /// Column of that line, from 1.
+    /// The 1-based column in that line.
     pub column: Option<u32>,
-    /// What has to be loaded first: then the same may well succeed.
+    /// Protocol code that is not loaded yet. The same call may succeed after loading it.
     pub lacks: Vec<Lack>,
 }
 
 impl Problem {
-    /// A problem without a place in a text.
+    /// Creates an error without a position.
     pub fn new(text: Text) -> Self {
         Self { text, line: None, column: None, lacks: Vec::new() }
     }
 
-    /// What is said as long as something is not there.
+    /// Creates the error for protocol code that is not loaded yet.
     pub(crate) fn lacking(lacks: Vec<Lack>) -> Self {
         Self { lacks, ..Self::new(Text::key("problem.not-loaded")) }
     }
 
-    /// The same problem for somebody who has not seen the text.
+    /// Removes the position, for an error in a text that the user has not seen.
     #[must_use]
     pub(crate) fn unplaced(self) -> Self {
         Self { line: None, column: None, ..self }
     }
 
-    /// The same problem, placed.
+    /// Sets the position.
     #[must_use]
     pub fn at(mut self, line: u32, column: u32) -> Self {
         self.line = Some(line);

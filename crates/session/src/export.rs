@@ -1,4 +1,4 @@
-//! Runs for other tools: a log for `ShiViz`, and a sequence diagram for Mermaid.
+//! Text formats for other tools: a log for `ShiViz` and a sequence diagram for Mermaid.
 
 use crate::happenings::{Happening, HappeningKind};
 use consistory_kernel::{ProcessId, StepId};
@@ -6,22 +6,22 @@ use consistory_scene::Text;
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-/// How words and names are written.
+/// Callbacks that turn texts and process ids into strings.
 pub struct Wording<'w> {
-    /// The sentence of a text.
+    /// Translates a text.
     pub sentence: &'w dyn Fn(&Text) -> String,
-    /// The name of a process.
+    /// Returns the name of a process.
     pub name: &'w dyn Fn(ProcessId) -> String,
 }
 
-/// A log that `ShiViz` draws without another regular expression, opened as a file or pasted.
+/// Returns a log that `ShiViz` can open or take as pasted text, without a custom regular expression.
 ///
-/// Its dialog takes the first line of a file for the expression that reads events, and the second for the one that divides
-/// several runs; where they are empty, its own are used. That one wants two lines an event: what happened, then the host
-/// with its vector clock.
+/// `ShiViz` reads the first line of a file as the expression that parses events, and the second as the one that
+/// separates executions. Both are left empty to select the defaults, which expect two lines per event: the description,
+/// then the host and its vector clock.
 ///
-/// Events are those at processes, from the start of the run on. What is done to the network happens nowhere, and a message
-/// that is lost is received by nobody; both are left out.
+/// The log contains the events at processes, from the start of the run. Network edits and lost messages belong to no
+/// process and are omitted.
 pub fn shiviz(happenings: &[Happening], wording: &Wording<'_>) -> String {
     let mut clocks: BTreeMap<ProcessId, BTreeMap<ProcessId, u32>> = BTreeMap::new();
     let mut of_step: BTreeMap<StepId, BTreeMap<ProcessId, u32>> = BTreeMap::new();
@@ -47,7 +47,7 @@ pub fn shiviz(happenings: &[Happening], wording: &Wording<'_>) -> String {
     log
 }
 
-/// A sequence diagram in Mermaid's language: every message between processes, and the turning points as notes.
+/// Returns a Mermaid sequence diagram with an arrow for each message and a note for each notable event.
 pub fn mermaid(happenings: &[Happening], processes: &[ProcessId], wording: &Wording<'_>) -> String {
     let name = |id: ProcessId| (wording.name)(id);
     let mut diagram = String::from("sequenceDiagram\n");
@@ -77,13 +77,13 @@ pub fn mermaid(happenings: &[Happening], processes: &[ProcessId], wording: &Word
     diagram
 }
 
-/// What happened, in one line.
+/// Describes an event in one line.
 fn told(happening: &Happening, wording: &Wording<'_>) -> String {
     let lines: Vec<String> = happening.lines.iter().map(wording.sentence).collect();
     if lines.is_empty() { happening.step.0.to_string() } else { lines.join(". ") }
 }
 
-/// Without what ends a statement, or begins a code, a tag or a directive in Mermaid.
+/// Escapes the characters that end a statement or start an entity, a tag or a directive in Mermaid.
 fn plain(text: &str) -> String {
     let mut plain = String::new();
     for letter in text.chars() {

@@ -1,4 +1,4 @@
-//! The event feed: what happened, with the reason, as word keys with arguments.
+//! The event feed: each event and its reason, as translatable text.
 
 use crate::asking::asked_in;
 use consistory_kernel::{
@@ -9,16 +9,16 @@ use consistory_protocols::script::{duration_text, latency_shown, percent_text};
 use consistory_protocols::{AnySpec, Names, Recording, message_name};
 use consistory_scene::{Arg, FeedLine, Text};
 
-/// Which lines a feed has.
+/// The level of detail of a feed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Detail {
-    /// Elections, faults, findings, what clients do, and every fact that a protocol notes.
+    /// Elections, faults, violations, client operations and every note of the protocol.
     Facts,
     /// Also every delivery, timer and loss.
     Everything,
 }
 
-/// The last `limit` lines up to and without step `until`, newest first.
+/// Returns the last `limit` lines before step `until`, newest first.
 pub(crate) fn lines(timeline: &Recording, until: StepId, limit: usize, detail: Detail) -> Vec<FeedLine> {
     let mut lines = Vec::new();
     let mut of_step = Vec::new();
@@ -27,7 +27,7 @@ pub(crate) fn lines(timeline: &Recording, until: StepId, limit: usize, detail: D
     while lines.len() < limit
         && let Some(last) = next.0.checked_sub(1).map(StepId)
     {
-        // Thousands of nodes that have nothing to say would make a long way of it.
+        // Skip steps that produce no line: a large cluster has thousands of them in a row.
         let found = match timeline.journal_on(branch, last) {
             Some(journal) if detail != Detail::Everything => journal.last_telling(next, nodes).ok_or(journal.first()),
             Some(_) | None => Ok(last),
@@ -45,12 +45,12 @@ pub(crate) fn lines(timeline: &Recording, until: StepId, limit: usize, detail: D
     lines
 }
 
-/// The lines of one step, in order.
+/// Returns the lines of one step of the current branch, in order.
 pub(crate) fn of_step(timeline: &Recording, step: StepId) -> Vec<FeedLine> {
     of_step_on(timeline, timeline.current(), step)
 }
 
-/// The lines of one step of a branch, in order.
+/// Returns the lines of one step of `branch`, in order.
 pub(crate) fn of_step_on(timeline: &Recording, branch: BranchId, step: StepId) -> Vec<FeedLine> {
     let mut lines = Vec::new();
     tell_step(timeline, branch, step, Detail::Everything, &mut lines);
@@ -84,13 +84,13 @@ fn tell_step(timeline: &Recording, branch: BranchId, step: StepId, detail: Detai
     }
     for event in events {
         if let Some(text) = operation_text(timeline, branch, event.client, event.serial, &event.stage) {
-            // An answer is the message that was delivered.
+            // The server is the sender of the response that this step delivered.
             add(text.with("server", Arg::Process(record.peer)), true);
         }
     }
 }
 
-/// That a client turns to another node, because nobody has answered, or because it was sent there.
+/// Describes a client switching to another node, after a timeout or a redirect.
 fn turn_text(timeline: &Recording, branch: BranchId, step: StepId, record: &StepRecord) -> Option<Text> {
     let asked = asked_in(timeline, branch, step, record.actor).map(Arg::Process);
     let (text, server) = match record.kind {
@@ -103,7 +103,7 @@ fn turn_text(timeline: &Recording, branch: BranchId, step: StepId, record: &Step
     Some(text.with("client", Arg::Process(record.actor)).with("server", server))
 }
 
-/// What kind of step it was, as a line of its own; notes and operations follow it.
+/// Returns the line that describes the step itself, and whether it is notable. Notes and operations follow it.
 fn headline(spec: &'static AnySpec, edit: Option<&Edit>, record: &StepRecord, names: Names) -> Option<(Text, bool)> {
     let actor = Arg::Process(record.actor);
     match record.kind {
@@ -115,7 +115,7 @@ fn headline(spec: &'static AnySpec, edit: Option<&Edit>, record: &StepRecord, na
         }
         StepKind::Timer => Some((Text::key("feed.timer").with("node", actor), false)),
         StepKind::Disk => Some((Text::key("feed.written").with("node", actor), false)),
-        // The note of a loss or a fault, the operation of a client, or whom it asks now, says it.
+        // These are described by their note, their operation or the client's retry.
         StepKind::Lose | StepKind::Client | StepKind::Fault => None,
         StepKind::Edit => {
             let edit = edit?;
@@ -125,7 +125,7 @@ fn headline(spec: &'static AnySpec, edit: Option<&Edit>, record: &StepRecord, na
     }
 }
 
-/// The name of a kind of message.
+/// Returns the name of a message kind.
 pub(crate) fn kind_name(spec: &'static AnySpec, kind: u8, to_client: bool) -> Arg {
     if kind == Body::CLIENT_KIND {
         return Arg::Word(if to_client { "message.response" } else { "message.request" });
@@ -133,7 +133,7 @@ pub(crate) fn kind_name(spec: &'static AnySpec, kind: u8, to_client: bool) -> Ar
     Arg::Plain(spec.kind_name(kind).unwrap_or("?").to_owned())
 }
 
-/// A note as a text: its facts, and the process that noted it as `node`.
+/// Converts a note into text. The arguments are its facts, and the process that recorded it as `node`.
 pub(crate) fn note_text(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord) -> Text {
     let mut text = Text::key(note.key).with("node", Arg::Process(note.actor));
     for (name, fact) in &journal.facts_of(note) {
@@ -157,7 +157,7 @@ pub(crate) fn note_text(spec: &'static AnySpec, journal: &Journal, note: &NoteRe
     text
 }
 
-/// A turn of an operation as a text.
+/// Describes the invocation or completion of an operation.
 fn operation_text(
     timeline: &Recording,
     branch: BranchId,
@@ -179,7 +179,7 @@ fn operation_text(
     Some(Text::key(key).with("client", Arg::Process(client)).with("operation", Arg::Text(Box::new(label))))
 }
 
-/// The operation of that client and serial number, on a branch's path.
+/// Finds a client's operation by serial number on a branch's path.
 fn invoked(timeline: &Recording, branch: BranchId, client: ProcessId, serial: u32) -> Option<&Opaque> {
     timeline.path_of(branch).into_iter().rev().find_map(|segment| {
         segment.journal.operations().iter().rev().find_map(|event| match &event.stage {
@@ -189,7 +189,7 @@ fn invoked(timeline: &Recording, branch: BranchId, client: ProcessId, serial: u3
     })
 }
 
-/// An edit as a text.
+/// Describes an edit.
 pub(crate) fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Text {
     let process = |key, id: ProcessId| Text::key(key).with("node", Arg::Process(id));
     let link = |key, from: ProcessId, to: ProcessId| {
@@ -282,7 +282,7 @@ pub(crate) fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Te
     }
 }
 
-/// The word keys of what is done to a message, in the order of [`MessageAct`].
+/// The translation keys of the actions on a message, in the order of [`MessageAct`].
 const MESSAGE_ACTS: [&str; 6] =
     ["edit.drop", "edit.hold", "edit.release", "edit.delay", "edit.deliver", "edit.duplicate_message"];
 const NEXT_ACTS: [&str; 6] = [
@@ -310,7 +310,7 @@ fn signed_percent(ppm: i32) -> String {
     format!("{sign}{}", percent_text(ppm.unsigned_abs()))
 }
 
-/// A statement of the protocol's own, in words.
+/// Describes a protocol-specific statement.
 fn order_text(spec: &'static AnySpec, order: &str) -> Text {
     let (keyword, all) = order.split_once(' ').unwrap_or((order, ""));
     let (first, rest) = all.split_once(' ').unwrap_or((all, ""));

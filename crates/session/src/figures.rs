@@ -1,4 +1,4 @@
-//! What a run cost, and what its clients had of it: figures that can stand beside those of another run.
+//! Summarises a run's cost and its service to clients, for comparison with other runs.
 
 use crate::api::Session;
 use crate::compare::{Operations, unavailable};
@@ -7,36 +7,37 @@ use consistory_kernel::{ProcessId, Time};
 use consistory_scene::{CheckState, Figure, Text};
 use std::collections::BTreeMap;
 
-/// The figures of a run up to its cursor, as far as they are cheap: verdicts are asked for apart.
+/// A run's metrics up to its cursor. Consistency verdicts are expensive and are computed separately.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Figures {
     /// Messages between nodes.
     pub messages: u64,
-    /// Their bytes.
+    /// The total size of those messages, in bytes.
     pub bytes: u64,
     /// Forced writes to stable storage.
     pub forced_writes: u64,
     /// The clients' operations.
     pub operations: Operations,
-    /// Message delays between nodes on the way from a request to its answer, over the operations that took effect: the
-    /// median, and the most. None where there was no such operation.
+    /// The median and maximum number of message delays between nodes from request to response, over successful
+    /// operations. `None` if there were none.
     pub delays: Option<(u64, u64)>,
-    /// How long such an operation took, from its invocation to its end: the median, in microseconds.
+    /// The median latency of successful operations, in microseconds.
     pub latency: Option<Time>,
-    /// Writes that clients were told of and that the latest leader does not have; none where nobody counts them.
+    /// Acknowledged writes that the latest leader does not have. `None` if the protocol does not count them.
     pub lost_writes: Option<u64>,
-    /// How long some operation had been waiting beyond a client's patience, in microseconds; none without operations.
+    /// The time during which an operation was overdue, in microseconds. `None` if there were no operations.
     pub unavailable: Option<Time>,
-    /// The names of the properties that were violated although the protocol promises them.
+    /// The names of the violated properties that the protocol guarantees.
     pub violated: Vec<Text>,
-    /// The names of those that it does not keep by design, and that were violated.
+    /// The names of the violated properties that the protocol does not guarantee under this run's conditions.
     pub given_up: Vec<Text>,
-    /// What its protocol counts.
+    /// The protocol's own metrics.
     pub own: Vec<Figure>,
 }
 
 impl Figures {
-    /// The figures of a run. Not a method of [`Session`]: a page that shows none need not have the code.
+    /// Summarises a run. This is not a method of [`Session`], so that a page that shows no summary does not load the
+    /// code.
     pub fn of(session: &dyn Session) -> Self {
         let (turns, counters) = (session.turns(), session.counters());
         let Served { mut delays, mut latencies } = Served::of(&turns);
@@ -65,7 +66,7 @@ impl Figures {
     }
 }
 
-/// The operations that took effect: message delays, and how long each took.
+/// The message delays and the latency of each successful operation.
 #[derive(Default)]
 struct Served {
     delays: Vec<u64>,
@@ -75,7 +76,7 @@ struct Served {
 impl Served {
     fn of(turns: &[Turn]) -> Self {
         let mut served = Self::default();
-        // A client does one thing at a time.
+        // A client has at most one operation in progress.
         let mut since: BTreeMap<ProcessId, Time> = BTreeMap::new();
         for turn in turns {
             match (&turn.stage, since.remove(&turn.client)) {
@@ -93,42 +94,42 @@ impl Served {
     }
 }
 
-/// The value in the middle; of an even number, the lower of the two.
+/// Sorts `values` and returns the median: for an even count, the lower of the two middle values.
 pub(crate) fn median(values: &mut [u64]) -> Option<u64> {
     values.sort_unstable();
     values.get(values.len().checked_sub(1)? / 2).copied()
 }
 
-/// In which direction a figure is better.
+/// The direction in which a metric is better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Better {
-    /// The less of it, the better.
+    /// Lower is better.
     Less,
-    /// The more of it, the better.
+    /// Higher is better.
     More,
-    /// It is what was spent on operations: the less, the better, if any took effect.
+    /// A cost: lower is better, among runs in which an operation succeeded.
     Cheaper,
 }
 
-/// What a figure counts.
+/// The unit of a metric.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unit {
-    /// Things.
+    /// A count.
     Count,
     /// Time, in microseconds.
     Time,
 }
 
-/// A row of a table of figures.
+/// A row of the summary table.
 #[derive(Clone, Copy, Debug)]
 pub struct Row {
-    /// Its name on the command line, with its unit.
+    /// The metric's name on the command line, including its unit.
     pub id: &'static str,
-    /// What is counted.
+    /// The metric's unit.
     pub unit: Unit,
-    /// Which figure is the best.
+    /// The direction in which the metric is better.
     pub better: Better,
-    /// The figure; none where the run does not define it.
+    /// Extracts the value, or `None` if the run does not define it.
     pub value: fn(&Figures) -> Option<u64>,
 }
 
@@ -156,7 +157,7 @@ pub const ROWS: [Row; 12] = [
     Row::new("forced_writes", Unit::Count, Better::Cheaper, |figures| Some(figures.forced_writes)),
 ];
 
-/// What the protocols of these runs count: a row for each figure that some run defines, with an entry for each run.
+/// Returns a row for each protocol-specific metric that any of the runs defines, with one entry per run.
 pub fn own_rows(runs: &[Figures]) -> Vec<Vec<Figure>> {
     let mut rows: Vec<Vec<Figure>> = Vec::new();
     for (place, run) in runs.iter().enumerate() {
@@ -171,9 +172,10 @@ pub fn own_rows(runs: &[Figures]) -> Vec<Vec<Figure>> {
     rows
 }
 
-/// Which runs have the best figure of a row; none of them where all have the same. What costs little because nothing was
-/// done is not cheap: of what is spent, only runs are compared in which some operation took effect. Nor is anything good
-/// about a run that has lost acknowledged writes or broken what it promises; only those writes themselves are compared.
+/// Returns, for each run, whether it has the best value in `row`. If all values are equal, no run is marked.
+///
+/// Costs are compared only among runs in which an operation succeeded, since doing nothing is always cheap. A run that
+/// lost acknowledged writes or violated a guarantee competes only in the row of lost writes.
 pub fn best(row: &Row, runs: &[Figures]) -> Vec<bool> {
     let is_sound = |run: &Figures| run.lost_writes.unwrap_or(0) == 0 && run.violated.is_empty();
     let counts = |run: &&Figures| {
@@ -210,7 +212,7 @@ mod tests {
         assert_eq!(best(&row(Better::Less), &messages(&[5, 3, 3])), [false, true, true]);
         assert_eq!(best(&row(Better::More), &messages(&[5, 3, 3])), [true, false, false]);
         assert_eq!(best(&row(Better::Less), &messages(&[3, 3])), [false, false]);
-        // No operation has no latency; that is not the best one.
+        // A run without operations has no latency, which does not count as the best.
         let some = |latency| {
             let operations = Operations { ok: 1, ..Operations::default() };
             Figures { latency: Some(latency), operations, messages: latency, ..Figures::default() }
@@ -218,7 +220,7 @@ mod tests {
         let row = |id: &str| ROWS.iter().find(|row| row.id == id).expect("a row");
         let none = Figures::default();
         assert_eq!(best(row("latency_median_ms"), &[some(9), some(7), none.clone()]), [false, true, false]);
-        // Nor is it cheap to have done nothing, and nobody is the best of one.
+        // An idle run is not the cheapest, and a single candidate is not marked.
         assert_eq!(best(row("messages"), &[some(9), some(7), none.clone()]), [false, true, false]);
         assert_eq!(best(row("messages"), &[some(9), none.clone(), none.clone()]), [false, false, false]);
         assert_eq!(best(row("operations_ok"), &[some(9), none.clone(), none]), [true, false, false]);

@@ -17,22 +17,22 @@ pub struct GalleryItem {
     pub protocol_title: Text,
     /// The scenario's title.
     pub title: Text,
-    /// What it is about, in a sentence.
+    /// A one-sentence summary.
     pub summary: Text,
-    /// What to try.
+    /// A suggestion of what to try.
     pub hint: Text,
     /// The file's name.
     pub(crate) name: &'static str,
 }
 
 impl GalleryItem {
-    /// Its text, without the transcript that its file ends with; nothing as long as its protocol is not there.
+    /// Returns the scenario's text without its transcript, or an empty string if the protocol is not loaded.
     pub fn text(&self) -> &'static str {
         known::shown(self.protocol).ok().and_then(|spec| spec.scenario(self.name)).unwrap_or_default()
     }
 }
 
-/// Every scenario of every protocol, in the order of teaching.
+/// Returns every scenario of every protocol, in teaching order.
 pub fn gallery() -> &'static [GalleryItem] {
     static GALLERY: OnceLock<Vec<GalleryItem>> = OnceLock::new();
     GALLERY.get_or_init(|| {
@@ -40,17 +40,17 @@ pub fn gallery() -> &'static [GalleryItem] {
     })
 }
 
-/// The scenario of that id; a protocol's id alone names its first one.
+/// Finds a scenario by id. A protocol's id selects its first scenario.
 pub fn find(id: &str) -> Option<&'static GalleryItem> {
     gallery().iter().find(|item| item.id == id || item.protocol == id)
 }
 
-/// What a protocol is, in a sentence.
+/// Returns a one-sentence summary of a protocol.
 pub fn summary_of(protocol: &str) -> Option<Text> {
     IDS.iter().zip(TITLES).find(|(id, _)| **id == protocol).map(|(_, (_, summary))| Text::key(summary))
 }
 
-/// The word key of the family that begins with a protocol, in the order of teaching.
+/// Returns the translation key of a family's name if `protocol` is the first of that family in teaching order.
 pub fn family_of(protocol: &str) -> Option<&'static str> {
     Some(match protocol {
         "raft" => "family.copies",
@@ -77,12 +77,13 @@ fn item(file: ScenarioFile, protocol_title: &'static str) -> GalleryItem {
     }
 }
 
-/// The gallery is built once and lives as long as the program, and so do the names in it.
+/// Leaks a string. The gallery is built once and lives as long as the program.
 fn forever(text: String) -> &'static str {
     Box::leak(text.into_boxed_str())
 }
 
-/// A narration key as the protocol's scenarios spell it: a text from outside cannot name any other.
+/// Returns `key` as a static string if one of the protocol's scenarios uses it, so that untrusted text cannot select
+/// any other translation.
 pub(crate) fn narration(spec: &AnySpec, key: &str) -> Option<&'static str> {
     let lines = spec.scenarios.iter().flat_map(|text| text.lines());
     let keys = lines.filter_map(|line| line.split_once("say ").map(|(_, key)| key.trim()));

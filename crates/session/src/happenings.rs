@@ -1,4 +1,4 @@
-//! The events of a run with what caused them, free of protocol types: what diagrams and exports are made of.
+//! A run's events with their causes, independent of the protocol: the input of diagrams and exports.
 
 use crate::feed;
 use consistory_kernel::{Edit, MessageId, ProcessId, StepId, StepKind, Time};
@@ -8,51 +8,51 @@ use consistory_scene::Text;
 /// One event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Happening {
-    /// Its number; none where somebody only says something.
+    /// The event's step, or [`StepId::NONE`] for a line of narration.
     pub step: StepId,
-    /// When.
+    /// The virtual time, in microseconds.
     pub time: Time,
-    /// What kind.
+    /// The kind of event.
     pub kind: HappeningKind,
-    /// The process that it happened at; nobody for what is done to the network.
+    /// The process at which it happened, or `None` for a network edit or narration.
     pub process: Option<ProcessId>,
     /// The event that sent the message, or armed the timer.
     pub cause: Option<StepId>,
-    /// What happened, a line each; the first is the event itself.
+    /// Its feed lines. The first describes the event itself.
     pub lines: Vec<Text>,
-    /// Whether it is a turning point: an election, a fault, what a client does.
+    /// Whether it is notable: an election, a fault or a client operation.
     pub is_notable: bool,
 }
 
-/// What kind of event it was.
+/// The kind of an event.
 #[derive(Clone, Debug, PartialEq)]
 pub enum HappeningKind {
-    /// Nobody else had a part in it: a start, a timer, somebody's deed.
+    /// An event without a message: a boot, a timer or an edit.
     Local,
     /// A message arrived.
     Received(Carried),
-    /// A message was lost on its way to the process.
+    /// A message to the process was lost.
     Lost(Carried),
 }
 
-/// A message.
+/// The message that an event delivered or lost.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Carried {
-    /// Its number.
+    /// Its id.
     pub id: MessageId,
-    /// Who sent it.
+    /// Its sender.
     pub from: ProcessId,
     /// The name of its kind.
     pub name: Text,
 }
 
-/// The events of the current branch.
+/// Returns the events of the current branch.
 pub(crate) fn happenings(timeline: &Recording) -> Vec<Happening> {
     let edits: Vec<(StepId, &Edit)> = timeline.edits().map(|(step, _, edit)| (step, edit)).collect();
     (0..timeline.tip().steps().0).filter_map(|step| happening(timeline, &edits, StepId(step))).collect()
 }
 
-/// What an author says, among the events: it happens at no process.
+/// Returns a line of narration as an event that belongs to no process.
 pub(crate) fn told(time: Time, text: Text) -> Happening {
     Happening {
         step: StepId::NONE,
@@ -97,7 +97,7 @@ fn happening(timeline: &Recording, edits: &[(StepId, &Edit)], step: StepId) -> O
     })
 }
 
-/// Whether an edit happens at a process, and not between processes.
+/// Returns whether an edit applies to a single process.
 fn is_of_process(edit: &Edit) -> bool {
     match edit {
         Edit::Crash(..)

@@ -1,4 +1,4 @@
-//! What the clients of a run did and saw, in the form that judges take and that panels show.
+//! A run's client history, in the form that the consistency checkers and the panels use.
 
 use consistory_checks::{Call, History, Object, Recorder, Value};
 use consistory_kernel::{BranchId, Opaque, OperationStage, Outcome, ProcessId, StepId, Time};
@@ -6,54 +6,54 @@ use consistory_protocols::Recording;
 use consistory_scene::{OperationState, Text};
 use std::collections::BTreeMap;
 
-/// One turn in the life of an operation.
+/// The invocation or completion of a client operation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Turn {
-    /// In which step.
+    /// The step in which it happened.
     pub step: StepId,
-    /// When.
+    /// The virtual time, in microseconds.
     pub time: Time,
-    /// Whose.
+    /// The client.
     pub client: ProcessId,
-    /// The client as a process of a history: whoever does not know how an operation ended goes on as a new one, because
-    /// nobody knows whether the old one is still at work (as in Jepsen).
+    /// The client's process number in the history. As in Jepsen, a client continues as a new process after an unknown
+    /// outcome, because the old operation may still take effect.
     pub process: u64,
-    /// The object that the operation is about.
+    /// The key that the operation accesses.
     pub key: Value,
-    /// What it asks.
+    /// The requested call.
     pub call: Call,
     /// The operation, with its reply once there is one.
     pub label: Text,
-    /// Message delays between nodes on the way from the request to the answer; 0 where it was invoked.
+    /// The number of message delays between nodes from request to response. 0 for an invocation.
     pub delays: u16,
-    /// What happened.
+    /// Whether this is the invocation, or how the operation completed.
     pub stage: Stage,
 }
 
-/// What happened to an operation.
+/// The invocation of an operation, or its outcome.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Stage {
     /// It was invoked.
     Invoked,
-    /// It took effect and returned that.
+    /// It took effect and returned this value.
     Ok(Value),
     /// It never took effect.
     Failed,
-    /// Nobody knows.
+    /// Its outcome is unknown.
     Unknown,
 }
 
-/// The turns on the current branch, up to a step.
+/// Returns the operation events on the current branch before step `until`.
 pub fn turns(timeline: &Recording, until: StepId) -> Vec<Turn> {
     turns_on(timeline, timeline.current(), until)
 }
 
-/// The turns on a branch, up to a step.
+/// Returns the operation events on `branch` before step `until`.
 pub fn turns_on(timeline: &Recording, branch: BranchId, until: StepId) -> Vec<Turn> {
     let world = timeline.tip();
     let nodes = world.node_count();
     let clients = world.process_ids().filter(|id| world.client(*id).is_some()).count() as u64;
-    // By client: what it waits for, and how often it has gone on as a new process.
+    // For each client: its current operation, and how often it has continued as a new process.
     let mut waiting: Vec<(Option<&Opaque>, u64)> = world.process_ids().map(|_| (None, 0)).collect();
     let mut turns = Vec::new();
     for segment in timeline.path_of(branch) {
@@ -84,29 +84,29 @@ pub fn turns_on(timeline: &Recording, branch: BranchId, until: StepId) -> Vec<Tu
     turns
 }
 
-/// What the clients did and saw, and what was done to the run meanwhile.
+/// The clients' operations, and the faults that were active meanwhile.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientHistory {
     /// The operations, in the order of invocation.
     pub operations: Vec<SeenOperation>,
-    /// The same for the judges: without those that never took effect.
+    /// The operations in the form that checkers take, without those that failed.
     pub history: History,
-    /// What the clients share.
+    /// The type of the object that the clients share.
     pub object: Object,
-    /// What each object holds before anything is done.
+    /// The initial value of each key.
     pub initial: Value,
     /// Faults, in the order in which they began.
     pub faults: Vec<FaultSpan>,
 }
 
-/// An operation as its client knows it.
+/// An operation as its client observed it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SeenOperation {
-    /// Whose.
+    /// The client.
     pub client: ProcessId,
-    /// What was asked, and where it is known what came back.
+    /// The request, with its result if known.
     pub label: Text,
-    /// Where it stands.
+    /// Its outcome so far.
     pub state: OperationState,
     /// When it was invoked.
     pub invoked_at: Time,
@@ -116,54 +116,54 @@ pub struct SeenOperation {
     pub step: StepId,
     /// The step that ended it, unless it is pending.
     pub last_step: Option<StepId>,
-    /// Its place in the history; none if it never took effect.
+    /// Its index in [`ClientHistory::history`], or `None` if it failed.
     pub place: Option<usize>,
 }
 
-/// A stretch of time in which something was wrong.
+/// The interval during which a fault was active.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultSpan {
-    /// What.
+    /// The kind of fault.
     pub kind: FaultKind,
-    /// With whom; the first end of a cut link, nobody for a partition.
+    /// The affected process: the first endpoint for a cut link, `None` for a partition.
     pub process: Option<ProcessId>,
-    /// Since when.
+    /// The start time, in microseconds.
     pub from: Time,
-    /// Until when; none if it lasts.
+    /// The end time, or `None` if the fault is still active.
     pub until: Option<Time>,
 }
 
-/// What was wrong.
+/// The kind of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FaultKind {
     /// A node was down.
     Crash,
-    /// A node did not execute.
+    /// A node was paused.
     Pause,
-    /// The network was divided.
+    /// The network was partitioned.
     Partition,
-    /// A link was cut, at least one way.
+    /// A link was cut in at least one direction.
     Cut,
-    /// A node took its time over everything.
+    /// A node processed events slowly.
     Slow,
-    /// A node's forced writes took their time.
+    /// A node's forced writes were slow.
     SlowDisk,
 }
 
-/// A turn in the life of a fault.
+/// The start or end of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FaultTurn {
-    /// When.
+    /// The virtual time, in microseconds.
     pub time: Time,
-    /// What.
+    /// The kind of fault.
     pub kind: FaultKind,
-    /// With whom; the first end of a cut link, nobody for a partition.
+    /// The affected process: the first endpoint for a cut link, `None` for a partition.
     pub process: Option<ProcessId>,
-    /// Whether it begins, or ends.
+    /// `true` if the fault starts, `false` if it ends.
     pub begins: bool,
 }
 
-/// The faults that began or ended before the cursor, by hand, by a storm or by themselves.
+/// Returns the starts and ends of faults before the cursor, whether edited in, injected at random or automatic.
 pub(crate) fn fault_turns(timeline: &Recording) -> Vec<FaultTurn> {
     let steps = timeline.world().steps();
     let mut turns = Vec::new();
@@ -175,11 +175,11 @@ pub(crate) fn fault_turns(timeline: &Recording) -> Vec<FaultTurn> {
             let process = (kind != FaultKind::Partition).then_some(note.actor);
             let mut turn = |kind, process, begins| turns.push(FaultTurn { time: record.time, kind, process, begins });
             match (kind, begins) {
-                // What is down is no longer paused.
+                // A crash ends a pause.
                 (FaultKind::Crash, true) => turn(FaultKind::Pause, process, false),
-                // One partition takes the place of another.
+                // A new partition or slowdown replaces the previous one.
                 (FaultKind::Partition | FaultKind::Slow | FaultKind::SlowDisk, true) => turn(kind, process, false),
-                // Healing mends the links of everybody.
+                // Healing restores every cut link.
                 (FaultKind::Partition, false) if note.key == "kernel.healed" => turn(FaultKind::Cut, None, false),
                 (_, _) => {}
             }
@@ -189,7 +189,7 @@ pub(crate) fn fault_turns(timeline: &Recording) -> Vec<FaultTurn> {
     turns
 }
 
-/// Which fault a note tells of, and whether it begins.
+/// Returns the kind of fault that a note reports, and whether the fault starts.
 fn fault_of(key: &str) -> Option<(FaultKind, bool)> {
     Some(match key {
         "kernel.crashed" | "kernel.crashed.disk_lost" | "kernel.crashed.disk_torn" => (FaultKind::Crash, true),
@@ -209,9 +209,9 @@ fn fault_of(key: &str) -> Option<(FaultKind, bool)> {
 }
 
 impl ClientHistory {
-    /// The position of the operation that has this place in the history for the judges.
+    /// Converts an index into [`Self::history`] to an index into [`Self::operations`].
     pub fn position(&self, place: usize) -> Option<usize> {
-        // Places grow with positions; what never took effect has none.
+        // Both lists have the same order, but the checkers' history omits failed operations.
         let mut low = place;
         loop {
             let found = self.operations.get(low)?.place;
@@ -224,7 +224,7 @@ impl ClientHistory {
         }
     }
 
-    /// The history that these turns make.
+    /// Builds a history from operation events and fault events.
     pub fn of(turns: Vec<Turn>, object: Object, faults: &[FaultTurn]) -> Self {
         let mut recorder = Recorder::default();
         let mut operations: Vec<SeenOperation> = Vec::new();
@@ -237,7 +237,7 @@ impl ClientHistory {
                 Stage::Failed => OperationState::Failed,
                 Stage::Unknown => OperationState::Unknown,
             };
-            // The kernel's clients do one thing at a time, so that nothing misfits.
+            // The kernel's clients have one operation in progress at a time, so recording cannot fail.
             let _ = match turn.stage {
                 Stage::Invoked => recorder.invoke(process, turn.key, turn.call, time),
                 Stage::Ok(returned) => recorder.succeed(process, returned, time),
@@ -263,7 +263,7 @@ impl ClientHistory {
     }
 }
 
-/// The stretches of time that turns of faults make.
+/// Pairs the starts and ends of faults into intervals.
 fn spans(turns: &[FaultTurn]) -> Vec<FaultSpan> {
     let mut spans: Vec<FaultSpan> = Vec::new();
     for FaultTurn { time, kind, process, begins } in turns {
@@ -271,7 +271,7 @@ fn spans(turns: &[FaultTurn]) -> Vec<FaultSpan> {
             spans.push(FaultSpan { kind: *kind, process: *process, from: *time, until: None });
             continue;
         }
-        // Healing mends the links of everybody.
+        // An end without a process, such as healing, applies to every process.
         let ends = |span: &FaultSpan| span.kind == *kind && (process.is_none() || span.process == *process);
         for span in spans.iter_mut().filter(|span| span.until.is_none() && ends(span)) {
             span.until = Some(*time);

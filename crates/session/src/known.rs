@@ -1,9 +1,9 @@
-//! The protocols whose code is there.
+//! The registry of protocols whose code is loaded.
 //!
-//! A page loads each protocol's code when somebody opens it: first what it takes to show a run, then what readers ask of one.
-//! [`learn_spec`] and [`learn_answers`] make them known. Whatever needs something that is not there yet ends in a [`Problem`]
-//! that says what it [`lacks`](Problem::lacks): fetch that, and do the same again. With the feature `every-protocol` nothing is
-//! ever lacking.
+//! The page loads a protocol on demand in two parts: the code that runs and draws it, then the code that answers
+//! queries. [`learn_spec`] and [`learn_answers`] register them. A call that needs a missing part returns a [`Problem`]
+//! that lists it in [`lacks`](Problem::lacks); the caller loads the part and retries. With the feature
+//! `every-protocol`, nothing is missing.
 
 use crate::error::Problem;
 use consistory_protocols::words::Words;
@@ -11,12 +11,12 @@ use consistory_protocols::{AnyAnswers, AnySpec, FIRST, IDS};
 use consistory_scene::{Arg, Text};
 use std::cell::{Cell, RefCell};
 
-/// Something that has to be loaded, with the protocol's id.
+/// A part of a protocol's code that is not loaded yet, with the protocol's id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lack {
-    /// See [`learn_spec`].
+    /// The code that runs and draws the protocol. See [`crate::learn_spec`].
     Spec(&'static str),
-    /// See [`learn_answers`].
+    /// The code that answers queries about its runs. See [`crate::learn_answers`].
     Answers(&'static str),
 }
 
@@ -26,27 +26,27 @@ thread_local! {
     static ANSWERS: RefCell<Vec<&'static AnyAnswers>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Makes it known how to show runs of a protocol.
+/// Registers the code that runs and draws a protocol.
 pub fn learn_spec(spec: &'static AnySpec) {
-    // Several may have waited for it.
+    // Several callers may have been waiting for the same download.
     if shown(spec.id).is_err() {
         SPECS.with_borrow_mut(|known| known.push(spec));
     }
 }
 
-/// Makes it known what else can be asked of a protocol.
+/// Registers the code that answers queries about a protocol's runs.
 pub fn learn_answers(new: &'static AnyAnswers) {
     if answers(new.id).is_none() {
         ANSWERS.with_borrow_mut(|known| known.push(new));
     }
 }
 
-/// Makes the words of the guide known.
+/// Registers the guide's translations.
 pub fn learn_words(words: Words) {
     MORE.set(Some(words));
 }
 
-/// The protocol of that id, if everything can be asked of it; the problem says what is lacking, or that there is none.
+/// Returns a protocol if both its parts are loaded. The error lists the missing parts, or says that the id is unknown.
 pub fn learned(protocol: &str) -> Result<&'static AnySpec, Problem> {
     let id = id_of(protocol)?;
     let spec = shown(id);
@@ -58,20 +58,20 @@ pub fn learned(protocol: &str) -> Result<&'static AnySpec, Problem> {
     Err(Problem::lacking(lacks))
 }
 
-/// The protocol of that id, if its runs can be shown.
+/// Returns a protocol if the code that runs and draws it is loaded.
 pub(crate) fn shown(protocol: &str) -> Result<&'static AnySpec, Problem> {
     let id = id_of(protocol)?;
     let known = SPECS.with_borrow(|known| known.iter().find(|spec| spec.id == id).copied());
     known.or_else(|| Some(anyway(id)?.0)).ok_or_else(|| Problem::lacking(vec![Lack::Spec(id)]))
 }
 
-/// What the protocol of that id answers, if that is there.
+/// Returns a protocol's query functions if they are loaded.
 pub(crate) fn answers(id: &str) -> Option<&'static AnyAnswers> {
     let known = ANSWERS.with_borrow(|known| known.iter().find(|answers| answers.id == id).copied());
     known.or_else(|| Some(anyway(id)?.1))
 }
 
-/// The word of a protocol that was learnt, by its key.
+/// Returns the template of `key` from the registered protocols or the guide, or `None` if none of them has it.
 pub(crate) fn word(language: &str, key: &str) -> Option<&'static str> {
     let among = |tables: &[Words]| tables.iter().find_map(|words| words.template(language, key));
     let shown = SPECS.with_borrow(|known| known.iter().find_map(|spec| among(spec.words)));
@@ -84,7 +84,7 @@ fn id_of(protocol: &str) -> Result<&'static str, Problem> {
     IDS.iter().find(|id| **id == protocol).copied().ok_or_else(|| no_protocol(protocol))
 }
 
-/// What nobody has to learn.
+/// Returns a statically linked protocol, which needs no registration.
 #[cfg(feature = "every-protocol")]
 fn anyway(id: &str) -> Option<(&'static AnySpec, &'static AnyAnswers)> {
     consistory_protocols::spec_of(id).map(|spec| (spec, spec.answers()))
@@ -95,10 +95,10 @@ fn anyway(_: &str) -> Option<(&'static AnySpec, &'static AnyAnswers)> {
     None
 }
 
-/// What is said of an id that nobody has.
+/// Returns the error for an unknown protocol id.
 pub(crate) fn no_protocol(name: &str) -> Problem {
     let text = Text::key("problem.protocol").with("name", Arg::Plain(name.to_owned()));
-    // All would be too many for a sentence: first those that begin alike.
+    // The full list is too long for a message, so suggest ids with the same first letter first.
     let is_alike = |id: &&&str| id.get(..1) == name.get(..1);
     let some: Vec<&str> =
         IDS.iter().filter(is_alike).chain(IDS.iter().filter(|id| !is_alike(id))).take(9).copied().collect();

@@ -64,27 +64,27 @@ pub use open::{
 
 pub use consistory_kernel::RuleState;
 
-// Protocols as a page loads them.
+// Type-erased protocols, for callers that load them lazily.
 pub use consistory_protocols::{AnyAnswers, AnySpec, folders, kits};
 
-// What protocols say of their messages and of the works that they follow.
+// The papers that protocols cite.
 pub use consistory_protocols::references::{Work, cited, is_place};
 
-/// What the messages of a protocol mean, with those of clients; nothing of one that is not there.
+/// Returns the legend of a protocol's messages, client messages included. Empty if the protocol is not loaded.
 pub fn messages(protocol: &str) -> Vec<consistory_scene::MessageSign> {
     learned(protocol).map(consistory_protocols::looks::messages).unwrap_or_default()
 }
 
-// The notation of values, for forms that show them in fields of their own.
+// Parsing and formatting of values, for forms that show them in separate input fields.
 pub use consistory_kernel::Choice;
 pub use consistory_protocols::script::{milliseconds_text, parse_duration, percent_text};
 
-/// A link whose checksum is right around arbitrary bytes: what a hostile sender can make. For tests of decoding.
+/// Returns a version 1 link with a valid checksum around arbitrary bytes, for testing the decoder with hostile input.
 pub fn link_of_bytes(bytes: &[u8], flag: u8) -> String {
     link_of_version('1', bytes, flag)
 }
 
-/// The same of any version.
+/// Returns a link of the given version with a valid checksum around arbitrary bytes.
 #[doc(hidden)]
 pub fn link_of_version(version: char, bytes: &[u8], flag: u8) -> String {
     let mut sealed = vec![flag];

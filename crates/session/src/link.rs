@@ -1,8 +1,9 @@
-//! The text form of share links: `1` or `2` (version) + base64url of a flag byte and the payload + a check character.
+//! The text form of share links: a version (`1` or `2`), the base64url of a flag byte and the payload, and a check
+//! character.
 //!
-//! The payload is postcard, or raw deflate of it where that is shorter. The last character is a base-62 checksum,
-//! always a letter or digit, so that a link that was cut or whose end was taken for punctuation is recognised: what
-//! follows it in a text is passed over. Decoding is bounded in memory and time and never panics.
+//! The payload is postcard, compressed with raw deflate if that is shorter. The check character is a base-62 checksum.
+//! It is always a letter or digit, so the decoder can detect a truncated link and ignore trailing punctuation. Decoding
+//! is bounded in memory and time, and never panics.
 
 use crate::error::Problem;
 use crate::payload::{ContestV1, RunV2};
@@ -13,26 +14,26 @@ use consistory_scene::Text;
 use core::hash::Hasher;
 use serde::{Deserialize, Serialize};
 
-/// The longest link that is read, in characters.
+/// The maximum length of a link, in characters.
 const ENCODED_MAX: usize = 16 * 1024;
-/// The longest text of a whole run that is read, in characters.
+/// The maximum length of a saved run, in characters.
 const WHOLE_MAX: usize = 128 * 1024;
-/// The largest payload that is inflated, in bytes.
+/// The maximum size of an inflated payload, in bytes.
 const INFLATED_MAX: usize = 256 * 1024;
-/// In how many pieces a link may come: the longest, in the lines of a mail.
+/// The maximum number of pieces of a link: enough for the longest link wrapped into the lines of an email.
 const PIECES_MAX: usize = 256;
-/// The most edits of a run.
+/// The maximum number of edits in a link.
 const EDITS_MAX: usize = 20_000;
 
-/// What runs and contests are written as.
+/// The version of links without custom text.
 const VERSION: char = '1';
-/// What carries words of an author's own: a reader that does not know them says that the link is newer.
+/// The version of links with a custom title or narration. A decoder that predates it reports that the link is newer.
 const VERSION_WORDS: char = '2';
 const PLAIN: u8 = 0;
 const DEFLATED: u8 = 1;
 const CHECK: &[u8; 62] = b"0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
-/// What writes and reads the payloads of links. A value, so that a page can load the code behind it when it is needed.
+/// Encodes and decodes link payloads. It is passed as a value so that the page can load the code behind it lazily.
 #[derive(Clone, Copy, Debug)]
 pub struct Codec {
     encode: fn(&RunV2) -> String,
@@ -40,29 +41,29 @@ pub struct Codec {
     decode: fn(&str) -> Result<RunV2, Problem>,
 }
 
-/// The one codec. Whoever calls this has its code in the binary.
+/// Returns the codec. Calling this links the encoder and decoder into the caller's module.
 pub fn codec() -> Codec {
     Codec { encode, encode_whole, decode }
 }
 
 impl Codec {
-    /// The text of a run.
+    /// Encodes a run as the text of a link.
     pub(crate) fn encode(self, run: &RunV2) -> String {
         (self.encode)(run)
     }
 
-    /// The text of a whole run.
+    /// Encodes a run with all its branches.
     pub(crate) fn encode_whole(self, run: &WholeV1) -> String {
         (self.encode_whole)(run)
     }
 
-    /// Reads a link's text.
+    /// Decodes the text of a link.
     pub(crate) fn decode(self, text: &str) -> Result<RunV2, Problem> {
         (self.decode)(text)
     }
 }
 
-/// A link with a right checksum around any bytes, for tests of the decoder behind it.
+/// Encodes `bytes` as link text: the version, the bytes in base64url, and the check character.
 pub(crate) fn seal(version: char, bytes: &[u8]) -> String {
     let mut text = String::from(version);
     text.push_str(&Base64UrlUnpadded::encode_string(bytes));
@@ -70,27 +71,27 @@ pub(crate) fn seal(version: char, bytes: &[u8]) -> String {
     text
 }
 
-/// The text of a run; empty if it cannot be encoded, which no run that this crate makes comes to.
+/// Encodes a run. Returns an empty string if serialisation fails, which it does not for runs made by this crate.
 fn encode(run: &RunV2) -> String {
     if run.words.is_empty() { text_of(VERSION, &run.run) } else { text_of(VERSION_WORDS, run) }
 }
 
-/// The text of a run with all its branches.
+/// Encodes a run with all its branches.
 fn encode_whole(run: &WholeV1) -> String {
     text_of(VERSION, run)
 }
 
-/// Reads the text of a whole run.
+/// Decodes a saved run.
 pub(crate) fn decode_whole(text: &str) -> Result<WholeV1, Problem> {
     unpack(text, WHOLE_MAX).and_then(|(_, plain)| whole(&plain))
 }
 
-/// The text of a contest.
+/// Encodes a comparison as the text of a link.
 pub(crate) fn encode_contest(contest: &ContestV1, has_words: bool) -> String {
     text_of(if has_words { VERSION_WORDS } else { VERSION }, contest)
 }
 
-/// The text of a value, deflated where that is shorter.
+/// Serialises a value into link text, deflated if that is shorter.
 fn text_of(version: char, value: &impl Serialize) -> String {
     let Ok(plain) = postcard::to_allocvec(value) else { return String::new() };
     let deflated = miniz_oxide::deflate::compress_to_vec(&plain, 9);
@@ -105,7 +106,7 @@ fn text_of(version: char, value: &impl Serialize) -> String {
     seal(version, &bytes)
 }
 
-/// Reads a link's text.
+/// Decodes the link of a run.
 fn decode(text: &str) -> Result<RunV2, Problem> {
     let run = read(text, |version, plain| match version {
         VERSION_WORDS => whole(plain),
@@ -117,12 +118,12 @@ fn decode(text: &str) -> Result<RunV2, Problem> {
     Ok(run)
 }
 
-/// Reads the text of a contest's link.
+/// Decodes the link of a comparison.
 pub(crate) fn decode_contest(text: &str) -> Result<ContestV1, Problem> {
     read(text, |_, plain| whole(plain))
 }
 
-/// What a text begins with: the shortest beginning that is a link.
+/// Decodes the shortest prefix of `text` that is a valid link.
 fn read<T>(text: &str, value: impl Fn(char, &[u8]) -> Result<T, Problem>) -> Result<T, Problem> {
     let (joined, ends) = beginnings(text);
     let mut refused = None;
@@ -130,15 +131,17 @@ fn read<T>(text: &str, value: impl Fn(char, &[u8]) -> Result<T, Problem>) -> Res
         let unpacked = unpack(joined[..end].trim_end_matches(['-', '_']), ENCODED_MAX);
         match unpacked.and_then(|(version, plain)| value(version, &plain)) {
             Ok(value) => return Ok(value),
-            // What is wrong with the first one is said: the others only may belong to it.
+            // Report the first candidate's error: the later pieces may not belong to the link.
             Err(problem) => refused = refused.or(Some(problem)),
         }
     }
     Err(refused.unwrap_or_else(|| problem("problem.link.damaged")))
 }
 
-/// The signs at the beginning of a text that can be of a link, and where it may end among them. Mails break and quote
-/// long lines, word processors make one dash of two, and some applications put signs in that nobody sees.
+/// Returns the leading characters of `text` that can belong to a link, and the offsets at which the link may end.
+///
+/// Email wraps and quotes long lines, word processors turn `--` into a dash, and some applications insert invisible
+/// characters.
 fn beginnings(text: &str) -> (String, Vec<usize>) {
     let (mut joined, mut ends) = (String::new(), Vec::new());
     for sign in text.trim_start().chars() {
@@ -161,13 +164,13 @@ fn beginnings(text: &str) -> (String, Vec<usize>) {
     (joined, ends)
 }
 
-/// A value that takes up all of a payload.
+/// Deserialises a value that must consume the entire payload.
 fn whole<'a, T: Deserialize<'a>>(plain: &'a [u8]) -> Result<T, Problem> {
     let (value, rest) = postcard::take_from_bytes(plain).map_err(|_| problem("problem.link.damaged"))?;
     if rest.is_empty() { Ok(value) } else { Err(problem("problem.link.damaged")) }
 }
 
-/// The version and the payload of a link's text.
+/// Verifies the text of a link, and returns its version and payload.
 fn unpack(text: &str, longest: usize) -> Result<(char, Vec<u8>), Problem> {
     if text.len() > longest {
         return Err(problem("problem.link.too_long"));
@@ -259,7 +262,7 @@ mod tests {
             changed.replace_range(place..=place, &other.to_string());
             slipped += u32::from(decode(&changed).is_ok());
         }
-        // One character in 62 agrees by chance; the payload behind it is then damaged almost always.
+        // The checksum matches by chance once in 62 times, and the payload is then almost always invalid.
         assert!(slipped <= 3, "{slipped} damaged links were read");
     }
 

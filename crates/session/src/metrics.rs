@@ -1,10 +1,10 @@
-//! Measurements of a run, under the names of the command line's contract.
+//! A run's metrics, under the stable names that the command line uses.
 
 use consistory_kernel::{AnyWorld, MS, OperationStage, Outcome, ProcessId, Time};
 use consistory_protocols::{AnySpec, Recording};
 use std::collections::BTreeMap;
 
-/// The metrics that every protocol has, in the order of listing.
+/// The metrics that every protocol has, in display order.
 pub const COMMON: [&str; 9] = [
     "messages",
     "bytes",
@@ -17,10 +17,10 @@ pub const COMMON: [&str; 9] = [
     "latency_ms",
 ];
 
-/// An operation that waits longer than this counts as unavailability from then on. Microseconds.
+/// An operation is overdue, and counts as unavailability, once it has waited this long, in microseconds.
 const PATIENCE: Time = 100 * MS;
 
-/// A metric's values in one run: one for most, none where the run does not define it, many where they are pooled.
+/// A metric's values in one run: usually one, none if the run does not define it, or many for a pooled metric.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Measured {
     /// The name, with its unit.
@@ -29,7 +29,7 @@ pub struct Measured {
     pub values: Vec<f64>,
 }
 
-/// Every metric of the run up to the tip of the current branch.
+/// Returns every metric of the run, up to the tip of the current branch.
 pub fn measure(timeline: &Recording) -> Vec<Measured> {
     let world = timeline.tip();
     let counters = world.counters();
@@ -89,13 +89,13 @@ fn operations(timeline: &Recording) -> Vec<Span> {
     spans
 }
 
-/// Durations of the operations that ended well, in milliseconds.
+/// Returns the latencies of the successful operations, in milliseconds.
 fn latencies(operations: &[Span]) -> Vec<f64> {
     let ended = operations.iter().filter(|span| span.ok);
     ended.filter_map(|span| Some(milliseconds(span.to? - span.from))).collect()
 }
 
-/// The time unavailable in milliseconds; nothing without operations.
+/// Returns the unavailable time in milliseconds, or no value if there were no operations.
 fn unavailable_ms(operations: &[Span], now: Time) -> Vec<f64> {
     if operations.is_empty() {
         return Vec::new();
@@ -103,12 +103,12 @@ fn unavailable_ms(operations: &[Span], now: Time) -> Vec<f64> {
     vec![milliseconds(unavailable(operations.iter().map(|span| (span.from, span.to)), now))]
 }
 
-/// How long some operation had been waiting beyond the patience: each with its invocation, and its end unless it waits
-/// still, in the order of invocation.
+/// Returns the total time during which at least one operation was overdue. `operations` yields each invocation time
+/// and, unless the operation is pending, its completion time, in order of invocation.
 pub(crate) fn unavailable(operations: impl Iterator<Item = (Time, Option<Time>)>, now: Time) -> Time {
     let mut reached = 0;
     let mut total = 0;
-    // One pass joins those that overlap.
+    // Merge overlapping intervals in one pass.
     for (invoked_at, ended_at) in operations {
         let from = (invoked_at + PATIENCE).max(reached);
         let to = ended_at.unwrap_or(now);

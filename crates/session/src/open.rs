@@ -1,4 +1,4 @@
-//! Opens a run: from an address, a link's payload, or a text in the scenario language.
+//! Opens a run from a URL fragment, a saved run or a text in the scenario language.
 
 use crate::address::path_of;
 use crate::api::{Command, Session, ViewState};
@@ -16,47 +16,47 @@ use consistory_protocols::script::parse_duration;
 use consistory_protocols::{AnySpec, IDS};
 use consistory_scene::{Arg, Text};
 
-/// What an address asked for, opened.
+/// A newly opened run, with its view settings and warnings.
 pub struct Opened<R = Box<dyn Session>> {
-    /// The run, with its cursor where the link says.
+    /// The run, with its cursor at the requested position.
     pub session: R,
-    /// The viewer's settings of the link.
+    /// The view settings stored in the link.
     pub view: ViewState,
-    /// What the reader should know, for example that this core replays the link differently.
+    /// A warning for the user, for example that this version replays the link differently.
     pub notice: Option<Problem>,
     /// Expectations of a scenario text that were not met.
     pub unmet: Vec<Problem>,
 }
 
-/// Where a run comes from.
+/// The source of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source<'a> {
-    /// What a URL fragment names, as [`open()`] reads it.
+    /// A URL fragment, as [`open()`] takes it.
     Address(&'a str),
     /// A text in the scenario language.
     Text(&'a str),
 }
 
-/// What takes the place of parts of a run, before it starts.
+/// Changes applied to a run before it starts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Overrides {
-    /// Parameters by name, in the scenario language; the last of a name counts.
+    /// Parameter names and values in the scenario language. The last value of a name wins.
     pub settings: Vec<(String, String)>,
-    /// The ids of rules to switch off, besides those that the run switches off itself.
+    /// The ids of rules to disable, in addition to those that the run disables itself.
     pub mutants: Vec<String>,
-    /// When the run ends, in microseconds: what it does later is left out, and a shorter run goes on.
+    /// The end of the run, in microseconds. Later edits are dropped, and a shorter run is extended.
     pub until: Option<Time>,
 }
 
 impl Overrides {
-    /// Whether they leave a run as it is.
+    /// Returns whether the overrides change nothing.
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
     }
 }
 
-/// Opens what a URL fragment names: `#/s/…`, `#/p/raft/split-vote?seed=7&t=300ms`, a contest, or nothing for the start.
-/// The value of `?s=` is accepted as well.
+/// Opens a URL fragment: `#/s/…`, `#/p/raft/split-vote?seed=7&t=300ms` or a comparison. An empty fragment opens the
+/// default scenario. The value of the query parameter `s` is accepted as well.
 pub fn open(fragment: &str) -> Result<Opened, Problem> {
     if contest::is_address(fragment) {
         return contest::open(fragment).map(of_contest);
@@ -68,13 +68,13 @@ fn of_contest(run: contest::ContestRun) -> Opened {
     Opened { session: Box::new(run), view: ViewState::default(), notice: None, unmet: Vec::new() }
 }
 
-/// Whether it takes more to open what a URL fragment names than the code of protocols: the fragment carries a run, or it
-/// names several.
+/// Returns whether a URL fragment needs [`open()`] rather than [`open_listed`]: it has a payload or names a comparison.
 pub fn needs_more(fragment: &str) -> bool {
     matches!(Address::read(&path_of(fragment)), Address::Payload(_) | Address::Contest)
 }
 
-/// The same as [`open()`] for the gallery alone, which is what a page can do before it has loaded the rest.
+/// Opens a URL fragment that names a gallery scenario. Unlike [`open()`], this does not link the code for payloads and
+/// comparisons, so the page can call it before loading them.
 pub fn open_listed(fragment: &str) -> Result<Opened, Problem> {
     let address = path_of(fragment);
     let (id, query) = match Address::read(&address) {
@@ -87,7 +87,7 @@ pub fn open_listed(fragment: &str) -> Result<Opened, Problem> {
     listed.scripted(spec)?.start(spec).map(Opened::boxed)
 }
 
-/// Starts what a text says: a contest, or a run in the scenario language.
+/// Opens a comparison or a scenario from its text.
 pub fn open_text(text: &str) -> Result<Opened, Problem> {
     match contest::open_text(text) {
         Some(run) => run.map(of_contest),
@@ -95,25 +95,25 @@ pub fn open_text(text: &str) -> Result<Opened, Problem> {
     }
 }
 
-/// Starts a run from a text in the scenario language.
+/// Opens a run from a text in the scenario language.
 pub fn open_scenario(text: &str) -> Result<Opened, Problem> {
     open_with(Source::Text(text), &Overrides::default())
 }
 
-/// Opens a run of which parts are replaced.
+/// Opens a run with overrides.
 pub fn open_with(source: Source<'_>, overrides: &Overrides) -> Result<Opened, Problem> {
     open_run(source, overrides).map(Opened::boxed)
 }
 
 impl Opened<LiveRun> {
-    /// As any session.
+    /// Erases the session's concrete type.
     pub(crate) fn boxed(self) -> Opened {
         let Self { session, view, notice, unmet } = self;
         Opened { session: Box::new(session), view, notice, unmet }
     }
 }
 
-/// Opens a run for somebody who looks into its record.
+/// Opens a run as a [`LiveRun`], for callers that need its timeline.
 pub fn open_run(source: Source<'_>, overrides: &Overrides) -> Result<Opened<LiveRun>, Problem> {
     match Order::read(source, overrides)? {
         Order::Script(scripted) => scripted.start(scripted.spec()?),
@@ -121,11 +121,11 @@ pub fn open_run(source: Source<'_>, overrides: &Overrides) -> Result<Opened<Live
     }
 }
 
-/// A run that was asked for, read as far as that goes without its protocol.
+/// A source, parsed as far as possible without its protocol.
 enum Order<'a> {
-    /// By a text in the scenario language.
+    /// A text in the scenario language.
     Script(Scripted<'a>),
-    /// By a link that carries it.
+    /// A decoded link payload.
     Link(RunV2),
 }
 
@@ -153,11 +153,11 @@ impl<'a> Order<'a> {
     }
 }
 
-/// A script that was read, and how to start it.
+/// A parsed script, and the options to start it with.
 struct Scripted<'a> {
     script: Script<'a>,
     item: Option<&'static GalleryItem>,
-    /// Where it is opened, if not where it says.
+    /// The initial cursor time, if it overrides the script's.
     cursor: Option<Time>,
     overrides: Overrides,
 }
@@ -167,7 +167,7 @@ impl Scripted<'_> {
         self.script.protocol.problem(no_protocol(self.script.protocol.text).text)
     }
 
-    /// Its protocol. Whoever comes here will also ask what that answers.
+    /// Returns the script's protocol. Requires its query functions too, because callers on this path go on to use them.
     fn spec(&self) -> Result<&'static AnySpec, Problem> {
         let found = known::learned(self.script.protocol.text);
         found.map_err(|problem| if problem.lacks.is_empty() { self.no_protocol() } else { problem })
@@ -176,7 +176,7 @@ impl Scripted<'_> {
     fn start(&self, spec: &'static AnySpec) -> Result<Opened<LiveRun>, Problem> {
         let (mut session, mut unmet) = LiveRun::of_script(spec, &self.script, self.item, &self.overrides)?;
         if !self.overrides.is_empty() {
-            // A seed or a parameter of one's own may well spoil what the scenario's author expected.
+            // The scenario's expectations need not hold with another seed or other parameters.
             unmet.clear();
         }
         if let Some(to) = self.cursor {
@@ -186,15 +186,15 @@ impl Scripted<'_> {
     }
 }
 
-/// What a URL fragment names.
+/// The target of a URL fragment.
 enum Address<'a> {
-    /// A run that it carries.
+    /// An encoded run.
     Payload(&'a str),
-    /// A scenario or a protocol of the gallery, and what is changed of it.
+    /// The id of a gallery scenario or protocol, and the query string.
     Gallery(&'a str, &'a str),
-    /// Several runs, which are more than one.
+    /// A comparison of several runs.
     Contest,
-    /// Nothing that is known.
+    /// An unrecognised path.
     Unknown,
 }
 
@@ -203,7 +203,7 @@ impl<'a> Address<'a> {
         if contest::is_address(address) {
             return Self::Contest;
         }
-        // Of a link that was cut right behind its beginning no slash is left.
+        // `path_of` strips the trailing slash of a link truncated right after its prefix.
         let payload = if address == "s" { Some("") } else { address.strip_prefix("s/") };
         if let Some(payload) = payload {
             return Self::Payload(payload);
@@ -220,12 +220,12 @@ impl<'a> Address<'a> {
     }
 }
 
-/// Whether a client operation in the scenario language's words is well formed for that protocol.
+/// Checks that a client operation in the scenario language is valid for a protocol.
 pub fn check_operation(protocol: &str, operation: &str) -> Result<(), Problem> {
     crate::edits::operation_of(known::learned(protocol)?, operation).map(|_| ())
 }
 
-/// A scenario of the gallery that an address names, with what the address replaces of it.
+/// A gallery scenario named by a URL, with the overrides from its query string.
 struct Listed {
     item: &'static GalleryItem,
     cursor: Option<Time>,

@@ -1,16 +1,16 @@
-//! Workloads, patience and storms in the notation of the scenario language: names and values.
+//! Parses and formats the `name=value` options of workloads, client timeouts and fault injection.
 
 use consistory_kernel::{ClientPolicy, DiskFate, Latency, MS, Pace, Storm, Target, Time, Workload};
 use consistory_protocols::Names;
 use consistory_protocols::script::{duration_text, latency_text, parse_duration, parse_latency, parse_range};
 
-/// "Never" in virtual time: a day.
+/// The value of `never`: one day of virtual time, in microseconds.
 const NEVER: Time = 86_400_000_000;
 
 /// The names of the weights, in the order of [`Workload::weights`].
 pub const MIX: [&str; 4] = ["read", "write", "cas", "append"];
 
-/// What a workload is where its text does not say.
+/// Returns the workload that a `workload` statement starts from.
 pub fn default_workload() -> Workload {
     Workload {
         weights: [0; 4],
@@ -21,7 +21,7 @@ pub fn default_workload() -> Workload {
     }
 }
 
-/// Sets one part of a workload; `None` if there is no such part or it cannot have that value.
+/// Sets one option of a workload. Returns `None` if the name or the value is invalid.
 pub fn set_workload(workload: &mut Workload, names: Names, name: &str, value: &str) -> Option<()> {
     match name {
         "keys" => workload.keys = value.parse().ok().filter(|keys| (1..=Workload::KEYS_MAX).contains(keys))?,
@@ -43,7 +43,7 @@ pub fn set_workload(workload: &mut Workload, names: Names, name: &str, value: &s
     Some(())
 }
 
-/// A workload as text, without what is left at its default.
+/// Formats a workload, omitting defaults.
 pub fn workload_text(workload: &Workload, names: Names) -> String {
     let plain = default_workload();
     let mut parts = Vec::new();
@@ -68,7 +68,7 @@ pub fn workload_text(workload: &Workload, names: Names) -> String {
     parts.join(" ")
 }
 
-/// Sets one part of a storm.
+/// Sets one option of random fault injection. Returns `None` if the name or the value is invalid.
 pub fn set_storm(storm: &mut Storm, name: &str, value: &str) -> Option<()> {
     match (name, value) {
         ("faults", count) => storm.faults = count.parse().ok()?,
@@ -81,7 +81,7 @@ pub fn set_storm(storm: &mut Storm, name: &str, value: &str) -> Option<()> {
     Some(())
 }
 
-/// A storm as text.
+/// Formats the options of random fault injection.
 pub fn storm_text(storm: &Storm) -> String {
     let range = |(low, high): (Time, Time)| format!("{}..{}", duration_text(low), duration_text(high));
     let spare = if storm.spares_majority { "majority" } else { "nobody" };
@@ -89,7 +89,7 @@ pub fn storm_text(storm: &Storm) -> String {
     format!("faults={} every={every} lasting={lasting} spare={spare}", storm.faults)
 }
 
-/// Sets one part of a client's patience.
+/// Sets one of a client's timeouts. Returns `None` if the name or the value is invalid.
 pub fn set_patience(policy: &mut ClientPolicy, name: &str, value: &str) -> Option<()> {
     let time =
         if value == "never" { NEVER } else { parse_duration(value).filter(|time| (1..=NEVER).contains(time))? };
@@ -101,13 +101,13 @@ pub fn set_patience(policy: &mut ClientPolicy, name: &str, value: &str) -> Optio
     Some(())
 }
 
-/// A client's patience as text.
+/// Formats a client's timeouts.
 pub fn patience_text(policy: ClientPolicy) -> String {
     let time = |time: Time| if time == NEVER { "never".to_owned() } else { duration_text(time) };
     format!("retry={} give_up={}", time(policy.retry_after), time(policy.give_up_after))
 }
 
-/// What a crash does to the disk, as the end of its statement.
+/// Returns the suffix of a `crash` statement that says what happens to the disk.
 pub fn disk_text(disk: DiskFate) -> String {
     match disk {
         DiskFate::Kept => String::new(),
@@ -116,7 +116,7 @@ pub fn disk_text(disk: DiskFate) -> String {
     }
 }
 
-/// A signed duration: `+200ms`, `-1s`.
+/// Parses a signed duration, such as `+200ms` or `-1s`, into microseconds.
 pub fn parse_signed(text: &str) -> Option<i64> {
     let (sign, time) = match text.split_at_checked(1)? {
         ("+", time) => (1, time),
@@ -126,7 +126,7 @@ pub fn parse_signed(text: &str) -> Option<i64> {
     i64::try_from(parse_duration(time)?).ok().map(|time| sign * time)
 }
 
-/// A signed duration as text.
+/// Formats a signed duration given in microseconds.
 pub fn signed_text(by: i64) -> String {
     format!("{}{}", if by < 0 { '-' } else { '+' }, duration_text(by.unsigned_abs()))
 }

@@ -1,4 +1,4 @@
-//! Parameters by name: those of every run, and the protocol's own.
+//! Reads and sets parameters by name: those common to all runs, and the protocol's own.
 
 use crate::api::{Dial, DialKind};
 use crate::error::Problem;
@@ -12,14 +12,14 @@ use consistory_protocols::script::{
 use consistory_protocols::{AnySetup, AnySpec};
 use consistory_scene::{Arg, Text};
 
-/// A run has at most so many clients.
+/// The maximum number of clients in a run.
 pub const CLIENTS_MAX: u16 = 64;
 
-/// The parameters of every run.
+/// The parameters common to all runs.
 const COMMON: [&str; 9] =
     ["nodes", "clients", "seed", "latency", "loss", "duplicate", "reorder", "client_retry", "client_give_up"];
 
-/// Client timers lie in this range, in microseconds.
+/// The range of client timeouts, in microseconds.
 const PATIENCE: (Time, Time) = (MS, 600_000 * MS);
 
 /// Sets a parameter before the run starts.
@@ -51,14 +51,14 @@ pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), Problem>
     Ok(())
 }
 
-/// Whether runs of a protocol have a parameter of that name.
+/// Returns whether a protocol's runs have a parameter of this name.
 pub(crate) fn knows(spec: &'static AnySpec, name: &str) -> bool {
     COMMON.contains(&name)
         || counts_nodes(spec, name)
         || spec.parameters().iter().any(|parameter| parameter.name == name)
 }
 
-/// Replaces parameters and switches rules off before the run starts.
+/// Applies overrides to the parameters and rules before the run starts.
 pub(crate) fn replace(setup: &mut AnySetup, overrides: &Overrides) -> Result<(), Problem> {
     for (name, value) in &overrides.settings {
         set(setup, name, value)?;
@@ -69,7 +69,7 @@ pub(crate) fn replace(setup: &mut AnySetup, overrides: &Overrides) -> Result<(),
     Ok(())
 }
 
-/// The edit that turns a dial while the run goes on.
+/// Returns the edit that changes a parameter while the run is in progress.
 pub fn turn(spec: &'static AnySpec, name: &str, value: &str) -> Result<Edit, Problem> {
     let bad = |expected| bad_value(name, value, expected);
     match name {
@@ -89,7 +89,7 @@ pub fn turn(spec: &'static AnySpec, name: &str, value: &str) -> Result<Edit, Pro
     }
 }
 
-/// What the number of nodes is called, and the word key of that. Those with roles of their own are not counted.
+/// Returns the name and the translation key of the cluster-size parameter. `servers` excludes control nodes.
 fn size_name(spec: &AnySpec) -> (&'static str, &'static str) {
     if spec.staff == 0 { ("nodes", "parameter.nodes") } else { ("servers", "parameter.servers") }
 }
@@ -106,7 +106,7 @@ fn fixed_parameter(name: &str) -> Problem {
     Problem::new(Text::key("problem.parameter.fixed").with("name", Arg::Plain(name.to_owned())))
 }
 
-/// A parameter of the protocol by its name, with the parsed value.
+/// Finds one of the protocol's own parameters by name, and returns its index and the parsed value.
 fn own(spec: &'static AnySpec, name: &str, value: &str) -> Result<(u8, Setting), Problem> {
     let found = (0_u8..).zip(spec.parameters()).find(|(_, parameter)| parameter.name == name);
     let Some((number, parameter)) = found else {
@@ -152,7 +152,7 @@ fn limits_text(kind: ParameterKind) -> String {
     }
 }
 
-/// What differs from the protocol's defaults, as names and values; the seed always.
+/// Returns the names and values of the parameters that differ from the protocol's defaults, and always the seed.
 pub fn differences(setup: &AnySetup) -> Vec<(&'static str, String)> {
     let defaults = values(&setup.spec.defaults());
     let differ = |((name, value), (_, default)): ((&'static str, String), (&'static str, String))| {
@@ -161,7 +161,7 @@ pub fn differences(setup: &AnySetup) -> Vec<(&'static str, String)> {
     values(setup).into_iter().zip(defaults).filter_map(differ).collect()
 }
 
-/// Every parameter with its value.
+/// Returns the name and value of every parameter.
 pub(crate) fn values(setup: &AnySetup) -> Vec<(&'static str, String)> {
     let mut values = vec![
         (size_name(setup.spec).0, (setup.nodes - setup.spec.staff).to_string()),
@@ -179,7 +179,7 @@ pub(crate) fn values(setup: &AnySetup) -> Vec<(&'static str, String)> {
     values
 }
 
-/// The dials: every parameter, with its value at the cursor.
+/// Returns every parameter with its type, its initial value and its value in `world`.
 pub fn dials(setup: &AnySetup, world: &AnyWorld) -> Vec<Dial> {
     let start = values(setup);
     let dial = |name, label, kind, now: Option<String>| {
@@ -234,7 +234,7 @@ fn dial_kind(kind: ParameterKind) -> DialKind {
     }
 }
 
-/// The value of a parameter of the protocol's own, as a scenario says it.
+/// Formats the value of one of the protocol's own parameters in the scenario language.
 pub fn value_text(kind: ParameterKind, setting: &Setting) -> String {
     match (kind, setting) {
         (ParameterKind::Choice(choices), Setting::Number(place)) => {
@@ -244,7 +244,7 @@ pub fn value_text(kind: ParameterKind, setting: &Setting) -> String {
     }
 }
 
-/// The place of a choice by its name; by its number too, as older links have it.
+/// Returns the index of a choice given by name, or by number as in older links.
 fn parse_choice(choices: &[Choice], value: &str) -> Option<u32> {
     let named = (0..).zip(choices).find(|(_, choice)| choice.name == value).map(|(place, _)| place);
     named.or_else(|| value.parse().ok().filter(|place| (*place as usize) < choices.len()))

@@ -1,4 +1,5 @@
-//! What a share link carries: frozen, versioned, integer-only types. A released version is never changed; a new one is added.
+//! The payload of a share link, as versioned types without floats. A released version never changes; add a new one
+//! instead.
 
 use crate::api::ViewState;
 use crate::edits;
@@ -22,11 +23,11 @@ pub(crate) struct RunV1 {
     pub scenario: String,
     /// Parameters that differ from the defaults, by name, in the scenario language.
     pub settings: Vec<(String, String)>,
-    /// Rules that are switched off.
+    /// The bit set of disabled rules.
     pub mutants: u32,
-    /// How nodes are prepared: node, keyword, arguments.
+    /// The directives that set up nodes: node, keyword and arguments.
     pub directives: Vec<(u16, String, String)>,
-    /// What was done, in order.
+    /// The edits, in order.
     pub edits: Vec<EditV1>,
     /// The cursor: time, and ties plus one or 0 for all.
     pub cursor: (u64, u32),
@@ -36,34 +37,34 @@ pub(crate) struct RunV1 {
     pub view: (u8, u8),
 }
 
-/// Version 2 of a run: with words of its author's own. A run without them is of version 1.
+/// Version 2 of a run, which adds a custom title and narration. A run without them is encoded as version 1.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct RunV2 {
-    /// What version 1 has.
+    /// The fields of version 1.
     pub run: RunV1,
-    /// The title and what is said, as lines of the scenario language; empty where there are none.
+    /// The title and narration as lines of the scenario language. Empty if there are none.
     pub words: String,
 }
 
-/// Version 1 of a contest.
+/// Version 1 of a comparison.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct ContestV1 {
-    /// Its text, as it is printed.
+    /// Its canonical text.
     pub text: String,
 }
 
 /// Version 1 of an edit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct EditV1 {
-    /// Microseconds since the edit before.
+    /// Microseconds since the previous edit.
     pub after: u64,
     /// Ties plus one; 0 for all.
     pub ties: u32,
-    /// What was done.
+    /// The action.
     pub what: WhatV1,
 }
 
-/// Version 1 of what was done. Variants are only ever added at the end.
+/// Version 1 of an edit's action. Add new variants only at the end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum WhatV1 {
     /// Node, and whether its disk is lost.
@@ -84,7 +85,7 @@ pub(crate) enum WhatV1 {
     Mend(u16, u16),
     /// Groups.
     Partition(Vec<Vec<u16>>),
-    /// Nothing more.
+    /// No arguments.
     Heal,
     /// A distribution.
     Latency(LatencyV1),
@@ -96,17 +97,17 @@ pub(crate) enum WhatV1 {
     Duplication(u32),
     /// Parameter number, value.
     Tune(u8, SettingV1),
-    /// Message number, act.
+    /// Message id, action.
     Message(u32, ActV1),
-    /// From, to, kind, act.
+    /// From, to, message kind, action.
     Next(u16, u16, Option<u8>, ActV1),
-    /// Client, operation in the scenario language, node to ask first.
+    /// Client, operation in the scenario language, node to contact first.
     Invoke(u16, String, Option<u16>),
     /// Anything else, as a statement of the scenario language.
     Statement(String),
     /// Parts per million.
     Reordering(u32),
-    /// Nothing: so far the run goes. Only ever the last.
+    /// Marks the end of the run. Always the last entry.
     End,
 }
 
@@ -138,31 +139,31 @@ pub(crate) enum SettingV1 {
     Ratio(u32),
 }
 
-/// Version 1 of what is done to a message.
+/// Version 1 of an action on a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum ActV1 {
-    /// Lost.
+    /// Drops it.
     Drop,
-    /// Stopped.
+    /// Holds it in flight.
     Hold,
-    /// Goes on.
+    /// Releases it.
     Release,
-    /// Later by microseconds.
+    /// Delays it, in microseconds.
     Delay(u64),
-    /// Now.
+    /// Delivers it now.
     Deliver,
-    /// Copied.
+    /// Duplicates it.
     Duplicate,
 }
 
-/// Words of an author's own as lines of the scenario language.
+/// Formats a title and narration as lines of the scenario language.
 pub(crate) fn words_of(title: Option<&Own>, said: &[(Time, Said)]) -> String {
     let title = title.map(|title| format!("title {title}\n"));
     let said = said.iter().map(|(time, said)| format!("at {} say {said}\n", duration_text(*time)));
     title.into_iter().chain(said).collect()
 }
 
-/// Reads such lines.
+/// Parses a title and narration from lines of the scenario language.
 pub(crate) fn words_in(lines: &str) -> Result<(Option<Own>, Narration), Problem> {
     let text = format!("protocol words\n{lines}");
     let script = scenario::parse::parse(&text).map_err(Problem::unplaced)?;
@@ -175,7 +176,8 @@ pub(crate) fn words_in(lines: &str) -> Result<(Option<Own>, Narration), Problem>
     Ok((script.title, said))
 }
 
-/// The current branch of a timeline with its cursor, and how far it goes where neither that nor an edit says it.
+/// Encodes the current branch and the cursor. `end` is the end of the run, if neither the cursor nor an edit implies
+/// it.
 pub(crate) fn of_run(
     setup: &AnySetup,
     timeline: &Recording,
@@ -204,7 +206,7 @@ pub(crate) fn of_run(
     }
 }
 
-/// What was done, each after the one before, and how far it goes.
+/// Encodes edits with relative times, followed by the end marker if there is an `end`.
 pub(crate) fn edits_code<'a>(
     setup: &AnySetup,
     edits: impl Iterator<Item = (Moment, &'a Edit)>,
@@ -220,7 +222,7 @@ pub(crate) fn edits_code<'a>(
     edits.collect()
 }
 
-/// The setup that a run starts from.
+/// Decodes the setup that a run starts from.
 pub(crate) fn setup_of(spec: &'static AnySpec, run: &RunV1) -> Result<AnySetup, Problem> {
     let mut setup = spec.defaults();
     for (name, value) in &run.settings {
@@ -239,10 +241,10 @@ pub(crate) fn setup_of(spec: &'static AnySpec, run: &RunV1) -> Result<AnySetup, 
     Ok(setup)
 }
 
-/// When something was done, and what; nothing where the run only ends.
+/// An edit and its moment. `None` marks the end of the run.
 pub(crate) type Deed = (Moment, Option<Edit>);
 
-/// What was done in a run.
+/// Decodes a run's edits.
 pub(crate) fn edits_of(setup: &AnySetup, edits: &[EditV1]) -> Result<Vec<Deed>, Problem> {
     let mut time = 0_u64;
     let edit = |edit: &EditV1| {
@@ -252,12 +254,12 @@ pub(crate) fn edits_of(setup: &AnySetup, edits: &[EditV1]) -> Result<Vec<Deed>, 
     edits.iter().map(edit).collect()
 }
 
-/// A moment from its two numbers.
+/// Decodes a moment from its time and its encoded tie count.
 pub(crate) fn moment(time: u64, ties_code: u32) -> Moment {
     Moment { time, ties: ties_code.checked_sub(1).unwrap_or(Moment::ALL) }
 }
 
-/// The two numbers of a moment.
+/// Encodes a moment as its time and its tie count.
 pub(crate) fn moment_code(moment: Moment) -> (u64, u32) {
     (moment.time, ties_code(moment))
 }
@@ -385,7 +387,7 @@ fn latency_of(latency: &LatencyV1) -> Result<Latency, Problem> {
         LatencyV1::Exponential(mean) => Latency::Exponential(*mean),
         LatencyV1::Pareto(scale, shape_milli) => Latency::Pareto { scale: *scale, shape_milli: *shape_milli },
         LatencyV1::Mixture(parts) => {
-            // A mixture of mixtures could nest without end.
+            // Reject nested mixtures, whose depth would be unbounded.
             if parts.len() > 8 || parts.iter().any(|(_, part)| matches!(part, LatencyV1::Mixture(_))) {
                 return Err(unknown("latency"));
             }
@@ -396,7 +398,7 @@ fn latency_of(latency: &LatencyV1) -> Result<Latency, Problem> {
     })
 }
 
-/// None where version 1 has no code for it.
+/// Encodes a parameter value, or returns `None` if version 1 cannot represent it.
 fn setting_code(setting: &Setting) -> Option<SettingV1> {
     Some(match setting {
         Setting::Number(number) => SettingV1::Number(*number),

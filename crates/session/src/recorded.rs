@@ -1,4 +1,4 @@
-//! A recorded history of the reader's own, in the form that the panels of a run show.
+//! Imports a history file into the form that the history panels show.
 
 use crate::Problem;
 use crate::history::{ClientHistory, SeenOperation};
@@ -9,54 +9,54 @@ use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::{Arg, OperationState, Text};
 use std::collections::BTreeMap;
 
-/// So many operations a page shows and judges without making anybody wait.
+/// The maximum number of operations, which the page can show and check without a noticeable delay.
 pub const OPERATIONS_MAX: usize = 10_000;
 
-/// So many bytes their file may have.
+/// The maximum file size, in bytes.
 pub const BYTES_MAX: u64 = 32 << 20;
 
-/// So many records are read before somebody else has a turn: some hundredths of a second on a phone.
+/// The number of records read before yielding to the caller: a few tens of milliseconds on a phone.
 const RECORDS_AT_ONCE: usize = 1_000;
 
-/// So many letters of an operation are shown.
+/// The maximum length of an operation's label, in characters.
 const LETTERS_MAX: usize = 80;
 
-/// From so many nanoseconds on a history is measured in time; what is shorter has a clock that only counts.
+/// The minimum span of real timestamps, in nanoseconds. The timestamps of a shorter history are treated as a counter.
 const TIMED_NS: u64 = 1_000_000;
 
-/// A recorded history.
+/// A history imported from a file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OwnHistory {
-    /// The operations, and the same for the judges.
+    /// The operations, for display and for the checkers.
     pub seen: ClientHistory,
-    /// The word key of what it is about.
+    /// The translation key of the history's object type.
     pub subject: &'static str,
-    /// What a reader should know of how the file was understood.
+    /// Notes on how the file was interpreted.
     pub notes: Vec<Text>,
-    /// What was wrong meanwhile, in the words of the file.
+    /// The faults, with the names that the file gives them.
     pub bands: Vec<Band>,
-    /// What reads of a bank show that cannot be, if they do.
+    /// The violation of a bank's invariants, if its reads show one.
     pub breach: Option<Text>,
-    /// Whether what it holds at first is known, so that models can be judged.
+    /// Whether the initial state is known, so that consistency models can be checked.
     pub can_be_judged: bool,
-    /// Names of clients, by their number.
+    /// The clients' names, by index.
     clients: Vec<String>,
-    /// Whether its times are microseconds; otherwise they are places of records.
+    /// Whether times are microseconds. Otherwise they only order the records.
     pub is_timed: bool,
 }
 
-/// A stretch of time in which something was wrong.
+/// The interval during which a fault was active.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Band {
-    /// What, in the words of the file.
+    /// The fault's name in the file.
     pub what: String,
-    /// Since when.
+    /// The start time.
     pub from: Time,
-    /// Until when; none if it lasts.
+    /// The end time, or `None` if the fault never ends.
     pub until: Option<Time>,
 }
 
-/// What a history can be about: ids, and the word keys of their names.
+/// Returns the supported object types, each as its id and the translation key of its name.
 pub fn subjects() -> impl Iterator<Item = (&'static str, &'static str)> {
     Subject::all().map(|subject| (subject.id(), subject_name(subject)))
 }
@@ -76,12 +76,12 @@ fn subject_name(subject: Subject) -> &'static str {
     }
 }
 
-/// A problem where a file of that size is too large to be read.
+/// Returns an error if a file of this size is too large to import.
 pub fn refuse_too_large(bytes: u64) -> Result<(), Problem> {
     consistory_histories::refuse_too_large(bytes, BYTES_MAX).map_err(|mistake| problem(&mistake))
 }
 
-/// A file that is being read, piece by piece: a page has other work besides.
+/// Reads a history file incrementally, so that the page stays responsive.
 pub struct OwnReader {
     reader: Reader<'static>,
     name: String,
@@ -90,7 +90,8 @@ pub struct OwnReader {
 }
 
 impl OwnReader {
-    /// Begins to read a file. What it is about and what each object holds at first may be said; an empty text says nothing.
+    /// Starts reading a file. `subject` is the object type and `initial` each object's initial value; either may be
+    /// empty.
     pub fn new(bytes: Vec<u8>, name: &str, subject: &str, initial: &str) -> Result<Self, Problem> {
         let subject = Subject::of_id(subject);
         let initial = if initial.trim().is_empty() { None } else { Some(typed_value(initial.trim())) };
@@ -100,12 +101,12 @@ impl OwnReader {
         Ok(Self { reader, name: name.to_owned(), subject, initial })
     }
 
-    /// Reads some more of it; `false` where there is no more.
+    /// Reads the next batch of records. Returns `false` when none are left.
     pub fn go_on(&mut self) -> Result<bool, Problem> {
         self.reader.go_on(RECORDS_AT_ONCE).map_err(|mistake| problem(&mistake))
     }
 
-    /// The history that was read.
+    /// Returns the imported history.
     pub fn finish(self) -> Result<OwnHistory, Problem> {
         let recorded = self.reader.finish(&reading(&self.name, self.subject, self.initial.as_ref()));
         Ok(OwnHistory::of(&recorded.map_err(|mistake| problem(&mistake))?, self.initial.is_some()))
@@ -131,7 +132,7 @@ impl OwnHistory {
             ProcessId(u16::try_from(place).unwrap_or(u16::MAX))
         };
         let mut seen = Vec::with_capacity(operations.len());
-        // What was aborted stands where it was invoked; the judges do not count it.
+        // List aborted operations in invocation order among the others. The checkers' history omits them.
         let mut aborted = recorded.history.aborted().iter().peekable();
         for (place, operation) in operations.iter().enumerate() {
             while let Some(aborted) = aborted.next_if(|aborted| aborted.invoked < operation.invoked) {
@@ -187,12 +188,12 @@ impl OwnHistory {
         }
     }
 
-    /// The name of a client as the file has it.
+    /// Returns a client's name in the file.
     pub fn client(&self, id: ProcessId) -> &str {
         self.clients.get(id.index()).map_or("", String::as_str)
     }
 
-    /// A client in a sentence; a bare number would be taken for a value.
+    /// Returns a client's name for use in a sentence, where a bare number would be mistaken for a value.
     pub fn client_in_words(&self, id: ProcessId) -> Arg {
         let name = self.client(id);
         let told = Arg::Plain(name.to_owned());
@@ -202,7 +203,7 @@ impl OwnHistory {
         told
     }
 
-    /// A text with the clients and times of this history in it.
+    /// Replaces the process ids and times in a text with this history's client names and time unit.
     pub fn told(&self, text: &Text) -> Text {
         let arg = |arg: &Arg| match arg {
             Arg::Process(id) => self.client_in_words(*id),
@@ -213,7 +214,7 @@ impl OwnHistory {
         Text { key: text.key, args: text.args.iter().map(|(name, of)| (*name, arg(of))).collect() }
     }
 
-    /// Verdicts with the clients and times of this history in them.
+    /// Replaces the process ids and times in verdicts with this history's client names and time unit.
     #[must_use]
     pub fn told_verdicts(&self, mut verdicts: Verdicts) -> Verdicts {
         for model in &mut verdicts.models {
@@ -223,7 +224,7 @@ impl OwnHistory {
     }
 }
 
-/// An operation that never took effect.
+/// Converts an aborted operation.
 fn failed(operation: &Operation, client: ProcessId, time: &dyn Fn(u64) -> Time) -> SeenOperation {
     let (state, step) = (OperationState::Failed, StepId::NONE);
     let (invoked_at, ended_at) = (time(operation.invoked_at), operation.ended_at.map(time));
@@ -245,7 +246,7 @@ fn text(sentence: &Sentence) -> Text {
     Text { key: sentence.key, args: args.collect() }
 }
 
-/// An operation in the notation of scenarios, with what it returned.
+/// Formats an operation and its result in the notation of scenarios.
 fn label(operation: &Operation) -> String {
     let key = if operation.key == Value::Nil { String::new() } else { format!(" {}", shown(&operation.key)) };
     let returned = operation.returned();
@@ -284,7 +285,7 @@ fn label(operation: &Operation) -> String {
     }
 }
 
-/// A value, with texts as they are.
+/// Formats a value, with strings unquoted.
 fn shown(value: &Value) -> String {
     match value {
         Value::Text(text) => text.to_string(),

@@ -1,13 +1,13 @@
-//! Lines of a feed that say the same again and again, as one: what matters must not drown in them.
+//! Groups repeated feed lines, so that they do not bury the important ones.
 
 use consistory_scene::FeedLine;
 
-/// Lines that repeat each other have at most so many others between them. Later ones tell of something else.
+/// The maximum number of other lines between two lines of a group.
 const REACH: usize = 12;
-/// What lines about lost messages have in common: they repeat each other whoever sent what to whom.
+/// The key prefix of lines about lost messages. They are grouped regardless of sender and receiver.
 const LOST: &str = "kernel.lost.";
 
-/// The positions of lines that belong together, in the order of their first. Notable lines stand alone.
+/// Returns groups of line indices, ordered by their first line. A notable line is always a group of its own.
 pub fn gather(lines: &[FeedLine]) -> Vec<Vec<usize>> {
     let mut groups: Vec<Vec<usize>> = Vec::new();
     for (position, line) in lines.iter().enumerate() {
@@ -26,7 +26,7 @@ fn repeats(one: &FeedLine, other: &FeedLine) -> bool {
     !one.notable && (one.text == other.text || (is_loss(one) && is_loss(other)))
 }
 
-/// Whether a line tells that a message was lost.
+/// Returns whether a line reports a lost message.
 pub fn is_loss(line: &FeedLine) -> bool {
     line.text.key.starts_with(LOST)
 }

@@ -1,4 +1,4 @@
-//! The rules of a protocol that can be switched off.
+//! The protocol rules that can be disabled (mutants).
 
 use crate::api::Rule;
 use crate::error::Problem;
@@ -6,12 +6,12 @@ use consistory_kernel::{AnyWorld, RuleState};
 use consistory_protocols::{AnySetup, AnySpec};
 use consistory_scene::{Arg, Text};
 
-/// The number of a rule, by the id of its mutant.
+/// Returns the index of the rule with this mutant id.
 pub(crate) fn number(spec: &'static AnySpec, id: &str) -> Option<u8> {
     (0..).zip(spec.mutants).find(|(_, mutant)| mutant.id == id).map(|(number, _)| number)
 }
 
-/// Has a run begin without a rule, or, where the id follows a hyphen, with it.
+/// Disables a rule at the start of the run, or enables it if the id is prefixed with `-`.
 pub(crate) fn set(setup: &mut AnySetup, value: &str) -> Result<(), Problem> {
     let (id, state) = value.strip_prefix('-').map_or((value, RuleState::Off), |id| (id, RuleState::On));
     let number = number(setup.spec, id).ok_or_else(|| {
@@ -26,7 +26,7 @@ pub(crate) fn set(setup: &mut AnySetup, value: &str) -> Result<(), Problem> {
     Ok(())
 }
 
-/// All rules, as they are at an instant of a run.
+/// Returns every rule with its state in `world`.
 pub(crate) fn rules(setup: &AnySetup, world: &AnyWorld) -> Vec<Rule> {
     let state = |is_off| if is_off { RuleState::Off } else { RuleState::On };
     let rule = |(number, mutant): (u8, &consistory_protocols::MutantInfo)| Rule {

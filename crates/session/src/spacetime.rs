@@ -1,4 +1,5 @@
-//! A run as points in space and time, with what happened before what: few bytes a point, for tens of thousands of them.
+//! A run's events as points of a space-time diagram, with the happens-before relation. Points are compact, because a
+//! run has tens of thousands.
 
 use crate::api::Selection;
 use consistory_kernel::{Body, ProcessId, StepId, StepKind, Time};
@@ -7,46 +8,46 @@ use consistory_protocols::Recording;
 /// One event at a process, or between processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spot {
-    /// Its number.
+    /// The event's step.
     pub step: StepId,
-    /// When.
+    /// The virtual time, in microseconds.
     pub time: Time,
-    /// The process that it happened at.
+    /// The process at which it happened.
     pub process: ProcessId,
-    /// What kind of event it was.
+    /// The kind of event.
     pub kind: SpotKind,
     /// The event that sent the message or armed the timer; [`StepId::NONE`] if there is none.
     pub cause: StepId,
-    /// Who sent the message; else the process itself.
+    /// The message's sender, or the process itself if there is no message.
     pub from: ProcessId,
-    /// Whether it is a turning point: an election, a fault, what a client does.
+    /// Whether it is notable: an election, a fault or a client operation.
     pub is_notable: bool,
 }
 
-/// What kind of event it was.
+/// The kind of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SpotKind {
     /// A message between nodes arrived.
     Received,
-    /// A request or a response arrived.
+    /// A client request or a response arrived.
     Asked,
     /// A message was lost.
     Lost,
-    /// A start or a timer.
+    /// A boot, a timer or a completed disk write.
     Local,
-    /// What a client did, or that it lost patience.
+    /// A client's action or timeout.
     Client,
-    /// Something was done to the run, by somebody or by a storm.
+    /// An edit or an injected fault.
     Fault,
 }
 
 impl Spot {
-    /// The event of which its process learns here: its cause, unless the message is lost.
+    /// Returns the event that causally precedes this one: its cause, unless the message was lost.
     fn learns_of(&self) -> StepId {
         if self.kind == SpotKind::Lost { StepId::NONE } else { self.cause }
     }
 
-    /// Whether a message ended here.
+    /// Returns whether a message was delivered or lost here.
     pub fn ends_message(&self) -> bool {
         matches!(self.kind, SpotKind::Received | SpotKind::Asked | SpotKind::Lost)
     }
@@ -61,7 +62,7 @@ pub struct Spots {
     pub list: Vec<Spot>,
 }
 
-/// The events of the current branch from a step on.
+/// Returns the events of the current branch from step `from` on.
 pub(crate) fn spots(timeline: &Recording, from: StepId) -> Spots {
     let list = (from.0..timeline.tip().steps().0).filter_map(|step| spot(timeline, StepId(step))).collect();
     Spots { branch: timeline.current().0, list }
@@ -90,35 +91,36 @@ fn spot(timeline: &Recording, step: StepId) -> Option<Spot> {
     })
 }
 
-/// What happened before an event, and after it because of it, as one step per process: everything at that process up to
-/// the one, or from the other on. The relation is Lamport's: the order at a process, and from a send to its receipt.
+/// An event's causal past and future, each stored as one boundary step per process.
+///
+/// The relation is Lamport's happens-before: program order at a process, and from a send to its receipt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cone {
     /// The event itself.
     pub step: StepId,
-    /// The process that it happened at.
+    /// The process at which it happened.
     pub process: ProcessId,
-    /// By process: the last event that happened before.
+    /// For each process, its last event in the causal past.
     past: Vec<Option<StepId>>,
-    /// By process: the first event that happened after.
+    /// For each process, its first event in the causal future.
     future: Vec<Option<StepId>>,
 }
 
-/// How an event stands to another one.
+/// The causal relation of one event to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Relation {
-    /// It is that one.
+    /// They are the same event.
     Same,
     /// It happened before.
     Before,
     /// It happened after.
     After,
-    /// Neither knows of the other.
+    /// Neither happened before the other.
     Concurrent,
 }
 
 impl Cone {
-    /// The cone of an event among those of its branch; `None` where there is no such event.
+    /// Computes the cone of `step` among the events of its branch. Returns `None` if there is no such event.
     pub fn of(spots: &[Spot], step: StepId, processes: usize) -> Option<Self> {
         let place = spots.binary_search_by_key(&step, |spot| spot.step).ok()?;
         let mut cone =
@@ -154,7 +156,7 @@ impl Cone {
         if let Some(first) = self.future.get_mut(self.process.index()) {
             *first = Some(self.step);
         }
-        // By step: which process a cause happened at. A cause is never older than the event if it is in its future.
+        // Only events from the cone's own step on need searching: an older cause cannot be in its future.
         for (place, spot) in spots.iter().enumerate() {
             let knows = |step: StepId, process: ProcessId| {
                 self.future.get(process.index()).copied().flatten().is_some_and(|first| first <= step)
@@ -171,7 +173,7 @@ impl Cone {
         }
     }
 
-    /// How an event at a process stands to the cone's.
+    /// Returns the relation of the event `step` at `process` to the cone's event.
     pub fn relation(&self, step: StepId, process: ProcessId) -> Relation {
         let at = |list: &[Option<StepId>]| list.get(process.index()).copied().flatten();
         if step == self.step {
@@ -186,7 +188,7 @@ impl Cone {
     }
 }
 
-/// The event that a selection is about: itself, the send of a message, the last one at a process.
+/// Returns the step that a selection refers to: the step itself, a message's send, or a process's last step.
 pub(crate) fn step_of(timeline: &Recording, selection: Selection) -> Option<StepId> {
     match selection {
         Selection::Step(step) => Some(step),

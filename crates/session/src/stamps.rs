@@ -1,4 +1,4 @@
-//! What four kinds of clocks would say of the events of any run, had its processes kept them.
+//! Computes the physical, Lamport, hybrid and vector timestamps that any run's events would have.
 
 use crate::Session;
 use crate::live::LiveRun;
@@ -7,15 +7,15 @@ use consistory_kernel::{MS, ProcessId, StepId, Time};
 use consistory_protocols::causality::{Hybrid, VectorClock};
 use std::cmp::Ordering;
 
-/// Events times processes up to which a run is stamped: each event has a vector.
+/// The maximum number of events times processes, since each event stores a vector clock.
 const WORK_MAX: u64 = 500_000;
 
-/// The stamps of an event.
+/// The timestamps of an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stamps {
-    /// Where it happened.
+    /// The process at which it happened.
     pub process: ProcessId,
-    /// What the clock there showed.
+    /// That process's local clock, in microseconds.
     pub physical: Time,
     /// Its Lamport time.
     pub lamport: u32,
@@ -26,7 +26,7 @@ pub struct Stamps {
 }
 
 impl Stamps {
-    /// Of the events of the current branch up to that one; none where that would take too long.
+    /// Returns the timestamps of the current branch's events up to `last`, or `None` if that would take too long.
     pub fn up_to(session: &dyn Session, last: StepId) -> Option<Vec<Self>> {
         let timeline = session.as_any().downcast_ref::<LiveRun>()?.timeline();
         let mut latest: Vec<Option<usize>> = timeline.tip().process_ids().map(|_| None).collect();
@@ -57,7 +57,7 @@ impl Stamps {
         Some(all)
     }
 
-    /// How it stands to another event, as only vectors tell.
+    /// Returns the causal relation to another event, which only the vector clocks determine.
     pub fn relation(&self, other: &Self) -> Relation {
         match (other.vector.covers(&self.vector), self.vector.covers(&other.vector)) {
             (true, true) => Relation::Same,
@@ -67,7 +67,8 @@ impl Stamps {
         }
     }
 
-    /// The word key of that, and of which clock misleads.
+    /// Returns the translation key that describes the relation to another event, and which clock is misleading about
+    /// it.
     pub fn says(&self, other: &Self) -> &'static str {
         match (self.relation(other), self.physical.cmp(&other.physical)) {
             (Relation::Before, Ordering::Greater) | (Relation::After, Ordering::Less) => "stamps.backwards",

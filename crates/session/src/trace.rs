@@ -1,11 +1,11 @@
-//! Every event of a run, one JSON object a line.
+//! Exports a run's events as JSON Lines.
 
 use crate::scenario::statement;
 use consistory_kernel::{Fact, StepId, StepKind, StepRecord};
 use consistory_protocols::{AnySetup, Names, Recording};
 use std::fmt::Write;
 
-/// The lines of the current branch.
+/// Returns one JSON object per line for each event of the current branch.
 pub fn lines(setup: &AnySetup, timeline: &Recording) -> String {
     let names = setup.names();
     let mut text = String::new();
@@ -33,7 +33,7 @@ pub fn lines(setup: &AnySetup, timeline: &Recording) -> String {
     text
 }
 
-/// What happened, without the end of the object.
+/// Writes an event's common fields, leaving the object open.
 fn event(text: &mut String, names: Names, (step, record): (StepId, &StepRecord), message: &str) {
     // Writing to a string cannot fail, here and below.
     let _ = write!(text, "{{\"step\":{},\"time_us\":{},\"kind\":\"{}\"", step.0, record.time, kind(record.kind));
@@ -50,7 +50,7 @@ fn event(text: &mut String, names: Names, (step, record): (StepId, &StepRecord),
     }
 }
 
-/// The facts of a note, and the end of its object.
+/// Writes a note's facts, and closes the note's object.
 fn facts(text: &mut String, names: Names, facts: &[(&'static str, Fact)]) {
     text.push_str(",\"facts\":{");
     for (place, (key, fact)) in facts.iter().enumerate() {
@@ -78,7 +78,7 @@ fn facts(text: &mut String, names: Names, facts: &[(&'static str, Fact)]) {
     text.push_str("}}");
 }
 
-/// A string as JSON has it.
+/// Writes a JSON string.
 fn string(text: &mut String, value: &str) {
     text.push('"');
     for letter in value.chars() {

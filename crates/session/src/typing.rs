@@ -1,10 +1,10 @@
-//! What somebody does to a field of text, as what a client asks of its node.
+//! Converts edits in a text field into client operations.
 
 use crate::live::LiveRun;
 use crate::{Command, EditCommand, Session};
 use consistory_protocols::script::{is_control, percent_text, quoted};
 
-/// How one text becomes another, in letters.
+/// The replacement of one range of a text, counted in characters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Change {
     position: usize,
@@ -13,7 +13,7 @@ pub struct Change {
 }
 
 impl Change {
-    /// All between what the two have in common at their beginnings and their ends.
+    /// Returns the change from `old` to `new`: everything between their common prefix and their common suffix.
     pub fn between(old: &str, new: &str) -> Self {
         let [old, new] = [old, new].map(|text| text.chars().collect::<Vec<_>>());
         let is_same = |(one, other): &(&char, &char)| one == other;
@@ -24,7 +24,7 @@ impl Change {
         Self { position, erased: old.len() - kept - position, typed: typed.collect() }
     }
 
-    /// Where a position of the old text is in the new one.
+    /// Maps a position in the old text to the new text.
     pub fn moves(&self, position: usize) -> usize {
         if position <= self.position {
             position
@@ -33,8 +33,8 @@ impl Change {
         }
     }
 
-    /// The same change of a text that has had another one meanwhile: what it erases behind that, and then the rest. What the
-    /// other has typed stays.
+    /// Transforms this change to apply after the concurrent change `other`, preserving what `other` inserted. Returns
+    /// the deletion after `other`'s range, then the rest of the change.
     pub fn after(self, other: &Self) -> [Self; 2] {
         let end = self.position + self.erased;
         let behind = end.saturating_sub(self.position.max(other.position + other.erased));
@@ -45,7 +45,8 @@ impl Change {
         ]
     }
 
-    /// What makes it happen now. A keyboard is no network: requests and answers are delivered at once, and none is lost.
+    /// Returns the commands that apply the change now. Keystrokes are local, so requests and responses are delivered at
+    /// once and without loss.
     pub fn commands(&self, client: &str, node: &str, session: &dyn Session) -> Vec<Command> {
         let Self { position, erased, typed } = self;
         let erase = (*erased > 0).then(|| format!("erase {position} {erased}"));
@@ -72,7 +73,7 @@ impl Change {
     }
 }
 
-/// A pasted text as one word of a statement: line ends and other control characters become spaces.
+/// Quotes pasted text as one token of a statement. Line breaks and other control characters become spaces.
 pub fn one_line(text: &str) -> String {
     quoted(&text.chars().map(|letter| if is_control(letter) { ' ' } else { letter }).collect::<String>())
 }

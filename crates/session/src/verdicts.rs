@@ -1,4 +1,4 @@
-//! What the judges say of the clients' history, in words.
+//! Checks a client history against the consistency models, and describes the verdicts.
 
 use crate::anomalies::{name, step};
 use crate::history::{ClientHistory, SeenOperation};
@@ -6,54 +6,54 @@ use consistory_checks::{Budget, Case, Model, Object, Party, Reason, Verdict, ano
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, OperationState, Text};
 
-/// Places of a search that a verdict may cost while somebody watches: some ten milliseconds.
+/// The search budget of one verdict in interactive use, in search states: about ten milliseconds.
 pub(crate) const PLACES: u64 = 20_000;
 
-/// A model with what is known of it.
+/// The verdict for one consistency model.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ModelVerdict {
-    /// Its id on the command line.
+    /// The model's id on the command line.
     pub id: &'static str,
-    /// Its name.
+    /// The model's name.
     pub name: Text,
-    /// What it asks.
+    /// The model's definition.
     pub says: Text,
-    /// How many models lie between it and the strongest: its row in the picture of all.
+    /// The model's row in the hierarchy, 0 for the strongest.
     pub depth: u8,
-    /// Whether the history satisfies it; none if that is undecided.
+    /// Whether the history satisfies the model, or `None` if that is undecided.
     pub holds: Option<bool>,
-    /// Why not, in a sentence; none where nothing contradicts.
+    /// A description of the violation, if there is one.
     pub told: Option<Text>,
-    /// Why nobody can tell; none where it is decided.
+    /// Why the verdict is undecided, if it is.
     pub open: Option<Open>,
-    /// The orders that explain what was seen: one of all operations, or one as each client saw them.
+    /// The orders that explain the history: one total order, or one per client.
     pub witnesses: Vec<WitnessOrder>,
-    /// The operations that contradict each other, by their position among those of the history.
+    /// The conflicting operations, as indices into [`ClientHistory::operations`].
     pub conflict: Vec<usize>,
 }
 
-/// Why nobody can tell whether a model holds.
+/// Why a verdict is undecided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Open {
-    /// The word that stands in the place of a verdict.
+    /// The translation key of the label shown instead of a verdict.
     pub word: &'static str,
-    /// The reason, in a sentence.
+    /// The translation key of the reason.
     pub because: &'static str,
 }
 
-/// An order of operations that explains what was seen.
+/// An order of operations that explains the history.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WitnessOrder {
-    /// Whose view it is; none if it is everybody's.
+    /// The client whose view this is, or `None` for an order that all clients share.
     pub client: Option<ProcessId>,
-    /// The operations by their position among those of the history, in the order in which they take effect.
+    /// Indices into [`ClientHistory::operations`], in the order in which the operations take effect.
     pub order: Vec<usize>,
 }
 
-/// The verdicts of all models of what the clients share, the strongest first.
+/// The verdicts for all models that apply to the shared object, strongest first.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Verdicts {
-    /// Each model.
+    /// The verdict for each model.
     pub models: Vec<ModelVerdict>,
     /// The strongest models that hold.
     pub strongest: Vec<Text>,
@@ -61,14 +61,14 @@ pub struct Verdicts {
     pub weakest: Vec<Text>,
 }
 
-/// Judges a history.
+/// Checks a history against every model that applies to its object.
 pub fn judge_clients(seen: &ClientHistory) -> Verdicts {
     let mut judging = Judging::default();
     while judging.go_on(seen) {}
     judging.verdicts()
 }
 
-/// Verdicts that are found one after the other, so that a page can do something else in between.
+/// Computes verdicts one at a time, so that the page can yield between them.
 #[derive(Debug, Default)]
 pub struct Judging {
     verdicts: Vec<(Model, Verdict)>,
@@ -76,7 +76,7 @@ pub struct Judging {
 }
 
 impl Judging {
-    /// Judges the next model, or puts the next verdict into words; `false` where nothing is left to do.
+    /// Checks the next model, or describes the next verdict. Returns `false` when nothing is left to do.
     pub fn go_on(&mut self, seen: &ClientHistory) -> bool {
         let case = Case { history: &seen.history, object: seen.object, initial: &seen.initial };
         if judge_next(case, &mut self.verdicts, Budget::of(PLACES)) {
@@ -87,7 +87,7 @@ impl Judging {
         true
     }
 
-    /// What was found.
+    /// Returns the verdicts computed so far.
     pub fn verdicts(self) -> Verdicts {
         let Self { verdicts, models } = self;
         let holds = |wanted: bool| verdicts.iter().filter(move |(_, verdict)| verdict.is_valid() == Some(wanted));
@@ -103,7 +103,7 @@ impl Judging {
     }
 }
 
-/// The operations that contradict each other, by their position among those of the history, and that in a sentence.
+/// Returns the indices of a verdict's conflicting operations, and a description of the conflict.
 pub(crate) fn contradiction(seen: &ClientHistory, verdict: &Verdict) -> (Vec<usize>, Option<Text>) {
     let places = match verdict {
         Verdict::Invalid { conflict } => conflict.as_slice(),
@@ -114,7 +114,7 @@ pub(crate) fn contradiction(seen: &ClientHistory, verdict: &Verdict) -> (Vec<usi
     (conflict, told)
 }
 
-/// The gravest anomaly that a model forbids, by its name, and how it came about; none where none can be told.
+/// Names and explains the most severe anomaly that `model` forbids, if one can be identified.
 fn named(seen: &ClientHistory, model: Model, verdict: &Verdict) -> Option<Text> {
     let case = Case { history: &seen.history, object: seen.object, initial: &seen.initial };
     let anomaly = anomalies(case, model, verdict).into_iter().next()?;
@@ -146,7 +146,7 @@ fn of_model(seen: &ClientHistory, model: Model, verdicts: &[(Model, Verdict)]) -
         told
     };
     let (name, says) = words(model);
-    // What holds because a stronger model does is explained by that one's order.
+    // A model that holds because a stronger one does shares that model's witness.
     let stronger = verdicts.iter().filter(|(other, _)| other.is_at_least(model));
     let mut witness = stronger.filter_map(|(_, verdict)| match verdict {
         Verdict::Valid { witness } if !witness.is_empty() => Some(witness),
@@ -188,7 +188,7 @@ fn undecided(model: Model, reason: Reason) -> ModelVerdict {
     }
 }
 
-/// The word keys of a reason.
+/// Returns the translation keys for the reason of an undecided verdict.
 fn open(reason: Reason) -> Open {
     let (word, because) = match reason {
         Reason::Empty => ("verdict.undecided", "verdict.because.empty"),
@@ -200,13 +200,13 @@ fn open(reason: Reason) -> Open {
     Open { word, because }
 }
 
-/// The client that a process of a history is.
+/// Returns the client that a history's process number belongs to.
 fn client_of(seen: &ClientHistory, process: u64) -> Option<ProcessId> {
     let place = seen.history.operations().iter().position(|operation| operation.process == process)?;
     seen.operations.iter().find(|operation| operation.place == Some(place)).map(|operation| operation.client)
 }
 
-/// The row of a model among those of its kind of object.
+/// Returns a model's row in the hierarchy for its type of object.
 fn depth(model: Model) -> u8 {
     match model {
         Model::Linearizable | Model::StrictSerializable => 0,
@@ -217,7 +217,7 @@ fn depth(model: Model) -> u8 {
     }
 }
 
-/// The contradiction as a sentence: the operation that was invoked last, although there were the others.
+/// Describes a conflict as the operation invoked last, contradicted by the others.
 fn tell(operations: &[&SeenOperation]) -> Option<Text> {
     let mut by_time = operations.to_vec();
     by_time.sort_by_key(|operation| operation.invoked_at);
@@ -245,7 +245,7 @@ fn tell(operations: &[&SeenOperation]) -> Option<Text> {
     })
 }
 
-/// The word keys of a model's name and of what it asks.
+/// Returns the translation keys of a model's name and definition.
 pub fn words(model: Model) -> (&'static str, &'static str) {
     match model {
         Model::Linearizable => ("verdict.linearizable", "verdict.linearizable.says"),

@@ -1,4 +1,4 @@
-//! Words: resolves a [`Text`] to a sentence in the reader's language.
+//! Translations: renders a [`Text`] as a sentence in the user's language.
 
 use crate::known;
 use consistory_kernel::ProcessId;
@@ -21,7 +21,7 @@ pub enum Language {
 }
 
 impl Language {
-    /// The tag of BCP 47.
+    /// Returns the BCP 47 language tag.
     pub fn tag(self) -> &'static str {
         match self {
             Self::English => "en",
@@ -30,40 +30,38 @@ impl Language {
     }
 }
 
-/// The words of the core that a page loads later.
 const LATER: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/later.rs"));
 
-/// The words of the core in English that a page has at once.
+/// Returns the English tables that the page needs at startup: this crate's, and those shared by all protocols.
 pub fn english() -> [Table; 2] {
     [WORDS.en, of_protocols::WORDS.en]
 }
 
-/// The words of the core in Chinese, but for those that come with a protocol. A page that asks for them only where its
-/// reader needs them can load them later.
+/// Returns all Chinese tables except those of individual protocols. They are separate so that the page can load them
+/// lazily.
 pub fn chinese() -> [Table; 6] {
     let [of_session, explaining, gallery, histories] =
         [LATER.zh, of_protocols::LATER.zh, of_protocols::GALLERY.zh, consistory_histories::WORDS.zh];
     [WORDS.zh, of_protocols::WORDS.zh, of_session, explaining, gallery, histories]
 }
 
-/// The words of the core in English that a page loads later, but for those that come with a protocol.
+/// Returns the English tables that the page loads lazily: the gallery's and the history importer's.
 pub fn english_later() -> [Table; 4] {
     [LATER.en, of_protocols::LATER.en, of_protocols::GALLERY.en, consistory_histories::WORDS.en]
 }
 
-/// The raw template of a key, with its `%{name}` holes; `None` when no core crate has the key.
+/// Returns the template of a key, with its `%{name}` placeholders, or `None` if no core crate has the key.
 pub fn template(language: Language, key: &str) -> Option<&'static str> {
     let tag = language.tag();
     let tables = [WORDS, LATER, consistory_histories::WORDS];
     tables.iter().find_map(|words| words.template(tag, key)).or_else(|| of_protocols::template(tag, key))
 }
 
-/// The template of a word that came with a protocol, as a page looks it up.
 pub fn learned(language: Language, key: &str) -> Option<&'static str> {
     known::word(language.tag(), key)
 }
 
-/// The sentence of a text; processes get their names from `name`. An unknown key shows itself.
+/// Renders a text, using `name` for process names. An unknown key is rendered as itself.
 pub fn sentence(language: Language, text: &Text, name: &dyn Fn(ProcessId) -> String) -> String {
     let Some(template) = template(language, text.key) else { return text.key.to_owned() };
     fill(template, |hole| {
@@ -83,7 +81,7 @@ fn argument(language: Language, arg: &Arg, name: &dyn Fn(ProcessId) -> String) -
     }
 }
 
-/// A template with its holes filled; a hole that nothing fills stays visible.
+/// Substitutes a template's placeholders. A placeholder without a value is replaced by its name.
 pub fn fill(template: &str, value: impl Fn(&str) -> Option<String>) -> String {
     let mut filled = String::with_capacity(template.len());
     let mut rest = template;

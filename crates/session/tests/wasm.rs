@@ -6,7 +6,7 @@ use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-/// The folders of all protocols: a browser cannot read files, and the gallery has its scenarios without transcripts.
+/// The protocols' folders, embedded because a browser cannot read files and the gallery omits transcripts.
 static PROTOCOLS: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/../protocols/src");
 
 fn golden(id: &str) -> &'static str {
@@ -26,7 +26,7 @@ fn golden(id: &str) -> &'static str {
 #[wasm_bindgen_test(unsupported = test)]
 fn every_gallery_scenario_has_its_golden_transcript() {
     if std::env::var_os("UPDATE_EXPECT").is_some() {
-        // They are being rewritten on disk; what this test carries is as old as its binary.
+        // The transcripts are being rewritten on disk, so the embedded copies are stale.
         return;
     }
     assert!(gallery().len() >= 14);

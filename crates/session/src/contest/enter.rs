@@ -1,4 +1,4 @@
-//! Runs from a [`Draft`]: each contestant does what it can of the script.
+//! Starts the runs of a [`Draft`]. Each participant executes the steps of the script that it supports.
 
 use super::merge::named;
 use super::read::{Draft, DraftAct, Side};
@@ -16,15 +16,15 @@ use consistory_scene::{Arg, Text};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// A contestant whose script has been performed.
+/// A participant that has executed the script.
 struct Started {
     spec: &'static AnySpec,
     session: Box<dyn Session>,
-    /// By the draft's acts, why it could not do them.
+    /// For each step of the draft, the error if this participant skipped it.
     refused: Vec<Option<Problem>>,
 }
 
-/// Performs the script on every contestant, and puts them where it is opened.
+/// Executes the script for every participant, and moves the cursors to the initial time.
 pub(super) fn enter(draft: &Draft<'_>) -> Result<Vec<Entry>, Problem> {
     let specs = specs(draft)?;
     for (name, _) in &draft.settings {
@@ -37,7 +37,7 @@ pub(super) fn enter(draft: &Draft<'_>) -> Result<Vec<Entry>, Problem> {
     let started = started.collect::<Result<Vec<_>, _>>()?;
     for place in 0..draft.acts.len() {
         let mut reasons = started.iter().map(|one| one.refused[place].as_ref());
-        // Where nobody can, what stops the first says what to do.
+        // A step that no participant supports is an error. Report the first participant's reason.
         if let Some(Some(reason)) = reasons.next()
             && reasons.all(|other| other.is_some())
         {
@@ -74,7 +74,7 @@ fn entry(side: &Side<'_>, started: Started, is_among_equals: bool) -> Entry {
     }
 }
 
-/// The protocols of the contestants; else all that are lacking, so that they can be fetched together.
+/// Returns the participants' protocols. The error lists all missing code, so that it can be fetched together.
 fn specs(draft: &Draft<'_>) -> Result<Vec<&'static AnySpec>, Problem> {
     let (mut specs, mut lacks) = (Vec::new(), Vec::new());
     for side in &draft.sides {
@@ -87,11 +87,11 @@ fn specs(draft: &Draft<'_>) -> Result<Vec<&'static AnySpec>, Problem> {
     if lacks.is_empty() { Ok(specs) } else { Err(Problem::lacking(lacks)) }
 }
 
-/// Starts a contestant, and performs the script.
+/// Starts one participant and executes the script.
 fn start(spec: &'static AnySpec, draft: &Draft<'_>, side: &Side<'_>) -> Result<Started, Problem> {
     let mut setup = spec.defaults();
     let shared = draft.settings.iter().filter(|(name, _)| parameters::knows(spec, name.text));
-    // Its own come last, so that they count.
+    // The participant's own settings come last, so that they override the shared ones.
     for (name, value) in shared.chain(&side.settings) {
         parameters::set(&mut setup, name.text, value.text).map_err(|problem| placed(problem, *value))?;
     }
@@ -108,7 +108,7 @@ fn start(spec: &'static AnySpec, draft: &Draft<'_>, side: &Side<'_>) -> Result<S
     Ok(Started { spec, session, refused })
 }
 
-/// Does one thing whole, or not at all.
+/// Executes one step atomically: all of its edits, or none.
 fn perform(setup: &AnySetup, act: &DraftAct<'_>, timeline: &mut Recording) -> Result<(), Problem> {
     let turn = |(name, value): &Setting<'_>| {
         parameters::turn(setup.spec, name.text, value.text).map_err(|problem| placed(problem, *value))
@@ -135,19 +135,19 @@ fn perform(setup: &AnySetup, act: &DraftAct<'_>, timeline: &mut Recording) -> Re
     Ok(())
 }
 
-/// The same problem with names in the place of processes: whoever reads it may know those of another contestant.
+/// Replaces the process ids in an error with names, because the caller may resolve ids against another participant.
 fn in_words(problem: &Problem, names: Names) -> Problem {
     Problem { text: named(&problem.text, &|id| names.name(id)), ..problem.clone() }
 }
 
-/// What tells a contestant from others of its protocol: a single choice by its visible name.
+/// Returns a name that distinguishes runs of the same protocol: the label of a single choice, or else the settings.
 fn own_name(spec: &'static AnySpec, settings: &[(String, String)]) -> Text {
     let label = || {
         let [(name, value)] = settings else { return None };
         let ParameterKind::Choice(choices) = spec.parameters().iter().find(|one| one.name == name)?.kind else {
             return None;
         };
-        // "On" alone would not say what is.
+        // The label of a two-way switch, such as "on", means nothing by itself.
         choices.iter().find(|choice| choice.name == value && choices.len() > 2).map(|choice| Text::key(choice.label))
     };
     label().unwrap_or_else(|| Text::plain(assignments(settings)))

@@ -1,10 +1,10 @@
-//! What several runs tell, as one: marks and lines of the feed, with the name of the run that they are of.
+//! Merges the timeline marks and feed lines of several runs, labelling each with its run's name.
 
 use super::run::Entry;
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::{Arg, BranchLine, FeedLine, MarkKind, Scene, Text, TimelineMark, TimelineView};
 
-/// A text with names in the place of processes: a process is known by its run only.
+/// Replaces the process ids in a text with names, because an id has meaning only within its run.
 pub(super) fn named(text: &Text, name: &dyn Fn(ProcessId) -> String) -> Text {
     let arg = |arg: &Arg| match arg {
         Arg::Process(id) => Arg::Plain(name(*id)),
@@ -14,20 +14,20 @@ pub(super) fn named(text: &Text, name: &dyn Fn(ProcessId) -> String) -> Text {
     Text { key: text.key, args: text.args.iter().map(|(hole, of)| (*hole, arg(of))).collect() }
 }
 
-/// The name of a process on a stage.
+/// Returns the name of a process in a scene.
 pub(super) fn name_on(scene: &Scene, id: ProcessId) -> String {
     let card = scene.cards.iter().find(|card| card.id == id).map(|card| card.name.clone());
     let client = || scene.clients.iter().find(|client| client.id == id).map(|client| client.name.clone());
     card.or_else(client).unwrap_or_else(|| id.to_string())
 }
 
-/// A time as the number of a step: a contest's steps are instants, because each run has steps of its own. A run lasts
-/// at most an hour, which fits.
+/// Encodes a time as a step id. A comparison's steps are times, because each run numbers its own steps. A run lasts at
+/// most an hour, which fits in 32 bits.
 pub(super) fn step_at(time: Time) -> StepId {
     StepId(u32::try_from(time).unwrap_or(u32::MAX - 1))
 }
 
-/// The time of such a step.
+/// Returns the time that a comparison's step id encodes.
 pub(super) fn time_of(step: StepId) -> Time {
     Time::from(step.0)
 }
@@ -37,7 +37,7 @@ fn about(entry: &Entry, key: &'static str, told: Text) -> Text {
     Text::key(key).with("run", run).with("told", Arg::Text(Box::new(told)))
 }
 
-/// One timeline. It has no bands: terms of one run are not those of another.
+/// Merges the runs' timelines. The result has no bands, because terms are not comparable between runs.
 pub(super) fn timeline(entries: &[Entry]) -> TimelineView {
     let views: Vec<TimelineView> = entries.iter().map(|entry| entry.session.borrow().timeline()).collect();
     let until = views.iter().map(|view| view.until).max().unwrap_or_default();
@@ -51,7 +51,7 @@ pub(super) fn timeline(entries: &[Entry]) -> TimelineView {
     }
 }
 
-/// A mark of one run: when, what, and the place of the run.
+/// A timeline mark, with the index of its run.
 struct Mark {
     time: Time,
     kind: MarkKind,
@@ -77,7 +77,7 @@ fn marks(entries: &[Entry], views: &[TimelineView]) -> Vec<TimelineMark> {
     for of_time in all.chunk_by(|one, other| one.time == other.time) {
         for (position, mark) in of_time.iter().enumerate() {
             let is_same = |other: &&Mark| other.kind == mark.kind && other.label == mark.label;
-            // What is done to all is told once.
+            // A mark that every run has is shown once.
             let has = |place: usize| of_time.iter().filter(is_same).any(|other| other.place == place);
             let is_of_all = (0..entries.len()).all(has);
             if is_of_all && of_time.iter().take(position).any(|other| is_same(&other)) {
@@ -100,7 +100,7 @@ fn marks(entries: &[Entry], views: &[TimelineView]) -> Vec<TimelineMark> {
     merged
 }
 
-/// The last lines of all feeds, newest first.
+/// Returns the last `limit` lines of the merged feeds, newest first.
 pub(super) fn feed(entries: &[Entry], limit: usize, details: bool) -> Vec<FeedLine> {
     let mut lines: Vec<FeedLine> = Vec::new();
     for entry in entries {

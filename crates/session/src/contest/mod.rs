@@ -1,6 +1,6 @@
-//! One script, many protocols: two to eight runs side by side on one clock, under the same seed, workload and faults.
+//! Protocol comparisons: two to eight runs on one clock, with the same seed, workload and faults.
 //!
-//! A [`Contest`] is a small value with a text form, as a run is one:
+//! Like a run, a [`Contest`] is a small value with a text form:
 //!
 //! ```text
 //! # One partition, three ways to replicate.
@@ -12,12 +12,13 @@
 //! run 4s
 //! ```
 //!
-//! The first line that is no comment names the contestants, the same protocol also more than once. A parameter goes to
-//! each of them that knows it, and what is done is done to each that can do it: one without such a node, or whose
-//! clients know no such operation, leaves it out, and says how often it did. `read` turns a text into words in their
-//! places, `enter` makes the runs, [`ContestRun`] is all of them as one [`Session`](crate::Session): whatever shows or
-//! moves a run shows and moves a contest. Acting on it inserts a line into its text and performs the text anew, so that
-//! what is seen is what is shared.
+//! The first statement lists the participants; a protocol may appear more than once. A parameter applies to every
+//! participant that has it, and an action to every participant that supports it. A participant that lacks the node or
+//! the client operation skips the action, and reports how many it skipped.
+//!
+//! `parse` reads the text and `start` creates the runs. [`ContestRun`] presents them as one
+//! [`Session`](crate::Session), so code that shows or controls a run also works for a comparison. An edit inserts a
+//! line into the text and replays it, so the shared text always matches what the user sees.
 
 pub(crate) mod enter;
 mod gallery;
@@ -40,45 +41,45 @@ use consistory_kernel::Time;
 use consistory_protocols::script::duration_text;
 use read::{Draft, canonical, read};
 
-/// What is compared, and what happens in it: everything else follows from that and a time.
+/// The definition of a comparison: its participants and its script. The runs are a function of this value and a time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contest {
-    /// Comment lines at the top: what it is about.
+    /// The comment lines at the top of the text.
     pub about: Vec<String>,
-    /// Its title, in words of its author's own.
+    /// The custom title, if any.
     pub title: Option<Own>,
-    /// The protocols that are compared, from 2 to 8.
+    /// The participants, from 2 to 8.
     pub contestants: Vec<Contestant>,
-    /// Parameters for each contestant that knows them, by name, in the scenario language.
+    /// Parameter names and values in the scenario language, applied to every participant that has the parameter.
     pub settings: Vec<(String, String)>,
-    /// What is done to all of them, and what is said, in the order of time.
+    /// The actions and the narration, in time order.
     pub script: Vec<Act>,
-    /// How far the script goes, in microseconds; not before its last act.
+    /// The end of the script, in microseconds. Never before its last step.
     pub until: Time,
-    /// Where it is opened, in microseconds; at the start if there is none.
+    /// The initial cursor time, in microseconds, or `None` for the start.
     pub cursor: Option<Time>,
 }
 
-/// A protocol that takes part.
+/// A protocol that takes part in a comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contestant {
-    /// Its id.
+    /// The protocol's id.
     pub protocol: String,
-    /// Parameters of its own; they go before those of all.
+    /// Its own parameters, which override the shared ones.
     pub settings: Vec<(String, String)>,
 }
 
-/// Something that is done to all contestants.
+/// A timed statement that applies to all participants.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Act {
-    /// When, in microseconds: after everything that happens at that time by itself.
+    /// The time, in microseconds. The statement runs after all simulated events of that time.
     pub at: Time,
-    /// What, as a statement of the scenario language without a time.
+    /// The statement in the scenario language, without a time.
     pub statement: String,
 }
 
 impl Contest {
-    /// Reads a contest. Whether its protocols exist and can do what it says is judged when it is opened.
+    /// Parses a comparison. Its protocols and actions are validated only when it is opened.
     pub fn parse(text: &str) -> Result<Self, Problem> {
         Ok(Self::of(&read(text)?))
     }
@@ -102,7 +103,7 @@ impl Contest {
         }
     }
 
-    /// The contest as text; reading it gives the same contest.
+    /// Returns the canonical text, which parses to the same comparison.
     pub fn print(&self) -> String {
         let mut lines: Vec<String> = self.about.iter().map(|line| format!("# {line}").trim_end().to_owned()).collect();
         let contestants: Vec<String> = self.contestants.iter().map(Contestant::print).collect();
@@ -120,7 +121,7 @@ impl Contest {
         lines.join("\n") + "\n"
     }
 
-    /// What its author says, and when.
+    /// Returns the custom narration with its times.
     pub fn said(&self) -> impl Iterator<Item = (Time, Own)> {
         self.script.iter().filter_map(|act| match line(&mut Tokens::of(&act.statement, 1)).ok()?.statement {
             Statement::Say(Said::Own(own)) => Some((act.at, own)),
@@ -128,7 +129,7 @@ impl Contest {
         })
     }
 
-    /// Adds what somebody did to all contestants, at its time: after what the script does at that time already.
+    /// Inserts an action at time `at`, after the script's existing steps at that time.
     pub fn add(&mut self, at: Time, statement: &str) -> Result<(), Problem> {
         let mut tokens = Tokens::of(statement, 1);
         let read = line(&mut tokens)?;
@@ -149,14 +150,14 @@ impl Contest {
 }
 
 impl Contestant {
-    /// As it stands after `versus`.
+    /// Formats the participant as it appears after `versus`.
     pub fn print(&self) -> String {
         let parts = [self.protocol.clone(), assignments(&self.settings)];
         parts.iter().filter(|part| !part.is_empty()).map(String::as_str).collect::<Vec<_>>().join(" ")
     }
 }
 
-/// `nodes=5 loss=2%`.
+/// Formats settings as `nodes=5 loss=2%`.
 pub(crate) fn assignments(settings: &[(String, String)]) -> String {
     settings.iter().map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join(" ")
 }

@@ -1,21 +1,21 @@
-//! Steps and jumps of several runs on one clock: to the next or the previous event of any of them.
+//! Steps and jumps across several runs on one clock, to the next or previous event of any of them.
 
 use super::run::Entry;
 use crate::{Command, Direction, Problem, Session};
 use consistory_kernel::Time;
 
-/// When the next event of any run happens.
+/// Returns the time of the next event of any run.
 pub(super) fn next_event(entries: &[Entry]) -> Option<Time> {
     entries.iter().filter_map(|entry| entry.session.borrow().next_event()).min()
 }
 
-/// Where a step back leads: right behind the last event but one. The cursors move meanwhile.
+/// Returns the target of a step back: the time of the second-to-last event. Moves the cursors as a side effect.
 pub(super) fn step_back(entries: &[Entry], now: Time) -> Result<Time, Problem> {
     let Some(last) = last_event(entries, now.saturating_add(1))? else { return Ok(0) };
     Ok(last_event(entries, last)?.unwrap_or(0))
 }
 
-/// The last event of any run before a time.
+/// Returns the time of the last event of any run before `before`.
 fn last_event(entries: &[Entry], before: Time) -> Result<Option<Time>, Problem> {
     let mut last = None;
     for entry in entries {
@@ -24,17 +24,17 @@ fn last_event(entries: &[Entry], before: Time) -> Result<Option<Time>, Problem> 
     Ok(last)
 }
 
-/// A run's last event before a time.
+/// Returns the time of a run's last event before `before`.
 fn event_before(session: &mut dyn Session, before: Time) -> Result<Option<Time>, Problem> {
     let Some(until) = before.checked_sub(1) else { return Ok(None) };
     session.apply(Command::Seek { to: until })?;
     let steps = session.step();
     session.apply(Command::Step(Direction::Back))?;
-    // At its start a run goes back no further.
+    // A run at its start cannot step back.
     Ok(if session.step() == steps { None } else { session.next_event() })
 }
 
-/// Where a jump leads: to the next or the previous notable event of any run. The cursors may move meanwhile.
+/// Returns the time of the next or previous notable event of any run. May move the cursors as a side effect.
 pub(super) fn jump(entries: &[Entry], now: Time, direction: Direction) -> Result<Time, Problem> {
     if direction == Direction::Back {
         let mut last = 0;
@@ -48,7 +48,7 @@ pub(super) fn jump(entries: &[Entry], now: Time, direction: Direction) -> Result
     let mut next: Result<Time, Problem> = Ok(Time::MAX);
     for entry in entries {
         let mut session = entry.session.borrow_mut();
-        // A run in which nothing happens waits for the others.
+        // A run with no notable event ahead is ignored, unless no run has one.
         let found = session.apply(Command::Jump(Direction::Forward)).map(|_| session.now());
         next = match (next, found) {
             (Ok(next), Ok(found)) => Ok(next.min(found)),

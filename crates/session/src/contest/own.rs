@@ -1,4 +1,4 @@
-//! Contests that somebody puts together: protocols with parameters of their own, and a script.
+//! Supports composing a custom comparison from participants with their own parameters, and a script.
 
 use super::{Contest, ContestItem, Contestant, contests, find};
 use crate::api::Dial;
@@ -7,13 +7,13 @@ use crate::{known, parameters};
 use consistory_kernel::Journal;
 use consistory_protocols::AnySpec;
 
-/// What a contest does, apart from who takes part: parameters for all, what happens, how far it goes.
+/// Returns a comparison's text without its participants, comments and cursor.
 pub fn script_of(contest: &Contest) -> String {
     let alone = Contest { about: Vec::new(), contestants: Vec::new(), cursor: None, ..contest.clone() };
     alone.print().split_once('\n').map(|(_, script)| script.to_owned()).unwrap_or_default()
 }
 
-/// The contests of the gallery with their scripts.
+/// Returns the bundled comparisons with their scripts.
 pub fn scripts() -> impl Iterator<Item = (&'static ContestItem, String)> {
     contests().filter_map(|item| {
         let (_, text) = find(item.id)?;
@@ -21,26 +21,27 @@ pub fn scripts() -> impl Iterator<Item = (&'static ContestItem, String)> {
     })
 }
 
-/// The text of a contest. Its script begins in the second line.
+/// Returns the text of a comparison. The script starts on line 2.
 pub fn text_of(contestants: &[Contestant], script: &str) -> String {
     let contestants: Vec<String> = contestants.iter().map(Contestant::print).collect();
     format!("versus {}\n{script}", contestants.join(", "))
 }
 
-/// A problem with such a text as one with its script: what is wrong with who takes part has no place there.
+/// Makes the position of an error in the result of [`text_of`] relative to the script. An error in the list of
+/// participants loses its position.
 pub fn in_script(problem: Problem) -> Problem {
     let line = problem.line.and_then(|line| line.checked_sub(1)).filter(|line| *line > 0);
     Problem { line, column: problem.column.filter(|_| line.is_some()), ..problem }
 }
 
-/// Whether a protocol takes that value of a parameter.
+/// Checks that a protocol accepts a parameter value.
 pub fn check_setting(protocol: &str, name: &str, value: &str) -> Result<(), Problem> {
     parameters::set(&mut known::learned(protocol)?.defaults(), name, value)
 }
 
-/// The parameters that a script sets for all, as far as it can be read.
+/// Returns the shared parameters that a script sets at its start, or none if those lines do not parse.
 pub fn shared_settings(script: &str) -> Vec<(String, String)> {
-    // Of the lines before a mistake, too.
+    // Parse only the leading `set` lines, so that an error further down does not matter.
     let lines = script
         .lines()
         .map(str::trim)
@@ -50,7 +51,7 @@ pub fn shared_settings(script: &str) -> Vec<(String, String)> {
     Contest::parse(&anybody).map(|contest| contest.settings).unwrap_or_default()
 }
 
-/// The dials of a contestant before anything happens. A value that it refuses leaves a dial as it is.
+/// Returns a participant's parameters at the start of a run. Invalid settings are ignored.
 pub fn dials_of(protocol: &str, settings: &[(String, String)]) -> Result<Vec<Dial>, Problem> {
     Ok(dials(known::learned(protocol)?, settings))
 }

@@ -1,4 +1,4 @@
-//! Text to a [`Draft`]: words in their places, so that whatever is wrong with them can say where.
+//! Parses the text of a comparison into a [`Draft`], which keeps token positions for error messages.
 
 use crate::Problem;
 use crate::scenario::TIME_MAX;
@@ -8,50 +8,50 @@ use consistory_kernel::{Moment, Time};
 use consistory_scene::{Arg, Text};
 use core::ops::RangeInclusive;
 
-/// At most this many bytes of text, and this many lines.
+/// The maximum size of a text, in bytes and in lines.
 const BYTES_MAX: usize = 64 * 1024;
 const LINES_MAX: usize = 2_000;
 
-/// How many runs fit beside each other.
+/// The allowed number of participants.
 const SIDES: RangeInclusive<usize> = 2..=8;
 
-/// A contest as its text has it.
+/// A parsed comparison that borrows its text.
 pub(crate) struct Draft<'a> {
     /// Comment lines at the top.
     pub(super) about: Vec<&'a str>,
     /// Its title.
     pub(super) title: Option<Own>,
-    /// The contestants.
+    /// The participants.
     pub(super) sides: Vec<Side<'a>>,
-    /// Parameters for all.
+    /// The shared parameters.
     pub(super) settings: Vec<Setting<'a>>,
-    /// What is done, in the order of time.
+    /// The steps of the script, in time order.
     pub(super) acts: Vec<DraftAct<'a>>,
-    /// How far the lines so far go.
+    /// The time that the lines so far have reached.
     pub(super) until: Time,
-    /// Where it is opened.
+    /// The initial cursor time.
     pub(super) cursor: Option<Time>,
 }
 
-/// A contestant.
+/// A parsed participant.
 pub(crate) struct Side<'a> {
     pub(super) protocol: Token<'a>,
     pub(super) settings: Vec<Setting<'a>>,
 }
 
-/// Something that is done.
+/// A parsed step of the script.
 pub(crate) struct DraftAct<'a> {
-    /// When.
+    /// The time, in microseconds.
     pub(super) at: Time,
-    /// Its first word, for problems.
+    /// Its first token, for error positions.
     pub(super) token: Token<'a>,
     /// [`Statement::Act`], [`Statement::Directive`], [`Statement::Set`] or [`Statement::Say`].
     pub(super) statement: Statement<'a>,
-    /// The same as it is printed.
+    /// The statement in canonical form.
     pub(super) text: String,
 }
 
-/// Reads a text.
+/// Parses the text of a comparison.
 pub(super) fn read(text: &str) -> Result<Draft<'_>, Problem> {
     if text.len() > BYTES_MAX || text.lines().count() > LINES_MAX {
         return Err(Problem::new(Text::key("problem.contest.too_long")));
@@ -74,7 +74,7 @@ pub(super) fn read(text: &str) -> Result<Draft<'_>, Problem> {
 }
 
 impl<'a> Draft<'a> {
-    /// `versus raft, primary-backup acks=1`.
+    /// Parses the first line, such as `versus raft, primary-backup acks=1`.
     fn begin(tokens: &mut Tokens<'a>) -> Result<Self, Problem> {
         let keyword = tokens.need("contest.expected.versus")?;
         if keyword.text != "versus" {
@@ -83,7 +83,7 @@ impl<'a> Draft<'a> {
         let mut sides = Vec::new();
         let mut open: Option<Side<'a>> = None;
         for whole in tokens.rest() {
-            // A comma inside a word belongs to a value.
+            // A comma inside a token belongs to a value.
             let word = Token { text: whole.text.strip_suffix(',').unwrap_or(whole.text), ..whole };
             let ends = word.text.len() < whole.text.len();
             match &mut open {
@@ -111,7 +111,7 @@ impl<'a> Draft<'a> {
         })
     }
 
-    /// A line after the first.
+    /// Parses a line after the first.
     fn go_on(&mut self, text: &'a str, number: u32, tokens: &mut Tokens<'a>) -> Result<(), Problem> {
         if read_title(tokens, &mut self.title)? {
             return tokens.finish();
@@ -126,7 +126,7 @@ impl<'a> Draft<'a> {
             Statement::Set(settings) if is_start => self.settings.extend(settings),
             Statement::Set(_) | Statement::Act(_) | Statement::Directive(..) | Statement::Say(Said::Own(_)) => {
                 let words = Tokens::of(text, number).rest();
-                // The words `at` and its time.
+                // Skip `at` and its time.
                 let prefix = if at.is_some() { 2 } else { 0 };
                 let text = canonical(words.get(prefix..).unwrap_or_default());
                 self.acts.push(DraftAct { at: self.until, token, statement, text });
@@ -140,7 +140,7 @@ impl<'a> Draft<'a> {
         Ok(())
     }
 
-    /// Goes on to the time of a line.
+    /// Advances to the time of a line.
     fn reach(&mut self, moment: Moment, token: Token<'_>) -> Result<(), Problem> {
         let time = time_of(moment, token)?;
         if time < self.until || time > TIME_MAX {
@@ -152,12 +152,12 @@ impl<'a> Draft<'a> {
     }
 }
 
-/// A moment without a place among the events of its time: those of one run are not those of another.
+/// Returns a moment's time. A tie count is rejected, because each run has different events at that time.
 fn time_of(moment: Moment, token: Token<'_>) -> Result<Time, Problem> {
     if moment.ties == Moment::ALL { Ok(moment.time) } else { Err(token.problem(Text::key("problem.contest.ties"))) }
 }
 
-/// Words with one space between them, and none inside the braces of a group.
+/// Joins tokens with single spaces, with none just inside the braces of a group.
 pub(super) fn canonical(words: &[Token<'_>]) -> String {
     let mut text = String::new();
     for word in words {

@@ -26,38 +26,38 @@ use std::any::Any;
 use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 
-/// A run that a contest moves, and that somebody else may show.
+/// A session that a comparison controls and that a view may display at the same time.
 pub type Shared = Rc<RefCell<Box<dyn Session>>>;
 
-/// A contestant with its run.
+/// A participant with its run.
 pub struct Entry {
-    /// Its protocol, and the parameters of its own.
+    /// The display name: the protocol and its own parameters.
     pub name: Text,
-    /// What it is.
+    /// The participant's definition.
     pub contestant: Contestant,
-    /// Its run. Acting on a contest puts another one in its place.
+    /// Its run. Editing the comparison replaces the contents.
     pub session: Shared,
-    /// How many acts of the script it could not do.
+    /// The number of script steps that it skipped.
     pub left_out: usize,
 }
 
-/// The gallery's contest that a run started from.
+/// The bundled comparison that a run started from.
 pub(super) struct Origin {
     pub(super) id: &'static str,
     pub(super) title: &'static str,
     pub(super) summary: &'static str,
-    /// Parameters that its address replaces.
+    /// The parameters that its URL overrides.
     pub(super) settings: Vec<(String, String)>,
-    /// Where the cursor stood at first.
+    /// The initial cursor time.
     pub(super) cursor: Time,
-    /// Whether somebody has acted since, so that its address no longer says what happens.
+    /// Whether it has been edited, so that the gallery URL no longer describes it.
     pub(super) is_changed: bool,
 }
 
-/// A contest that goes on.
+/// A running comparison.
 ///
-/// As a session it moves all of its runs, and merges what they tell. What only one run can answer, such as which nodes
-/// a form may name, the first one answers. Its steps are instants: the number of one is its time in microseconds.
+/// As a [`Session`] it moves all its runs together and merges their output. The first run answers the queries that
+/// apply to a single run, such as which nodes a form may name. Its step ids are times in microseconds.
 pub struct ContestRun {
     contest: Contest,
     entries: Vec<Entry>,
@@ -65,40 +65,40 @@ pub struct ContestRun {
 }
 
 impl ContestRun {
-    /// Opens a text; every problem is placed in it.
+    /// Opens the text of a comparison. Errors have positions in that text.
     pub fn of_text(text: &str) -> Result<Self, Problem> {
         let draft = read(text)?;
         Ok(Self { contest: Contest::of(&draft), entries: enter::enter(&draft)?, origin: None })
     }
 
-    /// Opens a contest from somewhere else than a text: problems have no place.
+    /// Opens a comparison whose text the user has not seen. Errors have no position.
     pub(super) fn of_contest(contest: &Contest, origin: Option<Origin>) -> Result<Self, Problem> {
         let run = Self::of_text(&contest.print()).map_err(Problem::unplaced)?;
         Ok(Self { origin, ..run })
     }
 
-    /// The script, and who takes part.
+    /// Returns the participants and the script.
     pub fn contest(&self) -> &Contest {
         &self.contest
     }
 
-    /// The contestants with their runs, in order.
+    /// Returns the participants with their runs, in order.
     pub fn entries(&self) -> &[Entry] {
         &self.entries
     }
 
-    /// The run of a contestant alone, in the scenario language; `None` where there is no such place.
+    /// Returns one participant's run in the scenario language, or `None` if the index is out of range.
     pub fn scenario_of(&self, place: usize) -> Option<String> {
         self.entries.get(place).map(|entry| entry.session.borrow().scenario_text())
     }
 
-    /// The statements by which a command that was given on a contestant's stage is done to all.
+    /// Converts a command given in one participant's view into statements that apply to all participants.
     pub fn statements(&self, place: usize, command: &EditCommand) -> Result<Vec<String>, Problem> {
         let scene = self.entries.get(place).map(|entry| entry.session.borrow().scene()).unwrap_or_default();
         statement::statements(&scene, command)
     }
 
-    /// Does something to all contestants at the present time, by performing the script anew with it.
+    /// Inserts statements at the current time, and replays the script for all participants.
     fn act(&mut self, statements: &[String]) -> Result<(), Problem> {
         let now = self.now();
         let mut contest = self.contest.clone();
@@ -119,7 +119,7 @@ impl ContestRun {
         Ok(())
     }
 
-    /// Does the same to the cursor of every run.
+    /// Applies a cursor command to every run.
     fn move_all(&self, command: &Command) -> Result<Topics, Problem> {
         let mut topics = Topics::NONE;
         for entry in &self.entries {
@@ -128,13 +128,13 @@ impl ContestRun {
         Ok(topics)
     }
 
-    /// Takes all cursors to a time, from wherever they were meanwhile.
+    /// Seeks every run to a time, wherever its cursor is.
     fn travel(&self, to: Time) -> Result<Topics, Problem> {
         self.move_all(&Command::Seek { to })?;
         Ok(Topics::SCENE.and(Topics::FEED).and(Topics::TIMELINE))
     }
 
-    /// The run whose words stand for all. A contest has at least two.
+    /// Returns the run that represents all the others. A comparison has at least two.
     fn first(&self) -> Ref<'_, Box<dyn Session>> {
         self.entries[0].session.borrow()
     }
@@ -143,17 +143,17 @@ impl ContestRun {
         self.entries.iter().map(|entry| of(&**entry.session.borrow())).sum()
     }
 
-    /// What every run tells, one after the other.
+    /// Concatenates a list from each run.
     fn gather<T>(&self, of: impl Fn(&dyn Session) -> Vec<T>) -> Vec<T> {
         self.entries.iter().flat_map(|entry| of(&**entry.session.borrow())).collect()
     }
 
-    /// The same of texts.
+    /// Concatenates a string from each run.
     fn texts(&self, of: impl Fn(&dyn Session) -> String) -> String {
         self.entries.iter().map(|entry| of(&**entry.session.borrow())).collect()
     }
 
-    /// The contest as it is shared: opened where its cursor is.
+    /// Returns the text to share, which opens at the current cursor.
     fn text_here(&self) -> String {
         let now = self.now();
         Contest { cursor: (now > 0).then_some(now), ..self.contest.clone() }.print()
@@ -180,7 +180,7 @@ impl Session for ContestRun {
             },
             Command::Step(Direction::Back) => self.travel(moves::step_back(&self.entries, self.now())?),
             Command::Jump(direction) => self.travel(moves::jump(&self.entries, self.now(), direction)?),
-            // Acting performs the script anew, so that there are no branches.
+            // Edits replay the script, so a comparison has no branches.
             Command::SwitchBranch { .. } => Ok(Topics::NONE),
             Command::Edit(edit) => {
                 self.act(&self.statements(0, &edit)?)?;
@@ -226,7 +226,7 @@ impl Session for ContestRun {
         merge::timeline(&self.entries)
     }
 
-    /// None: those of several runs are not in one space.
+    /// Returns no points: several runs do not form one space-time diagram.
     fn spots(&self, _: StepId) -> Spots {
         Spots { branch: 0, list: Vec::new() }
     }

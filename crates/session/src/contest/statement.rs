@@ -1,4 +1,5 @@
-//! What somebody does to one run, as statements that all contestants understand: processes by their names.
+//! Converts a command for one run into statements that apply to all participants, naming processes instead of using
+//! ids.
 
 use super::merge::name_on;
 use crate::api::{Disk, EditCommand};
@@ -7,7 +8,7 @@ use consistory_kernel::ProcessId;
 use consistory_protocols::script::percent_text;
 use consistory_scene::{Scene, Text};
 
-/// The statements that say a command that was given on a stage.
+/// Returns the statements for a command that was given in the view of `scene`.
 pub(super) fn statements(scene: &Scene, command: &EditCommand) -> Result<Vec<String>, Problem> {
     let name = |id: &ProcessId| name_on(scene, *id);
     let said = match command {
@@ -39,7 +40,7 @@ pub(super) fn statements(scene: &Scene, command: &EditCommand) -> Result<Vec<Str
         }
         EditCommand::Set { name, value } => format!("set {name}={value}"),
         EditCommand::Statement(text) => text.clone(),
-        // The messages of one run are not those of another.
+        // A message id has meaning only within its run.
         EditCommand::Drop(_)
         | EditCommand::Hold(_)
         | EditCommand::Release(_)

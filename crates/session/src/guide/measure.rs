@@ -1,4 +1,4 @@
-//! What is read off a candidate's run, and whether that is good enough.
+//! Measures a candidate's run and compares the result with a threshold.
 
 use super::Trial;
 use crate::contest::Entry;
@@ -10,52 +10,52 @@ use crate::verdicts::judge_clients;
 use consistory_checks::Model;
 use consistory_scene::{Arg, Figure, Text};
 
-/// What counts in a trial.
+/// The metric of a trial.
 #[derive(Clone, Copy, Debug)]
 pub enum Measure {
-    /// Operations that did not end well.
+    /// The number of operations that failed, timed out or are still pending.
     Unanswered,
-    /// Whether what clients saw satisfies a model.
+    /// Whether the client history satisfies a consistency model.
     Explained(Model),
-    /// Properties that were violated, by design or not.
+    /// The number of violated properties, guaranteed or not.
     Broken,
-    /// The median time of an operation.
+    /// The median latency of an operation.
     Latency,
     /// Bytes between nodes.
     Bytes,
     /// Messages between nodes.
     Messages,
-    /// A figure of the protocol, by its id.
+    /// One of the protocol's own metrics, by id.
     Own(&'static str),
-    /// Whether a condition of the scenario language is so in the end.
+    /// Whether a condition of the scenario language holds at the end of the run.
     So(&'static str),
 }
 
-/// What is good enough.
+/// The threshold for passing a trial.
 #[derive(Clone, Copy, Debug)]
 pub enum Bar {
-    /// Anything.
+    /// Any value passes.
     None,
-    /// That it is so.
+    /// The condition must hold.
     Yes,
-    /// So much, or less.
+    /// The value must not exceed this.
     AtMost(u64),
-    /// So much, or more.
+    /// The value must be at least this.
     AtLeast(u64),
 }
 
-/// How a candidate has done.
+/// A candidate's result in a trial.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// The word key of what was measured.
+    /// The translation key of the metric's name.
     pub name: &'static str,
-    /// The same with what is good enough.
+    /// The metric's name with its threshold.
     pub bar: Text,
-    /// None where the candidate cannot do what the script asks.
+    /// The measured value, or `None` if the candidate does not support the script.
     pub value: Option<u64>,
-    /// The value, as readers see it.
+    /// The value, formatted for display.
     pub shown: Text,
-    /// Whether it is good enough.
+    /// Whether the value meets the threshold.
     pub is_met: bool,
 }
 

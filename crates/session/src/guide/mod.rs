@@ -1,4 +1,5 @@
-//! Which one do I need? Each need is a contest of a topic's candidates; the advice follows from what is measured there.
+//! A guide to choosing a protocol. Each requirement is a comparison of a topic's candidates, and the recommendation
+//! follows from the measured results.
 
 mod measure;
 mod topics;
@@ -10,27 +11,27 @@ use crate::contest::ContestRun;
 use crate::{Command, Problem, Session};
 use consistory_protocols::words::Words;
 
-/// Its words, which come with it: see [`crate::learn_words`].
+/// The guide's translations, which are loaded with it. See [`crate::learn_words`].
 pub const WORDS: Words = include!(concat!(env!("OUT_DIR"), "/guide.rs"));
 
-/// Something to choose a protocol for.
+/// A problem for which to choose a protocol.
 #[derive(Debug)]
 pub struct Topic {
-    /// Its name in links.
+    /// Its id in links.
     pub id: &'static str,
-    /// The word key of its name.
+    /// The translation key of its name.
     pub name: &'static str,
     settings: &'static str,
-    /// The word key of each, and how it enters a contest.
+    /// For each candidate, the translation key of its name and its entry in a `versus` line.
     pub candidates: &'static [(&'static str, &'static str)],
-    /// The first measures the price; the others are needs.
+    /// The first trial measures cost; each of the others tests a requirement.
     pub trials: &'static [Trial],
 }
 
-/// A contest, and what counts in it.
+/// A comparison script with a metric and a pass threshold.
 #[derive(Debug)]
 pub struct Trial {
-    /// The word key of the need; its last part is its name in links.
+    /// The translation key of the requirement. Its last segment is the trial's id in links.
     pub name: &'static str,
     measure: Measure,
     bar: Bar,
@@ -44,7 +45,7 @@ impl Trial {
 }
 
 impl Topic {
-    /// The text of the contest of a trial.
+    /// Returns the text of a trial's comparison.
     pub fn contest(&self, trial: &Trial) -> String {
         let sides: Vec<&str> = self.candidates.iter().map(|(_, side)| *side).collect();
         let [en, zh] = ["en", "zh"].map(|language| WORDS.template(language, trial.name).unwrap_or_default());
@@ -56,7 +57,7 @@ impl Topic {
         )
     }
 
-    /// Performs it: an outcome for each candidate.
+    /// Runs a trial and returns each candidate's outcome.
     pub fn measure(&self, trial: &Trial) -> Result<Vec<Outcome>, Problem> {
         let mut run = ContestRun::of_text(&self.contest(trial))?;
         run.apply(Command::Seek { to: run.contest().until })?;
@@ -64,17 +65,17 @@ impl Topic {
     }
 }
 
-/// What a reader has answered.
+/// The topic and the requirements that a user has selected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Wishes {
-    /// The place of the topic.
+    /// The index of the topic in [`TOPICS`].
     pub topic: usize,
-    /// A bit for each of its trials that must be met.
+    /// A bit set of the trials that a candidate must pass.
     pub needs: u32,
 }
 
 impl Wishes {
-    /// Reads `load.slow.stale`; what is not known is left out.
+    /// Parses a text such as `load.slow.stale`, ignoring unknown ids.
     pub fn parse(text: &str) -> Self {
         let mut parts = text.split(|sign: char| !sign.is_ascii_alphabetic());
         let Some(topic) = parts.next().and_then(|id| TOPICS.iter().position(|topic| topic.id == id)) else {
@@ -86,23 +87,23 @@ impl Wishes {
         Self { topic, needs: places.fold(0, |needs, place| needs | 1 << place) }
     }
 
-    /// As a link has them.
+    /// Formats the selection for a link.
     pub fn text(self) -> String {
         let topic = &TOPICS[self.topic];
         [topic.id].into_iter().chain(self.wanted().map(|place| topic.trials[place].id())).collect::<Vec<_>>().join(".")
     }
 
-    /// The places of the trials that must be met.
+    /// Returns the indices of the required trials.
     pub fn wanted(self) -> impl Iterator<Item = usize> {
         (0..TOPICS[self.topic].trials.len()).filter(move |place| self.needs >> place & 1 == 1)
     }
 
-    /// Those of them that a candidate fails, by the outcomes of all trials.
+    /// Returns the required trials that a candidate fails. `table` holds the outcomes by trial, then by candidate.
     pub fn unmet(self, table: &[Vec<Outcome>], candidate: usize) -> Vec<usize> {
         self.wanted().filter(|trial| !table[*trial][candidate].is_met).collect()
     }
 
-    /// The candidate that fails the fewest; of equals the cheapest.
+    /// Returns the candidate that fails the fewest required trials, breaking ties by cost.
     pub fn advice(self, table: &[Vec<Outcome>]) -> usize {
         (0..table[0].len())
             .min_by_key(|one| (self.unmet(table, *one).len(), table[0][*one].value.unwrap_or(u64::MAX)))

@@ -1,4 +1,5 @@
-//! Candidates, needs, and the script that tries each need. No outcome is written here.
+//! The guide's topics: candidates, requirements, and the script that tests each requirement. Outcomes are measured,
+//! never listed.
 
 use super::{Bar, Measure, Topic, Trial};
 use consistory_checks::Model;

@@ -1,4 +1,4 @@
-//! What panels ask of a live run.
+//! Implements the panels' queries for a live run.
 
 use super::{LiveRun, commits, evidence, views};
 use crate::api::{Answered, Dial, Rule, Selection, Session, ViewState};

@@ -1,18 +1,18 @@
-//! When the entries of a log were committed, as the notes of the run tell.
+//! Finds the commit times of log entries in the run's notes.
 
 use crate::known;
 use consistory_kernel::{Fact, Journal, MarkKind, NoteRecord, StepId, Time};
 use consistory_protocols::Recording;
 use consistory_scene::{Arg, Card, LogKind, Matrix, Text};
 
-/// So many commits are looked at, from the cursor back: those of the columns that are shown are among the last.
+/// The number of commits searched, backwards from the cursor. The visible columns are among the most recent.
 const LOOKED_AT: usize = 256;
 
-/// What a note says to be committed.
+/// The log range that a note reports as committed.
 enum Committed {
     /// Everything up to an index.
     UpTo(u32),
-    /// What is at one index.
+    /// The entry at one index.
     At(u32),
 }
 
@@ -28,7 +28,7 @@ fn committed(journal: &Journal, note: &NoteRecord) -> Option<Committed> {
     })
 }
 
-/// For so many indices from `first` on, the event before the cursor that committed what is there first, and its time.
+/// Returns the step and time of the first commit before the cursor for each of `count` log indices from `first` on.
 pub(super) fn commits(timeline: &Recording, first: u32, count: u32) -> Vec<Option<(StepId, Time)>> {
     let mut found = vec![None; count as usize];
     let (path, now) = (timeline.path(), timeline.world().steps());
@@ -54,7 +54,7 @@ pub(super) fn commits(timeline: &Recording, first: u32, count: u32) -> Vec<Optio
     found
 }
 
-/// The logs, with the times at which what they hold was committed.
+/// Returns the log matrix with the commit time of each column.
 pub(super) fn matrix(timeline: &Recording) -> Option<Matrix> {
     let mut matrix = known::answers(timeline.spec.id)?.matrix(timeline.world())?;
     if matrix.kind == LogKind::Entries {
@@ -64,7 +64,7 @@ pub(super) fn matrix(timeline: &Recording) -> Option<Matrix> {
     Some(matrix)
 }
 
-/// Says of the committed entries on cards when that was.
+/// Adds the commit time to the title of each committed log entry on the cards.
 pub(super) fn date(timeline: &Recording, cards: &mut [Card]) {
     let strips = cards.iter().filter_map(Card::log);
     let indices = || strips.clone().flat_map(|strip| &strip.cells).filter(|cell| cell.committed).map(|cell| cell.index);

@@ -1,4 +1,4 @@
-//! What stands behind an event: the rule that it broke and how that came about, and where an answer came from.
+//! Gathers the evidence that explains a step: the properties that it violated, and the origin of a response.
 
 use crate::api::Answered;
 use crate::feed;
@@ -6,7 +6,8 @@ use consistory_kernel::{AnyWorld, Finding, MarkKind, NoteRecord, ProcessId, Step
 use consistory_protocols::{Recording, stage, why};
 use consistory_scene::{Arg, Card, Emphasis, Status, Text, Why};
 
-/// The properties that a step was the first to break, each with what the nodes were then and what had led there.
+/// Explains each property that `step` first violated, with the state of the nodes involved and their last notable
+/// events.
 pub(super) fn broken(timeline: &Recording, step: StepId) -> Vec<Why> {
     let found: Vec<&Finding> = timeline.tip().findings().iter().filter(|finding| finding.step == step).collect();
     if found.is_empty() {
@@ -28,7 +29,7 @@ fn why_broken(timeline: &Recording, then: &AnyWorld, finding: &Finding, cards: &
             text.with("event", Arg::Text(Box::new(told)))
         }));
     }
-    // A rule that is switched off comes first: nothing else needs to be looked for.
+    // Disabled rules come first, since they are the likely cause.
     let rules = timeline.spec.mutants.iter().zip(0..).filter(|(_, number)| then.is_off(*number));
     let off = rules.map(|(mutant, _)| Text::key("because.rule-off").with("rule", Arg::Word(mutant.says)));
     let beyond = super::views::beyond(timeline, property, usize::from(finding.property)).map(Text::key);
@@ -41,7 +42,7 @@ fn why_broken(timeline: &Recording, then: &AnyWorld, finding: &Finding, cards: &
     })
 }
 
-/// What a node is, as its card says it.
+/// Describes a node's role and badge, as its card shows them.
 fn stands(card: &Card) -> Text {
     let node = Arg::Process(card.id);
     if card.status == Status::Crashed {
@@ -53,12 +54,12 @@ fn stands(card: &Card) -> Text {
     if has_badge { text.with("badge", Arg::Text(Box::new(card.badge.clone()))) } else { text }
 }
 
-/// The last turning point at a node before a step.
+/// Returns the last notable event at a node before a step.
 fn last_of(timeline: &Recording, id: ProcessId, before: StepId) -> Option<(Time, Text)> {
     (0..before.0).rev().map(StepId).find_map(|step| {
         let record = timeline.record(step).filter(|record| record.actor == id)?;
         let journal = timeline.journal_of(step);
-        // What is committed goes on all the time, and says little of the node.
+        // Commits are frequent and say little about the node.
         let is_routine = |mark| matches!(mark, MarkKind::Finding | MarkKind::Loss | MarkKind::Commit);
         let is_turn = |note: &&NoteRecord| note.mark.is_some_and(|mark| !is_routine(mark));
         let note = journal.notes_of(step).iter().find(is_turn)?;
@@ -66,7 +67,7 @@ fn last_of(timeline: &Recording, id: ProcessId, before: StepId) -> Option<(Time,
     })
 }
 
-/// Where the answer came from that a step brought to a client.
+/// Returns the origin of the response that `step` delivered to a client.
 pub(super) fn answered(timeline: &Recording, step: StepId) -> Option<Answered> {
     let record = timeline.record(step)?;
     let is_answer = record.kind == StepKind::Deliver && timeline.world().client(record.actor).is_some();

@@ -1,4 +1,4 @@
-//! The way to the next notable event, and to the one before.
+//! Moves the cursor to the next or previous notable event.
 
 use super::LiveRun;
 use crate::api::Direction;
@@ -6,7 +6,7 @@ use crate::error::Problem;
 use consistory_kernel::{Journal, MS, Moment, StepId, Time};
 use consistory_scene::{Arg, Text};
 
-/// How far "next notable event" looks ahead in virtual time when nothing notable is known yet.
+/// How far to simulate ahead in search of a notable event, in microseconds.
 const HORIZON: Time = 5_000 * MS;
 
 impl LiveRun {
@@ -33,8 +33,7 @@ impl LiveRun {
         Ok(())
     }
 
-    /// When something notable happens next after all that is known, tried in a copy: a run that only waits stays where
-    /// it is.
+    /// Returns the time of the first notable event after the tip. It simulates a clone, so an idle run is not extended.
     fn marked_ahead(&self) -> Option<Time> {
         let mut world = self.timeline.tip().clone();
         let limit = self.timeline.world().time() + HORIZON;
@@ -47,7 +46,7 @@ impl LiveRun {
         None
     }
 
-    /// The last marked step whose effect the cursor does not stand right behind.
+    /// Returns the last marked step before the cursor, excluding the step that was just executed.
     fn marked_before(&self, steps: StepId) -> Option<StepId> {
         let path = self.timeline.path();
         path.iter().rev().find_map(|segment| {

@@ -1,4 +1,4 @@
-//! [`LiveRun`]: a protocol's timeline behind the protocol-free [`Session`].
+//! [`LiveRun`]: a protocol's timeline behind the protocol-independent [`Session`](crate::Session) interface.
 
 mod asked;
 mod commits;
@@ -25,7 +25,7 @@ use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The timeline is announced anew when the run has grown by this much.
+/// The timeline topic is notified each time the run grows by this much, in microseconds.
 const GROWTH: Time = 50 * MS;
 
 /// A live run of one protocol.
@@ -33,41 +33,41 @@ pub struct LiveRun {
     setup: AnySetup,
     timeline: Recording,
     origin: Origin,
-    /// Narration of the scenario.
+    /// The scenario's narration.
     said: Narration,
     drawn: RefCell<Option<(BranchId, StepId, Rc<Scene>)>>,
 }
 
-/// What the run started from.
+/// The scenario or link that a run started from.
 struct Origin {
     item: Option<&'static GalleryItem>,
-    /// The title that an author gave it.
+    /// The custom title, if any.
     title: Option<Own>,
-    /// Parameters that replace the scenario's.
+    /// Parameters that override the scenario's.
     overrides: Vec<(String, String)>,
-    /// Edits of the scenario itself; a run with exactly these is the scenario unchanged.
+    /// The number of edits in the scenario itself. A run with exactly this many is unmodified.
     edits: usize,
-    /// Edits of whoever narrates it: what they change of the rules is part of the story.
+    /// The number of edits that the narration accounts for. Rule changes among them do not invalidate it.
     narrated: usize,
-    /// Where the cursor stood at first.
+    /// The initial cursor time.
     cursor: Time,
-    /// How far a text or a link said that the run goes; a scenario of the gallery says it itself.
+    /// The end of the run according to its text or link. `None` for a gallery scenario, which defines its own.
     end: Option<Moment>,
 }
 
-/// What a picture depends on.
+/// A cheap summary of the displayed state, compared before and after a command to find the changed topics.
 struct Mark {
     branch: BranchId,
     steps: StepId,
-    /// Lines of narration up to the cursor.
+    /// The number of narration lines up to the cursor.
     told: usize,
     growth: Time,
-    /// Notes on the timeline.
+    /// The number of marks and epochs on the timeline.
     marks: usize,
 }
 
 impl LiveRun {
-    /// A run of a scenario text.
+    /// Executes a script. Returns the run and the expectations that it did not meet.
     pub(crate) fn of_script(
         spec: &'static AnySpec,
         script: &Script<'_>,
@@ -77,13 +77,13 @@ impl LiveRun {
         let (setup, used) = scenario::start(spec, script, overrides)?;
         let mut timeline = setup.record().map_err(edits::unfit)?;
         let mut performed = scenario::perform(&setup, &script.lines[used..], overrides.until, &mut timeline)?;
-        // The gallery tells what it expects, which other parameters may not bring about.
+        // A gallery scenario's narration describes its expected outcome, which other parameters may not produce.
         if let Some(astray) = item.and(performed.astray) {
             performed.said.retain(|(time, _)| *time < astray);
             performed.said.push((astray, Said::Key(told::STRAYS.to_owned())));
         }
         let end = overrides.until.map_or(Moment::after(Time::MAX), Moment::after);
-        // What opens the run later would make it go on.
+        // A cursor beyond the end would extend the run.
         let cursor = performed.cursor.unwrap_or(Moment::after(0)).min(end);
         let edits = timeline.edits().count();
         let off = overrides.mutants.iter().map(|id| ("mutant".to_owned(), id.clone()));
@@ -96,7 +96,7 @@ impl LiveRun {
         Ok((run, performed.unmet))
     }
 
-    /// A run from a link, and what its reader should know.
+    /// Replays a link's payload. Returns the run, and a warning if the replay differs from the original.
     pub(crate) fn of_payload(
         spec: &'static AnySpec,
         link: &RunV2,
@@ -136,13 +136,13 @@ impl LiveRun {
         } else {
             None
         };
-        // What comes from a link is shared as a link again, never as its scenario.
+        // A run opened from a payload is shared as a payload again, never as a gallery URL.
         let narrated = if item.is_none() { timeline.edits().count() } else { 0 };
         let origin = Origin { item, title, overrides: Vec::new(), edits: usize::MAX, narrated, cursor: 0, end };
         Ok((Self { setup, timeline, origin, said, drawn: RefCell::default() }, notice.map(Problem::new)))
     }
 
-    /// The same with the viewer's settings of the link.
+    /// Replays a link's payload and restores its view settings.
     pub(crate) fn replayed(
         spec: &'static AnySpec,
         link: &RunV2,
@@ -153,7 +153,7 @@ impl LiveRun {
         Ok(Opened { session, view: ViewState { panel, speed }, notice, unmet: Vec::new() })
     }
 
-    /// A run that was made by hand, with its cursor where it is.
+    /// Wraps an existing timeline, leaving its cursor in place.
     pub(crate) fn of_timeline(setup: AnySetup, timeline: Recording) -> Self {
         let origin = Origin {
             item: None,
@@ -167,17 +167,17 @@ impl LiveRun {
         Self { setup, timeline, origin, said: Vec::new(), drawn: RefCell::default() }
     }
 
-    /// What the run started from.
+    /// Returns the setup that the run started from.
     pub fn setup(&self) -> &AnySetup {
         &self.setup
     }
 
-    /// The record of the run.
+    /// Returns the run's recorded timeline.
     pub fn timeline(&self) -> &Recording {
         &self.timeline
     }
 
-    /// What its protocol answers, once that is there.
+    /// Returns the protocol's query functions if they are loaded.
     fn answers(&self) -> Option<&'static AnyAnswers> {
         known::answers(self.setup.spec.id)
     }
@@ -190,7 +190,7 @@ impl LiveRun {
         Ok(())
     }
 
-    /// What must change on the screen: cheap to compare before and after a command.
+    /// Summarises the displayed state.
     fn mark(&self) -> Mark {
         let journal = self.timeline.path();
         let marks = journal.iter().map(|segment| segment.journal.mark_count() + segment.journal.epochs().len());
@@ -204,7 +204,7 @@ impl LiveRun {
         }
     }
 
-    /// How far the run goes, as its text or its link said, where nothing else in a link tells it.
+    /// Returns the end of the run according to its text or link, unless the cursor or the last edit already implies it.
     fn end(&self) -> Option<Moment> {
         let (here, tip) = (self.timeline.world(), self.timeline.tip());
         let end = self.origin.end?.min(tip.moment());
@@ -214,7 +214,7 @@ impl LiveRun {
         (!is_known && end >= moment.max(here.moment())).then_some(end)
     }
 
-    /// Whether nothing was done to the gallery's scenario, and its address can say where the cursor stands.
+    /// Returns whether the gallery scenario is unedited, and its URL can express the cursor's position.
     fn is_pristine(&self) -> bool {
         let is_between_ties = self.timeline.world().moment().ties != Moment::ALL;
         let is_unchanged = self.timeline.current() == BranchId(0) && self.timeline.edits().count() == self.origin.edits;
@@ -339,7 +339,7 @@ impl Session for LiveRun {
             lines = told::deeds(&self.setup, &self.timeline);
             turns = told::turns(&self.timeline);
         } else if let Some(time) = self.strays_at() {
-            // The narration supposes the rules that the scenario has.
+            // The narration assumes the scenario's own rules.
             lines.retain(|line| line.time < time && line.text.key != told::STRAYS);
             lines.push(StoryLine { time, text: Text::key(told::STRAYS) });
         }

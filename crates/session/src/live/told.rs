@@ -1,4 +1,4 @@
-//! What the story of a run tells.
+//! Builds the lines of a run's walkthrough.
 
 use super::LiveRun;
 use crate::api::StoryLine;
@@ -10,13 +10,13 @@ use consistory_kernel::{Edit, MarkKind, Moment, ParameterKind, StepId, Time};
 use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_scene::{Arg, Text};
 
-/// So many deeds are told of a run that nobody narrates, and so many turning points.
+/// The maximum number of edits, and of milestones, listed for a run without narration.
 const DEEDS_MAX: usize = 100;
-/// The last words of a story that its run has left.
+/// The translation key of the final line of a narration that no longer matches its run.
 pub(super) const STRAYS: &str = "feed.strays";
 
 impl LiveRun {
-    /// Since when the run has other rules than its scenario.
+    /// Returns the time from which the run's rules differ from its scenario's, if they do.
     pub(super) fn strays_at(&self) -> Option<Time> {
         if self.origin.overrides.iter().any(|(name, _)| name == "mutant")
             || self.as_narrated().is_some_and(|own| is_variant(&own, &self.setup))
@@ -31,19 +31,19 @@ impl LiveRun {
         strays.map(|(_, (_, moment, _))| moment.time)
     }
 
-    /// How its scenario of the gallery starts, where an address has changed that.
+    /// Returns the gallery scenario's original setup, if the URL overrides part of it.
     fn as_narrated(&self) -> Option<AnySetup> {
         let (spec, item) = (self.setup.spec, self.origin.item.filter(|_| !self.origin.overrides.is_empty())?);
         let script = scenario::parse::parse(spec.scenario(item.name)?).ok()?;
         Some(scenario::start(spec, &script, &Overrides::default()).ok()?.0)
     }
 
-    /// The narration of the current branch: a branch has that of the run as it was first, up to where it leaves it.
+    /// Returns the narration of the current branch: that of the original run, up to the fork.
     pub(super) fn narration(&self) -> impl Iterator<Item = &(Time, Said)> {
         let branches: Vec<_> = self.timeline.branches().collect();
         let mut branch = self.timeline.current();
         let mut until = Time::MAX;
-        // A branch is younger than the one that it left.
+        // A branch is created after its parent, so one reverse pass reaches the root.
         for info in branches.iter().rev() {
             if let Some(parent) = info.parent.filter(|_| info.id == branch) {
                 (branch, until) = (parent, info.forked_at);
@@ -52,7 +52,7 @@ impl LiveRun {
         self.said.iter().take_while(move |(time, _)| *time <= until)
     }
 
-    /// What an author says in words of one's own, for a link; empty where nobody does, or where the gallery knows the words.
+    /// Returns the custom title and narration for a link. Empty if there are none, or if the run is a gallery scenario.
     pub(super) fn own_words(&self) -> String {
         let said: Narration = self.narration().cloned().collect();
         let is_own = self.origin.title.is_some() || said.iter().any(|(_, said)| matches!(said, Said::Own(_)));
@@ -64,14 +64,14 @@ impl LiveRun {
     }
 }
 
-/// Whether two runs follow other rules: one is switched off, or the protocol has a choice made otherwise.
+/// Returns whether two setups differ in a disabled rule or in a choice parameter.
 fn is_variant(one: &AnySetup, other: &AnySetup) -> bool {
     let mut choices =
         one.spec.parameters().into_iter().filter(|parameter| matches!(parameter.kind, ParameterKind::Choice(_)));
     one.mutants != other.mutants || choices.any(|choice| choice.get(&one.config) != choice.get(&other.config))
 }
 
-/// The story of a run that nobody narrates: what is done to it, and what has broken by now.
+/// Returns the walkthrough of a run without narration: its edits, and the violations so far.
 pub(super) fn deeds(setup: &AnySetup, timeline: &Recording) -> Vec<StoryLine> {
     let names = setup.names();
     let edits = timeline.edits().take(DEEDS_MAX);
@@ -87,7 +87,7 @@ pub(super) fn deeds(setup: &AnySetup, timeline: &Recording) -> Vec<StoryLine> {
     lines
 }
 
-/// The words of what is said. A key that the gallery does not have shows itself.
+/// Returns the text of a caption. A key that no gallery scenario uses is shown literally.
 pub(super) fn text_of(spec: &'static AnySpec, said: &Said) -> Text {
     match said {
         Said::Key(key) if key == STRAYS => Text::key(STRAYS),
@@ -96,7 +96,7 @@ pub(super) fn text_of(spec: &'static AnySpec, said: &Said) -> Text {
     }
 }
 
-/// What comes of it, in the words of the feed: elections, commits, losses.
+/// Returns the run's milestones as feed text: elections, commits and lost writes.
 pub(super) fn turns(timeline: &Recording) -> Vec<StoryLine> {
     let world = timeline.world();
     let (now, steps) = (world.time(), world.steps());
@@ -106,7 +106,7 @@ pub(super) fn turns(timeline: &Recording) -> Vec<StoryLine> {
         known.filter_map(move |note| match note.mark? {
             MarkKind::Leader | MarkKind::Milestone | MarkKind::Commit | MarkKind::Loss => {
                 let time = journal.step(note.step)?.time;
-                // The cursor may stand between the events of one instant.
+                // The cursor may be between two events of the same time.
                 let is_told = note.step < steps || time > now;
                 is_told.then(|| StoryLine { time, text: feed::note_text(timeline.spec, journal, note) })
             }
@@ -116,7 +116,7 @@ pub(super) fn turns(timeline: &Recording) -> Vec<StoryLine> {
     turns.take(DEEDS_MAX).collect()
 }
 
-/// The narration of a gallery scenario, as far as a run does what the scenario does.
+/// Returns a gallery scenario's narration up to the point where the run's edits diverge from the scenario's.
 pub(super) fn narration(item: &'static GalleryItem, setup: &AnySetup, timeline: &Recording) -> Narration {
     let Ok(script) = scenario::parse::parse(setup.spec.scenario(item.name).unwrap_or_default()) else {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! The panels of a live run: scene with clients' operations, timeline, checks, inspector.
+//! Builds the data for a live run's panels: the scene, the timeline, the property checks and the inspector.
 
 use super::commits::{commits, date, matrix};
 use crate::api::{FindingLine, Selection};
@@ -13,13 +13,13 @@ use consistory_scene::{
     MarkKind as SceneMark, OperationState, Scene, Text, TimelineMark, TimelineView, Tone,
 };
 
-/// Operations that a client shows.
+/// The number of recent operations shown for each client.
 const OPERATIONS: usize = 3;
 
-/// The timeline shows about so many commits apart from each other.
+/// The approximate maximum number of separate commit marks on the timeline.
 const COMMITS: Time = 128;
 
-/// Causes that the inspector lists.
+/// The maximum number of causes that the inspector lists.
 const CAUSES: usize = 8;
 
 pub(super) fn scene(timeline: &Recording) -> Scene {
@@ -31,7 +31,7 @@ pub(super) fn scene(timeline: &Recording) -> Scene {
     scene
 }
 
-/// A client's last operations, oldest first.
+/// Returns a client's most recent operations, oldest first.
 fn operations(timeline: &Recording, client: ProcessId) -> Vec<ClientOperation> {
     let world = timeline.world();
     let steps = world.steps();
@@ -53,7 +53,7 @@ fn operations(timeline: &Recording, client: ProcessId) -> Vec<ClientOperation> {
                 let (state, label) = match end {
                     None => (OperationState::Pending, timeline.spec.label(op)),
                     Some((_, _, Outcome::Ok(reply), _)) => {
-                        // What was refused never took effect, as an aborted transaction.
+                        // A rejected operation, such as an aborted transaction, did not take effect.
                         let took_effect = timeline.spec.returned(reply).is_some();
                         let state = if took_effect { OperationState::Ok } else { OperationState::Failed };
                         (state, timeline.spec.answered(op, reply))
@@ -90,7 +90,7 @@ pub(super) fn timeline(timeline: &Recording) -> TimelineView {
         while let Some(note) = segment.journal.mark(next).filter(|note| note.step < segment.until) {
             next += 1;
             let Some(record) = segment.journal.step(note.step) else { continue };
-            // Commits go on all the time: where they could not be told apart, one of them stands for all.
+            // Commits are frequent, so those too close to distinguish share one mark.
             if note.mark == Some(MarkKind::Commit) {
                 if let Some(last) = last_commit.filter(|last| record.time < marks[*last].time + apart) {
                     let alike = segment.journal.commits_from(next, segment.until, marks[last].time + apart);
@@ -140,7 +140,7 @@ fn mark(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord, time: Time
     Some(TimelineMark { step: note.step, time, kind, label, says, more: 0 })
 }
 
-/// The violated property's name; of a limit, what the note says.
+/// Returns the violated property's name, or the note's text if the run hit a limit.
 fn finding_label(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord) -> Text {
     let property = journal.facts_of(note).iter().find_map(|(name, fact)| match fact {
         Fact::Number(number) if *name == "property" => spec.properties.get(usize::try_from(*number).ok()?),
@@ -185,7 +185,7 @@ pub(super) fn checks(timeline: &Recording) -> Vec<Check> {
             source: property.source,
             expectation: property.expectation,
             beyond: beyond(timeline, property, number).map(Text::key),
-            // Where the protocol itself calls it so, it need not be said twice.
+            // Omit the category if it only repeats the property's name.
             part: property.part.map(Part::name).filter(|name| !name.ends_with(property.id)).map(Text::key),
             harm: property.harm,
             state,
@@ -209,7 +209,8 @@ pub(super) fn checks(timeline: &Recording) -> Vec<Check> {
     checks.chain(limit).collect()
 }
 
-/// When a property need not hold; of one that is broken, only what was so when it broke.
+/// Returns the translation key of the conditions under which a property is not guaranteed. For a violated property,
+/// returns it only if those conditions applied at the violation.
 pub(super) fn beyond(timeline: &Recording, property: &Property, number: usize) -> Option<&'static str> {
     let world = timeline.world();
     let finding = world.findings().iter().find(|finding| usize::from(finding.property) == number);
@@ -241,7 +242,7 @@ pub(super) fn inspect(timeline: &Recording, selection: Selection) -> Option<Insp
     }
 }
 
-/// An entry of a log: the cell that the matrix shows.
+/// Inspects a log entry, as shown in the matrix.
 fn inspect_entry(timeline: &Recording, id: ProcessId, index: u32) -> Option<Inspection> {
     let matrix = matrix(timeline)?;
     let row = matrix.rows.iter().find(|row| row.id == id)?;
@@ -252,7 +253,7 @@ fn inspect_entry(timeline: &Recording, id: ProcessId, index: u32) -> Option<Insp
     if let Some((time, is_known)) = matrix.commit_of(cell) {
         let key = if is_known { "inspect.committed" } else { "inspect.committed_elsewhere" };
         fields.push(time_field(key, time));
-        // The event that did it, as the feed tells it.
+        // The cause is the feed line of the committing step.
         let commit = commits(timeline, index, 1).into_iter().flatten().next();
         causes.extend(commit.and_then(|(step, _)| told(timeline, step)));
     }
@@ -278,7 +279,7 @@ fn inspect_process(timeline: &Recording, id: ProcessId) -> Option<Inspection> {
     Some(Inspection { title, fields, causes })
 }
 
-/// The last notable facts at a process.
+/// Returns the most recent feed lines of a process, newest first.
 fn last_of_process(timeline: &Recording, id: ProcessId) -> Vec<FeedLine> {
     let steps = timeline.world().steps();
     let mut lines = Vec::new();
@@ -358,8 +359,8 @@ fn inspect_step(timeline: &Recording, step: StepId) -> Option<Inspection> {
     Some(Inspection { title, fields, causes: chain(timeline, step) })
 }
 
-/// The chain of causes of a step, nearest first: a headline each. It ends at a timer: what set that is no reason for it to
-/// run out, rather that nothing came in between.
+/// Returns a step's chain of causes, nearest first, one line each. The chain stops at a timer, which fires because
+/// nothing reset it rather than because of the step that armed it.
 fn chain(timeline: &Recording, of: StepId) -> Vec<FeedLine> {
     let mut lines = Vec::new();
     let mut last = timeline.record(of);
@@ -372,7 +373,7 @@ fn chain(timeline: &Recording, of: StepId) -> Vec<FeedLine> {
     lines
 }
 
-/// What a step is told by, where there is room for one line.
+/// Returns the line that best summarises a step: the first notable one, or else the last.
 fn told(timeline: &Recording, step: StepId) -> Option<FeedLine> {
     let of_step = feed::of_step(timeline, step);
     of_step.iter().find(|line| line.notable).or_else(|| of_step.last()).cloned()

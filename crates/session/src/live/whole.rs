@@ -1,4 +1,4 @@
-//! A run with all its branches, written and replayed.
+//! Saves and restores a run with all its branches.
 
 use super::{LiveRun, Origin};
 use crate::api::ViewState;
@@ -12,7 +12,7 @@ use consistory_scene::Text;
 use std::cell::RefCell;
 
 impl LiveRun {
-    /// Everything that it takes to go on with this run elsewhere.
+    /// Encodes everything needed to restore this run.
     pub(super) fn to_whole(&self, view: ViewState) -> WholeV1 {
         let timeline = &self.timeline;
         let branches = timeline.branches().map(|branch| BranchV1 {
@@ -38,8 +38,8 @@ impl LiveRun {
         }
     }
 
-    /// The run of such a text, with its cursor where it was. A core that replays it otherwise refuses it: its branches
-    /// would not be those that somebody made.
+    /// Restores a saved run and its cursor. Fails if the replay has a different digest, because the branches would no
+    /// longer be the ones that the user made.
     pub(crate) fn of_whole(spec: &'static AnySpec, whole: &WholeV1) -> Result<Opened<Self>, Problem> {
         let run = &whole.run;
         let setup = payload::setup_of(spec, run)?;
@@ -73,7 +73,7 @@ impl LiveRun {
     }
 }
 
-/// Does again what was done on a branch, from where it left another.
+/// Replays a branch's edits from the point where it forked.
 fn grow(setup: &AnySetup, timeline: &mut Recording, number: BranchId, branch: &BranchV1) -> Result<(), Problem> {
     let deeds = payload::edits_of(setup, &branch.edits)?;
     let is_too_long = deeds.last().is_some_and(|(Moment { time, .. }, _)| *time > scenario::TIME_MAX);

@@ -1,7 +1,7 @@
 //! The scenario language: one text form for everything that can be done to a run.
 //!
-//! [`parse`] reads a text into [`Script`], [`run`] performs it on a timeline, [`print`](print()) writes a run back as text,
-//! [`transcript`](transcript()) lists what happened. The language is described in `docs/scenario-language.md`.
+//! [`parse`] reads a text into a [`Script`], [`execute`] runs it on a timeline, [`print`](print()) writes a run back as
+//! text, and [`transcript`](transcript()) lists its events. The language is described in `docs/scenario-language.md`.
 
 mod own;
 pub mod parse;

@@ -1,6 +1,6 @@
-//! Words of an author's own: `en "…" zh "…"`, behind `title` and `say`.
+//! Custom text in a scenario: the `en "…" zh "…"` after `title` and `say`.
 //!
-//! They are data: whoever shows them escapes them as the place demands.
+//! The text is untrusted. Code that displays it must escape it for its output format.
 
 use super::token::{Token, Tokens};
 use crate::Problem;
@@ -9,35 +9,35 @@ use consistory_protocols::script::{is_control, quoted};
 use consistory_scene::{Arg, Text};
 use core::fmt::{self};
 
-/// A title has at most so many characters.
+/// The maximum length of a title, in characters.
 pub(super) const TITLE_MAX: usize = 100;
-/// What is said at once has at most so many characters.
+/// The maximum length of a line of narration, in characters.
 pub(super) const SAID_MAX: usize = 400;
 
-/// The word key of such texts.
+/// The translation key that renders custom text.
 const KEY: &str = "own.text";
 
-/// A text in one language or in both.
+/// A text written by the scenario's author, in one language or both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Own {
     en: Option<String>,
     zh: Option<String>,
 }
 
-/// What is said at a moment.
+/// One line of narration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Said {
-    /// A word key of the gallery.
+    /// The translation key of a gallery scenario's line.
     Key(String),
-    /// Words of the author's own.
+    /// Custom text.
     Own(Own),
 }
 
-/// What is said in a run, and when.
+/// A run's captions with their times.
 pub type Narration = Vec<(Time, Said)>;
 
 impl Own {
-    /// Reads what is left of a line; at most `most` characters in each language.
+    /// Parses the rest of a line, allowing at most `max_chars` characters per language.
     pub(super) fn read(tokens: &mut Tokens<'_>, most: usize) -> Result<Self, Problem> {
         let mut own = Self::default();
         loop {
@@ -57,12 +57,12 @@ impl Own {
         }
     }
 
-    /// Whether a text is of this kind.
+    /// Returns whether `text` is custom text.
     pub fn is(text: &Text) -> bool {
         text.key == KEY
     }
 
-    /// The text in the reader's language, or in the one that there is.
+    /// Returns a text that renders in the user's language, falling back to the other one.
     pub fn text(&self) -> Text {
         let either = |one: &Option<String>, other: &Option<String>| {
             Arg::Plain(one.as_ref().or(other.as_ref()).cloned().unwrap_or_default())
@@ -71,7 +71,7 @@ impl Own {
     }
 }
 
-/// As it is written behind `title` and `say`.
+/// Formats the text as it is written after `title` or `say`.
 impl fmt::Display for Own {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let parts = [("en", &self.en), ("zh", &self.zh)];
@@ -94,7 +94,7 @@ impl fmt::Display for Said {
     }
 }
 
-/// The text of a word in quotation marks.
+/// Returns the unescaped contents of a quoted token.
 fn unquoted(token: Token<'_>, most: usize) -> Result<String, Problem> {
     let inner = token.text.strip_prefix('"').ok_or_else(|| token.unexpected("expected.quoted"))?;
     let mut text = String::new();

@@ -1,4 +1,4 @@
-//! Text to [`Script`]. Names of processes, kinds and conditions are resolved when the script is performed.
+//! Parses text into a [`Script`]. Process names, message kinds and conditions are resolved when the script is executed.
 
 use super::own::{Own, SAID_MAX, Said, TITLE_MAX};
 pub use super::token::Token;
@@ -8,7 +8,7 @@ use consistory_kernel::{DiskFate, MessageAct, Moment, RuleState, Storm, Time};
 use consistory_protocols::script::parse_duration;
 use consistory_scene::Text;
 
-/// At most this many bytes of text, and this many lines.
+/// The maximum size of a text, in bytes and in lines.
 const BYTES_MAX: usize = 256 * 1024;
 const LINES_MAX: usize = 20_000;
 
@@ -19,29 +19,29 @@ pub struct Script<'a> {
     pub protocol: Token<'a>,
     /// The lines after it, in order.
     pub lines: Vec<Line<'a>>,
-    /// Its title, in words of its author's own.
+    /// The custom title, if any.
     pub title: Option<Own>,
-    /// Comment lines at the top: what the scenario is about.
+    /// The comment lines at the top of the text.
     pub about: Vec<&'a str>,
 }
 
 /// One line.
 #[derive(Clone, Debug)]
 pub struct Line<'a> {
-    /// Its first word, for problems.
+    /// Its first token, for error positions.
     pub token: Token<'a>,
     /// When it happens; `None` means now.
     pub at: Option<Moment>,
-    /// What it says.
+    /// Its statement.
     pub statement: Statement<'a>,
 }
 
-/// What a line says.
+/// A statement of the scenario language.
 #[derive(Clone, Debug)]
 pub enum Statement<'a> {
     /// `set nodes=5 loss=2%`: names and values.
     Set(Vec<Setting<'a>>),
-    /// Something is done to the run.
+    /// An action on the run, such as a fault or a client request.
     Act(Action<'a>),
     /// `run 300ms`.
     Run(Time),
@@ -49,7 +49,7 @@ pub enum Statement<'a> {
     Await(Condition<'a>, Time),
     /// `expect election-safety holds`, `expect leader n3`, `expect not leader`.
     Expect(Expected<'a>),
-    /// `say raft.split-vote.why`, `say en "Nobody has a majority."`.
+    /// `say raft.split-vote.why`, `say en "No candidate has a majority."`.
     Say(Said),
     /// `cursor 300ms`, `cursor 300ms/2`: where the page opens the run.
     Cursor(Moment),
@@ -57,25 +57,25 @@ pub enum Statement<'a> {
     Directive(Token<'a>, Vec<Token<'a>>),
 }
 
-/// A condition: a word and its arguments, known to the protocol or to every run.
+/// A condition: a keyword and its arguments, either built in or defined by the protocol.
 pub type Condition<'a> = Vec<Token<'a>>;
 
-/// What is expected.
+/// The subject of an `expect` statement.
 #[derive(Clone, Debug)]
 pub enum Expected<'a> {
     /// A property holds.
     Holds(Token<'a>),
     /// A property was violated.
     Violated(Token<'a>),
-    /// A `Sometimes` property came true.
+    /// A reachability or liveness property was satisfied.
     Reached(Token<'a>),
-    /// A condition is so.
+    /// A condition holds.
     So(Condition<'a>),
-    /// A condition is not so.
+    /// A condition does not hold.
     Not(Condition<'a>),
 }
 
-/// Something that is done to the run.
+/// An action on the run.
 #[derive(Clone, Debug)]
 pub enum Action<'a> {
     /// `crash n1`, `crash n1 lose-disk`, `crash n1 tear-disk 2`.
@@ -98,7 +98,7 @@ pub enum Action<'a> {
     Align,
     /// `skew n1 +15%`, in parts per million.
     Skew(Token<'a>, i32),
-    /// `cut n1 -> n2`, `cut n1 -- n2`: the last says both ways.
+    /// `cut n1 -> n2`, or `cut n1 -- n2` for both directions, which sets the flag.
     Cut(Token<'a>, Token<'a>, bool),
     /// `mend n1 -> n2`, `mend n1 -- n2`.
     Mend(Token<'a>, Token<'a>, bool),
@@ -118,16 +118,16 @@ pub enum Action<'a> {
         to: Token<'a>,
         /// Kind; any if not given.
         kind: Option<Token<'a>>,
-        /// What to do.
+        /// The action on the message.
         act: MessageAct,
     },
     /// `client c1 write x 1`, `client c1 via n2 read x`.
     Client {
-        /// Which client.
+        /// The client.
         client: Token<'a>,
-        /// Which node it asks first.
+        /// The node to contact first.
         via: Option<Token<'a>>,
-        /// The operation's words.
+        /// The operation's tokens.
         operation: Vec<Token<'a>>,
     },
     /// `slow n1 20ms`; `slow n1 0ms` ends it.
@@ -138,15 +138,15 @@ pub enum Action<'a> {
     Jump(Token<'a>, i64),
     /// `flap n1 -> n2 up 200ms down 100ms`.
     Flap {
-        /// One end.
+        /// The sending end.
         from: Token<'a>,
-        /// The other.
+        /// The receiving end.
         to: Token<'a>,
-        /// Both ways.
+        /// Whether the link flaps in both directions.
         both: bool,
-        /// How long it works.
+        /// How long the link stays up, in microseconds.
         up: Time,
-        /// How long it does not.
+        /// How long the link stays down, in microseconds.
         down: Time,
     },
     /// `heal all`.
@@ -155,7 +155,7 @@ pub enum Action<'a> {
     Storm(Option<Storm>),
     /// `adversary on`, `adversary off`.
     Adversary(bool),
-    /// `mutant count-old-terms` switches the rule off, `mutant count-old-terms off` on again.
+    /// `mutant count-old-terms` disables the rule; `mutant count-old-terms off` enables it again.
     Mutant(Token<'a>, RuleState),
     /// `workload c1 read=6 write=3 cas=1 keys=2 think=20ms..60ms ask=any`, `workload c1 off`.
     Workload(Token<'a>, Vec<Setting<'a>>),
@@ -166,7 +166,7 @@ pub enum Action<'a> {
 /// A name and its value.
 pub type Setting<'a> = (Token<'a>, Token<'a>);
 
-/// Reads a scenario. What follows a line of four hyphens, the transcript, is not read.
+/// Parses a scenario. The transcript, which follows a line of four hyphens, is ignored.
 pub fn parse(text: &str) -> Result<Script<'_>, Problem> {
     if text.len() > BYTES_MAX || text.lines().count() > LINES_MAX {
         return Err(Problem::new(Text::key("problem.scenario.too_long")));
@@ -199,7 +199,8 @@ pub fn parse(text: &str) -> Result<Script<'_>, Problem> {
     Ok(Script { protocol, lines, title, about })
 }
 
-/// Reads a line such as `title en "A split vote"`; false where it is another one. A text has one title.
+/// Parses a line such as `title en "A split vote"`. Returns `false` for any other statement, and an error for a second
+/// title.
 pub(crate) fn read_title(tokens: &mut Tokens<'_>, title: &mut Option<Own>) -> Result<bool, Problem> {
     let Some(keyword) = tokens.peek().filter(|first| first.text == "title") else { return Ok(false) };
     if title.is_some() {
@@ -210,7 +211,7 @@ pub(crate) fn read_title(tokens: &mut Tokens<'_>, title: &mut Option<Own>) -> Re
     Ok(true)
 }
 
-/// `raft.split-vote.why`, or `en "…" zh "…"`.
+/// Parses `raft.split-vote.why` or `en "…" zh "…"`.
 fn said(tokens: &mut Tokens<'_>) -> Result<Said, Problem> {
     let is_own = |first: Token<'_>| matches!(first.text, "en" | "zh") || first.text.starts_with('"');
     if tokens.peek().is_some_and(is_own) {
@@ -219,7 +220,7 @@ fn said(tokens: &mut Tokens<'_>) -> Result<Said, Problem> {
     Ok(Said::Key(tokens.need("expected.word_key")?.text.to_owned()))
 }
 
-/// Reads one line.
+/// Parses one line.
 pub(crate) fn line<'a>(tokens: &mut Tokens<'a>) -> Result<Line<'a>, Problem> {
     let mut token = tokens.need("expected.statement")?;
     let mut at = None;
@@ -242,7 +243,7 @@ pub(crate) fn line<'a>(tokens: &mut Tokens<'a>) -> Result<Line<'a>, Problem> {
     Ok(Line { token, at, statement })
 }
 
-/// `150ms`, or `150ms/2`: after two of the events of that very time.
+/// Parses `150ms`, or `150ms/2` for the moment after two of the events at exactly that time.
 fn moment(tokens: &mut Tokens<'_>) -> Result<Moment, Problem> {
     let token = tokens.need("expected.time")?;
     let (time, ties) = token.text.split_once('/').map_or((token.text, None), |(time, ties)| (time, Some(ties)));
@@ -266,20 +267,20 @@ fn settings<'a>(tokens: &mut Tokens<'a>, expected: &'static str) -> Result<Vec<S
     std::iter::once(first).chain(tokens.rest()).map(|token| setting(token, expected)).collect()
 }
 
-/// `nodes=5`: a name and its value.
+/// Parses a name and its value, such as `nodes=5`.
 pub(crate) fn setting<'a>(token: Token<'a>, expected: &'static str) -> Result<Setting<'a>, Problem> {
     let (name, value) = token.text.split_once('=').ok_or_else(|| token.unexpected(expected))?;
     let offset = u32::try_from(name.chars().count() + 1).unwrap_or(0);
     Ok((Token { text: name, ..token }, Token { text: value, column: token.column + offset, ..token }))
 }
 
-/// `up 200ms`: a duration after its name.
+/// Parses a keyword and a duration, such as `up 200ms`.
 fn named_duration(tokens: &mut Tokens<'_>, name: &str) -> Result<Time, Problem> {
     let token = tokens.need("expected.flap")?;
     if token.text == name { duration(tokens) } else { Err(token.unexpected("expected.flap")) }
 }
 
-/// What a crash does to the disk.
+/// Parses the optional suffix of `crash` that says what happens to the disk.
 fn disk(tokens: &mut Tokens<'_>) -> Result<DiskFate, Problem> {
     if tokens.take_if("lose-disk") {
         return Ok(DiskFate::Lost);
@@ -431,7 +432,7 @@ fn message_action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Act
     Ok(if numbered { Action::Message(subject, act) } else { Action::Next { from, to, kind, act } })
 }
 
-/// `n1 -> n3` or `n1 -- n3`; whether it was both ways.
+/// Parses `n1 -> n3` or `n1 -- n3`. The flag is `true` for both directions.
 fn link<'a>(tokens: &mut Tokens<'a>) -> Result<(Token<'a>, Token<'a>, bool), Problem> {
     let from = tokens.need("expected.process")?;
     let arrow = tokens.need("expected.arrow")?;
@@ -479,7 +480,7 @@ fn groups<'a>(tokens: &mut Tokens<'a>) -> Result<Vec<Vec<Token<'a>>>, Problem> {
     }
 }
 
-/// `+15%`, `-0.5%`: parts per million.
+/// Parses a clock skew such as `+15%` or `-0.5%` into parts per million.
 pub fn parse_skew(text: &str) -> Option<i32> {
     let (sign, ratio) = match text.split_at_checked(1)? {
         ("+", ratio) => (1, ratio),

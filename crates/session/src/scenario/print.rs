@@ -1,4 +1,4 @@
-//! A run as text in the scenario language.
+//! Prints a run in the scenario language.
 
 use super::own::{Own, Said};
 use crate::{orders, parameters};
@@ -7,7 +7,7 @@ use consistory_protocols::script::{duration_text, latency_text, percent_text};
 use consistory_protocols::{AnySetup, Recording};
 use std::fmt::Write;
 
-/// The current branch as a scenario that performs the same run, up to the same time, with the same narration.
+/// Returns a scenario that reproduces the current branch, with the same end time and narration.
 pub fn print(setup: &AnySetup, timeline: &Recording, title: Option<&Own>, said: &[(Time, Said)]) -> String {
     let names = setup.names();
     let mut text = format!("protocol {}\n", setup.spec.id);
@@ -43,7 +43,7 @@ pub fn print(setup: &AnySetup, timeline: &Recording, title: Option<&Own>, said: 
         push(&mut text, &format!("cursor {}", moment_text(cursor)));
     }
     let last = timeline.edits().last().map_or(0, |(_, moment, _)| moment.time).max(last_said);
-    // What happened at the very time of the last edit, but after it, happens only when somebody goes there.
+    // Events at the time of the last edit, but after it, run only if the script explicitly advances past them.
     let goes_on = timeline.edits().last().is_some_and(|(step, _, _)| step.0 + 1 < timeline.tip().steps().0);
     if end.ties != Moment::ALL || end.time == last && goes_on {
         push(&mut text, &format!("at {} run 0ms", moment_text(end)));
@@ -67,7 +67,7 @@ fn moment_text(moment: Moment) -> String {
     text
 }
 
-/// An edit as a statement.
+/// Formats an edit as a statement.
 pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
     let names = setup.names();
     let name = |id: &ProcessId| names.name(*id);

@@ -1,4 +1,4 @@
-//! Performs a script on a timeline.
+//! Executes a script on a timeline.
 
 use super::own::Narration;
 use super::parse::{Action, Condition, Expected, Line, Script, Setting, Statement, Token, Tokens, line};
@@ -16,27 +16,27 @@ use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_scene::{Arg, Expectation, Text};
 use std::rc::Rc;
 
-/// No run is longer than this virtual time, in microseconds.
+/// The maximum virtual time of a run, in microseconds.
 pub const TIME_MAX: Time = 3_600_000_000;
-/// A script has at most so many edits.
+/// The maximum number of edits in a script.
 const EDITS_MAX: u32 = 20_000;
 
-/// What came of a script.
+/// The result of executing a script.
 #[derive(Clone, Debug, Default)]
 pub struct Performed {
-    /// Narration.
+    /// The narration.
     pub said: Narration,
     /// Expectations that were not met, and conditions that did not come true in time.
     pub unmet: Vec<Problem>,
-    /// When the first of them was.
+    /// The time of the first unmet expectation.
     pub astray: Option<Time>,
     /// Where the page opens the run.
     pub cursor: Option<Moment>,
-    /// Whether the run was to end before the script does.
+    /// Whether the time limit stopped the run before the end of the script.
     pub stopped: bool,
 }
 
-/// The setup of a script: what comes before anything happens, with what replaces it. Returns how many lines that are.
+/// Builds the setup from a script's leading lines and the overrides. Returns it with the number of lines consumed.
 pub fn start(spec: &'static AnySpec, script: &Script<'_>, overrides: &Overrides) -> Result<(AnySetup, usize), Problem> {
     let mut setup = spec.defaults();
     let mut directives = Vec::new();
@@ -48,7 +48,7 @@ pub fn start(spec: &'static AnySpec, script: &Script<'_>, overrides: &Overrides)
                     parameters::set(&mut setup, name.text, value.text).map_err(|problem| placed(problem, *value))?;
                 }
             }
-            // At the very start it is part of the setup.
+            // A rule disabled at time zero is part of the setup.
             Statement::Act(Action::Mutant(token, RuleState::Off)) if line.at.is_none_or(|at| at.time == 0) => {
                 setup.mutants |= 1 << mutant(spec, *token)?;
             }
@@ -77,7 +77,7 @@ pub fn start(spec: &'static AnySpec, script: &Script<'_>, overrides: &Overrides)
     Ok((setup, used))
 }
 
-/// Performs the lines after the setup; if the run is to end at a certain time, up to then and no less.
+/// Executes the lines after the setup. If `until` is given, the run ends at exactly that time.
 pub fn perform(
     setup: &AnySetup,
     lines: &[Line<'_>],
@@ -138,7 +138,7 @@ fn statement(
         }
         Statement::Run(duration) => {
             performed.stopped = limit < TIME_MAX && now + duration > limit;
-            // `run 0ms` stays where it is, between two events of one time.
+            // `run 0ms` must not advance past the remaining events of the current time.
             if *duration > 0 {
                 timeline.advance((now + duration).min(limit));
             }
@@ -170,7 +170,7 @@ fn apply(timeline: &mut Recording, edit: Edit, token: Token<'_>) -> Result<(), P
     timeline.edit(edit).map_err(|error| placed(edits::refusal(error, limits), token))
 }
 
-/// Runs until a condition holds; `false` when it does not by the deadline.
+/// Runs until a condition holds. Returns `false` if it does not hold by the deadline.
 fn wait(timeline: &mut Recording, condition: &Condition<'_>, deadline: Time) -> Result<bool, Problem> {
     loop {
         if is_so(timeline.spec, timeline.world(), condition)? {
@@ -188,7 +188,7 @@ fn wait(timeline: &mut Recording, condition: &Condition<'_>, deadline: Time) -> 
     }
 }
 
-/// Whether a condition holds: one of every run, or one of the protocol.
+/// Evaluates a built-in or protocol-specific condition.
 fn is_so(spec: &'static AnySpec, world: &AnyWorld, condition: &Condition<'_>) -> Result<bool, Problem> {
     let words: Vec<&str> = condition.iter().map(|token| token.text).collect();
     let so = match words.as_slice() {
@@ -203,11 +203,12 @@ fn is_so(spec: &'static AnySpec, world: &AnyWorld, condition: &Condition<'_>) ->
     })
 }
 
-/// Judges at the cursor what a scenario writes behind `expect`, such as `stale-read reached`: `None` where it is so. An error
-/// where the protocol has no such property or condition.
+/// Evaluates the argument of an `expect` statement, such as `stale-read reached`, at the cursor.
+///
+/// Returns `None` if the expectation is met, and an error if the protocol has no such property or condition.
 pub fn expect(timeline: &Recording, expectation: &str) -> Result<Option<Problem>, Problem> {
     let text = format!("expect {expectation}");
-    // The text has no place that a reader would know.
+    // The user never sees this text, so positions in it are meaningless.
     let unplaced = Problem::unplaced;
     let mut tokens = Tokens::of(&text, 1);
     let read = line(&mut tokens).and_then(|line| tokens.finish().map(|()| line)).map_err(unplaced)?;
@@ -247,7 +248,7 @@ fn unmet(key: &'static str, subject: &[Token<'_>], line: &Line<'_>) -> Problem {
     line.token.problem(Text::key(key).with("subject", Arg::Plain(words.join(" "))))
 }
 
-/// The edits that an action stands for, at this instant.
+/// Converts an action into edits, given the current world.
 pub(crate) fn edits_of(setup: &AnySetup, action: &Action<'_>, world: &AnyWorld) -> Result<Vec<Edit>, Problem> {
     match action {
         Action::Spread => Ok(edits::spread(world)),
@@ -256,7 +257,7 @@ pub(crate) fn edits_of(setup: &AnySetup, action: &Action<'_>, world: &AnyWorld) 
     }
 }
 
-/// The edits that one statement stands for.
+/// Parses one statement and converts it into edits.
 pub fn edits_of_statement(setup: &AnySetup, text: &str) -> Result<Vec<Edit>, Problem> {
     let mut tokens = Tokens::of(text, 1);
     let Line { token, at, statement } = line(&mut tokens)?;
@@ -271,7 +272,7 @@ pub fn edits_of_statement(setup: &AnySetup, text: &str) -> Result<Vec<Edit>, Pro
     }
 }
 
-/// The edit that a statement of the protocol's own stands for.
+/// Converts a protocol-specific statement into an edit.
 pub(crate) fn order(setup: &AnySetup, keyword: Token<'_>, arguments: &[Token<'_>]) -> Result<Edit, Problem> {
     let mut words = vec![keyword.text];
     words.extend(arguments.iter().map(|token| token.text));
@@ -286,7 +287,7 @@ pub(crate) fn order(setup: &AnySetup, keyword: Token<'_>, arguments: &[Token<'_>
     })
 }
 
-/// The edits that an action stands for at any instant; none for those that depend on one.
+/// Converts an action into edits. Returns none for actions that depend on the current world.
 fn timeless_edits_of(setup: &AnySetup, action: &Action<'_>) -> Result<Vec<Edit>, Problem> {
     let id = |token: &Token<'_>| process(setup, *token);
     let edit = match action {
@@ -343,7 +344,7 @@ fn timeless_edits_of(setup: &AnySetup, action: &Action<'_>) -> Result<Vec<Edit>,
     Ok(vec![edit])
 }
 
-/// The workload that these parts make; none if there are none.
+/// Builds a workload from its options. Returns `None`, which stops the workload, if there are none.
 fn workload(setup: &AnySetup, parts: &[Setting<'_>]) -> Result<Option<Rc<Workload>>, Problem> {
     let mut workload = orders::default_workload();
     for (name, value) in parts {
@@ -392,7 +393,7 @@ fn property(spec: &'static AnySpec, token: Token<'_>) -> Result<u8, Problem> {
     found.map(|(number, _)| number).ok_or_else(|| token.unexpected("expected.property"))
 }
 
-/// A problem at a word, unless it has a place already.
+/// Gives an error the position of `token`, unless it already has one.
 pub(crate) fn placed(problem: Problem, token: Token<'_>) -> Problem {
     if problem.line.is_some() { problem } else { problem.at(token.line, token.column) }
 }

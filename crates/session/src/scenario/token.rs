@@ -1,29 +1,29 @@
-//! Words of a line, with their columns.
+//! Splits a line into tokens with their positions.
 
 use crate::Problem;
 use consistory_scene::{Arg, Text};
 
-/// A word of a scenario text, and where it stands.
+/// A token of a scenario text, with its position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Token<'a> {
-    /// The word.
+    /// The token's text.
     pub text: &'a str,
-    /// Its line, from 1.
+    /// Its 1-based line.
     pub line: u32,
-    /// Its column, in characters, from 1.
+    /// Its 1-based column, in characters.
     pub column: u32,
 }
 
-/// What is left of a line.
+/// The remaining tokens of a line.
 pub(crate) struct Tokens<'a> {
     words: Vec<Token<'a>>,
     next: usize,
-    /// Where something that is missing would stand.
+    /// The position at which a missing token is reported.
     end: (u32, u32),
 }
 
 impl<'a> Tokens<'a> {
-    /// Splits a line at spaces and braces, without its comment. What begins with a quotation mark ends with one.
+    /// Splits a line at whitespace and braces, and drops its comment. A quoted string is one token.
     pub(crate) fn of(text: &'a str, line: u32) -> Self {
         let mut tokens = Vec::new();
         let mut start = None;
@@ -37,7 +37,7 @@ impl<'a> Tokens<'a> {
         while let Some((offset, character)) = letters.next() {
             column += 1;
             match character {
-                // A text in quotation marks is one word, whatever is in it.
+                // Whitespace, braces and `#` have no special meaning inside quotes.
                 '"' if start.is_none() => {
                     let mut begin = Some((offset, column));
                     let (mut end, mut is_escaped) = (text.len(), false);
@@ -83,14 +83,14 @@ impl<'a> Tokens<'a> {
         Some(token)
     }
 
-    /// The next word if it is that one.
+    /// Consumes the next token if it equals `wanted`, and returns whether it did.
     pub(crate) fn take_if(&mut self, wanted: &str) -> bool {
         let matches = self.peek().is_some_and(|token| token.text == wanted);
         self.next += usize::from(matches);
         matches
     }
 
-    /// The next word; a problem that says what was expected if there is none.
+    /// Consumes the next token. If there is none, the error names what was `expected`.
     pub(crate) fn need(&mut self, expected: &'static str) -> Result<Token<'a>, Problem> {
         self.take().ok_or_else(|| {
             let text = Text::key("problem.scenario.missing").with("expected", Arg::Word(expected));
@@ -98,14 +98,14 @@ impl<'a> Tokens<'a> {
         })
     }
 
-    /// Everything that is left.
+    /// Consumes all remaining tokens.
     pub(crate) fn rest(&mut self) -> Vec<Token<'a>> {
         let rest = self.words.split_off(self.next);
         self.next = self.words.len();
         rest
     }
 
-    /// A problem unless the line is used up.
+    /// Returns an error if any tokens remain.
     pub(crate) fn finish(&self) -> Result<(), Problem> {
         match self.peek() {
             None => Ok(()),
@@ -118,14 +118,14 @@ impl<'a> Tokens<'a> {
 }
 
 impl Token<'_> {
-    /// A problem with this word: it is not what was expected.
+    /// Returns an error saying that this token is not what was `expected`.
     pub fn unexpected(self, expected: &'static str) -> Problem {
         let found = Arg::Plain(self.text.to_owned());
         let text = Text::key("problem.scenario.unexpected").with("found", found).with("expected", Arg::Word(expected));
         self.problem(text)
     }
 
-    /// A problem at this word.
+    /// Returns an error at this token's position.
     pub fn problem(self, text: Text) -> Problem {
         Problem::new(text).at(self.line, self.column)
     }

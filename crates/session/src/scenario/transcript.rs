@@ -1,4 +1,4 @@
-//! What happened in a run, as facts, one line an event: the golden text of a scenario.
+//! A run's transcript: one fact per line, used as a scenario's golden output.
 
 use super::print::statement;
 use crate::known;
@@ -8,8 +8,8 @@ use consistory_protocols::{AnySetup, Recording};
 use consistory_scene::CROWD_FROM;
 use std::fmt::Write;
 
-/// The facts of the current branch up to its end, and the digest. Of a crowd only what is marked: nobody reads what each of
-/// thousands has noted.
+/// Returns the facts of the entire current branch, and its digest. For a large cluster only marked notes are listed, to
+/// keep the transcript readable.
 pub fn transcript(setup: &AnySetup, timeline: &Recording) -> String {
     let names = setup.names();
     let name = |id| names.name(id);
@@ -31,7 +31,7 @@ pub fn transcript(setup: &AnySetup, timeline: &Recording) -> String {
         }
         for note in journal.notes_of(step) {
             let known = record.kind == StepKind::Edit && note.key.starts_with("kernel.");
-            // Losses are counted beside the run: see `consistory_protocols::acknowledged`.
+            // Lost writes are tracked outside the run: see `consistory_protocols::acknowledged`.
             if (known && note.key != "kernel.finding")
                 || note.mark == Some(MarkKind::Loss)
                 || is_crowd && note.mark.is_none()

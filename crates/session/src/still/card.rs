@@ -1,4 +1,4 @@
-//! What stands on the stage, as a picture: the cards of nodes, and clients with their last operations.
+//! Draws node cards, and clients with their recent operations.
 
 use super::Drawing;
 use super::svg::{AT_END, At, Attributes, BOLD, MIDDLE, MONO, NO_FILL, SERIF, Tenths, fitted, width};
@@ -17,25 +17,25 @@ pub(super) const CARD: (f64, f64) = (208.0, 100.0);
 /// Width and height of a client before it is scaled.
 pub(super) const CLIENT: (f64, f64) = (190.0, 68.0);
 
-/// Room between the edge of a card and what is in it.
+/// The padding inside a card.
 const INSET: f64 = 10.0;
-/// Room between two cells of a log.
+/// The gap between two log cells.
 const CELL_GAP: f64 = 3.0;
-/// Height of a cell, and its least width.
+/// The height of a cell, and its minimum width.
 const CELL: f64 = 20.0;
-/// More dots than these are a fraction instead.
+/// The maximum number of quorum dots. Larger counts are shown as a fraction.
 const DOTS_MAX: u16 = 9;
-/// How many operations a client shows.
+/// The number of operations shown for a client.
 const OPERATIONS: usize = 2;
 
-/// By how much something is scaled, in percent.
+/// A scale factor, in percent.
 #[derive(Clone, Copy)]
 pub(super) struct Scale(u32);
 
 impl Scale {
     const ALL: [u32; 10] = [100, 90, 80, 70, 60, 50, 40, 30, 20, 10];
 
-    /// The largest scale at which things fit, or the smallest of all.
+    /// Returns the largest scale that fits, or the smallest scale if none does.
     pub(super) fn largest(fits: impl Fn(Self) -> bool) -> Self {
         Self::ALL.into_iter().map(Self).find(|scale| fits(*scale)).unwrap_or(Self(10))
     }
@@ -51,7 +51,7 @@ impl fmt::Display for Scale {
     }
 }
 
-/// A node in a line: its name, its role and its badge.
+/// Describes a node in one line: its name, role and badge.
 pub(super) fn summary(card: &Card, wording: &Wording<'_>) -> String {
     let badge = (wording.sentence)(&card.badge);
     // A node that is down may have no badge.
@@ -63,7 +63,7 @@ pub(super) fn summary(card: &Card, wording: &Wording<'_>) -> String {
     (wording.sentence)(&summary)
 }
 
-/// The role, or why there is none at the moment.
+/// Returns a node's role, or its status if it is not running.
 fn role(card: &Card) -> Text {
     match card.status {
         Status::Up => card.role.clone(),
@@ -73,7 +73,7 @@ fn role(card: &Card) -> Text {
     }
 }
 
-/// The tone of what is on a card.
+/// Returns the tone of a card's contents.
 fn tone(card: &Card) -> Tone {
     match card.status {
         Status::Up | Status::Paused => card.tone,
@@ -81,14 +81,14 @@ fn tone(card: &Card) -> Tone {
     }
 }
 
-/// Opens a group in which one unit is that much of the picture's, and the origin is the rectangle's corner.
+/// Opens a scaled group with its origin at the rectangle's corner.
 fn open_box(drawing: &mut Drawing<'_>, class: &str, rect: Rect, scale: Scale) {
     let place = At(rect.corner());
     let transform = format!("translate({place}) scale({scale})");
     drawing.svg.open("g", &[("class", &class), ("transform", &transform)]);
 }
 
-/// The card of a node.
+/// Draws a node's card.
 pub(super) fn draw_card(drawing: &mut Drawing<'_>, card: &Card, now: Time, rect: Rect, scale: Scale) {
     let class = match card.status {
         Status::Up => "card",
@@ -112,7 +112,7 @@ pub(super) fn draw_card(drawing: &mut Drawing<'_>, card: &Card, now: Time, rect:
     drawing.svg.close();
 }
 
-/// The edge, which says the role, and what is behind the rest.
+/// Draws a card's background and its border, whose style shows the role.
 fn draw_frame(drawing: &mut Drawing<'_>, card: &Card) {
     let colours = drawing.colours;
     let fill = &colours.tone(card.tone).fill;
@@ -126,11 +126,11 @@ fn draw_frame(drawing: &mut Drawing<'_>, card: &Card) {
     let whole = Rect::of(0.0, 0.0, CARD.0, CARD.1);
     drawing.svg.rect(whole, 8.0, &[("fill", ground)]);
     match card.status {
-        // A tint of the term, as the page mixes it.
+        // Tint the card with the term's colour, as the page does.
         Status::Up => drawing.svg.rect(whole, 8.0, &[("fill", fill), ("fill-opacity", &"0.08")]),
         Status::Crashed | Status::Absent => {}
         Status::Paused => {
-            // Hatched, as far as the corners' rounding leaves room.
+            // Hatch the card, staying clear of the rounded corners.
             let mut hatch = String::new();
             for left in (4..=104_u16).step_by(10) {
                 // Writing to a string cannot fail.
@@ -144,7 +144,7 @@ fn draw_frame(drawing: &mut Drawing<'_>, card: &Card) {
     drawing.svg.rect(whole, 8.0, edge);
 }
 
-/// Timer, name, role and badge.
+/// Draws a card's timer, name, role and badge.
 fn draw_head(drawing: &mut Drawing<'_>, card: &Card, now: Time) {
     let colours = drawing.colours;
     let (ink, soft) = match card.status {
@@ -178,7 +178,7 @@ fn draw_head(drawing: &mut Drawing<'_>, card: &Card, now: Time) {
     drawing.svg.text(Point { x: left, y: 27.0 }, 13.0, &role, &[("fill", fill), ("font-weight", &weight)]);
 }
 
-/// An arc of what the timer has left, from 12 o'clock on.
+/// Draws a timer's remaining time as an arc that starts at 12 o'clock.
 fn draw_timer(drawing: &mut Drawing<'_>, timer: &TimerArc, tone: Tone, now: Time) {
     const RADIUS: f64 = 7.0;
     let colours = drawing.colours;
@@ -196,7 +196,7 @@ fn draw_timer(drawing: &mut Drawing<'_>, timer: &TimerArc, tone: Tone, now: Time
     drawing.svg.close();
 }
 
-/// The end of the log, and how much of it there is before.
+/// Draws the tail of the log, and the number of earlier entries.
 fn draw_strip(drawing: &mut Drawing<'_>, card: &Card) {
     const TOP: f64 = 41.0;
     const SIZE: f64 = 11.0;
@@ -211,7 +211,7 @@ fn draw_strip(drawing: &mut Drawing<'_>, card: &Card) {
     }
     let widths: Vec<f64> = strip.cells.iter().map(|cell| cell_width(cell, SIZE) + CELL_GAP).collect();
     let is_whole = strip.hidden == 0 && widths.iter().sum::<f64>() <= ROOM;
-    // What is left out is counted in front.
+    // Leave room on the left for the count of omitted entries.
     let mut room = if is_whole { ROOM } else { ROOM - 34.0 };
     let fits = |across: &&f64| {
         room -= **across;
@@ -237,7 +237,7 @@ fn cell_width(cell: &Cell, size: f64) -> f64 {
     (width(&cell.label, size) + 6.0).max(CELL)
 }
 
-/// A log entry: solid when it is committed, dashed when not, and ticked when it is applied.
+/// Draws a log entry: solid if committed, dashed if not, and ticked if applied.
 fn draw_cell(drawing: &mut Drawing<'_>, cell: &Cell, rect: Rect, status: Status) {
     let colours = drawing.colours;
     let shade = match status {
@@ -261,7 +261,7 @@ fn draw_cell(drawing: &mut Drawing<'_>, cell: &Cell, rect: Rect, status: Status)
     drawing.svg.close();
 }
 
-/// What it stores, what is wrong with it, and how near a quorum is.
+/// Draws a card's stored values, its faults and its progress toward a quorum.
 fn draw_foot(drawing: &mut Drawing<'_>, card: &Card) {
     const BASELINE: f64 = 86.0;
     let colours = drawing.colours;
@@ -282,14 +282,14 @@ fn draw_foot(drawing: &mut Drawing<'_>, card: &Card) {
     let field = |field: &Field| format!("{} = {}", drawing.say(&field.name), drawing.say(&field.value));
     let fields: Vec<String> = card.fields.iter().map(field).collect();
     if !fields.is_empty() {
-        // Letters of this face are all as wide as the estimate for most.
+        // The estimated width of a typical character matches this monospace font.
         let fields = fitted(&fields.join(", "), right - INSET, 12.0);
         let paint: &Attributes<'_> = &[("fill", &colours.ink_soft), ("font-family", &MONO)];
         drawing.svg.text(Point { x: INSET, y: BASELINE }, 12.0, &fields, paint);
     }
 }
 
-/// A bar along the upper edge, with a tick at its limit.
+/// Draws a bar along the top edge, with a tick at its limit.
 fn draw_gauge(drawing: &mut Drawing<'_>, gauge: &Gauge, tone: Tone) {
     let (colours, room) = (drawing.colours, CARD.0 - 2.0 * INSET);
     let [filled, tick] = gauge.percents().map(|percent| room * f64::from(percent) / 100.0);
@@ -306,7 +306,7 @@ fn draw_gauge(drawing: &mut Drawing<'_>, gauge: &Gauge, tone: Tone) {
     drawing.svg.close();
 }
 
-/// Dots that fill toward the mark after the quorum, with their right end there; returns where their left end is.
+/// Draws quorum dots that end at `end`, with a mark after the quorum. Returns the x coordinate of their left end.
 fn draw_dots(drawing: &mut Drawing<'_>, dots: Dots, tone: Tone, end: Point) -> f64 {
     const STEP: f64 = 11.0;
     let colours = drawing.colours;
@@ -338,7 +338,7 @@ fn draw_dots(drawing: &mut Drawing<'_>, dots: Dots, tone: Tone, end: Point) -> f
     left
 }
 
-/// What is wrong with a node's clock, processor and disk, as far as anything is.
+/// Describes the faults of a node's clock, processor and disk. Empty if there are none.
 fn health(drawing: &Drawing<'_>, health: Health) -> String {
     let Health { skew_ppm, jumped, slow, slow_disk } = health;
     let mut signs = Vec::new();
@@ -359,14 +359,14 @@ fn health(drawing: &Drawing<'_>, health: Health) -> String {
     signs.join(", ")
 }
 
-/// Parts per million as percent with a sign.
+/// Formats parts per million as a signed percentage.
 fn rate(ppm: i32) -> String {
     let (sign, ppm) = (if ppm < 0 { '−' } else { '+' }, ppm.unsigned_abs());
     let (percent, rest) = (ppm / 10_000, ppm % 10_000);
     if rest == 0 { format!("{sign}{percent}%") } else { format!("{sign}{percent}.{rest:04}%") }
 }
 
-/// A client, the node that it asks first, and its last operations.
+/// Draws a client with its target node and its recent operations.
 pub(super) fn draw_client(drawing: &mut Drawing<'_>, client: &Client, now: Time, rect: Rect, scale: Scale) {
     let colours = drawing.colours;
     open_box(drawing, "client", rect, scale);
@@ -393,7 +393,7 @@ pub(super) fn draw_client(drawing: &mut Drawing<'_>, client: &Client, now: Time,
     drawing.svg.close();
 }
 
-/// A mark for where it stands, what was asked, and how it went in words where that is not plain success.
+/// Draws an operation's status icon, its label and, unless it succeeded, its status text.
 fn draw_operation(drawing: &mut Drawing<'_>, operation: &ClientOperation, now: Time, baseline: f64) {
     const SIZE: f64 = 12.0;
     let colours = drawing.colours;

@@ -1,4 +1,4 @@
-//! The space-time diagram, as a picture: time downward, a column per process, and arrows from send to receipt.
+//! Draws the space-time diagram: time runs downward, each process has a column, and arrows lead from send to receipt.
 
 use super::svg::{
     AT_END, At, Attributes, BOLD, MIDDLE, NO_FILL, SERIF, advance, arrow_head, count, cross, fitted, width,
@@ -11,43 +11,43 @@ use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Rect, Text, Tone, length};
 use std::collections::BTreeMap;
 
-/// The most events of a diagram.
+/// The maximum number of events in a diagram.
 const EVENTS_MAX: usize = 2_000;
-/// Room for the times, left of the first column.
+/// The width reserved for time labels, left of the first column.
 const GUTTER: f64 = 96.0;
-/// From one column to the next.
+/// The distance between columns.
 const COLUMN: f64 = 200.0;
-/// The same where there are many columns.
+/// The distance between columns when there are more than [`WIDE_MAX`].
 const COLUMN_NARROW: f64 = 110.0;
-/// More columns than these are many.
+/// The maximum number of columns at full spacing.
 const WIDE_MAX: usize = 12;
-/// Where the columns begin, below the headings and the names.
+/// The top of the columns, below the headings and the names.
 const TOP: f64 = 110.0;
-/// Room below the last event.
+/// The margin below the last event.
 const FOOT: f64 = 28.0;
-/// The least distance between two rows, at which two dots do not touch.
+/// The minimum distance between rows, at which two dots do not touch.
 const ROW: f64 = 12.0;
-/// The most that a time without events takes.
+/// The maximum height of an interval without events.
 const PAUSE: f64 = 96.0;
-/// Height of a microsecond where nothing is closer together than a row.
+/// The height of one microsecond, between those two limits.
 const MICROSECOND: f64 = 0.003;
-/// The least distance between two times at the left.
+/// The minimum distance between time labels.
 const TICK_GAP: f64 = 16.0;
-/// Times at the left are multiples of one of these, in milliseconds.
+/// The possible intervals between time labels, in milliseconds.
 const TICKS: [Time; 16] = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1_000, 2_000, 5_000, 10_000, 60_000, 300_000, 600_000];
-/// Size of labels, and the distance of their lines.
+/// The font size and line height of labels.
 const LABEL: f64 = 11.0;
 const LABEL_LINE: f64 = 13.0;
-/// How far a lost message comes.
+/// The fraction of its path that a lost message travels.
 const LOST_AT: f64 = 0.8;
 
-/// The events up to a time as a space-time diagram; without `processes` there is nothing to see.
+/// Renders the events up to `until` as a space-time diagram, with a column for each of `processes`.
 ///
-/// Each event has a row of its own, so that an arrow always leads downward. Rows are as far apart as the events are in
-/// time, with two exceptions that the picture states: never closer than a row, where events would overlap, and never
-/// farther than a long pause needs. Only the last 2,000 events are drawn.
+/// Each event has its own row, so arrows always point downward. Row spacing is proportional to time, with a minimum
+/// that keeps events from overlapping and a maximum that shortens long pauses; the picture says so. Only the last 2,000
+/// events are drawn.
 ///
-/// What is done to the network happens at no process and has a column of its own, if there is any.
+/// Network edits, if there are any, get an extra column.
 pub fn diagram(
     happenings: &[Happening],
     processes: &[ProcessId],
@@ -83,21 +83,21 @@ fn number(count: usize) -> Arg {
     Arg::Number(i64::try_from(count).unwrap_or(i64::MAX))
 }
 
-/// One event with its place.
+/// An event with its position.
 struct Row<'a> {
     happening: &'a Happening,
-    /// The number of its column.
+    /// The index of its column.
     column: usize,
     y: f64,
 }
 
-/// What is drawn, and where.
+/// The layout of a diagram.
 struct Sheet<'a> {
     processes: &'a [ProcessId],
     /// Whether there is one more column, for the network.
     has_network: bool,
     rows: Vec<Row<'a>>,
-    /// How many earlier events are left out.
+    /// The number of earlier events that are omitted.
     hidden: usize,
     heights: BTreeMap<StepId, f64>,
 }
@@ -128,7 +128,7 @@ impl<'a> Sheet<'a> {
         self.processes.len() + usize::from(self.has_network)
     }
 
-    /// From one column to the next.
+    /// Returns the distance between columns.
     fn spacing(&self) -> f64 {
         if self.columns() > WIDE_MAX { COLUMN_NARROW } else { COLUMN }
     }
@@ -138,16 +138,16 @@ impl<'a> Sheet<'a> {
     }
 
     fn width(&self) -> f64 {
-        // The headings need some room too.
+        // The headings need a minimum width.
         self.x(self.columns()).max(640.0)
     }
 
-    /// Where the columns end.
+    /// Returns the y coordinate at which the columns end.
     fn bottom(&self) -> f64 {
         self.rows.last().map_or(TOP, |row| row.y) + ROW
     }
 
-    /// What this is, how to read it, and what is left out.
+    /// Draws the title, the legend and a note on omitted events.
     fn draw_headings(&self, drawing: &mut Drawing<'_>, title: &str) {
         let colours = drawing.colours;
         let room = self.width() - 36.0;
@@ -170,7 +170,7 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// Names, the lines of the columns, and the times at the left.
+    /// Draws the column names, the column lines and the time labels.
     fn draw_columns(&self, drawing: &mut Drawing<'_>) {
         let colours = drawing.colours;
         for (time, y) in self.ticks() {
@@ -196,12 +196,12 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// Round times with their heights; the first is that of the first event.
+    /// Returns round times with their y coordinates, preceded by the time of the first event.
     fn ticks(&self) -> Vec<(Time, f64)> {
         let (Some(first), Some(last)) = (self.rows.first(), self.rows.last()) else { return Vec::new() };
         let mut ticks = vec![(first.happening.time, first.y)];
         let span = last.happening.time.saturating_sub(first.happening.time);
-        // About as many as rows leave room for.
+        // Aim for one tick per three rows.
         let most = u64::try_from(self.rows.len()).unwrap_or(u64::MAX) / 3 + 2;
         let Some(step) = TICKS.into_iter().map(|step| step * MS).find(|step| span / step <= most) else { return ticks };
         let mut next = (first.happening.time / step + 1) * step;
@@ -220,10 +220,10 @@ impl<'a> Sheet<'a> {
         ticks
     }
 
-    /// Where a message was sent, and where it went; `None` where that is not in the picture at all.
+    /// Returns the endpoints of a message's arrow, or `None` if its sender or its cause is unknown.
     fn ends(&self, row: &Row<'_>, message: &Carried) -> Option<(Point, Point)> {
         let from = self.processes.iter().position(|id| *id == message.from)?;
-        // What was sent by an event that is left out comes from above.
+        // A message sent by an omitted event starts at the top.
         let sent = self.heights.get(&row.happening.cause?).copied().unwrap_or(TOP);
         Some((Point { x: self.x(from), y: sent }, Point { x: self.x(row.column), y: row.y }))
     }
@@ -234,11 +234,11 @@ impl<'a> Sheet<'a> {
         let title = format!("{} {}", drawing.say(&message.name), message.id);
         drawing.svg.open_group("message", &title);
         let paint: &Attributes<'_> = &[NO_FILL, ("stroke", &colours.ink_faint), ("stroke-width", &"1")];
-        // A message to oneself goes round beside its column.
+        // A message to self loops beside its column.
         let is_own = row.happening.process == Some(message.from);
         let aside = Point { x: sent.x + 28.0, y: f64::midpoint(sent.y, received.y) };
         let before = if is_own { aside } else { sent };
-        // The head ends where the dot begins.
+        // The arrowhead ends at the edge of the dot.
         let part = 5.0 / length(received.x - before.x, received.y - before.y).max(5.0);
         let tip = received.toward(before, part.min(0.5));
         let path = if is_own {
@@ -251,14 +251,14 @@ impl<'a> Sheet<'a> {
         drawing.svg.close();
     }
 
-    /// A message that nobody received ends in a cross before it arrives.
+    /// Draws a lost message as a dashed line that ends in a cross.
     fn draw_lost(&self, drawing: &mut Drawing<'_>, row: &Row<'_>, message: &Carried) {
         let Some((sent, aimed)) = self.ends(row, message) else { return };
         let colours = drawing.colours;
         let name = format!("{} {}", drawing.say(&message.name), message.id);
         let title = drawing.say(&Text::key("picture.lost").with("message", Arg::Plain(name)));
         let bad = &colours.tone(Tone::Bad).fill;
-        // The time is that of the loss, and it stays the time of the cross.
+        // The cross is short of the receiver's column, but at the height of the loss.
         let lost = Point { x: sent.toward(aimed, LOST_AT).x, y: aimed.y };
         drawing.svg.open_group("lost", &title);
         drawing.svg.line(sent, lost, &[("stroke", bad), ("stroke-width", &"1"), ("stroke-dasharray", &"5 3")]);
@@ -266,7 +266,7 @@ impl<'a> Sheet<'a> {
         drawing.svg.close();
     }
 
-    /// A dot, larger at a turning point; what is done to the network is a line across all columns besides.
+    /// Draws an event as a dot, larger if it is notable. A network edit also gets a line across all columns.
     fn draw_event(&self, drawing: &mut Drawing<'_>, row: &Row<'_>) {
         let Row { happening, column, y } = *row;
         if matches!(happening.kind, HappeningKind::Lost(_)) {
@@ -289,14 +289,14 @@ impl<'a> Sheet<'a> {
         drawing.svg.close();
     }
 
-    /// What happened at turning points, right of their dots: where the label above leaves room.
+    /// Labels notable events to the right of their dots, skipping labels that would overlap the previous one.
     fn draw_labels(&self, drawing: &mut Drawing<'_>) {
         let colours = drawing.colours;
         let room = self.spacing() - 16.0;
         let mut lowest = vec![0.0_f64; self.columns()];
         for row in self.rows.iter().filter(|row| row.happening.is_notable) {
             let lines = &row.happening.lines;
-            // The first line says that a message came or a timer fired, and the rest what that led to.
+            // The first line only reports the delivery or the timer; the others describe its effects.
             let told: Vec<String> =
                 lines.iter().skip(usize::from(lines.len() > 1)).map(|line| drawing.say(line)).collect();
             let label = wrapped(&told.join(" · "), room);
@@ -308,7 +308,7 @@ impl<'a> Sheet<'a> {
             *last = row.y - LABEL_LINE / 2.0 + high;
             let across = label.iter().map(|line| width(line, LABEL)).fold(0.0, f64::max);
             let left = self.x(row.column) + 9.0;
-            // So that it can be read above arrows.
+            // A background keeps the label readable over arrows.
             let ground = Rect::of(left - 2.0, row.y - LABEL_LINE / 2.0, across + 4.0, high);
             drawing.svg.rect(ground, 2.0, &[("fill", &colours.paper), ("fill-opacity", &"0.85")]);
             for (number, line) in label.iter().enumerate() {
@@ -319,8 +319,8 @@ impl<'a> Sheet<'a> {
     }
 }
 
-/// The column of an event: that of its process, or the one after all for what is done to the network; `None` at a
-/// process that is not in the picture.
+/// Returns an event's column: that of its process, or the extra one for a network edit. Returns `None` if the process
+/// is not shown.
 fn column_of(processes: &[ProcessId], happening: &Happening) -> Option<usize> {
     match happening.process {
         Some(process) => processes.iter().position(|id| *id == process),
@@ -328,12 +328,12 @@ fn column_of(processes: &[ProcessId], happening: &Happening) -> Option<usize> {
     }
 }
 
-/// A time as a number; more than an hour is no more than that.
+/// Converts microseconds to `f64`, saturating at a little over an hour.
 fn micros(time: Time) -> f64 {
     f64::from(u32::try_from(time).unwrap_or(u32::MAX))
 }
 
-/// A text in two lines at most, the second with an ellipsis where it does not end there.
+/// Wraps a text into at most two lines, truncating the second with an ellipsis.
 fn wrapped(text: &str, room: f64) -> Vec<String> {
     let mut used = 0.0;
     let is_beyond = |(_, letter): &(usize, char)| {
@@ -341,7 +341,7 @@ fn wrapped(text: &str, room: f64) -> Vec<String> {
         used > room
     };
     let Some((end, _)) = text.char_indices().find(is_beyond) else { return vec![text.to_owned()] };
-    // At a space if one is near; Chinese breaks anywhere.
+    // Break at a nearby space if there is one; Chinese text can break anywhere.
     let space = text[..end].rfind(' ').filter(|space| space * 2 > end);
     let (first, rest) = text.split_at(space.unwrap_or(end));
     vec![first.to_owned(), fitted(rest.trim_start(), room, LABEL)]

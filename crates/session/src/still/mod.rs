@@ -1,7 +1,7 @@
-//! Pictures as SVG documents: the stage at an instant, and the space-time diagram.
+//! Renders the cluster view and the space-time diagram as SVG documents.
 //!
-//! A picture is a pure function of what it shows, of words and of colours: the page saves it, the command line prints it.
-//! It has no script and refers to nothing outside itself, so that it stays what it is wherever it is opened.
+//! A document is a pure function of its data, translations and colours, so the page and the command line produce the
+//! same output. It has no scripts or external references.
 
 mod card;
 mod diagram;
@@ -16,16 +16,16 @@ use crate::export::Wording;
 use consistory_scene::{Rect, Text, Tone};
 use svg::Svg;
 
-/// On what a picture is drawn.
+/// A colour theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Theme {
-    /// Ink on paper.
+    /// Dark text on a light background.
     Light,
-    /// Chalk on slate.
+    /// Light text on a dark background.
     Dark,
 }
 
-/// What a picture is painted with: colours of the page's style sheet, under the names that they have there.
+/// The palette of a picture: colours of the page's style sheet, under the same names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Colours {
     paper: String,
@@ -42,15 +42,16 @@ pub struct Colours {
 /// The colours of a tone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Shade {
-    /// Of lines and areas.
+    /// The colour of lines and areas.
     fill: String,
-    /// Of text upon such an area.
+    /// The colour of text on such an area.
     upon: String,
 }
 
 impl Colours {
-    /// Asks `colour` for each of them by name, such as `paper` or `tone-epoch-1-upon`; `None` where one is not known.
-    /// An answer is a colour as SVG 1.1 takes it, in hexadecimal digits or as `rgb(…)`.
+    /// Looks up each colour by name, such as `paper` or `tone-epoch-1-upon`. Returns `None` if one is missing.
+    ///
+    /// `colour` must return SVG 1.1 colours: hexadecimal or `rgb(…)`.
     pub fn read(colour: &dyn Fn(&str) -> Option<String>) -> Option<Self> {
         let shade = |name: &&str| {
             Some(Shade { fill: colour(&format!("tone-{name}"))?, upon: colour(&format!("tone-{name}-upon"))? })
@@ -69,11 +70,11 @@ impl Colours {
         })
     }
 
-    /// The colours of a theme in the text of `styles/tokens.css`, which declares both side by side; `None` where one
-    /// is missing.
+    /// Extracts a theme's colours from the text of `styles/tokens.css`, which declares both themes side by side.
+    /// Returns `None` if one is missing.
     pub fn of_style_sheet(sheet: &str, theme: Theme) -> Option<Self> {
         Self::read(&|name| {
-            // What is declared first; later come the colours that a reader's system forces.
+            // Take the first declaration; later ones are for forced-colours mode.
             let (_, declared) = sheet.split_once(&format!("--{name}: var(--light, "))?;
             let (light, declared) = declared.split_once(") var(--dark, ")?;
             let (dark, _) = declared.split_once(')')?;
@@ -90,7 +91,7 @@ impl Colours {
     }
 }
 
-/// A picture that is being drawn, with the words and the colours for it.
+/// An SVG document under construction, with its translations and colours.
 struct Drawing<'a> {
     svg: Svg,
     wording: &'a Wording<'a>,
@@ -98,7 +99,7 @@ struct Drawing<'a> {
 }
 
 impl<'a> Drawing<'a> {
-    /// A picture of that width and height, and what somebody is told who does not see it.
+    /// Starts a picture with the given width and height, and an accessible title and description.
     fn new(size: (f64, f64), title: &str, description: &str, wording: &'a Wording<'a>, colours: &'a Colours) -> Self {
         let mut svg = Svg::new(size.0, size.1, title, description);
         svg.rect(Rect::of(0.0, 0.0, size.0, size.1), 0.0, &[("fill", &colours.paper)]);

@@ -1,4 +1,4 @@
-//! Where nodes and clients stand on a picture of the stage, and the ways of messages between them.
+//! Lays out the nodes and clients of the cluster view, and routes the messages between them.
 
 use super::card::{CARD, CLIENT, Scale};
 use super::svg::{At, count};
@@ -9,32 +9,32 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Width and height of the picture.
 pub(super) const SIZE: (f64, f64) = (960.0, 720.0);
-/// Room at the left and right edge.
+/// The left and right margin.
 pub(super) const MARGIN: f64 = 18.0;
-/// Where the room of nodes and clients begins and ends: above it stands the partition in words, below it the legend.
+/// The vertical extent of the nodes and clients. The partition's description is above it, and the legend below.
 const TOP: f64 = 44.0;
 pub(super) const BOTTOM: f64 = 664.0;
-/// The least room between two cards that leaves messages visible.
+/// The minimum gap between cards that leaves messages visible.
 const CARD_GAP: f64 = 40.0;
-/// Room between two clients.
+/// The gap between two clients.
 const CLIENT_GAP: f64 = 12.0;
-/// A ring much wider than high no longer reads as one.
+/// The maximum aspect ratio at which the ring still looks like one.
 const STRETCH_MAX: f64 = 1.6;
 
-/// Where everything that does not move stands.
+/// The positions of all nodes and clients.
 pub(super) struct Plan {
     /// The box around the ring on which the cards' centres are.
     pub(super) ring: Rect,
-    /// How much smaller cards are than their full size.
+    /// The scale of node cards.
     pub(super) cards: Scale,
-    /// The same of clients.
+    /// The scale of clients.
     pub(super) clients: Scale,
     /// The box of each node, then of each client.
     boxes: Vec<(ProcessId, Rect)>,
 }
 
 impl Plan {
-    /// Everything as large as it fits.
+    /// Lays out a scene at the largest scales that fit.
     pub(super) fn new(scene: &Scene) -> Self {
         let high = count(scene.clients.len()) * (CLIENT.1 + CLIENT_GAP);
         let clients = Scale::largest(|scale| high * scale.factor() <= BOTTOM - TOP);
@@ -53,7 +53,7 @@ impl Plan {
     fn with(scene: &Scene, cards: Scale, clients: Scale) -> Self {
         let (card_width, card_height) = (CARD.0 * cards.factor(), CARD.1 * cards.factor());
         let (client_width, client_height) = (CLIENT.0 * clients.factor(), CLIENT.1 * clients.factor());
-        // Clients stand in a column at the right.
+        // Clients form a column on the right.
         let taken = if scene.clients.is_empty() { MARGIN } else { client_width + 3.0 * MARGIN };
         let right = SIZE.0 - taken;
         let radius_x = ((right - MARGIN - card_width) / 2.0).max(0.0);
@@ -78,19 +78,19 @@ impl Plan {
         self.boxes.iter().find(|(other, _)| *other == id).map(|(_, rect)| *rect)
     }
 
-    /// The radius of a message's glyph.
+    /// Returns the radius of a message's glyph.
     pub(super) fn glyph(&self) -> f64 {
         11.0 * self.cards.factor().max(0.7)
     }
 }
 
-/// The whole curve of a way: the boxes hide its ends.
+/// Returns the SVG path of an entire route. The boxes cover its ends.
 pub(super) fn path_of(way: &Route) -> String {
     let [start, control, end] = way.whole().map(At);
     format!("M{start}Q{control} {end}")
 }
 
-/// The ways of all messages and cut links.
+/// Returns the routes of all messages and cut links.
 pub(super) fn ways(scene: &Scene, plan: &Plan) -> BTreeMap<(ProcessId, ProcessId), Route> {
     let stage = Rect::of(0.0, TOP - 14.0, SIZE.0, BOTTOM - TOP + 28.0);
     let flights = scene.flights.iter().map(|flight| (flight.from, flight.to));

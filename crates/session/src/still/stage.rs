@@ -1,4 +1,4 @@
-//! The stage at an instant, as a picture: nodes on their ring, clients beside it, walls, cut links and messages.
+//! Draws the cluster view at an instant: nodes on their ring, clients beside it, partitions, cut links and messages.
 
 use super::card::{draw_card, draw_client, summary};
 use super::plan::{BOTTOM, MARGIN, Plan, SIZE, path_of, ways};
@@ -11,13 +11,13 @@ use consistory_scene::{Arg, Fate, Flight, Rect, Route, Scene, Shape, Sign, Text,
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write;
 
-/// Signs of the groups of a partition; no message has such a letter.
+/// The labels of a partition's groups. Messages never use Greek letters.
 const GROUPS: [&str; 12] = ["α", "β", "γ", "δ", "ε", "ζ", "η", "θ", "κ", "λ", "μ", "π"];
 
-/// The stage at a time between the scene's step and the next one, in 960 by 720 units.
+/// Renders the cluster view, 960 by 720 units, at a time between the scene's step and the next one.
 ///
-/// A message is where the page shows it at that time, with its letter and its shape: filled for a request, hollow for a
-/// reply, reddened and crossed when it is about to be lost, in a dashed ring when somebody holds it.
+/// Each message is drawn where the page shows it at that time, with its letter and shape: filled for a request, hollow
+/// for a reply, red and crossed when about to be lost, and in a dashed ring when held.
 pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours) -> String {
     let plan = Plan::new(scene);
     let ways = ways(scene, &plan);
@@ -53,7 +53,7 @@ pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours)
     drawing.svg.finish()
 }
 
-/// What there is to see, for somebody who does not.
+/// Returns the picture's accessible description.
 fn description(scene: &Scene, wording: &Wording<'_>) -> String {
     let mut lines: Vec<String> = scene.cards.iter().map(|card| summary(card, wording)).collect();
     let flights = Arg::Number(i64::try_from(scene.flights.len()).unwrap_or(i64::MAX));
@@ -62,12 +62,12 @@ fn description(scene: &Scene, wording: &Wording<'_>) -> String {
     lines.join("; ")
 }
 
-/// How many rules of the protocol are off.
+/// Returns a text that gives the number of disabled rules.
 fn rules_off(scene: &Scene) -> Text {
     Text::key("stage.rules-off").with("count", Arg::Number(i64::try_from(scene.rules_off).unwrap_or(i64::MAX)))
 }
 
-/// The rules that are off, at the right of the head; gives the width that it leaves there.
+/// Draws the number of disabled rules at the top right. Returns the remaining width of the header.
 fn draw_rules_off(drawing: &mut Drawing<'_>, scene: &Scene) -> f64 {
     const LETTERS: f64 = 13.0;
     let room = SIZE.0 - 2.0 * MARGIN;
@@ -86,7 +86,7 @@ fn draw_rules_off(drawing: &mut Drawing<'_>, scene: &Scene) -> f64 {
     room - across - 12.0
 }
 
-/// The ring of hashes: a mark for each node with a line to its card, and the keys.
+/// Draws the hash ring: the keys, and a mark for each node with a line to its card.
 fn draw_keys(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan) {
     let figure = scene.key_ring.as_ref().and_then(|ring| ring.figure(plan.ring, plan.rect(ProcessId(0))?));
     let (Some(figure), colours) = (figure, drawing.colours) else { return };
@@ -103,8 +103,10 @@ fn draw_keys(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan) {
     }
 }
 
-/// The ring or the links between neighbours, and the wall of a partition: where two neighbours have no group in common it crosses the ring, and it runs
-/// through the middle. The groups are told in the head, where there is so much `room`.
+/// Draws the ring or the links between neighbours, and the partition.
+///
+/// The partition line passes through the centre and crosses the ring between neighbours that share no group. The groups
+/// are listed in the header, within `max_width`.
 fn draw_ring(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan, room: f64) {
     let colours = drawing.colours;
     let many = scene.cards.len();
@@ -162,7 +164,7 @@ fn sign_of(group: usize) -> String {
     GROUPS.get(group).map_or_else(|| (group + 1).to_string(), |sign| (*sign).to_owned())
 }
 
-/// The signs of a process's groups at the corner of its box.
+/// Draws the labels of a process's partition groups at the corner of its box.
 fn draw_groups_of(drawing: &mut Drawing<'_>, scene: &Scene, id: ProcessId, rect: Rect) {
     if scene.groups.is_empty() {
         return;
@@ -180,7 +182,7 @@ fn draw_groups_of(drawing: &mut Drawing<'_>, scene: &Scene, id: ProcessId, rect:
     drawing.svg.text(middle, 12.0, signs, &[("fill", bad), MIDDLE]);
 }
 
-/// Cut links: greyed, crossed in the middle, and with an arrow where only that direction is cut.
+/// Draws cut links: grey, with a cross in the middle, and with an arrow if only one direction is cut.
 fn draw_cuts(drawing: &mut Drawing<'_>, scene: &Scene, ways: &BTreeMap<(ProcessId, ProcessId), Route>) {
     let colours = drawing.colours;
     for (from, to) in scene.cuts.iter().copied() {
@@ -197,7 +199,7 @@ fn draw_cuts(drawing: &mut Drawing<'_>, scene: &Scene, ways: &BTreeMap<(ProcessI
     }
 }
 
-/// A message, and what becomes of it.
+/// Draws a message in flight, marked if it is held or about to be lost.
 fn draw_flight(drawing: &mut Drawing<'_>, flight: &Flight, place: Point, radius: f64, now: Time) {
     let colours = drawing.colours;
     let is_dying = is_dying(flight, now);
@@ -233,7 +235,7 @@ fn draw_flight(drawing: &mut Drawing<'_>, flight: &Flight, place: Point, radius:
     drawing.svg.close();
 }
 
-/// Whether a message is doomed and on the last part of its way, where the page reddens it.
+/// Returns whether a message will be lost and is in the last part of its flight, where the page turns it red.
 fn is_dying(flight: &Flight, now: Time) -> bool {
     match flight.fate {
         Fate::Doomed { at } => {
@@ -244,7 +246,7 @@ fn is_dying(flight: &Flight, now: Time) -> bool {
     }
 }
 
-/// The kind of a message as a letter in a shape, with a sign after the letter.
+/// Draws a message's glyph: a shape that contains its letter followed by `sign`.
 fn draw_glyph(drawing: &mut Drawing<'_>, flight: &Flight, tone: Tone, place: Point, radius: f64, sign: &str) {
     let colours = drawing.colours;
     let shade = colours.tone(tone);
@@ -273,7 +275,7 @@ fn draw_glyph(drawing: &mut Drawing<'_>, flight: &Flight, tone: Tone, place: Poi
     drawing.svg.text(baseline, radius * 1.02, &letter, &[("fill", letters), MIDDLE, BOLD]);
 }
 
-/// The time, and what the messages in flight are.
+/// Draws the time, and a legend of the message kinds in flight.
 fn draw_legend(drawing: &mut Drawing<'_>, scene: &Scene, now: Time) {
     const BASELINE: f64 = 706.0;
     const RADIUS: f64 = 9.0;

@@ -1,10 +1,10 @@
-//! Writes SVG, and knows the few shapes and lengths that pictures have in common.
+//! An SVG writer, with the shapes and text measurements that the pictures share.
 
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, length};
 use std::fmt::{self, Display, Write};
 
-/// Faces that readers' systems have, with a Chinese one in each list.
+/// Stacks of common system fonts, each including Chinese fonts.
 pub(super) const SANS: &str = "system-ui, -apple-system, 'Segoe UI', 'Noto Sans', 'DejaVu Sans', 'PingFang SC', \
     'Noto Sans CJK SC', 'Microsoft YaHei', sans-serif";
 pub(super) const SERIF: &str = "'Iowan Old Style', 'Palatino Linotype', Palatino, 'Noto Serif', Georgia, 'Songti SC', \
@@ -12,17 +12,17 @@ pub(super) const SERIF: &str = "'Iowan Old Style', 'Palatino Linotype', Palatino
 pub(super) const MONO: &str = "ui-monospace, 'SF Mono', 'Cascadia Mono', 'DejaVu Sans Mono', 'Noto Sans Mono CJK SC', \
     monospace";
 
-/// Attributes that many texts have.
+/// Common text attributes.
 pub(super) const BOLD: (&str, &dyn Display) = ("font-weight", &"600");
 pub(super) const MIDDLE: (&str, &dyn Display) = ("text-anchor", &"middle");
 pub(super) const AT_END: (&str, &dyn Display) = ("text-anchor", &"end");
-/// What a line has that encloses nothing.
+/// The attribute for an unfilled path.
 pub(super) const NO_FILL: (&str, &dyn Display) = ("fill", &"none");
 
 /// Attributes of a tag.
 pub(super) type Attributes<'a> = [(&'static str, &'a dyn Display)];
 
-/// A document that is being written: whatever comes from outside is escaped, and what was opened is closed.
+/// An SVG document under construction. It escapes all content and closes all open elements.
 pub(super) struct Svg {
     written: String,
     tags: Vec<&'static str>,
@@ -49,7 +49,7 @@ impl Svg {
         svg
     }
 
-    /// Closes what is open; the document is complete.
+    /// Closes all open elements and returns the document.
     pub(super) fn finish(mut self) -> String {
         while !self.tags.is_empty() {
             self.close();
@@ -63,14 +63,14 @@ impl Svg {
         self.tags.push(name);
     }
 
-    /// Closes what was opened last.
+    /// Closes the innermost open element.
     pub(super) fn close(&mut self) {
         if let Some(name) = self.tags.pop() {
             self.end(name);
         }
     }
 
-    /// Opens a group that a viewer names when it is pointed at.
+    /// Opens a group with a tooltip.
     pub(super) fn open_group(&mut self, class: &str, title: &str) {
         self.open("g", &[("class", &class)]);
         self.words("title", &[], title);
@@ -94,7 +94,7 @@ impl Svg {
         self.end_empty(paint);
     }
 
-    /// The ellipse that touches the sides of a rectangle.
+    /// Draws the ellipse inscribed in a rectangle.
     pub(super) fn ellipse(&mut self, around: Rect, paint: &Attributes<'_>) {
         self.begin("ellipse", &[("cx", &Tenths(around.centre.x)), ("cy", &Tenths(around.centre.y))]);
         self.attributes(&[("rx", &Tenths(around.width / 2.0)), ("ry", &Tenths(around.height / 2.0))]);
@@ -106,7 +106,7 @@ impl Svg {
         self.end_empty(paint);
     }
 
-    /// A line of text whose baseline is at a place.
+    /// Draws a line of text with its baseline at `position`.
     pub(super) fn text(&mut self, place: Point, size: f64, text: &str, paint: &Attributes<'_>) {
         self.begin("text", &[("x", &Tenths(place.x)), ("y", &Tenths(place.y)), ("font-size", &Tenths(size))]);
         self.attributes(paint);
@@ -115,7 +115,7 @@ impl Svg {
         self.end("text");
     }
 
-    /// An element that has nothing but words in it.
+    /// Writes an element that contains only text.
     pub(super) fn words(&mut self, name: &str, attributes: &Attributes<'_>, words: &str) {
         self.begin(name, attributes);
         self.written.push('>');
@@ -156,7 +156,7 @@ impl Svg {
     }
 }
 
-/// Writes to a text in a way that XML reads as the letters that were meant.
+/// A writer that escapes text for XML.
 struct Escaped<'t>(&'t mut String);
 
 impl Write for Escaped<'_> {
@@ -169,7 +169,7 @@ impl Write for Escaped<'_> {
                 '"' => self.0.push_str("&quot;"),
                 '\'' => self.0.push_str("&#39;"),
                 '\t' | '\n' | '\r' => self.0.push(' '),
-                // XML has no way to write these at all.
+                // XML cannot represent these characters.
                 '\0'..' ' | '\u{fffe}' | '\u{ffff}' => self.0.push('\u{fffd}'),
                 other => self.0.push(other),
             }
@@ -178,12 +178,12 @@ impl Write for Escaped<'_> {
     }
 }
 
-/// A count as a length.
+/// Converts a count to `f64`.
 pub(super) fn count(number: usize) -> f64 {
     f64::from(u32::try_from(number).unwrap_or(u32::MAX))
 }
 
-/// A length with one decimal at most.
+/// Displays a length rounded to at most one decimal.
 #[derive(Clone, Copy)]
 pub(super) struct Tenths(pub(super) f64);
 
@@ -197,7 +197,7 @@ impl Display for Tenths {
     }
 }
 
-/// A point of a path.
+/// Displays a point in path syntax.
 #[derive(Clone, Copy)]
 pub(super) struct At(pub(super) Point);
 
@@ -207,13 +207,13 @@ impl Display for At {
     }
 }
 
-/// The path of a cross that reaches so far from its centre.
+/// Returns the path of a diagonal cross that extends `reach` from its centre along each axis.
 pub(super) fn cross(centre: Point, reach: f64) -> String {
     let corner = |x: f64, y: f64| At(Point { x: centre.x + x * reach, y: centre.y + y * reach });
     format!("M{}L{}M{}L{}", corner(-1.0, -1.0), corner(1.0, 1.0), corner(1.0, -1.0), corner(-1.0, 1.0))
 }
 
-/// The path of the head of an arrow that comes from the first point and ends at the second.
+/// Returns the path of the arrowhead at `tip`, for an arrow that starts at `from`.
 pub(super) fn arrow_head(from: Point, tip: Point) -> String {
     const LENGTH: f64 = 8.0;
     const HALF: f64 = 4.0;
@@ -226,7 +226,7 @@ pub(super) fn arrow_head(from: Point, tip: Point) -> String {
     format!("M{}L{}L{}", At(left), At(tip), At(right))
 }
 
-/// About how wide a letter is, as a part of the size of its font: nobody knows which font a reader has.
+/// Estimates a character's width as a fraction of the font size, since the viewer's font is unknown.
 pub(super) fn advance(letter: char) -> f64 {
     match letter {
         ' ' | '.' | ',' | ':' | ';' | '\'' | '|' | '!' | '(' | ')' | 'i' | 'j' | 'l' | 'f' | 't' | 'r' | 'I' => 0.4,
@@ -237,12 +237,12 @@ pub(super) fn advance(letter: char) -> f64 {
     }
 }
 
-/// About how wide a text is in a font of that size.
+/// Estimates the width of a text at a font size.
 pub(super) fn width(text: &str, size: f64) -> f64 {
     text.chars().map(|letter| advance(letter) * size).sum()
 }
 
-/// The text, or as much of its start as there is room for, with an ellipsis.
+/// Truncates a text with an ellipsis so that it fits `max_width`.
 pub(super) fn fitted(text: &str, room: f64, size: f64) -> String {
     if width(text, size) <= room {
         return text.to_owned();

@@ -1,4 +1,4 @@
-//! Whom clients ask, and who answers them, on the stage and in the feed.
+//! The scene and the feed show which node a client contacts and which node responds.
 
 use consistory_kernel::{MS, ProcessId, Time};
 use consistory_scene::{Arg, ClientOperation, OperationState};
@@ -7,7 +7,7 @@ use consistory_session::{Command, EditCommand, Session, open};
 const C1: ProcessId = ProcessId(5);
 const C2: ProcessId = ProcessId(6);
 
-/// Five servers of which n4 leads, 400 ms after their start.
+/// Returns a five-node run at 400 ms, in which n4 is the leader.
 fn led_by_n4() -> Box<dyn Session> {
     open("#/p/raft/start?t=400ms").expect("a gallery address").session
 }
@@ -28,7 +28,7 @@ fn last(session: &dyn Session, client: ProcessId) -> ClientOperation {
     client.operations.last().cloned().expect("it has asked")
 }
 
-/// The servers that lines of the feed with that key name, the latest first.
+/// Returns the servers named by the feed lines with this key, newest first.
 fn named(session: &dyn Session, key: &str) -> Vec<Arg> {
     let lines = session.feed(200, false).into_iter().filter(|line| line.text.key == key);
     let server = |(name, arg): (&str, Arg)| (name == "server").then_some(arg);

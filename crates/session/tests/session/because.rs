@@ -1,16 +1,16 @@
-//! Why an event came out as it did: the property that it broke, the operation that it ended.
+//! Explanations of a step: the property that it violated, and the operation that it completed.
 
 use crate::verdicts::{TWO_LEADERS, history, run};
 use consistory_scene::{Arg, OperationState, Text, Why};
 use consistory_session::because::why_step;
 use consistory_session::{Command, Direction, Session};
 
-/// The claim, and the keys of the facts.
+/// Returns the keys of an explanation's claim and facts.
 fn told(answer: &Why) -> (&'static str, Vec<&'static str>) {
     (answer.claim.key, answer.facts.iter().map(|fact| fact.key).collect())
 }
 
-/// What is said of the event that ended each operation, in the order of invocation.
+/// Returns the explanations of each operation's completion, in order of invocation.
 fn of_operations(session: &dyn Session) -> Vec<Why> {
     let ends = history(session).operations.iter().filter_map(|operation| operation.last_step).collect::<Vec<_>>();
     ends.into_iter().flat_map(|step| why_step(session, step)).collect()
@@ -28,7 +28,7 @@ fn a_stale_read_is_told_with_who_answered_and_whom_it_could_not_reach() {
     let claims: Vec<&str> = answers.iter().map(|answer| answer.claim.key).collect();
     assert_eq!(claims, ["because.fits", "because.fits", "because.fits", "because.stale"]);
     let (_, facts) = told(&answers[3]);
-    // The contradiction, who answered, what it was, the other leader, and what lay between.
+    // The conflict, the responding node, its role, the other leader, and the partition between them.
     assert_eq!(
         facts,
         ["verdict.although", "because.answered", "because.stands-in", "because.stands-in", "why.cut_off"]
@@ -36,7 +36,7 @@ fn a_stale_read_is_told_with_who_answered_and_whom_it_could_not_reach() {
     assert_eq!(process(&answers[3].facts[1], "node").as_deref(), Some("0"), "n1 answered");
     assert_eq!(process(&answers[3].facts[3], "node").as_deref(), Some("2"), "n3 leads as well");
     assert!(answers[3].since.is_some(), "the step that sent the answer");
-    // What fits is told with what it follows.
+    // A consistent operation is explained by its predecessor.
     assert_eq!(told(&answers[0]).1[0], "because.first");
     assert_eq!(told(&answers[2]).1[0], "because.follows");
 }
@@ -56,15 +56,15 @@ run 100ms
     let claims =
         |session: &dyn Session| of_operations(session).iter().map(|answer| answer.claim.key).collect::<Vec<_>>();
     assert_eq!(claims(&*run(text)), ["because.fits", "because.fits", "because.stale"], "only the one that began later");
-    // Once somebody has read what is stale, whatever comes later is not to blame.
+    // After a stale read, later operations are not blamed for the violation.
     let later = format!("{text}client c2 via n1 read x\nrun 100ms\n");
     assert_eq!(claims(&*run(&later))[3], "because.spoilt");
-    // But whoever reads it again is as stale.
+    // But a second stale read is reported as stale too.
     let again = format!(
         "{text}latency n1 -> n2 400ms\nclient c1 via n1 write x 2\nrun 100ms\nclient c2 via n2 read x\nrun 100ms\n"
     );
     assert_eq!(claims(&*run(&again))[3..], ["because.spoilt", "because.stale"]);
-    // The model is of one object: another key is judged by itself.
+    // Linearizability is checked per key.
     let other = format!("{text}client c2 via n1 read y\nrun 100ms\n");
     assert_eq!(claims(&*run(&other))[3], "because.fits");
 }
@@ -108,7 +108,7 @@ run 100ms
         };
         assert!(of_node("because.stands-in") && of_node("because.last"), "{id:?}: {facts:?}");
     }
-    // An event that breaks nothing and ends no operation has nothing to tell.
+    // A step that violates nothing and completes no operation has no explanation.
     assert_eq!(why_step(&*session, consistory_kernel::StepId(finding.step.0 - 1)).len(), 0);
 }
 
@@ -119,7 +119,7 @@ fn a_jump_past_the_last_event_of_note_stays_where_it_is() {
     let told = session.apply(Command::Jump(Direction::Forward)).expect_err("nothing but heartbeats");
     assert_eq!(told.text.key, "problem.nothing_ahead");
     assert_eq!((session.now(), session.timeline().until), (now, until));
-    // Where there is something, the jump leads there although it is not known yet.
+    // A jump reaches a notable event that has not been simulated yet.
     let mut session = run("protocol raft\nrun 10ms\n");
     session.apply(Command::Jump(Direction::Forward)).expect("an election");
     assert!(session.now() > 100_000, "{}", session.now());

@@ -1,4 +1,4 @@
-//! What is shown of protocols without logs, and beside logs: boards, gauges, the ring of hashes, counted messages.
+//! Views of state other than logs: boards, gauges, the hash ring and aggregated traffic.
 
 use consistory_kernel::ProcessId;
 use consistory_scene::Strip;
@@ -8,7 +8,7 @@ fn at(address: &str) -> Box<dyn Session> {
     open(&format!("#/p/{address}")).expect("a gallery address").session
 }
 
-/// The labels of the first column, row by row.
+/// Returns the labels of the first column, row by row.
 fn column(session: &dyn Session) -> Vec<String> {
     let labels = |strip: &Strip| strip.cells.iter().map(|cell| cell.label.as_str()).collect::<Vec<_>>().join(" ");
     session.board().expect("a board").rows.iter().map(|(_, strips)| labels(&strips[0])).collect()

@@ -1,4 +1,4 @@
-//! Scrubbing and acting in the past: nothing is lost, and everything comes back.
+//! Seeking is exact, and editing the past creates a branch without losing the original.
 
 use consistory_kernel::{MS, ProcessId};
 use consistory_session::{Command, Direction, Disk, EditCommand, Session, Topics, open};

@@ -1,11 +1,11 @@
-//! Two instants and two branches side by side: what differs is named, and nothing else is.
+//! Comparing two instants or two branches reports exactly what differs.
 
 use consistory_kernel::{MS, Moment, ProcessId, Time};
 use consistory_scene::{Arg, Status, Text};
 use consistory_session::compare::{Change, Comparison, Instant, NodeDiff, Operations, diff};
 use consistory_session::{Command, Direction, Disk, EditCommand, Session, open_scenario};
 
-/// A leader, and a write that has its answer.
+/// Elects a leader and completes one write.
 const START: &str = "protocol raft
 set nodes=3 clients=1 seed=3
 at 0ms timeout n1
@@ -30,7 +30,7 @@ fn crash(session: &mut dyn Session) {
     apply(session, Command::Edit(EditCommand::Crash(LEADER, Disk::Kept)));
 }
 
-/// The run at its end, after its first write.
+/// Returns the run at its end, after the first write.
 fn start() -> Box<dyn Session> {
     let mut session = open_scenario(START).expect("it parses").session;
     let to = session.timeline().until;
@@ -38,8 +38,8 @@ fn start() -> Box<dyn Session> {
     session
 }
 
-/// On the first branch a second write is answered; on the other the leader crashes a little before it is asked. Returns
-/// when it crashes.
+/// Returns a run with two branches, and the time of the crash. On the first, a second write succeeds. On the second,
+/// the leader crashes just before that write.
 fn two_branches() -> (Box<dyn Session>, Time) {
     let mut session = start();
     let asked = session.now();

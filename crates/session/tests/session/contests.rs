@@ -1,4 +1,4 @@
-//! Contests: their text, what opens, what moves together, what is done to all, and links.
+//! Comparisons: their text, opening them, moving and editing all runs together, and their links.
 
 use crate::decoders::check_words;
 use consistory_kernel::{MS, MessageId, ProcessId, Time};
@@ -39,7 +39,7 @@ fn go(run: &mut ContestRun, command: Command) -> Time {
     run.now()
 }
 
-/// What every run can be asked.
+/// Coerces to `dyn Session`, on which the queries are defined.
 fn as_run(contest: &ContestRun) -> &dyn Session {
     contest
 }
@@ -98,7 +98,7 @@ fn mistakes_are_placed() {
         ("versus raft, raft\nat 50ms heal\nat 20ms heal", 3, 9, "problem.scenario.past"),
         ("versus raft, raft\nheal now", 2, 6, "problem.scenario.surplus"),
         ("versus raft, raft\nrun 1ms\nset nodes=3", 3, 11, "problem.parameter.fixed"),
-        // What nobody can do.
+        // Steps that no participant supports.
         ("versus raft, raft\ncrash n9", 2, 7, "problem.scenario.unexpected"),
         ("versus raft, raft\nclient c1 sing", 2, 11, "problem.operation"),
         ("versus raft, raft\nat 5ms restart n1", 2, 8, "problem.edit.is_up"),
@@ -188,7 +188,7 @@ fn what_is_done_is_done_to_all_and_the_script_goes_on() {
     }
     let text = as_run(&run).scenario_text();
     assert!(text.contains("at 300ms crash n2\nat 600ms partition"), "{text}");
-    // By hand on one stage, in the names of that run.
+    // A command in one participant's view uses that run's process names.
     let said = run.statements(2, &EditCommand::Pause(ProcessId(3))).expect("a node has a name");
     assert_eq!(said, ["pause n4"]);
     say(&mut run, &said[0]);
@@ -237,13 +237,13 @@ fn figures_tell_the_runs_apart() {
         assert!(median <= most && of.latency.is_some() && of.unavailable.is_some());
         assert!(of.violated.is_empty(), "{of:?}");
     }
-    // To a primary that waits for nobody it is one way there and one back.
+    // With a primary that waits for no backup, an operation takes one round trip.
     let mut calm =
         opened("versus primary-backup acks=0, raft\nset latency=const:10ms\nat 600ms client c1 write x 1\nrun 400ms\n");
     go(&mut calm, Command::Seek { to: 1_000 * MS });
     let of = Figures::of(&**calm.entries()[0].session.borrow());
     assert_eq!((of.latency, of.operations.ok), (Some(20 * MS), 1));
-    // It waits for nobody, and so misses nobody who is cut off.
+    // The primary waits for no backup, so the partition does not delay it.
     assert_eq!(figures[0].delays.map(|(median, _)| median), Some(0));
     assert!(figures[2].delays.is_some_and(|(median, _)| median >= 2), "there and back: {:?}", figures[2]);
     assert!(ROWS.iter().all(|row| figures.iter().all(|of| (row.value)(of).is_some())));
@@ -350,7 +350,7 @@ fn damaged_links_say_so() {
         }
     }
     assert_eq!(open(&link[..link.len() - 3]).err().map(|problem| problem.text.key), Some("problem.link.damaged"));
-    // A checksum that is right around what is not a contest.
+    // Valid checksums around payloads that are not comparisons.
     let hostile: [(&[u8], u8); 6] =
         [(b"", 0), (b"\x05hello", 0), (b"\x02hi!", 0), (b"\xff\xff\xff\xff\x0f", 0), (b"zz", 1), (b"", 2)];
     for (bytes, flag) in hostile {
@@ -362,8 +362,8 @@ fn damaged_links_say_so() {
     assert_eq!(open(&long).err().map(|problem| problem.text.key), Some("problem.link.too_long"));
 }
 
-/// The theorem is told from what clients saw: one store gives up answers, another one their truth, and who is never divided
-/// shows nothing.
+/// The CAP outcome follows from the client history: one store gives up availability, another consistency, and a run
+/// without a partition has no outcome.
 #[test]
 fn a_wall_shows_what_a_store_gives_up() {
     let shown = |id: &str, at: Option<Time>| -> Vec<Option<&str>> {

@@ -1,4 +1,4 @@
-//! Weak consistency through the session: typing, clocks of any run, what switches change, and what clients are shown.
+//! Weak consistency through the session: text editing, logical clocks, protocol options and client-visible behaviour.
 
 use consistory_kernel::{MS, ProcessId, StepId};
 use consistory_scene::Exhibit;
@@ -112,7 +112,7 @@ fn compression_and_batches_change_bytes_and_time_and_not_the_result() {
 
 #[test]
 fn entries_go_the_way_that_the_direction_says() {
-    // With 8 and with 16 entries, the last level of the tree is compared by the one and by the other.
+    // With 8 entries one node compares the last level of the tree, and with 16 the other does.
     for method in ["full", "delta", "tree", "tree entries=8"] {
         for (direction, pushed, pulled) in [("push", "1", ""), ("pull", "", "2"), ("push-pull", "1", "2")] {
             run(&format!(

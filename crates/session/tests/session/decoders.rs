@@ -1,10 +1,10 @@
-//! Hostile input: arbitrary bytes and words never panic, and every problem has a sentence in both languages.
+//! Hostile input: arbitrary bytes and tokens never panic, and every error has a message in both languages.
 
 use consistory_session::words::{Language, sentence, template};
 use consistory_session::{Problem, open, open_scenario, open_text};
 use proptest::prelude::*;
 
-/// A problem is a known word key, in both languages, with an argument for every hole.
+/// Checks that an error's key is translated into both languages, and that every placeholder has an argument.
 pub(crate) fn check_words(problem: &Problem) {
     for language in [Language::English, Language::Chinese] {
         let key = problem.text.key;
@@ -23,7 +23,7 @@ fn try_scenario(text: &str) {
     }
 }
 
-/// Words that scenario lines are made of, right and wrong.
+/// Generates valid and invalid tokens of the scenario language.
 fn word() -> impl Strategy<Value = String> {
     let known = prop::sample::select(vec![
         "at",

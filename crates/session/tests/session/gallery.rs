@@ -49,7 +49,7 @@ fn every_scenario_is_as_expected() {
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
-/// A page has the words of the protocol that it shows, and of no other.
+/// The page loads only the translations of the protocol that it shows.
 #[test]
 fn a_run_needs_no_words_of_another_protocol() {
     use consistory_protocols::{spec_of, words};

@@ -1,5 +1,5 @@
-//! Every version of links that was ever released stays decodable: `golden-links.txt` is only ever appended to. Where a
-//! fault was mended that shows in a run, its digest stands after a `~`, and the page says that the run has changed.
+//! Every released link version stays decodable, so `golden-links.txt` is append-only. If a bug fix changed a run, its
+//! new digest follows a `~`, and opening the link must warn that the run has changed.
 
 use consistory_session::open;
 

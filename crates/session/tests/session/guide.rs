@@ -1,4 +1,4 @@
-//! The guide advises as the literature does, from runs alone.
+//! The guide's recommendations, derived only from runs, agree with the literature.
 
 use consistory_session::guide::{Outcome, TOPICS, Topic, Wishes};
 
@@ -6,7 +6,7 @@ fn table(topic: &Topic) -> Vec<Vec<Outcome>> {
     topic.trials.iter().map(|trial| topic.measure(trial).expect(trial.name)).collect()
 }
 
-/// For each topic and need, which candidates meet it.
+/// Lists which candidates meet each requirement of each topic.
 #[test]
 fn runs_tell_the_candidates_apart() {
     let row = |row: &Vec<Outcome>| row.iter().map(|one| if one.is_met { '+' } else { '-' }).collect::<String>();

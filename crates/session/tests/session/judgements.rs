@@ -1,10 +1,10 @@
-//! What is judged, and when: small scenarios whose verdict follows from the papers.
+//! When properties are checked and reported: small scenarios whose verdicts follow from the papers.
 
 use consistory_scene::{CheckState, Text};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, Session, open_scenario};
 
-/// Performs a scenario, which must be as it expects.
+/// Runs a scenario to its end and checks that it meets its expectations.
 fn run(text: &str) -> Box<dyn Session> {
     let opened = open_scenario(text).unwrap_or_else(|problem| panic!("{problem:?}\n{text}"));
     let told = |text: &Text| sentence(Language::English, text, &|id| id.to_string());
@@ -16,12 +16,12 @@ fn run(text: &str) -> Box<dyn Session> {
     session
 }
 
-/// What became of a property.
+/// The outcome of a property.
 #[derive(Debug, PartialEq)]
 enum Fate {
     Held,
     Broken,
-    /// It is broken and need not hold there, for this reason.
+    /// It is violated, but not guaranteed in this run for the given reason.
     ByDesign(&'static str),
 }
 
@@ -102,7 +102,7 @@ fn nothing_has_terminated_while_nobody_has_decided() {
         let text = format!("protocol {protocol}\nclient c1 via n1 propose 1\nrun 1s\nexpect termination reached");
         run(&text);
     }
-    // The only one who knew the proposal is gone.
+    // The only node that knew the proposal has crashed.
     let text = "protocol paxos
         set latency=const:10ms
         client c1 via n1 propose 1
@@ -134,7 +134,7 @@ fn a_client_finds_the_majority_past_the_followers_of_a_stale_leader() {
 
 #[test]
 fn a_proposal_is_judged_when_it_is_issued() {
-    // Nobody accepts the second proposal, as its messages are cut off.
+    // No acceptor accepts the second proposal, because its links are cut.
     let session = run("protocol paxos
         set nodes=6 placement=apart proposers=2 learners=1 latency=const:10ms nacks=off
         mutant ignore-accepted

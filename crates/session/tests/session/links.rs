@@ -9,7 +9,7 @@ fn edit(session: &mut dyn Session, edit: EditCommand) {
     session.apply(Command::Edit(edit)).expect("a valid edit");
 }
 
-/// A run with many kinds of edits, its cursor in the middle.
+/// Returns a run with many kinds of edits.
 fn busy() -> Box<dyn Session> {
     let mut session = open("#/p/raft/start?seed=99").expect("a gallery address").session;
     let advance = |session: &mut dyn Session, by| {
@@ -115,7 +115,7 @@ fn bad_addresses_get_a_sentence() {
     }
 }
 
-/// "Without it, at its start: after everything at 0 ms."
+/// The start is the moment after all events at 0 ms.
 #[test]
 fn without_a_cursor_a_text_opens_at_its_start() {
     let start = |text: &str| open_scenario(text).expect("a scenario").session;
@@ -127,7 +127,7 @@ fn without_a_cursor_a_text_opens_at_its_start() {
     assert_eq!(start("protocol raft\ncursor 300ms\nrun 500ms").now(), 300 * MS);
 }
 
-/// What replaces a part of a link may leave the rest without a node that it is about.
+/// An override may remove a node that the link's directives refer to.
 #[test]
 fn a_link_whose_prepared_node_is_taken_away_gets_a_sentence() {
     let link =

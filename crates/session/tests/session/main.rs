@@ -1,4 +1,5 @@
-//! The session crate from outside: the gallery's golden transcripts, links, texts, branches, topics, hostile input.
+//! Integration tests of the session crate: golden transcripts, links, scenario texts, branches, topics and hostile
+//! input.
 
 mod asking;
 mod because;

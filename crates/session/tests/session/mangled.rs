@@ -1,9 +1,9 @@
-//! Links open as chats, mails and word processors hand them on.
+//! Links still open after chat clients, email and word processors have mangled them.
 
 use consistory_kernel::MS;
 use consistory_session::{Command, ViewState, codec, fragment_in, open, open_scenario};
 
-/// A run with a link of several lines in a mail, at its end.
+/// Returns a link long enough to wrap in an email, and the digest of its run.
 fn shared() -> (String, u64) {
     let text = "protocol raft\nset seed=6 latency=exp:9ms\nat 20ms crash n2\nat 90ms client c1 write x 1\n\
         at 130ms cut n1 -- n3\nat 140ms skew n4 +15%\nat 150ms storm faults=3 every=20ms..40ms lasting=20ms spare=majority\n\
@@ -18,12 +18,12 @@ fn check(text: &str, digest: u64) {
     assert_eq!((opened.session.digest(), opened.notice), (digest, None), "{text}");
 }
 
-/// Every byte as a code of an address.
+/// Percent-encodes every byte.
 fn in_codes(text: &str) -> String {
     text.bytes().map(|byte| format!("%{byte:02X}")).collect::<Vec<_>>().concat()
 }
 
-/// What stands behind a link in a text.
+/// Punctuation that may follow a link in a text.
 const BEHIND: [&str; 24] = [
     ".", ",", ")", "]", ">", "\"", "'", "”", "’", "»", "!", "?", "*", "_", "-", "…", "。", "，", "）", "」", "》",
     "”。", "). ", "/",
@@ -67,7 +67,7 @@ fn what_a_mail_does_to_a_link_is_undone() {
     check("#/p/raft/split-vote?seed=7&amp;t=250ms", seeded.digest());
 }
 
-/// Word processors make one dash of two, which a payload may have.
+/// Word processors replace `--`, which a payload may contain, with a single dash.
 #[test]
 fn a_dash_of_two_is_taken_apart() {
     let with_dashes = (1..4_000).find_map(|seed| {
@@ -109,7 +109,7 @@ fn a_text_that_speaks_of_a_link_is_none() {
     }
 }
 
-/// A text may go on after its last act, and so does its link; where it is opened is another matter.
+/// A scenario may run on after its last edit. Its link keeps that end, wherever the cursor is.
 #[test]
 fn a_link_keeps_the_end_of_its_text() {
     let end = |session: &mut dyn consistory_session::Session| {

@@ -1,4 +1,4 @@
-//! Titles and narration of an author's own: in texts, links and stories, whatever is written in them.
+//! Custom titles and narration survive texts, links and walkthroughs, whatever characters they contain.
 
 use crate::decoders::check_words;
 use consistory_kernel::{MS, ProcessId};
@@ -23,12 +23,12 @@ fn opened(text: &str) -> Box<dyn Session> {
     open_text(text).unwrap_or_else(|problem| panic!("{text}: {problem:?}")).session
 }
 
-/// As an author writes it.
+/// Quotes a text as the scenario language requires.
 fn quoted(text: &str) -> String {
     format!("\"{}\"", text.replace('\\', "\\\\").replace('"', "\\\""))
 }
 
-/// A text, the text that it prints, and its link tell the same.
+/// Checks that a text, its printed form and its link give the same run and walkthrough.
 fn check_round_trip(text: &str) {
     let original = opened(text);
     let printed = original.scenario_text();
@@ -162,7 +162,7 @@ fn exports_keep_texts_as_texts() {
     assert!(picture.contains("&lt;/script&gt;&lt;b&gt;") && !picture.contains("<b>"), "{picture}");
 }
 
-/// A checksum that is right around words that nobody could have written.
+/// These links have a valid checksum, but narration that the encoder never produces.
 #[test]
 fn hostile_links_get_a_sentence() {
     let run = |words: &str| {

@@ -1,4 +1,4 @@
-//! What matters in a run is marked, named, and reached: commits, elections, losses, broken properties.
+//! Notable events are marked, labelled and reachable by jumps: commits, elections, lost writes and violations.
 
 use consistory_kernel::{MS, ProcessId, StepId};
 use consistory_scene::{CheckState, Harm, MarkKind, TimelineMark};
@@ -25,7 +25,7 @@ fn every_protocol_marks_what_it_commits_and_names_it() {
             assert!(mark.says.key != "plain" || mark.kind == MarkKind::Client, "{}: {mark:?}", item.id);
         }
     }
-    // Where updates spread like rumours, nothing is ever settled.
+    // Gossip has no commit point.
     assert_eq!(commits.remove("epidemics"), Some(0));
     assert!(commits.values().filter(|count| **count > 0).count() >= 10, "{commits:?}");
     for (id, count) in commits {
@@ -70,7 +70,7 @@ fn an_entry_tells_when_it_was_committed() {
     let mut session = play("#/p/raft/start", 230 * MS);
     let matrix = session.matrix().expect("a log");
     let cells: Vec<_> = matrix.rows.iter().map(|row| matrix.commit_of(&row.cells[0])).collect();
-    // The leader knows it; the others will learn it.
+    // The leader knows that the entry is committed; the followers do not yet.
     assert_eq!(cells[3], Some((221_729, true)));
     assert_eq!(cells[0], Some((221_729, false)));
     let entry = session.inspect(Selection::Entry(ProcessId(3), 1)).expect("an entry");

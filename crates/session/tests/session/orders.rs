@@ -1,10 +1,10 @@
-//! Statements of a protocol's own, its figures as conditions, and nodes that come late.
+//! Protocol-specific statements, metrics as conditions, and nodes that join late.
 
 use consistory_session::typing::one_line;
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, Session, ViewState, codec, open, open_scenario};
 
-/// At the end of a script whose expectations are met.
+/// Runs a scenario to its end and checks that it meets its expectations.
 fn run(text: &str) -> Box<dyn Session> {
     let mut opened = open_scenario(text).expect(text);
     assert_eq!(opened.unmet, [], "{text}");
@@ -65,7 +65,7 @@ fn servers_are_counted_without_those_that_lead_them() {
 
 #[test]
 fn a_receipt_from_one_that_has_left_loses_no_key() {
-    // Its last receipt can arrive after the keys that it hands back.
+    // The leaving node's last acknowledgement can arrive after the keys that it hands back.
     let waits = (0..200).map(|time| format!("run {time}ms")).chain(vec!["await placed within 2s".to_owned(); 30]);
     for (seed, wait) in (1..=30).cycle().zip(waits) {
         run(&format!(

@@ -1,4 +1,4 @@
-//! A contest that somebody puts together from protocols, parameters and a script.
+//! Custom comparisons composed from protocols, parameters and a script.
 
 use consistory_session::contest::{
     Contest, Contestant, check_setting, dials_of, in_script, script_of, scripts, shared_settings, text_of,
@@ -20,7 +20,7 @@ fn every_script_goes_with_protocols_that_were_not_meant() {
         for one in ["raft", "paxos", "two-phase-commit"] {
             let text = text_of(&[contestant(one, &[]), contestant(one, &[("loss", "5%")])], &script);
             if let Err(problem) = open_text(&text) {
-                // Acts that nobody taking part can do are a mistake; it has a place.
+                // A step that no participant supports is an error with a position.
                 assert!(problem.line.is_some_and(|line| line > 1), "{title} with {one}: {problem:?}");
             }
         }

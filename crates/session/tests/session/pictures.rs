@@ -1,4 +1,4 @@
-//! Pictures: they are well-formed whatever is in them, and show what there is to see.
+//! SVG pictures are well formed for any input, and show the state of the run.
 
 use consistory_kernel::{MS, MessageId, ProcessId, StepId, Time};
 use consistory_scene::{Arg, Scene, Sign, Text};
@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 const TOKENS: &str = include_str!("../../../../styles/tokens.css");
 
-/// What somebody might write who means harm.
+/// Text that attempts an injection.
 const HOSTILE: &str = "<script>&\"'";
 const HARMLESS: &str = "&lt;script&gt;&amp;&quot;&#39;";
 
@@ -19,7 +19,7 @@ fn colours(theme: Theme) -> Colours {
     Colours::of_style_sheet(TOKENS, theme).expect("the style sheet has every colour")
 }
 
-/// A run that has a leader, at a time when messages are on their way.
+/// Returns a run with a leader, at a time when messages are in flight.
 fn start() -> Box<dyn Session> {
     let mut session = open("#/p/raft/start?seed=7").expect("a gallery address").session;
     advance(&mut *session, 900 * MS);
@@ -41,7 +41,7 @@ fn edit(session: &mut dyn Session, edit: EditCommand) {
     session.apply(Command::Edit(edit)).expect("a valid edit");
 }
 
-/// Gives the words of a language, and names as the scene has them, to a function.
+/// Calls `draw` with a language's translations and the scene's process names.
 fn with_words<T>(scene: &Scene, language: Language, draw: impl Fn(&Wording<'_>) -> T) -> T {
     let name = |id: ProcessId| {
         let card = scene.card(id).map(|card| card.name.clone());
@@ -62,8 +62,8 @@ fn diagram_of(happenings: &[Happening], scene: &Scene, until: Time, language: La
     with_words(scene, language, |wording| diagram(happenings, &processes, until, wording, &colours(Theme::Dark)))
 }
 
-/// Every tag is closed, every attribute has one value, every letter that means something to XML is escaped, and no word
-/// is missing.
+/// Checks that every tag is closed, every attribute has one value, all XML metacharacters are escaped, and no
+/// translation is missing.
 fn check(document: &str) {
     let mut rest = document.strip_prefix("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n").expect("a declaration");
     let mut open: Vec<&str> = Vec::new();
@@ -210,7 +210,7 @@ fn the_diagram_has_a_dot_an_arrow_or_a_cross_for_every_event() {
     assert_eq!(occurrences(&drawn, "class=\"event\""), received + local);
 }
 
-/// An event at the first of two nodes, or whoever sent the message at the second.
+/// Returns a local event at the first of two nodes, or a delivery or loss at the second.
 fn event(step: u32, time: Time, kind: HappeningKind, line: &str) -> Happening {
     let (process, cause) = match kind {
         HappeningKind::Local => (ProcessId(0), None),

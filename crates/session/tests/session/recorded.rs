@@ -1,4 +1,4 @@
-//! Recorded histories in the form of a run's.
+//! Importing history files into the form of a run's history.
 
 use consistory_scene::{Arg, OperationState, Text};
 use consistory_session::Problem;

@@ -1,10 +1,10 @@
-//! Rules of a protocol that are switched off: at the start, by an address, while the run goes on.
+//! Disabling protocol rules: at the start, from a URL, and during the run.
 
 use consistory_kernel::MS;
 use consistory_session::contest::ContestRun;
 use consistory_session::{Command, EditCommand, RuleState, Session, ViewState, codec, open, open_scenario};
 
-/// Whether a rule is kept now, and whether it was at the start.
+/// Returns a rule's state at the cursor and at the start.
 fn states(session: &dyn Session, id: &str) -> (RuleState, RuleState) {
     let rules = session.rules();
     let rule = rules.iter().find(|rule| rule.id == id).expect("a rule of the protocol");
@@ -27,7 +27,7 @@ fn a_rule_is_off_from_a_moment_on() {
     assert_eq!((shared.notice, states(&*shared.session, "vote-twice")), (None, (RuleState::Off, RuleState::On)));
 }
 
-/// Two candidates in one term: whoever votes for both makes two leaders.
+/// Two candidates in one term: a node that votes for both elects two leaders.
 const RIVALS: &str = "protocol raft\nset nodes=3 clients=0 seed=1 latency=const:10ms\nRULE\nat 1ms timeout n1\ntimeout n2\nrun 60ms\ncursor 61ms";
 
 #[test]

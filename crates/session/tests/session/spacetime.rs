@@ -1,4 +1,4 @@
-//! Points in space and time: every event once, and what happened before what.
+//! Space-time points list every event once, and cones match the happens-before relation.
 
 use consistory_kernel::{MS, ProcessId, StepId};
 use consistory_session::spacetime::{Cone, Relation, Spot, SpotKind};
@@ -22,7 +22,7 @@ fn spots_are_the_steps_and_can_be_had_piece_by_piece() {
     assert!(whole.list.iter().any(|spot| spot.is_notable));
 }
 
-/// Whether one event happened before another, by following every cause and predecessor: slow, and right.
+/// A slow reference implementation of happens-before, which follows every cause and predecessor.
 fn before(spots: &[Spot], one: StepId, other: StepId) -> bool {
     let at = |step: StepId| spots.iter().find(|spot| spot.step == step);
     let mut open = vec![other];

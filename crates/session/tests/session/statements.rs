@@ -1,4 +1,5 @@
-//! Statements: every kind of fault and client work can be said, is in the text and the link of the run, and says what is wrong.
+//! Every fault and workload has a statement that survives the run's text and link, and invalid statements give clear
+//! errors.
 
 use consistory_kernel::MS;
 use consistory_session::words::{self, Language};

@@ -1,15 +1,15 @@
-//! What a command tells the panels that it has changed.
+//! The topics that each command reports as changed.
 
 use consistory_kernel::{MS, ProcessId};
 use consistory_session::{Command, EditCommand, Session, Topics, open_scenario};
 
-/// A story whose lines fall between events: the first is an election time-out, after 150 ms at the earliest.
+/// Returns a run whose narration falls between events. The first event is an election timeout, at 150 ms or later.
 fn story() -> Box<dyn Session> {
     let text = "protocol raft\nat 10ms say one\nat 30ms say two\nat 30ms say three\nat 200ms say four\nrun 300ms";
     open_scenario(text).expect("a scenario").session
 }
 
-/// Where the cursor goes, and whether a panel that shows the narration is told.
+/// Moves the cursor, and checks whether the feed topic is reported.
 fn check(session: &mut dyn Session, command: &Command, expect: bool) {
     let (before, steps) = (session.now(), session.step());
     let topics = session.apply(command.clone()).expect("a valid command");
@@ -31,7 +31,7 @@ fn narration_between_two_events_is_told() {
     }
 }
 
-/// The rest of the story is that of another run.
+/// The rest of the narration describes a different run.
 #[test]
 fn a_branch_tells_no_narration_after_its_beginning() {
     let mut session = story();
@@ -45,7 +45,7 @@ fn a_branch_tells_no_narration_after_its_beginning() {
     assert_eq!(session.story().lines.len(), 4);
 }
 
-/// Other branches may have left earlier or later.
+/// Other branches may have forked earlier or later.
 #[test]
 fn a_branch_has_the_narration_up_to_where_its_run_parted_from_the_first() {
     let mut session = story();

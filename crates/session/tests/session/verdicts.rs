@@ -1,4 +1,4 @@
-//! What the clients of a run saw, and what the judges say of it.
+//! A run's client history, and the checkers' verdicts on it.
 
 use consistory_checks::{Action, Call, Object, Value};
 use consistory_kernel::{ProcessId, StepId, Time};
@@ -8,7 +8,7 @@ use consistory_session::verdicts::{Verdicts, judge_clients};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, Session, open_scenario};
 
-/// The run of a text, at its end.
+/// Opens a scenario and seeks to its end.
 pub(crate) fn run(text: &str) -> Box<dyn Session> {
     let mut session = open_scenario(text).expect("it parses").session;
     let to = session.timeline().until;
@@ -113,7 +113,7 @@ run 100ms
     assert_eq!(seen.faults.iter().filter(|fault| fault.kind == FaultKind::Crash && fault.until.is_none()).count(), 3);
 }
 
-/// One transaction sees half of another, and a third reads what was aborted.
+/// One transaction sees half of another's writes, and one reads the writes of an aborted transaction.
 #[test]
 fn anomalies_of_transactions_are_named() {
     let (x, y) = (Value::text("x"), Value::text("y"));

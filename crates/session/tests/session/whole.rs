@@ -1,4 +1,4 @@
-//! A run that a device keeps comes back whole: every branch, the cursor, the story, and the way it is shared.
+//! A saved run is restored completely: every branch, the cursor, the walkthrough and its link.
 
 use consistory_kernel::{MS, ProcessId};
 use consistory_session::{
@@ -14,7 +14,7 @@ fn crash(session: &mut dyn Session, at: u64, node: u16) {
     apply(session, Command::Edit(EditCommand::Crash(ProcessId(node), Disk::Kept)));
 }
 
-/// Opens the text of a run, which must be the same in every respect, on every branch.
+/// Saves and reopens a run, and checks that every branch is identical.
 fn assert_comes_back(session: &mut dyn Session) {
     let view = ViewState { panel: 4, speed: 2 };
     let text = session.whole(view, codec()).expect("it is one run");
@@ -50,7 +50,7 @@ fn every_branch_comes_back() {
     assert_comes_back(&mut *session);
 }
 
-/// Between two events of one time, where a branch may begin as well.
+/// A branch may fork between two events of the same time.
 #[test]
 fn a_branch_between_events_of_one_time_comes_back() {
     let mut session = open("#/p/raft/start?latency=const:10ms").expect("it is in the gallery").session;

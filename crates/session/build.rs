@@ -4,45 +4,9 @@ use std::error::Error;
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 
-/// Whether a word is loaded later, as all that shows it is.
-fn is_later(key: &str) -> bool {
-    [
-        "atlas.",
-        "stamps.",
-        "inspect.",
-        "family.",
-        "picture.",
-        "range.",
-        "cap.",
-        "contest.",
-        "problem.contest.",
-        "anomaly.",
-        "own.",
-        "problem.link.",
-        "problem.scenario.expect_",
-        "problem.scenario.await",
-        "problem.scenario.order",
-        // Mistakes that no address can bring into a scenario of the gallery.
-        "problem.scenario.too_late",
-        "problem.scenario.surplus",
-        "expected.own",
-        "expected.quoted",
-        "expected.word_key",
-        "expected.protocol_line",
-        "expected.within",
-        "expected.storm",
-        "expected.flap",
-        "expected.patience",
-        "problem.own.",
-    ]
-    .iter()
-    .any(|prefix| key.starts_with(prefix))
-}
-
 fn main() -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
-    consistory_words::compile_where(&["src/words.yml"], &out.join("words.rs"), &|key| !is_later(key))?;
-    consistory_words::compile_where(&["src/words.yml"], &out.join("later.rs"), &is_later)?;
+    consistory_words::compile(&["src/words.yml"], &out.join("words.rs"))?;
     consistory_words::compile(&["src/guide/words.yml"], &out.join("guide.rs"))?;
     let (items, texts) = contests(Path::new("contests"))?;
     std::fs::write(out.join("contests.rs"), items)?;

@@ -1,7 +1,17 @@
 //! The error type for invalid input: a translatable message with an optional position.
 
-use crate::known::Lack;
+use crate::words::{self, Language};
 use consistory_scene::Text;
+use std::fmt;
+
+/// A part of a protocol's code that is not loaded yet, with the protocol's id.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Lack {
+    /// The code that runs and draws the protocol. See [`crate::learn_spec`].
+    Spec(&'static str),
+    /// The code that answers queries about its runs. See [`crate::learn_answers`].
+    Answers(&'static str),
+}
 
 /// A link, scenario, parameter or command could not be used.
 ///
@@ -41,5 +51,29 @@ impl Problem {
         self.line = Some(line);
         self.column = Some(column);
         self
+    }
+}
+
+impl fmt::Display for Problem {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&words::sentence(Language::English, &self.text, &|id| id.to_string()))
+    }
+}
+
+impl std::error::Error for Problem {}
+
+#[cfg(test)]
+mod tests {
+    use super::Problem;
+    use consistory_scene::Text;
+    use std::error::Error;
+
+    #[test]
+    fn displays_as_the_english_message() {
+        let error: Box<dyn Error> = Problem::new(Text::key("problem.link.damaged")).at(2, 7).into();
+        assert_eq!(
+            error.to_string(),
+            "This link is damaged: some of its characters are missing or changed. Copy it again, whole."
+        );
     }
 }

@@ -1,8 +1,8 @@
 //! The gallery: the scenarios of every protocol.
 
-use crate::known;
-use consistory_protocols::scenarios::{self, ScenarioFile};
-use consistory_protocols::{AnySpec, IDS, TITLES};
+use crate::registry;
+use consistory_protocols::scenarios::ScenarioFile;
+use consistory_protocols::{AnySpec, IDS, TITLES, scenarios};
 use consistory_scene::Text;
 use std::sync::OnceLock;
 
@@ -28,7 +28,7 @@ pub struct GalleryItem {
 impl GalleryItem {
     /// Returns the scenario's text without its transcript, or an empty string if the protocol is not loaded.
     pub fn text(&self) -> &'static str {
-        known::shown(self.protocol).ok().and_then(|spec| spec.scenario(self.name)).unwrap_or_default()
+        registry::shown(self.protocol).ok().and_then(|spec| spec.scenario(self.name)).unwrap_or_default()
     }
 }
 

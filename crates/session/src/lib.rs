@@ -1,66 +1,75 @@
-//! A live run behind a protocol-free interface: commands, the scenario language and share links.
+//! A live run behind a protocol-independent interface: commands, the scenario language and share links.
 //!
-//! The page, the command line and the tests know a run only as [`Session`]. [`open()`] makes one from an address,
-//! [`open_scenario`] from a text. Only this crate knows the format of links.
+//! Elect a Raft leader, crash it, and share the run as a link:
+//!
+//! ```
+//! use consistory_session::{Command, EditCommand, ViewState, codec, open, open_scenario};
+//!
+//! let scenario = "
+//!     protocol raft
+//!     set nodes=3 seed=7
+//!     timeout n1
+//!     await leader n1 within 1s
+//! ";
+//! let mut session = open_scenario(scenario)?.session;
+//!
+//! // Times are virtual microseconds.
+//! session.apply(Command::Seek { to: 200_000 })?;
+//! session.apply(Command::Edit(EditCommand::Statement("crash n1".to_owned())))?;
+//! session.apply(Command::Advance { to: 1_000_000 })?;
+//! assert!(session.findings().is_empty(), "no property is violated");
+//!
+//! // The link replays the same run, event for event.
+//! let link = session.link(ViewState::default(), codec());
+//! assert_eq!(open(&link)?.session.digest(), session.digest());
+//! # Ok::<(), consistory_session::Problem>(())
+//! ```
+//!
+//! The page, the command line and the tests use a run only through [`Session`]. [`open()`] creates one from a URL
+//! fragment, and [`open_scenario`] from a text in the [`scenario`] language. Only this crate knows the link format.
+//!
+//! A session returns the data in [`views`]. [`analysis`] checks and explains that data, and [`export`] writes it in other
+//! formats. A [`comparison`] runs several protocols on one script, and the [`guide`] uses comparisons to recommend one.
 
 #![forbid(unsafe_code)]
 
-mod address;
-pub mod anomalies;
+pub mod analysis;
 mod api;
-mod asked;
-mod asking;
-pub mod atlas;
-pub mod because;
-pub mod cap;
-pub mod compare;
-pub mod contest;
-mod edits;
+pub mod comparison;
+#[doc(hidden)]
+mod compat;
 mod error;
 pub mod export;
-mod feed;
-pub mod figures;
 mod gallery;
 pub mod guide;
-pub mod happenings;
-pub mod history;
-mod known;
 mod link;
 mod live;
-pub mod metrics;
 mod open;
-pub mod orders;
-pub mod parameters;
-mod payload;
-pub mod recorded;
-pub mod repeats;
-mod rules;
+mod queries;
+mod registry;
 pub mod scenario;
-pub mod spacetime;
-pub mod stamps;
-pub mod still;
-pub mod trace;
 pub mod typing;
-pub mod verdicts;
-mod whole;
+pub mod views;
 pub mod words;
 
-pub use address::{fragment_in, is_script};
 pub use api::{
-    Answered, Command, Dial, DialKind, Direction, Disk, EditCommand, FindingLine, Rule, Selection, Session, Story,
-    StoryLine, Topics, ViewState,
+    Answered, Command, Direction, Disk, EditCommand, FindingLine, Opened, Session, Story, StoryLine, Topics,
 };
-pub use error::Problem;
+#[doc(hidden)]
+pub use compat::*;
+pub use error::{Lack, Problem};
 pub use gallery::{GalleryItem, family_of, find, gallery, summary_of};
-pub use known::{Lack, learn_answers, learn_spec, learn_words, learned};
-pub use link::{Codec, codec};
+pub use link::address::{fragment_in, is_script};
+pub use link::codec::{Codec, codec, link_of_bytes, link_of_version};
+pub use link::payload::ViewState;
 pub use live::LiveRun;
-pub use whole::open_whole;
-
 pub use open::{
-    Opened, Overrides, Source, check_operation, needs_more, open, open_listed, open_run, open_scenario, open_text,
-    open_with,
+    Source, check_operation, needs_more, open, open_listed, open_run, open_scenario, open_text, open_whole, open_with,
 };
+pub use registry::{learn_answers, learn_spec, learn_words, learned, loaded_template, messages};
+pub use scenario::parameters::{Dial, DialKind, Overrides};
+pub use scenario::rules::Rule;
+pub use views::spacetime::Selection;
 
 pub use consistory_kernel::RuleState;
 
@@ -70,24 +79,6 @@ pub use consistory_protocols::{AnyAnswers, AnySpec, folders, kits};
 // The papers that protocols cite.
 pub use consistory_protocols::references::{Work, cited, is_place};
 
-/// Returns the legend of a protocol's messages, client messages included. Empty if the protocol is not loaded.
-pub fn messages(protocol: &str) -> Vec<consistory_scene::MessageSign> {
-    learned(protocol).map(consistory_protocols::looks::messages).unwrap_or_default()
-}
-
 // Parsing and formatting of values, for forms that show them in separate input fields.
 pub use consistory_kernel::Choice;
 pub use consistory_protocols::script::{milliseconds_text, parse_duration, percent_text};
-
-/// Returns a version 1 link with a valid checksum around arbitrary bytes, for testing the decoder with hostile input.
-pub fn link_of_bytes(bytes: &[u8], flag: u8) -> String {
-    link_of_version('1', bytes, flag)
-}
-
-/// Returns a link of the given version with a valid checksum around arbitrary bytes.
-#[doc(hidden)]
-pub fn link_of_version(version: char, bytes: &[u8], flag: u8) -> String {
-    let mut sealed = vec![flag];
-    sealed.extend_from_slice(bytes);
-    format!("#/s/{}", link::seal(version, &sealed))
-}

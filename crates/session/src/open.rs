@@ -1,32 +1,21 @@
 //! Opens a run from a URL fragment, a saved run or a text in the scenario language.
 
-use crate::address::path_of;
-use crate::api::{Command, Session, ViewState};
-use crate::contest;
+use crate::api::{Command, Opened, Session};
 use crate::error::Problem;
-use crate::gallery::{self, GalleryItem};
-use crate::known::{self, no_protocol};
-use crate::link::codec;
+use crate::gallery::GalleryItem;
+use crate::link::address::path_of;
+use crate::link::codec::{codec, decode_whole};
+use crate::link::payload::{RunV2, ViewState};
 use crate::live::LiveRun;
-use crate::payload::RunV2;
+use crate::registry::no_protocol;
 use crate::scenario::Script;
+use crate::scenario::parameters::Overrides;
 use crate::scenario::parse::parse;
+use crate::{comparison, gallery, registry};
 use consistory_kernel::Time;
 use consistory_protocols::script::parse_duration;
 use consistory_protocols::{AnySpec, IDS};
 use consistory_scene::{Arg, Text};
-
-/// A newly opened run, with its view settings and warnings.
-pub struct Opened<R = Box<dyn Session>> {
-    /// The run, with its cursor at the requested position.
-    pub session: R,
-    /// The view settings stored in the link.
-    pub view: ViewState,
-    /// A warning for the user, for example that this version replays the link differently.
-    pub notice: Option<Problem>,
-    /// Expectations of a scenario text that were not met.
-    pub unmet: Vec<Problem>,
-}
 
 /// The source of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,34 +26,16 @@ pub enum Source<'a> {
     Text(&'a str),
 }
 
-/// Changes applied to a run before it starts.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Overrides {
-    /// Parameter names and values in the scenario language. The last value of a name wins.
-    pub settings: Vec<(String, String)>,
-    /// The ids of rules to disable, in addition to those that the run disables itself.
-    pub mutants: Vec<String>,
-    /// The end of the run, in microseconds. Later edits are dropped, and a shorter run is extended.
-    pub until: Option<Time>,
-}
-
-impl Overrides {
-    /// Returns whether the overrides change nothing.
-    pub fn is_empty(&self) -> bool {
-        *self == Self::default()
-    }
-}
-
 /// Opens a URL fragment: `#/s/…`, `#/p/raft/split-vote?seed=7&t=300ms` or a comparison. An empty fragment opens the
 /// default scenario. The value of the query parameter `s` is accepted as well.
 pub fn open(fragment: &str) -> Result<Opened, Problem> {
-    if contest::is_address(fragment) {
-        return contest::open(fragment).map(of_contest);
+    if comparison::is_address(fragment) {
+        return comparison::open(fragment).map(of_contest);
     }
     open_with(Source::Address(fragment), &Overrides::default())
 }
 
-fn of_contest(run: contest::ContestRun) -> Opened {
+fn of_contest(run: comparison::ContestRun) -> Opened {
     Opened { session: Box::new(run), view: ViewState::default(), notice: None, unmet: Vec::new() }
 }
 
@@ -83,13 +54,13 @@ pub fn open_listed(fragment: &str) -> Result<Opened, Problem> {
         Address::Unknown => return Err(Problem::new(Text::key("problem.address"))),
     };
     let listed = Listed::read(id, query, &Overrides::default())?;
-    let spec = known::shown(listed.item.protocol)?;
+    let spec = registry::shown(listed.item.protocol)?;
     listed.scripted(spec)?.start(spec).map(Opened::boxed)
 }
 
 /// Opens a comparison or a scenario from its text.
 pub fn open_text(text: &str) -> Result<Opened, Problem> {
-    match contest::open_text(text) {
+    match comparison::open_text(text) {
         Some(run) => run.map(of_contest),
         None => open_scenario(text),
     }
@@ -105,6 +76,12 @@ pub fn open_with(source: Source<'_>, overrides: &Overrides) -> Result<Opened, Pr
     open_run(source, overrides).map(Opened::boxed)
 }
 
+/// Opens a run saved by [`Session::whole`](crate::api::Session::whole).
+pub fn open_whole(text: &str) -> Result<Opened, Problem> {
+    let run = decode_whole(text)?;
+    LiveRun::of_whole(registry::learned(&run.run.protocol)?, &run).map(Opened::boxed)
+}
+
 impl Opened<LiveRun> {
     /// Erases the session's concrete type.
     pub(crate) fn boxed(self) -> Opened {
@@ -117,7 +94,7 @@ impl Opened<LiveRun> {
 pub fn open_run(source: Source<'_>, overrides: &Overrides) -> Result<Opened<LiveRun>, Problem> {
     match Order::read(source, overrides)? {
         Order::Script(scripted) => scripted.start(scripted.spec()?),
-        Order::Link(link) => LiveRun::replayed(known::learned(&link.run.protocol)?, &link, overrides),
+        Order::Link(link) => LiveRun::replayed(registry::learned(&link.run.protocol)?, &link, overrides),
     }
 }
 
@@ -133,7 +110,7 @@ impl<'a> Order<'a> {
     fn read(source: Source<'a>, overrides: &Overrides) -> Result<Self, Problem> {
         let elsewhere = || Err(Problem::new(Text::key("problem.contest.elsewhere")));
         let fragment = match source {
-            Source::Text(text) if contest::is_text(text) => return elsewhere(),
+            Source::Text(text) if comparison::is_text(text) => return elsewhere(),
             Source::Text(text) => {
                 let script = parse(text)?;
                 return Ok(Self::Script(Scripted { script, item: None, cursor: None, overrides: overrides.clone() }));
@@ -145,7 +122,7 @@ impl<'a> Order<'a> {
             Address::Contest => elsewhere(),
             Address::Gallery(id, query) => {
                 let listed = Listed::read(id, query, overrides)?;
-                let spec = known::shown(listed.item.protocol)?;
+                let spec = registry::shown(listed.item.protocol)?;
                 Ok(Self::Script(listed.scripted(spec)?))
             }
             Address::Unknown => Err(Problem::new(Text::key("problem.address"))),
@@ -169,7 +146,7 @@ impl Scripted<'_> {
 
     /// Returns the script's protocol. Requires its query functions too, because callers on this path go on to use them.
     fn spec(&self) -> Result<&'static AnySpec, Problem> {
-        let found = known::learned(self.script.protocol.text);
+        let found = registry::learned(self.script.protocol.text);
         found.map_err(|problem| if problem.lacks.is_empty() { self.no_protocol() } else { problem })
     }
 
@@ -200,7 +177,7 @@ enum Address<'a> {
 
 impl<'a> Address<'a> {
     fn read(address: &'a str) -> Self {
-        if contest::is_address(address) {
+        if comparison::is_address(address) {
             return Self::Contest;
         }
         // `path_of` strips the trailing slash of a link truncated right after its prefix.
@@ -222,7 +199,7 @@ impl<'a> Address<'a> {
 
 /// Checks that a client operation in the scenario language is valid for a protocol.
 pub fn check_operation(protocol: &str, operation: &str) -> Result<(), Problem> {
-    crate::edits::operation_of(known::learned(protocol)?, operation).map(|_| ())
+    crate::scenario::edits::operation_of(registry::learned(protocol)?, operation).map(|_| ())
 }
 
 /// A gallery scenario named by a URL, with the overrides from its query string.

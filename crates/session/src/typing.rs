@@ -1,7 +1,7 @@
 //! Converts edits in a text field into client operations.
 
+use crate::api::{Command, EditCommand, Session};
 use crate::live::LiveRun;
-use crate::{Command, EditCommand, Session};
 use consistory_protocols::script::{is_control, percent_text, quoted};
 
 /// The replacement of one range of a text, counted in characters.

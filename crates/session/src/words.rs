@@ -1,11 +1,12 @@
 //! Translations: renders a [`Text`] as a sentence in the user's language.
 
-use crate::known;
 use consistory_kernel::ProcessId;
 use consistory_protocols::script::duration_text;
 use consistory_protocols::words as of_protocols;
 use consistory_scene::{Arg, Text};
 
+#[doc(hidden)]
+pub use crate::compat::words_names::*;
 pub use consistory_words::Table;
 
 const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));
@@ -30,35 +31,27 @@ impl Language {
     }
 }
 
-const LATER: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/later.rs"));
-
 /// Returns the English tables that the page needs at startup: this crate's, and those shared by all protocols.
-pub fn english() -> [Table; 2] {
+pub fn english_tables() -> [Table; 2] {
     [WORDS.en, of_protocols::WORDS.en]
 }
 
 /// Returns all Chinese tables except those of individual protocols. They are separate so that the page can load them
 /// lazily.
-pub fn chinese() -> [Table; 6] {
-    let [of_session, explaining, gallery, histories] =
-        [LATER.zh, of_protocols::LATER.zh, of_protocols::GALLERY.zh, consistory_histories::WORDS.zh];
-    [WORDS.zh, of_protocols::WORDS.zh, of_session, explaining, gallery, histories]
+pub fn chinese_tables() -> [Table; 4] {
+    [WORDS.zh, of_protocols::WORDS.zh, of_protocols::GALLERY.zh, consistory_histories::WORDS.zh]
 }
 
 /// Returns the English tables that the page loads lazily: the gallery's and the history importer's.
-pub fn english_later() -> [Table; 4] {
-    [LATER.en, of_protocols::LATER.en, of_protocols::GALLERY.en, consistory_histories::WORDS.en]
+pub fn lazy_english_tables() -> [Table; 2] {
+    [of_protocols::GALLERY.en, consistory_histories::WORDS.en]
 }
 
 /// Returns the template of a key, with its `%{name}` placeholders, or `None` if no core crate has the key.
 pub fn template(language: Language, key: &str) -> Option<&'static str> {
     let tag = language.tag();
-    let tables = [WORDS, LATER, consistory_histories::WORDS];
+    let tables = [WORDS, consistory_histories::WORDS];
     tables.iter().find_map(|words| words.template(tag, key)).or_else(|| of_protocols::template(tag, key))
-}
-
-pub fn learned(language: Language, key: &str) -> Option<&'static str> {
-    known::word(language.tag(), key)
 }
 
 /// Renders a text, using `name` for process names. An unknown key is rendered as itself.

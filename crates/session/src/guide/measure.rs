@@ -1,12 +1,11 @@
 //! Measures a candidate's run and compares the result with a threshold.
 
-use super::Trial;
-use crate::contest::Entry;
-use crate::figures::Figures;
-use crate::history::ClientHistory;
+use crate::analysis::summary::Figures;
+use crate::analysis::verdicts::judge_clients;
+use crate::api::Entry;
 use crate::live::LiveRun;
 use crate::scenario::expect;
-use crate::verdicts::judge_clients;
+use crate::views::history::ClientHistory;
 use consistory_checks::Model;
 use consistory_scene::{Arg, Figure, Text};
 
@@ -60,10 +59,10 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    pub(super) fn of(trial: &Trial, entry: &Entry) -> Self {
+    pub(super) fn of(measure: Measure, threshold: Bar, entry: &Entry) -> Self {
         let run = entry.session.borrow();
         let Figures { operations, violated, given_up, latency, bytes, messages, own, .. } = Figures::of(&**run);
-        let (name, value) = match trial.measure {
+        let (name, value) = match measure {
             Measure::Unanswered => {
                 ("guide.unanswered", Some(operations.failed + operations.unknown + operations.pending))
             }
@@ -96,13 +95,13 @@ impl Outcome {
                 .with("what", Arg::Word(name))
                 .with("value", Arg::Text(Box::new(Figure { name, value: Some(value) }.shown())))
         };
-        let (bar, enough) = match trial.bar {
+        let (bar, enough) = match threshold {
             Bar::None => (Text::key(name), 0..=u64::MAX),
             Bar::Yes => (Text::key(name), 1..=1),
             Bar::AtMost(most) => (limit("guide.at-most", most), 0..=most),
             Bar::AtLeast(least) => (limit("guide.at-least", least), least..=u64::MAX),
         };
-        let shown = match (value, trial.bar) {
+        let shown = match (value, threshold) {
             (None, _) => Text::key("guide.cannot"),
             (Some(0), Bar::Yes) => Text::key("guide.no"),
             (_, Bar::Yes) => Text::key("guide.yes"),

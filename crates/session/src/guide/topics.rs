@@ -1,7 +1,8 @@
 //! The guide's topics: candidates, requirements, and the script that tests each requirement. Outcomes are measured,
 //! never listed.
 
-use super::{Bar, Measure, Topic, Trial};
+use super::measure::{Bar, Measure};
+use super::trial::{Topic, Trial};
 use consistory_checks::Model;
 
 /// All topics.

@@ -1,6 +1,6 @@
 //! Finds the commit times of log entries in the run's notes.
 
-use crate::known;
+use crate::registry;
 use consistory_kernel::{Fact, Journal, MarkKind, NoteRecord, StepId, Time};
 use consistory_protocols::Recording;
 use consistory_scene::{Arg, Card, LogKind, Matrix, Text};
@@ -56,7 +56,7 @@ pub(super) fn commits(timeline: &Recording, first: u32, count: u32) -> Vec<Optio
 
 /// Returns the log matrix with the commit time of each column.
 pub(super) fn matrix(timeline: &Recording) -> Option<Matrix> {
-    let mut matrix = known::answers(timeline.spec.id)?.matrix(timeline.world())?;
+    let mut matrix = registry::answers(timeline.spec.id)?.matrix(timeline.world())?;
     if matrix.kind == LogKind::Entries {
         let commits = commits(timeline, matrix.first, matrix.columns);
         matrix.committed_at = commits.into_iter().map(|commit| commit.map(|(_, time)| time)).collect();

@@ -1,7 +1,7 @@
 //! Gathers the evidence that explains a step: the properties that it violated, and the origin of a response.
 
 use crate::api::Answered;
-use crate::feed;
+use crate::views::feed;
 use consistory_kernel::{AnyWorld, Finding, MarkKind, NoteRecord, ProcessId, StepId, StepKind, Time};
 use consistory_protocols::{Recording, stage, why};
 use consistory_scene::{Arg, Card, Emphasis, Status, Text, Why};
@@ -32,7 +32,7 @@ fn why_broken(timeline: &Recording, then: &AnyWorld, finding: &Finding, cards: &
     // Disabled rules come first, since they are the likely cause.
     let rules = timeline.spec.mutants.iter().zip(0..).filter(|(_, number)| then.is_off(*number));
     let off = rules.map(|(mutant, _)| Text::key("because.rule-off").with("rule", Arg::Word(mutant.says)));
-    let beyond = super::views::beyond(timeline, property, usize::from(finding.property)).map(Text::key);
+    let beyond = super::panels::beyond(timeline, property, usize::from(finding.property)).map(Text::key);
     Some(Why {
         claim: named.with("time", Arg::Time(finding.time)),
         rule: Text::key(property.says),

@@ -1,6 +1,6 @@
 //! Moves the cursor to the next or previous notable event.
 
-use super::LiveRun;
+use super::run::LiveRun;
 use crate::api::Direction;
 use crate::error::Problem;
 use consistory_kernel::{Journal, MS, Moment, StepId, Time};

@@ -1,9 +1,10 @@
 //! Parses text into a [`Script`]. Process names, message kinds and conditions are resolved when the script is executed.
 
-use super::own::{Own, SAID_MAX, Said, TITLE_MAX};
+use super::custom_text::{Own, SAID_MAX, Said, TITLE_MAX};
 pub use super::token::Token;
 pub(crate) use super::token::Tokens;
-use crate::{Problem, orders};
+use crate::error::Problem;
+use crate::scenario::notation;
 use consistory_kernel::{DiskFate, MessageAct, Moment, RuleState, Storm, Time};
 use consistory_protocols::script::parse_duration;
 use consistory_scene::Text;
@@ -297,7 +298,7 @@ fn storm(tokens: &mut Tokens<'_>) -> Result<Storm, Problem> {
     let mut storm = Storm::default();
     if !tokens.is_empty() {
         for (name, value) in settings(tokens, "expected.storm")? {
-            let set = orders::set_storm(&mut storm, name.text, value.text);
+            let set = notation::set_storm(&mut storm, name.text, value.text);
             set.ok_or_else(|| name.unexpected("expected.storm"))?;
         }
     }
@@ -365,7 +366,7 @@ fn action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Option<Acti
         "jump" => {
             let node = tokens.need("expected.node")?;
             let token = tokens.need("expected.jump")?;
-            Action::Jump(node, orders::parse_signed(token.text).ok_or_else(|| token.unexpected("expected.jump"))?)
+            Action::Jump(node, notation::parse_signed(token.text).ok_or_else(|| token.unexpected("expected.jump"))?)
         }
         "flap" => {
             let (from, to, both) = link(tokens)?;

@@ -1,7 +1,7 @@
 //! Prints a run in the scenario language.
 
-use super::own::{Own, Said};
-use crate::{orders, parameters};
+use super::custom_text::{Own, Said};
+use crate::scenario::{notation, parameters};
 use consistory_kernel::{Body, Edit, MessageAct, Moment, ProcessId, RuleState, Time};
 use consistory_protocols::script::{duration_text, latency_text, percent_text};
 use consistory_protocols::{AnySetup, Recording};
@@ -72,7 +72,7 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
     let names = setup.names();
     let name = |id: &ProcessId| names.name(*id);
     match edit {
-        Edit::Crash(node, disk) => format!("crash {}{}", name(node), orders::disk_text(*disk)),
+        Edit::Crash(node, disk) => format!("crash {}{}", name(node), notation::disk_text(*disk)),
         Edit::Restart(node) => format!("restart {}", name(node)),
         Edit::Leave(node) => format!("leave {}", name(node)),
         Edit::Join(node) => format!("join {}", name(node)),
@@ -122,7 +122,7 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
         Edit::Answer(choice) => format!("# answer {} {} {}", name(&choice.process), choice.key, choice.option),
         Edit::Slow(node, time) => format!("slow {} {}", name(node), duration_text(*time)),
         Edit::SlowDisk(node, time) => format!("slow-disk {} {}", name(node), duration_text(*time)),
-        Edit::Jump(node, by) => format!("jump {} {}", name(node), orders::signed_text(*by)),
+        Edit::Jump(node, by) => format!("jump {} {}", name(node), notation::signed_text(*by)),
         Edit::Flap { from, to, up, down } => {
             let (up, down) = (duration_text(*up), duration_text(*down));
             format!("flap {} -> {} up {up} down {down}", name(from), name(to))
@@ -130,7 +130,7 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
         Edit::Reordering(ratio) => format!("set reorder={}", percent_text(*ratio)),
         Edit::Calm => "heal all".to_owned(),
         Edit::Storm(None) => "storm off".to_owned(),
-        Edit::Storm(Some(storm)) => format!("storm {}", orders::storm_text(storm)),
+        Edit::Storm(Some(storm)) => format!("storm {}", notation::storm_text(storm)),
         Edit::Order(order) => order.text.clone(),
         Edit::Adversary(on) => format!("adversary {}", if *on { "on" } else { "off" }),
         Edit::Rule(number, rule) => {
@@ -140,9 +140,9 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
         }
         Edit::Workload(client, None) => format!("workload {} off", name(client)),
         Edit::Workload(client, Some(workload)) => {
-            format!("workload {} {}", name(client), orders::workload_text(workload, names))
+            format!("workload {} {}", name(client), notation::workload_text(workload, names))
         }
-        Edit::Patience(client, policy) => format!("patience {} {}", name(client), orders::patience_text(*policy)),
+        Edit::Patience(client, policy) => format!("patience {} {}", name(client), notation::patience_text(*policy)),
     }
 }
 

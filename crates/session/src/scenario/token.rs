@@ -1,6 +1,6 @@
 //! Splits a line into tokens with their positions.
 
-use crate::Problem;
+use crate::error::Problem;
 use consistory_scene::{Arg, Text};
 
 /// A token of a scenario text, with its position.

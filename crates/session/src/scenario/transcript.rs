@@ -1,7 +1,7 @@
 //! A run's transcript: one fact per line, used as a scenario's golden output.
 
 use super::print::statement;
-use crate::known;
+use crate::registry;
 use consistory_kernel::{Fact, MarkKind, OperationStage, Outcome, StepId, StepKind};
 use consistory_protocols::script::duration_text;
 use consistory_protocols::{AnySetup, Recording};
@@ -13,7 +13,7 @@ use std::fmt::Write;
 pub fn transcript(setup: &AnySetup, timeline: &Recording) -> String {
     let names = setup.names();
     let name = |id| names.name(id);
-    let answers = known::answers(setup.spec.id);
+    let answers = registry::answers(setup.spec.id);
     let mut text = String::new();
     let is_crowd = setup.nodes >= CROWD_FROM;
     let edits: Vec<_> = timeline.edits().collect();

@@ -2,7 +2,7 @@
 
 use crate::verdicts::{TWO_LEADERS, history, run};
 use consistory_scene::{Arg, OperationState, Text, Why};
-use consistory_session::because::why_step;
+use consistory_session::analysis::explain::why_step;
 use consistory_session::{Command, Direction, Session};
 
 /// Returns the keys of an explanation's claim and facts.

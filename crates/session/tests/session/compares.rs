@@ -2,7 +2,7 @@
 
 use consistory_kernel::{MS, Moment, ProcessId, Time};
 use consistory_scene::{Arg, Status, Text};
-use consistory_session::compare::{Change, Comparison, Instant, NodeDiff, Operations, diff};
+use consistory_session::views::diff::{Change, Comparison, Instant, NodeDiff, Operations, diff};
 use consistory_session::{Command, Direction, Disk, EditCommand, Session, open_scenario};
 
 /// Elects a leader and completes one write.

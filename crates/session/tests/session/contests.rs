@@ -3,11 +3,11 @@
 use crate::decoders::check_words;
 use consistory_kernel::{MS, MessageId, ProcessId, Time};
 use consistory_scene::Status;
-use consistory_session::cap::Cap;
-use consistory_session::contest::{Contest, ContestRun, contests, find};
-use consistory_session::figures::{Figures, ROWS};
-use consistory_session::history::ClientHistory;
-use consistory_session::verdicts::judge_clients;
+use consistory_session::analysis::cap::Cap;
+use consistory_session::analysis::summary::{Figures, ROWS};
+use consistory_session::analysis::verdicts::judge_clients;
+use consistory_session::comparison::{Contest, ContestRun, contests, find};
+use consistory_session::views::history::ClientHistory;
 use consistory_session::words::{Language, template};
 use consistory_session::{
     Command, Direction, EditCommand, Session, ViewState, codec, link_of_bytes, needs_more, open, open_scenario,

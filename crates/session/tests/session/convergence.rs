@@ -2,12 +2,12 @@
 
 use consistory_kernel::{MS, ProcessId, StepId};
 use consistory_scene::Exhibit;
-use consistory_session::cap::{Cap, Sides};
-use consistory_session::history::ClientHistory;
-use consistory_session::spacetime::{Cone, Relation, SpotKind};
-use consistory_session::stamps::Stamps;
+use consistory_session::analysis::cap::{Cap, Sides};
+use consistory_session::analysis::timestamps::Stamps;
+use consistory_session::analysis::verdicts::judge_clients;
 use consistory_session::typing::Change;
-use consistory_session::verdicts::judge_clients;
+use consistory_session::views::history::ClientHistory;
+use consistory_session::views::spacetime::{Cone, Relation, SpotKind};
 use consistory_session::{Command, Session, ViewState, codec, open, open_scenario};
 
 fn run(text: &str) -> Box<dyn Session> {

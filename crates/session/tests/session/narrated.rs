@@ -2,8 +2,8 @@
 
 use crate::decoders::check_words;
 use consistory_kernel::{MS, ProcessId};
-use consistory_session::export::{Wording, mermaid, shiviz};
-use consistory_session::still::{self, Colours};
+use consistory_session::export::svg::Colours;
+use consistory_session::export::{Wording, mermaid, shiviz, svg};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{
     Command, EditCommand, Session, Story, ViewState, codec, link_of_version, open, open_scenario, open_text,
@@ -158,7 +158,7 @@ fn exports_keep_texts_as_texts() {
     assert!(diagram.contains(note), "{diagram}");
     assert!(!shiviz(&happenings, &wording).contains("script"), "nobody's event");
     let colours = Colours::read(&|_| Some("#000000".to_owned())).expect("every colour");
-    let picture = still::diagram(&happenings, &processes, 50 * MS, &wording, &colours);
+    let picture = svg::diagram(&happenings, &processes, 50 * MS, &wording, &colours);
     assert!(picture.contains("&lt;/script&gt;&lt;b&gt;") && !picture.contains("<b>"), "{picture}");
 }
 

@@ -1,6 +1,6 @@
 //! Custom comparisons composed from protocols, parameters and a script.
 
-use consistory_session::contest::{
+use consistory_session::comparison::{
     Contest, Contestant, check_setting, dials_of, in_script, script_of, scripts, shared_settings, text_of,
 };
 use consistory_session::{ViewState, codec, gallery, open, open_text};

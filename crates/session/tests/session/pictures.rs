@@ -3,10 +3,10 @@
 use consistory_kernel::{MS, MessageId, ProcessId, StepId, Time};
 use consistory_scene::{Arg, Scene, Sign, Text};
 use consistory_session::export::Wording;
-use consistory_session::happenings::{Carried, Happening, HappeningKind};
-use consistory_session::still::{Colours, Theme, diagram, stage};
-use consistory_session::words::{self, Language};
-use consistory_session::{Command, Disk, EditCommand, Session, gallery, open, open_scenario};
+use consistory_session::export::svg::{Colours, Theme, diagram, stage};
+use consistory_session::views::events::{Carried, Happening, HappeningKind};
+use consistory_session::words::Language;
+use consistory_session::{Command, Disk, EditCommand, Session, gallery, open, open_scenario, words};
 use std::collections::BTreeSet;
 
 const TOKENS: &str = include_str!("../../../../styles/tokens.css");

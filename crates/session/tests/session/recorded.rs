@@ -2,8 +2,8 @@
 
 use consistory_scene::{Arg, OperationState, Text};
 use consistory_session::Problem;
-use consistory_session::recorded::{Band, OwnHistory, OwnReader};
-use consistory_session::verdicts::judge_clients;
+use consistory_session::analysis::imported::{Band, OwnHistory, OwnReader};
+use consistory_session::analysis::verdicts::judge_clients;
 
 const STALE: &str = "{:process alice, :type :invoke, :f :write, :value 1, :time 1700000000000000000}
 {:process :nemesis, :type :info, :f :start-partition, :time 1700000000005000000}

@@ -1,7 +1,7 @@
 //! Disabling protocol rules: at the start, from a URL, and during the run.
 
 use consistory_kernel::MS;
-use consistory_session::contest::ContestRun;
+use consistory_session::comparison::ContestRun;
 use consistory_session::{Command, EditCommand, RuleState, Session, ViewState, codec, open, open_scenario};
 
 /// Returns a rule's state at the cursor and at the start.

@@ -1,7 +1,7 @@
 //! Space-time points list every event once, and cones match the happens-before relation.
 
 use consistory_kernel::{MS, ProcessId, StepId};
-use consistory_session::spacetime::{Cone, Relation, Spot, SpotKind};
+use consistory_session::views::spacetime::{Cone, Relation, Spot, SpotKind};
 use consistory_session::{Command, EditCommand, Selection, Session, open};
 
 fn running(until: u64) -> Box<dyn Session> {

@@ -3,8 +3,8 @@
 use consistory_checks::{Action, Call, Object, Value};
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::{Arg, OperationState, Text};
-use consistory_session::history::{ClientHistory, FaultKind, Stage, Turn};
-use consistory_session::verdicts::{Verdicts, judge_clients};
+use consistory_session::analysis::verdicts::{Verdicts, judge_clients};
+use consistory_session::views::history::{ClientHistory, FaultKind, Stage, Turn};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, Session, open_scenario};
 

@@ -1,0 +1,301 @@
+//! Imports a history file into the form that the history panels show.
+
+use crate::analysis::verdicts::Verdicts;
+use crate::error::Problem;
+use crate::views::history::{ClientHistory, SeenOperation};
+use consistory_checks::{Action, Call, Object, Operation, Value};
+use consistory_histories::{Mistake, Reader, Reading, Recorded, Sentence, Subject, Terms, typed_value};
+use consistory_kernel::{ProcessId, StepId, Time};
+use consistory_scene::{Arg, OperationState, Text};
+use std::collections::BTreeMap;
+
+/// The maximum number of operations, which the page can show and check without a noticeable delay.
+pub const OPERATIONS_MAX: usize = 10_000;
+
+/// The maximum file size, in bytes.
+pub const BYTES_MAX: u64 = 32 << 20;
+
+/// The number of records read before yielding to the caller: a few tens of milliseconds on a phone.
+const RECORDS_AT_ONCE: usize = 1_000;
+
+/// The maximum length of an operation's label, in characters.
+const LETTERS_MAX: usize = 80;
+
+/// The minimum span of real timestamps, in nanoseconds. The timestamps of a shorter history are treated as a counter.
+const TIMED_NS: u64 = 1_000_000;
+
+/// A history imported from a file.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OwnHistory {
+    /// The operations, for display and for the checkers.
+    pub seen: ClientHistory,
+    /// The translation key of the history's object type.
+    pub subject: &'static str,
+    /// Notes on how the file was interpreted.
+    pub notes: Vec<Text>,
+    /// The faults, with the names that the file gives them.
+    pub bands: Vec<Band>,
+    /// The violation of a bank's invariants, if its reads show one.
+    pub breach: Option<Text>,
+    /// Whether the initial state is known, so that consistency models can be checked.
+    pub can_be_judged: bool,
+    /// The clients' names, by index.
+    clients: Vec<String>,
+    /// Whether times are microseconds. Otherwise they only order the records.
+    pub is_timed: bool,
+}
+
+/// The interval during which a fault was active.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Band {
+    /// The fault's name in the file.
+    pub what: String,
+    /// The start time.
+    pub from: Time,
+    /// The end time, or `None` if the fault never ends.
+    pub until: Option<Time>,
+}
+
+/// Returns the supported object types, each as its id and the translation key of its name.
+pub fn subjects() -> impl Iterator<Item = (&'static str, &'static str)> {
+    Subject::all().map(|subject| (subject.id(), subject_name(subject)))
+}
+
+fn subject_name(subject: Subject) -> &'static str {
+    match subject {
+        Subject::Of(Object::Register) => "subject.register",
+        Subject::Of(Object::CasRegister) => "subject.cas-register",
+        Subject::Of(Object::KeyValue) => "subject.kv",
+        Subject::Of(Object::ListAppend) => "subject.list-append",
+        Subject::Of(Object::Set) => "subject.set",
+        Subject::Of(Object::Counter) => "subject.counter",
+        Subject::Of(Object::Queue) => "subject.queue",
+        Subject::Of(Object::Lock) => "subject.lock",
+        Subject::Of(Object::Transactions) => "subject.transactions",
+        Subject::Bank => "subject.bank",
+    }
+}
+
+/// Returns an error if a file of this size is too large to import.
+pub fn refuse_too_large(bytes: u64) -> Result<(), Problem> {
+    consistory_histories::refuse_too_large(bytes, BYTES_MAX).map_err(|mistake| problem(&mistake))
+}
+
+/// Reads a history file incrementally, so that the page stays responsive.
+pub struct OwnReader {
+    reader: Reader<'static>,
+    name: String,
+    subject: Option<Subject>,
+    initial: Option<Value>,
+}
+
+impl OwnReader {
+    /// Starts reading a file. `subject` is the object type and `initial` each object's initial value; either may be
+    /// empty.
+    pub fn new(bytes: Vec<u8>, name: &str, subject: &str, initial: &str) -> Result<Self, Problem> {
+        let subject = Subject::of_id(subject);
+        let initial = if initial.trim().is_empty() { None } else { Some(typed_value(initial.trim())) };
+        let initial = initial.transpose().map_err(|told| Problem::new(text(&told)))?;
+        let reader = Reader::new(bytes.into(), &reading(name, subject, initial.as_ref()));
+        let reader = reader.map_err(|mistake| problem(&mistake))?;
+        Ok(Self { reader, name: name.to_owned(), subject, initial })
+    }
+
+    /// Reads the next batch of records. Returns `false` when none are left.
+    pub fn go_on(&mut self) -> Result<bool, Problem> {
+        self.reader.go_on(RECORDS_AT_ONCE).map_err(|mistake| problem(&mistake))
+    }
+
+    /// Returns the imported history.
+    pub fn finish(self) -> Result<OwnHistory, Problem> {
+        let recorded = self.reader.finish(&reading(&self.name, self.subject, self.initial.as_ref()));
+        Ok(OwnHistory::of(&recorded.map_err(|mistake| problem(&mistake))?, self.initial.is_some()))
+    }
+}
+
+fn reading<'a>(name: &'a str, subject: Option<Subject>, initial: Option<&'a Value>) -> Reading<'a> {
+    Reading { subject, initial, most: OPERATIONS_MAX, most_bytes: BYTES_MAX, ..Reading::of(name) }
+}
+
+impl OwnHistory {
+    fn of(recorded: &Recorded, is_begun: bool) -> Self {
+        let operations = recorded.history.operations();
+        let ends = || operations.iter().flat_map(|one| [Some(one.invoked_at), one.ended_at]).flatten();
+        let first = ends().chain(recorded.faults.iter().map(|fault| fault.from)).min().unwrap_or(0);
+        let is_timed = recorded.is_timed && ends().max().unwrap_or(0).saturating_sub(first) >= TIMED_NS;
+        // Microseconds, as everywhere in the page.
+        let time = |time: u64| if is_timed { time.saturating_sub(first) / 1_000 } else { time.saturating_sub(first) };
+        let mut clients: BTreeMap<String, usize> = BTreeMap::new();
+        let mut client = |process: u64| {
+            let next = clients.len();
+            let place = *clients.entry(recorded.process(process)).or_insert(next);
+            ProcessId(u16::try_from(place).unwrap_or(u16::MAX))
+        };
+        let mut seen = Vec::with_capacity(operations.len());
+        // List aborted operations in invocation order among the others. The checkers' history omits them.
+        let mut aborted = recorded.history.aborted().iter().peekable();
+        for (place, operation) in operations.iter().enumerate() {
+            while let Some(aborted) = aborted.next_if(|aborted| aborted.invoked < operation.invoked) {
+                seen.push(failed(aborted, client(aborted.process), &time));
+            }
+            let is_known = operation.returned().is_some();
+            seen.push(SeenOperation {
+                client: client(operation.process),
+                label: Text::plain(shortened(&label(operation))),
+                state: if is_known { OperationState::Ok } else { OperationState::Unknown },
+                invoked_at: time(operation.invoked_at),
+                ended_at: operation.ended_at.map(time),
+                step: StepId::NONE,
+                last_step: None,
+                place: Some(place),
+            });
+        }
+        for aborted in aborted {
+            seen.push(failed(aborted, client(aborted.process), &time));
+        }
+        let bands = recorded.faults.iter().map(|fault| {
+            let (from, until) = (time(fault.from), fault.until.map(time));
+            Band { what: fault.what.clone(), from, until }
+        });
+        let is_bank = recorded.subject == Subject::Bank;
+        let terms = if is_begun { Terms::beginning_with(&recorded.initial) } else { Terms::default() };
+        let breach = if is_bank { terms.breach(&recorded.history) } else { None };
+        let mut names = vec![String::new(); clients.len()];
+        for (name, place) in clients {
+            names[place] = name;
+        }
+        let passed = recorded.passed_over.iter().map(|passed| {
+            let reason = Arg::Text(Box::new(text(&passed.reason)));
+            let count = Arg::Number(i64::try_from(passed.count).unwrap_or(i64::MAX));
+            let line = Arg::Number(i64::try_from(passed.first.line).unwrap_or(i64::MAX));
+            Text::key("note.left-out").with("count", count).with("reason", reason).with("line", line)
+        });
+        Self {
+            bands: bands.collect(),
+            subject: subject_name(recorded.subject),
+            notes: recorded.notes.iter().map(text).chain(passed).collect(),
+            breach: breach.map(|breach| text(&breach.told)),
+            can_be_judged: !is_bank || is_begun,
+            clients: names,
+            is_timed,
+            seen: ClientHistory {
+                operations: seen,
+                history: recorded.history.clone(),
+                object: recorded.subject.object(),
+                initial: recorded.initial.clone(),
+                faults: Vec::new(),
+            },
+        }
+    }
+
+    /// Returns a client's name in the file.
+    pub fn client(&self, id: ProcessId) -> &str {
+        self.clients.get(id.index()).map_or("", String::as_str)
+    }
+
+    /// Returns a client's name for use in a sentence, where a bare number would be mistaken for a value.
+    pub fn client_in_words(&self, id: ProcessId) -> Arg {
+        let name = self.client(id);
+        let told = Arg::Plain(name.to_owned());
+        if name.parse::<i64>().is_ok() {
+            return Arg::Text(Box::new(Text::key("own.process").with("name", told)));
+        }
+        told
+    }
+
+    /// Replaces the process ids and times in a text with this history's client names and time unit.
+    pub fn told(&self, text: &Text) -> Text {
+        let arg = |arg: &Arg| match arg {
+            Arg::Process(id) => self.client_in_words(*id),
+            Arg::Time(time) if !self.is_timed => Arg::Number(i64::try_from(*time).unwrap_or(i64::MAX)),
+            Arg::Text(inner) => Arg::Text(Box::new(self.told(inner))),
+            Arg::Number(_) | Arg::Time(_) | Arg::Plain(_) | Arg::Word(_) => arg.clone(),
+        };
+        Text { key: text.key, args: text.args.iter().map(|(name, of)| (*name, arg(of))).collect() }
+    }
+
+    /// Replaces the process ids and times in verdicts with this history's client names and time unit.
+    #[must_use]
+    pub fn told_verdicts(&self, mut verdicts: Verdicts) -> Verdicts {
+        for model in &mut verdicts.models {
+            model.told = model.told.as_ref().map(|told| self.told(told));
+        }
+        verdicts
+    }
+}
+
+/// Converts an aborted operation.
+fn failed(operation: &Operation, client: ProcessId, time: &dyn Fn(u64) -> Time) -> SeenOperation {
+    let (state, step) = (OperationState::Failed, StepId::NONE);
+    let (invoked_at, ended_at) = (time(operation.invoked_at), operation.ended_at.map(time));
+    let label = Text::plain(shortened(&label(operation)));
+    SeenOperation { client, label, state, invoked_at, ended_at, step, last_step: None, place: None }
+}
+
+fn problem(mistake: &Mistake) -> Problem {
+    let number = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
+    let problem = Problem::new(text(&mistake.sentence));
+    match mistake.place {
+        Some(place) => problem.at(number(place.line), number(place.column)),
+        None => problem,
+    }
+}
+
+fn text(sentence: &Sentence) -> Text {
+    let args = sentence.args.iter().map(|(name, value)| (*name, Arg::Plain(value.clone())));
+    Text { key: sentence.key, args: args.collect() }
+}
+
+/// Formats an operation and its result in the notation of scenarios.
+fn label(operation: &Operation) -> String {
+    let key = if operation.key == Value::Nil { String::new() } else { format!(" {}", shown(&operation.key)) };
+    let returned = operation.returned();
+    let with = |name: &str, value: &Value| format!("{name}{key} {}", shown(value));
+    let saw = |name: &str| match returned {
+        Some(value) => format!("{name}{key} → {}", shown(value)),
+        None => format!("{name}{key}"),
+    };
+    let held = if returned == Some(&Value::Bool(false)) { " ✗" } else { "" };
+    match &operation.call {
+        Call::Read => saw("read"),
+        Call::Dequeue => saw("dequeue"),
+        Call::Write(value) => with("write", value),
+        Call::CompareAndSet(expected, new) => format!("cas{key} {} {}{held}", shown(expected), shown(new)),
+        Call::Append(value) => with("append", value),
+        Call::Add(value) => with("add", value),
+        Call::Remove(value) => with("remove", value),
+        Call::Contains(value) => format!("contains{key} {}{held}", shown(value)),
+        Call::Increment(by) => format!("add{key} {by}"),
+        Call::Enqueue(value) => with("enqueue", value),
+        Call::Acquire => format!("acquire{key}"),
+        Call::Release => format!("release{key}"),
+        Call::Transaction(actions) => {
+            let mut answers = returned.map(Value::members);
+            let action = |action: &Action| match action {
+                Action::Read(key) => match answers.as_mut().and_then(Iterator::next) {
+                    Some(value) => format!("r {} → {}", shown(key), shown(value)),
+                    None => format!("r {}", shown(key)),
+                },
+                Action::Write(key, value) => format!("w {} {}", shown(key), shown(value)),
+                Action::Add(key, by) => format!("add {} {by}", shown(key)),
+                Action::Append(key, value) => format!("append {} {}", shown(key), shown(value)),
+            };
+            actions.iter().map(action).collect::<Vec<_>>().join(", ")
+        }
+    }
+}
+
+/// Formats a value, with strings unquoted.
+fn shown(value: &Value) -> String {
+    match value {
+        Value::Text(text) => text.to_string(),
+        other => other.to_string(),
+    }
+}
+
+fn shortened(label: &str) -> String {
+    match label.char_indices().nth(LETTERS_MAX) {
+        Some((end, _)) => format!("{}…", &label[..end]),
+        None => label.to_owned(),
+    }
+}

@@ -1,0 +1,10 @@
+//! Analyses of a session or a client history: consistency verdicts, explanations, summaries and logical clocks.
+
+pub mod anomalies;
+pub mod cap;
+pub mod explain;
+pub mod imported;
+pub mod models;
+pub mod summary;
+pub mod timestamps;
+pub mod verdicts;

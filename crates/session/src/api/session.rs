@@ -1,0 +1,102 @@
+//! The [`Session`] trait, and the values that opening and querying a session return.
+
+use super::command::{Command, Topics};
+use super::comparison::ContestRun;
+use super::walkthrough::Story;
+use crate::error::Problem;
+use crate::link::payload::ViewState;
+use crate::views::diff::Instant;
+use crate::views::spacetime::{Selection, Spots};
+use consistory_checks::Object;
+use consistory_kernel::{Counters, ProcessId, StepId, Time};
+use consistory_scene::{FeedLine, Scene, Text, TimelineView};
+use std::any::Any;
+use std::rc::Rc;
+
+/// A live run, as seen and controlled by the page, the command line, tests and embedding hosts.
+///
+/// A session changes only in [`Session::apply`].
+pub trait Session {
+    /// Returns the protocol's id, for example `raft`.
+    fn protocol(&self) -> &'static str;
+    /// Returns the gallery scenario that the run started from, if any, for example `raft/split-vote`.
+    fn scenario(&self) -> Option<&'static str>;
+    /// Edits the run or moves its cursor, and returns the topics that changed.
+    fn apply(&mut self, command: Command) -> Result<Topics, Problem>;
+
+    /// Returns the cursor's virtual time, in microseconds.
+    fn now(&self) -> Time;
+    /// Returns the number of steps before the cursor on the current branch.
+    fn step(&self) -> StepId;
+    /// Returns the time of the next event on the current branch, if any. The scene does not change before then.
+    fn next_event(&self) -> Option<Time>;
+    /// Returns the digest of the run up to the cursor.
+    fn digest(&self) -> u64;
+    /// Returns the cursor's position: its branch, and its moment on that branch.
+    fn here(&self) -> Instant;
+
+    /// Returns the scene at the cursor. The same `Rc` is returned until a step changes the scene.
+    fn scene(&self) -> Rc<Scene>;
+    /// Returns the last `limit` feed lines before the cursor, newest first. `details` adds deliveries and timers.
+    fn feed(&self, limit: usize, details: bool) -> Vec<FeedLine>;
+    /// Returns the timeline of the current branch, and the list of branches.
+    fn timeline(&self) -> TimelineView;
+    /// Returns the events of the current branch from step `from` on, as points of a space-time diagram.
+    fn spots(&self, from: StepId) -> Spots;
+    /// Returns the step that a selection refers to: the step itself, a message's send, or a process's last step.
+    fn step_of(&self, selection: Selection) -> Option<StepId>;
+    /// Returns the type of the object that the clients share.
+    fn object(&self) -> Object;
+    /// Returns an example of each client operation, in the scenario language.
+    fn forms(&self) -> &'static [&'static str];
+    /// Returns the run's walkthrough: its title, its narration and a hint on what to try.
+    fn story(&self) -> Story;
+    /// Returns the property violations up to the cursor.
+    fn findings(&self) -> Vec<FindingLine>;
+    /// Returns the run's seed.
+    fn seed(&self) -> u64;
+    /// Returns the run's counters at the cursor.
+    fn counters(&self) -> Counters;
+    /// Returns the number of acknowledged writes lost up to the cursor, or `None` if the protocol does not count them.
+    fn lost_writes(&self) -> Option<u64>;
+    /// Returns the session as `Any`, for downcasting.
+    fn as_any(&self) -> &dyn Any;
+    /// Returns the comparison, if this session is several runs on one clock.
+    fn as_contest(&self) -> Option<&ContestRun> {
+        None
+    }
+}
+
+/// The origin of a response that a client received.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Answered {
+    /// The step in which the node sent the response.
+    pub step: StepId,
+    /// The node's role at that time, the nodes it could not reach, and any other leaders.
+    pub facts: Vec<Text>,
+}
+
+/// A property violation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FindingLine {
+    /// The property's id.
+    pub property: &'static str,
+    /// The first step that violated it.
+    pub step: StepId,
+    /// The time of that step, in microseconds.
+    pub time: Time,
+    /// The nodes involved.
+    pub nodes: Vec<ProcessId>,
+}
+
+/// A newly opened run, with its view settings and warnings.
+pub struct Opened<R = Box<dyn Session>> {
+    /// The run, with its cursor at the requested position.
+    pub session: R,
+    /// The view settings stored in the link.
+    pub view: ViewState,
+    /// A warning for the user, for example that this version replays the link differently.
+    pub notice: Option<Problem>,
+    /// Expectations of a scenario text that were not met.
+    pub unmet: Vec<Problem>,
+}

@@ -1,0 +1,36 @@
+//! Protocol comparisons: two to eight runs on one clock, with the same seed, workload and faults.
+//!
+//! Like a run, a [`Contest`] is a small value with a text form:
+//!
+//! ```text
+//! # One partition, three ways to replicate.
+//! versus primary-backup acks=0, primary-backup acks=1, raft
+//! set seed=4 nodes=5 clients=2
+//! at 0ms workload c1 write=2 read=1 every=50ms
+//! at 600ms partition {n1 c1} {n2 n3 n4 n5 c2}
+//! at 2s heal
+//! run 4s
+//! ```
+//!
+//! The first statement lists the participants; a protocol may appear more than once. A parameter applies to every
+//! participant that has it, and an action to every participant that supports it. A participant that lacks the node or
+//! the client operation skips the action, and reports how many it skipped.
+//!
+//! `parse` reads the text and `start` creates the runs. [`ContestRun`] presents them as one
+//! [`Session`](crate::api::Session), so code that shows or controls a run also works for a comparison. An edit inserts a
+//! line into the text and replays it, so the shared text always matches what the user sees.
+
+mod custom;
+mod gallery;
+mod merge;
+mod navigation;
+mod parse;
+mod run;
+mod start;
+mod statement;
+mod text;
+
+pub use crate::api::{Act, Contest, ContestRun, Contestant, Entry, Shared};
+pub use custom::{check_setting, dials_of, in_script, script_of, scripts, shared_settings, text_of};
+pub(crate) use gallery::is_text;
+pub use gallery::{ContestItem, contests, find, is_address, open, open_text};

@@ -1,0 +1,78 @@
+//! The palette of a picture, taken from the page's style sheet.
+
+use consistory_scene::Tone;
+
+/// A colour theme.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Theme {
+    /// Dark text on a light background.
+    Light,
+    /// Light text on a dark background.
+    Dark,
+}
+
+/// The palette of a picture: colours of the page's style sheet, under the same names.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Colours {
+    pub(super) paper: String,
+    pub(super) panel: String,
+    pub(super) card: String,
+    pub(super) ink: String,
+    pub(super) ink_soft: String,
+    pub(super) ink_faint: String,
+    pub(super) line: String,
+    pub(super) line_strong: String,
+    tones: [Shade; 12],
+}
+
+/// The colours of a tone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Shade {
+    /// The colour of lines and areas.
+    pub(super) fill: String,
+    /// The colour of text on such an area.
+    pub(super) upon: String,
+}
+
+impl Colours {
+    /// Looks up each colour by name, such as `paper` or `tone-epoch-1-upon`. Returns `None` if one is missing.
+    ///
+    /// `colour` must return SVG 1.1 colours: hexadecimal or `rgb(…)`.
+    pub fn read(colour: &dyn Fn(&str) -> Option<String>) -> Option<Self> {
+        let shade = |name: &&str| {
+            Some(Shade { fill: colour(&format!("tone-{name}"))?, upon: colour(&format!("tone-{name}-upon"))? })
+        };
+        let tones: Option<Vec<Shade>> = Tone::NAMES.iter().map(shade).collect();
+        Some(Self {
+            paper: colour("paper")?,
+            panel: colour("panel")?,
+            card: colour("card")?,
+            ink: colour("ink")?,
+            ink_soft: colour("ink-soft")?,
+            ink_faint: colour("ink-faint")?,
+            line: colour("line")?,
+            line_strong: colour("line-strong")?,
+            tones: tones?.try_into().ok()?,
+        })
+    }
+
+    /// Extracts a theme's colours from the text of `styles/tokens.css`, which declares both themes side by side.
+    /// Returns `None` if one is missing.
+    pub fn of_style_sheet(sheet: &str, theme: Theme) -> Option<Self> {
+        Self::read(&|name| {
+            // Take the first declaration; later ones are for forced-colours mode.
+            let (_, declared) = sheet.split_once(&format!("--{name}: var(--light, "))?;
+            let (light, declared) = declared.split_once(") var(--dark, ")?;
+            let (dark, _) = declared.split_once(')')?;
+            let colour = match theme {
+                Theme::Light => light,
+                Theme::Dark => dark,
+            };
+            Some(colour.trim().to_owned())
+        })
+    }
+
+    pub(super) fn tone(&self, tone: Tone) -> &Shade {
+        &self.tones[tone.place()]
+    }
+}

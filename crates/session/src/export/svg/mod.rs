@@ -1,0 +1,16 @@
+//! Renders the cluster view and the space-time diagram as SVG documents.
+//!
+//! A document is a pure function of its data, translations and colours, so the page and the command line produce the
+//! same output. It has no scripts or external references.
+
+mod card;
+mod colours;
+mod diagram;
+mod drawing;
+mod layout;
+mod stage;
+mod writer;
+
+pub use colours::{Colours, Theme};
+pub use diagram::diagram;
+pub use stage::stage;

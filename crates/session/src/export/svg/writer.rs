@@ -1,0 +1,259 @@
+//! An SVG writer, with the shapes and text measurements that the pictures share.
+
+use consistory_scene::layout::Point;
+use consistory_scene::{Rect, length};
+use std::fmt::{self, Display, Write};
+
+/// Stacks of common system fonts, each including Chinese fonts.
+pub(super) const SANS: &str = "system-ui, -apple-system, 'Segoe UI', 'Noto Sans', 'DejaVu Sans', 'PingFang SC', \
+    'Noto Sans CJK SC', 'Microsoft YaHei', sans-serif";
+pub(super) const SERIF: &str = "'Iowan Old Style', 'Palatino Linotype', Palatino, 'Noto Serif', Georgia, 'Songti SC', \
+    'Noto Serif CJK SC', SimSun, serif";
+pub(super) const MONO: &str = "ui-monospace, 'SF Mono', 'Cascadia Mono', 'DejaVu Sans Mono', 'Noto Sans Mono CJK SC', \
+    monospace";
+
+/// Common text attributes.
+pub(super) const BOLD: (&str, &dyn Display) = ("font-weight", &"600");
+pub(super) const MIDDLE: (&str, &dyn Display) = ("text-anchor", &"middle");
+pub(super) const AT_END: (&str, &dyn Display) = ("text-anchor", &"end");
+/// The attribute for an unfilled path.
+pub(super) const NO_FILL: (&str, &dyn Display) = ("fill", &"none");
+
+/// Attributes of a tag.
+pub(super) type Attributes<'a> = [(&'static str, &'a dyn Display)];
+
+/// An SVG document under construction. It escapes all content and closes all open elements.
+pub(super) struct Svg {
+    written: String,
+    tags: Vec<&'static str>,
+}
+
+impl Svg {
+    pub(super) fn new(width: f64, height: f64, title: &str, description: &str) -> Self {
+        let written = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
+        let mut svg = Self { written, tags: Vec::new() };
+        svg.open(
+            "svg",
+            &[
+                ("xmlns", &"http://www.w3.org/2000/svg"),
+                ("viewBox", &format_args!("0 0 {} {}", Tenths(width), Tenths(height))),
+                ("width", &Tenths(width)),
+                ("height", &Tenths(height)),
+                ("role", &"img"),
+                ("aria-labelledby", &"title description"),
+                ("font-family", &SANS),
+            ],
+        );
+        svg.words("title", &[("id", &"title")], title);
+        svg.words("desc", &[("id", &"description")], description);
+        svg
+    }
+
+    /// Closes all open elements and returns the document.
+    pub(super) fn finish(mut self) -> String {
+        while !self.tags.is_empty() {
+            self.close();
+        }
+        self.written
+    }
+
+    pub(super) fn open(&mut self, name: &'static str, attributes: &Attributes<'_>) {
+        self.begin(name, attributes);
+        self.written.push_str(">\n");
+        self.tags.push(name);
+    }
+
+    /// Closes the innermost open element.
+    pub(super) fn close(&mut self) {
+        if let Some(name) = self.tags.pop() {
+            self.end(name);
+        }
+    }
+
+    /// Opens a group with a tooltip.
+    pub(super) fn open_group(&mut self, class: &str, title: &str) {
+        self.open("g", &[("class", &class)]);
+        self.words("title", &[], title);
+    }
+
+    pub(super) fn rect(&mut self, rect: Rect, radius: f64, paint: &Attributes<'_>) {
+        let corner = rect.corner();
+        self.begin("rect", &[("x", &Tenths(corner.x)), ("y", &Tenths(corner.y))]);
+        self.attributes(&[("width", &Tenths(rect.width)), ("height", &Tenths(rect.height)), ("rx", &Tenths(radius))]);
+        self.end_empty(paint);
+    }
+
+    pub(super) fn line(&mut self, from: Point, to: Point, paint: &Attributes<'_>) {
+        self.begin("line", &[("x1", &Tenths(from.x)), ("y1", &Tenths(from.y))]);
+        self.attributes(&[("x2", &Tenths(to.x)), ("y2", &Tenths(to.y))]);
+        self.end_empty(paint);
+    }
+
+    pub(super) fn circle(&mut self, centre: Point, radius: f64, paint: &Attributes<'_>) {
+        self.begin("circle", &[("cx", &Tenths(centre.x)), ("cy", &Tenths(centre.y)), ("r", &Tenths(radius))]);
+        self.end_empty(paint);
+    }
+
+    /// Draws the ellipse inscribed in a rectangle.
+    pub(super) fn ellipse(&mut self, around: Rect, paint: &Attributes<'_>) {
+        self.begin("ellipse", &[("cx", &Tenths(around.centre.x)), ("cy", &Tenths(around.centre.y))]);
+        self.attributes(&[("rx", &Tenths(around.width / 2.0)), ("ry", &Tenths(around.height / 2.0))]);
+        self.end_empty(paint);
+    }
+
+    pub(super) fn path(&mut self, path: &str, paint: &Attributes<'_>) {
+        self.begin("path", &[("d", &path)]);
+        self.end_empty(paint);
+    }
+
+    /// Draws a line of text with its baseline at `position`.
+    pub(super) fn text(&mut self, place: Point, size: f64, text: &str, paint: &Attributes<'_>) {
+        self.begin("text", &[("x", &Tenths(place.x)), ("y", &Tenths(place.y)), ("font-size", &Tenths(size))]);
+        self.attributes(paint);
+        self.written.push('>');
+        self.escape(&text);
+        self.end("text");
+    }
+
+    /// Writes an element that contains only text.
+    pub(super) fn words(&mut self, name: &str, attributes: &Attributes<'_>, words: &str) {
+        self.begin(name, attributes);
+        self.written.push('>');
+        self.escape(&words);
+        self.end(name);
+    }
+
+    fn begin(&mut self, name: &str, attributes: &Attributes<'_>) {
+        self.written.push('<');
+        self.written.push_str(name);
+        self.attributes(attributes);
+    }
+
+    fn attributes(&mut self, attributes: &Attributes<'_>) {
+        for (name, value) in attributes {
+            self.written.push(' ');
+            self.written.push_str(name);
+            self.written.push_str("=\"");
+            self.escape(value);
+            self.written.push('"');
+        }
+    }
+
+    fn end_empty(&mut self, attributes: &Attributes<'_>) {
+        self.attributes(attributes);
+        self.written.push_str("/>\n");
+    }
+
+    fn end(&mut self, name: &str) {
+        self.written.push_str("</");
+        self.written.push_str(name);
+        self.written.push_str(">\n");
+    }
+
+    fn escape(&mut self, value: &dyn Display) {
+        // Writing to a string cannot fail.
+        let _ = write!(Escaped(&mut self.written), "{value}");
+    }
+}
+
+/// A writer that escapes text for XML.
+struct Escaped<'t>(&'t mut String);
+
+impl Write for Escaped<'_> {
+    fn write_str(&mut self, text: &str) -> fmt::Result {
+        for letter in text.chars() {
+            match letter {
+                '&' => self.0.push_str("&amp;"),
+                '<' => self.0.push_str("&lt;"),
+                '>' => self.0.push_str("&gt;"),
+                '"' => self.0.push_str("&quot;"),
+                '\'' => self.0.push_str("&#39;"),
+                '\t' | '\n' | '\r' => self.0.push(' '),
+                // XML cannot represent these characters.
+                '\0'..' ' | '\u{fffe}' | '\u{ffff}' => self.0.push('\u{fffd}'),
+                other => self.0.push(other),
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Converts a count to `f64`.
+pub(super) fn count(number: usize) -> f64 {
+    f64::from(u32::try_from(number).unwrap_or(u32::MAX))
+}
+
+/// Displays a length rounded to at most one decimal.
+#[derive(Clone, Copy)]
+pub(super) struct Tenths(pub(super) f64);
+
+impl Display for Tenths {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        #[expect(clippy::cast_possible_truncation, reason = "a picture is far smaller than 2^31 tenths")]
+        let tenths = (self.0 * 10.0).round() as i32;
+        write!(out, "{}", f64::from(tenths) / 10.0)
+    }
+}
+
+/// Displays a point in path syntax.
+#[derive(Clone, Copy)]
+pub(super) struct At(pub(super) Point);
+
+impl Display for At {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(out, "{} {}", Tenths(self.0.x), Tenths(self.0.y))
+    }
+}
+
+/// Returns the path of a diagonal cross that extends `reach` from its centre along each axis.
+pub(super) fn cross(centre: Point, reach: f64) -> String {
+    let corner = |x: f64, y: f64| At(Point { x: centre.x + x * reach, y: centre.y + y * reach });
+    format!("M{}L{}M{}L{}", corner(-1.0, -1.0), corner(1.0, 1.0), corner(1.0, -1.0), corner(-1.0, 1.0))
+}
+
+/// Returns the path of the arrowhead at `tip`, for an arrow that starts at `from`.
+pub(super) fn arrow_head(from: Point, tip: Point) -> String {
+    const LENGTH: f64 = 8.0;
+    const HALF: f64 = 4.0;
+    let (x, y) = (tip.x - from.x, tip.y - from.y);
+    let whole = length(x, y).max(0.1);
+    let (x, y) = (x / whole, y / whole);
+    let back = Point { x: tip.x - x * LENGTH, y: tip.y - y * LENGTH };
+    let left = Point { x: back.x - y * HALF, y: back.y + x * HALF };
+    let right = Point { x: back.x + y * HALF, y: back.y - x * HALF };
+    format!("M{}L{}L{}", At(left), At(tip), At(right))
+}
+
+/// Estimates a character's width as a fraction of the font size, since the viewer's font is unknown.
+pub(super) fn advance(letter: char) -> f64 {
+    match letter {
+        ' ' | '.' | ',' | ':' | ';' | '\'' | '|' | '!' | '(' | ')' | 'i' | 'j' | 'l' | 'f' | 't' | 'r' | 'I' => 0.4,
+        'm' | 'w' | 'M' | 'W' => 0.9,
+        letter if letter >= '\u{1100}' => 1.0,
+        letter if letter.is_uppercase() => 0.7,
+        _ => 0.6,
+    }
+}
+
+/// Estimates the width of a text at a font size.
+pub(super) fn width(text: &str, size: f64) -> f64 {
+    text.chars().map(|letter| advance(letter) * size).sum()
+}
+
+/// Truncates a text with an ellipsis so that it fits `max_width`.
+pub(super) fn fitted(text: &str, room: f64, size: f64) -> String {
+    if width(text, size) <= room {
+        return text.to_owned();
+    }
+    let mut fitted = String::new();
+    let mut used = advance('…') * size;
+    for letter in text.chars() {
+        used += advance(letter) * size;
+        if used > room {
+            break;
+        }
+        fitted.push(letter);
+    }
+    fitted.push('…');
+    fitted
+}

@@ -1,0 +1,42 @@
+//! The format in which the page saves a run with all its branches between visits: versioned types without floats. A
+//! released version never changes.
+
+use crate::link::payload::{EditV1, RunV1};
+use serde::{Deserialize, Serialize};
+
+/// Version 1 of a saved run.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct WholeV1 {
+    /// The current branch, as a link encodes it.
+    pub run: RunV1,
+    /// The run's origin.
+    pub origin: OriginV1,
+    /// The title and narration, as lines of the scenario language.
+    pub words: String,
+    /// Every branch in order of creation, starting with the original run.
+    pub branches: Vec<BranchV1>,
+    /// The number of the current branch.
+    pub current: u32,
+}
+
+/// Version 1 of a run's origin.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct OriginV1 {
+    /// Parameters that override the scenario's.
+    pub overrides: Vec<(String, String)>,
+    /// The number of edits in the scenario itself, or `None` if the run is no longer tied to a scenario.
+    pub edits: Option<u32>,
+    /// The initial cursor time, in microseconds.
+    pub cursor: u64,
+    /// The end of the run according to its text: time, and ties plus one or 0 for all.
+    pub end: Option<(u64, u32)>,
+}
+
+/// Version 1 of a branch.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct BranchV1 {
+    /// The branch that it forked from.
+    pub parent: u32,
+    /// Its own edits, followed by the end marker.
+    pub edits: Vec<EditV1>,
+}

@@ -1,0 +1,42 @@
+//! Converts edit commands into kernel edits.
+
+use crate::api::{Disk, EditCommand};
+use crate::error::Problem;
+use crate::scenario;
+use crate::scenario::edits::{align, operation_of, spread};
+use crate::scenario::parameters;
+use consistory_kernel::{AnyWorld, DiskFate, Edit, MessageAct};
+use consistory_protocols::AnySetup;
+
+/// Converts a command into kernel edits, given the world at the cursor.
+pub(super) fn of_command(command: EditCommand, setup: &AnySetup, world: &AnyWorld) -> Result<Vec<Edit>, Problem> {
+    let edit = match command {
+        EditCommand::Crash(node, Disk::Kept) => Edit::Crash(node, DiskFate::Kept),
+        EditCommand::Crash(node, Disk::Lost) => Edit::Crash(node, DiskFate::Lost),
+        EditCommand::Restart(node) => Edit::Restart(node),
+        EditCommand::Leave(node) => Edit::Leave(node),
+        EditCommand::Join(node) => Edit::Join(node),
+        EditCommand::Pause(node) => Edit::Pause(node),
+        EditCommand::Resume(node) => Edit::Resume(node),
+        EditCommand::TimeOut(node) => Edit::Rearm(node, 0),
+        EditCommand::Skew(node, ppm) => Edit::Skew(node, ppm),
+        EditCommand::SpreadTimers => return Ok(spread(world)),
+        EditCommand::AlignTimers => return Ok(align(world)),
+        EditCommand::Cut(from, to) => Edit::Cut(from, to),
+        EditCommand::Mend(from, to) => Edit::Mend(from, to),
+        EditCommand::Partition(groups) => Edit::Partition(groups),
+        EditCommand::Heal => Edit::Heal,
+        EditCommand::Drop(id) => Edit::Message(id, MessageAct::Drop),
+        EditCommand::Hold(id) => Edit::Message(id, MessageAct::Hold),
+        EditCommand::Release(id) => Edit::Message(id, MessageAct::Release),
+        EditCommand::Delay(id, by) => Edit::Message(id, MessageAct::Delay(by)),
+        EditCommand::Deliver(id) => Edit::Message(id, MessageAct::Deliver),
+        EditCommand::Duplicate(id) => Edit::Message(id, MessageAct::Duplicate),
+        EditCommand::Invoke { client, operation, target } => {
+            Edit::Invoke { client, op: operation_of(setup.spec, &operation)?, target }
+        }
+        EditCommand::Set { name, value } => parameters::turn(setup.spec, &name, &value)?,
+        EditCommand::Statement(text) => return scenario::edits_of_statement(setup, &text),
+    };
+    Ok(vec![edit])
+}

@@ -1,0 +1,382 @@
+//! Builds the data for a live run's panels: the scene, the timeline, the property checks and the inspector.
+
+use super::commits::{commits, date, matrix};
+use crate::api::FindingLine;
+use crate::registry;
+use crate::views::spacetime::Selection;
+use crate::views::{feed, routing};
+use consistory_kernel::{
+    Body, BranchInfo, Edit, Fact, Flight, Journal, MarkKind, MessageId, NoteRecord, Opaque, OperationStage, Outcome,
+    ProcessId, StepId, StepKind, Time,
+};
+use consistory_protocols::{AnyAnswers, AnySpec, Part, Property, Recording, stage};
+use consistory_scene::{
+    Arg, Band, BranchLine, Check, CheckState, ClientOperation, Expectation, FeedLine, Field, Inspection,
+    MarkKind as SceneMark, OperationState, Scene, Text, TimelineMark, TimelineView, Tone,
+};
+
+/// The number of recent operations shown for each client.
+const OPERATIONS: usize = 3;
+
+/// The approximate maximum number of separate commit marks on the timeline.
+const COMMITS: Time = 128;
+
+/// The maximum number of causes that the inspector lists.
+const CAUSES: usize = 8;
+
+pub(super) fn scene(timeline: &Recording) -> Scene {
+    let mut scene = stage::scene(timeline.spec, timeline.world());
+    for client in scene.clients.iter_mut().filter(|client| !client.is_absent) {
+        client.operations = operations(timeline, client.id);
+    }
+    date(timeline, &mut scene.cards);
+    scene
+}
+
+/// Returns a client's most recent operations, oldest first.
+fn operations(timeline: &Recording, client: ProcessId) -> Vec<ClientOperation> {
+    let world = timeline.world();
+    let steps = world.steps();
+    let asked = || world.client(client)?.pending.as_ref().map(|pending| pending.asked);
+    let mut ended = Vec::new();
+    let mut operations = Vec::new();
+    let path = timeline.path();
+    let events = path.iter().rev().flat_map(|segment| {
+        let (known, journal) = (segment.until.min(steps), segment.journal);
+        journal.operations().iter().rev().filter(move |event| event.step < known).map(move |event| (event, journal))
+    });
+    for (event, journal) in events.filter(|(event, _)| event.client == client) {
+        match &event.stage {
+            OperationStage::Ended(outcome) => {
+                ended.push((event.serial, event.time, outcome, routing::sender(journal, event.step)));
+            }
+            OperationStage::Invoked(op) => {
+                let end = ended.iter().find(|(serial, ..)| *serial == event.serial);
+                let (state, label) = match end {
+                    None => (OperationState::Pending, timeline.spec.label(op)),
+                    Some((_, _, Outcome::Ok(reply), _)) => {
+                        // A rejected operation, such as an aborted transaction, did not take effect.
+                        let took_effect = timeline.spec.returned(reply).is_some();
+                        let state = if took_effect { OperationState::Ok } else { OperationState::Failed };
+                        (state, timeline.spec.answered(op, reply))
+                    }
+                    Some((_, _, Outcome::Failed, _)) => (OperationState::Failed, timeline.spec.label(op)),
+                    Some((_, _, Outcome::Unknown, _)) => (OperationState::Unknown, timeline.spec.label(op)),
+                };
+                let ended_at = end.map(|(_, time, ..)| *time);
+                let server = end.map_or_else(asked, |(.., server)| *server);
+                operations.push(ClientOperation { label, invoked_at: event.time, ended_at, state, server });
+                if operations.len() == OPERATIONS {
+                    break;
+                }
+            }
+        }
+    }
+    operations.reverse();
+    operations
+}
+
+pub(super) fn timeline(timeline: &Recording) -> TimelineView {
+    let tip = timeline.tip();
+    let path = timeline.path();
+    let mut bands = vec![band(timeline.spec, 0, 0)];
+    let mut marks: Vec<TimelineMark> = Vec::new();
+    let (apart, mut last_commit) = (tip.time() / COMMITS, None::<usize>);
+    for segment in &path {
+        for (time, step, epoch) in segment.journal.epochs() {
+            if *step < segment.until {
+                bands.push(band(timeline.spec, *time, *epoch));
+            }
+        }
+        let mut next = 0;
+        while let Some(note) = segment.journal.mark(next).filter(|note| note.step < segment.until) {
+            next += 1;
+            let Some(record) = segment.journal.step(note.step) else { continue };
+            // Commits are frequent, so those too close to distinguish share one mark.
+            if note.mark == Some(MarkKind::Commit) {
+                if let Some(last) = last_commit.filter(|last| record.time < marks[*last].time + apart) {
+                    let alike = segment.journal.commits_from(next, segment.until, marks[last].time + apart);
+                    marks[last].more += 1 + u32::try_from(alike).unwrap_or(0);
+                    next += alike;
+                    continue;
+                }
+                last_commit = Some(marks.len());
+            }
+            marks.extend(mark(timeline.spec, segment.journal, note, record.time));
+        }
+    }
+    let current = timeline.current();
+    let branches = timeline.branches().map(|branch| branch_line(timeline, branch, branch.id == current));
+    TimelineView { until: tip.time(), steps: tip.steps().0, bands, marks, branches: branches.collect() }
+}
+
+fn band(spec: &'static AnySpec, from: u64, epoch: u64) -> Band {
+    Band { from, tone: Tone::epoch(epoch), label: spec.epoch.map(|name| name.of(epoch)) }
+}
+
+fn mark(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord, time: Time) -> Option<TimelineMark> {
+    let kind = match note.mark? {
+        MarkKind::Leader => SceneMark::Leader,
+        MarkKind::Fault => SceneMark::Fault,
+        MarkKind::Network => SceneMark::Network,
+        MarkKind::Client => SceneMark::Client,
+        MarkKind::Finding => SceneMark::Finding,
+        MarkKind::Milestone => SceneMark::Milestone,
+        MarkKind::Commit => SceneMark::Commit,
+        MarkKind::Loss => SceneMark::Loss,
+    };
+    let label = match kind {
+        SceneMark::Finding => finding_label(spec, journal, note),
+        SceneMark::Client => {
+            let invoked = journal.operations().iter().find(|event| event.step == note.step);
+            match invoked.map(|event| &event.stage) {
+                Some(OperationStage::Invoked(op)) => spec.label(op),
+                Some(OperationStage::Ended(_)) | None => process_label(note.actor),
+            }
+        }
+        SceneMark::Network => Text::plain(""),
+        SceneMark::Loss => Text::key("kernel.loss"),
+        SceneMark::Leader | SceneMark::Fault | SceneMark::Milestone | SceneMark::Commit => process_label(note.actor),
+    };
+    let says = if kind == SceneMark::Client { label.clone() } else { feed::note_text(spec, journal, note) };
+    Some(TimelineMark { step: note.step, time, kind, label, says, more: 0 })
+}
+
+/// Returns the violated property's name, or the note's text if the run hit a limit.
+fn finding_label(spec: &'static AnySpec, journal: &Journal, note: &NoteRecord) -> Text {
+    let property = journal.facts_of(note).iter().find_map(|(name, fact)| match fact {
+        Fact::Number(number) if *name == "property" => spec.properties.get(usize::try_from(*number).ok()?),
+        Fact::Number(_) | Fact::Process(_) | Fact::Time(_) | Fact::Name(_) | Fact::Word(_) => None,
+    });
+    property.map_or_else(|| feed::note_text(spec, journal, note), |property| Text::key(property.name))
+}
+
+fn process_label(id: ProcessId) -> Text {
+    Text { key: "plain", args: vec![("text", Arg::Process(id))] }
+}
+
+fn branch_line(timeline: &Recording, branch: BranchInfo, current: bool) -> BranchLine {
+    let names = timeline.names();
+    let label = match timeline.first_edit_of(branch.id).filter(|_| branch.parent.is_some()) {
+        Some(edit) => feed::edit_text(timeline.spec, edit, names),
+        None => Text::key("timeline.original"),
+    };
+    BranchLine { id: branch.id.0, from: branch.forked_at, until: branch.until, current, label }
+}
+
+pub(super) fn checks(timeline: &Recording) -> Vec<Check> {
+    let world = timeline.world();
+    let checks = timeline.spec.properties.iter().enumerate().map(|(number, property)| {
+        let state = match property.expectation {
+            Expectation::Always => {
+                let finding = world.findings().iter().find(|finding| usize::from(finding.property) == number);
+                finding.map_or(CheckState::Holds, |finding| CheckState::Violated {
+                    step: finding.step,
+                    time: finding.time,
+                    nodes: finding.nodes.clone(),
+                })
+            }
+            Expectation::Sometimes if world.reached() >> number & 1 == 1 => CheckState::Reached,
+            Expectation::Eventually if timeline.spec.eventually(world, number) => CheckState::Reached,
+            Expectation::Sometimes | Expectation::Eventually => CheckState::NotYet,
+        };
+        Check {
+            id: property.id,
+            name: Text::key(property.name),
+            explanation: Text::key(property.says),
+            source: property.source,
+            expectation: property.expectation,
+            beyond: beyond(timeline, property, number).map(Text::key),
+            // Omit the category if it only repeats the property's name.
+            part: property.part.map(Part::name).filter(|name| !name.ends_with(property.id)).map(Text::key),
+            harm: property.harm,
+            state,
+        }
+    });
+    let limit = world.halted().map(|_| Check {
+        id: "limit",
+        name: Text::key("kernel.limit"),
+        explanation: Text::key("kernel.limit.says"),
+        source: "",
+        expectation: Expectation::Always,
+        beyond: None,
+        part: None,
+        harm: None,
+        state: CheckState::Violated {
+            step: StepId(world.steps().0.saturating_sub(1)),
+            time: world.time(),
+            nodes: Vec::new(),
+        },
+    });
+    checks.chain(limit).collect()
+}
+
+/// Returns the translation key of the conditions under which a property is not guaranteed. For a violated property,
+/// returns it only if those conditions applied at the violation.
+pub(super) fn beyond(timeline: &Recording, property: &Property, number: usize) -> Option<&'static str> {
+    let world = timeline.world();
+    let finding = world.findings().iter().find(|finding| usize::from(finding.property) == number);
+    let Some(finding) = finding else { return property.beyond };
+    let is_tuned = timeline.edits().any(|(_, _, edit)| matches!(edit, Edit::Tune(..)));
+    let then = if is_tuned { timeline.world_after(finding.step) } else { None };
+    timeline.spec.beyond(then.as_ref().unwrap_or(world), property, finding.suffered)
+}
+
+pub(super) fn findings(timeline: &Recording) -> Vec<FindingLine> {
+    let findings = timeline.world().findings().iter().filter_map(|finding| {
+        let property = timeline.spec.properties.get(usize::from(finding.property))?;
+        Some(FindingLine {
+            property: property.id,
+            step: finding.step,
+            time: finding.time,
+            nodes: finding.nodes.clone(),
+        })
+    });
+    findings.collect()
+}
+
+pub(super) fn inspect(timeline: &Recording, selection: Selection) -> Option<Inspection> {
+    match selection {
+        Selection::Process(id) => inspect_process(timeline, id),
+        Selection::Message(id) => inspect_message(timeline, id),
+        Selection::Step(step) => inspect_step(timeline, step),
+        Selection::Entry(id, index) => inspect_entry(timeline, id, index),
+    }
+}
+
+/// Inspects a log entry, as shown in the matrix.
+fn inspect_entry(timeline: &Recording, id: ProcessId, index: u32) -> Option<Inspection> {
+    let matrix = matrix(timeline)?;
+    let row = matrix.rows.iter().find(|row| row.id == id)?;
+    let cell = row.cells.iter().find(|cell| cell.index == index)?;
+    let title = Text::key("inspect.entry").with("index", Arg::Number(i64::from(index))).with("node", Arg::Process(id));
+    let mut fields = vec![Field { name: Text::key("inspect.holds"), value: cell.title.clone() }];
+    let mut causes = Vec::new();
+    if let Some((time, is_known)) = matrix.commit_of(cell) {
+        let key = if is_known { "inspect.committed" } else { "inspect.committed_elsewhere" };
+        fields.push(time_field(key, time));
+        // The cause is the feed line of the committing step.
+        let commit = commits(timeline, index, 1).into_iter().flatten().next();
+        causes.extend(commit.and_then(|(step, _)| told(timeline, step)));
+    }
+    Some(Inspection { title, fields, causes })
+}
+
+fn inspect_process(timeline: &Recording, id: ProcessId) -> Option<Inspection> {
+    let world = timeline.world();
+    let title = Text { key: "plain", args: vec![("text", Arg::Process(id))] };
+    let causes = last_of_process(timeline, id);
+    if let Some(client) = world.client(id) {
+        let target = Field { name: Text::key("inspect.asks"), value: process_label(client.target) };
+        let serial = Field { name: Text::key("inspect.serial"), value: Text::plain(client.serial.to_string()) };
+        let waiting = Field { name: Text::key("inspect.waiting"), value: Text::plain(client.queue.len().to_string()) };
+        return Some(Inspection { title, fields: vec![target, serial, waiting], causes });
+    }
+    let fields = if let Some(fields) = registry::answers(timeline.spec.id)?.node_fields(world, id) {
+        fields
+    } else {
+        world.process(id)?;
+        vec![Field { name: Text::key("inspect.status"), value: Text::key(stage::stopped(world, id)) }]
+    };
+    Some(Inspection { title, fields, causes })
+}
+
+/// Returns the most recent feed lines of a process, newest first.
+fn last_of_process(timeline: &Recording, id: ProcessId) -> Vec<FeedLine> {
+    let steps = timeline.world().steps();
+    let mut lines = Vec::new();
+    for step in (0..steps.0).rev().map(StepId) {
+        if timeline.record(step).is_none_or(|record| record.actor != id) {
+            continue;
+        }
+        lines.extend(feed::of_step(timeline, step).into_iter().rev());
+        if lines.len() >= CAUSES {
+            break;
+        }
+    }
+    lines.truncate(CAUSES);
+    lines
+}
+
+fn inspect_message(timeline: &Recording, id: MessageId) -> Option<Inspection> {
+    let flight = timeline.world().flights().find(|flight| flight.id == id)?;
+    let answers = registry::answers(timeline.spec.id)?;
+    let mut fields = match &flight.body {
+        Body::Peer { message, .. } => answers.message_fields(message),
+        Body::Request { serial, op } => {
+            vec![
+                Field { name: Text::key("inspect.operation"), value: timeline.spec.label(op) },
+                Field { name: Text::key("inspect.serial"), value: Text::plain(serial.to_string()) },
+            ]
+        }
+        Body::Response { serial, answer } => response_fields(answers, *serial, answer),
+    };
+    fields.push(time_field("inspect.sent", flight.sent_at));
+    fields.push(time_field("inspect.arrives", flight.arrives_at));
+    if let Some(original) = flight.copy_of {
+        fields.push(Field { name: Text::key("inspect.copy_of"), value: Text::plain(original.to_string()) });
+    }
+    Some(Inspection { title: message_title(timeline.spec, flight), fields, causes: chain(timeline, flight.cause) })
+}
+
+fn message_title(spec: &'static AnySpec, flight: &Flight) -> Text {
+    let name = match &flight.body {
+        Body::Peer { kind, .. } => Arg::Plain(spec.kind_name(*kind).unwrap_or("?").to_owned()),
+        Body::Request { .. } => Arg::Word("message.request"),
+        Body::Response { .. } => Arg::Word("message.response"),
+    };
+    let title = Text::key("inspect.message").with("message", name).with("id", Arg::Plain(flight.id.to_string()));
+    title.with("from", Arg::Process(flight.from)).with("to", Arg::Process(flight.to))
+}
+
+fn response_fields(answers: &AnyAnswers, serial: u32, answer: &consistory_kernel::Answer<Opaque>) -> Vec<Field> {
+    use consistory_kernel::Answer;
+    let value = match answer {
+        Answer::Done(reply) => Text::plain(answers.reply_text(reply)),
+        Answer::Redirect(Some(node)) => Text::key("inspect.redirect").with("node", Arg::Process(*node)),
+        Answer::Redirect(None) => Text::key("inspect.redirect.nowhere"),
+        Answer::Failed => Text::key("inspect.failed"),
+    };
+    vec![
+        Field { name: Text::key("inspect.answer"), value },
+        Field { name: Text::key("inspect.serial"), value: Text::plain(serial.to_string()) },
+    ]
+}
+
+fn time_field(name: &'static str, time: u64) -> Field {
+    Field { name: Text::key(name), value: Text { key: "plain", args: vec![("text", Arg::Time(time))] } }
+}
+
+fn inspect_step(timeline: &Recording, step: StepId) -> Option<Inspection> {
+    let record = timeline.record(step)?;
+    let lines = feed::of_step(timeline, step);
+    let title = lines.first().map_or_else(|| process_label(record.actor), |line| line.text.clone());
+    let mut fields = vec![
+        time_field("inspect.time", record.time),
+        Field { name: Text::key("inspect.process"), value: process_label(record.actor) },
+    ];
+    for line in lines.iter().skip(1) {
+        fields.push(Field { name: Text::key("inspect.fact"), value: line.text.clone() });
+    }
+    Some(Inspection { title, fields, causes: chain(timeline, step) })
+}
+
+/// Returns a step's chain of causes, nearest first, one line each. The chain stops at a timer, which fires because
+/// nothing reset it rather than because of the step that armed it.
+fn chain(timeline: &Recording, of: StepId) -> Vec<FeedLine> {
+    let mut lines = Vec::new();
+    let mut last = timeline.record(of);
+    while lines.len() < CAUSES
+        && let Some(record) = last.filter(|record| record.kind != StepKind::Timer)
+    {
+        last = timeline.record(record.cause);
+        lines.extend(last.and_then(|_| told(timeline, record.cause)));
+    }
+    lines
+}
+
+/// Returns the line that best summarises a step: the first notable one, or else the last.
+fn told(timeline: &Recording, step: StepId) -> Option<FeedLine> {
+    let of_step = feed::of_step(timeline, step);
+    of_step.iter().find(|line| line.notable).or_else(|| of_step.last()).cloned()
+}

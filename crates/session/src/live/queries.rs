@@ -1,0 +1,146 @@
+//! Implements the panels' queries for a live run.
+
+use super::run::LiveRun;
+use super::{commits, evidence, panels};
+use crate::api::{Answered, Asked, Session};
+use crate::export::trace;
+use crate::link::codec::Codec;
+use crate::link::payload;
+use crate::link::payload::{RunV2, ViewState};
+use crate::scenario;
+use crate::scenario::parameters::Dial;
+use crate::scenario::rules::Rule;
+use crate::scenario::{Said, parameters, rules};
+use crate::views::diff::{Comparison, Instant, NodeState};
+use crate::views::events::Happening;
+use crate::views::history::{FaultTurn, Turn};
+use crate::views::spacetime::Selection;
+use crate::views::{diff, events, history};
+use consistory_kernel::{BranchId, ProcessId, StepId, Time};
+use consistory_protocols::script::duration_text;
+use consistory_protocols::stage;
+use consistory_scene::{Aspect, Board, Card, Check, Crowd, Curve, Figure, Inspection, Matrix, Subject, Why};
+
+impl Asked for LiveRun {
+    fn link(&self, view: ViewState, codec: Codec) -> String {
+        match self.origin.item {
+            Some(item) if self.is_pristine() => {
+                let mut query: Vec<String> =
+                    self.origin.overrides.iter().map(|(name, value)| format!("{name}={value}")).collect();
+                if self.now() != self.origin.cursor {
+                    query.push(format!("t={}", duration_text(self.now())));
+                }
+                let mark = if query.is_empty() { "" } else { "?" };
+                format!("#/p/{}{mark}{}", item.id, query.join("&"))
+            }
+            item => {
+                let scenario = item.map(|item| item.id);
+                let run = payload::of_run(&self.setup, &self.timeline, scenario, self.end(), view);
+                format!("#/s/{}", codec.encode(&RunV2 { run, words: self.own_words() }))
+            }
+        }
+    }
+
+    fn whole(&self, view: ViewState, codec: Codec) -> Option<String> {
+        Some(codec.encode_whole(&self.to_whole(view)))
+    }
+
+    fn scenario_text(&self) -> String {
+        scenario::print(&self.setup, &self.timeline, self.origin.title.as_ref(), &self.said)
+    }
+
+    fn checks(&self) -> Vec<Check> {
+        panels::checks(&self.timeline)
+    }
+
+    fn matrix(&self) -> Option<Matrix> {
+        commits::matrix(&self.timeline)
+    }
+
+    fn figures(&self) -> Vec<Figure> {
+        self.answers().map(|answers| answers.figures(self.timeline.world())).unwrap_or_default()
+    }
+
+    fn board(&self) -> Option<Board> {
+        self.answers()?.board(self.timeline.world())
+    }
+
+    fn card(&self, id: ProcessId) -> Option<Card> {
+        (id.0 < self.setup.nodes).then(|| stage::draw_card(self.setup.spec, self.timeline.world(), id))
+    }
+
+    fn curve(&self) -> Option<Curve> {
+        self.answers()?.curve(self.timeline.tip(), self.now())
+    }
+
+    fn thread(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
+        self.answers().map(|answers| answers.thread(self.timeline.world(), id)).unwrap_or_default()
+    }
+
+    fn aspects(&self) -> &'static [Aspect] {
+        self.answers().map_or(&[], |answers| answers.aspects)
+    }
+
+    fn crowd_by(&self, aspect: usize) -> Option<Crowd> {
+        stage::crowd_by(self.answers()?, self.timeline.world(), aspect)
+    }
+
+    fn turns(&self) -> Vec<Turn> {
+        history::turns(&self.timeline, self.step())
+    }
+
+    fn happenings(&self) -> Vec<Happening> {
+        let mut all = events::happenings(&self.timeline);
+        for (time, said) in self.narration() {
+            if let Said::Own(own) = said {
+                let place = all.partition_point(|one| one.time <= *time);
+                all.insert(place, events::told(*time, own.text()));
+            }
+        }
+        all
+    }
+
+    fn fault_turns(&self) -> Vec<FaultTurn> {
+        history::fault_turns(&self.timeline)
+    }
+
+    fn states(&self, at: Instant) -> Option<Vec<NodeState>> {
+        diff::states(&self.timeline, at)
+    }
+
+    fn compare(&self, one: u32, other: u32) -> Option<Comparison> {
+        diff::compare(&self.timeline, BranchId(one), BranchId(other))
+    }
+
+    fn inspect(&self, selection: Selection) -> Option<Inspection> {
+        panels::inspect(&self.timeline, selection)
+    }
+
+    fn why(&self, subject: Subject) -> Vec<Why> {
+        self.answers().map(|answers| answers.why(self.timeline.world(), subject)).unwrap_or_default()
+    }
+
+    fn why_broken(&self, step: StepId) -> Vec<Why> {
+        evidence::broken(&self.timeline, step)
+    }
+
+    fn answered(&self, step: StepId) -> Option<Answered> {
+        evidence::answered(&self.timeline, step)
+    }
+
+    fn dials(&self) -> Vec<Dial> {
+        parameters::dials(&self.setup, self.timeline.world())
+    }
+
+    fn rules(&self) -> Vec<Rule> {
+        rules::rules(&self.setup, self.timeline.world())
+    }
+
+    fn trace(&self) -> String {
+        trace::lines(&self.setup, &self.timeline)
+    }
+
+    fn transcript(&self) -> String {
+        scenario::transcript(&self.setup, &self.timeline)
+    }
+}

@@ -1,0 +1,208 @@
+//! Implements [`Session`] for a live run.
+
+use super::run::LiveRun;
+use super::{commands, panels, walkthrough};
+use crate::api::{Command, Direction, EditCommand, Session, Story, StoryLine, Topics};
+use crate::error::Problem;
+use crate::scenario;
+use crate::scenario::{Own, edits};
+use crate::views::diff::Instant;
+use crate::views::spacetime::{Selection, Spots};
+use crate::views::{diff, feed, spacetime};
+use consistory_checks::Object;
+use consistory_kernel::{BranchId, Counters, MS, Moment, StepId, Time};
+use consistory_scene::{FeedLine, Scene, Text, TimelineView};
+use std::any::Any;
+use std::rc::Rc;
+
+/// The timeline topic is notified each time the run grows by this much, in microseconds.
+const GROWTH: Time = 50 * MS;
+
+/// A cheap summary of the displayed state, compared before and after a command to find the changed topics.
+struct Mark {
+    branch: BranchId,
+    steps: StepId,
+    /// The number of narration lines up to the cursor.
+    told: usize,
+    growth: Time,
+    /// The number of marks and epochs on the timeline.
+    marks: usize,
+}
+
+impl LiveRun {
+    fn edit(&mut self, command: EditCommand) -> Result<(), Problem> {
+        for edit in commands::of_command(command, &self.setup, self.timeline.world())? {
+            let limits = edits::limits(&edit);
+            self.timeline.edit(edit).map_err(|error| edits::refusal(error, limits))?;
+        }
+        Ok(())
+    }
+
+    /// Summarises the displayed state.
+    fn mark(&self) -> Mark {
+        let journal = self.timeline.path();
+        let marks = journal.iter().map(|segment| segment.journal.mark_count() + segment.journal.epochs().len());
+        let now = self.now();
+        Mark {
+            branch: self.timeline.current(),
+            steps: self.timeline.world().steps(),
+            told: self.narration().take_while(|(time, _)| *time <= now).count(),
+            growth: self.timeline.tip().time() / GROWTH,
+            marks: marks.sum(),
+        }
+    }
+}
+
+impl Session for LiveRun {
+    fn protocol(&self) -> &'static str {
+        self.setup.spec.id
+    }
+
+    fn scenario(&self) -> Option<&'static str> {
+        self.origin.item.map(|item| item.id)
+    }
+
+    fn apply(&mut self, command: Command) -> Result<Topics, Problem> {
+        let before = self.mark();
+        let mut always = Topics::NONE;
+        match command {
+            Command::Advance { to } => self.timeline.advance(to.min(scenario::TIME_MAX)),
+            Command::Play { to, events } => {
+                self.timeline.advance_some(to.min(scenario::TIME_MAX), events);
+            }
+            Command::Seek { to } => self.timeline.seek(Moment::after(to.min(scenario::TIME_MAX))),
+            Command::SeekStep { step } => self.timeline.seek_step(step),
+            Command::Step(Direction::Forward) => {
+                self.timeline.step_forward();
+            }
+            Command::Step(Direction::Back) => {
+                self.timeline.step_back();
+            }
+            Command::Jump(direction) => self.jump(direction)?,
+            Command::SwitchBranch { branch } => {
+                self.timeline.switch(BranchId(branch));
+                always = Topics::ALL;
+            }
+            Command::Edit(edit) => {
+                self.edit(edit)?;
+                always = Topics::ALL;
+            }
+        }
+        let after = self.mark();
+        let mut topics = always;
+        if (before.branch, before.steps) != (after.branch, after.steps) {
+            topics = topics.and(Topics::SCENE).and(Topics::FEED);
+        }
+        if before.told != after.told {
+            topics = topics.and(Topics::FEED);
+        }
+        if (before.branch, before.growth, before.marks) != (after.branch, after.growth, after.marks) {
+            topics = topics.and(Topics::TIMELINE);
+        }
+        Ok(topics)
+    }
+
+    fn now(&self) -> Time {
+        self.timeline.world().time()
+    }
+
+    fn step(&self) -> StepId {
+        self.timeline.world().steps()
+    }
+
+    fn next_event(&self) -> Option<Time> {
+        self.timeline.next_time()
+    }
+
+    fn digest(&self) -> u64 {
+        self.timeline.world().digest()
+    }
+
+    fn here(&self) -> Instant {
+        diff::here(&self.timeline)
+    }
+
+    fn scene(&self) -> Rc<Scene> {
+        let key = (self.timeline.current(), self.timeline.world().steps());
+        let mut drawn = self.drawn.borrow_mut();
+        if let Some((branch, step, scene)) = drawn.as_ref()
+            && (*branch, *step) == key
+        {
+            return Rc::clone(scene);
+        }
+        let scene = Rc::new(panels::scene(&self.timeline));
+        *drawn = Some((key.0, key.1, Rc::clone(&scene)));
+        scene
+    }
+
+    fn feed(&self, limit: usize, details: bool) -> Vec<FeedLine> {
+        let detail = if details { feed::Detail::Everything } else { feed::Detail::Facts };
+        feed::lines(&self.timeline, self.timeline.world().steps(), limit, detail)
+    }
+
+    fn timeline(&self) -> TimelineView {
+        panels::timeline(&self.timeline)
+    }
+
+    fn spots(&self, from: StepId) -> Spots {
+        spacetime::spots(&self.timeline, from)
+    }
+
+    fn step_of(&self, selection: Selection) -> Option<StepId> {
+        spacetime::step_of(&self.timeline, selection)
+    }
+
+    fn object(&self) -> Object {
+        self.setup.spec.object
+    }
+
+    fn forms(&self) -> &'static [&'static str] {
+        self.setup.spec.forms
+    }
+
+    fn story(&self) -> Story {
+        let item = self.origin.item;
+        let lines = self
+            .narration()
+            .map(|(time, said)| StoryLine { time: *time, text: walkthrough::text_of(self.setup.spec, said) });
+        let mut lines: Vec<StoryLine> = lines.collect();
+        let mut turns = Vec::new();
+        if item.is_none() && self.said.is_empty() {
+            lines = walkthrough::deeds(&self.setup, &self.timeline);
+            turns = walkthrough::turns(&self.timeline);
+        } else if let Some(time) = self.strays_at() {
+            // The narration assumes the scenario's own rules.
+            lines.retain(|line| line.time < time && line.text.key != walkthrough::STRAYS);
+            lines.push(StoryLine { time, text: Text::key(walkthrough::STRAYS) });
+        }
+        let own_title = || self.origin.title.as_ref().map(Own::text);
+        Story {
+            title: item.map(|item| item.title.clone()).or_else(own_title).or(Some(Text::key(self.setup.spec.title))),
+            summary: Some(item.map_or_else(|| Text::key(self.setup.spec.summary), |item| item.summary.clone())),
+            hint: item.map(|item| item.hint.clone()),
+            lines,
+            turns,
+            is_narrated: !self.said.is_empty(),
+        }
+    }
+
+    fn findings(&self) -> Vec<crate::api::FindingLine> {
+        panels::findings(&self.timeline)
+    }
+
+    fn seed(&self) -> u64 {
+        self.setup.seed
+    }
+
+    fn lost_writes(&self) -> Option<u64> {
+        self.setup.spec.lost_writes(self.timeline.world())
+    }
+
+    fn counters(&self) -> Counters {
+        self.timeline.world().counters()
+    }
+
+    fn as_any(&self) -> &dyn Any {
+        self
+    }
+}

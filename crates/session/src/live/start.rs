@@ -1,0 +1,118 @@
+//! Creates a [`LiveRun`] from a script, a link or an existing timeline.
+
+use super::run::{LiveRun, Origin};
+use super::walkthrough;
+use crate::api::Opened;
+use crate::error::Problem;
+use crate::gallery::GalleryItem;
+use crate::link::payload;
+use crate::link::payload::{RunV2, ViewState};
+use crate::scenario::parameters::Overrides;
+use crate::scenario::{Said, Script, edits, parameters};
+use crate::{gallery, scenario};
+use consistory_kernel::{Moment, Time};
+use consistory_protocols::{AnySetup, AnySpec, Recording};
+use consistory_scene::{Arg, Text};
+use std::cell::RefCell;
+
+impl LiveRun {
+    /// Executes a script. Returns the run and the expectations that it did not meet.
+    pub(crate) fn of_script(
+        spec: &'static AnySpec,
+        script: &Script<'_>,
+        item: Option<&'static GalleryItem>,
+        overrides: &Overrides,
+    ) -> Result<(Self, Vec<Problem>), Problem> {
+        let (setup, used) = scenario::start(spec, script, overrides)?;
+        let mut timeline = setup.record().map_err(edits::unfit)?;
+        let mut performed = scenario::perform(&setup, &script.lines[used..], overrides.until, &mut timeline)?;
+        // A gallery scenario's narration describes its expected outcome, which other parameters may not produce.
+        if let Some(astray) = item.and(performed.astray) {
+            performed.said.retain(|(time, _)| *time < astray);
+            performed.said.push((astray, Said::Key(walkthrough::STRAYS.to_owned())));
+        }
+        let end = overrides.until.map_or(Moment::after(Time::MAX), Moment::after);
+        // A cursor beyond the end would extend the run.
+        let cursor = performed.cursor.unwrap_or(Moment::after(0)).min(end);
+        let edits = timeline.edits().count();
+        let off = overrides.mutants.iter().map(|id| ("mutant".to_owned(), id.clone()));
+        let replaced = overrides.settings.iter().cloned().chain(off).collect();
+        let end = item.is_none().then(|| timeline.tip().moment());
+        timeline.seek(cursor);
+        let title = script.title.clone();
+        let origin = Origin { item, title, overrides: replaced, edits, narrated: edits, cursor: cursor.time, end };
+        let run = Self { setup, timeline, origin, said: performed.said, drawn: RefCell::default() };
+        Ok((run, performed.unmet))
+    }
+
+    /// Replays a link's payload. Returns the run, and a warning if the replay differs from the original.
+    pub(crate) fn of_payload(
+        spec: &'static AnySpec,
+        link: &RunV2,
+        overrides: &Overrides,
+    ) -> Result<(Self, Option<Problem>), Problem> {
+        let RunV2 { run, words } = link;
+        let (title, own) = payload::words_in(words)?;
+        let mut setup = payload::setup_of(spec, run)?;
+        parameters::replace(&mut setup, overrides)?;
+        let mut edits = payload::edits_of(&setup, &run.edits)?;
+        let mut cursor = payload::moment(run.cursor.0, run.cursor.1);
+        if let Some(until) = overrides.until {
+            edits.retain(|(moment, _)| moment.time <= until);
+            cursor = Moment::after(until);
+        }
+        if cursor.time.max(edits.last().map_or(0, |(moment, _)| moment.time)) > scenario::TIME_MAX {
+            return Err(Problem::new(Text::key("problem.link.too_long")));
+        }
+        let mut timeline = setup.record().map_err(edits::unfit)?;
+        let (mut skipped, mut end) = (0, None);
+        for (moment, edit) in edits {
+            timeline.seek(moment);
+            match edit {
+                Some(edit) => skipped += i64::from(timeline.edit(edit).is_err()),
+                None => end = Some(moment),
+            }
+        }
+        timeline.seek(cursor);
+        let item = gallery::find(&run.scenario).filter(|item| item.id == run.scenario);
+        let said = item.map_or(own, |item| walkthrough::narration(item, &setup, &timeline));
+        let notice = if !overrides.is_empty() {
+            None
+        } else if skipped > 0 {
+            Some(Text::key("problem.link.skipped").with("count", Arg::Number(skipped)))
+        } else if timeline.world().digest() != run.digest {
+            Some(Text::key("problem.link.differs"))
+        } else {
+            None
+        };
+        // A run opened from a payload is shared as a payload again, never as a gallery URL.
+        let narrated = if item.is_none() { timeline.edits().count() } else { 0 };
+        let origin = Origin { item, title, overrides: Vec::new(), edits: usize::MAX, narrated, cursor: 0, end };
+        Ok((Self { setup, timeline, origin, said, drawn: RefCell::default() }, notice.map(Problem::new)))
+    }
+
+    /// Replays a link's payload and restores its view settings.
+    pub(crate) fn replayed(
+        spec: &'static AnySpec,
+        link: &RunV2,
+        overrides: &Overrides,
+    ) -> Result<Opened<Self>, Problem> {
+        let (session, notice) = Self::of_payload(spec, link, overrides)?;
+        let (panel, speed) = link.run.view;
+        Ok(Opened { session, view: ViewState { panel, speed }, notice, unmet: Vec::new() })
+    }
+
+    /// Wraps an existing timeline, leaving its cursor in place.
+    pub(crate) fn of_timeline(setup: AnySetup, timeline: Recording) -> Self {
+        let origin = Origin {
+            item: None,
+            title: None,
+            overrides: Vec::new(),
+            edits: usize::MAX,
+            narrated: 0,
+            cursor: 0,
+            end: None,
+        };
+        Self { setup, timeline, origin, said: Vec::new(), drawn: RefCell::default() }
+    }
+}

@@ -8,14 +8,14 @@ fn main() -> Result<(), Box<dyn Error>> {
     let out = PathBuf::from(std::env::var("OUT_DIR")?);
     consistory_words::compile(&["src/words.yml"], &out.join("words.rs"))?;
     consistory_words::compile(&["src/guide/words.yml"], &out.join("guide.rs"))?;
-    let (items, texts) = contests(Path::new("contests"))?;
-    std::fs::write(out.join("contests.rs"), items)?;
-    std::fs::write(out.join("contest-texts.rs"), texts)?;
+    let (items, texts) = comparisons(Path::new("contests"))?;
+    std::fs::write(out.join("comparisons.rs"), items)?;
+    std::fs::write(out.join("comparison-texts.rs"), texts)?;
     Ok(())
 }
 
 /// Returns Rust expressions for the list of comparisons in `folder` and for their texts, sorted by file name.
-fn contests(folder: &Path) -> Result<(String, String), Box<dyn Error>> {
+fn comparisons(folder: &Path) -> Result<(String, String), Box<dyn Error>> {
     println!("cargo::rerun-if-changed={}", folder.display());
     let paths = std::fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
     let mut paths = paths.map(|entry| Ok(entry?.path())).collect::<std::io::Result<Vec<_>>>()?;
@@ -33,7 +33,7 @@ fn contests(folder: &Path) -> Result<(String, String), Box<dyn Error>> {
         let (title, summary) = (format!("contest.{id}.title"), format!("contest.{id}.summary"));
         writeln!(
             items,
-            "    ContestItem {{ id: {id:?}, title: {title:?}, summary: {summary:?}, protocols: &{protocols:?} }},"
+            "    ComparisonItem {{ id: {id:?}, title: {title:?}, summary: {summary:?}, protocols: &{protocols:?} }},"
         )?;
         writeln!(texts, "    ({id:?}, {text:?}),")?;
     }

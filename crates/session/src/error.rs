@@ -6,10 +6,10 @@ use std::fmt;
 
 /// A part of a protocol's code that is not loaded yet, with the protocol's id.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Lack {
-    /// The code that runs and draws the protocol. See [`crate::learn_spec`].
+pub enum MissingCode {
+    /// The code that runs and draws the protocol. See [`crate::register_spec`].
     Spec(&'static str),
-    /// The code that answers queries about its runs. See [`crate::learn_answers`].
+    /// The code that answers queries about its runs. See [`crate::register_answers`].
     Answers(&'static str),
 }
 
@@ -17,7 +17,7 @@ pub enum Lack {
 ///
 /// Displays as the English message. Use [`words::sentence`] for another language or for process names.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Problem {
+pub struct SessionError {
     /// The message: what was wrong and how to fix it.
     pub text: Text,
     /// The 1-based line in the scenario text.
@@ -25,23 +25,23 @@ pub struct Problem {
     /// The 1-based column in that line.
     pub column: Option<u32>,
     /// Protocol code that is not loaded yet. The same call may succeed after loading it.
-    pub lacks: Vec<Lack>,
+    pub lacks: Vec<MissingCode>,
 }
 
-impl Problem {
+impl SessionError {
     /// Creates an error without a position.
     pub fn new(text: Text) -> Self {
         Self { text, line: None, column: None, lacks: Vec::new() }
     }
 
     /// Creates the error for protocol code that is not loaded yet.
-    pub(crate) fn lacking(lacks: Vec<Lack>) -> Self {
+    pub(crate) fn not_loaded(lacks: Vec<MissingCode>) -> Self {
         Self { lacks, ..Self::new(Text::key("problem.not-loaded")) }
     }
 
     /// Removes the position, for an error in a text that the user has not seen.
     #[must_use]
-    pub(crate) fn unplaced(self) -> Self {
+    pub(crate) fn without_position(self) -> Self {
         Self { line: None, column: None, ..self }
     }
 
@@ -54,23 +54,23 @@ impl Problem {
     }
 }
 
-impl fmt::Display for Problem {
+impl fmt::Display for SessionError {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         formatter.write_str(&words::sentence(Language::English, &self.text, &|id| id.to_string()))
     }
 }
 
-impl std::error::Error for Problem {}
+impl std::error::Error for SessionError {}
 
 #[cfg(test)]
 mod tests {
-    use super::Problem;
+    use super::SessionError;
     use consistory_scene::Text;
     use std::error::Error;
 
     #[test]
     fn displays_as_the_english_message() {
-        let error: Box<dyn Error> = Problem::new(Text::key("problem.link.damaged")).at(2, 7).into();
+        let error: Box<dyn Error> = SessionError::new(Text::key("problem.link.damaged")).at(2, 7).into();
         assert_eq!(
             error.to_string(),
             "This link is damaged: some of its characters are missing or changed. Copy it again, whole."

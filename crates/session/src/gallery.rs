@@ -28,7 +28,7 @@ pub struct GalleryItem {
 impl GalleryItem {
     /// Returns the scenario's text without its transcript, or an empty string if the protocol is not loaded.
     pub fn text(&self) -> &'static str {
-        registry::shown(self.protocol).ok().and_then(|spec| spec.scenario(self.name)).unwrap_or_default()
+        registry::runnable_spec(self.protocol).ok().and_then(|spec| spec.scenario(self.name)).unwrap_or_default()
     }
 }
 
@@ -67,18 +67,18 @@ pub fn family_of(protocol: &str) -> Option<&'static str> {
 fn item(file: ScenarioFile, protocol_title: &'static str) -> GalleryItem {
     let ScenarioFile { protocol, name } = file;
     GalleryItem {
-        id: forever(format!("{protocol}/{name}")),
+        id: leak(format!("{protocol}/{name}")),
         protocol,
         protocol_title: Text::key(protocol_title),
-        title: Text::key(forever(format!("{protocol}.{name}.title"))),
-        summary: Text::key(forever(format!("{protocol}.{name}.summary"))),
-        hint: Text::key(forever(format!("{protocol}.{name}.hint"))),
+        title: Text::key(leak(format!("{protocol}.{name}.title"))),
+        summary: Text::key(leak(format!("{protocol}.{name}.summary"))),
+        hint: Text::key(leak(format!("{protocol}.{name}.hint"))),
         name,
     }
 }
 
 /// Leaks a string. The gallery is built once and lives as long as the program.
-fn forever(text: String) -> &'static str {
+fn leak(text: String) -> &'static str {
     Box::leak(text.into_boxed_str())
 }
 
@@ -87,5 +87,5 @@ fn forever(text: String) -> &'static str {
 pub(crate) fn narration(spec: &AnySpec, key: &str) -> Option<&'static str> {
     let lines = spec.scenarios.iter().flat_map(|text| text.lines());
     let keys = lines.filter_map(|line| line.split_once("say ").map(|(_, key)| key.trim()));
-    keys.into_iter().find(|known| *known == key)
+    keys.into_iter().find(|candidate| *candidate == key)
 }

@@ -28,8 +28,9 @@
 //! The page, the command line and the tests use a run only through [`Session`]. [`open()`] creates one from a URL
 //! fragment, and [`open_scenario`] from a text in the [`scenario`] language. Only this crate knows the link format.
 //!
-//! A session returns the data in [`views`]. [`analysis`] checks and explains that data, and [`export`] writes it in other
-//! formats. A [`comparison`] runs several protocols on one script, and the [`guide`] uses comparisons to recommend one.
+//! A session returns the data in [`views`]. [`analysis`] checks and explains that data, and [`export`] writes it in
+//! other formats. A [`comparison`] runs several protocols on one script, and the [`guide`] uses comparisons to
+//! recommend one.
 
 #![forbid(unsafe_code)]
 
@@ -53,21 +54,23 @@ pub mod views;
 pub mod words;
 
 pub use api::{
-    Answered, Command, Direction, Disk, EditCommand, FindingLine, Opened, Session, Story, StoryLine, Topics,
+    Command, Direction, Disk, EditCommand, Opened, ResponseOrigin, Session, Topics, Violation, Walkthrough,
+    WalkthroughLine,
 };
 #[doc(hidden)]
 pub use compat::*;
-pub use error::{Lack, Problem};
+pub use error::{MissingCode, SessionError};
 pub use gallery::{GalleryItem, family_of, find, gallery, summary_of};
-pub use link::address::{fragment_in, is_script};
-pub use link::codec::{Codec, codec, link_of_bytes, link_of_version};
+pub use link::address::{extract_fragment, is_script};
+pub use link::codec::{Codec, codec, link_from_bytes, link_from_versioned_bytes};
 pub use link::payload::ViewState;
 pub use live::LiveRun;
 pub use open::{
-    Source, check_operation, needs_more, open, open_listed, open_run, open_scenario, open_text, open_whole, open_with,
+    Source, check_operation, needs_full_open, open, open_gallery, open_run, open_saved, open_scenario, open_text,
+    open_with,
 };
-pub use registry::{learn_answers, learn_spec, learn_words, learned, loaded_template, messages};
-pub use scenario::parameters::{Dial, DialKind, Overrides};
+pub use registry::{loaded_spec, loaded_template, messages, register_answers, register_spec, register_words};
+pub use scenario::parameters::{Overrides, ParameterInfo, ParameterType};
 pub use scenario::rules::Rule;
 pub use views::spacetime::Selection;
 

@@ -1,10 +1,10 @@
 //! Opens a run from a URL fragment, a saved run or a text in the scenario language.
 
 use crate::api::{Command, Opened, Session};
-use crate::error::Problem;
+use crate::error::SessionError;
 use crate::gallery::GalleryItem;
 use crate::link::address::path_of;
-use crate::link::codec::{codec, decode_whole};
+use crate::link::codec::{codec, decode_saved};
 use crate::link::payload::{RunV2, ViewState};
 use crate::live::LiveRun;
 use crate::registry::no_protocol;
@@ -28,58 +28,58 @@ pub enum Source<'a> {
 
 /// Opens a URL fragment: `#/s/…`, `#/p/raft/split-vote?seed=7&t=300ms` or a comparison. An empty fragment opens the
 /// default scenario. The value of the query parameter `s` is accepted as well.
-pub fn open(fragment: &str) -> Result<Opened, Problem> {
+pub fn open(fragment: &str) -> Result<Opened, SessionError> {
     if comparison::is_address(fragment) {
-        return comparison::open(fragment).map(of_contest);
+        return comparison::open(fragment).map(opened_comparison);
     }
     open_with(Source::Address(fragment), &Overrides::default())
 }
 
-fn of_contest(run: comparison::ContestRun) -> Opened {
+fn opened_comparison(run: comparison::ComparisonRun) -> Opened {
     Opened { session: Box::new(run), view: ViewState::default(), notice: None, unmet: Vec::new() }
 }
 
-/// Returns whether a URL fragment needs [`open()`] rather than [`open_listed`]: it has a payload or names a comparison.
-pub fn needs_more(fragment: &str) -> bool {
-    matches!(Address::read(&path_of(fragment)), Address::Payload(_) | Address::Contest)
+/// Returns whether a URL fragment has a payload or names a comparison, and so cannot be opened by [`open_gallery`].
+pub fn needs_full_open(fragment: &str) -> bool {
+    matches!(Address::read(&path_of(fragment)), Address::Payload(_) | Address::Comparison)
 }
 
 /// Opens a URL fragment that names a gallery scenario. Unlike [`open()`], this does not link the code for payloads and
 /// comparisons, so the page can call it before loading them.
-pub fn open_listed(fragment: &str) -> Result<Opened, Problem> {
+pub fn open_gallery(fragment: &str) -> Result<Opened, SessionError> {
     let address = path_of(fragment);
     let (id, query) = match Address::read(&address) {
         Address::Gallery(id, query) => (id, query),
-        Address::Payload(_) | Address::Contest => return Err(Problem::new(Text::key("problem.link.unread"))),
-        Address::Unknown => return Err(Problem::new(Text::key("problem.address"))),
+        Address::Payload(_) | Address::Comparison => return Err(SessionError::new(Text::key("problem.link.unread"))),
+        Address::Unknown => return Err(SessionError::new(Text::key("problem.address"))),
     };
-    let listed = Listed::read(id, query, &Overrides::default())?;
-    let spec = registry::shown(listed.item.protocol)?;
-    listed.scripted(spec)?.start(spec).map(Opened::boxed)
+    let gallery_source = GallerySource::read(id, query, &Overrides::default())?;
+    let spec = registry::runnable_spec(gallery_source.item.protocol)?;
+    gallery_source.parse_script(spec)?.start(spec).map(Opened::boxed)
 }
 
 /// Opens a comparison or a scenario from its text.
-pub fn open_text(text: &str) -> Result<Opened, Problem> {
+pub fn open_text(text: &str) -> Result<Opened, SessionError> {
     match comparison::open_text(text) {
-        Some(run) => run.map(of_contest),
+        Some(run) => run.map(opened_comparison),
         None => open_scenario(text),
     }
 }
 
 /// Opens a run from a text in the scenario language.
-pub fn open_scenario(text: &str) -> Result<Opened, Problem> {
+pub fn open_scenario(text: &str) -> Result<Opened, SessionError> {
     open_with(Source::Text(text), &Overrides::default())
 }
 
 /// Opens a run with overrides.
-pub fn open_with(source: Source<'_>, overrides: &Overrides) -> Result<Opened, Problem> {
+pub fn open_with(source: Source<'_>, overrides: &Overrides) -> Result<Opened, SessionError> {
     open_run(source, overrides).map(Opened::boxed)
 }
 
-/// Opens a run saved by [`Session::whole`](crate::api::Session::whole).
-pub fn open_whole(text: &str) -> Result<Opened, Problem> {
-    let run = decode_whole(text)?;
-    LiveRun::of_whole(registry::learned(&run.run.protocol)?, &run).map(Opened::boxed)
+/// Opens a run saved by [`Session::whole`](crate::Session::whole).
+pub fn open_saved(text: &str) -> Result<Opened, SessionError> {
+    let run = decode_saved(text)?;
+    LiveRun::from_saved(registry::loaded_spec(&run.run.protocol)?, &run).map(Opened::boxed)
 }
 
 impl Opened<LiveRun> {
@@ -91,47 +91,52 @@ impl Opened<LiveRun> {
 }
 
 /// Opens a run as a [`LiveRun`], for callers that need its timeline.
-pub fn open_run(source: Source<'_>, overrides: &Overrides) -> Result<Opened<LiveRun>, Problem> {
-    match Order::read(source, overrides)? {
-        Order::Script(scripted) => scripted.start(scripted.spec()?),
-        Order::Link(link) => LiveRun::replayed(registry::learned(&link.run.protocol)?, &link, overrides),
+pub fn open_run(source: Source<'_>, overrides: &Overrides) -> Result<Opened<LiveRun>, SessionError> {
+    match ParsedSource::read(source, overrides)? {
+        ParsedSource::Script(script_source) => script_source.start(script_source.spec()?),
+        ParsedSource::Link(link) => LiveRun::from_link(registry::loaded_spec(&link.run.protocol)?, &link, overrides),
     }
 }
 
 /// A source, parsed as far as possible without its protocol.
-enum Order<'a> {
+enum ParsedSource<'a> {
     /// A text in the scenario language.
-    Script(Scripted<'a>),
+    Script(ScriptSource<'a>),
     /// A decoded link payload.
     Link(RunV2),
 }
 
-impl<'a> Order<'a> {
-    fn read(source: Source<'a>, overrides: &Overrides) -> Result<Self, Problem> {
-        let elsewhere = || Err(Problem::new(Text::key("problem.contest.elsewhere")));
+impl<'a> ParsedSource<'a> {
+    fn read(source: Source<'a>, overrides: &Overrides) -> Result<Self, SessionError> {
+        let not_a_run = || Err(SessionError::new(Text::key("problem.contest.elsewhere")));
         let fragment = match source {
-            Source::Text(text) if comparison::is_text(text) => return elsewhere(),
+            Source::Text(text) if comparison::is_text(text) => return not_a_run(),
             Source::Text(text) => {
                 let script = parse(text)?;
-                return Ok(Self::Script(Scripted { script, item: None, cursor: None, overrides: overrides.clone() }));
+                return Ok(Self::Script(ScriptSource {
+                    script,
+                    item: None,
+                    cursor: None,
+                    overrides: overrides.clone(),
+                }));
             }
             Source::Address(fragment) => path_of(fragment),
         };
         match Address::read(&fragment) {
             Address::Payload(payload) => Ok(Self::Link(codec().decode(payload)?)),
-            Address::Contest => elsewhere(),
+            Address::Comparison => not_a_run(),
             Address::Gallery(id, query) => {
-                let listed = Listed::read(id, query, overrides)?;
-                let spec = registry::shown(listed.item.protocol)?;
-                Ok(Self::Script(listed.scripted(spec)?))
+                let gallery_source = GallerySource::read(id, query, overrides)?;
+                let spec = registry::runnable_spec(gallery_source.item.protocol)?;
+                Ok(Self::Script(gallery_source.parse_script(spec)?))
             }
-            Address::Unknown => Err(Problem::new(Text::key("problem.address"))),
+            Address::Unknown => Err(SessionError::new(Text::key("problem.address"))),
         }
     }
 }
 
 /// A parsed script, and the options to start it with.
-struct Scripted<'a> {
+struct ScriptSource<'a> {
     script: Script<'a>,
     item: Option<&'static GalleryItem>,
     /// The initial cursor time, if it overrides the script's.
@@ -139,19 +144,19 @@ struct Scripted<'a> {
     overrides: Overrides,
 }
 
-impl Scripted<'_> {
-    fn no_protocol(&self) -> Problem {
-        self.script.protocol.problem(no_protocol(self.script.protocol.text).text)
+impl ScriptSource<'_> {
+    fn no_protocol(&self) -> SessionError {
+        self.script.protocol.error(no_protocol(self.script.protocol.text).text)
     }
 
     /// Returns the script's protocol. Requires its query functions too, because callers on this path go on to use them.
-    fn spec(&self) -> Result<&'static AnySpec, Problem> {
-        let found = registry::learned(self.script.protocol.text);
-        found.map_err(|problem| if problem.lacks.is_empty() { self.no_protocol() } else { problem })
+    fn spec(&self) -> Result<&'static AnySpec, SessionError> {
+        let found = registry::loaded_spec(self.script.protocol.text);
+        found.map_err(|error| if error.lacks.is_empty() { self.no_protocol() } else { error })
     }
 
-    fn start(&self, spec: &'static AnySpec) -> Result<Opened<LiveRun>, Problem> {
-        let (mut session, mut unmet) = LiveRun::of_script(spec, &self.script, self.item, &self.overrides)?;
+    fn start(&self, spec: &'static AnySpec) -> Result<Opened<LiveRun>, SessionError> {
+        let (mut session, mut unmet) = LiveRun::from_script(spec, &self.script, self.item, &self.overrides)?;
         if !self.overrides.is_empty() {
             // The scenario's expectations need not hold with another seed or other parameters.
             unmet.clear();
@@ -170,7 +175,7 @@ enum Address<'a> {
     /// The id of a gallery scenario or protocol, and the query string.
     Gallery(&'a str, &'a str),
     /// A comparison of several runs.
-    Contest,
+    Comparison,
     /// An unrecognised path.
     Unknown,
 }
@@ -178,7 +183,7 @@ enum Address<'a> {
 impl<'a> Address<'a> {
     fn read(address: &'a str) -> Self {
         if comparison::is_address(address) {
-            return Self::Contest;
+            return Self::Comparison;
         }
         // `path_of` strips the trailing slash of a link truncated right after its prefix.
         let payload = if address == "s" { Some("") } else { address.strip_prefix("s/") };
@@ -198,23 +203,23 @@ impl<'a> Address<'a> {
 }
 
 /// Checks that a client operation in the scenario language is valid for a protocol.
-pub fn check_operation(protocol: &str, operation: &str) -> Result<(), Problem> {
-    crate::scenario::edits::operation_of(registry::learned(protocol)?, operation).map(|_| ())
+pub fn check_operation(protocol: &str, operation: &str) -> Result<(), SessionError> {
+    crate::scenario::edits::parse_operation(registry::loaded_spec(protocol)?, operation).map(|_| ())
 }
 
 /// A gallery scenario named by a URL, with the overrides from its query string.
-struct Listed {
+struct GallerySource {
     item: &'static GalleryItem,
     cursor: Option<Time>,
     overrides: Overrides,
 }
 
-impl Listed {
-    fn read(id: &str, query: &str, overrides: &Overrides) -> Result<Self, Problem> {
+impl GallerySource {
+    fn read(id: &str, query: &str, overrides: &Overrides) -> Result<Self, SessionError> {
         let item = gallery::find(id).ok_or_else(|| {
-            let known = IDS.iter().any(|protocol| id.split('/').next() == Some(protocol));
-            if known {
-                Problem::new(Text::key("problem.scenario").with("name", Arg::Plain(id.to_owned())))
+            let protocol_exists = IDS.iter().any(|protocol| id.split('/').next() == Some(protocol));
+            if protocol_exists {
+                SessionError::new(Text::key("problem.scenario").with("name", Arg::Plain(id.to_owned())))
             } else {
                 no_protocol(id)
             }
@@ -233,9 +238,9 @@ impl Listed {
         Ok(Self { item, cursor, overrides: Overrides { settings, ..overrides.clone() } })
     }
 
-    fn scripted(self, spec: &AnySpec) -> Result<Scripted<'static>, Problem> {
+    fn parse_script(self, spec: &AnySpec) -> Result<ScriptSource<'static>, SessionError> {
         let Self { item, cursor, overrides } = self;
-        Ok(Scripted {
+        Ok(ScriptSource {
             script: parse(spec.scenario(item.name).unwrap_or_default())?,
             item: Some(item),
             cursor,

@@ -3,25 +3,25 @@
 //! As methods of the [`Session`] trait they would be in its vtable, and so in the page's first download. Dispatching on
 //! the concrete type instead lets the page load each query with the panel that calls it.
 
-use crate::api::{Answered, Asked, Session};
+use crate::api::{Queries, ResponseOrigin, Session};
 use crate::link::codec::Codec;
 use crate::link::payload::ViewState;
 use crate::live::LiveRun;
-use crate::scenario::parameters::Dial;
+use crate::scenario::parameters::ParameterInfo;
 use crate::scenario::rules::Rule;
-use crate::views::diff::{Comparison, Instant, NodeState};
-use crate::views::events::Happening;
-use crate::views::history::{FaultTurn, Turn};
+use crate::views::diff::{BranchDiff, Instant, NodeState};
+use crate::views::events::Event;
+use crate::views::history::{FaultEvent, OperationEvent};
 use crate::views::spacetime::Selection;
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::{Aspect, Board, Card, Check, Crowd, Curve, Figure, Inspection, Matrix, Subject, Why};
 
 /// Dispatches a query statically: the vtable of a `dyn` object would link every query into each caller.
-macro_rules! ask {
+macro_rules! dispatch {
     ($session:ident.$function:ident($($argument:expr),*)) => {
         match ($session.as_contest(), $session.as_any().downcast_ref::<LiveRun>()) {
-            (Some(contest), _) => Asked::$function(contest, $($argument),*),
-            (None, Some(run)) => Asked::$function(run, $($argument),*),
+            (Some(comparison), _) => Queries::$function(comparison, $($argument),*),
+            (None, Some(run)) => Queries::$function(run, $($argument),*),
             (None, None) => Default::default(),
         }
     };
@@ -31,141 +31,141 @@ impl dyn Session + '_ {
     /// Returns the URL fragment that shares the current branch, with its edits, cursor and digest: `#/s/…`, or `#/v/…`
     /// for a comparison.
     pub fn link(&self, view: ViewState, codec: Codec) -> String {
-        ask!(self.link(view, codec))
+        dispatch!(self.link(view, codec))
     }
 
-    /// Serialises the run with all its branches, for [`open_whole`](crate::open_whole). Returns `None` for a
+    /// Serialises the run with all its branches, for [`open_saved`](crate::open_whole). Returns `None` for a
     /// comparison, whose link is already complete.
-    pub fn whole(&self, view: ViewState, codec: Codec) -> Option<String> {
-        ask!(self.whole(view, codec))
+    pub fn save(&self, view: ViewState, codec: Codec) -> Option<String> {
+        dispatch!(self.save(view, codec))
     }
 
     /// Returns the current branch in the scenario language.
     pub fn scenario_text(&self) -> String {
-        ask!(self.scenario_text())
+        dispatch!(self.scenario_text())
     }
 
     /// Returns every property with its state at the cursor.
     pub fn checks(&self) -> Vec<Check> {
-        ask!(self.checks())
+        dispatch!(self.checks())
     }
 
     /// Returns the log matrix at the cursor, or `None` for a protocol without logs.
     pub fn matrix(&self) -> Option<Matrix> {
-        ask!(self.matrix())
+        dispatch!(self.matrix())
     }
 
     /// Returns the table of node state at the cursor that is shown beside the logs, or instead of them.
     pub fn board(&self) -> Option<Board> {
-        ask!(self.board())
+        dispatch!(self.board())
     }
 
     /// Returns the protocol's own metrics at the cursor.
     pub fn figures(&self) -> Vec<Figure> {
-        ask!(self.figures())
+        dispatch!(self.figures())
     }
 
     /// Returns how many speed levels faster than usual the protocol plays by default.
-    pub fn haste(&self) -> u8 {
-        crate::registry::shown(self.protocol()).map_or(0, |spec| spec.haste)
+    pub fn speed_offset(&self) -> u8 {
+        crate::registry::runnable_spec(self.protocol()).map_or(0, |spec| spec.haste)
     }
 
     /// Returns the translation key that labels the nodes' state, for a protocol whose state is not a log.
-    pub fn held(&self) -> Option<&'static str> {
-        crate::registry::shown(self.protocol()).ok()?.held
+    pub fn state_label(&self) -> Option<&'static str> {
+        crate::registry::runnable_spec(self.protocol()).ok()?.held
     }
 
     /// Returns a node's card at the cursor, even in a large cluster, whose scene omits cards.
     pub fn card(&self, id: ProcessId) -> Option<Card> {
-        ask!(self.card(id))
+        dispatch!(self.card(id))
     }
 
     /// Returns the protocol's time series over the simulated part of the branch, if it has one.
     pub fn curve(&self) -> Option<Curve> {
-        ask!(self.curve())
+        dispatch!(self.curve())
     }
 
     /// Returns the hops by which information reached a node, each with its time, earliest first.
-    pub fn thread(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
-        ask!(self.thread(id))
+    pub fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
+        dispatch!(self.propagation_path(id))
     }
 
     /// Returns the node attributes that the large-cluster view can display.
     pub fn aspects(&self) -> &'static [Aspect] {
-        ask!(self.aspects())
+        dispatch!(self.aspects())
     }
 
     /// Returns the large-cluster view at the cursor, displaying the attribute with the given index.
-    pub fn crowd_by(&self, aspect: usize) -> Option<Crowd> {
-        ask!(self.crowd_by(aspect))
+    pub fn large_cluster_by(&self, aspect: usize) -> Option<Crowd> {
+        dispatch!(self.large_cluster_by(aspect))
     }
 
     /// Returns the invocations and completions of client operations up to the cursor. [`ClientHistory`] is built from
     /// them.
     ///
     /// [`ClientHistory`]: crate::views::history::ClientHistory
-    pub fn turns(&self) -> Vec<Turn> {
-        ask!(self.turns())
+    pub fn operation_events(&self) -> Vec<OperationEvent> {
+        dispatch!(self.operation_events())
     }
 
     /// Returns the events of the current branch with their causes.
-    pub fn happenings(&self) -> Vec<Happening> {
-        ask!(self.happenings())
+    pub fn events(&self) -> Vec<Event> {
+        dispatch!(self.events())
     }
 
     /// Returns the starts and ends of faults before the cursor.
-    pub fn fault_turns(&self) -> Vec<FaultTurn> {
-        ask!(self.fault_turns())
+    pub fn fault_events(&self) -> Vec<FaultEvent> {
+        dispatch!(self.fault_events())
     }
 
     /// Returns each node's state at an instant, or `None` if the branch does not exist or has not been simulated that
     /// far.
     pub fn states(&self, at: Instant) -> Option<Vec<NodeState>> {
-        ask!(self.states(at))
+        dispatch!(self.states(at))
     }
 
     /// Compares two branches up to the end of the shorter one. Returns `None` if either does not exist.
-    pub fn compare(&self, one: u32, other: u32) -> Option<Comparison> {
-        ask!(self.compare(one, other))
+    pub fn diff_branches(&self, one: u32, other: u32) -> Option<BranchDiff> {
+        dispatch!(self.diff_branches(one, other))
     }
 
     /// Returns the details of a selection, or `None` if it no longer exists.
     pub fn inspect(&self, selection: Selection) -> Option<Inspection> {
-        ask!(self.inspect(selection))
+        dispatch!(self.inspect(selection))
     }
 
     /// Explains the state of `subject` at the cursor.
-    pub fn why(&self, subject: Subject) -> Vec<Why> {
-        ask!(self.why(subject))
+    pub fn explain(&self, subject: Subject) -> Vec<Why> {
+        dispatch!(self.explain(subject))
     }
 
     /// Explains each property violation that `step` caused.
-    pub fn why_broken(&self, step: StepId) -> Vec<Why> {
-        ask!(self.why_broken(step))
+    pub fn explain_violations(&self, step: StepId) -> Vec<Why> {
+        dispatch!(self.explain_violations(step))
     }
 
     /// Returns the origin of the response that `step` delivered to a client, if it delivered one.
-    pub fn answered(&self, step: StepId) -> Option<Answered> {
-        ask!(self.answered(step))
+    pub fn response_origin(&self, step: StepId) -> Option<ResponseOrigin> {
+        dispatch!(self.response_origin(step))
     }
 
     /// Returns every parameter with its value at the cursor, including those fixed at the start.
-    pub fn dials(&self) -> Vec<Dial> {
-        ask!(self.dials())
+    pub fn parameters(&self) -> Vec<ParameterInfo> {
+        dispatch!(self.parameters())
     }
 
     /// Returns the protocol rules that can be disabled.
     pub fn rules(&self) -> Vec<Rule> {
-        ask!(self.rules())
+        dispatch!(self.rules())
     }
 
     /// Returns the events of the current branch as JSON Lines.
     pub fn trace(&self) -> String {
-        ask!(self.trace())
+        dispatch!(self.trace())
     }
 
     /// Returns the transcript of the current branch, one fact per line.
     pub fn transcript(&self) -> String {
-        ask!(self.transcript())
+        dispatch!(self.transcript())
     }
 }

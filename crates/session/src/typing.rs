@@ -18,10 +18,11 @@ impl Change {
         let [old, new] = [old, new].map(|text| text.chars().collect::<Vec<_>>());
         let is_same = |(one, other): &(&char, &char)| one == other;
         let position = old.iter().zip(&new).take_while(is_same).count();
-        let kept = old[position..].iter().rev().zip(new[position..].iter().rev()).take_while(is_same).count();
-        let typed =
-            new[position..new.len() - kept].iter().map(|letter| if is_control(*letter) { ' ' } else { *letter });
-        Self { position, erased: old.len() - kept - position, typed: typed.collect() }
+        let suffix = old[position..].iter().rev().zip(new[position..].iter().rev()).take_while(is_same).count();
+        let typed = new[position..new.len() - suffix]
+            .iter()
+            .map(|character| if is_control(*character) { ' ' } else { *character });
+        Self { position, erased: old.len() - suffix - position, typed: typed.collect() }
     }
 
     /// Maps a position in the old text to the new text.
@@ -37,10 +38,10 @@ impl Change {
     /// the deletion after `other`'s range, then the rest of the change.
     pub fn after(self, other: &Self) -> [Self; 2] {
         let end = self.position + self.erased;
-        let behind = end.saturating_sub(self.position.max(other.position + other.erased));
+        let after = end.saturating_sub(self.position.max(other.position + other.erased));
         let before = end.min(other.position).saturating_sub(self.position);
         [
-            Self { position: other.moves(end) - behind, erased: behind, typed: String::new() },
+            Self { position: other.moves(end) - after, erased: after, typed: String::new() },
             Self { position: other.moves(self.position), erased: before, ..self },
         ]
     }
@@ -75,5 +76,5 @@ impl Change {
 
 /// Quotes pasted text as one token of a statement. Line breaks and other control characters become spaces.
 pub fn one_line(text: &str) -> String {
-    quoted(&text.chars().map(|letter| if is_control(letter) { ' ' } else { letter }).collect::<String>())
+    quoted(&text.chars().map(|character| if is_control(character) { ' ' } else { character }).collect::<String>())
 }

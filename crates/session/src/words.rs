@@ -2,7 +2,7 @@
 
 use consistory_kernel::ProcessId;
 use consistory_protocols::script::duration_text;
-use consistory_protocols::words as of_protocols;
+use consistory_protocols::words as protocol_words;
 use consistory_scene::{Arg, Text};
 
 #[doc(hidden)]
@@ -33,32 +33,32 @@ impl Language {
 
 /// Returns the English tables that the page needs at startup: this crate's, and those shared by all protocols.
 pub fn english_tables() -> [Table; 2] {
-    [WORDS.en, of_protocols::WORDS.en]
+    [WORDS.en, protocol_words::WORDS.en]
 }
 
 /// Returns all Chinese tables except those of individual protocols. They are separate so that the page can load them
 /// lazily.
 pub fn chinese_tables() -> [Table; 4] {
-    [WORDS.zh, of_protocols::WORDS.zh, of_protocols::GALLERY.zh, consistory_histories::WORDS.zh]
+    [WORDS.zh, protocol_words::WORDS.zh, protocol_words::GALLERY.zh, consistory_histories::WORDS.zh]
 }
 
 /// Returns the English tables that the page loads lazily: the gallery's and the history importer's.
 pub fn lazy_english_tables() -> [Table; 2] {
-    [of_protocols::GALLERY.en, consistory_histories::WORDS.en]
+    [protocol_words::GALLERY.en, consistory_histories::WORDS.en]
 }
 
 /// Returns the template of a key, with its `%{name}` placeholders, or `None` if no core crate has the key.
 pub fn template(language: Language, key: &str) -> Option<&'static str> {
     let tag = language.tag();
     let tables = [WORDS, consistory_histories::WORDS];
-    tables.iter().find_map(|words| words.template(tag, key)).or_else(|| of_protocols::template(tag, key))
+    tables.iter().find_map(|words| words.template(tag, key)).or_else(|| protocol_words::template(tag, key))
 }
 
 /// Renders a text, using `name` for process names. An unknown key is rendered as itself.
 pub fn sentence(language: Language, text: &Text, name: &dyn Fn(ProcessId) -> String) -> String {
     let Some(template) = template(language, text.key) else { return text.key.to_owned() };
-    fill(template, |hole| {
-        let arg = text.args.iter().find(|(known, _)| *known == hole).map(|(_, arg)| arg)?;
+    fill(template, |placeholder| {
+        let arg = text.args.iter().find(|(candidate, _)| *candidate == placeholder).map(|(_, arg)| arg)?;
         Some(argument(language, arg, name))
     })
 }
@@ -80,10 +80,10 @@ pub fn fill(template: &str, value: impl Fn(&str) -> Option<String>) -> String {
     let mut rest = template;
     while let Some((before, after)) = rest.split_once("%{") {
         filled.push_str(before);
-        let Some((hole, after)) = after.split_once('}') else { break };
-        match value(hole) {
+        let Some((placeholder, after)) = after.split_once('}') else { break };
+        match value(placeholder) {
             Some(value) => filled.push_str(&value),
-            None => filled.push_str(hole),
+            None => filled.push_str(placeholder),
         }
         rest = after;
     }
@@ -96,8 +96,8 @@ mod tests {
     use super::fill;
 
     #[test]
-    fn holes_are_filled_in_any_order() {
-        let value = |hole: &str| (hole == "a").then(|| "1".to_owned());
+    fn placeholders_are_filled_in_any_order() {
+        let value = |placeholder: &str| (placeholder == "a").then(|| "1".to_owned());
         assert_eq!(fill("%{a} and %{b}, %{a}", value), "1 and b, 1");
         assert_eq!(fill("100 %", value), "100 %");
     }

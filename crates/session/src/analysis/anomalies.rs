@@ -8,7 +8,7 @@ const SHOWN_MAX: usize = 8;
 
 /// Returns the formal and the common name of an anomaly: `G-single, read skew`.
 pub fn name(anomaly: &Anomaly) -> Text {
-    let words = match anomaly.phenomenon {
+    let name_key = match anomaly.phenomenon {
         Phenomenon::WriteCycle => "anomaly.write-cycle",
         Phenomenon::AbortedRead => "anomaly.aborted-read",
         Phenomenon::IntermediateRead => "anomaly.intermediate-read",
@@ -23,31 +23,31 @@ pub fn name(anomaly: &Anomaly) -> Text {
         Phenomenon::LongFork => "anomaly.long-fork",
         Phenomenon::WriteSkew => "anomaly.write-skew",
     };
-    let name = Arg::Word(words);
+    let name = Arg::Word(name_key);
     Text::key("anomaly.name").with("id", Arg::Plain(anomaly.name().to_owned())).with("name", name)
 }
 
 /// Describes one edge of an anomaly: why a transaction precedes or contradicts another. `party` names a transaction.
-pub fn step(anomaly: &Anomaly, step: &Step, party: &dyn Fn(Party) -> Arg) -> Text {
-    let about = |key: &'static str, of: &Value| {
-        Text::key(key).with("one", party(step.from)).with("other", party(step.to)).with("key", shown(of))
+pub fn describe_step(anomaly: &Anomaly, step: &Step, party: &dyn Fn(Party) -> Arg) -> Text {
+    let about = |key: &'static str, object_key: &Value| {
+        Text::key(key).with("one", party(step.from)).with("other", party(step.to)).with("key", value_arg(object_key))
     };
     match &step.tie {
         Tie::Overwrote { key, first, second, told_by } => {
-            let teller = told_by.filter(|teller| ![step.from, step.to].contains(teller));
-            let word = if teller.is_some() { "anomaly.step.overwrote-told" } else { "anomaly.step.overwrote" };
-            let text = about(word, key).with("first", shown(first)).with("second", shown(second));
-            match teller {
-                Some(teller) => text.with("teller", party(teller)),
+            let witness = told_by.filter(|witness| ![step.from, step.to].contains(witness));
+            let text_key = if witness.is_some() { "anomaly.step.overwrote-told" } else { "anomaly.step.overwrote" };
+            let text = about(text_key, key).with("first", value_arg(first)).with("second", value_arg(second));
+            match witness {
+                Some(witness) => text.with("teller", party(witness)),
                 None => text,
             }
         }
         Tie::Supposed { key, is_read, first, second } => {
-            let word = if *is_read { "anomaly.step.supposed-read" } else { "anomaly.step.supposed" };
-            about(word, key).with("first", shown(first)).with("second", shown(second))
+            let text_key = if *is_read { "anomaly.step.supposed-read" } else { "anomaly.step.supposed" };
+            about(text_key, key).with("first", value_arg(first)).with("second", value_arg(second))
         }
         Tie::Read { key, value } => {
-            let word = match anomaly.phenomenon {
+            let text_key = match anomaly.phenomenon {
                 Phenomenon::AbortedRead => "anomaly.step.aborted",
                 Phenomenon::IntermediateRead => "anomaly.step.intermediate",
                 Phenomenon::FutureRead => "anomaly.step.future",
@@ -62,28 +62,28 @@ pub fn step(anomaly: &Anomaly, step: &Step, party: &dyn Fn(Party) -> Arg) -> Tex
                 | Phenomenon::LongFork
                 | Phenomenon::WriteSkew => "anomaly.step.read",
             };
-            about(word, key).with("value", shown(value))
+            about(text_key, key).with("value", value_arg(value))
         }
-        Tie::Missed { key, seen: _, written } => about("anomaly.step.missed", key).with("value", shown(written)),
+        Tie::Missed { key, seen: _, written } => about("anomaly.step.missed", key).with("value", value_arg(written)),
         Tie::HadEnded => about("anomaly.step.had-ended", &Value::Nil),
         Tie::BothReplaced { key, seen: Value::Nil } => about("anomaly.step.both-began", key),
-        Tie::BothReplaced { key, seen } => about("anomaly.step.both-replaced", key).with("value", shown(seen)),
+        Tie::BothReplaced { key, seen } => about("anomaly.step.both-replaced", key).with("value", value_arg(seen)),
         Tie::Diverged { key, first, second } => {
-            about("anomaly.step.diverged", key).with("first", shown(first)).with("second", shown(second))
+            about("anomaly.step.diverged", key).with("first", value_arg(first)).with("second", value_arg(second))
         }
         Tie::Reordered { key, first, second } => {
-            about("anomaly.step.reordered", key).with("first", shown(first)).with("second", shown(second))
+            about("anomaly.step.reordered", key).with("first", value_arg(first)).with("second", value_arg(second))
         }
         Tie::Expected { key, seen, expected } => {
-            about("anomaly.step.expected", key).with("value", shown(seen)).with("expected", shown(expected))
+            about("anomaly.step.expected", key).with("value", value_arg(seen)).with("expected", value_arg(expected))
         }
-        Tie::Unexplained { key, seen } => about("anomaly.step.unexplained", key).with("value", shown(seen)),
-        Tie::Repeated { key, seen } => about("anomaly.step.repeated", key).with("value", shown(seen)),
+        Tie::Unexplained { key, seen } => about("anomaly.step.unexplained", key).with("value", value_arg(seen)),
+        Tie::Repeated { key, seen } => about("anomaly.step.repeated", key).with("value", value_arg(seen)),
     }
 }
 
 /// Formats a key or a value, with strings unquoted.
-fn shown(value: &Value) -> Arg {
+fn value_arg(value: &Value) -> Arg {
     Arg::Plain(match value {
         Value::Text(text) => text.to_string(),
         Value::List(list) if list.len() > SHOWN_MAX => {

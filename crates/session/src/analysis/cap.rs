@@ -7,13 +7,13 @@
 
 use crate::analysis::summary::median;
 use crate::analysis::verdicts::Verdicts;
-use crate::views::history::{ClientHistory, FaultKind, SeenOperation};
+use crate::views::history::{ClientHistory, FaultKind, ObservedOperation};
 use consistory_kernel::{Map, ProcessId, Time};
 use consistory_scene::{Arg, OperationState, Text};
 
 /// Availability and consistency, as measured during network partitions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Cap {
+pub struct CapOutcome {
     /// The number of operations invoked during a partition, excluding those still pending in one that has not healed.
     pub asked: u64,
     /// The number of those that succeeded before the partition healed.
@@ -22,12 +22,12 @@ pub struct Cap {
     pub is_linearizable: bool,
 }
 
-impl Cap {
+impl CapOutcome {
     /// Classifies a history. Returns `None` if there was no partition, or if linearizability is undecided.
-    pub fn of(seen: &ClientHistory, verdicts: &Verdicts) -> Option<Self> {
-        let sides = Sides::of(seen)?;
+    pub fn from_history(history: &ClientHistory, verdicts: &Verdicts) -> Option<Self> {
+        let stats = PartitionStats::from_history(history)?;
         let linearizable = verdicts.models.iter().find(|model| model.name.key == "verdict.linearizable")?;
-        let [answered, asked] = [0, 1].map(|place| sides.clients.values().map(|counts| counts[place]).sum());
+        let [answered, asked] = [0, 1].map(|index| stats.clients.values().map(|counts| counts[index]).sum());
         Some(Self { asked, answered, is_linearizable: linearizable.holds? })
     }
 
@@ -58,27 +58,30 @@ impl Cap {
 
 /// The effect of partitions on each client's availability and on latency: the two halves of Abadi's PACELC.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Sides {
+pub struct PartitionStats {
     /// For each client, its operations during a partition: how many succeeded before it healed, and the total.
     pub clients: Map<ProcessId, [u64; 2]>,
     /// The median latency in microseconds of operations invoked outside a partition, and of those invoked during one.
     pub latencies: [Option<Time>; 2],
 }
 
-impl Sides {
+impl PartitionStats {
     /// Computes the statistics of a history. Returns `None` if there was no partition.
-    pub fn of(seen: &ClientHistory) -> Option<Self> {
-        let walls = || seen.faults.iter().filter(|fault| fault.kind == FaultKind::Partition);
-        walls().next()?;
+    pub fn from_history(history: &ClientHistory) -> Option<Self> {
+        let partitions = || history.faults.iter().filter(|fault| fault.kind == FaultKind::Partition);
+        partitions().next()?;
         let (mut clients, mut times) = (Map::<_, [u64; 2]>::new(), [Vec::new(), Vec::new()]);
-        for operation in &seen.operations {
-            let wall =
-                walls().find(|wall| (wall.from..wall.until.unwrap_or(Time::MAX)).contains(&operation.invoked_at));
+        for operation in &history.operations {
+            let partition = partitions().find(|partition| {
+                (partition.from..partition.until.unwrap_or(Time::MAX)).contains(&operation.invoked_at)
+            });
             let end = operation.ended_at.filter(|_| operation.state == OperationState::Ok);
-            times[usize::from(wall.is_some())].extend(end.map(|end| end - operation.invoked_at));
-            if let Some(wall) = wall.filter(|wall| wall.until.is_some() || operation.state != OperationState::Pending) {
+            times[usize::from(partition.is_some())].extend(end.map(|end| end - operation.invoked_at));
+            if let Some(partition) =
+                partition.filter(|partition| partition.until.is_some() || operation.state != OperationState::Pending)
+            {
                 let [answered, asked] = clients.entry(operation.client).or_default();
-                *answered += u64::from(is_answered(operation, wall.until));
+                *answered += u64::from(is_answered(operation, partition.until));
                 *asked += 1;
             }
         }
@@ -86,6 +89,6 @@ impl Sides {
     }
 }
 
-fn is_answered(operation: &SeenOperation, until: Option<Time>) -> bool {
+fn is_answered(operation: &ObservedOperation, until: Option<Time>) -> bool {
     operation.state == OperationState::Ok && until.is_none_or(|until| operation.ended_at.is_some_and(|end| end < until))
 }

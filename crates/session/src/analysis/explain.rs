@@ -1,38 +1,44 @@
 //! Explains an operation's outcome by comparing it with what all clients had observed by then.
 
-use crate::analysis::verdicts::{PLACES, contradiction, words};
-use crate::api::{Answered, Session};
-use crate::views::history::{ClientHistory, SeenOperation, Stage, Turn};
+use crate::analysis::verdicts::{SEARCH_BUDGET, contradiction, model_keys};
+use crate::api::{ResponseOrigin, Session};
+use crate::views::history::{ClientHistory, ObservedOperation, OperationEvent, Stage};
 use consistory_checks::{Budget, Call, Case, Model, Object, Operation, Value, Verdict, judge};
 use consistory_kernel::StepId;
 use consistory_scene::{Arg, OperationState, Text, Why};
 
 /// Explains a step: the properties that it violated, and the outcome of the operation that it completed.
-pub fn why_step(session: &dyn Session, step: StepId) -> Vec<Why> {
-    let mut answers = session.why_broken(step);
-    answers.extend(why_operation(session, step));
-    answers
+pub fn explain_step(session: &dyn Session, step: StepId) -> Vec<Why> {
+    let mut explanations = session.explain_violations(step);
+    explanations.extend(explain_operation(session, step));
+    explanations
 }
 
 /// Explains the outcome of the operation that `step` completed, if it completed one.
-fn why_operation(session: &dyn Session, step: StepId) -> Option<Why> {
-    let turns = session.turns();
-    let turn = turns.iter().find(|turn| turn.step == step && turn.stage != Stage::Invoked)?;
+fn explain_operation(session: &dyn Session, step: StepId) -> Option<Why> {
+    let events = session.operation_events();
+    let event = events.iter().find(|event| event.step == step && event.stage != Stage::Invoked)?;
     // Use the invocation's label: the completion's label includes the outcome, which the claim states separately.
-    let asked = |other: &&Turn| other.client == turn.client && other.step < step && other.stage == Stage::Invoked;
-    let label = turns.iter().rev().find(asked).map_or(&turn.label, |asked| &asked.label);
-    let of = |key| Text::key(key).with("client", Arg::Process(turn.client)).with("operation", boxed(label));
-    let simple =
-        |claim, rule| Why { claim: of(claim), rule: Text::key(rule), facts: Vec::new(), source: "", since: None };
-    match turn.stage {
+    let invocation =
+        |other: &&OperationEvent| other.client == event.client && other.step < step && other.stage == Stage::Invoked;
+    let label = events.iter().rev().find(invocation).map_or(&event.label, |invocation| &invocation.label);
+    let claim_text = |key| Text::key(key).with("client", Arg::Process(event.client)).with("operation", boxed(label));
+    let simple = |claim, rule| Why {
+        claim: claim_text(claim),
+        rule: Text::key(rule),
+        facts: Vec::new(),
+        source: "",
+        since: None,
+    };
+    match event.stage {
         Stage::Invoked => None,
         Stage::Failed => Some(simple("because.failed", "because.failed.rule")),
         Stage::Unknown => Some(simple("because.unknown", "because.unknown.rule")),
         Stage::Ok(_) => {
-            let known = known_by(&turns, turn, session.object());
-            let seen = ClientHistory::of(known, session.object(), &[]);
-            let operation = seen.operations.iter().position(|operation| operation.last_step == Some(step))?;
-            Some(judged(&seen, operation, session.answered(step)))
+            let prefix = events_until(&events, event, session.object());
+            let history = ClientHistory::from_events(prefix, session.object(), &[]);
+            let operation = history.operations.iter().position(|operation| operation.last_step == Some(step))?;
+            Some(explain_verdict(&history, operation, session.response_origin(step)))
         }
     }
 }
@@ -42,38 +48,38 @@ fn boxed(text: &Text) -> Arg {
 }
 
 /// Returns the events on the same object up to and including `last`. For transactions, all keys are one object.
-fn known_by(turns: &[Turn], last: &Turn, object: Object) -> Vec<Turn> {
-    let is_same = |turn: &&Turn| object == Object::Transactions || turn.key == last.key;
-    turns.iter().filter(|turn| turn.step <= last.step).filter(is_same).cloned().collect()
+fn events_until(events: &[OperationEvent], last: &OperationEvent, object: Object) -> Vec<OperationEvent> {
+    let is_same = |event: &&OperationEvent| object == Object::Transactions || event.key == last.key;
+    events.iter().filter(|event| event.step <= last.step).filter(is_same).cloned().collect()
 }
 
 /// Explains whether the operation at `position` is consistent with the history so far under the strongest model.
-fn judged(seen: &ClientHistory, position: usize, answered: Option<Answered>) -> Why {
-    let (model, source) = if seen.object == Object::Transactions {
+fn explain_verdict(history: &ClientHistory, position: usize, origin: Option<ResponseOrigin>) -> Why {
+    let (model, source) = if history.object == Object::Transactions {
         (Model::StrictSerializable, "Papadimitriou 1979")
     } else {
         (Model::Linearizable, "Herlihy, Wing 1990")
     };
-    let case = Case { history: &seen.history, object: seen.object, initial: &seen.object.initial() };
-    let verdict = judge(case, model, &mut Budget::of(PLACES));
-    let operation = &seen.operations[position];
-    let (conflict, told) = contradiction(seen, &verdict);
+    let case = Case { history: &history.history, object: history.object, initial: &history.object.initial() };
+    let verdict = judge(case, model, &mut Budget::of(SEARCH_BUDGET));
+    let operation = &history.operations[position];
+    let (conflict, description) = contradiction(history, &verdict);
     let claim = match &verdict {
         Verdict::Undecided { .. } => "because.undecided",
         Verdict::Valid { .. } => "because.fits",
         // The conflict names only the first of several stale reads, so test each read separately.
-        Verdict::Invalid { .. } if is_stale(seen, operation) => "because.stale",
+        Verdict::Invalid { .. } if is_stale(history, operation) => "because.stale",
         Verdict::Invalid { .. } if !conflict.contains(&position) => "because.spoilt",
         Verdict::Invalid { .. } => "because.misfits",
     };
-    let mut facts: Vec<Text> = told.into_iter().chain(before(seen, position, &verdict)).collect();
-    let since = answered.as_ref().map(|answered| answered.step);
-    facts.extend(answered.into_iter().flat_map(|answered| answered.facts));
+    let mut facts: Vec<Text> = description.into_iter().chain(predecessor_text(history, position, &verdict)).collect();
+    let since = origin.as_ref().map(|origin| origin.step);
+    facts.extend(origin.into_iter().flat_map(|origin| origin.facts));
     Why {
         claim: Text::key(claim)
             .with("client", Arg::Process(operation.client))
             .with("operation", boxed(&operation.label)),
-        rule: Text::key(words(model).1),
+        rule: Text::key(model_keys(model).1),
         facts,
         source,
         since,
@@ -81,15 +87,15 @@ fn judged(seen: &ClientHistory, position: usize, answered: Option<Answered>) -> 
 }
 
 /// Names the operation that precedes the one at `position` in the witness order.
-fn before(seen: &ClientHistory, position: usize, verdict: &Verdict) -> Option<Text> {
+fn predecessor_text(history: &ClientHistory, position: usize, verdict: &Verdict) -> Option<Text> {
     let Verdict::Valid { witness } = verdict else { return None };
-    let place = seen.operations[position].place?;
+    let index = history.operations[position].place?;
     let order = &witness.first()?.order;
-    let at = order.iter().position(|known| *known == place)?;
-    let Some(previous) = at.checked_sub(1).and_then(|at| seen.position(order[at])) else {
+    let at = order.iter().position(|entry| *entry == index)?;
+    let Some(previous) = at.checked_sub(1).and_then(|at| history.position(order[at])) else {
         return Some(Text::key("because.first"));
     };
-    let previous = &seen.operations[previous];
+    let previous = &history.operations[previous];
     let text = Text::key("because.follows").with("operation", boxed(&previous.label));
     let text = text.with("client", Arg::Process(previous.client)).with("from", Arg::Time(previous.invoked_at));
     Some(text)
@@ -97,15 +103,15 @@ fn before(seen: &ClientHistory, position: usize, verdict: &Verdict) -> Option<Te
 
 /// Returns whether a read returned an overwritten value: another write completed before the read began, and every write
 /// of the returned value completed before that write began.
-fn is_stale(seen: &ClientHistory, operation: &SeenOperation) -> bool {
-    let operations = seen.history.operations();
-    let Some(read) = operation.place.and_then(|place| operations.get(place)) else { return false };
+fn is_stale(history: &ClientHistory, operation: &ObservedOperation) -> bool {
+    let operations = history.history.operations();
+    let Some(read) = operation.place.and_then(|index| operations.get(index)) else { return false };
     let Some(value) = read.returned().filter(|_| read.call == Call::Read) else { return false };
-    let has_written = |write: &&Operation| written(write) == Some(value);
-    let is_initial = *value == seen.object.initial();
+    let has_written = |write: &&Operation| written_value(write) == Some(value);
+    let is_initial = *value == history.object.initial();
     let replaced = |by: &Operation| {
         let mut sources = operations.iter().filter(has_written);
-        written(by).is_some_and(|other| other != value)
+        written_value(by).is_some_and(|other| other != value)
             && by.ended < read.invoked
             && sources.all(|source| source.ended < by.invoked)
             && (is_initial || operations.iter().any(|write| has_written(&write)))
@@ -114,7 +120,7 @@ fn is_stale(seen: &ClientHistory, operation: &SeenOperation) -> bool {
 }
 
 /// Returns the value that an operation wrote to a register, if any.
-fn written(operation: &Operation) -> Option<&Value> {
+fn written_value(operation: &Operation) -> Option<&Value> {
     if let Call::Write(value) = &operation.call {
         return Some(value);
     }
@@ -127,15 +133,15 @@ fn written(operation: &Operation) -> Option<&Value> {
 #[cfg(test)]
 mod tests {
     use super::is_stale;
-    use crate::views::history::{ClientHistory, Stage, Turn};
+    use crate::views::history::{ClientHistory, OperationEvent, Stage};
     use consistory_checks::{Call, Object, Value};
     use consistory_kernel::{ProcessId, StepId};
     use consistory_scene::Text;
 
     /// Returns whether the last operation to complete is a stale read. Each event is a client, a call and a value. A
     /// call of `None` completes that client's operation, which returns the value.
-    fn last_is_stale(turns: &[(u16, Option<Call>, i64)]) -> bool {
-        let turn = |(step, (client, call, value)): (u32, &(u16, Option<Call>, i64))| Turn {
+    fn last_is_stale(events: &[(u16, Option<Call>, i64)]) -> bool {
+        let event = |(step, (client, call, value)): (u32, &(u16, Option<Call>, i64))| OperationEvent {
             step: StepId(step),
             time: u64::from(step),
             client: ProcessId(*client),
@@ -150,10 +156,10 @@ mod tests {
                 (None, value) => Stage::Ok(Value::Number(*value)),
             },
         };
-        let turns: Vec<Turn> = (0..).zip(turns).map(turn).collect();
-        let seen = ClientHistory::of(turns, Object::Register, &[]);
-        let last = seen.operations.iter().max_by_key(|operation| operation.last_step).expect("an operation");
-        is_stale(&seen, last)
+        let events: Vec<OperationEvent> = (0..).zip(events).map(event).collect();
+        let history = ClientHistory::from_events(events, Object::Register, &[]);
+        let last = history.operations.iter().max_by_key(|operation| operation.last_step).expect("an operation");
+        is_stale(&history, last)
     }
 
     fn write(value: i64) -> Call {
@@ -169,16 +175,18 @@ mod tests {
         let fresh = [(1, write(1), 0), (1, None, 0), (1, write(2), 0), (1, None, 0), (2, read(), 0), (2, None, 2)];
         assert!(!last_is_stale(&fresh));
         let initial = [(1, write(1), 0), (1, None, 0), (2, read(), 0), (2, None, 0)];
-        assert!(last_is_stale(&initial), "what was there before any write");
+        assert!(last_is_stale(&initial), "the initial value was overwritten");
         // The overwriting write has not completed when the read begins.
-        let beside = [(1, write(1), 0), (1, None, 0), (1, write(2), 0), (2, read(), 0), (1, None, 0), (2, None, 1)];
-        assert!(!last_is_stale(&beside));
+        let concurrent_read =
+            [(1, write(1), 0), (1, None, 0), (1, write(2), 0), (2, read(), 0), (1, None, 0), (2, None, 1)];
+        assert!(!last_is_stale(&concurrent_read));
         // Either of two concurrent writes may be the last.
-        let rivals = [(1, write(1), 0), (3, write(2), 0), (1, None, 0), (3, None, 0), (2, read(), 0), (2, None, 1)];
-        assert!(!last_is_stale(&rivals));
+        let concurrent_writes =
+            [(1, write(1), 0), (3, write(2), 0), (1, None, 0), (3, None, 0), (2, read(), 0), (2, None, 1)];
+        assert!(!last_is_stale(&concurrent_writes));
         // A value that was never written is wrong, but not stale.
-        let unheard = [(1, write(1), 0), (1, None, 0), (2, read(), 0), (2, None, 7)];
-        assert!(!last_is_stale(&unheard));
+        let never_written = [(1, write(1), 0), (1, None, 0), (2, read(), 0), (2, None, 7)];
+        assert!(!last_is_stale(&never_written));
         // A write is not stale.
         assert!(!last_is_stale(&[(1, write(1), 0), (1, None, 0), (2, write(2), 0), (2, None, 0)]));
     }

@@ -1,8 +1,8 @@
 //! Imports a history file into the form that the history panels show.
 
 use crate::analysis::verdicts::Verdicts;
-use crate::error::Problem;
-use crate::views::history::{ClientHistory, SeenOperation};
+use crate::error::SessionError;
+use crate::views::history::{ClientHistory, ObservedOperation};
 use consistory_checks::{Action, Call, Object, Operation, Value};
 use consistory_histories::{Mistake, Reader, Reading, Recorded, Sentence, Subject, Terms, typed_value};
 use consistory_kernel::{ProcessId, StepId, Time};
@@ -16,17 +16,17 @@ pub const OPERATIONS_MAX: usize = 10_000;
 pub const BYTES_MAX: u64 = 32 << 20;
 
 /// The number of records read before yielding to the caller: a few tens of milliseconds on a phone.
-const RECORDS_AT_ONCE: usize = 1_000;
+const RECORDS_PER_BATCH: usize = 1_000;
 
 /// The maximum length of an operation's label, in characters.
-const LETTERS_MAX: usize = 80;
+const LABEL_CHARS_MAX: usize = 80;
 
 /// The minimum span of real timestamps, in nanoseconds. The timestamps of a shorter history are treated as a counter.
 const TIMED_NS: u64 = 1_000_000;
 
 /// A history imported from a file.
 #[derive(Clone, Debug, PartialEq)]
-pub struct OwnHistory {
+pub struct ImportedHistory {
     /// The operations, for display and for the checkers.
     pub seen: ClientHistory,
     /// The translation key of the history's object type.
@@ -34,7 +34,7 @@ pub struct OwnHistory {
     /// Notes on how the file was interpreted.
     pub notes: Vec<Text>,
     /// The faults, with the names that the file gives them.
-    pub bands: Vec<Band>,
+    pub bands: Vec<FaultInterval>,
     /// The violation of a bank's invariants, if its reads show one.
     pub breach: Option<Text>,
     /// Whether the initial state is known, so that consistency models can be checked.
@@ -47,7 +47,7 @@ pub struct OwnHistory {
 
 /// The interval during which a fault was active.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Band {
+pub struct FaultInterval {
     /// The fault's name in the file.
     pub what: String,
     /// The start time.
@@ -77,39 +77,39 @@ fn subject_name(subject: Subject) -> &'static str {
 }
 
 /// Returns an error if a file of this size is too large to import.
-pub fn refuse_too_large(bytes: u64) -> Result<(), Problem> {
-    consistory_histories::refuse_too_large(bytes, BYTES_MAX).map_err(|mistake| problem(&mistake))
+pub fn check_size(bytes: u64) -> Result<(), SessionError> {
+    consistory_histories::refuse_too_large(bytes, BYTES_MAX).map_err(|cause| error(&cause))
 }
 
 /// Reads a history file incrementally, so that the page stays responsive.
-pub struct OwnReader {
+pub struct HistoryReader {
     reader: Reader<'static>,
     name: String,
     subject: Option<Subject>,
     initial: Option<Value>,
 }
 
-impl OwnReader {
+impl HistoryReader {
     /// Starts reading a file. `subject` is the object type and `initial` each object's initial value; either may be
     /// empty.
-    pub fn new(bytes: Vec<u8>, name: &str, subject: &str, initial: &str) -> Result<Self, Problem> {
+    pub fn new(bytes: Vec<u8>, name: &str, subject: &str, initial: &str) -> Result<Self, SessionError> {
         let subject = Subject::of_id(subject);
         let initial = if initial.trim().is_empty() { None } else { Some(typed_value(initial.trim())) };
-        let initial = initial.transpose().map_err(|told| Problem::new(text(&told)))?;
+        let initial = initial.transpose().map_err(|message| SessionError::new(text(&message)))?;
         let reader = Reader::new(bytes.into(), &reading(name, subject, initial.as_ref()));
-        let reader = reader.map_err(|mistake| problem(&mistake))?;
+        let reader = reader.map_err(|cause| error(&cause))?;
         Ok(Self { reader, name: name.to_owned(), subject, initial })
     }
 
     /// Reads the next batch of records. Returns `false` when none are left.
-    pub fn go_on(&mut self) -> Result<bool, Problem> {
-        self.reader.go_on(RECORDS_AT_ONCE).map_err(|mistake| problem(&mistake))
+    pub fn read_batch(&mut self) -> Result<bool, SessionError> {
+        self.reader.go_on(RECORDS_PER_BATCH).map_err(|cause| error(&cause))
     }
 
     /// Returns the imported history.
-    pub fn finish(self) -> Result<OwnHistory, Problem> {
+    pub fn finish(self) -> Result<ImportedHistory, SessionError> {
         let recorded = self.reader.finish(&reading(&self.name, self.subject, self.initial.as_ref()));
-        Ok(OwnHistory::of(&recorded.map_err(|mistake| problem(&mistake))?, self.initial.is_some()))
+        Ok(ImportedHistory::new(&recorded.map_err(|cause| error(&cause))?, self.initial.is_some()))
     }
 }
 
@@ -117,8 +117,8 @@ fn reading<'a>(name: &'a str, subject: Option<Subject>, initial: Option<&'a Valu
     Reading { subject, initial, most: OPERATIONS_MAX, most_bytes: BYTES_MAX, ..Reading::of(name) }
 }
 
-impl OwnHistory {
-    fn of(recorded: &Recorded, is_begun: bool) -> Self {
+impl ImportedHistory {
+    fn new(recorded: &Recorded, has_initial: bool) -> Self {
         let operations = recorded.history.operations();
         let ends = || operations.iter().flat_map(|one| [Some(one.invoked_at), one.ended_at]).flatten();
         let first = ends().chain(recorded.faults.iter().map(|fault| fault.from)).min().unwrap_or(0);
@@ -128,26 +128,26 @@ impl OwnHistory {
         let mut clients: BTreeMap<String, usize> = BTreeMap::new();
         let mut client = |process: u64| {
             let next = clients.len();
-            let place = *clients.entry(recorded.process(process)).or_insert(next);
-            ProcessId(u16::try_from(place).unwrap_or(u16::MAX))
+            let index = *clients.entry(recorded.process(process)).or_insert(next);
+            ProcessId(u16::try_from(index).unwrap_or(u16::MAX))
         };
         let mut seen = Vec::with_capacity(operations.len());
         // List aborted operations in invocation order among the others. The checkers' history omits them.
         let mut aborted = recorded.history.aborted().iter().peekable();
-        for (place, operation) in operations.iter().enumerate() {
+        for (index, operation) in operations.iter().enumerate() {
             while let Some(aborted) = aborted.next_if(|aborted| aborted.invoked < operation.invoked) {
                 seen.push(failed(aborted, client(aborted.process), &time));
             }
             let is_known = operation.returned().is_some();
-            seen.push(SeenOperation {
+            seen.push(ObservedOperation {
                 client: client(operation.process),
-                label: Text::plain(shortened(&label(operation))),
+                label: Text::plain(truncated(&label(operation))),
                 state: if is_known { OperationState::Ok } else { OperationState::Unknown },
                 invoked_at: time(operation.invoked_at),
                 ended_at: operation.ended_at.map(time),
                 step: StepId::NONE,
                 last_step: None,
-                place: Some(place),
+                place: Some(index),
             });
         }
         for aborted in aborted {
@@ -155,27 +155,27 @@ impl OwnHistory {
         }
         let bands = recorded.faults.iter().map(|fault| {
             let (from, until) = (time(fault.from), fault.until.map(time));
-            Band { what: fault.what.clone(), from, until }
+            FaultInterval { what: fault.what.clone(), from, until }
         });
         let is_bank = recorded.subject == Subject::Bank;
-        let terms = if is_begun { Terms::beginning_with(&recorded.initial) } else { Terms::default() };
+        let terms = if has_initial { Terms::beginning_with(&recorded.initial) } else { Terms::default() };
         let breach = if is_bank { terms.breach(&recorded.history) } else { None };
         let mut names = vec![String::new(); clients.len()];
-        for (name, place) in clients {
-            names[place] = name;
+        for (name, index) in clients {
+            names[index] = name;
         }
-        let passed = recorded.passed_over.iter().map(|passed| {
-            let reason = Arg::Text(Box::new(text(&passed.reason)));
-            let count = Arg::Number(i64::try_from(passed.count).unwrap_or(i64::MAX));
-            let line = Arg::Number(i64::try_from(passed.first.line).unwrap_or(i64::MAX));
+        let skipped = recorded.passed_over.iter().map(|skipped| {
+            let reason = Arg::Text(Box::new(text(&skipped.reason)));
+            let count = Arg::Number(i64::try_from(skipped.count).unwrap_or(i64::MAX));
+            let line = Arg::Number(i64::try_from(skipped.first.line).unwrap_or(i64::MAX));
             Text::key("note.left-out").with("count", count).with("reason", reason).with("line", line)
         });
         Self {
             bands: bands.collect(),
             subject: subject_name(recorded.subject),
-            notes: recorded.notes.iter().map(text).chain(passed).collect(),
+            notes: recorded.notes.iter().map(text).chain(skipped).collect(),
             breach: breach.map(|breach| text(&breach.told)),
-            can_be_judged: !is_bank || is_begun,
+            can_be_judged: !is_bank || has_initial,
             clients: names,
             is_timed,
             seen: ClientHistory {
@@ -194,50 +194,50 @@ impl OwnHistory {
     }
 
     /// Returns a client's name for use in a sentence, where a bare number would be mistaken for a value.
-    pub fn client_in_words(&self, id: ProcessId) -> Arg {
+    pub fn client_arg(&self, id: ProcessId) -> Arg {
         let name = self.client(id);
-        let told = Arg::Plain(name.to_owned());
+        let message = Arg::Plain(name.to_owned());
         if name.parse::<i64>().is_ok() {
-            return Arg::Text(Box::new(Text::key("own.process").with("name", told)));
+            return Arg::Text(Box::new(Text::key("own.process").with("name", message)));
         }
-        told
+        message
     }
 
     /// Replaces the process ids and times in a text with this history's client names and time unit.
-    pub fn told(&self, text: &Text) -> Text {
+    pub fn resolve(&self, text: &Text) -> Text {
         let arg = |arg: &Arg| match arg {
-            Arg::Process(id) => self.client_in_words(*id),
+            Arg::Process(id) => self.client_arg(*id),
             Arg::Time(time) if !self.is_timed => Arg::Number(i64::try_from(*time).unwrap_or(i64::MAX)),
-            Arg::Text(inner) => Arg::Text(Box::new(self.told(inner))),
+            Arg::Text(inner) => Arg::Text(Box::new(self.resolve(inner))),
             Arg::Number(_) | Arg::Time(_) | Arg::Plain(_) | Arg::Word(_) => arg.clone(),
         };
-        Text { key: text.key, args: text.args.iter().map(|(name, of)| (*name, arg(of))).collect() }
+        Text { key: text.key, args: text.args.iter().map(|(name, value)| (*name, arg(value))).collect() }
     }
 
     /// Replaces the process ids and times in verdicts with this history's client names and time unit.
     #[must_use]
-    pub fn told_verdicts(&self, mut verdicts: Verdicts) -> Verdicts {
+    pub fn resolve_verdicts(&self, mut verdicts: Verdicts) -> Verdicts {
         for model in &mut verdicts.models {
-            model.told = model.told.as_ref().map(|told| self.told(told));
+            model.told = model.told.as_ref().map(|message| self.resolve(message));
         }
         verdicts
     }
 }
 
 /// Converts an aborted operation.
-fn failed(operation: &Operation, client: ProcessId, time: &dyn Fn(u64) -> Time) -> SeenOperation {
+fn failed(operation: &Operation, client: ProcessId, time: &dyn Fn(u64) -> Time) -> ObservedOperation {
     let (state, step) = (OperationState::Failed, StepId::NONE);
     let (invoked_at, ended_at) = (time(operation.invoked_at), operation.ended_at.map(time));
-    let label = Text::plain(shortened(&label(operation)));
-    SeenOperation { client, label, state, invoked_at, ended_at, step, last_step: None, place: None }
+    let label = Text::plain(truncated(&label(operation)));
+    ObservedOperation { client, label, state, invoked_at, ended_at, step, last_step: None, place: None }
 }
 
-fn problem(mistake: &Mistake) -> Problem {
+fn error(cause: &Mistake) -> SessionError {
     let number = |number: usize| u32::try_from(number).unwrap_or(u32::MAX);
-    let problem = Problem::new(text(&mistake.sentence));
-    match mistake.place {
-        Some(place) => problem.at(number(place.line), number(place.column)),
-        None => problem,
+    let error = SessionError::new(text(&cause.sentence));
+    match cause.place {
+        Some(position) => error.at(number(position.line), number(position.column)),
+        None => error,
     }
 }
 
@@ -248,37 +248,39 @@ fn text(sentence: &Sentence) -> Text {
 
 /// Formats an operation and its result in the notation of scenarios.
 fn label(operation: &Operation) -> String {
-    let key = if operation.key == Value::Nil { String::new() } else { format!(" {}", shown(&operation.key)) };
+    let key = if operation.key == Value::Nil { String::new() } else { format!(" {}", value_text(&operation.key)) };
     let returned = operation.returned();
-    let with = |name: &str, value: &Value| format!("{name}{key} {}", shown(value));
-    let saw = |name: &str| match returned {
-        Some(value) => format!("{name}{key} → {}", shown(value)),
+    let with = |name: &str, value: &Value| format!("{name}{key} {}", value_text(value));
+    let with_result = |name: &str| match returned {
+        Some(value) => format!("{name}{key} → {}", value_text(value)),
         None => format!("{name}{key}"),
     };
-    let held = if returned == Some(&Value::Bool(false)) { " ✗" } else { "" };
+    let failure_mark = if returned == Some(&Value::Bool(false)) { " ✗" } else { "" };
     match &operation.call {
-        Call::Read => saw("read"),
-        Call::Dequeue => saw("dequeue"),
+        Call::Read => with_result("read"),
+        Call::Dequeue => with_result("dequeue"),
         Call::Write(value) => with("write", value),
-        Call::CompareAndSet(expected, new) => format!("cas{key} {} {}{held}", shown(expected), shown(new)),
+        Call::CompareAndSet(expected, new) => {
+            format!("cas{key} {} {}{failure_mark}", value_text(expected), value_text(new))
+        }
         Call::Append(value) => with("append", value),
         Call::Add(value) => with("add", value),
         Call::Remove(value) => with("remove", value),
-        Call::Contains(value) => format!("contains{key} {}{held}", shown(value)),
+        Call::Contains(value) => format!("contains{key} {}{failure_mark}", value_text(value)),
         Call::Increment(by) => format!("add{key} {by}"),
         Call::Enqueue(value) => with("enqueue", value),
         Call::Acquire => format!("acquire{key}"),
         Call::Release => format!("release{key}"),
         Call::Transaction(actions) => {
-            let mut answers = returned.map(Value::members);
+            let mut results = returned.map(Value::members);
             let action = |action: &Action| match action {
-                Action::Read(key) => match answers.as_mut().and_then(Iterator::next) {
-                    Some(value) => format!("r {} → {}", shown(key), shown(value)),
-                    None => format!("r {}", shown(key)),
+                Action::Read(key) => match results.as_mut().and_then(Iterator::next) {
+                    Some(value) => format!("r {} → {}", value_text(key), value_text(value)),
+                    None => format!("r {}", value_text(key)),
                 },
-                Action::Write(key, value) => format!("w {} {}", shown(key), shown(value)),
-                Action::Add(key, by) => format!("add {} {by}", shown(key)),
-                Action::Append(key, value) => format!("append {} {}", shown(key), shown(value)),
+                Action::Write(key, value) => format!("w {} {}", value_text(key), value_text(value)),
+                Action::Add(key, by) => format!("add {} {by}", value_text(key)),
+                Action::Append(key, value) => format!("append {} {}", value_text(key), value_text(value)),
             };
             actions.iter().map(action).collect::<Vec<_>>().join(", ")
         }
@@ -286,15 +288,15 @@ fn label(operation: &Operation) -> String {
 }
 
 /// Formats a value, with strings unquoted.
-fn shown(value: &Value) -> String {
+fn value_text(value: &Value) -> String {
     match value {
         Value::Text(text) => text.to_string(),
         other => other.to_string(),
     }
 }
 
-fn shortened(label: &str) -> String {
-    match label.char_indices().nth(LETTERS_MAX) {
+fn truncated(label: &str) -> String {
+    match label.char_indices().nth(LABEL_CHARS_MAX) {
         Some((end, _)) => format!("{}…", &label[..end]),
         None => label.to_owned(),
     }

@@ -1,13 +1,13 @@
 //! The hierarchy of consistency models: each model's availability, with example histories that it permits and forbids.
 
-use crate::views::history::{ClientHistory, SeenOperation};
+use crate::views::history::{ClientHistory, ObservedOperation};
 pub use consistory_checks::Model;
 use consistory_checks::{Action, Call, Object, Operation, Recorder, Value};
 use consistory_kernel::{ProcessId, StepId};
 use consistory_scene::{OperationState, Text};
 
 /// The strongest models for single operations and for transactions. Every other model is implied by one of them.
-pub const TOPS: [Model; 2] = [Model::Linearizable, Model::StrictSerializable];
+pub const STRONGEST: [Model; 2] = [Model::Linearizable, Model::StrictSerializable];
 
 /// Which clients can get responses during a partition (Bailis et al. 2013, "Highly Available Transactions").
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -67,17 +67,17 @@ pub fn entry(model: Model) -> (Availability, Example, Example) {
 
 impl Example {
     /// Returns the example as a history that can be checked against `model`. Clients are numbered from 1.
-    pub fn seen(self, model: Model) -> ClientHistory {
-        read(self.0, model).expect("an example is well written")
+    pub fn history(self, model: Model) -> ClientHistory {
+        parse_example(self.0, model).expect("the examples are well formed")
     }
 }
 
-fn read(text: &str, model: Model) -> Option<ClientHistory> {
+fn parse_example(text: &str, model: Model) -> Option<ClientHistory> {
     let object = if Model::ALL.contains(&model) { Object::KeyValue } else { Object::Transactions };
     let (mut recorder, mut labels) = (Recorder::default(), Vec::new());
-    for (time, together) in (0..).step_by(20).zip(text.split(';')) {
+    for (time, concurrent) in (0..).step_by(20).zip(text.split(';')) {
         let mut ends = Vec::new();
-        for (client, actions) in together.split('&').filter_map(|one| one.trim().split_once(' ')) {
+        for (client, actions) in concurrent.split('&').filter_map(|one| one.trim().split_once(' ')) {
             let (client, (key, call, returned)) = (client.parse().ok()?, operation(actions, object)?);
             recorder.invoke(client, key, call, time).ok()?;
             if actions.starts_with('f') {
@@ -91,17 +91,17 @@ fn read(text: &str, model: Model) -> Option<ClientHistory> {
         }
     }
     let history = recorder.history();
-    let shown = |(place, one): (usize, &Operation)| SeenOperation {
+    let observed = |(index, one): (usize, &Operation)| ObservedOperation {
         client: ProcessId(u16::try_from(one.process).unwrap_or(0)),
-        label: Text::plain(labels[place].as_str()),
+        label: Text::plain(labels[index].as_str()),
         state: OperationState::Ok,
         invoked_at: one.invoked_at,
         ended_at: one.ended_at,
         step: StepId::NONE,
         last_step: None,
-        place: Some(place),
+        place: Some(index),
     };
-    let operations = history.operations().iter().enumerate().map(shown).collect();
+    let operations = history.operations().iter().enumerate().map(observed).collect();
     Some(ClientHistory { operations, history, object, initial: object.initial(), faults: Vec::new() })
 }
 
@@ -153,9 +153,9 @@ mod tests {
     use consistory_checks::{Budget, Case, judge};
 
     fn holds(text: &str, model: Model) -> Option<bool> {
-        let seen = read(text, model).expect(text);
+        let example = parse_example(text, model).expect(text);
         judge(
-            Case { history: &seen.history, object: seen.object, initial: &seen.initial },
+            Case { history: &example.history, object: example.object, initial: &example.initial },
             model,
             &mut Budget::default(),
         )
@@ -167,10 +167,10 @@ mod tests {
     }
 
     #[test]
-    fn every_model_and_every_arrow_has_its_history() {
+    fn every_model_and_implication_has_an_example() {
         for model in models() {
             let (availability, permitted, forbidden) = entry(model);
-            assert!(TOPS.iter().any(|top| top.is_at_least(model)));
+            assert!(STRONGEST.iter().any(|top| top.is_at_least(model)));
             assert_eq!(
                 [permitted, forbidden].map(|example| holds(example.0, model)),
                 [Some(true), Some(false)],
@@ -178,18 +178,18 @@ mod tests {
             );
             for weaker in model.implies() {
                 assert_eq!(holds(entry(*weaker).1.0, model), Some(false), "{model:?} and {weaker:?}");
-                assert!(entry(*weaker).0 as u8 <= availability as u8, "{weaker:?} is no harder to keep");
+                assert!(entry(*weaker).0 as u8 <= availability as u8, "{weaker:?} is at least as available");
             }
         }
     }
 
     /// Removing any one operation makes the history valid, or leaves a read of a value that was never written.
     #[test]
-    fn no_counterexample_has_an_operation_too_many() {
+    fn every_counterexample_is_minimal() {
         for model in models() {
-            let whole = entry(model).2.0;
-            for left_out in whole.split([';', '&']) {
-                let rest = whole.replacen(left_out, "", 1);
+            let full = entry(model).2.0;
+            for left_out in full.split([';', '&']) {
+                let rest = full.replacen(left_out, "", 1);
                 let words: Vec<&str> = rest.split([' ', ',', ';']).collect();
                 let is_written = |key: &str, digit: char| {
                     digit == '-' || ["w", "a"].iter().any(|verb| rest.contains(&format!("{verb} {key} {digit}")))

@@ -1,15 +1,15 @@
 //! Summarises a run's cost and its service to clients, for comparison with other runs.
 
 use crate::api::Session;
-use crate::views::diff::{Operations, unavailable};
-use crate::views::history::{Stage, Turn};
+use crate::views::diff::{OperationCounts, unavailable};
+use crate::views::history::{OperationEvent, Stage};
 use consistory_kernel::{ProcessId, Time};
 use consistory_scene::{CheckState, Figure, Text};
 use std::collections::BTreeMap;
 
 /// A run's metrics up to its cursor. Consistency verdicts are expensive and are computed separately.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Figures {
+pub struct RunSummary {
     /// Messages between nodes.
     pub messages: u64,
     /// The total size of those messages, in bytes.
@@ -17,7 +17,7 @@ pub struct Figures {
     /// Forced writes to stable storage.
     pub forced_writes: u64,
     /// The clients' operations.
-    pub operations: Operations,
+    pub operations: OperationCounts,
     /// The median and maximum number of message delays between nodes from request to response, over successful
     /// operations. `None` if there were none.
     pub delays: Option<(u64, u64)>,
@@ -35,12 +35,12 @@ pub struct Figures {
     pub own: Vec<Figure>,
 }
 
-impl Figures {
+impl RunSummary {
     /// Summarises a run. This is not a method of [`Session`], so that a page that shows no summary does not load the
     /// code.
-    pub fn of(session: &dyn Session) -> Self {
-        let (turns, counters) = (session.turns(), session.counters());
-        let Served { mut delays, mut latencies } = Served::of(&turns);
+    pub fn from_session(session: &dyn Session) -> Self {
+        let (events, counters) = (session.operation_events(), session.counters());
+        let SuccessfulOperations { mut delays, mut latencies } = SuccessfulOperations::from_events(&events);
         let (mut violated, mut given_up) = (Vec::new(), Vec::new());
         for check in session.checks() {
             match (&check.state, check.beyond) {
@@ -49,16 +49,16 @@ impl Figures {
                 (CheckState::Holds | CheckState::Reached | CheckState::NotYet, _) => {}
             }
         }
-        let most = delays.iter().copied().max();
+        let max = delays.iter().copied().max();
         Self {
             messages: counters.messages,
             bytes: counters.bytes,
             forced_writes: counters.forced_writes,
-            operations: Operations::of(&turns),
-            delays: median(&mut delays).zip(most),
+            operations: OperationCounts::from_events(&events),
+            delays: median(&mut delays).zip(max),
             latency: median(&mut latencies),
             lost_writes: session.lost_writes(),
-            unavailable: unavailable(&turns, session.now()),
+            unavailable: unavailable(&events, session.now()),
             violated,
             given_up,
             own: session.figures(),
@@ -68,29 +68,29 @@ impl Figures {
 
 /// The message delays and the latency of each successful operation.
 #[derive(Default)]
-struct Served {
+struct SuccessfulOperations {
     delays: Vec<u64>,
     latencies: Vec<Time>,
 }
 
-impl Served {
-    fn of(turns: &[Turn]) -> Self {
-        let mut served = Self::default();
+impl SuccessfulOperations {
+    fn from_events(events: &[OperationEvent]) -> Self {
+        let mut successful = Self::default();
         // A client has at most one operation in progress.
-        let mut since: BTreeMap<ProcessId, Time> = BTreeMap::new();
-        for turn in turns {
-            match (&turn.stage, since.remove(&turn.client)) {
+        let mut invoked: BTreeMap<ProcessId, Time> = BTreeMap::new();
+        for event in events {
+            match (&event.stage, invoked.remove(&event.client)) {
                 (Stage::Invoked, _) => {
-                    since.insert(turn.client, turn.time);
+                    invoked.insert(event.client, event.time);
                 }
                 (Stage::Ok(_), Some(invoked_at)) => {
-                    served.delays.push(u64::from(turn.delays));
-                    served.latencies.push(turn.time - invoked_at);
+                    successful.delays.push(u64::from(event.delays));
+                    successful.latencies.push(event.time - invoked_at);
                 }
                 (Stage::Ok(_) | Stage::Failed | Stage::Unknown, _) => {}
             }
         }
-        served
+        successful
     }
 }
 
@@ -130,43 +130,43 @@ pub struct Row {
     /// The direction in which the metric is better.
     pub better: Better,
     /// Extracts the value, or `None` if the run does not define it.
-    pub value: fn(&Figures) -> Option<u64>,
+    pub value: fn(&RunSummary) -> Option<u64>,
 }
 
 impl Row {
-    const fn new(id: &'static str, unit: Unit, better: Better, value: fn(&Figures) -> Option<u64>) -> Self {
+    const fn new(id: &'static str, unit: Unit, better: Better, value: fn(&RunSummary) -> Option<u64>) -> Self {
         Self { id, unit, better, value }
     }
 }
 
-const LOST_WRITES: Row = Row::new("lost_writes", Unit::Count, Better::Less, |figures| figures.lost_writes);
+const LOST_WRITES: Row = Row::new("lost_writes", Unit::Count, Better::Less, |summary| summary.lost_writes);
 
 /// The rows, in the order of the table.
 pub const ROWS: [Row; 12] = [
-    Row::new("operations_ok", Unit::Count, Better::More, |figures| Some(figures.operations.ok)),
-    Row::new("operations_failed", Unit::Count, Better::Less, |figures| Some(figures.operations.failed)),
-    Row::new("operations_unknown", Unit::Count, Better::Less, |figures| Some(figures.operations.unknown)),
-    Row::new("operations_pending", Unit::Count, Better::Less, |figures| Some(figures.operations.pending)),
+    Row::new("operations_ok", Unit::Count, Better::More, |summary| Some(summary.operations.ok)),
+    Row::new("operations_failed", Unit::Count, Better::Less, |summary| Some(summary.operations.failed)),
+    Row::new("operations_unknown", Unit::Count, Better::Less, |summary| Some(summary.operations.unknown)),
+    Row::new("operations_pending", Unit::Count, Better::Less, |summary| Some(summary.operations.pending)),
     LOST_WRITES,
-    Row::new("unavailable_ms", Unit::Time, Better::Less, |figures| figures.unavailable),
-    Row::new("latency_median_ms", Unit::Time, Better::Cheaper, |figures| figures.latency),
-    Row::new("delays_median", Unit::Count, Better::Cheaper, |figures| figures.delays.map(|(median, _)| median)),
-    Row::new("delays_most", Unit::Count, Better::Cheaper, |figures| figures.delays.map(|(_, most)| most)),
-    Row::new("messages", Unit::Count, Better::Cheaper, |figures| Some(figures.messages)),
-    Row::new("bytes", Unit::Count, Better::Cheaper, |figures| Some(figures.bytes)),
-    Row::new("forced_writes", Unit::Count, Better::Cheaper, |figures| Some(figures.forced_writes)),
+    Row::new("unavailable_ms", Unit::Time, Better::Less, |summary| summary.unavailable),
+    Row::new("latency_median_ms", Unit::Time, Better::Cheaper, |summary| summary.latency),
+    Row::new("delays_median", Unit::Count, Better::Cheaper, |summary| summary.delays.map(|(median, _)| median)),
+    Row::new("delays_most", Unit::Count, Better::Cheaper, |summary| summary.delays.map(|(_, max)| max)),
+    Row::new("messages", Unit::Count, Better::Cheaper, |summary| Some(summary.messages)),
+    Row::new("bytes", Unit::Count, Better::Cheaper, |summary| Some(summary.bytes)),
+    Row::new("forced_writes", Unit::Count, Better::Cheaper, |summary| Some(summary.forced_writes)),
 ];
 
 /// Returns a row for each protocol-specific metric that any of the runs defines, with one entry per run.
-pub fn own_rows(runs: &[Figures]) -> Vec<Vec<Figure>> {
+pub fn protocol_rows(runs: &[RunSummary]) -> Vec<Vec<Figure>> {
     let mut rows: Vec<Vec<Figure>> = Vec::new();
-    for (place, run) in runs.iter().enumerate() {
-        for figure in run.own.iter().filter(|figure| figure.value.is_some()) {
-            let row = rows.iter().position(|row| row[0].id() == figure.id()).unwrap_or_else(|| {
-                rows.push(vec![Figure { value: None, ..*figure }; runs.len()]);
+    for (index, run) in runs.iter().enumerate() {
+        for metric in run.own.iter().filter(|metric| metric.value.is_some()) {
+            let row = rows.iter().position(|row| row[0].id() == metric.id()).unwrap_or_else(|| {
+                rows.push(vec![Figure { value: None, ..*metric }; runs.len()]);
                 rows.len() - 1
             });
-            rows[row][place] = *figure;
+            rows[row][index] = *metric;
         }
     }
     rows
@@ -176,24 +176,24 @@ pub fn own_rows(runs: &[Figures]) -> Vec<Vec<Figure>> {
 ///
 /// Costs are compared only among runs in which an operation succeeded, since doing nothing is always cheap. A run that
 /// lost acknowledged writes or violated a guarantee competes only in the row of lost writes.
-pub fn best(row: &Row, runs: &[Figures]) -> Vec<bool> {
-    let is_sound = |run: &Figures| run.lost_writes.unwrap_or(0) == 0 && run.violated.is_empty();
-    let counts = |run: &&Figures| {
+pub fn best(row: &Row, runs: &[RunSummary]) -> Vec<bool> {
+    let is_sound = |run: &RunSummary| run.lost_writes.unwrap_or(0) == 0 && run.violated.is_empty();
+    let counts = |run: &&RunSummary| {
         (row.better != Better::Cheaper || run.operations.ok > 0) && (row.id == LOST_WRITES.id || is_sound(run))
     };
     let values: Vec<Option<u64>> = runs.iter().map(|run| Some(run).filter(counts).and_then(row.value)).collect();
-    let known = || values.iter().flatten().copied();
+    let defined = || values.iter().flatten().copied();
     let best = match row.better {
-        Better::Less | Better::Cheaper => known().min(),
-        Better::More => known().max(),
+        Better::Less | Better::Cheaper => defined().min(),
+        Better::More => defined().max(),
     };
-    let is_told_apart = known().any(|value| Some(value) != best);
-    values.iter().map(|value| is_told_apart && value.is_some() && *value == best).collect()
+    let values_differ = defined().any(|value| Some(value) != best);
+    values.iter().map(|value| values_differ && value.is_some() && *value == best).collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{Better, Figures, Operations, ROWS, Row, Unit, best, median};
+    use super::{Better, OperationCounts, ROWS, Row, RunSummary, Unit, best, median};
 
     #[test]
     fn a_median_is_one_of_the_values() {
@@ -205,20 +205,20 @@ mod tests {
 
     #[test]
     fn the_best_is_marked_where_runs_differ() {
-        let messages = |list: &[u64]| -> Vec<Figures> {
-            list.iter().map(|messages| Figures { messages: *messages, ..Figures::default() }).collect()
+        let messages = |list: &[u64]| -> Vec<RunSummary> {
+            list.iter().map(|messages| RunSummary { messages: *messages, ..RunSummary::default() }).collect()
         };
-        let row = |better| Row::new("messages", Unit::Count, better, |figures| Some(figures.messages));
+        let row = |better| Row::new("messages", Unit::Count, better, |summary| Some(summary.messages));
         assert_eq!(best(&row(Better::Less), &messages(&[5, 3, 3])), [false, true, true]);
         assert_eq!(best(&row(Better::More), &messages(&[5, 3, 3])), [true, false, false]);
         assert_eq!(best(&row(Better::Less), &messages(&[3, 3])), [false, false]);
         // A run without operations has no latency, which does not count as the best.
         let some = |latency| {
-            let operations = Operations { ok: 1, ..Operations::default() };
-            Figures { latency: Some(latency), operations, messages: latency, ..Figures::default() }
+            let operations = OperationCounts { ok: 1, ..OperationCounts::default() };
+            RunSummary { latency: Some(latency), operations, messages: latency, ..RunSummary::default() }
         };
         let row = |id: &str| ROWS.iter().find(|row| row.id == id).expect("a row");
-        let none = Figures::default();
+        let none = RunSummary::default();
         assert_eq!(best(row("latency_median_ms"), &[some(9), some(7), none.clone()]), [false, true, false]);
         // An idle run is not the cheapest, and a single candidate is not marked.
         assert_eq!(best(row("messages"), &[some(9), some(7), none.clone()]), [false, true, false]);
@@ -227,13 +227,13 @@ mod tests {
     }
 
     #[test]
-    fn who_loses_acknowledged_writes_is_the_best_at_nothing() {
+    fn a_run_that_loses_acknowledged_writes_is_never_best() {
         let row = |id: &str| ROWS.iter().find(|row| row.id == id).expect("a row");
-        let run = |ok, messages, lost| Figures {
+        let run = |ok, messages, lost| RunSummary {
             messages,
-            operations: Operations { ok, ..Operations::default() },
+            operations: OperationCounts { ok, ..OperationCounts::default() },
             lost_writes: Some(lost),
-            ..Figures::default()
+            ..RunSummary::default()
         };
         let runs = [run(74, 900, 18), run(70, 909, 0), run(61, 1_492, 0)];
         assert_eq!(best(row("operations_ok"), &runs), [false, true, false]);

@@ -12,7 +12,7 @@ const WORK_MAX: u64 = 500_000;
 
 /// The timestamps of an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Stamps {
+pub struct Timestamps {
     /// The process at which it happened.
     pub process: ProcessId,
     /// That process's local clock, in microseconds.
@@ -25,7 +25,7 @@ pub struct Stamps {
     pub vector: VectorClock,
 }
 
-impl Stamps {
+impl Timestamps {
     /// Returns the timestamps of the current branch's events up to `last`, or `None` if that would take too long.
     pub fn up_to(session: &dyn Session, last: StepId) -> Option<Vec<Self>> {
         let timeline = session.as_any().downcast_ref::<LiveRun>()?.timeline();
@@ -39,15 +39,15 @@ impl Stamps {
         timeline.replay(last, &mut |world| {
             for record in (next..world.steps().0).filter_map(|step| timeline.record(StepId(step))) {
                 let process = record.actor;
-                let physical = world.process(process).map_or(record.time, |own| own.local(record.time));
+                let physical = world.process(process).map_or(record.time, |state| state.local(record.time));
                 let mut new =
                     Self { process, physical, lamport: 0, hybrid: Hybrid::default(), vector: VectorClock::default() };
                 let before = latest.get_mut(process.index()).and_then(|latest| latest.replace(all.len()));
                 let cause = (record.kind != consistory_kernel::StepKind::Lose).then_some(record.cause.0 as usize);
-                for known in [before, cause].into_iter().filter_map(|place| all.get(place?)) {
-                    new.lamport = new.lamport.max(known.lamport);
-                    new.hybrid = new.hybrid.max(known.hybrid);
-                    new.vector.join(&known.vector);
+                for predecessor in [before, cause].into_iter().filter_map(|index| all.get(index?)) {
+                    new.lamport = new.lamport.max(predecessor.lamport);
+                    new.hybrid = new.hybrid.max(predecessor.hybrid);
+                    new.vector.join(&predecessor.vector);
                 }
                 new.vector.tick(process);
                 all.push(Self { lamport: new.lamport + 1, hybrid: new.hybrid.next(physical / MS), ..new });
@@ -69,7 +69,7 @@ impl Stamps {
 
     /// Returns the translation key that describes the relation to another event, and which clock is misleading about
     /// it.
-    pub fn says(&self, other: &Self) -> &'static str {
+    pub fn relation_key(&self, other: &Self) -> &'static str {
         match (self.relation(other), self.physical.cmp(&other.physical)) {
             (Relation::Before, Ordering::Greater) | (Relation::After, Ordering::Less) => "stamps.backwards",
             (Relation::Before | Relation::Same, _) => "stamps.before",

@@ -1,13 +1,13 @@
 //! Checks a client history against the consistency models, and describes the verdicts.
 
-use crate::analysis::anomalies::{name, step};
-use crate::views::history::{ClientHistory, SeenOperation};
+use crate::analysis::anomalies::{describe_step, name};
+use crate::views::history::{ClientHistory, ObservedOperation};
 use consistory_checks::{Budget, Case, Model, Object, Party, Reason, Verdict, anomalies, judge_next};
 use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, OperationState, Text};
 
 /// The search budget of one verdict in interactive use, in search states: about ten milliseconds.
-pub(crate) const PLACES: u64 = 20_000;
+pub(crate) const SEARCH_BUDGET: u64 = 20_000;
 
 /// The verdict for one consistency model.
 #[derive(Clone, Debug, PartialEq)]
@@ -25,7 +25,7 @@ pub struct ModelVerdict {
     /// A description of the violation, if there is one.
     pub told: Option<Text>,
     /// Why the verdict is undecided, if it is.
-    pub open: Option<Open>,
+    pub open: Option<Undecided>,
     /// The orders that explain the history: one total order, or one per client.
     pub witnesses: Vec<WitnessOrder>,
     /// The conflicting operations, as indices into [`ClientHistory::operations`].
@@ -34,7 +34,7 @@ pub struct ModelVerdict {
 
 /// Why a verdict is undecided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Open {
+pub struct Undecided {
     /// The translation key of the label shown instead of a verdict.
     pub word: &'static str,
     /// The translation key of the reason.
@@ -62,28 +62,28 @@ pub struct Verdicts {
 }
 
 /// Checks a history against every model that applies to its object.
-pub fn judge_clients(seen: &ClientHistory) -> Verdicts {
-    let mut judging = Judging::default();
-    while judging.go_on(seen) {}
-    judging.verdicts()
+pub fn check_history(history: &ClientHistory) -> Verdicts {
+    let mut checker = IncrementalChecker::default();
+    while checker.step(history) {}
+    checker.verdicts()
 }
 
 /// Computes verdicts one at a time, so that the page can yield between them.
 #[derive(Debug, Default)]
-pub struct Judging {
+pub struct IncrementalChecker {
     verdicts: Vec<(Model, Verdict)>,
     models: Vec<ModelVerdict>,
 }
 
-impl Judging {
+impl IncrementalChecker {
     /// Checks the next model, or describes the next verdict. Returns `false` when nothing is left to do.
-    pub fn go_on(&mut self, seen: &ClientHistory) -> bool {
-        let case = Case { history: &seen.history, object: seen.object, initial: &seen.initial };
-        if judge_next(case, &mut self.verdicts, Budget::of(PLACES)) {
+    pub fn step(&mut self, history: &ClientHistory) -> bool {
+        let case = Case { history: &history.history, object: history.object, initial: &history.initial };
+        if judge_next(case, &mut self.verdicts, Budget::of(SEARCH_BUDGET)) {
             return true;
         }
         let Some((model, _)) = self.verdicts.get(self.models.len()) else { return false };
-        self.models.push(of_model(seen, *model, &self.verdicts));
+        self.models.push(model_verdict(history, *model, &self.verdicts));
         true
     }
 
@@ -96,56 +96,59 @@ impl Judging {
         let weakest = holds(false)
             .filter(|(model, _)| !holds(false).any(|(other, _)| other != model && model.is_at_least(*other)));
         Verdicts {
-            strongest: strongest.map(|(model, _)| Text::key(words(*model).0)).collect(),
-            weakest: weakest.map(|(model, _)| Text::key(words(*model).0)).collect(),
+            strongest: strongest.map(|(model, _)| Text::key(model_keys(*model).0)).collect(),
+            weakest: weakest.map(|(model, _)| Text::key(model_keys(*model).0)).collect(),
             models,
         }
     }
 }
 
 /// Returns the indices of a verdict's conflicting operations, and a description of the conflict.
-pub(crate) fn contradiction(seen: &ClientHistory, verdict: &Verdict) -> (Vec<usize>, Option<Text>) {
-    let places = match verdict {
+pub(crate) fn contradiction(history: &ClientHistory, verdict: &Verdict) -> (Vec<usize>, Option<Text>) {
+    let indices = match verdict {
         Verdict::Invalid { conflict } => conflict.as_slice(),
         Verdict::Valid { .. } | Verdict::Undecided { .. } => &[],
     };
-    let conflict: Vec<usize> = places.iter().filter_map(|place| seen.position(*place)).collect();
-    let told = tell(&conflict.iter().filter_map(|position| seen.operations.get(*position)).collect::<Vec<_>>());
-    (conflict, told)
+    let conflict: Vec<usize> = indices.iter().filter_map(|index| history.position(*index)).collect();
+    let description = describe_conflict(
+        &conflict.iter().filter_map(|position| history.operations.get(*position)).collect::<Vec<_>>(),
+    );
+    (conflict, description)
 }
 
 /// Names and explains the most severe anomaly that `model` forbids, if one can be identified.
-fn named(seen: &ClientHistory, model: Model, verdict: &Verdict) -> Option<Text> {
-    let case = Case { history: &seen.history, object: seen.object, initial: &seen.initial };
+fn describe_anomaly(history: &ClientHistory, model: Model, verdict: &Verdict) -> Option<Text> {
+    let case = Case { history: &history.history, object: history.object, initial: &history.initial };
     let anomaly = anomalies(case, model, verdict).into_iter().next()?;
     let party = |party: Party| {
-        let is_aborted = |operation: &&SeenOperation| operation.state == OperationState::Failed;
+        let is_aborted = |operation: &&ObservedOperation| operation.state == OperationState::Failed;
         let operation = match party {
-            Party::Committed(place) => seen.position(place).and_then(|position| seen.operations.get(position)),
-            Party::Aborted(place) => seen.operations.iter().filter(is_aborted).nth(place),
+            Party::Committed(index) => history.position(index).and_then(|position| history.operations.get(position)),
+            Party::Aborted(index) => history.operations.iter().filter(is_aborted).nth(index),
         };
         operation.map_or(Arg::Word("verdict.open"), |operation| {
             let text = Text::key("anomaly.party").with("client", Arg::Process(operation.client));
             Arg::Text(Box::new(text.with("operation", Arg::Text(Box::new(operation.label.clone())))))
         })
     };
-    let steps = anomaly.steps.iter().map(|edge| step(&anomaly, edge, &party)).reduce(|list, next| {
+    let steps = anomaly.steps.iter().map(|edge| describe_step(&anomaly, edge, &party)).reduce(|list, next| {
         Text::key("anomaly.list").with("one", Arg::Text(Box::new(list))).with("other", Arg::Text(Box::new(next)))
     })?;
     let name = Arg::Text(Box::new(name(&anomaly)));
     Some(Text::key("anomaly.told").with("name", name).with("steps", Arg::Text(Box::new(steps))))
 }
 
-fn of_model(seen: &ClientHistory, model: Model, verdicts: &[(Model, Verdict)]) -> ModelVerdict {
-    let of = |wanted: Model| verdicts.iter().find(|(known, _)| *known == wanted).map(|(_, verdict)| verdict);
-    let Some(verdict) = of(model) else { return undecided(model, Reason::OtherObject) };
-    let (conflict, told) = contradiction(seen, verdict);
-    let told = if seen.object == Object::Transactions && !conflict.is_empty() {
-        named(seen, model, verdict).or(told)
+fn model_verdict(history: &ClientHistory, model: Model, verdicts: &[(Model, Verdict)]) -> ModelVerdict {
+    let verdict_of =
+        |wanted: Model| verdicts.iter().find(|(candidate, _)| *candidate == wanted).map(|(_, verdict)| verdict);
+    let Some(verdict) = verdict_of(model) else { return undecided(model, Reason::OtherObject) };
+    let (conflict, told) = contradiction(history, verdict);
+    let told = if history.object == Object::Transactions && !conflict.is_empty() {
+        describe_anomaly(history, model, verdict).or(told)
     } else {
         told
     };
-    let (name, says) = words(model);
+    let (name, says) = model_keys(model);
     // A model that holds because a stronger one does shares that model's witness.
     let stronger = verdicts.iter().filter(|(other, _)| other.is_at_least(model));
     let mut witness = stronger.filter_map(|(_, verdict)| match verdict {
@@ -154,8 +157,8 @@ fn of_model(seen: &ClientHistory, model: Model, verdicts: &[(Model, Verdict)]) -
     });
     let witness = if verdict.is_valid() == Some(true) { witness.next_back() } else { None };
     let witnesses = witness.into_iter().flatten().map(|witness| WitnessOrder {
-        client: witness.process.and_then(|process| client_of(seen, process)),
-        order: witness.order.iter().filter_map(|place| seen.position(*place)).collect(),
+        client: witness.process.and_then(|process| client_of(history, process)),
+        order: witness.order.iter().filter_map(|index| history.position(*index)).collect(),
     });
     ModelVerdict {
         id: model.id(),
@@ -165,7 +168,7 @@ fn of_model(seen: &ClientHistory, model: Model, verdicts: &[(Model, Verdict)]) -
         holds: verdict.is_valid(),
         told,
         open: match verdict {
-            Verdict::Undecided { reason } => Some(open(*reason)),
+            Verdict::Undecided { reason } => Some(undecided_keys(*reason)),
             Verdict::Valid { .. } | Verdict::Invalid { .. } => None,
         },
         witnesses: witnesses.collect(),
@@ -174,7 +177,7 @@ fn of_model(seen: &ClientHistory, model: Model, verdicts: &[(Model, Verdict)]) -
 }
 
 fn undecided(model: Model, reason: Reason) -> ModelVerdict {
-    let (name, says) = words(model);
+    let (name, says) = model_keys(model);
     ModelVerdict {
         id: model.id(),
         name: Text::key(name),
@@ -182,14 +185,14 @@ fn undecided(model: Model, reason: Reason) -> ModelVerdict {
         depth: depth(model),
         holds: None,
         told: None,
-        open: Some(open(reason)),
+        open: Some(undecided_keys(reason)),
         witnesses: Vec::new(),
         conflict: Vec::new(),
     }
 }
 
 /// Returns the translation keys for the reason of an undecided verdict.
-fn open(reason: Reason) -> Open {
+fn undecided_keys(reason: Reason) -> Undecided {
     let (word, because) = match reason {
         Reason::Empty => ("verdict.undecided", "verdict.because.empty"),
         Reason::OtherObject => ("verdict.undecided", "verdict.because.other-object"),
@@ -197,13 +200,13 @@ fn open(reason: Reason) -> Open {
         Reason::Ambiguous => ("verdict.undecided", "verdict.because.ambiguous"),
         Reason::NotYet => ("verdict.not-yet", "verdict.because.not-yet"),
     };
-    Open { word, because }
+    Undecided { word, because }
 }
 
 /// Returns the client that a history's process number belongs to.
-fn client_of(seen: &ClientHistory, process: u64) -> Option<ProcessId> {
-    let place = seen.history.operations().iter().position(|operation| operation.process == process)?;
-    seen.operations.iter().find(|operation| operation.place == Some(place)).map(|operation| operation.client)
+fn client_of(history: &ClientHistory, process: u64) -> Option<ProcessId> {
+    let index = history.history.operations().iter().position(|operation| operation.process == process)?;
+    history.operations.iter().find(|operation| operation.place == Some(index)).map(|operation| operation.client)
 }
 
 /// Returns a model's row in the hierarchy for its type of object.
@@ -218,11 +221,11 @@ fn depth(model: Model) -> u8 {
 }
 
 /// Describes a conflict as the operation invoked last, contradicted by the others.
-fn tell(operations: &[&SeenOperation]) -> Option<Text> {
+fn describe_conflict(operations: &[&ObservedOperation]) -> Option<Text> {
     let mut by_time = operations.to_vec();
     by_time.sort_by_key(|operation| operation.invoked_at);
     let (newest, others) = by_time.split_last()?;
-    let about = |key: &'static str, operation: &SeenOperation| {
+    let about = |key: &'static str, operation: &ObservedOperation| {
         let text = Text::key(key)
             .with("client", Arg::Process(operation.client))
             .with("operation", Arg::Text(Box::new(operation.label.clone())))
@@ -232,7 +235,7 @@ fn tell(operations: &[&SeenOperation]) -> Option<Text> {
             None => text.with("until", Arg::Word("verdict.open")),
         }
     };
-    let other = |operation: &&SeenOperation| {
+    let other = |operation: &&ObservedOperation| {
         let is_over = operation.ended_at.is_some_and(|ended| ended <= newest.invoked_at);
         about(if is_over { "verdict.had" } else { "verdict.meanwhile" }, operation)
     };
@@ -246,7 +249,7 @@ fn tell(operations: &[&SeenOperation]) -> Option<Text> {
 }
 
 /// Returns the translation keys of a model's name and definition.
-pub fn words(model: Model) -> (&'static str, &'static str) {
+pub fn model_keys(model: Model) -> (&'static str, &'static str) {
     match model {
         Model::Linearizable => ("verdict.linearizable", "verdict.linearizable.says"),
         Model::Sequential => ("verdict.sequential", "verdict.sequential.says"),

@@ -138,7 +138,7 @@ impl Topics {
     /// The timeline's marks, bands or branches.
     pub const TIMELINE: Self = Self(4);
     /// The parameters.
-    pub const DIALS: Self = Self(8);
+    pub const PARAMETERS: Self = Self(8);
     /// All topics.
     pub const ALL: Self = Self(15);
 

@@ -3,7 +3,7 @@
 //! It is defined here because [`Session::as_contest`] returns it. Its behaviour is in [`crate::comparison`].
 
 use super::session::Session;
-use crate::scenario::Own;
+use crate::scenario::CustomText;
 use consistory_kernel::Time;
 use consistory_scene::Text;
 use std::cell::RefCell;
@@ -11,17 +11,17 @@ use std::rc::Rc;
 
 /// The definition of a comparison: its participants and its script. The runs are a function of this value and a time.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Contest {
+pub struct Comparison {
     /// The comment lines at the top of the text.
     pub about: Vec<String>,
     /// The custom title, if any.
-    pub title: Option<Own>,
+    pub title: Option<CustomText>,
     /// The participants, from 2 to 8.
-    pub contestants: Vec<Contestant>,
+    pub contestants: Vec<Participant>,
     /// Parameter names and values in the scenario language, applied to every participant that has the parameter.
     pub settings: Vec<(String, String)>,
     /// The actions and the narration, in time order.
-    pub script: Vec<Act>,
+    pub script: Vec<ScriptStep>,
     /// The end of the script, in microseconds. Never before its last step.
     pub until: Time,
     /// The initial cursor time, in microseconds, or `None` for the start.
@@ -30,7 +30,7 @@ pub struct Contest {
 
 /// A protocol that takes part in a comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Contestant {
+pub struct Participant {
     /// The protocol's id.
     pub protocol: String,
     /// Its own parameters, which override the shared ones.
@@ -39,7 +39,7 @@ pub struct Contestant {
 
 /// A timed statement that applies to all participants.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Act {
+pub struct ScriptStep {
     /// The time, in microseconds. The statement runs after all simulated events of that time.
     pub at: Time,
     /// The statement in the scenario language, without a time.
@@ -50,23 +50,23 @@ pub struct Act {
 ///
 /// As a [`Session`] it moves all its runs together and merges their output. The first run answers the queries that
 /// apply to a single run, such as which nodes a form may name. Its step ids are times in microseconds.
-pub struct ContestRun {
-    pub(crate) contest: Contest,
+pub struct ComparisonRun {
+    pub(crate) comparison: Comparison,
     pub(crate) entries: Vec<Entry>,
     pub(crate) origin: Option<Origin>,
 }
 
 /// A session that a comparison controls and that a view may display at the same time.
-pub type Shared = Rc<RefCell<Box<dyn Session>>>;
+pub type SharedSession = Rc<RefCell<Box<dyn Session>>>;
 
 /// A participant with its run.
 pub struct Entry {
     /// The display name: the protocol and its own parameters.
     pub name: Text,
     /// The participant's definition.
-    pub contestant: Contestant,
+    pub contestant: Participant,
     /// Its run. Editing the comparison replaces the contents.
-    pub session: Shared,
+    pub session: SharedSession,
     /// The number of script steps that it skipped.
     pub left_out: usize,
 }

@@ -8,7 +8,7 @@ mod walkthrough;
 
 pub use command::{Command, Direction, Disk, EditCommand, Topics};
 pub(crate) use comparison::Origin;
-pub use comparison::{Act, Contest, ContestRun, Contestant, Entry, Shared};
-pub(crate) use queries::Asked;
-pub use session::{Answered, FindingLine, Opened, Session};
-pub use walkthrough::{Story, StoryLine};
+pub use comparison::{Comparison, ComparisonRun, Entry, Participant, ScriptStep, SharedSession};
+pub(crate) use queries::Queries;
+pub use session::{Opened, ResponseOrigin, Session, Violation};
+pub use walkthrough::{Walkthrough, WalkthroughLine};

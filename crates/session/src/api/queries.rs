@@ -1,21 +1,21 @@
 //! The queries that each kind of session implements outside the vtable of `Session`.
 
-use super::session::Answered;
+use super::session::ResponseOrigin;
 use crate::link::codec::Codec;
 use crate::link::payload::ViewState;
-use crate::scenario::parameters::Dial;
+use crate::scenario::parameters::ParameterInfo;
 use crate::scenario::rules::Rule;
-use crate::views::diff::{Comparison, Instant, NodeState};
-use crate::views::events::Happening;
-use crate::views::history::{FaultTurn, Turn};
+use crate::views::diff::{BranchDiff, Instant, NodeState};
+use crate::views::events::Event;
+use crate::views::history::{FaultEvent, OperationEvent};
 use crate::views::spacetime::Selection;
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::{Aspect, Board, Card, Check, Crowd, Curve, Figure, Inspection, Matrix, Subject, Why};
 
 /// The queries that runs and comparisons implement. Each is documented on the method of `dyn Session` that calls it.
-pub(crate) trait Asked {
+pub(crate) trait Queries {
     fn link(&self, view: ViewState, codec: Codec) -> String;
-    fn whole(&self, view: ViewState, codec: Codec) -> Option<String>;
+    fn save(&self, view: ViewState, codec: Codec) -> Option<String>;
     fn scenario_text(&self) -> String;
     fn checks(&self) -> Vec<Check>;
     fn matrix(&self) -> Option<Matrix>;
@@ -23,19 +23,19 @@ pub(crate) trait Asked {
     fn figures(&self) -> Vec<Figure>;
     fn card(&self, id: ProcessId) -> Option<Card>;
     fn curve(&self) -> Option<Curve>;
-    fn thread(&self, id: ProcessId) -> Vec<(ProcessId, Time)>;
+    fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)>;
     fn aspects(&self) -> &'static [Aspect];
-    fn crowd_by(&self, aspect: usize) -> Option<Crowd>;
-    fn turns(&self) -> Vec<Turn>;
-    fn happenings(&self) -> Vec<Happening>;
-    fn fault_turns(&self) -> Vec<FaultTurn>;
+    fn large_cluster_by(&self, aspect: usize) -> Option<Crowd>;
+    fn operation_events(&self) -> Vec<OperationEvent>;
+    fn events(&self) -> Vec<Event>;
+    fn fault_events(&self) -> Vec<FaultEvent>;
     fn states(&self, at: Instant) -> Option<Vec<NodeState>>;
-    fn compare(&self, one: u32, other: u32) -> Option<Comparison>;
+    fn diff_branches(&self, one: u32, other: u32) -> Option<BranchDiff>;
     fn inspect(&self, selection: Selection) -> Option<Inspection>;
-    fn why(&self, subject: Subject) -> Vec<Why>;
-    fn why_broken(&self, step: StepId) -> Vec<Why>;
-    fn answered(&self, step: StepId) -> Option<Answered>;
-    fn dials(&self) -> Vec<Dial>;
+    fn explain(&self, subject: Subject) -> Vec<Why>;
+    fn explain_violations(&self, step: StepId) -> Vec<Why>;
+    fn response_origin(&self, step: StepId) -> Option<ResponseOrigin>;
+    fn parameters(&self) -> Vec<ParameterInfo>;
     fn rules(&self) -> Vec<Rule>;
     fn trace(&self) -> String;
     fn transcript(&self) -> String;

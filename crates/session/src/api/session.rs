@@ -1,12 +1,12 @@
 //! The [`Session`] trait, and the values that opening and querying a session return.
 
 use super::command::{Command, Topics};
-use super::comparison::ContestRun;
-use super::walkthrough::Story;
-use crate::error::Problem;
+use super::comparison::ComparisonRun;
+use super::walkthrough::Walkthrough;
+use crate::error::SessionError;
 use crate::link::payload::ViewState;
 use crate::views::diff::Instant;
-use crate::views::spacetime::{Selection, Spots};
+use crate::views::spacetime::{EventPoints, Selection};
 use consistory_checks::Object;
 use consistory_kernel::{Counters, ProcessId, StepId, Time};
 use consistory_scene::{FeedLine, Scene, Text, TimelineView};
@@ -22,7 +22,7 @@ pub trait Session {
     /// Returns the gallery scenario that the run started from, if any, for example `raft/split-vote`.
     fn scenario(&self) -> Option<&'static str>;
     /// Edits the run or moves its cursor, and returns the topics that changed.
-    fn apply(&mut self, command: Command) -> Result<Topics, Problem>;
+    fn apply(&mut self, command: Command) -> Result<Topics, SessionError>;
 
     /// Returns the cursor's virtual time, in microseconds.
     fn now(&self) -> Time;
@@ -42,7 +42,7 @@ pub trait Session {
     /// Returns the timeline of the current branch, and the list of branches.
     fn timeline(&self) -> TimelineView;
     /// Returns the events of the current branch from step `from` on, as points of a space-time diagram.
-    fn spots(&self, from: StepId) -> Spots;
+    fn spots(&self, from: StepId) -> EventPoints;
     /// Returns the step that a selection refers to: the step itself, a message's send, or a process's last step.
     fn step_of(&self, selection: Selection) -> Option<StepId>;
     /// Returns the type of the object that the clients share.
@@ -50,9 +50,9 @@ pub trait Session {
     /// Returns an example of each client operation, in the scenario language.
     fn forms(&self) -> &'static [&'static str];
     /// Returns the run's walkthrough: its title, its narration and a hint on what to try.
-    fn story(&self) -> Story;
+    fn story(&self) -> Walkthrough;
     /// Returns the property violations up to the cursor.
-    fn findings(&self) -> Vec<FindingLine>;
+    fn findings(&self) -> Vec<Violation>;
     /// Returns the run's seed.
     fn seed(&self) -> u64;
     /// Returns the run's counters at the cursor.
@@ -62,14 +62,14 @@ pub trait Session {
     /// Returns the session as `Any`, for downcasting.
     fn as_any(&self) -> &dyn Any;
     /// Returns the comparison, if this session is several runs on one clock.
-    fn as_contest(&self) -> Option<&ContestRun> {
+    fn as_contest(&self) -> Option<&ComparisonRun> {
         None
     }
 }
 
 /// The origin of a response that a client received.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Answered {
+pub struct ResponseOrigin {
     /// The step in which the node sent the response.
     pub step: StepId,
     /// The node's role at that time, the nodes it could not reach, and any other leaders.
@@ -78,7 +78,7 @@ pub struct Answered {
 
 /// A property violation.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FindingLine {
+pub struct Violation {
     /// The property's id.
     pub property: &'static str,
     /// The first step that violated it.
@@ -96,7 +96,7 @@ pub struct Opened<R = Box<dyn Session>> {
     /// The view settings stored in the link.
     pub view: ViewState,
     /// A warning for the user, for example that this version replays the link differently.
-    pub notice: Option<Problem>,
+    pub notice: Option<SessionError>,
     /// Expectations of a scenario text that were not met.
-    pub unmet: Vec<Problem>,
+    pub unmet: Vec<SessionError>,
 }

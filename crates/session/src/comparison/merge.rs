@@ -5,17 +5,17 @@ use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::{Arg, BranchLine, FeedLine, MarkKind, Scene, Text, TimelineMark, TimelineView};
 
 /// Replaces the process ids in a text with names, because an id has meaning only within its run.
-pub(super) fn named(text: &Text, name: &dyn Fn(ProcessId) -> String) -> Text {
+pub(super) fn resolve_names(text: &Text, name: &dyn Fn(ProcessId) -> String) -> Text {
     let arg = |arg: &Arg| match arg {
         Arg::Process(id) => Arg::Plain(name(*id)),
-        Arg::Text(inner) => Arg::Text(Box::new(named(inner, name))),
+        Arg::Text(inner) => Arg::Text(Box::new(resolve_names(inner, name))),
         Arg::Number(_) | Arg::Time(_) | Arg::Plain(_) | Arg::Word(_) => arg.clone(),
     };
-    Text { key: text.key, args: text.args.iter().map(|(hole, of)| (*hole, arg(of))).collect() }
+    Text { key: text.key, args: text.args.iter().map(|(placeholder, value)| (*placeholder, arg(value))).collect() }
 }
 
 /// Returns the name of a process in a scene.
-pub(super) fn name_on(scene: &Scene, id: ProcessId) -> String {
+pub(super) fn process_name(scene: &Scene, id: ProcessId) -> String {
     let card = scene.cards.iter().find(|card| card.id == id).map(|card| card.name.clone());
     let client = || scene.clients.iter().find(|client| client.id == id).map(|client| client.name.clone());
     card.or_else(client).unwrap_or_else(|| id.to_string())
@@ -32,9 +32,9 @@ pub(super) fn time_of(step: StepId) -> Time {
     Time::from(step.0)
 }
 
-fn about(entry: &Entry, key: &'static str, told: Text) -> Text {
+fn with_run_name(entry: &Entry, key: &'static str, inner: Text) -> Text {
     let run = Arg::Text(Box::new(entry.name.clone()));
-    Text::key(key).with("run", run).with("told", Arg::Text(Box::new(told)))
+    Text::key(key).with("run", run).with("told", Arg::Text(Box::new(inner)))
 }
 
 /// Merges the runs' timelines. The result has no bands, because terms are not comparable between runs.
@@ -58,41 +58,41 @@ struct Mark {
     label: Text,
     says: Text,
     more: u32,
-    place: usize,
+    index: usize,
 }
 
 fn marks(entries: &[Entry], views: &[TimelineView]) -> Vec<TimelineMark> {
     let mut all: Vec<Mark> = Vec::new();
-    for (place, (entry, view)) in entries.iter().zip(views).enumerate() {
+    for (index, (entry, view)) in entries.iter().zip(views).enumerate() {
         let scene = entry.session.borrow().scene();
         let mark = |mark: &TimelineMark| {
-            let of_run = |text| named(text, &|id| name_on(&scene, id));
-            let (label, says) = (of_run(&mark.label), of_run(&mark.says));
-            Mark { time: mark.time, kind: mark.kind, label, says, more: mark.more, place }
+            let resolve = |text| resolve_names(text, &|id| process_name(&scene, id));
+            let (label, says) = (resolve(&mark.label), resolve(&mark.says));
+            Mark { time: mark.time, kind: mark.kind, label, says, more: mark.more, index }
         };
         all.extend(view.marks.iter().map(mark));
     }
     all.sort_by_key(|mark| mark.time);
     let mut merged = Vec::new();
-    for of_time in all.chunk_by(|one, other| one.time == other.time) {
-        for (position, mark) in of_time.iter().enumerate() {
+    for simultaneous in all.chunk_by(|one, other| one.time == other.time) {
+        for (position, mark) in simultaneous.iter().enumerate() {
             let is_same = |other: &&Mark| other.kind == mark.kind && other.label == mark.label;
             // A mark that every run has is shown once.
-            let has = |place: usize| of_time.iter().filter(is_same).any(|other| other.place == place);
-            let is_of_all = (0..entries.len()).all(has);
-            if is_of_all && of_time.iter().take(position).any(|other| is_same(&other)) {
+            let has = |index: usize| simultaneous.iter().filter(is_same).any(|other| other.index == index);
+            let is_common = (0..entries.len()).all(has);
+            if is_common && simultaneous.iter().take(position).any(|other| is_same(&other)) {
                 continue;
             }
-            let of_whom = |text: &Text, key| match entries.get(mark.place).filter(|_| !is_of_all) {
-                Some(entry) => about(entry, key, text.clone()),
+            let attribute = |text: &Text, key| match entries.get(mark.index).filter(|_| !is_common) {
+                Some(entry) => with_run_name(entry, key, text.clone()),
                 None => text.clone(),
             };
             merged.push(TimelineMark {
                 step: step_at(mark.time),
                 time: mark.time,
                 kind: mark.kind,
-                label: of_whom(&mark.label, "contest.mark"),
-                says: of_whom(&mark.says, "contest.line"),
+                label: attribute(&mark.label, "contest.mark"),
+                says: attribute(&mark.says, "contest.line"),
                 more: mark.more,
             });
         }
@@ -104,13 +104,13 @@ fn marks(entries: &[Entry], views: &[TimelineView]) -> Vec<TimelineMark> {
 pub(super) fn feed(entries: &[Entry], limit: usize, details: bool) -> Vec<FeedLine> {
     let mut lines: Vec<FeedLine> = Vec::new();
     for entry in entries {
-        let (scene, told) = {
+        let (scene, inner) = {
             let session = entry.session.borrow();
             (session.scene(), session.feed(limit, details))
         };
-        lines.extend(told.into_iter().map(|line| FeedLine {
+        lines.extend(inner.into_iter().map(|line| FeedLine {
             step: step_at(line.time),
-            text: about(entry, "contest.line", named(&line.text, &|id| name_on(&scene, id))),
+            text: with_run_name(entry, "contest.line", resolve_names(&line.text, &|id| process_name(&scene, id))),
             ..line
         }));
     }

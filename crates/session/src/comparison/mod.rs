@@ -1,6 +1,6 @@
 //! Protocol comparisons: two to eight runs on one clock, with the same seed, workload and faults.
 //!
-//! Like a run, a [`Contest`] is a small value with a text form:
+//! Like a run, a [`Comparison`] is a small value with a text form:
 //!
 //! ```text
 //! # One partition, three ways to replicate.
@@ -16,8 +16,8 @@
 //! participant that has it, and an action to every participant that supports it. A participant that lacks the node or
 //! the client operation skips the action, and reports how many it skipped.
 //!
-//! `parse` reads the text and `start` creates the runs. [`ContestRun`] presents them as one
-//! [`Session`](crate::api::Session), so code that shows or controls a run also works for a comparison. An edit inserts a
+//! `parse` reads the text and `start` creates the runs. [`ComparisonRun`] presents them as one
+//! [`Session`](crate::Session), so code that shows or controls a run also works for a comparison. An edit inserts a
 //! line into the text and replays it, so the shared text always matches what the user sees.
 
 mod custom;
@@ -30,7 +30,9 @@ mod start;
 mod statement;
 mod text;
 
-pub use crate::api::{Act, Contest, ContestRun, Contestant, Entry, Shared};
-pub use custom::{check_setting, dials_of, in_script, script_of, scripts, shared_settings, text_of};
+pub use crate::api::{Comparison, ComparisonRun, Entry, Participant, ScriptStep, SharedSession};
+pub use custom::{
+    check_setting, participant_parameters, relative_to_script, script_of, scripts, shared_settings, text_of,
+};
 pub(crate) use gallery::is_text;
-pub use gallery::{ContestItem, contests, find, is_address, open, open_text};
+pub use gallery::{ComparisonItem, comparisons, find, is_address, open, open_text};

@@ -1,7 +1,7 @@
 //! Steps and jumps across several runs on one clock, to the next or previous event of any of them.
 
 use crate::api::{Command, Direction, Entry, Session};
-use crate::error::Problem;
+use crate::error::SessionError;
 use consistory_kernel::Time;
 
 /// Returns the time of the next event of any run.
@@ -10,13 +10,13 @@ pub(super) fn next_event(entries: &[Entry]) -> Option<Time> {
 }
 
 /// Returns the target of a step back: the time of the second-to-last event. Moves the cursors as a side effect.
-pub(super) fn step_back(entries: &[Entry], now: Time) -> Result<Time, Problem> {
+pub(super) fn step_back(entries: &[Entry], now: Time) -> Result<Time, SessionError> {
     let Some(last) = last_event(entries, now.saturating_add(1))? else { return Ok(0) };
     Ok(last_event(entries, last)?.unwrap_or(0))
 }
 
 /// Returns the time of the last event of any run before `before`.
-fn last_event(entries: &[Entry], before: Time) -> Result<Option<Time>, Problem> {
+fn last_event(entries: &[Entry], before: Time) -> Result<Option<Time>, SessionError> {
     let mut last = None;
     for entry in entries {
         last = last.max(event_before(&mut **entry.session.borrow_mut(), before)?);
@@ -25,7 +25,7 @@ fn last_event(entries: &[Entry], before: Time) -> Result<Option<Time>, Problem> 
 }
 
 /// Returns the time of a run's last event before `before`.
-fn event_before(session: &mut dyn Session, before: Time) -> Result<Option<Time>, Problem> {
+fn event_before(session: &mut dyn Session, before: Time) -> Result<Option<Time>, SessionError> {
     let Some(until) = before.checked_sub(1) else { return Ok(None) };
     session.apply(Command::Seek { to: until })?;
     let steps = session.step();
@@ -35,7 +35,7 @@ fn event_before(session: &mut dyn Session, before: Time) -> Result<Option<Time>,
 }
 
 /// Returns the time of the next or previous notable event of any run. May move the cursors as a side effect.
-pub(super) fn jump(entries: &[Entry], now: Time, direction: Direction) -> Result<Time, Problem> {
+pub(super) fn jump(entries: &[Entry], now: Time, direction: Direction) -> Result<Time, SessionError> {
     if direction == Direction::Back {
         let mut last = 0;
         for entry in entries {
@@ -45,7 +45,7 @@ pub(super) fn jump(entries: &[Entry], now: Time, direction: Direction) -> Result
         }
         return Ok(last);
     }
-    let mut next: Result<Time, Problem> = Ok(Time::MAX);
+    let mut next: Result<Time, SessionError> = Ok(Time::MAX);
     for entry in entries {
         let mut session = entry.session.borrow_mut();
         // A run with no notable event ahead is ignored, unless no run has one.

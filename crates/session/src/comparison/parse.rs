@@ -1,8 +1,8 @@
 //! Parses the text of a comparison into a [`Draft`], which keeps token positions for error messages.
 
-use crate::error::Problem;
+use crate::error::SessionError;
 use crate::scenario::parse::{Line, Setting, Statement, Token, Tokens, line, read_title, setting};
-use crate::scenario::{Own, Said, TIME_MAX};
+use crate::scenario::{Caption, CustomText, TIME_MAX};
 use consistory_kernel::{Moment, Time};
 use consistory_scene::{Arg, Text};
 use core::ops::RangeInclusive;
@@ -12,20 +12,20 @@ const BYTES_MAX: usize = 64 * 1024;
 const LINES_MAX: usize = 2_000;
 
 /// The allowed number of participants.
-const SIDES: RangeInclusive<usize> = 2..=8;
+const PARTICIPANTS: RangeInclusive<usize> = 2..=8;
 
 /// A parsed comparison that borrows its text.
 pub(crate) struct Draft<'a> {
     /// Comment lines at the top.
     pub(super) about: Vec<&'a str>,
     /// Its title.
-    pub(super) title: Option<Own>,
+    pub(super) title: Option<CustomText>,
     /// The participants.
-    pub(super) sides: Vec<Side<'a>>,
+    pub(super) participants: Vec<DraftParticipant<'a>>,
     /// The shared parameters.
     pub(super) settings: Vec<Setting<'a>>,
     /// The steps of the script, in time order.
-    pub(super) acts: Vec<DraftAct<'a>>,
+    pub(super) steps: Vec<DraftStep<'a>>,
     /// The time that the lines so far have reached.
     pub(super) until: Time,
     /// The initial cursor time.
@@ -33,13 +33,13 @@ pub(crate) struct Draft<'a> {
 }
 
 /// A parsed participant.
-pub(crate) struct Side<'a> {
+pub(crate) struct DraftParticipant<'a> {
     pub(super) protocol: Token<'a>,
     pub(super) settings: Vec<Setting<'a>>,
 }
 
 /// A parsed step of the script.
-pub(crate) struct DraftAct<'a> {
+pub(crate) struct DraftStep<'a> {
     /// The time, in microseconds.
     pub(super) at: Time,
     /// Its first token, for error positions.
@@ -51,88 +51,88 @@ pub(crate) struct DraftAct<'a> {
 }
 
 /// Parses the text of a comparison.
-pub(super) fn read(text: &str) -> Result<Draft<'_>, Problem> {
+pub(super) fn parse_draft(text: &str) -> Result<Draft<'_>, SessionError> {
     if text.len() > BYTES_MAX || text.lines().count() > LINES_MAX {
-        return Err(Problem::new(Text::key("problem.contest.too_long")));
+        return Err(SessionError::new(Text::key("problem.contest.too_long")));
     }
     let mut about = Vec::new();
     let mut draft: Option<Draft<'_>> = None;
     let mut last = 1;
     for (number, text) in (1..).zip(text.lines()) {
         last = number;
-        let mut tokens = Tokens::of(text, number);
+        let mut tokens = Tokens::new(text, number);
         match &mut draft {
             None if tokens.is_empty() => about.extend(text.trim().strip_prefix('#').map(str::trim)),
-            None => draft = Some(Draft::begin(&mut tokens)?),
+            None => draft = Some(Draft::parse_versus(&mut tokens)?),
             Some(_) if tokens.is_empty() => {}
-            Some(draft) => draft.go_on(text, number, &mut tokens)?,
+            Some(draft) => draft.parse_line(text, number, &mut tokens)?,
         }
     }
-    let missing = || Problem::new(Text::key("problem.contest.no_contestants")).at(last, 1);
+    let missing = || SessionError::new(Text::key("problem.contest.no_contestants")).at(last, 1);
     Ok(Draft { about, ..draft.ok_or_else(missing)? })
 }
 
 impl<'a> Draft<'a> {
     /// Parses the first line, such as `versus raft, primary-backup acks=1`.
-    fn begin(tokens: &mut Tokens<'a>) -> Result<Self, Problem> {
-        let keyword = tokens.need("contest.expected.versus")?;
+    fn parse_versus(tokens: &mut Tokens<'a>) -> Result<Self, SessionError> {
+        let keyword = tokens.require("contest.expected.versus")?;
         if keyword.text != "versus" {
             return Err(keyword.unexpected("contest.expected.versus"));
         }
-        let mut sides = Vec::new();
-        let mut open: Option<Side<'a>> = None;
-        for whole in tokens.rest() {
+        let mut participants = Vec::new();
+        let mut open: Option<DraftParticipant<'a>> = None;
+        for token in tokens.rest() {
             // A comma inside a token belongs to a value.
-            let word = Token { text: whole.text.strip_suffix(',').unwrap_or(whole.text), ..whole };
-            let ends = word.text.len() < whole.text.len();
+            let trimmed = Token { text: token.text.strip_suffix(',').unwrap_or(token.text), ..token };
+            let ends = trimmed.text.len() < token.text.len();
             match &mut open {
-                _ if word.text.is_empty() => {}
-                Some(side) => side.settings.push(setting(word, "expected.setting")?),
-                None => open = Some(Side { protocol: word, settings: Vec::new() }),
+                _ if trimmed.text.is_empty() => {}
+                Some(participant) => participant.settings.push(setting(trimmed, "expected.setting")?),
+                None => open = Some(DraftParticipant { protocol: trimmed, settings: Vec::new() }),
             }
             if ends {
-                sides.push(open.take().ok_or_else(|| whole.unexpected("contest.expected.contestant"))?);
+                participants.push(open.take().ok_or_else(|| token.unexpected("contest.expected.contestant"))?);
             }
         }
-        sides.extend(open);
-        if !SIDES.contains(&sides.len()) {
-            let count = Arg::Number(i64::try_from(sides.len()).unwrap_or(i64::MAX));
-            return Err(keyword.problem(Text::key("problem.contest.count").with("count", count)));
+        participants.extend(open);
+        if !PARTICIPANTS.contains(&participants.len()) {
+            let count = Arg::Number(i64::try_from(participants.len()).unwrap_or(i64::MAX));
+            return Err(keyword.error(Text::key("problem.contest.count").with("count", count)));
         }
         Ok(Self {
             about: Vec::new(),
             title: None,
-            sides,
+            participants,
             settings: Vec::new(),
-            acts: Vec::new(),
+            steps: Vec::new(),
             until: 0,
             cursor: None,
         })
     }
 
     /// Parses a line after the first.
-    fn go_on(&mut self, text: &'a str, number: u32, tokens: &mut Tokens<'a>) -> Result<(), Problem> {
+    fn parse_line(&mut self, text: &'a str, number: u32, tokens: &mut Tokens<'a>) -> Result<(), SessionError> {
         if read_title(tokens, &mut self.title)? {
             return tokens.finish();
         }
         let Line { token, at, statement } = line(tokens)?;
         tokens.finish()?;
         if let Some(moment) = at {
-            self.reach(moment, token)?;
+            self.advance_to(moment, token)?;
         }
-        let is_start = at.is_none() && self.until == 0 && self.acts.is_empty();
+        let is_start = at.is_none() && self.until == 0 && self.steps.is_empty();
         match statement {
             Statement::Set(settings) if is_start => self.settings.extend(settings),
-            Statement::Set(_) | Statement::Act(_) | Statement::Directive(..) | Statement::Say(Said::Own(_)) => {
-                let words = Tokens::of(text, number).rest();
+            Statement::Set(_) | Statement::Act(_) | Statement::Directive(..) | Statement::Say(Caption::Own(_)) => {
+                let words = Tokens::new(text, number).rest();
                 // Skip `at` and its time.
                 let prefix = if at.is_some() { 2 } else { 0 };
                 let text = canonical(words.get(prefix..).unwrap_or_default());
-                self.acts.push(DraftAct { at: self.until, token, statement, text });
+                self.steps.push(DraftStep { at: self.until, token, statement, text });
             }
             Statement::Run(duration) => self.until = self.until.saturating_add(duration).min(TIME_MAX),
             Statement::Cursor(moment) => self.cursor = Some(time_of(moment, token)?.min(TIME_MAX)),
-            Statement::Await(..) | Statement::Expect(_) | Statement::Say(Said::Key(_)) => {
+            Statement::Await(..) | Statement::Expect(_) | Statement::Say(Caption::Key(_)) => {
                 return Err(token.unexpected("contest.expected.line"));
             }
         }
@@ -140,11 +140,11 @@ impl<'a> Draft<'a> {
     }
 
     /// Advances to the time of a line.
-    fn reach(&mut self, moment: Moment, token: Token<'_>) -> Result<(), Problem> {
+    fn advance_to(&mut self, moment: Moment, token: Token<'_>) -> Result<(), SessionError> {
         let time = time_of(moment, token)?;
         if time < self.until || time > TIME_MAX {
             let now = Arg::Time(self.until);
-            return Err(token.problem(Text::key("problem.scenario.past").with("time", now)));
+            return Err(token.error(Text::key("problem.scenario.past").with("time", now)));
         }
         self.until = time;
         Ok(())
@@ -152,18 +152,18 @@ impl<'a> Draft<'a> {
 }
 
 /// Returns a moment's time. A tie count is rejected, because each run has different events at that time.
-fn time_of(moment: Moment, token: Token<'_>) -> Result<Time, Problem> {
-    if moment.ties == Moment::ALL { Ok(moment.time) } else { Err(token.problem(Text::key("problem.contest.ties"))) }
+fn time_of(moment: Moment, token: Token<'_>) -> Result<Time, SessionError> {
+    if moment.ties == Moment::ALL { Ok(moment.time) } else { Err(token.error(Text::key("problem.contest.ties"))) }
 }
 
 /// Joins tokens with single spaces, with none just inside the braces of a group.
 pub(super) fn canonical(words: &[Token<'_>]) -> String {
     let mut text = String::new();
-    for word in words {
-        if !(text.is_empty() || text.ends_with('{') || word.text == "}") {
+    for trimmed in words {
+        if !(text.is_empty() || text.ends_with('{') || trimmed.text == "}") {
             text.push(' ');
         }
-        text.push_str(word.text);
+        text.push_str(trimmed.text);
     }
     text
 }

@@ -1,22 +1,22 @@
-//! [`ContestRun`]: several runs as one [`Session`], with one clock and one script.
+//! [`ComparisonRun`]: several runs as one [`Session`], with one clock and one script.
 
-use super::parse::read;
+use super::parse::parse_draft;
 use super::{merge, navigation, start, statement};
 use crate::api::{
-    Answered, Asked, Command, Contest, ContestRun, Direction, EditCommand, Entry, FindingLine, Origin, Session, Story,
-    StoryLine, Topics,
+    Command, Comparison, ComparisonRun, Direction, EditCommand, Entry, Origin, Queries, ResponseOrigin, Session,
+    Topics, Violation, Walkthrough, WalkthroughLine,
 };
-use crate::error::Problem;
+use crate::error::SessionError;
 use crate::link::codec;
 use crate::link::codec::Codec;
-use crate::link::payload::{ContestV1, ViewState};
-use crate::scenario::Own;
-use crate::scenario::parameters::Dial;
+use crate::link::payload::{ComparisonV1, ViewState};
+use crate::scenario::CustomText;
+use crate::scenario::parameters::ParameterInfo;
 use crate::scenario::rules::Rule;
-use crate::views::diff::{Comparison, Instant, NodeState};
-use crate::views::events::Happening;
-use crate::views::history::{FaultTurn, Turn};
-use crate::views::spacetime::{Selection, Spots};
+use crate::views::diff::{BranchDiff, Instant, NodeState};
+use crate::views::events::Event;
+use crate::views::history::{FaultEvent, OperationEvent};
+use crate::views::spacetime::{EventPoints, Selection};
 use consistory_checks::Object;
 use consistory_kernel::{Counters, Digest, ProcessId, StepId, Time};
 use consistory_protocols::script::duration_text;
@@ -28,22 +28,22 @@ use std::any::Any;
 use std::cell::Ref;
 use std::rc::Rc;
 
-impl ContestRun {
+impl ComparisonRun {
     /// Opens the text of a comparison. Errors have positions in that text.
-    pub fn of_text(text: &str) -> Result<Self, Problem> {
-        let draft = read(text)?;
-        Ok(Self { contest: Contest::of(&draft), entries: start::enter(&draft)?, origin: None })
+    pub fn from_text(text: &str) -> Result<Self, SessionError> {
+        let draft = parse_draft(text)?;
+        Ok(Self { comparison: Comparison::from_draft(&draft), entries: start::start_all(&draft)?, origin: None })
     }
 
     /// Opens a comparison whose text the user has not seen. Errors have no position.
-    pub(super) fn of_contest(contest: &Contest, origin: Option<Origin>) -> Result<Self, Problem> {
-        let run = Self::of_text(&contest.print()).map_err(Problem::unplaced)?;
+    pub(super) fn from_comparison(comparison: &Comparison, origin: Option<Origin>) -> Result<Self, SessionError> {
+        let run = Self::from_text(&comparison.print()).map_err(SessionError::without_position)?;
         Ok(Self { origin, ..run })
     }
 
     /// Returns the participants and the script.
-    pub fn contest(&self) -> &Contest {
-        &self.contest
+    pub fn comparison(&self) -> &Comparison {
+        &self.comparison
     }
 
     /// Returns the participants with their runs, in order.
@@ -52,31 +52,31 @@ impl ContestRun {
     }
 
     /// Returns one participant's run in the scenario language, or `None` if the index is out of range.
-    pub fn scenario_of(&self, place: usize) -> Option<String> {
-        self.entries.get(place).map(|entry| entry.session.borrow().scenario_text())
+    pub fn scenario_of(&self, index: usize) -> Option<String> {
+        self.entries.get(index).map(|entry| entry.session.borrow().scenario_text())
     }
 
     /// Converts a command given in one participant's view into statements that apply to all participants.
-    pub fn statements(&self, place: usize, command: &EditCommand) -> Result<Vec<String>, Problem> {
-        let scene = self.entries.get(place).map(|entry| entry.session.borrow().scene()).unwrap_or_default();
+    pub fn statements(&self, index: usize, command: &EditCommand) -> Result<Vec<String>, SessionError> {
+        let scene = self.entries.get(index).map(|entry| entry.session.borrow().scene()).unwrap_or_default();
         statement::statements(&scene, command)
     }
 
     /// Inserts statements at the current time, and replays the script for all participants.
-    fn act(&mut self, statements: &[String]) -> Result<(), Problem> {
+    fn insert_and_replay(&mut self, statements: &[String]) -> Result<(), SessionError> {
         let now = self.now();
-        let mut contest = self.contest.clone();
+        let mut comparison = self.comparison.clone();
         for statement in statements {
-            contest.add(now, statement)?;
+            comparison.add(now, statement)?;
         }
-        contest.cursor = Some(now);
-        let text = contest.print();
-        let entries = read(&text).and_then(|draft| start::enter(&draft));
-        for (entry, performed) in self.entries.iter_mut().zip(entries.map_err(Problem::unplaced)?) {
-            entry.session.swap(&performed.session);
-            entry.left_out = performed.left_out;
+        comparison.cursor = Some(now);
+        let text = comparison.print();
+        let entries = parse_draft(&text).and_then(|draft| start::start_all(&draft));
+        for (entry, replayed) in self.entries.iter_mut().zip(entries.map_err(SessionError::without_position)?) {
+            entry.session.swap(&replayed.session);
+            entry.left_out = replayed.left_out;
         }
-        self.contest = contest;
+        self.comparison = comparison;
         if let Some(origin) = &mut self.origin {
             origin.is_changed = true;
         }
@@ -84,7 +84,7 @@ impl ContestRun {
     }
 
     /// Applies a cursor command to every run.
-    fn move_all(&self, command: &Command) -> Result<Topics, Problem> {
+    fn move_all(&self, command: &Command) -> Result<Topics, SessionError> {
         let mut topics = Topics::NONE;
         for entry in &self.entries {
             topics = topics.and(entry.session.borrow_mut().apply(command.clone())?);
@@ -93,7 +93,7 @@ impl ContestRun {
     }
 
     /// Seeks every run to a time, wherever its cursor is.
-    fn travel(&self, to: Time) -> Result<Topics, Problem> {
+    fn seek_all(&self, to: Time) -> Result<Topics, SessionError> {
         self.move_all(&Command::Seek { to })?;
         Ok(Topics::SCENE.and(Topics::FEED).and(Topics::TIMELINE))
     }
@@ -103,28 +103,28 @@ impl ContestRun {
         self.entries[0].session.borrow()
     }
 
-    fn sum(&self, of: impl Fn(&dyn Session) -> u64) -> u64 {
-        self.entries.iter().map(|entry| of(&**entry.session.borrow())).sum()
+    fn sum(&self, query: impl Fn(&dyn Session) -> u64) -> u64 {
+        self.entries.iter().map(|entry| query(&**entry.session.borrow())).sum()
     }
 
     /// Concatenates a list from each run.
-    fn gather<T>(&self, of: impl Fn(&dyn Session) -> Vec<T>) -> Vec<T> {
-        self.entries.iter().flat_map(|entry| of(&**entry.session.borrow())).collect()
+    fn concat_lists<T>(&self, query: impl Fn(&dyn Session) -> Vec<T>) -> Vec<T> {
+        self.entries.iter().flat_map(|entry| query(&**entry.session.borrow())).collect()
     }
 
     /// Concatenates a string from each run.
-    fn texts(&self, of: impl Fn(&dyn Session) -> String) -> String {
-        self.entries.iter().map(|entry| of(&**entry.session.borrow())).collect()
+    fn concat_strings(&self, query: impl Fn(&dyn Session) -> String) -> String {
+        self.entries.iter().map(|entry| query(&**entry.session.borrow())).collect()
     }
 
     /// Returns the text to share, which opens at the current cursor.
-    fn text_here(&self) -> String {
+    fn text_at_cursor(&self) -> String {
         let now = self.now();
-        Contest { cursor: (now > 0).then_some(now), ..self.contest.clone() }.print()
+        Comparison { cursor: (now > 0).then_some(now), ..self.comparison.clone() }.print()
     }
 }
 
-impl Session for ContestRun {
+impl Session for ComparisonRun {
     fn protocol(&self) -> &'static str {
         self.first().protocol()
     }
@@ -133,21 +133,21 @@ impl Session for ContestRun {
         self.origin.as_ref().map(|origin| origin.id)
     }
 
-    fn apply(&mut self, command: Command) -> Result<Topics, Problem> {
+    fn apply(&mut self, command: Command) -> Result<Topics, SessionError> {
         match command {
             Command::Advance { .. } | Command::Play { .. } | Command::Seek { .. } => self.move_all(&command),
-            Command::SeekStep { step: StepId::NONE } => self.travel(self.contest.until),
-            Command::SeekStep { step } => self.travel(merge::time_of(step)),
+            Command::SeekStep { step: StepId::NONE } => self.seek_all(self.comparison.until),
+            Command::SeekStep { step } => self.seek_all(merge::time_of(step)),
             Command::Step(Direction::Forward) => match navigation::next_event(&self.entries) {
-                Some(to) => self.travel(to),
+                Some(to) => self.seek_all(to),
                 None => Ok(Topics::NONE),
             },
-            Command::Step(Direction::Back) => self.travel(navigation::step_back(&self.entries, self.now())?),
-            Command::Jump(direction) => self.travel(navigation::jump(&self.entries, self.now(), direction)?),
+            Command::Step(Direction::Back) => self.seek_all(navigation::step_back(&self.entries, self.now())?),
+            Command::Jump(direction) => self.seek_all(navigation::jump(&self.entries, self.now(), direction)?),
             // Edits replay the script, so a comparison has no branches.
             Command::SwitchBranch { .. } => Ok(Topics::NONE),
             Command::Edit(edit) => {
-                self.act(&self.statements(0, &edit)?)?;
+                self.insert_and_replay(&self.statements(0, &edit)?)?;
                 Ok(Topics::ALL)
             }
         }
@@ -191,8 +191,8 @@ impl Session for ContestRun {
     }
 
     /// Returns no points: several runs do not form one space-time diagram.
-    fn spots(&self, _: StepId) -> Spots {
-        Spots { branch: 0, list: Vec::new() }
+    fn spots(&self, _: StepId) -> EventPoints {
+        EventPoints { branch: 0, list: Vec::new() }
     }
 
     fn step_of(&self, _: Selection) -> Option<StepId> {
@@ -207,22 +207,26 @@ impl Session for ContestRun {
         self.first().forms()
     }
 
-    fn story(&self) -> Story {
-        let about = || self.contest.about.first().map(|line| Text::plain(line.clone()));
-        let own = || self.contest.title.as_ref().map(Own::text).or_else(about);
+    fn story(&self) -> Walkthrough {
+        let about = || self.comparison.about.first().map(|line| Text::plain(line.clone()));
+        let custom = || self.comparison.title.as_ref().map(CustomText::text).or_else(about);
         let origin = self.origin.as_ref();
-        Story {
-            title: origin.map(|origin| Text::key(origin.title)).or_else(own),
+        Walkthrough {
+            title: origin.map(|origin| Text::key(origin.title)).or_else(custom),
             summary: origin.map(|origin| Text::key(origin.summary)),
             hint: None,
-            lines: self.contest.said().map(|(time, own)| StoryLine { time, text: own.text() }).collect(),
+            lines: self
+                .comparison
+                .captions()
+                .map(|(time, custom)| WalkthroughLine { time, text: custom.text() })
+                .collect(),
             turns: Vec::new(),
-            is_narrated: self.contest.said().next().is_some(),
+            is_narrated: self.comparison.captions().next().is_some(),
         }
     }
 
-    fn findings(&self) -> Vec<FindingLine> {
-        self.gather(|session| session.findings())
+    fn findings(&self) -> Vec<Violation> {
+        self.concat_lists(|session| session.findings())
     }
 
     fn seed(&self) -> u64 {
@@ -237,7 +241,7 @@ impl Session for ContestRun {
         self.first().counters()
     }
 
-    fn as_contest(&self) -> Option<&ContestRun> {
+    fn as_contest(&self) -> Option<&ComparisonRun> {
         Some(self)
     }
 
@@ -246,30 +250,33 @@ impl Session for ContestRun {
     }
 }
 
-impl Asked for ContestRun {
+impl Queries for ComparisonRun {
     fn link(&self, _: ViewState, _: Codec) -> String {
         let Some(origin) = self.origin.as_ref().filter(|origin| !origin.is_changed) else {
-            let has_words = self.contest.title.is_some() || self.contest.said().next().is_some();
-            return format!("#/v/{}", codec::encode_contest(&ContestV1 { text: self.text_here() }, has_words));
+            let has_custom_text = self.comparison.title.is_some() || self.comparison.captions().next().is_some();
+            return format!(
+                "#/v/{}",
+                codec::encode_comparison(&ComparisonV1 { text: self.text_at_cursor() }, has_custom_text)
+            );
         };
         let mut query: Vec<String> = origin.settings.iter().map(|(name, value)| format!("{name}={value}")).collect();
         if self.now() != origin.cursor {
             query.push(format!("t={}", duration_text(self.now())));
         }
-        let mark = if query.is_empty() { "" } else { "?" };
-        format!("#/vs/{}{mark}{}", origin.id, query.join("&"))
+        let separator = if query.is_empty() { "" } else { "?" };
+        format!("#/vs/{}{separator}{}", origin.id, query.join("&"))
     }
 
-    fn whole(&self, _: ViewState, _: Codec) -> Option<String> {
+    fn save(&self, _: ViewState, _: Codec) -> Option<String> {
         None
     }
 
     fn scenario_text(&self) -> String {
-        self.text_here()
+        self.text_at_cursor()
     }
 
     fn checks(&self) -> Vec<Check> {
-        self.gather(|session| session.checks())
+        self.concat_lists(|session| session.checks())
     }
 
     fn matrix(&self) -> Option<Matrix> {
@@ -292,7 +299,7 @@ impl Asked for ContestRun {
         None
     }
 
-    fn thread(&self, _: ProcessId) -> Vec<(ProcessId, Time)> {
+    fn propagation_path(&self, _: ProcessId) -> Vec<(ProcessId, Time)> {
         Vec::new()
     }
 
@@ -300,27 +307,27 @@ impl Asked for ContestRun {
         &[]
     }
 
-    fn crowd_by(&self, _: usize) -> Option<Crowd> {
+    fn large_cluster_by(&self, _: usize) -> Option<Crowd> {
         None
     }
 
-    fn turns(&self) -> Vec<Turn> {
-        self.first().turns()
+    fn operation_events(&self) -> Vec<OperationEvent> {
+        self.first().operation_events()
     }
 
-    fn happenings(&self) -> Vec<Happening> {
-        self.first().happenings()
+    fn events(&self) -> Vec<Event> {
+        self.first().events()
     }
 
-    fn fault_turns(&self) -> Vec<FaultTurn> {
-        self.first().fault_turns()
+    fn fault_events(&self) -> Vec<FaultEvent> {
+        self.first().fault_events()
     }
 
     fn states(&self, at: Instant) -> Option<Vec<NodeState>> {
         self.first().states(at)
     }
 
-    fn compare(&self, _: u32, _: u32) -> Option<Comparison> {
+    fn diff_branches(&self, _: u32, _: u32) -> Option<BranchDiff> {
         None
     }
 
@@ -328,20 +335,20 @@ impl Asked for ContestRun {
         None
     }
 
-    fn why(&self, _: Subject) -> Vec<Why> {
+    fn explain(&self, _: Subject) -> Vec<Why> {
         Vec::new()
     }
 
-    fn why_broken(&self, _: StepId) -> Vec<Why> {
+    fn explain_violations(&self, _: StepId) -> Vec<Why> {
         Vec::new()
     }
 
-    fn answered(&self, _: StepId) -> Option<Answered> {
+    fn response_origin(&self, _: StepId) -> Option<ResponseOrigin> {
         None
     }
 
-    fn dials(&self) -> Vec<Dial> {
-        self.first().dials()
+    fn parameters(&self) -> Vec<ParameterInfo> {
+        self.first().parameters()
     }
 
     fn rules(&self) -> Vec<Rule> {
@@ -349,10 +356,10 @@ impl Asked for ContestRun {
     }
 
     fn trace(&self) -> String {
-        self.texts(|session| session.trace())
+        self.concat_strings(|session| session.trace())
     }
 
     fn transcript(&self) -> String {
-        self.texts(|session| session.transcript())
+        self.concat_strings(|session| session.transcript())
     }
 }

@@ -1,17 +1,17 @@
 //! Converts a command for one run into statements that apply to all participants, naming processes instead of using
 //! ids.
 
-use super::merge::name_on;
+use super::merge::process_name;
 use crate::api::{Disk, EditCommand};
-use crate::error::Problem;
+use crate::error::SessionError;
 use consistory_kernel::ProcessId;
 use consistory_protocols::script::percent_text;
 use consistory_scene::{Scene, Text};
 
 /// Returns the statements for a command that was given in the view of `scene`.
-pub(super) fn statements(scene: &Scene, command: &EditCommand) -> Result<Vec<String>, Problem> {
-    let name = |id: &ProcessId| name_on(scene, *id);
-    let said = match command {
+pub(super) fn statements(scene: &Scene, command: &EditCommand) -> Result<Vec<String>, SessionError> {
+    let name = |id: &ProcessId| process_name(scene, *id);
+    let statement = match command {
         EditCommand::Crash(node, Disk::Kept) => format!("crash {}", name(node)),
         EditCommand::Crash(node, Disk::Lost) => format!("crash {} lose-disk", name(node)),
         EditCommand::Restart(node) => format!("restart {}", name(node)),
@@ -46,7 +46,7 @@ pub(super) fn statements(scene: &Scene, command: &EditCommand) -> Result<Vec<Str
         | EditCommand::Release(_)
         | EditCommand::Delay(..)
         | EditCommand::Deliver(_)
-        | EditCommand::Duplicate(_) => return Err(Problem::new(Text::key("problem.contest.message"))),
+        | EditCommand::Duplicate(_) => return Err(SessionError::new(Text::key("problem.contest.message"))),
     };
-    Ok(vec![said])
+    Ok(vec![statement])
 }

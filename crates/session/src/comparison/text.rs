@@ -1,33 +1,33 @@
 //! Parses, prints and extends the definition of a comparison.
 
-use super::parse::{Draft, canonical, read};
-use crate::api::{Act, Contest, Contestant};
-use crate::error::Problem;
+use super::parse::{Draft, canonical, parse_draft};
+use crate::api::{Comparison, Participant, ScriptStep};
+use crate::error::SessionError;
 use crate::scenario::parse::{Statement, Tokens, line};
-use crate::scenario::{Own, Said};
+use crate::scenario::{Caption, CustomText};
 use consistory_kernel::Time;
 use consistory_protocols::script::duration_text;
 
-impl Contest {
+impl Comparison {
     /// Parses a comparison. Its protocols and actions are validated only when it is opened.
-    pub fn parse(text: &str) -> Result<Self, Problem> {
-        Ok(Self::of(&read(text)?))
+    pub fn parse(text: &str) -> Result<Self, SessionError> {
+        Ok(Self::from_draft(&parse_draft(text)?))
     }
 
-    pub(super) fn of(draft: &Draft<'_>) -> Self {
+    pub(super) fn from_draft(draft: &Draft<'_>) -> Self {
         let owned = |settings: &[crate::scenario::parse::Setting<'_>]| {
             settings.iter().map(|(name, value)| (name.text.to_owned(), value.text.to_owned())).collect()
         };
-        let contestants = draft
-            .sides
-            .iter()
-            .map(|side| Contestant { protocol: side.protocol.text.to_owned(), settings: owned(&side.settings) });
+        let participants = draft.participants.iter().map(|participant| Participant {
+            protocol: participant.protocol.text.to_owned(),
+            settings: owned(&participant.settings),
+        });
         Self {
             about: draft.about.iter().map(|line| (*line).to_owned()).collect(),
             title: draft.title.clone(),
-            contestants: contestants.collect(),
+            contestants: participants.collect(),
             settings: owned(&draft.settings),
-            script: draft.acts.iter().map(|act| Act { at: act.at, statement: act.text.clone() }).collect(),
+            script: draft.steps.iter().map(|step| ScriptStep { at: step.at, statement: step.text.clone() }).collect(),
             until: draft.until,
             cursor: draft.cursor,
         }
@@ -36,15 +36,15 @@ impl Contest {
     /// Returns the canonical text, which parses to the same comparison.
     pub fn print(&self) -> String {
         let mut lines: Vec<String> = self.about.iter().map(|line| format!("# {line}").trim_end().to_owned()).collect();
-        let contestants: Vec<String> = self.contestants.iter().map(Contestant::print).collect();
-        lines.push(format!("versus {}", contestants.join(", ")));
+        let participants: Vec<String> = self.contestants.iter().map(Participant::print).collect();
+        lines.push(format!("versus {}", participants.join(", ")));
         lines.extend(self.title.as_ref().map(|title| format!("title {title}")));
         if !self.settings.is_empty() {
             lines.push(format!("set {}", assignments(&self.settings)));
         }
-        lines.extend(self.script.iter().map(|act| format!("at {} {}", duration_text(act.at), act.statement)));
+        lines.extend(self.script.iter().map(|step| format!("at {} {}", duration_text(step.at), step.statement)));
         lines.extend(self.cursor.map(|cursor| format!("cursor {}", duration_text(cursor))));
-        let last = self.script.last().map_or(0, |act| act.at);
+        let last = self.script.last().map_or(0, |step| step.at);
         if self.until > last {
             lines.push(format!("run {}", duration_text(self.until - last)));
         }
@@ -52,34 +52,35 @@ impl Contest {
     }
 
     /// Returns the custom narration with its times.
-    pub fn said(&self) -> impl Iterator<Item = (Time, Own)> {
-        self.script.iter().filter_map(|act| match line(&mut Tokens::of(&act.statement, 1)).ok()?.statement {
-            Statement::Say(Said::Own(own)) => Some((act.at, own)),
+    pub fn captions(&self) -> impl Iterator<Item = (Time, CustomText)> {
+        self.script.iter().filter_map(|step| match line(&mut Tokens::new(&step.statement, 1)).ok()?.statement {
+            Statement::Say(Caption::Own(custom)) => Some((step.at, custom)),
             _ => None,
         })
     }
 
     /// Inserts an action at time `at`, after the script's existing steps at that time.
-    pub fn add(&mut self, at: Time, statement: &str) -> Result<(), Problem> {
-        let mut tokens = Tokens::of(statement, 1);
-        let read = line(&mut tokens)?;
+    pub fn add(&mut self, at: Time, statement: &str) -> Result<(), SessionError> {
+        let mut tokens = Tokens::new(statement, 1);
+        let parsed = line(&mut tokens)?;
         tokens.finish()?;
-        let is_order = |side: &Contestant| {
-            crate::registry::shown(&side.protocol).is_ok_and(|spec| spec.order_form(read.token.text).is_some())
+        let is_protocol_statement = |participant: &Participant| {
+            crate::registry::runnable_spec(&participant.protocol)
+                .is_ok_and(|spec| spec.order_form(parsed.token.text).is_some())
         };
-        let is_act =
-            matches!(read.statement, Statement::Set(_) | Statement::Act(_)) || self.contestants.iter().any(is_order);
-        if read.at.is_some() || !is_act {
-            return Err(read.token.unexpected("contest.expected.act"));
+        let is_action = matches!(parsed.statement, Statement::Set(_) | Statement::Act(_))
+            || self.contestants.iter().any(is_protocol_statement);
+        if parsed.at.is_some() || !is_action {
+            return Err(parsed.token.unexpected("contest.expected.act"));
         }
-        let place = self.script.partition_point(|act| act.at <= at);
-        self.script.insert(place, Act { at, statement: canonical(&Tokens::of(statement, 1).rest()) });
+        let index = self.script.partition_point(|step| step.at <= at);
+        self.script.insert(index, ScriptStep { at, statement: canonical(&Tokens::new(statement, 1).rest()) });
         self.until = self.until.max(at);
         Ok(())
     }
 }
 
-impl Contestant {
+impl Participant {
     /// Formats the participant as it appears after `versus`.
     pub fn print(&self) -> String {
         let parts = [self.protocol.clone(), assignments(&self.settings)];

@@ -1,7 +1,7 @@
 //! Text formats for other tools: a log for `ShiViz` and a sequence diagram for Mermaid.
 
 use super::wording::Wording;
-use crate::views::events::{Happening, HappeningKind};
+use crate::views::events::{Event, EventKind};
 use consistory_kernel::{ProcessId, StepId};
 use std::collections::BTreeMap;
 use std::fmt::Write;
@@ -14,16 +14,16 @@ use std::fmt::Write;
 ///
 /// The log contains the events at processes, from the start of the run. Network edits and lost messages belong to no
 /// process and are omitted.
-pub fn shiviz(happenings: &[Happening], wording: &Wording<'_>) -> String {
+pub fn shiviz(events: &[Event], wording: &Wording<'_>) -> String {
     let mut clocks: BTreeMap<ProcessId, BTreeMap<ProcessId, u32>> = BTreeMap::new();
     let mut of_step: BTreeMap<StepId, BTreeMap<ProcessId, u32>> = BTreeMap::new();
     let mut log = String::from("\n\n");
-    for happening in happenings {
-        let Some(process) = happening.process.filter(|_| !matches!(happening.kind, HappeningKind::Lost(_))) else {
+    for event in events {
+        let Some(process) = event.process.filter(|_| !matches!(event.kind, EventKind::Lost(_))) else {
             continue;
         };
         let clock = clocks.entry(process).or_default();
-        let sent = matches!(happening.kind, HappeningKind::Received(_)).then_some(happening.cause).flatten();
+        let sent = matches!(event.kind, EventKind::Received(_)).then_some(event.cause).flatten();
         for (host, count) in sent.and_then(|cause| of_step.get(&cause)).into_iter().flatten() {
             let mine = clock.entry(*host).or_default();
             *mine = (*mine).max(*count);
@@ -32,15 +32,15 @@ pub fn shiviz(happenings: &[Happening], wording: &Wording<'_>) -> String {
         let counts: Vec<String> =
             clock.iter().map(|(host, count)| format!("\"{}\": {count}", (wording.name)(*host))).collect();
         // Writing to a string cannot fail, here and below.
-        let _ = writeln!(log, "{}", told(happening, wording).replace('\n', " "));
+        let _ = writeln!(log, "{}", describe(event, wording).replace('\n', " "));
         let _ = writeln!(log, "{} {{{}}}", (wording.name)(process), counts.join(", "));
-        of_step.insert(happening.step, clock.clone());
+        of_step.insert(event.step, clock.clone());
     }
     log
 }
 
 /// Returns a Mermaid sequence diagram with an arrow for each message and a note for each notable event.
-pub fn mermaid(happenings: &[Happening], processes: &[ProcessId], wording: &Wording<'_>) -> String {
+pub fn mermaid(events: &[Event], processes: &[ProcessId], wording: &Wording<'_>) -> String {
     let name = |id: ProcessId| (wording.name)(id);
     let mut diagram = String::from("sequenceDiagram\n");
     for id in processes {
@@ -51,43 +51,43 @@ pub fn mermaid(happenings: &[Happening], processes: &[ProcessId], wording: &Word
         (Some(only), _) => name(*only),
         (None, _) => return diagram,
     };
-    for happening in happenings {
-        let arrow = match &happening.kind {
-            HappeningKind::Received(message) => Some(("->>", message)),
-            HappeningKind::Lost(message) => Some(("-x", message)),
-            HappeningKind::Local => None,
+    for event in events {
+        let arrow = match &event.kind {
+            EventKind::Received(message) => Some(("->>", message)),
+            EventKind::Lost(message) => Some(("-x", message)),
+            EventKind::Local => None,
         };
-        if let (Some((arrow, message)), Some(to)) = (arrow, happening.process) {
-            let label = plain(&format!("{} {}", (wording.sentence)(&message.name), message.id));
+        if let (Some((arrow, message)), Some(to)) = (arrow, event.process) {
+            let label = escape_mermaid(&format!("{} {}", (wording.sentence)(&message.name), message.id));
             let _ = writeln!(diagram, "    {}{arrow}{}: {label}", name(message.from), name(to));
         }
-        if happening.is_notable {
-            let place = happening.process.map_or_else(|| all.clone(), name);
-            let _ = writeln!(diagram, "    Note over {place}: {}", plain(&told(happening, wording)));
+        if event.is_notable {
+            let anchor = event.process.map_or_else(|| all.clone(), name);
+            let _ = writeln!(diagram, "    Note over {anchor}: {}", escape_mermaid(&describe(event, wording)));
         }
     }
     diagram
 }
 
 /// Describes an event in one line.
-fn told(happening: &Happening, wording: &Wording<'_>) -> String {
-    let lines: Vec<String> = happening.lines.iter().map(wording.sentence).collect();
-    if lines.is_empty() { happening.step.0.to_string() } else { lines.join(". ") }
+fn describe(event: &Event, wording: &Wording<'_>) -> String {
+    let lines: Vec<String> = event.lines.iter().map(wording.sentence).collect();
+    if lines.is_empty() { event.step.0.to_string() } else { lines.join(". ") }
 }
 
 /// Escapes the characters that end a statement or start an entity, a tag or a directive in Mermaid.
-fn plain(text: &str) -> String {
-    let mut plain = String::new();
-    for letter in text.chars() {
-        match letter {
-            '<' => plain.push_str("#60;"),
-            '>' => plain.push_str("#62;"),
-            '%' if plain.ends_with('%') => plain.push_str("#37;"),
-            '#' => plain.push_str("#35;"),
-            ';' => plain.push_str("#59;"),
-            '\n' => plain.push(' '),
-            other => plain.push(other),
+fn escape_mermaid(text: &str) -> String {
+    let mut escaped = String::new();
+    for character in text.chars() {
+        match character {
+            '<' => escaped.push_str("#60;"),
+            '>' => escaped.push_str("#62;"),
+            '%' if escaped.ends_with('%') => escaped.push_str("#37;"),
+            '#' => escaped.push_str("#35;"),
+            ';' => escaped.push_str("#59;"),
+            '\n' => escaped.push(' '),
+            other => escaped.push(other),
         }
     }
-    plain
+    escaped
 }

@@ -21,8 +21,8 @@ pub fn lines(setup: &AnySetup, timeline: &Recording) -> String {
             string(&mut text, &edit);
         }
         let notes = journal.notes_of(step);
-        for (place, note) in notes.iter().enumerate() {
-            text.push_str(if place == 0 { ",\"notes\":[{\"note\":" } else { ",{\"note\":" });
+        for (index, note) in notes.iter().enumerate() {
+            text.push_str(if index == 0 { ",\"notes\":[{\"note\":" } else { ",{\"note\":" });
             string(&mut text, note.key);
             text.push_str(",\"process\":");
             string(&mut text, &names.name(note.actor));
@@ -53,8 +53,8 @@ fn event(text: &mut String, names: Names, (step, record): (StepId, &StepRecord),
 /// Writes a note's facts, and closes the note's object.
 fn facts(text: &mut String, names: Names, facts: &[(&'static str, Fact)]) {
     text.push_str(",\"facts\":{");
-    for (place, (key, fact)) in facts.iter().enumerate() {
-        if place > 0 {
+    for (index, (key, fact)) in facts.iter().enumerate() {
+        if index > 0 {
             text.push(',');
         }
         string(text, key);
@@ -81,11 +81,11 @@ fn facts(text: &mut String, names: Names, facts: &[(&'static str, Fact)]) {
 /// Writes a JSON string.
 fn string(text: &mut String, value: &str) {
     text.push('"');
-    for letter in value.chars() {
-        match letter {
+    for character in value.chars() {
+        match character {
             '"' | '\\' => {
                 text.push('\\');
-                text.push(letter);
+                text.push(character);
             }
             control if u32::from(control) < 0x20 => {
                 let _ = write!(text, "\\u{:04x}", u32::from(control));

@@ -1,7 +1,7 @@
 //! Measures a candidate's run and compares the result with a threshold.
 
-use crate::analysis::summary::Figures;
-use crate::analysis::verdicts::judge_clients;
+use crate::analysis::summary::RunSummary;
+use crate::analysis::verdicts::check_history;
 use crate::api::Entry;
 use crate::live::LiveRun;
 use crate::scenario::expect;
@@ -32,7 +32,7 @@ pub enum Measure {
 
 /// The threshold for passing a trial.
 #[derive(Clone, Copy, Debug)]
-pub enum Bar {
+pub enum Threshold {
     /// Any value passes.
     None,
     /// The condition must hold.
@@ -59,15 +59,20 @@ pub struct Outcome {
 }
 
 impl Outcome {
-    pub(super) fn of(measure: Measure, threshold: Bar, entry: &Entry) -> Self {
+    pub(super) fn new(measure: Measure, threshold: Threshold, entry: &Entry) -> Self {
         let run = entry.session.borrow();
-        let Figures { operations, violated, given_up, latency, bytes, messages, own, .. } = Figures::of(&**run);
+        let RunSummary { operations, violated, given_up, latency, bytes, messages, own, .. } =
+            RunSummary::from_session(&**run);
         let (name, value) = match measure {
             Measure::Unanswered => {
                 ("guide.unanswered", Some(operations.failed + operations.unknown + operations.pending))
             }
             Measure::Explained(model) => {
-                let verdicts = judge_clients(&ClientHistory::of(run.turns(), run.object(), &run.fault_turns()));
+                let verdicts = check_history(&ClientHistory::from_events(
+                    run.operation_events(),
+                    run.object(),
+                    &run.fault_events(),
+                ));
                 (
                     "guide.explained",
                     verdicts.models.iter().find(|one| one.id == model.id()).and_then(|one| one.holds).map(u64::from),
@@ -95,18 +100,18 @@ impl Outcome {
                 .with("what", Arg::Word(name))
                 .with("value", Arg::Text(Box::new(Figure { name, value: Some(value) }.shown())))
         };
-        let (bar, enough) = match threshold {
-            Bar::None => (Text::key(name), 0..=u64::MAX),
-            Bar::Yes => (Text::key(name), 1..=1),
-            Bar::AtMost(most) => (limit("guide.at-most", most), 0..=most),
-            Bar::AtLeast(least) => (limit("guide.at-least", least), least..=u64::MAX),
+        let (bar, accepted) = match threshold {
+            Threshold::None => (Text::key(name), 0..=u64::MAX),
+            Threshold::Yes => (Text::key(name), 1..=1),
+            Threshold::AtMost(max) => (limit("guide.at-most", max), 0..=max),
+            Threshold::AtLeast(min) => (limit("guide.at-least", min), min..=u64::MAX),
         };
         let shown = match (value, threshold) {
             (None, _) => Text::key("guide.cannot"),
-            (Some(0), Bar::Yes) => Text::key("guide.no"),
-            (_, Bar::Yes) => Text::key("guide.yes"),
+            (Some(0), Threshold::Yes) => Text::key("guide.no"),
+            (_, Threshold::Yes) => Text::key("guide.yes"),
             _ => Figure { name, value }.shown(),
         };
-        Self { name, bar, value, shown, is_met: value.is_some_and(|value| enough.contains(&value)) }
+        Self { name, bar, value, shown, is_met: value.is_some_and(|value| accepted.contains(&value)) }
     }
 }

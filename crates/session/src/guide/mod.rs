@@ -6,7 +6,9 @@ mod requirements;
 mod topics;
 mod trial;
 
-pub use measure::{Bar, Measure, Outcome};
-pub use requirements::Wishes;
+#[doc(hidden)]
+pub use crate::compat::guide_names::*;
+pub use measure::{Measure, Outcome, Threshold};
+pub use requirements::Requirements;
 pub use topics::TOPICS;
 pub use trial::{Topic, Trial, WORDS};

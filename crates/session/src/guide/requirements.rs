@@ -5,44 +5,48 @@ use super::topics::TOPICS;
 
 /// The topic and the requirements that a user has selected.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Wishes {
+pub struct Requirements {
     /// The index of the topic in [`TOPICS`].
     pub topic: usize,
     /// A bit set of the trials that a candidate must pass.
     pub needs: u32,
 }
 
-impl Wishes {
+impl Requirements {
     /// Parses a text such as `load.slow.stale`, ignoring unknown ids.
     pub fn parse(text: &str) -> Self {
         let mut parts = text.split(|sign: char| !sign.is_ascii_alphabetic());
         let Some(topic) = parts.next().and_then(|id| TOPICS.iter().position(|topic| topic.id == id)) else {
             return Self::default();
         };
-        let places = parts
+        let indices = parts
             .filter_map(|id| TOPICS[topic].trials.iter().position(|trial| trial.id() == id))
-            .filter(|place| *place > 0);
-        Self { topic, needs: places.fold(0, |needs, place| needs | 1 << place) }
+            .filter(|index| *index > 0);
+        Self { topic, needs: indices.fold(0, |needs, index| needs | 1 << index) }
     }
 
     /// Formats the selection for a link.
     pub fn text(self) -> String {
         let topic = &TOPICS[self.topic];
-        [topic.id].into_iter().chain(self.wanted().map(|place| topic.trials[place].id())).collect::<Vec<_>>().join(".")
+        [topic.id]
+            .into_iter()
+            .chain(self.required().map(|index| topic.trials[index].id()))
+            .collect::<Vec<_>>()
+            .join(".")
     }
 
     /// Returns the indices of the required trials.
-    pub fn wanted(self) -> impl Iterator<Item = usize> {
-        (0..TOPICS[self.topic].trials.len()).filter(move |place| self.needs >> place & 1 == 1)
+    pub fn required(self) -> impl Iterator<Item = usize> {
+        (0..TOPICS[self.topic].trials.len()).filter(move |index| self.needs >> index & 1 == 1)
     }
 
     /// Returns the required trials that a candidate fails. `table` holds the outcomes by trial, then by candidate.
     pub fn unmet(self, table: &[Vec<Outcome>], candidate: usize) -> Vec<usize> {
-        self.wanted().filter(|trial| !table[*trial][candidate].is_met).collect()
+        self.required().filter(|trial| !table[*trial][candidate].is_met).collect()
     }
 
     /// Returns the candidate that fails the fewest required trials, breaking ties by cost.
-    pub fn advice(self, table: &[Vec<Outcome>]) -> usize {
+    pub fn recommend(self, table: &[Vec<Outcome>]) -> usize {
         (0..table[0].len())
             .min_by_key(|one| (self.unmet(table, *one).len(), table[0][*one].value.unwrap_or(u64::MAX)))
             .unwrap_or(0)

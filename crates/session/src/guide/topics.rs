@@ -1,7 +1,7 @@
 //! The guide's topics: candidates, requirements, and the script that tests each requirement. Outcomes are measured,
 //! never listed.
 
-use super::measure::{Bar, Measure};
+use super::measure::{Measure, Threshold};
 use super::trial::{Topic, Trial};
 use consistory_checks::Model;
 
@@ -23,13 +23,13 @@ const CONSISTENCY: Topic = Topic {
         Trial {
             name: "guide.consistency.price",
             measure: Measure::Messages,
-            bar: Bar::None,
+            bar: Threshold::None,
             script: &["at 400ms workload c1 read=1 write=1 every=100ms", "run 2s"],
         },
         Trial {
             name: "guide.consistency.fresh",
             measure: Measure::Explained(Model::Linearizable),
-            bar: Bar::Yes,
+            bar: Threshold::Yes,
             script: &[
                 "at 400ms client c1 via n1 write x 1",
                 "at 700ms partition {n1 c1} {n2 n3 c2}",
@@ -41,7 +41,7 @@ const CONSISTENCY: Topic = Topic {
         Trial {
             name: "guide.consistency.cut",
             measure: Measure::Unanswered,
-            bar: Bar::AtMost(0),
+            bar: Threshold::AtMost(0),
             script: &[
                 "at 400ms client c1 via n1 write x 1",
                 "at 700ms partition {n1 c1} {n2 n3 c2}",
@@ -53,7 +53,7 @@ const CONSISTENCY: Topic = Topic {
         Trial {
             name: "guide.consistency.durable",
             measure: Measure::Explained(Model::Linearizable),
-            bar: Bar::Yes,
+            bar: Threshold::Yes,
             script: &[
                 "at 400ms client c1 via n1 write x 1",
                 "at 700ms partition {n1 c1} {n2 n3 c2}",
@@ -66,7 +66,7 @@ const CONSISTENCY: Topic = Topic {
         Trial {
             name: "guide.consistency.local",
             measure: Measure::Latency,
-            bar: Bar::AtMost(30_000),
+            bar: Threshold::AtMost(30_000),
             script: &[
                 "set latency=const:40ms",
                 "at 0ms latency n2 -> n2 1ms",
@@ -83,7 +83,7 @@ const CONSISTENCY: Topic = Topic {
         Trial {
             name: "guide.consistency.seat",
             measure: Measure::Explained(Model::Linearizable),
-            bar: Bar::Yes,
+            bar: Threshold::Yes,
             script: &[
                 "at 400ms client c1 via n1 write x 1",
                 "at 700ms partition {n1 c1} {n2 n3 c2}",
@@ -110,19 +110,19 @@ const SYNC: Topic = Topic {
         Trial {
             name: "guide.sync.price",
             measure: Measure::Bytes,
-            bar: Bar::None,
+            bar: Threshold::None,
             script: &["at 0ms client c1 via n1 write k7 1", "at 100ms timeout n1", "run 500ms"],
         },
         Trial {
             name: "guide.sync.thin",
             measure: Measure::Bytes,
-            bar: Bar::AtMost(2_000),
+            bar: Threshold::AtMost(2_000),
             script: &["at 0ms client c1 via n1 write k7 1", "at 100ms timeout n1", "run 500ms"],
         },
         Trial {
             name: "guide.sync.far",
             measure: Measure::So("agreed"),
-            bar: Bar::Yes,
+            bar: Threshold::Yes,
             script: &[
                 "at 0ms client c1 via n1 write k7 1",
                 "at 90ms set latency=const:100ms",
@@ -133,7 +133,7 @@ const SYNC: Topic = Topic {
         Trial {
             name: "guide.sync.conflicts",
             measure: Measure::So("stores n1 x 1 2"),
-            bar: Bar::Yes,
+            bar: Threshold::Yes,
             script: &[
                 "at 0ms client c1 via n1 write x 1",
                 "at 30ms client c2 via n2 write x 2",
@@ -144,7 +144,7 @@ const SYNC: Topic = Topic {
         Trial {
             name: "guide.sync.wiped",
             measure: Measure::So("agreed"),
-            bar: Bar::Yes,
+            bar: Threshold::Yes,
             script: &[
                 "at 0ms client c1 via n1 write k7 1",
                 "at 100ms timeout n1",
@@ -172,7 +172,7 @@ const TRANSACTIONS: Topic = Topic {
         Trial {
             name: "guide.transactions.price",
             measure: Measure::Messages,
-            bar: Bar::None,
+            bar: Threshold::None,
             script: &[
                 "at 0ms client c1 via tm txn write x 100, write y 0",
                 "at 200ms client c1 via tm txn add x -30, add y 30",
@@ -182,7 +182,7 @@ const TRANSACTIONS: Topic = Topic {
         Trial {
             name: "guide.transactions.isolated",
             measure: Measure::Explained(Model::Serializable),
-            bar: Bar::Yes,
+            bar: Threshold::Yes,
             script: &[
                 "at 0ms client c1 via tm txn write x 100, write y 0",
                 "at 200ms client c1 via tm txn add x -30, add y 30",
@@ -193,7 +193,7 @@ const TRANSACTIONS: Topic = Topic {
         Trial {
             name: "guide.transactions.coordinator",
             measure: Measure::So("quiet"),
-            bar: Bar::Yes,
+            bar: Threshold::Yes,
             script: &[
                 "at 0ms client c1 via tm txn write x 100, write y 0",
                 "at 200ms client c1 via tm txn add x -30, add y 30",
@@ -204,7 +204,7 @@ const TRANSACTIONS: Topic = Topic {
         Trial {
             name: "guide.transactions.cut",
             measure: Measure::Broken,
-            bar: Bar::AtMost(0),
+            bar: Threshold::AtMost(0),
             script: &[
                 "at 0ms client c1 via tm txn write x 100, write y 0",
                 "at 200ms client c1 via tm txn add x -30, add y 30",
@@ -219,7 +219,7 @@ const TRANSACTIONS: Topic = Topic {
         Trial {
             name: "guide.transactions.unlocked",
             measure: Measure::Unanswered,
-            bar: Bar::AtMost(1),
+            bar: Threshold::AtMost(1),
             script: &[
                 "at 0ms client c1 via tm txn write x 100, write y 0",
                 "at 200ms client c1 via tm txn add x -30, add y 30",
@@ -247,31 +247,31 @@ const PLACEMENT: Topic = Topic {
         Trial {
             name: "guide.placement.price",
             measure: Measure::Own("fullest"),
-            bar: Bar::None,
+            bar: Threshold::None,
             script: &["run 100ms"],
         },
         Trial {
             name: "guide.placement.grow",
             measure: Measure::Own("moved"),
-            bar: Bar::AtMost(600),
+            bar: Threshold::AtMost(600),
             script: &["at 10ms join n9", "run 400ms"],
         },
         Trial {
             name: "guide.placement.shrink",
             measure: Measure::Own("moved"),
-            bar: Bar::AtMost(600),
+            bar: Threshold::AtMost(600),
             script: &["at 10ms leave n2", "run 400ms"],
         },
         Trial {
             name: "guide.placement.even",
             measure: Measure::Own("spread_permille"),
-            bar: Bar::AtMost(150),
+            bar: Threshold::AtMost(150),
             script: &["run 100ms"],
         },
         Trial {
             name: "guide.placement.crash",
             measure: Measure::Own("lost"),
-            bar: Bar::AtMost(0),
+            bar: Threshold::AtMost(0),
             script: &["at 10ms crash n2", "run 500ms"],
         },
     ],
@@ -291,13 +291,13 @@ const STORAGE: Topic = Topic {
         Trial {
             name: "guide.storage.price",
             measure: Measure::Own("stored_mb"),
-            bar: Bar::None,
+            bar: Threshold::None,
             script: &["run 100ms"],
         },
         Trial {
             name: "guide.storage.pair",
             measure: Measure::Own("lost_chunks"),
-            bar: Bar::AtMost(0),
+            bar: Threshold::AtMost(0),
             script: &[
                 "at 10ms crash n1 lose-disk",
                 "at 10ms crash n4 lose-disk",
@@ -311,7 +311,7 @@ const STORAGE: Topic = Topic {
         Trial {
             name: "guide.storage.rack",
             measure: Measure::Own("lost_chunks"),
-            bar: Bar::AtMost(0),
+            bar: Threshold::AtMost(0),
             script: &[
                 "at 10ms crash n1 lose-disk",
                 "at 10ms crash n4 lose-disk",
@@ -324,7 +324,7 @@ const STORAGE: Topic = Topic {
         Trial {
             name: "guide.storage.quick",
             measure: Measure::Own("recovery_ms"),
-            bar: Bar::AtMost(1_800_000),
+            bar: Threshold::AtMost(1_800_000),
             script: &["at 10ms crash n1 lose-disk", "run 4s"],
         },
     ],
@@ -342,29 +342,29 @@ const LOAD: Topic = Topic {
         ("guide.load.bounded", "load-balancing policy=bounded-loads"),
     ],
     trials: &[
-        Trial { name: "guide.load.price", measure: Measure::Own("mean_ms"), bar: Bar::None, script: &["run 6s"] },
+        Trial { name: "guide.load.price", measure: Measure::Own("mean_ms"), bar: Threshold::None, script: &["run 6s"] },
         Trial {
             name: "guide.load.slow",
             measure: Measure::Own("longest_queue"),
-            bar: Bar::AtMost(12),
+            bar: Threshold::AtMost(12),
             script: &["at 0ms speed n1 25%", "run 6s"],
         },
         Trial {
             name: "guide.load.stale",
             measure: Measure::Own("mean_ms"),
-            bar: Bar::AtMost(200_000),
+            bar: Threshold::AtMost(200_000),
             script: &["set stale=500ms", "run 6s"],
         },
         Trial {
             name: "guide.load.sticky",
             measure: Measure::Own("affinity_permille"),
-            bar: Bar::AtLeast(400),
+            bar: Threshold::AtLeast(400),
             script: &["set hot=4% utilisation=50%", "run 12s"],
         },
         Trial {
             name: "guide.load.hot",
             measure: Measure::Own("longest_queue"),
-            bar: Bar::AtMost(12),
+            bar: Threshold::AtMost(12),
             script: &["set hot=20%", "run 6s"],
         },
     ],
@@ -383,19 +383,19 @@ const MEMBERS: Topic = Topic {
         Trial {
             name: "guide.members.price",
             measure: Measure::Own("detection_ms"),
-            bar: Bar::None,
+            bar: Threshold::None,
             script: &["set nodes=5", "at 300ms crash n2", "run 2s"],
         },
         Trial {
             name: "guide.members.quick",
             measure: Measure::Own("detection_ms"),
-            bar: Bar::AtMost(300_000),
+            bar: Threshold::AtMost(300_000),
             script: &["set nodes=5", "at 300ms crash n2", "run 2s"],
         },
         Trial {
             name: "guide.members.jitter",
             measure: Measure::Own("false_alarms"),
-            bar: Bar::AtMost(0),
+            bar: Threshold::AtMost(0),
             script: &[
                 "set nodes=4 latency=5ms..45ms",
                 "at 1s set latency=5ms..60ms",
@@ -407,13 +407,13 @@ const MEMBERS: Topic = Topic {
         Trial {
             name: "guide.members.link",
             measure: Measure::Own("false_alarms"),
-            bar: Bar::AtMost(0),
+            bar: Threshold::AtMost(0),
             script: &["set nodes=5", "at 100ms cut n1 -- n4", "run 2s"],
         },
         Trial {
             name: "guide.members.many",
             measure: Measure::Messages,
-            bar: Bar::AtMost(1_000),
+            bar: Threshold::AtMost(1_000),
             script: &["set nodes=40", "run 500ms"],
         },
     ],

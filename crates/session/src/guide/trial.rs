@@ -1,12 +1,12 @@
 //! Topics and their trials, and how a trial is run.
 
-use super::measure::{Bar, Measure, Outcome};
+use super::measure::{Measure, Outcome, Threshold};
 use crate::api::{Command, Session};
-use crate::comparison::ContestRun;
-use crate::error::Problem;
+use crate::comparison::ComparisonRun;
+use crate::error::SessionError;
 use consistory_protocols::words::Words;
 
-/// The guide's translations, which are loaded with it. See [`crate::learn_words`].
+/// The guide's translations, which are loaded with it. See [`crate::register_words`].
 pub const WORDS: Words = include!(concat!(env!("OUT_DIR"), "/guide.rs"));
 
 /// A problem for which to choose a protocol.
@@ -29,7 +29,7 @@ pub struct Trial {
     /// The translation key of the requirement. Its last segment is the trial's id in links.
     pub name: &'static str,
     pub(super) measure: Measure,
-    pub(super) bar: Bar,
+    pub(super) bar: Threshold,
     pub(super) script: &'static [&'static str],
 }
 
@@ -41,21 +41,21 @@ impl Trial {
 
 impl Topic {
     /// Returns the text of a trial's comparison.
-    pub fn contest(&self, trial: &Trial) -> String {
-        let sides: Vec<&str> = self.candidates.iter().map(|(_, side)| *side).collect();
+    pub fn comparison_text(&self, trial: &Trial) -> String {
+        let participants: Vec<&str> = self.candidates.iter().map(|(_, side)| *side).collect();
         let [en, zh] = ["en", "zh"].map(|language| WORDS.template(language, trial.name).unwrap_or_default());
         format!(
             "versus {}\ntitle en \"{en}\" zh \"{zh}\"\nset {}\n{}\n",
-            sides.join(", "),
+            participants.join(", "),
             self.settings,
             trial.script.join("\n")
         )
     }
 
     /// Runs a trial and returns each candidate's outcome.
-    pub fn measure(&self, trial: &Trial) -> Result<Vec<Outcome>, Problem> {
-        let mut run = ContestRun::of_text(&self.contest(trial))?;
-        run.apply(Command::Seek { to: run.contest().until })?;
-        Ok(run.entries().iter().map(|entry| Outcome::of(trial.measure, trial.bar, entry)).collect())
+    pub fn measure(&self, trial: &Trial) -> Result<Vec<Outcome>, SessionError> {
+        let mut run = ComparisonRun::from_text(&self.comparison_text(trial))?;
+        run.apply(Command::Seek { to: run.comparison().until })?;
+        Ok(run.entries().iter().map(|entry| Outcome::new(trial.measure, trial.bar, entry)).collect())
     }
 }

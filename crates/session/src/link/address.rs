@@ -4,18 +4,18 @@
 use percent_encoding::percent_decode_str;
 
 /// The maximum number of decoding passes: each mail server on the way may wrap the link again.
-const WRAPS: usize = 3;
+const WRAPS_MAX: usize = 3;
 
 /// Returns the URL fragment of the link in `text`, in the form that [`open()`](crate::open()) takes.
 ///
 /// Returns `None` if there is no link, or if the text is a scenario or a comparison, which may mention one.
-pub fn fragment_in(text: &str) -> Option<String> {
+pub fn extract_fragment(text: &str) -> Option<String> {
     if is_script(text) {
         return None;
     }
     let mut text = text.to_owned();
-    for _ in 0..WRAPS {
-        let found = plain_fragment_in(&text);
+    for _ in 0..WRAPS_MAX {
+        let found = find_fragment(&text);
         if found.is_some() || !text.contains('%') {
             return found;
         }
@@ -35,7 +35,7 @@ pub(crate) fn first_word(text: &str) -> Option<&str> {
     lines.next()?.split_whitespace().next()
 }
 
-fn plain_fragment_in(text: &str) -> Option<String> {
+fn find_fragment(text: &str) -> Option<String> {
     if let Some((_, fragment)) = text.split_once("#/") {
         return Some(format!("#/{}", fragment.trim_end()));
     }
@@ -47,8 +47,8 @@ fn plain_fragment_in(text: &str) -> Option<String> {
 }
 
 /// Returns whether a payload can start with this character.
-fn is_version(sign: char) -> bool {
-    sign.is_ascii_digit()
+fn is_version(character: char) -> bool {
+    character.is_ascii_digit()
 }
 
 /// Returns the decoded path of a URL fragment, without the leading `#/` or any text that follows the link.
@@ -57,14 +57,14 @@ pub(crate) fn path_of(fragment: &str) -> String {
     let path = decoded.trim().trim_start_matches('#').trim_start_matches('/');
     let is_payload = path.starts_with("s/") || path.starts_with("v/") || path.starts_with(is_version);
     // The decoder finds the end of a payload itself, even across line breaks.
-    let end = if is_payload { None } else { path.find(|sign| !is_of_address(sign)) };
+    let end = if is_payload { None } else { path.find(|character| !is_url_char(character)) };
     let path = &path[..end.unwrap_or(path.len())];
-    path.trim_end_matches(|sign: char| !sign.is_ascii_alphanumeric() && sign != '%').to_owned()
+    path.trim_end_matches(|character: char| !character.is_ascii_alphanumeric() && character != '%').to_owned()
 }
 
 /// Returns whether the character can occur in a gallery URL.
-fn is_of_address(sign: char) -> bool {
-    sign.is_ascii_alphanumeric() || "/-_?&=%.,:*+".contains(sign)
+fn is_url_char(character: char) -> bool {
+    character.is_ascii_alphanumeric() || "/-_?&=%.,:*+".contains(character)
 }
 
 fn decoded(text: &str) -> String {

@@ -1,9 +1,9 @@
 //! The payload of a share link, as versioned types without floats. A released version never changes; add a new one
 //! instead.
 
-use crate::error::Problem;
+use crate::error::SessionError;
 use crate::scenario;
-use crate::scenario::{Narration, Own, Said, Statement, edits, parameters};
+use crate::scenario::{Caption, CustomText, Narration, Statement, edits, parameters};
 use consistory_kernel::{
     DiskFate, Edit, Latency, MessageAct, MessageId, Moment, ProcessId, ScriptedChoice, Setting, Time,
 };
@@ -55,7 +55,7 @@ pub(crate) struct RunV2 {
 
 /// Version 1 of a comparison.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct ContestV1 {
+pub(crate) struct ComparisonV1 {
     /// Its canonical text.
     pub text: String,
 }
@@ -68,12 +68,12 @@ pub(crate) struct EditV1 {
     /// Ties plus one; 0 for all.
     pub ties: u32,
     /// The action.
-    pub what: WhatV1,
+    pub action: ActionV1,
 }
 
 /// Version 1 of an edit's action. Add new variants only at the end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum WhatV1 {
+pub(crate) enum ActionV1 {
     /// Node, and whether its disk is lost.
     Crash(u16, bool),
     /// Node.
@@ -105,9 +105,9 @@ pub(crate) enum WhatV1 {
     /// Parameter number, value.
     Tune(u8, SettingV1),
     /// Message id, action.
-    Message(u32, ActV1),
+    Message(u32, MessageActionV1),
     /// From, to, message kind, action.
-    Next(u16, u16, Option<u8>, ActV1),
+    Next(u16, u16, Option<u8>, MessageActionV1),
     /// Client, operation in the scenario language, node to contact first.
     Invoke(u16, String, Option<u16>),
     /// Anything else, as a statement of the scenario language.
@@ -148,7 +148,7 @@ pub(crate) enum SettingV1 {
 
 /// Version 1 of an action on a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum ActV1 {
+pub(crate) enum MessageActionV1 {
     /// Drops it.
     Drop,
     /// Holds it in flight.
@@ -164,28 +164,28 @@ pub(crate) enum ActV1 {
 }
 
 /// Formats a title and narration as lines of the scenario language.
-pub(crate) fn words_of(title: Option<&Own>, said: &[(Time, Said)]) -> String {
+pub(crate) fn encode_narration(title: Option<&CustomText>, captions: &[(Time, Caption)]) -> String {
     let title = title.map(|title| format!("title {title}\n"));
-    let said = said.iter().map(|(time, said)| format!("at {} say {said}\n", duration_text(*time)));
-    title.into_iter().chain(said).collect()
+    let captions = captions.iter().map(|(time, caption)| format!("at {} say {caption}\n", duration_text(*time)));
+    title.into_iter().chain(captions).collect()
 }
 
 /// Parses a title and narration from lines of the scenario language.
-pub(crate) fn words_in(lines: &str) -> Result<(Option<Own>, Narration), Problem> {
+pub(crate) fn decode_narration(lines: &str) -> Result<(Option<CustomText>, Narration), SessionError> {
     let text = format!("protocol words\n{lines}");
-    let script = scenario::parse::parse(&text).map_err(Problem::unplaced)?;
-    let said = script.lines.into_iter().map(|line| match (line.at, line.statement) {
-        (Some(at), Statement::Say(said)) if at.time <= scenario::TIME_MAX => Ok((at.time, said)),
+    let script = scenario::parse::parse(&text).map_err(SessionError::without_position)?;
+    let captions = script.lines.into_iter().map(|line| match (line.at, line.statement) {
+        (Some(at), Statement::Say(captions)) if at.time <= scenario::TIME_MAX => Ok((at.time, captions)),
         _ => Err(unknown(line.token.text)),
     });
-    let mut said = said.collect::<Result<Narration, _>>()?;
-    said.sort_by_key(|(time, _)| *time);
-    Ok((script.title, said))
+    let mut captions = captions.collect::<Result<Narration, _>>()?;
+    captions.sort_by_key(|(time, _)| *time);
+    Ok((script.title, captions))
 }
 
 /// Encodes the current branch and the cursor. `end` is the end of the run, if neither the cursor nor an edit implies
 /// it.
-pub(crate) fn of_run(
+pub(crate) fn encode_run(
     setup: &AnySetup,
     timeline: &Recording,
     scenario: Option<&str>,
@@ -193,7 +193,7 @@ pub(crate) fn of_run(
     view: ViewState,
 ) -> RunV1 {
     let world = timeline.world();
-    let edits = edits_code(setup, timeline.edits().map(|(_, moment, edit)| (moment, edit)), end);
+    let edits = encode_edits(setup, timeline.edits().map(|(_, moment, edit)| (moment, edit)), end);
     let settings = parameters::differences(setup).into_iter().map(|(name, value)| (name.to_owned(), value));
     let directive = |(node, directive): &(ProcessId, _)| {
         let (keyword, arguments) = setup.spec.directive_text(directive);
@@ -207,36 +207,36 @@ pub(crate) fn of_run(
         mutants: setup.mutants,
         directives: setup.directives.iter().map(directive).collect(),
         edits,
-        cursor: moment_code(cursor),
+        cursor: encode_moment(cursor),
         digest: world.digest(),
         view: (view.panel, view.speed),
     }
 }
 
 /// Encodes edits with relative times, followed by the end marker if there is an `end`.
-pub(crate) fn edits_code<'a>(
+pub(crate) fn encode_edits<'a>(
     setup: &AnySetup,
     edits: impl Iterator<Item = (Moment, &'a Edit)>,
     end: Option<Moment>,
 ) -> Vec<EditV1> {
     let mut last = 0;
-    let edits = edits.filter_map(|(moment, edit)| Some((moment, what_of(setup, edit)?)));
-    let edits = edits.chain(end.map(|moment| (moment, WhatV1::End))).map(|(moment, what)| {
+    let edits = edits.filter_map(|(moment, edit)| Some((moment, encode_action(setup, edit)?)));
+    let edits = edits.chain(end.map(|moment| (moment, ActionV1::End))).map(|(moment, action)| {
         let after = moment.time.saturating_sub(last);
         last = moment.time;
-        EditV1 { after, ties: ties_code(moment), what }
+        EditV1 { after, ties: encode_ties(moment), action }
     });
     edits.collect()
 }
 
 /// Decodes the setup that a run starts from.
-pub(crate) fn setup_of(spec: &'static AnySpec, run: &RunV1) -> Result<AnySetup, Problem> {
+pub(crate) fn decode_setup(spec: &'static AnySpec, run: &RunV1) -> Result<AnySetup, SessionError> {
     let mut setup = spec.defaults();
     for (name, value) in &run.settings {
         parameters::set(&mut setup, name, value)?;
     }
-    let known = u32::MAX >> (32 - spec.mutants.len().clamp(1, 32));
-    if run.mutants & !known != 0 {
+    let valid_mutants = u32::MAX >> (32 - spec.mutants.len().clamp(1, 32));
+    if run.mutants & !valid_mutants != 0 {
         return Err(unknown("mutant"));
     }
     setup.mutants = run.mutants;
@@ -249,63 +249,63 @@ pub(crate) fn setup_of(spec: &'static AnySpec, run: &RunV1) -> Result<AnySetup, 
 }
 
 /// An edit and its moment. `None` marks the end of the run.
-pub(crate) type Deed = (Moment, Option<Edit>);
+pub(crate) type TimedEdit = (Moment, Option<Edit>);
 
 /// Decodes a run's edits.
-pub(crate) fn edits_of(setup: &AnySetup, edits: &[EditV1]) -> Result<Vec<Deed>, Problem> {
+pub(crate) fn decode_edits(setup: &AnySetup, edits: &[EditV1]) -> Result<Vec<TimedEdit>, SessionError> {
     let mut time = 0_u64;
     let edit = |edit: &EditV1| {
         time = time.saturating_add(edit.after);
-        Ok((moment(time, edit.ties), edit_of(setup, &edit.what)?))
+        Ok((moment(time, edit.ties), decode_action(setup, &edit.action)?))
     };
     edits.iter().map(edit).collect()
 }
 
 /// Decodes a moment from its time and its encoded tie count.
-pub(crate) fn moment(time: u64, ties_code: u32) -> Moment {
-    Moment { time, ties: ties_code.checked_sub(1).unwrap_or(Moment::ALL) }
+pub(crate) fn moment(time: u64, encode_ties: u32) -> Moment {
+    Moment { time, ties: encode_ties.checked_sub(1).unwrap_or(Moment::ALL) }
 }
 
 /// Encodes a moment as its time and its tie count.
-pub(crate) fn moment_code(moment: Moment) -> (u64, u32) {
-    (moment.time, ties_code(moment))
+pub(crate) fn encode_moment(moment: Moment) -> (u64, u32) {
+    (moment.time, encode_ties(moment))
 }
 
-fn ties_code(moment: Moment) -> u32 {
+fn encode_ties(moment: Moment) -> u32 {
     if moment.ties == Moment::ALL { 0 } else { moment.ties + 1 }
 }
 
-fn unknown(what: &str) -> Problem {
-    Problem::new(Text::key("problem.link.unknown").with("what", Arg::Plain(what.to_owned())))
+fn unknown(action: &str) -> SessionError {
+    SessionError::new(Text::key("problem.link.unknown").with("what", Arg::Plain(action.to_owned())))
 }
 
-fn what_of(setup: &AnySetup, edit: &Edit) -> Option<WhatV1> {
+fn encode_action(setup: &AnySetup, edit: &Edit) -> Option<ActionV1> {
     Some(match edit {
-        Edit::Crash(node, DiskFate::Kept) => WhatV1::Crash(node.0, false),
-        Edit::Crash(node, DiskFate::Lost) => WhatV1::Crash(node.0, true),
-        Edit::Restart(node) => WhatV1::Restart(node.0),
-        Edit::Pause(node) => WhatV1::Pause(node.0),
-        Edit::Resume(node) => WhatV1::Resume(node.0),
-        Edit::Skew(node, ppm) => WhatV1::Skew(node.0, *ppm),
-        Edit::Rearm(node, after) => WhatV1::Rearm(node.0, *after),
-        Edit::Cut(from, to) => WhatV1::Cut(from.0, to.0),
-        Edit::Mend(from, to) => WhatV1::Mend(from.0, to.0),
+        Edit::Crash(node, DiskFate::Kept) => ActionV1::Crash(node.0, false),
+        Edit::Crash(node, DiskFate::Lost) => ActionV1::Crash(node.0, true),
+        Edit::Restart(node) => ActionV1::Restart(node.0),
+        Edit::Pause(node) => ActionV1::Pause(node.0),
+        Edit::Resume(node) => ActionV1::Resume(node.0),
+        Edit::Skew(node, ppm) => ActionV1::Skew(node.0, *ppm),
+        Edit::Rearm(node, after) => ActionV1::Rearm(node.0, *after),
+        Edit::Cut(from, to) => ActionV1::Cut(from.0, to.0),
+        Edit::Mend(from, to) => ActionV1::Mend(from.0, to.0),
         Edit::Partition(groups) => {
-            WhatV1::Partition(groups.iter().map(|group| group.iter().map(|id| id.0).collect()).collect())
+            ActionV1::Partition(groups.iter().map(|group| group.iter().map(|id| id.0).collect()).collect())
         }
-        Edit::Heal => WhatV1::Heal,
-        Edit::Latency(latency) => WhatV1::Latency(latency_code(latency)),
-        Edit::LinkLatency(from, to, latency) => WhatV1::LinkLatency(from.0, to.0, latency_code(latency)),
-        Edit::Loss(ratio) => WhatV1::Loss(*ratio),
-        Edit::Duplication(ratio) => WhatV1::Duplication(*ratio),
-        Edit::Tune(parameter, setting) => match setting_code(setting) {
-            Some(setting) => WhatV1::Tune(*parameter, setting),
-            None => WhatV1::Statement(scenario::statement(setup, edit)),
+        Edit::Heal => ActionV1::Heal,
+        Edit::Latency(latency) => ActionV1::Latency(encode_latency(latency)),
+        Edit::LinkLatency(from, to, latency) => ActionV1::LinkLatency(from.0, to.0, encode_latency(latency)),
+        Edit::Loss(ratio) => ActionV1::Loss(*ratio),
+        Edit::Duplication(ratio) => ActionV1::Duplication(*ratio),
+        Edit::Tune(parameter, setting) => match encode_setting(setting) {
+            Some(setting) => ActionV1::Tune(*parameter, setting),
+            None => ActionV1::Statement(scenario::statement(setup, edit)),
         },
-        Edit::Message(id, act) => WhatV1::Message(id.0, act_code(*act)),
-        Edit::NextMessage { from, to, kind, act } => WhatV1::Next(from.0, to.0, *kind, act_code(*act)),
+        Edit::Message(id, act) => ActionV1::Message(id.0, encode_message_action(*act)),
+        Edit::NextMessage { from, to, kind, act } => ActionV1::Next(from.0, to.0, *kind, encode_message_action(*act)),
         Edit::Invoke { client, op, target } => {
-            WhatV1::Invoke(client.0, setup.spec.op_text(op), target.map(|node| node.0))
+            ActionV1::Invoke(client.0, setup.spec.op_text(op), target.map(|node| node.0))
         }
         Edit::Crash(_, DiskFate::Torn(_))
         | Edit::Slow(..)
@@ -320,74 +320,74 @@ fn what_of(setup: &AnySetup, edit: &Edit) -> Option<WhatV1> {
         | Edit::Leave(_)
         | Edit::Join(_)
         | Edit::Workload(..)
-        | Edit::Patience(..) => WhatV1::Statement(scenario::statement(setup, edit)),
-        Edit::Reordering(ratio) => WhatV1::Reordering(*ratio),
+        | Edit::Patience(..) => ActionV1::Statement(scenario::statement(setup, edit)),
+        Edit::Reordering(ratio) => ActionV1::Reordering(*ratio),
         // No protocol with such choices is released yet; version 1 has no code for them.
         Edit::Answer(ScriptedChoice { .. }) => return None,
     })
 }
 
-fn edit_of(setup: &AnySetup, what: &WhatV1) -> Result<Option<Edit>, Problem> {
+fn decode_action(setup: &AnySetup, action: &ActionV1) -> Result<Option<Edit>, SessionError> {
     let id = ProcessId;
-    Ok(Some(match what {
-        WhatV1::Crash(node, lost) => Edit::Crash(id(*node), if *lost { DiskFate::Lost } else { DiskFate::Kept }),
-        WhatV1::Restart(node) => Edit::Restart(id(*node)),
-        WhatV1::Pause(node) => Edit::Pause(id(*node)),
-        WhatV1::Resume(node) => Edit::Resume(id(*node)),
-        WhatV1::Skew(node, ppm) => Edit::Skew(id(*node), *ppm),
-        WhatV1::Rearm(node, after) => Edit::Rearm(id(*node), *after),
-        WhatV1::Cut(from, to) => Edit::Cut(id(*from), id(*to)),
-        WhatV1::Mend(from, to) => Edit::Mend(id(*from), id(*to)),
-        WhatV1::Partition(groups) => {
+    Ok(Some(match action {
+        ActionV1::Crash(node, lost) => Edit::Crash(id(*node), if *lost { DiskFate::Lost } else { DiskFate::Kept }),
+        ActionV1::Restart(node) => Edit::Restart(id(*node)),
+        ActionV1::Pause(node) => Edit::Pause(id(*node)),
+        ActionV1::Resume(node) => Edit::Resume(id(*node)),
+        ActionV1::Skew(node, ppm) => Edit::Skew(id(*node), *ppm),
+        ActionV1::Rearm(node, after) => Edit::Rearm(id(*node), *after),
+        ActionV1::Cut(from, to) => Edit::Cut(id(*from), id(*to)),
+        ActionV1::Mend(from, to) => Edit::Mend(id(*from), id(*to)),
+        ActionV1::Partition(groups) => {
             Edit::Partition(groups.iter().map(|group| group.iter().copied().map(id).collect()).collect())
         }
-        WhatV1::Heal => Edit::Heal,
-        WhatV1::Latency(latency) => Edit::Latency(latency_of(latency)?),
-        WhatV1::LinkLatency(from, to, latency) => Edit::LinkLatency(id(*from), id(*to), latency_of(latency)?),
-        WhatV1::Loss(ratio) => Edit::Loss(*ratio),
-        WhatV1::Duplication(ratio) => Edit::Duplication(*ratio),
-        WhatV1::Tune(parameter, setting) => {
-            let setting = setting_of(*setting);
+        ActionV1::Heal => Edit::Heal,
+        ActionV1::Latency(latency) => Edit::Latency(decode_latency(latency)?),
+        ActionV1::LinkLatency(from, to, latency) => Edit::LinkLatency(id(*from), id(*to), decode_latency(latency)?),
+        ActionV1::Loss(ratio) => Edit::Loss(*ratio),
+        ActionV1::Duplication(ratio) => Edit::Duplication(*ratio),
+        ActionV1::Tune(parameter, setting) => {
+            let setting = decode_setting(*setting);
             let kind = setup.spec.parameter(*parameter).map(|parameter| parameter.kind);
             if !kind.is_some_and(|kind| kind.accepts(&setting)) {
                 return Err(unknown("parameter"));
             }
             Edit::Tune(*parameter, setting)
         }
-        WhatV1::Message(message, act) => Edit::Message(MessageId(*message), act_of(*act)),
-        WhatV1::Next(from, to, kind, act) => {
-            Edit::NextMessage { from: id(*from), to: id(*to), kind: *kind, act: act_of(*act) }
+        ActionV1::Message(message, act) => Edit::Message(MessageId(*message), decode_message_action(*act)),
+        ActionV1::Next(from, to, kind, act) => {
+            Edit::NextMessage { from: id(*from), to: id(*to), kind: *kind, act: decode_message_action(*act) }
         }
-        WhatV1::Invoke(client, operation, target) => Edit::Invoke {
+        ActionV1::Invoke(client, operation, target) => Edit::Invoke {
             client: id(*client),
-            op: edits::operation_of(setup.spec, operation)?,
+            op: edits::parse_operation(setup.spec, operation)?,
             target: target.map(id),
         },
-        WhatV1::Statement(text) => {
+        ActionV1::Statement(text) => {
             let mut edits = scenario::edits_of_statement(setup, text)?.into_iter();
             match (edits.next(), edits.next()) {
                 (Some(edit), None) => edit,
                 _ => return Err(unknown("statement")),
             }
         }
-        WhatV1::Reordering(ratio) => Edit::Reordering(*ratio),
-        WhatV1::End => return Ok(None),
+        ActionV1::Reordering(ratio) => Edit::Reordering(*ratio),
+        ActionV1::End => return Ok(None),
     }))
 }
 
-fn latency_code(latency: &Latency) -> LatencyV1 {
+fn encode_latency(latency: &Latency) -> LatencyV1 {
     match latency {
         Latency::Constant(time) => LatencyV1::Constant(*time),
         Latency::Uniform(low, high) => LatencyV1::Uniform(*low, *high),
         Latency::Exponential(mean) => LatencyV1::Exponential(*mean),
         Latency::Pareto { scale, shape_milli } => LatencyV1::Pareto(*scale, *shape_milli),
         Latency::Mixture(parts) => {
-            LatencyV1::Mixture(parts.iter().map(|(weight, part)| (*weight, latency_code(part))).collect())
+            LatencyV1::Mixture(parts.iter().map(|(weight, part)| (*weight, encode_latency(part))).collect())
         }
     }
 }
 
-fn latency_of(latency: &LatencyV1) -> Result<Latency, Problem> {
+fn decode_latency(latency: &LatencyV1) -> Result<Latency, SessionError> {
     Ok(match latency {
         LatencyV1::Constant(time) => Latency::Constant(*time),
         LatencyV1::Uniform(low, high) => Latency::Uniform(*low, *high),
@@ -398,15 +398,15 @@ fn latency_of(latency: &LatencyV1) -> Result<Latency, Problem> {
             if parts.len() > 8 || parts.iter().any(|(_, part)| matches!(part, LatencyV1::Mixture(_))) {
                 return Err(unknown("latency"));
             }
-            let parts: Result<Vec<_>, Problem> =
-                parts.iter().map(|(weight, part)| Ok((*weight, latency_of(part)?))).collect();
+            let parts: Result<Vec<_>, SessionError> =
+                parts.iter().map(|(weight, part)| Ok((*weight, decode_latency(part)?))).collect();
             Latency::Mixture(parts?.into())
         }
     })
 }
 
 /// Encodes a parameter value, or returns `None` if version 1 cannot represent it.
-fn setting_code(setting: &Setting) -> Option<SettingV1> {
+fn encode_setting(setting: &Setting) -> Option<SettingV1> {
     Some(match setting {
         Setting::Number(number) => SettingV1::Number(*number),
         Setting::Duration(time) => SettingV1::Duration(*time),
@@ -416,7 +416,7 @@ fn setting_code(setting: &Setting) -> Option<SettingV1> {
     })
 }
 
-fn setting_of(setting: SettingV1) -> Setting {
+fn decode_setting(setting: SettingV1) -> Setting {
     match setting {
         SettingV1::Number(number) => Setting::Number(number),
         SettingV1::Duration(time) => Setting::Duration(time),
@@ -425,24 +425,24 @@ fn setting_of(setting: SettingV1) -> Setting {
     }
 }
 
-fn act_code(act: MessageAct) -> ActV1 {
+fn encode_message_action(act: MessageAct) -> MessageActionV1 {
     match act {
-        MessageAct::Drop => ActV1::Drop,
-        MessageAct::Hold => ActV1::Hold,
-        MessageAct::Release => ActV1::Release,
-        MessageAct::Delay(by) => ActV1::Delay(by),
-        MessageAct::Deliver => ActV1::Deliver,
-        MessageAct::Duplicate => ActV1::Duplicate,
+        MessageAct::Drop => MessageActionV1::Drop,
+        MessageAct::Hold => MessageActionV1::Hold,
+        MessageAct::Release => MessageActionV1::Release,
+        MessageAct::Delay(by) => MessageActionV1::Delay(by),
+        MessageAct::Deliver => MessageActionV1::Deliver,
+        MessageAct::Duplicate => MessageActionV1::Duplicate,
     }
 }
 
-fn act_of(act: ActV1) -> MessageAct {
+fn decode_message_action(act: MessageActionV1) -> MessageAct {
     match act {
-        ActV1::Drop => MessageAct::Drop,
-        ActV1::Hold => MessageAct::Hold,
-        ActV1::Release => MessageAct::Release,
-        ActV1::Delay(by) => MessageAct::Delay(by),
-        ActV1::Deliver => MessageAct::Deliver,
-        ActV1::Duplicate => MessageAct::Duplicate,
+        MessageActionV1::Drop => MessageAct::Drop,
+        MessageActionV1::Hold => MessageAct::Hold,
+        MessageActionV1::Release => MessageAct::Release,
+        MessageActionV1::Delay(by) => MessageAct::Delay(by),
+        MessageActionV1::Deliver => MessageAct::Deliver,
+        MessageActionV1::Duplicate => MessageAct::Duplicate,
     }
 }

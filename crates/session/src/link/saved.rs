@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 /// Version 1 of a saved run.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct WholeV1 {
+pub(crate) struct SavedRunV1 {
     /// The current branch, as a link encodes it.
     pub run: RunV1,
     /// The run's origin.

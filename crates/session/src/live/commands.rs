@@ -1,15 +1,15 @@
 //! Converts edit commands into kernel edits.
 
 use crate::api::{Disk, EditCommand};
-use crate::error::Problem;
+use crate::error::SessionError;
 use crate::scenario;
-use crate::scenario::edits::{align, operation_of, spread};
+use crate::scenario::edits::{align, parse_operation, spread};
 use crate::scenario::parameters;
 use consistory_kernel::{AnyWorld, DiskFate, Edit, MessageAct};
 use consistory_protocols::AnySetup;
 
 /// Converts a command into kernel edits, given the world at the cursor.
-pub(super) fn of_command(command: EditCommand, setup: &AnySetup, world: &AnyWorld) -> Result<Vec<Edit>, Problem> {
+pub(super) fn to_edits(command: EditCommand, setup: &AnySetup, world: &AnyWorld) -> Result<Vec<Edit>, SessionError> {
     let edit = match command {
         EditCommand::Crash(node, Disk::Kept) => Edit::Crash(node, DiskFate::Kept),
         EditCommand::Crash(node, Disk::Lost) => Edit::Crash(node, DiskFate::Lost),
@@ -33,9 +33,9 @@ pub(super) fn of_command(command: EditCommand, setup: &AnySetup, world: &AnyWorl
         EditCommand::Deliver(id) => Edit::Message(id, MessageAct::Deliver),
         EditCommand::Duplicate(id) => Edit::Message(id, MessageAct::Duplicate),
         EditCommand::Invoke { client, operation, target } => {
-            Edit::Invoke { client, op: operation_of(setup.spec, &operation)?, target }
+            Edit::Invoke { client, op: parse_operation(setup.spec, &operation)?, target }
         }
-        EditCommand::Set { name, value } => parameters::turn(setup.spec, &name, &value)?,
+        EditCommand::Set { name, value } => parameters::live_edit(setup.spec, &name, &value)?,
         EditCommand::Statement(text) => return scenario::edits_of_statement(setup, &text),
     };
     Ok(vec![edit])

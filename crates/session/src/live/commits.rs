@@ -6,7 +6,7 @@ use consistory_protocols::Recording;
 use consistory_scene::{Arg, Card, LogKind, Matrix, Text};
 
 /// The number of commits searched, backwards from the cursor. The visible columns are among the most recent.
-const LOOKED_AT: usize = 256;
+const COMMITS_SEARCHED: usize = 256;
 
 /// The log range that a note reports as committed.
 enum Committed {
@@ -37,7 +37,7 @@ pub(super) fn commits(timeline: &Recording, first: u32, count: u32) -> Vec<Optio
         let marked = segment.journal.marked().rev().filter(move |note| note.step < until);
         marked.filter(|note| note.mark == Some(MarkKind::Commit)).map(|note| (segment.journal, note))
     });
-    for (journal, note) in notes.take(LOOKED_AT) {
+    for (journal, note) in notes.take(COMMITS_SEARCHED) {
         let Some(record) = journal.step(note.step) else { continue };
         let (from, to) = match committed(journal, note) {
             Some(Committed::UpTo(index)) if index < first => break,
@@ -46,8 +46,8 @@ pub(super) fn commits(timeline: &Recording, first: u32, count: u32) -> Vec<Optio
             None => continue,
         };
         for index in from..=to {
-            if let Some(place) = found.get_mut((index - first) as usize) {
-                *place = Some((note.step, record.time));
+            if let Some(slot) = found.get_mut((index - first) as usize) {
+                *slot = Some((note.step, record.time));
             }
         }
     }
@@ -65,7 +65,7 @@ pub(super) fn matrix(timeline: &Recording) -> Option<Matrix> {
 }
 
 /// Adds the commit time to the title of each committed log entry on the cards.
-pub(super) fn date(timeline: &Recording, cards: &mut [Card]) {
+pub(super) fn add_commit_times(timeline: &Recording, cards: &mut [Card]) {
     let strips = cards.iter().filter_map(Card::log);
     let indices = || strips.clone().flat_map(|strip| &strip.cells).filter(|cell| cell.committed).map(|cell| cell.index);
     let (Some(first), Some(last)) = (indices().min(), indices().max()) else { return };

@@ -2,7 +2,7 @@
 
 use super::run::LiveRun;
 use crate::api::Direction;
-use crate::error::Problem;
+use crate::error::SessionError;
 use consistory_kernel::{Journal, MS, Moment, StepId, Time};
 use consistory_scene::{Arg, Text};
 
@@ -10,7 +10,7 @@ use consistory_scene::{Arg, Text};
 const HORIZON: Time = 5_000 * MS;
 
 impl LiveRun {
-    pub(super) fn jump(&mut self, direction: Direction) -> Result<(), Problem> {
+    pub(super) fn jump(&mut self, direction: Direction) -> Result<(), SessionError> {
         let steps = self.timeline.world().steps();
         match direction {
             Direction::Back => {
@@ -22,7 +22,7 @@ impl LiveRun {
             }
             Direction::Forward => {
                 if self.marked_from(steps).is_none() {
-                    let ahead = self.marked_ahead().ok_or_else(nothing_ahead)?;
+                    let ahead = self.marked_ahead().ok_or_else(nothing_notable_ahead)?;
                     self.timeline.seek(Moment::after(ahead));
                 }
                 if let Some(step) = self.marked_from(steps) {
@@ -64,6 +64,6 @@ impl LiveRun {
     }
 }
 
-fn nothing_ahead() -> Problem {
-    Problem::new(Text::key("problem.nothing_ahead").with("time", Arg::Time(HORIZON)))
+fn nothing_notable_ahead() -> SessionError {
+    SessionError::new(Text::key("problem.nothing_ahead").with("time", Arg::Time(HORIZON)))
 }

@@ -1,4 +1,4 @@
-//! [`LiveRun`]: a protocol's timeline behind the protocol-independent [`Session`](crate::api::Session) interface.
+//! [`LiveRun`]: a protocol's timeline behind the protocol-independent [`Session`](crate::Session) interface.
 
 mod commands;
 mod commits;

@@ -1,7 +1,7 @@
 //! Builds the data for a live run's panels: the scene, the timeline, the property checks and the inspector.
 
-use super::commits::{commits, date, matrix};
-use crate::api::FindingLine;
+use super::commits::{add_commit_times, commits, matrix};
+use crate::api::Violation;
 use crate::registry;
 use crate::views::spacetime::Selection;
 use crate::views::{feed, routing};
@@ -16,20 +16,20 @@ use consistory_scene::{
 };
 
 /// The number of recent operations shown for each client.
-const OPERATIONS: usize = 3;
+const OPERATIONS_SHOWN: usize = 3;
 
 /// The approximate maximum number of separate commit marks on the timeline.
-const COMMITS: Time = 128;
+const COMMIT_MARKS: Time = 128;
 
 /// The maximum number of causes that the inspector lists.
-const CAUSES: usize = 8;
+const CAUSES_MAX: usize = 8;
 
 pub(super) fn scene(timeline: &Recording) -> Scene {
     let mut scene = stage::scene(timeline.spec, timeline.world());
     for client in scene.clients.iter_mut().filter(|client| !client.is_absent) {
         client.operations = operations(timeline, client.id);
     }
-    date(timeline, &mut scene.cards);
+    add_commit_times(timeline, &mut scene.cards);
     scene
 }
 
@@ -37,13 +37,13 @@ pub(super) fn scene(timeline: &Recording) -> Scene {
 fn operations(timeline: &Recording, client: ProcessId) -> Vec<ClientOperation> {
     let world = timeline.world();
     let steps = world.steps();
-    let asked = || world.client(client)?.pending.as_ref().map(|pending| pending.asked);
+    let target = || world.client(client)?.pending.as_ref().map(|pending| pending.asked);
     let mut ended = Vec::new();
     let mut operations = Vec::new();
     let path = timeline.path();
     let events = path.iter().rev().flat_map(|segment| {
-        let (known, journal) = (segment.until.min(steps), segment.journal);
-        journal.operations().iter().rev().filter(move |event| event.step < known).map(move |event| (event, journal))
+        let (until, journal) = (segment.until.min(steps), segment.journal);
+        journal.operations().iter().rev().filter(move |event| event.step < until).map(move |event| (event, journal))
     });
     for (event, journal) in events.filter(|(event, _)| event.client == client) {
         match &event.stage {
@@ -64,9 +64,9 @@ fn operations(timeline: &Recording, client: ProcessId) -> Vec<ClientOperation> {
                     Some((_, _, Outcome::Unknown, _)) => (OperationState::Unknown, timeline.spec.label(op)),
                 };
                 let ended_at = end.map(|(_, time, ..)| *time);
-                let server = end.map_or_else(asked, |(.., server)| *server);
+                let server = end.map_or_else(target, |(.., server)| *server);
                 operations.push(ClientOperation { label, invoked_at: event.time, ended_at, state, server });
-                if operations.len() == OPERATIONS {
+                if operations.len() == OPERATIONS_SHOWN {
                     break;
                 }
             }
@@ -81,7 +81,7 @@ pub(super) fn timeline(timeline: &Recording) -> TimelineView {
     let path = timeline.path();
     let mut bands = vec![band(timeline.spec, 0, 0)];
     let mut marks: Vec<TimelineMark> = Vec::new();
-    let (apart, mut last_commit) = (tip.time() / COMMITS, None::<usize>);
+    let (min_gap, mut last_commit) = (tip.time() / COMMIT_MARKS, None::<usize>);
     for segment in &path {
         for (time, step, epoch) in segment.journal.epochs() {
             if *step < segment.until {
@@ -94,10 +94,10 @@ pub(super) fn timeline(timeline: &Recording) -> TimelineView {
             let Some(record) = segment.journal.step(note.step) else { continue };
             // Commits are frequent, so those too close to distinguish share one mark.
             if note.mark == Some(MarkKind::Commit) {
-                if let Some(last) = last_commit.filter(|last| record.time < marks[*last].time + apart) {
-                    let alike = segment.journal.commits_from(next, segment.until, marks[last].time + apart);
-                    marks[last].more += 1 + u32::try_from(alike).unwrap_or(0);
-                    next += alike;
+                if let Some(last) = last_commit.filter(|last| record.time < marks[*last].time + min_gap) {
+                    let merged = segment.journal.commits_from(next, segment.until, marks[last].time + min_gap);
+                    marks[last].more += 1 + u32::try_from(merged).unwrap_or(0);
+                    next += merged;
                     continue;
                 }
                 last_commit = Some(marks.len());
@@ -222,15 +222,10 @@ pub(super) fn beyond(timeline: &Recording, property: &Property, number: usize) -
     timeline.spec.beyond(then.as_ref().unwrap_or(world), property, finding.suffered)
 }
 
-pub(super) fn findings(timeline: &Recording) -> Vec<FindingLine> {
+pub(super) fn findings(timeline: &Recording) -> Vec<Violation> {
     let findings = timeline.world().findings().iter().filter_map(|finding| {
         let property = timeline.spec.properties.get(usize::from(finding.property))?;
-        Some(FindingLine {
-            property: property.id,
-            step: finding.step,
-            time: finding.time,
-            nodes: finding.nodes.clone(),
-        })
+        Some(Violation { property: property.id, step: finding.step, time: finding.time, nodes: finding.nodes.clone() })
     });
     findings.collect()
 }
@@ -257,7 +252,7 @@ fn inspect_entry(timeline: &Recording, id: ProcessId, index: u32) -> Option<Insp
         fields.push(time_field(key, time));
         // The cause is the feed line of the committing step.
         let commit = commits(timeline, index, 1).into_iter().flatten().next();
-        causes.extend(commit.and_then(|(step, _)| told(timeline, step)));
+        causes.extend(commit.and_then(|(step, _)| summary_line(timeline, step)));
     }
     Some(Inspection { title, fields, causes })
 }
@@ -265,7 +260,7 @@ fn inspect_entry(timeline: &Recording, id: ProcessId, index: u32) -> Option<Insp
 fn inspect_process(timeline: &Recording, id: ProcessId) -> Option<Inspection> {
     let world = timeline.world();
     let title = Text { key: "plain", args: vec![("text", Arg::Process(id))] };
-    let causes = last_of_process(timeline, id);
+    let causes = recent_lines(timeline, id);
     if let Some(client) = world.client(id) {
         let target = Field { name: Text::key("inspect.asks"), value: process_label(client.target) };
         let serial = Field { name: Text::key("inspect.serial"), value: Text::plain(client.serial.to_string()) };
@@ -282,7 +277,7 @@ fn inspect_process(timeline: &Recording, id: ProcessId) -> Option<Inspection> {
 }
 
 /// Returns the most recent feed lines of a process, newest first.
-fn last_of_process(timeline: &Recording, id: ProcessId) -> Vec<FeedLine> {
+fn recent_lines(timeline: &Recording, id: ProcessId) -> Vec<FeedLine> {
     let steps = timeline.world().steps();
     let mut lines = Vec::new();
     for step in (0..steps.0).rev().map(StepId) {
@@ -290,11 +285,11 @@ fn last_of_process(timeline: &Recording, id: ProcessId) -> Vec<FeedLine> {
             continue;
         }
         lines.extend(feed::of_step(timeline, step).into_iter().rev());
-        if lines.len() >= CAUSES {
+        if lines.len() >= CAUSES_MAX {
             break;
         }
     }
-    lines.truncate(CAUSES);
+    lines.truncate(CAUSES_MAX);
     lines
 }
 
@@ -363,20 +358,20 @@ fn inspect_step(timeline: &Recording, step: StepId) -> Option<Inspection> {
 
 /// Returns a step's chain of causes, nearest first, one line each. The chain stops at a timer, which fires because
 /// nothing reset it rather than because of the step that armed it.
-fn chain(timeline: &Recording, of: StepId) -> Vec<FeedLine> {
+fn chain(timeline: &Recording, origin: StepId) -> Vec<FeedLine> {
     let mut lines = Vec::new();
-    let mut last = timeline.record(of);
-    while lines.len() < CAUSES
+    let mut last = timeline.record(origin);
+    while lines.len() < CAUSES_MAX
         && let Some(record) = last.filter(|record| record.kind != StepKind::Timer)
     {
         last = timeline.record(record.cause);
-        lines.extend(last.and_then(|_| told(timeline, record.cause)));
+        lines.extend(last.and_then(|_| summary_line(timeline, record.cause)));
     }
     lines
 }
 
 /// Returns the line that best summarises a step: the first notable one, or else the last.
-fn told(timeline: &Recording, step: StepId) -> Option<FeedLine> {
+fn summary_line(timeline: &Recording, step: StepId) -> Option<FeedLine> {
     let of_step = feed::of_step(timeline, step);
     of_step.iter().find(|line| line.notable).or_else(|| of_step.last()).cloned()
 }

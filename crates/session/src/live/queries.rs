@@ -2,18 +2,18 @@
 
 use super::run::LiveRun;
 use super::{commits, evidence, panels};
-use crate::api::{Answered, Asked, Session};
+use crate::api::{Queries, ResponseOrigin, Session};
 use crate::export::trace;
 use crate::link::codec::Codec;
 use crate::link::payload;
 use crate::link::payload::{RunV2, ViewState};
 use crate::scenario;
-use crate::scenario::parameters::Dial;
+use crate::scenario::parameters::ParameterInfo;
 use crate::scenario::rules::Rule;
-use crate::scenario::{Said, parameters, rules};
-use crate::views::diff::{Comparison, Instant, NodeState};
-use crate::views::events::Happening;
-use crate::views::history::{FaultTurn, Turn};
+use crate::scenario::{Caption, parameters, rules};
+use crate::views::diff::{BranchDiff, Instant, NodeState};
+use crate::views::events::Event;
+use crate::views::history::{FaultEvent, OperationEvent};
 use crate::views::spacetime::Selection;
 use crate::views::{diff, events, history};
 use consistory_kernel::{BranchId, ProcessId, StepId, Time};
@@ -21,7 +21,7 @@ use consistory_protocols::script::duration_text;
 use consistory_protocols::stage;
 use consistory_scene::{Aspect, Board, Card, Check, Crowd, Curve, Figure, Inspection, Matrix, Subject, Why};
 
-impl Asked for LiveRun {
+impl Queries for LiveRun {
     fn link(&self, view: ViewState, codec: Codec) -> String {
         match self.origin.item {
             Some(item) if self.is_pristine() => {
@@ -30,23 +30,23 @@ impl Asked for LiveRun {
                 if self.now() != self.origin.cursor {
                     query.push(format!("t={}", duration_text(self.now())));
                 }
-                let mark = if query.is_empty() { "" } else { "?" };
-                format!("#/p/{}{mark}{}", item.id, query.join("&"))
+                let separator = if query.is_empty() { "" } else { "?" };
+                format!("#/p/{}{separator}{}", item.id, query.join("&"))
             }
             item => {
                 let scenario = item.map(|item| item.id);
-                let run = payload::of_run(&self.setup, &self.timeline, scenario, self.end(), view);
-                format!("#/s/{}", codec.encode(&RunV2 { run, words: self.own_words() }))
+                let run = payload::encode_run(&self.setup, &self.timeline, scenario, self.end(), view);
+                format!("#/s/{}", codec.encode(&RunV2 { run, words: self.custom_narration() }))
             }
         }
     }
 
-    fn whole(&self, view: ViewState, codec: Codec) -> Option<String> {
-        Some(codec.encode_whole(&self.to_whole(view)))
+    fn save(&self, view: ViewState, codec: Codec) -> Option<String> {
+        Some(codec.encode_saved(&self.to_saved(view)))
     }
 
     fn scenario_text(&self) -> String {
-        scenario::print(&self.setup, &self.timeline, self.origin.title.as_ref(), &self.said)
+        scenario::print(&self.setup, &self.timeline, self.origin.title.as_ref(), &self.captions)
     }
 
     fn checks(&self) -> Vec<Check> {
@@ -73,7 +73,7 @@ impl Asked for LiveRun {
         self.answers()?.curve(self.timeline.tip(), self.now())
     }
 
-    fn thread(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
+    fn propagation_path(&self, id: ProcessId) -> Vec<(ProcessId, Time)> {
         self.answers().map(|answers| answers.thread(self.timeline.world(), id)).unwrap_or_default()
     }
 
@@ -81,55 +81,55 @@ impl Asked for LiveRun {
         self.answers().map_or(&[], |answers| answers.aspects)
     }
 
-    fn crowd_by(&self, aspect: usize) -> Option<Crowd> {
+    fn large_cluster_by(&self, aspect: usize) -> Option<Crowd> {
         stage::crowd_by(self.answers()?, self.timeline.world(), aspect)
     }
 
-    fn turns(&self) -> Vec<Turn> {
-        history::turns(&self.timeline, self.step())
+    fn operation_events(&self) -> Vec<OperationEvent> {
+        history::operation_events(&self.timeline, self.step())
     }
 
-    fn happenings(&self) -> Vec<Happening> {
-        let mut all = events::happenings(&self.timeline);
-        for (time, said) in self.narration() {
-            if let Said::Own(own) = said {
-                let place = all.partition_point(|one| one.time <= *time);
-                all.insert(place, events::told(*time, own.text()));
+    fn events(&self) -> Vec<Event> {
+        let mut all = events::events(&self.timeline);
+        for (time, caption) in self.narration() {
+            if let Caption::Own(custom) = caption {
+                let index = all.partition_point(|one| one.time <= *time);
+                all.insert(index, events::narration(*time, custom.text()));
             }
         }
         all
     }
 
-    fn fault_turns(&self) -> Vec<FaultTurn> {
-        history::fault_turns(&self.timeline)
+    fn fault_events(&self) -> Vec<FaultEvent> {
+        history::fault_events(&self.timeline)
     }
 
     fn states(&self, at: Instant) -> Option<Vec<NodeState>> {
         diff::states(&self.timeline, at)
     }
 
-    fn compare(&self, one: u32, other: u32) -> Option<Comparison> {
-        diff::compare(&self.timeline, BranchId(one), BranchId(other))
+    fn diff_branches(&self, one: u32, other: u32) -> Option<BranchDiff> {
+        diff::diff_branches(&self.timeline, BranchId(one), BranchId(other))
     }
 
     fn inspect(&self, selection: Selection) -> Option<Inspection> {
         panels::inspect(&self.timeline, selection)
     }
 
-    fn why(&self, subject: Subject) -> Vec<Why> {
+    fn explain(&self, subject: Subject) -> Vec<Why> {
         self.answers().map(|answers| answers.why(self.timeline.world(), subject)).unwrap_or_default()
     }
 
-    fn why_broken(&self, step: StepId) -> Vec<Why> {
-        evidence::broken(&self.timeline, step)
+    fn explain_violations(&self, step: StepId) -> Vec<Why> {
+        evidence::explain_violations(&self.timeline, step)
     }
 
-    fn answered(&self, step: StepId) -> Option<Answered> {
-        evidence::answered(&self.timeline, step)
+    fn response_origin(&self, step: StepId) -> Option<ResponseOrigin> {
+        evidence::response_origin(&self.timeline, step)
     }
 
-    fn dials(&self) -> Vec<Dial> {
-        parameters::dials(&self.setup, self.timeline.world())
+    fn parameters(&self) -> Vec<ParameterInfo> {
+        parameters::describe(&self.setup, self.timeline.world())
     }
 
     fn rules(&self) -> Vec<Rule> {

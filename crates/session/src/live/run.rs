@@ -2,7 +2,7 @@
 
 use crate::gallery::GalleryItem;
 use crate::registry;
-use crate::scenario::{Narration, Own};
+use crate::scenario::{CustomText, Narration};
 use consistory_kernel::{BranchId, Moment, StepId, Time};
 use consistory_protocols::{AnyAnswers, AnySetup, Recording};
 use consistory_scene::Scene;
@@ -15,15 +15,15 @@ pub struct LiveRun {
     pub(super) timeline: Recording,
     pub(super) origin: Origin,
     /// The scenario's narration.
-    pub(super) said: Narration,
-    pub(super) drawn: RefCell<Option<(BranchId, StepId, Rc<Scene>)>>,
+    pub(super) captions: Narration,
+    pub(super) scene_cache: RefCell<Option<(BranchId, StepId, Rc<Scene>)>>,
 }
 
 /// The scenario or link that a run started from.
 pub(super) struct Origin {
     pub(super) item: Option<&'static GalleryItem>,
     /// The custom title, if any.
-    pub(super) title: Option<Own>,
+    pub(super) title: Option<CustomText>,
     /// Parameters that override the scenario's.
     pub(super) overrides: Vec<(String, String)>,
     /// The number of edits in the scenario itself. A run with exactly this many is unmodified.

@@ -2,10 +2,10 @@
 
 use super::run::{LiveRun, Origin};
 use crate::api::Opened;
-use crate::error::Problem;
+use crate::error::SessionError;
 use crate::link::payload;
 use crate::link::payload::ViewState;
-use crate::link::saved::{BranchV1, OriginV1, WholeV1};
+use crate::link::saved::{BranchV1, OriginV1, SavedRunV1};
 use crate::scenario::edits;
 use crate::{gallery, scenario};
 use consistory_kernel::{AnyWorld, BranchId, Moment};
@@ -15,26 +15,26 @@ use std::cell::RefCell;
 
 impl LiveRun {
     /// Encodes everything needed to restore this run.
-    pub(super) fn to_whole(&self, view: ViewState) -> WholeV1 {
+    pub(super) fn to_saved(&self, view: ViewState) -> SavedRunV1 {
         let timeline = &self.timeline;
         let branches = timeline.branches().map(|branch| BranchV1 {
             parent: branch.parent.map_or(0, |parent| parent.0),
-            edits: payload::edits_code(
+            edits: payload::encode_edits(
                 &self.setup,
                 timeline.own_edits(branch.id),
                 timeline.tip_of(branch.id).map(AnyWorld::moment),
             ),
         });
         let Origin { item, title, overrides, edits, narrated: _, cursor, end } = &self.origin;
-        WholeV1 {
-            run: payload::of_run(&self.setup, timeline, item.map(|item| item.id), None, view),
+        SavedRunV1 {
+            run: payload::encode_run(&self.setup, timeline, item.map(|item| item.id), None, view),
             origin: OriginV1 {
                 overrides: overrides.clone(),
                 edits: u32::try_from(*edits).ok(),
                 cursor: *cursor,
-                end: end.map(payload::moment_code),
+                end: end.map(payload::encode_moment),
             },
-            words: payload::words_of(title.as_ref(), &self.said),
+            words: payload::encode_narration(title.as_ref(), &self.captions),
             branches: branches.collect(),
             current: timeline.current().0,
         }
@@ -42,23 +42,23 @@ impl LiveRun {
 
     /// Restores a saved run and its cursor. Fails if the replay has a different digest, because the branches would no
     /// longer be the ones that the user made.
-    pub(crate) fn of_whole(spec: &'static AnySpec, whole: &WholeV1) -> Result<Opened<Self>, Problem> {
-        let run = &whole.run;
-        let setup = payload::setup_of(spec, run)?;
-        let mut timeline = setup.record().map_err(edits::unfit)?;
-        for (number, branch) in (0..).zip(&whole.branches) {
-            grow(&setup, &mut timeline, BranchId(number), branch)?;
+    pub(crate) fn from_saved(spec: &'static AnySpec, saved: &SavedRunV1) -> Result<Opened<Self>, SessionError> {
+        let run = &saved.run;
+        let setup = payload::decode_setup(spec, run)?;
+        let mut timeline = setup.record().map_err(edits::setup_error)?;
+        for (number, branch) in (0..).zip(&saved.branches) {
+            replay_branch(&setup, &mut timeline, BranchId(number), branch)?;
         }
         let cursor = payload::moment(run.cursor.0, run.cursor.1);
-        if !timeline.switch(BranchId(whole.current)) || cursor.time > scenario::TIME_MAX {
+        if !timeline.switch(BranchId(saved.current)) || cursor.time > scenario::TIME_MAX {
             return Err(damaged());
         }
         timeline.seek(cursor);
         if timeline.world().digest() != run.digest {
-            return Err(Problem::new(Text::key("problem.link.differs")));
+            return Err(SessionError::new(Text::key("problem.link.differs")));
         }
-        let OriginV1 { overrides, edits, cursor, end } = &whole.origin;
-        let (title, said) = payload::words_in(&whole.words)?;
+        let OriginV1 { overrides, edits, cursor, end } = &saved.origin;
+        let (title, captions) = payload::decode_narration(&saved.words)?;
         let edits = edits.map(|edits| edits as usize);
         let origin = Origin {
             title,
@@ -69,20 +69,25 @@ impl LiveRun {
             cursor: *cursor,
             end: end.map(|(time, ties)| payload::moment(time, ties)),
         };
-        let session = Self { setup, timeline, origin, said, drawn: RefCell::default() };
+        let session = Self { setup, timeline, origin, captions, scene_cache: RefCell::default() };
         let view = ViewState { panel: run.view.0, speed: run.view.1 };
         Ok(Opened { session, view, notice: None, unmet: Vec::new() })
     }
 }
 
 /// Replays a branch's edits from the point where it forked.
-fn grow(setup: &AnySetup, timeline: &mut Recording, number: BranchId, branch: &BranchV1) -> Result<(), Problem> {
-    let deeds = payload::edits_of(setup, &branch.edits)?;
-    let is_too_long = deeds.last().is_some_and(|(Moment { time, .. }, _)| *time > scenario::TIME_MAX);
+fn replay_branch(
+    setup: &AnySetup,
+    timeline: &mut Recording,
+    number: BranchId,
+    branch: &BranchV1,
+) -> Result<(), SessionError> {
+    let replayed = payload::decode_edits(setup, &branch.edits)?;
+    let is_too_long = replayed.last().is_some_and(|(Moment { time, .. }, _)| *time > scenario::TIME_MAX);
     if is_too_long || !timeline.switch(BranchId(branch.parent)) {
         return Err(damaged());
     }
-    for (moment, edit) in deeds {
+    for (moment, edit) in replayed {
         timeline.seek(moment);
         if let Some(edit) = edit {
             timeline.edit(edit).map_err(|_| damaged())?;
@@ -91,6 +96,6 @@ fn grow(setup: &AnySetup, timeline: &mut Recording, number: BranchId, branch: &B
     if timeline.current() == number { Ok(()) } else { Err(damaged()) }
 }
 
-fn damaged() -> Problem {
-    Problem::new(Text::key("problem.link.damaged"))
+fn damaged() -> SessionError {
+    SessionError::new(Text::key("problem.link.damaged"))
 }

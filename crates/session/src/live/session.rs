@@ -2,12 +2,12 @@
 
 use super::run::LiveRun;
 use super::{commands, panels, walkthrough};
-use crate::api::{Command, Direction, EditCommand, Session, Story, StoryLine, Topics};
-use crate::error::Problem;
+use crate::api::{Command, Direction, EditCommand, Session, Topics, Walkthrough, WalkthroughLine};
+use crate::error::SessionError;
 use crate::scenario;
-use crate::scenario::{Own, edits};
+use crate::scenario::{CustomText, edits};
 use crate::views::diff::Instant;
-use crate::views::spacetime::{Selection, Spots};
+use crate::views::spacetime::{EventPoints, Selection};
 use crate::views::{diff, feed, spacetime};
 use consistory_checks::Object;
 use consistory_kernel::{BranchId, Counters, MS, Moment, StepId, Time};
@@ -16,38 +16,38 @@ use std::any::Any;
 use std::rc::Rc;
 
 /// The timeline topic is notified each time the run grows by this much, in microseconds.
-const GROWTH: Time = 50 * MS;
+const TIMELINE_GROWTH_STEP: Time = 50 * MS;
 
 /// A cheap summary of the displayed state, compared before and after a command to find the changed topics.
-struct Mark {
+struct Fingerprint {
     branch: BranchId,
     steps: StepId,
     /// The number of narration lines up to the cursor.
-    told: usize,
+    captions: usize,
     growth: Time,
     /// The number of marks and epochs on the timeline.
     marks: usize,
 }
 
 impl LiveRun {
-    fn edit(&mut self, command: EditCommand) -> Result<(), Problem> {
-        for edit in commands::of_command(command, &self.setup, self.timeline.world())? {
+    fn edit(&mut self, command: EditCommand) -> Result<(), SessionError> {
+        for edit in commands::to_edits(command, &self.setup, self.timeline.world())? {
             let limits = edits::limits(&edit);
-            self.timeline.edit(edit).map_err(|error| edits::refusal(error, limits))?;
+            self.timeline.edit(edit).map_err(|error| edits::edit_error(error, limits))?;
         }
         Ok(())
     }
 
     /// Summarises the displayed state.
-    fn mark(&self) -> Mark {
+    fn fingerprint(&self) -> Fingerprint {
         let journal = self.timeline.path();
         let marks = journal.iter().map(|segment| segment.journal.mark_count() + segment.journal.epochs().len());
         let now = self.now();
-        Mark {
+        Fingerprint {
             branch: self.timeline.current(),
             steps: self.timeline.world().steps(),
-            told: self.narration().take_while(|(time, _)| *time <= now).count(),
-            growth: self.timeline.tip().time() / GROWTH,
+            captions: self.narration().take_while(|(time, _)| *time <= now).count(),
+            growth: self.timeline.tip().time() / TIMELINE_GROWTH_STEP,
             marks: marks.sum(),
         }
     }
@@ -62,8 +62,8 @@ impl Session for LiveRun {
         self.origin.item.map(|item| item.id)
     }
 
-    fn apply(&mut self, command: Command) -> Result<Topics, Problem> {
-        let before = self.mark();
+    fn apply(&mut self, command: Command) -> Result<Topics, SessionError> {
+        let before = self.fingerprint();
         let mut always = Topics::NONE;
         match command {
             Command::Advance { to } => self.timeline.advance(to.min(scenario::TIME_MAX)),
@@ -88,12 +88,12 @@ impl Session for LiveRun {
                 always = Topics::ALL;
             }
         }
-        let after = self.mark();
+        let after = self.fingerprint();
         let mut topics = always;
         if (before.branch, before.steps) != (after.branch, after.steps) {
             topics = topics.and(Topics::SCENE).and(Topics::FEED);
         }
-        if before.told != after.told {
+        if before.captions != after.captions {
             topics = topics.and(Topics::FEED);
         }
         if (before.branch, before.growth, before.marks) != (after.branch, after.growth, after.marks) {
@@ -119,19 +119,19 @@ impl Session for LiveRun {
     }
 
     fn here(&self) -> Instant {
-        diff::here(&self.timeline)
+        diff::cursor(&self.timeline)
     }
 
     fn scene(&self) -> Rc<Scene> {
         let key = (self.timeline.current(), self.timeline.world().steps());
-        let mut drawn = self.drawn.borrow_mut();
-        if let Some((branch, step, scene)) = drawn.as_ref()
+        let mut scene_cache = self.scene_cache.borrow_mut();
+        if let Some((branch, step, scene)) = scene_cache.as_ref()
             && (*branch, *step) == key
         {
             return Rc::clone(scene);
         }
         let scene = Rc::new(panels::scene(&self.timeline));
-        *drawn = Some((key.0, key.1, Rc::clone(&scene)));
+        *scene_cache = Some((key.0, key.1, Rc::clone(&scene)));
         scene
     }
 
@@ -144,7 +144,7 @@ impl Session for LiveRun {
         panels::timeline(&self.timeline)
     }
 
-    fn spots(&self, from: StepId) -> Spots {
+    fn spots(&self, from: StepId) -> EventPoints {
         spacetime::spots(&self.timeline, from)
     }
 
@@ -160,33 +160,34 @@ impl Session for LiveRun {
         self.setup.spec.forms
     }
 
-    fn story(&self) -> Story {
+    fn story(&self) -> Walkthrough {
         let item = self.origin.item;
-        let lines = self
-            .narration()
-            .map(|(time, said)| StoryLine { time: *time, text: walkthrough::text_of(self.setup.spec, said) });
-        let mut lines: Vec<StoryLine> = lines.collect();
+        let lines = self.narration().map(|(time, caption)| WalkthroughLine {
+            time: *time,
+            text: walkthrough::text_of(self.setup.spec, caption),
+        });
+        let mut lines: Vec<WalkthroughLine> = lines.collect();
         let mut turns = Vec::new();
-        if item.is_none() && self.said.is_empty() {
-            lines = walkthrough::deeds(&self.setup, &self.timeline);
-            turns = walkthrough::turns(&self.timeline);
-        } else if let Some(time) = self.strays_at() {
+        if item.is_none() && self.captions.is_empty() {
+            lines = walkthrough::edit_lines(&self.setup, &self.timeline);
+            turns = walkthrough::milestones(&self.timeline);
+        } else if let Some(time) = self.diverges_at() {
             // The narration assumes the scenario's own rules.
-            lines.retain(|line| line.time < time && line.text.key != walkthrough::STRAYS);
-            lines.push(StoryLine { time, text: Text::key(walkthrough::STRAYS) });
+            lines.retain(|line| line.time < time && line.text.key != walkthrough::DIVERGED_KEY);
+            lines.push(WalkthroughLine { time, text: Text::key(walkthrough::DIVERGED_KEY) });
         }
-        let own_title = || self.origin.title.as_ref().map(Own::text);
-        Story {
-            title: item.map(|item| item.title.clone()).or_else(own_title).or(Some(Text::key(self.setup.spec.title))),
+        let custom_title = || self.origin.title.as_ref().map(CustomText::text);
+        Walkthrough {
+            title: item.map(|item| item.title.clone()).or_else(custom_title).or(Some(Text::key(self.setup.spec.title))),
             summary: Some(item.map_or_else(|| Text::key(self.setup.spec.summary), |item| item.summary.clone())),
             hint: item.map(|item| item.hint.clone()),
             lines,
             turns,
-            is_narrated: !self.said.is_empty(),
+            is_narrated: !self.captions.is_empty(),
         }
     }
 
-    fn findings(&self) -> Vec<crate::api::FindingLine> {
+    fn findings(&self) -> Vec<crate::api::Violation> {
         panels::findings(&self.timeline)
     }
 

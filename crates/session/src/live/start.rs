@@ -3,12 +3,12 @@
 use super::run::{LiveRun, Origin};
 use super::walkthrough;
 use crate::api::Opened;
-use crate::error::Problem;
+use crate::error::SessionError;
 use crate::gallery::GalleryItem;
 use crate::link::payload;
 use crate::link::payload::{RunV2, ViewState};
 use crate::scenario::parameters::Overrides;
-use crate::scenario::{Said, Script, edits, parameters};
+use crate::scenario::{Caption, Script, edits, parameters};
 use crate::{gallery, scenario};
 use consistory_kernel::{Moment, Time};
 use consistory_protocols::{AnySetup, AnySpec, Recording};
@@ -17,23 +17,23 @@ use std::cell::RefCell;
 
 impl LiveRun {
     /// Executes a script. Returns the run and the expectations that it did not meet.
-    pub(crate) fn of_script(
+    pub(crate) fn from_script(
         spec: &'static AnySpec,
         script: &Script<'_>,
         item: Option<&'static GalleryItem>,
         overrides: &Overrides,
-    ) -> Result<(Self, Vec<Problem>), Problem> {
+    ) -> Result<(Self, Vec<SessionError>), SessionError> {
         let (setup, used) = scenario::start(spec, script, overrides)?;
-        let mut timeline = setup.record().map_err(edits::unfit)?;
-        let mut performed = scenario::perform(&setup, &script.lines[used..], overrides.until, &mut timeline)?;
+        let mut timeline = setup.record().map_err(edits::setup_error)?;
+        let mut execution = scenario::execute(&setup, &script.lines[used..], overrides.until, &mut timeline)?;
         // A gallery scenario's narration describes its expected outcome, which other parameters may not produce.
-        if let Some(astray) = item.and(performed.astray) {
-            performed.said.retain(|(time, _)| *time < astray);
-            performed.said.push((astray, Said::Key(walkthrough::STRAYS.to_owned())));
+        if let Some(astray) = item.and(execution.astray) {
+            execution.said.retain(|(time, _)| *time < astray);
+            execution.said.push((astray, Caption::Key(walkthrough::DIVERGED_KEY.to_owned())));
         }
         let end = overrides.until.map_or(Moment::after(Time::MAX), Moment::after);
         // A cursor beyond the end would extend the run.
-        let cursor = performed.cursor.unwrap_or(Moment::after(0)).min(end);
+        let cursor = execution.cursor.unwrap_or(Moment::after(0)).min(end);
         let edits = timeline.edits().count();
         let off = overrides.mutants.iter().map(|id| ("mutant".to_owned(), id.clone()));
         let replaced = overrides.settings.iter().cloned().chain(off).collect();
@@ -41,30 +41,30 @@ impl LiveRun {
         timeline.seek(cursor);
         let title = script.title.clone();
         let origin = Origin { item, title, overrides: replaced, edits, narrated: edits, cursor: cursor.time, end };
-        let run = Self { setup, timeline, origin, said: performed.said, drawn: RefCell::default() };
-        Ok((run, performed.unmet))
+        let run = Self { setup, timeline, origin, captions: execution.said, scene_cache: RefCell::default() };
+        Ok((run, execution.unmet))
     }
 
     /// Replays a link's payload. Returns the run, and a warning if the replay differs from the original.
-    pub(crate) fn of_payload(
+    pub(crate) fn from_payload(
         spec: &'static AnySpec,
         link: &RunV2,
         overrides: &Overrides,
-    ) -> Result<(Self, Option<Problem>), Problem> {
+    ) -> Result<(Self, Option<SessionError>), SessionError> {
         let RunV2 { run, words } = link;
-        let (title, own) = payload::words_in(words)?;
-        let mut setup = payload::setup_of(spec, run)?;
+        let (title, custom) = payload::decode_narration(words)?;
+        let mut setup = payload::decode_setup(spec, run)?;
         parameters::replace(&mut setup, overrides)?;
-        let mut edits = payload::edits_of(&setup, &run.edits)?;
+        let mut edits = payload::decode_edits(&setup, &run.edits)?;
         let mut cursor = payload::moment(run.cursor.0, run.cursor.1);
         if let Some(until) = overrides.until {
             edits.retain(|(moment, _)| moment.time <= until);
             cursor = Moment::after(until);
         }
         if cursor.time.max(edits.last().map_or(0, |(moment, _)| moment.time)) > scenario::TIME_MAX {
-            return Err(Problem::new(Text::key("problem.link.too_long")));
+            return Err(SessionError::new(Text::key("problem.link.too_long")));
         }
-        let mut timeline = setup.record().map_err(edits::unfit)?;
+        let mut timeline = setup.record().map_err(edits::setup_error)?;
         let (mut skipped, mut end) = (0, None);
         for (moment, edit) in edits {
             timeline.seek(moment);
@@ -75,7 +75,7 @@ impl LiveRun {
         }
         timeline.seek(cursor);
         let item = gallery::find(&run.scenario).filter(|item| item.id == run.scenario);
-        let said = item.map_or(own, |item| walkthrough::narration(item, &setup, &timeline));
+        let captions = item.map_or(custom, |item| walkthrough::narration(item, &setup, &timeline));
         let notice = if !overrides.is_empty() {
             None
         } else if skipped > 0 {
@@ -88,22 +88,22 @@ impl LiveRun {
         // A run opened from a payload is shared as a payload again, never as a gallery URL.
         let narrated = if item.is_none() { timeline.edits().count() } else { 0 };
         let origin = Origin { item, title, overrides: Vec::new(), edits: usize::MAX, narrated, cursor: 0, end };
-        Ok((Self { setup, timeline, origin, said, drawn: RefCell::default() }, notice.map(Problem::new)))
+        Ok((Self { setup, timeline, origin, captions, scene_cache: RefCell::default() }, notice.map(SessionError::new)))
     }
 
     /// Replays a link's payload and restores its view settings.
-    pub(crate) fn replayed(
+    pub(crate) fn from_link(
         spec: &'static AnySpec,
         link: &RunV2,
         overrides: &Overrides,
-    ) -> Result<Opened<Self>, Problem> {
-        let (session, notice) = Self::of_payload(spec, link, overrides)?;
+    ) -> Result<Opened<Self>, SessionError> {
+        let (session, notice) = Self::from_payload(spec, link, overrides)?;
         let (panel, speed) = link.run.view;
         Ok(Opened { session, view: ViewState { panel, speed }, notice, unmet: Vec::new() })
     }
 
     /// Wraps an existing timeline, leaving its cursor in place.
-    pub(crate) fn of_timeline(setup: AnySetup, timeline: Recording) -> Self {
+    pub(crate) fn from_timeline(setup: AnySetup, timeline: Recording) -> Self {
         let origin = Origin {
             item: None,
             title: None,
@@ -113,6 +113,6 @@ impl LiveRun {
             cursor: 0,
             end: None,
         };
-        Self { setup, timeline, origin, said: Vec::new(), drawn: RefCell::default() }
+        Self { setup, timeline, origin, captions: Vec::new(), scene_cache: RefCell::default() }
     }
 }

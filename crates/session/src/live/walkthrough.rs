@@ -1,11 +1,11 @@
 //! Builds the lines of a run's walkthrough.
 
 use super::run::LiveRun;
-use crate::api::StoryLine;
+use crate::api::WalkthroughLine;
 use crate::gallery::GalleryItem;
 use crate::link::payload;
 use crate::scenario::parameters::Overrides;
-use crate::scenario::{Narration, Said, parameters};
+use crate::scenario::{Caption, Narration, parameters};
 use crate::views::feed;
 use crate::{gallery, scenario};
 use consistory_kernel::{Edit, MarkKind, Moment, ParameterKind, StepId, Time};
@@ -13,35 +13,35 @@ use consistory_protocols::{AnySetup, AnySpec, Recording};
 use consistory_scene::{Arg, Text};
 
 /// The maximum number of edits, and of milestones, listed for a run without narration.
-const DEEDS_MAX: usize = 100;
+const LINES_MAX: usize = 100;
 /// The translation key of the final line of a narration that no longer matches its run.
-pub(super) const STRAYS: &str = "feed.strays";
+pub(super) const DIVERGED_KEY: &str = "feed.strays";
 
 impl LiveRun {
     /// Returns the time from which the run's rules differ from its scenario's, if they do.
-    pub(super) fn strays_at(&self) -> Option<Time> {
+    pub(super) fn diverges_at(&self) -> Option<Time> {
         if self.origin.overrides.iter().any(|(name, _)| name == "mutant")
-            || self.as_narrated().is_some_and(|own| is_variant(&own, &self.setup))
+            || self.original_setup().is_some_and(|original| is_variant(&original, &self.setup))
         {
             return Some(0);
         }
-        let parted = self.timeline.path().first().map_or(StepId(0), |segment| segment.until);
-        let is_narrated = |place: usize, step: StepId| place < self.origin.narrated && step < parted;
+        let divergence = self.timeline.path().first().map_or(StepId(0), |segment| segment.until);
+        let is_narrated = |index: usize, step: StepId| index < self.origin.narrated && step < divergence;
         let mut edits = self.timeline.edits().enumerate();
-        let strays =
-            edits.find(|(place, (step, _, edit))| matches!(edit, Edit::Rule(..)) && !is_narrated(*place, *step));
-        strays.map(|(_, (_, moment, _))| moment.time)
+        let rule_change =
+            edits.find(|(index, (step, _, edit))| matches!(edit, Edit::Rule(..)) && !is_narrated(*index, *step));
+        rule_change.map(|(_, (_, moment, _))| moment.time)
     }
 
     /// Returns the gallery scenario's original setup, if the URL overrides part of it.
-    fn as_narrated(&self) -> Option<AnySetup> {
+    fn original_setup(&self) -> Option<AnySetup> {
         let (spec, item) = (self.setup.spec, self.origin.item.filter(|_| !self.origin.overrides.is_empty())?);
         let script = scenario::parse::parse(spec.scenario(item.name)?).ok()?;
         Some(scenario::start(spec, &script, &Overrides::default()).ok()?.0)
     }
 
     /// Returns the narration of the current branch: that of the original run, up to the fork.
-    pub(super) fn narration(&self) -> impl Iterator<Item = &(Time, Said)> {
+    pub(super) fn narration(&self) -> impl Iterator<Item = &(Time, Caption)> {
         let branches: Vec<_> = self.timeline.branches().collect();
         let mut branch = self.timeline.current();
         let mut until = Time::MAX;
@@ -51,15 +51,16 @@ impl LiveRun {
                 (branch, until) = (parent, info.forked_at);
             }
         }
-        self.said.iter().take_while(move |(time, _)| *time <= until)
+        self.captions.iter().take_while(move |(time, _)| *time <= until)
     }
 
     /// Returns the custom title and narration for a link. Empty if there are none, or if the run is a gallery scenario.
-    pub(super) fn own_words(&self) -> String {
-        let said: Narration = self.narration().cloned().collect();
-        let is_own = self.origin.title.is_some() || said.iter().any(|(_, said)| matches!(said, Said::Own(_)));
-        if is_own && self.origin.item.is_none() {
-            payload::words_of(self.origin.title.as_ref(), &said)
+    pub(super) fn custom_narration(&self) -> String {
+        let captions: Narration = self.narration().cloned().collect();
+        let is_custom =
+            self.origin.title.is_some() || captions.iter().any(|(_, caption)| matches!(caption, Caption::Own(_)));
+        if is_custom && self.origin.item.is_none() {
+            payload::encode_narration(self.origin.title.as_ref(), &captions)
         } else {
             String::new()
         }
@@ -74,48 +75,48 @@ fn is_variant(one: &AnySetup, other: &AnySetup) -> bool {
 }
 
 /// Returns the walkthrough of a run without narration: its edits, and the violations so far.
-pub(super) fn deeds(setup: &AnySetup, timeline: &Recording) -> Vec<StoryLine> {
+pub(super) fn edit_lines(setup: &AnySetup, timeline: &Recording) -> Vec<WalkthroughLine> {
     let names = setup.names();
-    let edits = timeline.edits().take(DEEDS_MAX);
-    let told =
-        edits.map(|(_, moment, edit)| StoryLine { time: moment.time, text: feed::edit_text(setup.spec, edit, names) });
-    let mut lines: Vec<StoryLine> = told.collect();
+    let edits = timeline.edits().take(LINES_MAX);
+    let edit_lines = edits
+        .map(|(_, moment, edit)| WalkthroughLine { time: moment.time, text: feed::edit_text(setup.spec, edit, names) });
+    let mut lines: Vec<WalkthroughLine> = edit_lines.collect();
     for finding in timeline.world().findings() {
         let Some(property) = setup.spec.properties.get(usize::from(finding.property)) else { continue };
         let text = Text::key("feed.broken").with("property", Arg::Word(property.name));
-        let place = lines.partition_point(|line| line.time <= finding.time);
-        lines.insert(place, StoryLine { time: finding.time, text });
+        let index = lines.partition_point(|line| line.time <= finding.time);
+        lines.insert(index, WalkthroughLine { time: finding.time, text });
     }
     lines
 }
 
 /// Returns the text of a caption. A key that no gallery scenario uses is shown literally.
-pub(super) fn text_of(spec: &'static AnySpec, said: &Said) -> Text {
-    match said {
-        Said::Key(key) if key == STRAYS => Text::key(STRAYS),
-        Said::Key(key) => gallery::narration(spec, key).map_or_else(|| Text::plain(key.clone()), Text::key),
-        Said::Own(own) => own.text(),
+pub(super) fn text_of(spec: &'static AnySpec, caption: &Caption) -> Text {
+    match caption {
+        Caption::Key(key) if key == DIVERGED_KEY => Text::key(DIVERGED_KEY),
+        Caption::Key(key) => gallery::narration(spec, key).map_or_else(|| Text::plain(key.clone()), Text::key),
+        Caption::Own(original) => original.text(),
     }
 }
 
 /// Returns the run's milestones as feed text: elections, commits and lost writes.
-pub(super) fn turns(timeline: &Recording) -> Vec<StoryLine> {
+pub(super) fn milestones(timeline: &Recording) -> Vec<WalkthroughLine> {
     let world = timeline.world();
     let (now, steps) = (world.time(), world.steps());
-    let turns = timeline.path().into_iter().flat_map(|segment| {
+    let milestones = timeline.path().into_iter().flat_map(|segment| {
         let journal = segment.journal;
-        let known = journal.marked().filter(move |note| note.step < segment.until);
-        known.filter_map(move |note| match note.mark? {
+        let notes = journal.marked().filter(move |note| note.step < segment.until);
+        notes.filter_map(move |note| match note.mark? {
             MarkKind::Leader | MarkKind::Milestone | MarkKind::Commit | MarkKind::Loss => {
                 let time = journal.step(note.step)?.time;
                 // The cursor may be between two events of the same time.
-                let is_told = note.step < steps || time > now;
-                is_told.then(|| StoryLine { time, text: feed::note_text(timeline.spec, journal, note) })
+                let is_visible = note.step < steps || time > now;
+                is_visible.then(|| WalkthroughLine { time, text: feed::note_text(timeline.spec, journal, note) })
             }
             MarkKind::Fault | MarkKind::Network | MarkKind::Client | MarkKind::Finding => None,
         })
     });
-    turns.take(DEEDS_MAX).collect()
+    milestones.take(LINES_MAX).collect()
 }
 
 /// Returns a gallery scenario's narration up to the point where the run's edits diverge from the scenario's.
@@ -125,20 +126,20 @@ pub(super) fn narration(item: &'static GalleryItem, setup: &AnySetup, timeline: 
     };
     let settings = parameters::values(setup).into_iter().map(|(name, value)| (name.to_owned(), value)).collect();
     let Ok((original, _)) =
-        LiveRun::of_script(setup.spec, &script, Some(item), &Overrides { settings, ..Overrides::default() })
+        LiveRun::from_script(setup.spec, &script, Some(item), &Overrides { settings, ..Overrides::default() })
     else {
         return Vec::new();
     };
-    if original.as_narrated().is_some_and(|own| is_variant(&own, setup)) {
+    if original.original_setup().is_some_and(|narrated| is_variant(&narrated, setup)) {
         return Vec::new();
     }
     let mine: Vec<Moment> = timeline.edits().map(|(_, moment, _)| moment).collect();
     let theirs: Vec<Moment> = original.timeline.edits().map(|(_, moment, _)| moment).collect();
-    let parted = mine.iter().zip(&theirs).position(|(mine, theirs)| mine != theirs);
-    let parted = parted.or((mine.len() != theirs.len()).then(|| mine.len().min(theirs.len())));
-    let until = parted.map_or(Time::MAX, |place| {
-        let times = [mine.get(place), theirs.get(place)];
+    let divergence = mine.iter().zip(&theirs).position(|(mine, theirs)| mine != theirs);
+    let divergence = divergence.or((mine.len() != theirs.len()).then(|| mine.len().min(theirs.len())));
+    let until = divergence.map_or(Time::MAX, |index| {
+        let times = [mine.get(index), theirs.get(index)];
         times.into_iter().flatten().map(|moment| moment.time).min().unwrap_or(Time::MAX)
     });
-    original.said.into_iter().filter(|(time, _)| *time <= until).collect()
+    original.captions.into_iter().filter(|(time, _)| *time <= until).collect()
 }

@@ -3,7 +3,7 @@
 //! The text is untrusted. Code that displays it must escape it for its output format.
 
 use super::token::{Token, Tokens};
-use crate::error::Problem;
+use crate::error::SessionError;
 use consistory_kernel::Time;
 use consistory_protocols::script::{is_control, quoted};
 use consistory_scene::{Arg, Text};
@@ -12,53 +12,53 @@ use core::fmt;
 /// The maximum length of a title, in characters.
 pub(super) const TITLE_MAX: usize = 100;
 /// The maximum length of a line of narration, in characters.
-pub(super) const SAID_MAX: usize = 400;
+pub(super) const CAPTION_MAX: usize = 400;
 
 /// The translation key that renders custom text.
 const KEY: &str = "own.text";
 
 /// A text written by the scenario's author, in one language or both.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Own {
+pub struct CustomText {
     en: Option<String>,
     zh: Option<String>,
 }
 
 /// One line of narration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Said {
+pub enum Caption {
     /// The translation key of a gallery scenario's line.
     Key(String),
     /// Custom text.
-    Own(Own),
+    Own(CustomText),
 }
 
 /// A run's captions with their times.
-pub type Narration = Vec<(Time, Said)>;
+pub type Narration = Vec<(Time, Caption)>;
 
-impl Own {
+impl CustomText {
     /// Parses the rest of a line, allowing at most `max_chars` characters per language.
-    pub(super) fn read(tokens: &mut Tokens<'_>, most: usize) -> Result<Self, Problem> {
-        let mut own = Self::default();
+    pub(super) fn parse(tokens: &mut Tokens<'_>, max_chars: usize) -> Result<Self, SessionError> {
+        let mut custom = Self::default();
         loop {
-            let language = tokens.need("expected.own")?;
-            let place = match language.text {
-                "en" => &mut own.en,
-                "zh" => &mut own.zh,
+            let language = tokens.require("expected.own")?;
+            let slot = match language.text {
+                "en" => &mut custom.en,
+                "zh" => &mut custom.zh,
                 _ => return Err(language.unexpected("expected.own")),
             };
-            if place.is_some() {
+            if slot.is_some() {
                 return Err(language.unexpected("expected.own_once"));
             }
-            *place = Some(unquoted(tokens.need("expected.quoted")?, most)?);
+            *slot = Some(unquote(tokens.require("expected.quoted")?, max_chars)?);
             if tokens.is_empty() {
-                return Ok(own);
+                return Ok(custom);
             }
         }
     }
 
     /// Returns whether `text` is custom text.
-    pub fn is(text: &Text) -> bool {
+    pub fn is_custom(text: &Text) -> bool {
         text.key == KEY
     }
 
@@ -72,12 +72,12 @@ impl Own {
 }
 
 /// Formats the text as it is written after `title` or `say`.
-impl fmt::Display for Own {
+impl fmt::Display for CustomText {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         let parts = [("en", &self.en), ("zh", &self.zh)];
         let parts = parts.into_iter().filter_map(|(language, text)| Some((language, text.as_ref()?)));
-        for (place, (language, text)) in parts.enumerate() {
-            formatter.write_str(if place == 0 { "" } else { " " })?;
+        for (slot, (language, text)) in parts.enumerate() {
+            formatter.write_str(if slot == 0 { "" } else { " " })?;
             formatter.write_str(language)?;
             write!(formatter, " {}", quoted(text))?;
         }
@@ -85,37 +85,37 @@ impl fmt::Display for Own {
     }
 }
 
-impl fmt::Display for Said {
+impl fmt::Display for Caption {
     fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Key(key) => formatter.write_str(key),
-            Self::Own(own) => own.fmt(formatter),
+            Self::Own(custom) => custom.fmt(formatter),
         }
     }
 }
 
 /// Returns the unescaped contents of a quoted token.
-fn unquoted(token: Token<'_>, most: usize) -> Result<String, Problem> {
+fn unquote(token: Token<'_>, max_chars: usize) -> Result<String, SessionError> {
     let inner = token.text.strip_prefix('"').ok_or_else(|| token.unexpected("expected.quoted"))?;
     let mut text = String::new();
-    let mut letters = (token.column + 1..).zip(inner.chars());
-    while let Some((column, letter)) = letters.next() {
+    let mut characters = (token.column + 1..).zip(inner.chars());
+    while let Some((column, character)) = characters.next() {
         let at = Token { column, ..token };
-        let letter = match letter {
-            '"' if text.trim().is_empty() => return Err(token.problem(Text::key("problem.own.empty"))),
-            '"' if text.chars().count() > most => {
-                let most = Arg::Number(i64::try_from(most).unwrap_or(i64::MAX));
-                return Err(token.problem(Text::key("problem.own.long").with("most", most)));
+        let character = match character {
+            '"' if text.trim().is_empty() => return Err(token.error(Text::key("problem.own.empty"))),
+            '"' if text.chars().count() > max_chars => {
+                let max_chars = Arg::Number(i64::try_from(max_chars).unwrap_or(i64::MAX));
+                return Err(token.error(Text::key("problem.own.long").with("most", max_chars)));
             }
             '"' => return Ok(text),
-            '\\' => match letters.next() {
-                Some((_, letter @ ('"' | '\\'))) => letter,
-                Some(_) | None => return Err(at.problem(Text::key("problem.own.backslash"))),
+            '\\' => match characters.next() {
+                Some((_, character @ ('"' | '\\'))) => character,
+                Some(_) | None => return Err(at.error(Text::key("problem.own.backslash"))),
             },
-            letter if is_control(letter) => return Err(at.problem(Text::key("problem.own.control"))),
-            letter => letter,
+            character if is_control(character) => return Err(at.error(Text::key("problem.own.control"))),
+            character => character,
         };
-        text.push(letter);
+        text.push(character);
     }
-    Err(token.problem(Text::key("problem.own.open")))
+    Err(token.error(Text::key("problem.own.open")))
 }

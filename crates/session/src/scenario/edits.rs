@@ -1,6 +1,6 @@
 //! Builds kernel edits, and converts the kernel's errors into user-facing ones.
 
-use crate::error::Problem;
+use crate::error::SessionError;
 use consistory_kernel::{AnyWorld, Edit, EditError, MS, OpKind, Opaque, ProcessId, ProcessStatus, SetupError};
 use consistory_protocols::AnySpec;
 use consistory_scene::{Arg, Text};
@@ -9,10 +9,10 @@ use consistory_scene::{Arg, Text};
 const SPREAD: u64 = 80 * MS;
 
 /// Parses a client's operation.
-pub(crate) fn operation_of(spec: &'static AnySpec, text: &str) -> Result<Opaque, Problem> {
+pub(crate) fn parse_operation(spec: &'static AnySpec, text: &str) -> Result<Opaque, SessionError> {
     spec.parse_op(text).ok_or_else(|| {
         let text = Text::key("problem.operation").with("operation", Arg::Plain(text.trim().to_owned()));
-        Problem::new(text.with("forms", Arg::Plain(spec.forms.join(", "))))
+        SessionError::new(text.with("forms", Arg::Plain(spec.forms.join(", "))))
     })
 }
 
@@ -33,7 +33,7 @@ fn waiting(world: &AnyWorld) -> Vec<(u64, ProcessId)> {
 pub(crate) fn spread(world: &AnyWorld) -> Vec<Edit> {
     let waiting = waiting(world);
     let first = waiting.first().map_or(0, |(fires_at, _)| fires_at.saturating_sub(world.time()));
-    (0..).zip(waiting).map(|(place, (_, id))| Edit::Rearm(id, first + place * SPREAD)).collect()
+    (0..).zip(waiting).map(|(index, (_, id))| Edit::Rearm(id, first + index * SPREAD)).collect()
 }
 
 /// Returns edits that rearm all timeouts to expire with the earliest one.
@@ -44,8 +44,8 @@ pub(crate) fn align(world: &AnyWorld) -> Vec<Edit> {
 }
 
 /// Converts the error of a run that cannot start.
-pub(crate) fn unfit(error: SetupError) -> Problem {
-    Problem::new(match error {
+pub(crate) fn setup_error(error: SetupError) -> SessionError {
+    SessionError::new(match error {
         SetupError::NoNodes | SetupError::TooManyProcesses => Text::key("problem.setup.processes"),
         SetupError::NoSuchNode(id) => Text::key("problem.setup.no_node").with("node", Arg::Process(id)),
         SetupError::OutOfRange => Text::key("problem.setup.out_of_range"),
@@ -89,7 +89,7 @@ pub(crate) fn limits(edit: &Edit) -> &'static str {
 }
 
 /// Converts the error of a rejected edit. `limits` is the translation key of the edit's valid range.
-pub(crate) fn refusal(error: EditError, limits: &'static str) -> Problem {
+pub(crate) fn edit_error(error: EditError, limits: &'static str) -> SessionError {
     let about = |key, id: ProcessId| Text::key(key).with("node", Arg::Process(id));
     let text = match error {
         EditError::NoSuchProcess(id) => about("problem.edit.no_process", id),
@@ -120,5 +120,5 @@ pub(crate) fn refusal(error: EditError, limits: &'static str) -> Problem {
         }
         EditError::Halted => Text::key("problem.edit.halted"),
     };
-    Problem::new(text)
+    SessionError::new(text)
 }

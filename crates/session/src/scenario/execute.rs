@@ -2,7 +2,7 @@
 
 use super::custom_text::Narration;
 use super::parse::{Action, Condition, Expected, Line, Script, Setting, Statement, Token, Tokens, line};
-use crate::error::Problem;
+use crate::error::SessionError;
 use crate::scenario::parameters::Overrides;
 use crate::scenario::{edits, notation, parameters, rules};
 use consistory_kernel::{
@@ -20,11 +20,11 @@ const EDITS_MAX: u32 = 20_000;
 
 /// The result of executing a script.
 #[derive(Clone, Debug, Default)]
-pub struct Performed {
+pub struct Execution {
     /// The narration.
     pub said: Narration,
     /// Expectations that were not met, and conditions that did not come true in time.
-    pub unmet: Vec<Problem>,
+    pub unmet: Vec<SessionError>,
     /// The time of the first unmet expectation.
     pub astray: Option<Time>,
     /// Where the page opens the run.
@@ -34,7 +34,11 @@ pub struct Performed {
 }
 
 /// Builds the setup from a script's leading lines and the overrides. Returns it with the number of lines consumed.
-pub fn start(spec: &'static AnySpec, script: &Script<'_>, overrides: &Overrides) -> Result<(AnySetup, usize), Problem> {
+pub fn start(
+    spec: &'static AnySpec,
+    script: &Script<'_>,
+    overrides: &Overrides,
+) -> Result<(AnySetup, usize), SessionError> {
     let mut setup = spec.defaults();
     let mut directives = Vec::new();
     let mut used = 0;
@@ -42,7 +46,7 @@ pub fn start(spec: &'static AnySpec, script: &Script<'_>, overrides: &Overrides)
         match &line.statement {
             Statement::Set(settings) if line.at.is_none() => {
                 for (name, value) in settings {
-                    parameters::set(&mut setup, name.text, value.text).map_err(|problem| placed(problem, *value))?;
+                    parameters::set(&mut setup, name.text, value.text).map_err(|error| at_token(error, *value))?;
                 }
             }
             // A rule disabled at time zero is part of the setup.
@@ -64,7 +68,7 @@ pub fn start(spec: &'static AnySpec, script: &Script<'_>, overrides: &Overrides)
         let directive = spec.parse_directive(keyword.text, &words, setup.names());
         let directive = directive.ok_or_else(|| {
             let text = Text::key("problem.scenario.directive").with("keyword", Arg::Plain(keyword.text.to_owned()));
-            keyword.problem(text)
+            keyword.error(text)
         })?;
         if id.0 >= setup.nodes {
             return Err(node.unexpected("expected.node"));
@@ -75,41 +79,41 @@ pub fn start(spec: &'static AnySpec, script: &Script<'_>, overrides: &Overrides)
 }
 
 /// Executes the lines after the setup. If `until` is given, the run ends at exactly that time.
-pub fn perform(
+pub fn execute(
     setup: &AnySetup,
     lines: &[Line<'_>],
     until: Option<Time>,
     timeline: &mut Recording,
-) -> Result<Performed, Problem> {
-    let mut performed = Performed::default();
+) -> Result<Execution, SessionError> {
+    let mut execution = Execution::default();
     let limit = until.unwrap_or(TIME_MAX).min(TIME_MAX);
     for line in lines {
         if let Some(moment) = line.at {
             let now = timeline.world().time();
             if moment.time < now || moment.time > TIME_MAX {
                 let time = Arg::Time(now);
-                return Err(line.token.problem(Text::key("problem.scenario.past").with("time", time)));
+                return Err(line.token.error(Text::key("problem.scenario.past").with("time", time)));
             }
             if moment.time > limit {
                 break;
             }
             timeline.seek(moment);
         }
-        statement(setup, line, limit, timeline, &mut performed)?;
-        if performed.stopped {
+        statement(setup, line, limit, timeline, &mut execution)?;
+        if execution.stopped {
             break;
         }
-        if !performed.unmet.is_empty() {
-            performed.astray.get_or_insert(timeline.world().time());
+        if !execution.unmet.is_empty() {
+            execution.astray.get_or_insert(timeline.world().time());
         }
         if timeline.world().edits() > EDITS_MAX {
-            return Err(line.token.problem(Text::key("problem.scenario.too_long")));
+            return Err(line.token.error(Text::key("problem.scenario.too_long")));
         }
     }
     if until.is_some() {
         timeline.advance(limit);
     }
-    Ok(performed)
+    Ok(execution)
 }
 
 fn statement(
@@ -117,14 +121,14 @@ fn statement(
     line: &Line<'_>,
     limit: Time,
     timeline: &mut Recording,
-    performed: &mut Performed,
-) -> Result<(), Problem> {
+    execution: &mut Execution,
+) -> Result<(), SessionError> {
     let now = timeline.world().time();
     match &line.statement {
         Statement::Set(settings) => {
             for (name, value) in settings {
-                let edit =
-                    parameters::turn(setup.spec, name.text, value.text).map_err(|problem| placed(problem, *value))?;
+                let edit = parameters::live_edit(setup.spec, name.text, value.text)
+                    .map_err(|error| at_token(error, *value))?;
                 apply(timeline, edit, line.token)?;
             }
         }
@@ -134,7 +138,7 @@ fn statement(
             }
         }
         Statement::Run(duration) => {
-            performed.stopped = limit < TIME_MAX && now + duration > limit;
+            execution.stopped = limit < TIME_MAX && now + duration > limit;
             // `run 0ms` must not advance past the remaining events of the current time.
             if *duration > 0 {
                 timeline.advance((now + duration).min(limit));
@@ -143,34 +147,34 @@ fn statement(
         Statement::Await(condition, within) => {
             let deadline = (now + within).min(limit);
             if !wait(timeline, condition, deadline)? {
-                performed.stopped = limit < TIME_MAX && now + within > limit;
-                performed.unmet.push(unmet("problem.scenario.await", condition, line));
+                execution.stopped = limit < TIME_MAX && now + within > limit;
+                execution.unmet.push(unmet("problem.scenario.await", condition, line));
             }
         }
         Statement::Expect(expected) => {
-            if let Some(problem) = disappointment(timeline, expected, line)? {
-                performed.unmet.push(problem);
+            if let Some(error) = check_expectation(timeline, expected, line)? {
+                execution.unmet.push(error);
             }
         }
-        Statement::Say(said) => performed.said.push((now, said.clone())),
-        Statement::Cursor(moment) => performed.cursor = Some(*moment),
+        Statement::Say(caption) => execution.said.push((now, caption.clone())),
+        Statement::Cursor(moment) => execution.cursor = Some(*moment),
         Statement::Directive(keyword, _) if setup.spec.directives.contains(&keyword.text) => {
-            return Err(keyword.problem(Text::key("problem.scenario.too_late")));
+            return Err(keyword.error(Text::key("problem.scenario.too_late")));
         }
         Statement::Directive(keyword, arguments) => apply(timeline, order(setup, *keyword, arguments)?, line.token)?,
     }
     Ok(())
 }
 
-fn apply(timeline: &mut Recording, edit: Edit, token: Token<'_>) -> Result<(), Problem> {
+fn apply(timeline: &mut Recording, edit: Edit, token: Token<'_>) -> Result<(), SessionError> {
     let limits = edits::limits(&edit);
-    timeline.edit(edit).map_err(|error| placed(edits::refusal(error, limits), token))
+    timeline.edit(edit).map_err(|error| at_token(edits::edit_error(error, limits), token))
 }
 
 /// Runs until a condition holds. Returns `false` if it does not hold by the deadline.
-fn wait(timeline: &mut Recording, condition: &Condition<'_>, deadline: Time) -> Result<bool, Problem> {
+fn wait(timeline: &mut Recording, condition: &Condition<'_>, deadline: Time) -> Result<bool, SessionError> {
     loop {
-        if is_so(timeline.spec, timeline.world(), condition)? {
+        if evaluate(timeline.spec, timeline.world(), condition)? {
             return Ok(true);
         }
         match timeline.next_time() {
@@ -179,41 +183,45 @@ fn wait(timeline: &mut Recording, condition: &Condition<'_>, deadline: Time) -> 
             }
             _ => {
                 timeline.advance(deadline);
-                return is_so(timeline.spec, timeline.world(), condition);
+                return evaluate(timeline.spec, timeline.world(), condition);
             }
         }
     }
 }
 
 /// Evaluates a built-in or protocol-specific condition.
-fn is_so(spec: &'static AnySpec, world: &AnyWorld, condition: &Condition<'_>) -> Result<bool, Problem> {
+fn evaluate(spec: &'static AnySpec, world: &AnyWorld, condition: &Condition<'_>) -> Result<bool, SessionError> {
     let words: Vec<&str> = condition.iter().map(|token| token.text).collect();
-    let so = match words.as_slice() {
+    let holds = match words.as_slice() {
         ["idle"] => Some(world.process_ids().all(|id| world.client(id).is_none_or(|client| client.pending.is_none()))),
         ["operations", "ok", count] => count.parse().ok().map(|count: u64| world.counters().operations_ok >= count),
         _ => spec.condition(world, &words),
     };
     let first = condition.first().copied();
-    so.ok_or_else(|| match first {
+    holds.ok_or_else(|| match first {
         Some(token) => token.unexpected("expected.condition"),
-        None => Problem::new(Text::key("problem.scenario.no_protocol")),
+        None => SessionError::new(Text::key("problem.scenario.no_protocol")),
     })
 }
 
 /// Evaluates the argument of an `expect` statement, such as `stale-read reached`, at the cursor.
 ///
 /// Returns `None` if the expectation is met, and an error if the protocol has no such property or condition.
-pub fn expect(timeline: &Recording, expectation: &str) -> Result<Option<Problem>, Problem> {
+pub fn expect(timeline: &Recording, expectation: &str) -> Result<Option<SessionError>, SessionError> {
     let text = format!("expect {expectation}");
     // The user never sees this text, so positions in it are meaningless.
-    let unplaced = Problem::unplaced;
-    let mut tokens = Tokens::of(&text, 1);
-    let read = line(&mut tokens).and_then(|line| tokens.finish().map(|()| line)).map_err(unplaced)?;
+    let without_position = SessionError::without_position;
+    let mut tokens = Tokens::new(&text, 1);
+    let read = line(&mut tokens).and_then(|line| tokens.finish().map(|()| line)).map_err(without_position)?;
     let Statement::Expect(expected) = &read.statement else { return Ok(None) };
-    disappointment(timeline, expected, &read).map(|problem| problem.map(unplaced)).map_err(unplaced)
+    check_expectation(timeline, expected, &read).map(|error| error.map(without_position)).map_err(without_position)
 }
 
-fn disappointment(timeline: &Recording, expected: &Expected<'_>, line: &Line<'_>) -> Result<Option<Problem>, Problem> {
+fn check_expectation(
+    timeline: &Recording,
+    expected: &Expected<'_>,
+    line: &Line<'_>,
+) -> Result<Option<SessionError>, SessionError> {
     let world = timeline.world();
     let violated = |property: u8| world.findings().iter().any(|finding| finding.property == property);
     let (met, key, subject) = match expected {
@@ -231,38 +239,38 @@ fn disappointment(timeline: &Recording, expected: &Expected<'_>, line: &Line<'_>
             (reached, "problem.scenario.expect_reached", vec![*token])
         }
         Expected::So(condition) => {
-            (is_so(timeline.spec, world, condition)?, "problem.scenario.expect_so", condition.clone())
+            (evaluate(timeline.spec, world, condition)?, "problem.scenario.expect_so", condition.clone())
         }
         Expected::Not(condition) => {
-            (!is_so(timeline.spec, world, condition)?, "problem.scenario.expect_not", condition.clone())
+            (!evaluate(timeline.spec, world, condition)?, "problem.scenario.expect_not", condition.clone())
         }
     };
     Ok((!met).then(|| unmet(key, &subject, line)))
 }
 
-fn unmet(key: &'static str, subject: &[Token<'_>], line: &Line<'_>) -> Problem {
+fn unmet(key: &'static str, subject: &[Token<'_>], line: &Line<'_>) -> SessionError {
     let words: Vec<&str> = subject.iter().map(|token| token.text).collect();
-    line.token.problem(Text::key(key).with("subject", Arg::Plain(words.join(" "))))
+    line.token.error(Text::key(key).with("subject", Arg::Plain(words.join(" "))))
 }
 
 /// Converts an action into edits, given the current world.
-pub(crate) fn edits_of(setup: &AnySetup, action: &Action<'_>, world: &AnyWorld) -> Result<Vec<Edit>, Problem> {
+pub(crate) fn edits_of(setup: &AnySetup, action: &Action<'_>, world: &AnyWorld) -> Result<Vec<Edit>, SessionError> {
     match action {
         Action::Spread => Ok(edits::spread(world)),
         Action::Align => Ok(edits::align(world)),
-        other => timeless_edits_of(setup, other),
+        other => stateless_edits_of(setup, other),
     }
 }
 
 /// Parses one statement and converts it into edits.
-pub fn edits_of_statement(setup: &AnySetup, text: &str) -> Result<Vec<Edit>, Problem> {
-    let mut tokens = Tokens::of(text, 1);
+pub fn edits_of_statement(setup: &AnySetup, text: &str) -> Result<Vec<Edit>, SessionError> {
+    let mut tokens = Tokens::new(text, 1);
     let Line { token, at, statement } = line(&mut tokens)?;
     tokens.finish()?;
     match (at, statement) {
-        (None, Statement::Act(action)) => timeless_edits_of(setup, &action),
+        (None, Statement::Act(action)) => stateless_edits_of(setup, &action),
         (None, Statement::Set(settings)) => {
-            settings.iter().map(|(name, value)| parameters::turn(setup.spec, name.text, value.text)).collect()
+            settings.iter().map(|(name, value)| parameters::live_edit(setup.spec, name.text, value.text)).collect()
         }
         (None, Statement::Directive(keyword, arguments)) => Ok(vec![order(setup, keyword, &arguments)?]),
         _ => Err(token.unexpected("expected.statement")),
@@ -270,22 +278,20 @@ pub fn edits_of_statement(setup: &AnySetup, text: &str) -> Result<Vec<Edit>, Pro
 }
 
 /// Converts a protocol-specific statement into an edit.
-pub(crate) fn order(setup: &AnySetup, keyword: Token<'_>, arguments: &[Token<'_>]) -> Result<Edit, Problem> {
+pub(crate) fn order(setup: &AnySetup, keyword: Token<'_>, arguments: &[Token<'_>]) -> Result<Edit, SessionError> {
     let mut words = vec![keyword.text];
     words.extend(arguments.iter().map(|token| token.text));
     if let Some((whom, body)) = setup.spec.order(&words, setup.names()) {
         return Ok(Edit::Order(Rc::new(Order { text: words.join(" "), whom, body })));
     }
     Err(match setup.spec.order_form(keyword.text) {
-        Some((form, _)) => {
-            keyword.problem(Text::key("problem.scenario.order").with("form", Arg::Plain(form.to_owned())))
-        }
+        Some((form, _)) => keyword.error(Text::key("problem.scenario.order").with("form", Arg::Plain(form.to_owned()))),
         None => keyword.unexpected("expected.statement"),
     })
 }
 
 /// Converts an action into edits. Returns none for actions that depend on the current world.
-fn timeless_edits_of(setup: &AnySetup, action: &Action<'_>) -> Result<Vec<Edit>, Problem> {
+fn stateless_edits_of(setup: &AnySetup, action: &Action<'_>) -> Result<Vec<Edit>, SessionError> {
     let id = |token: &Token<'_>| process(setup, *token);
     let edit = match action {
         Action::Spread | Action::Align => return Ok(Vec::new()),
@@ -312,9 +318,9 @@ fn timeless_edits_of(setup: &AnySetup, action: &Action<'_>) -> Result<Vec<Edit>,
         Action::Next { from, to, kind, act } => next_message(setup, (from, to), *kind, *act)?,
         Action::Client { client, via, operation } => {
             let words: Vec<&str> = operation.iter().map(|token| token.text).collect();
-            let op = edits::operation_of(setup.spec, &words.join(" "));
+            let op = edits::parse_operation(setup.spec, &words.join(" "));
             let first = operation.first().copied().unwrap_or(*client);
-            let op = op.map_err(|problem| placed(problem, first))?;
+            let op = op.map_err(|error| at_token(error, first))?;
             Edit::Invoke { client: id(client)?, op, target: via.as_ref().map(id).transpose()? }
         }
         Action::Slow(node, time) => Edit::Slow(id(node)?, *time),
@@ -325,14 +331,14 @@ fn timeless_edits_of(setup: &AnySetup, action: &Action<'_>) -> Result<Vec<Edit>,
             return Ok(directions(id(from)?, id(to)?, *both, |from, to| Edit::Flap { from, to, up, down }));
         }
         Action::Calm => Edit::Calm,
-        Action::Storm(storm) => Edit::Storm(*storm),
+        Action::Storm(options) => Edit::Storm(*options),
         Action::Adversary(on) => Edit::Adversary(*on),
         Action::Mutant(token, rule) => Edit::Rule(mutant(setup.spec, *token)?, *rule),
         Action::Workload(client, parts) => Edit::Workload(id(client)?, workload(setup, parts)?),
         Action::Patience(client, parts) => {
             let mut policy = setup.policy;
             for (name, value) in parts {
-                let set = notation::set_patience(&mut policy, name.text, value.text);
+                let set = notation::set_timeout(&mut policy, name.text, value.text);
                 set.ok_or_else(|| name.unexpected("expected.patience"))?;
             }
             Edit::Patience(id(client)?, policy)
@@ -342,7 +348,7 @@ fn timeless_edits_of(setup: &AnySetup, action: &Action<'_>) -> Result<Vec<Edit>,
 }
 
 /// Builds a workload from its options. Returns `None`, which stops the workload, if there are none.
-fn workload(setup: &AnySetup, parts: &[Setting<'_>]) -> Result<Option<Rc<Workload>>, Problem> {
+fn workload(setup: &AnySetup, parts: &[Setting<'_>]) -> Result<Option<Rc<Workload>>, SessionError> {
     let mut workload = notation::default_workload();
     for (name, value) in parts {
         let set = notation::set_workload(&mut workload, setup.names(), name.text, value.text);
@@ -356,12 +362,12 @@ fn next_message(
     (from, to): (&Token<'_>, &Token<'_>),
     kind: Option<Token<'_>>,
     act: MessageAct,
-) -> Result<Edit, Problem> {
+) -> Result<Edit, SessionError> {
     let number = |token: Token<'_>| match token.text {
         "request" | "response" => Ok(Body::CLIENT_KIND),
         name => {
-            let known = (0_u8..).zip(setup.spec.messages).find(|(_, look)| look.name == name);
-            known.map(|(number, _)| number).ok_or_else(|| token.unexpected("expected.kind"))
+            let found = (0_u8..).zip(setup.spec.messages).find(|(_, look)| look.name == name);
+            found.map(|(number, _)| number).ok_or_else(|| token.unexpected("expected.kind"))
         }
     };
     let kind = kind.map(number).transpose()?;
@@ -372,25 +378,25 @@ fn directions(from: ProcessId, to: ProcessId, both: bool, edit: impl Fn(ProcessI
     if both { vec![edit(from, to), edit(to, from)] } else { vec![edit(from, to)] }
 }
 
-fn process(setup: &AnySetup, token: Token<'_>) -> Result<ProcessId, Problem> {
+fn process(setup: &AnySetup, token: Token<'_>) -> Result<ProcessId, SessionError> {
     setup.names().parse(setup.clients, token.text).ok_or_else(|| token.unexpected("expected.process"))
 }
 
-fn message_id(token: Token<'_>) -> Result<MessageId, Problem> {
+fn message_id(token: Token<'_>) -> Result<MessageId, SessionError> {
     let number = token.text.strip_prefix('m').and_then(|number| number.parse().ok());
     number.map(MessageId).ok_or_else(|| token.unexpected("expected.message"))
 }
 
-fn mutant(spec: &'static AnySpec, token: Token<'_>) -> Result<u8, Problem> {
+fn mutant(spec: &'static AnySpec, token: Token<'_>) -> Result<u8, SessionError> {
     rules::number(spec, token.text).ok_or_else(|| token.unexpected("expected.mutant"))
 }
 
-fn property(spec: &'static AnySpec, token: Token<'_>) -> Result<u8, Problem> {
+fn property(spec: &'static AnySpec, token: Token<'_>) -> Result<u8, SessionError> {
     let found = (0..).zip(spec.properties).find(|(_, property)| property.id == token.text);
     found.map(|(number, _)| number).ok_or_else(|| token.unexpected("expected.property"))
 }
 
 /// Gives an error the position of `token`, unless it already has one.
-pub(crate) fn placed(problem: Problem, token: Token<'_>) -> Problem {
-    if problem.line.is_some() { problem } else { problem.at(token.line, token.column) }
+pub(crate) fn at_token(error: SessionError, token: Token<'_>) -> SessionError {
+    if error.line.is_some() { error } else { error.at(token.line, token.column) }
 }

@@ -14,10 +14,12 @@ pub(crate) mod rules;
 mod token;
 mod transcript;
 
-pub use custom_text::{Narration, Own, Said};
+#[doc(hidden)]
+pub use crate::compat::scenario_names::*;
+pub use custom_text::{Caption, CustomText, Narration};
 pub use execute::edits_of_statement;
-pub use execute::{Performed, TIME_MAX, expect, perform, start};
-pub(crate) use execute::{edits_of, order, placed};
+pub use execute::{Execution, TIME_MAX, execute, expect, start};
+pub(crate) use execute::{at_token, edits_of, order};
 pub use parse::{Action, Condition, Expected, Line, Script, Statement};
 pub use print::{print, statement};
 pub use transcript::transcript;

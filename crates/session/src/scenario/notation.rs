@@ -8,7 +8,7 @@ use consistory_protocols::script::{duration_text, latency_text, parse_duration, 
 const NEVER: Time = 86_400_000_000;
 
 /// The names of the weights, in the order of [`Workload::weights`].
-pub const MIX: [&str; 4] = ["read", "write", "cas", "append"];
+pub const WEIGHT_NAMES: [&str; 4] = ["read", "write", "cas", "append"];
 
 /// Returns the workload that a `workload` statement starts from.
 pub fn default_workload() -> Workload {
@@ -36,8 +36,8 @@ pub fn set_workload(workload: &mut Workload, names: Names, name: &str, value: &s
             }
         }
         _ => {
-            let place = MIX.iter().position(|known| *known == name)?;
-            workload.weights[place] = value.parse().ok().filter(|weight| *weight <= 100)?;
+            let index = WEIGHT_NAMES.iter().position(|candidate| *candidate == name)?;
+            workload.weights[index] = value.parse().ok().filter(|weight| *weight <= 100)?;
         }
     }
     Some(())
@@ -47,7 +47,7 @@ pub fn set_workload(workload: &mut Workload, names: Names, name: &str, value: &s
 pub fn workload_text(workload: &Workload, names: Names) -> String {
     let plain = default_workload();
     let mut parts = Vec::new();
-    for (name, weight) in MIX.iter().zip(workload.weights).filter(|(_, weight)| *weight > 0) {
+    for (name, weight) in WEIGHT_NAMES.iter().zip(workload.weights).filter(|(_, weight)| *weight > 0) {
         parts.push(format!("{name}={weight}"));
     }
     if workload.keys != plain.keys {
@@ -69,28 +69,28 @@ pub fn workload_text(workload: &Workload, names: Names) -> String {
 }
 
 /// Sets one option of random fault injection. Returns `None` if the name or the value is invalid.
-pub fn set_storm(storm: &mut Storm, name: &str, value: &str) -> Option<()> {
+pub fn set_fault_injection(options: &mut Storm, name: &str, value: &str) -> Option<()> {
     match (name, value) {
-        ("faults", count) => storm.faults = count.parse().ok()?,
-        ("every", range) => storm.every = parse_range(range)?,
-        ("lasting", range) => storm.lasting = parse_range(range)?,
-        ("spare", "majority") => storm.spares_majority = true,
-        ("spare", "nobody") => storm.spares_majority = false,
+        ("faults", count) => options.faults = count.parse().ok()?,
+        ("every", range) => options.every = parse_range(range)?,
+        ("lasting", range) => options.lasting = parse_range(range)?,
+        ("spare", "majority") => options.spares_majority = true,
+        ("spare", "nobody") => options.spares_majority = false,
         _ => return None,
     }
     Some(())
 }
 
 /// Formats the options of random fault injection.
-pub fn storm_text(storm: &Storm) -> String {
+pub fn fault_injection_text(options: &Storm) -> String {
     let range = |(low, high): (Time, Time)| format!("{}..{}", duration_text(low), duration_text(high));
-    let spare = if storm.spares_majority { "majority" } else { "nobody" };
-    let (every, lasting) = (range(storm.every), range(storm.lasting));
-    format!("faults={} every={every} lasting={lasting} spare={spare}", storm.faults)
+    let spare = if options.spares_majority { "majority" } else { "nobody" };
+    let (every, lasting) = (range(options.every), range(options.lasting));
+    format!("faults={} every={every} lasting={lasting} spare={spare}", options.faults)
 }
 
 /// Sets one of a client's timeouts. Returns `None` if the name or the value is invalid.
-pub fn set_patience(policy: &mut ClientPolicy, name: &str, value: &str) -> Option<()> {
+pub fn set_timeout(policy: &mut ClientPolicy, name: &str, value: &str) -> Option<()> {
     let time =
         if value == "never" { NEVER } else { parse_duration(value).filter(|time| (1..=NEVER).contains(time))? };
     match name {
@@ -102,7 +102,7 @@ pub fn set_patience(policy: &mut ClientPolicy, name: &str, value: &str) -> Optio
 }
 
 /// Formats a client's timeouts.
-pub fn patience_text(policy: ClientPolicy) -> String {
+pub fn timeouts_text(policy: ClientPolicy) -> String {
     let time = |time: Time| if time == NEVER { "never".to_owned() } else { duration_text(time) };
     format!("retry={} give_up={}", time(policy.retry_after), time(policy.give_up_after))
 }

@@ -1,6 +1,6 @@
 //! Reads and sets parameters by name: those common to all runs, and the protocol's own.
 
-use crate::error::Problem;
+use crate::error::SessionError;
 use crate::scenario::rules;
 use consistory_kernel::{AnyWorld, Choice, Edit, Latency, MS, PPM, ParameterKind, Ppm, Setting, Time};
 use consistory_protocols::script::{
@@ -12,7 +12,7 @@ use consistory_scene::{Arg, Text};
 
 /// A parameter with its value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Dial {
+pub struct ParameterInfo {
     /// Its name in the scenario language, for example `election_timeout`.
     pub name: &'static str,
     /// Its display name.
@@ -22,14 +22,14 @@ pub struct Dial {
     /// The value that the run started with.
     pub at_start: String,
     /// The type and range of its values.
-    pub kind: DialKind,
+    pub kind: ParameterType,
     /// Whether it can change during the run. Otherwise a change starts a new run.
     pub live: bool,
 }
 
 /// The type of a parameter's values, with their range.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum DialKind {
+pub enum ParameterType {
     /// One of several named choices.
     Choice {
         /// The choices.
@@ -91,20 +91,21 @@ const COMMON: [&str; 9] =
     ["nodes", "clients", "seed", "latency", "loss", "duplicate", "reorder", "client_retry", "client_give_up"];
 
 /// The range of client timeouts, in microseconds.
-const PATIENCE: (Time, Time) = (MS, 600_000 * MS);
+const CLIENT_TIMEOUT_RANGE: (Time, Time) = (MS, 600_000 * MS);
 
 /// Sets a parameter before the run starts.
-pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), Problem> {
+pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), SessionError> {
     let bad = |expected| bad_value(name, value, expected);
     match name {
         _ if counts_nodes(setup.spec, name) => {
             let others = if name == "nodes" { 0 } else { setup.spec.staff };
-            let (least, most) = (setup.spec.staff + 1 - others, setup.spec.nodes_max - others);
-            setup.nodes = others + count(value, least, most).ok_or_else(|| out_of_range(name, value, least, most))?;
+            let (min_value, max_value) = (setup.spec.staff + 1 - others, setup.spec.nodes_max - others);
+            setup.nodes = others
+                + count(value, min_value, max_value).ok_or_else(|| out_of_range(name, value, min_value, max_value))?;
         }
         "clients" => {
-            let most = clients_max(setup.spec);
-            setup.clients = count(value, 0, most).ok_or_else(|| out_of_range(name, value, 0, most))?;
+            let max_value = clients_max(setup.spec);
+            setup.clients = count(value, 0, max_value).ok_or_else(|| out_of_range(name, value, 0, max_value))?;
         }
         "seed" => setup.seed = value.parse().map_err(|_| bad("expected.seed"))?,
         "latency" => setup.network.latency = parse_latency(value).ok_or_else(|| bad("expected.latency"))?,
@@ -112,10 +113,12 @@ pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), Problem>
         "duplicate" => setup.network.duplicate = parse_ratio(value).ok_or_else(|| bad("expected.ratio"))?,
         "reorder" => setup.network.reorder = parse_ratio(value).ok_or_else(|| bad("expected.ratio"))?,
         "mutant" => rules::set(setup, value)?,
-        "client_retry" => setup.policy.retry_after = patience(value).ok_or_else(|| bad("expected.duration"))?,
-        "client_give_up" => setup.policy.give_up_after = patience(value).ok_or_else(|| bad("expected.duration"))?,
+        "client_retry" => setup.policy.retry_after = parse_timeout(value).ok_or_else(|| bad("expected.duration"))?,
+        "client_give_up" => {
+            setup.policy.give_up_after = parse_timeout(value).ok_or_else(|| bad("expected.duration"))?;
+        }
         _ => {
-            let (number, setting) = own(setup.spec, name, value)?;
+            let (number, setting) = parse_protocol_parameter(setup.spec, name, value)?;
             setup.spec.parameters()[usize::from(number)].set(&mut setup.config, &setting);
         }
     }
@@ -123,14 +126,14 @@ pub fn set(setup: &mut AnySetup, name: &str, value: &str) -> Result<(), Problem>
 }
 
 /// Returns whether a protocol's runs have a parameter of this name.
-pub(crate) fn knows(spec: &'static AnySpec, name: &str) -> bool {
+pub(crate) fn has_parameter(spec: &'static AnySpec, name: &str) -> bool {
     COMMON.contains(&name)
         || counts_nodes(spec, name)
         || spec.parameters().iter().any(|parameter| parameter.name == name)
 }
 
 /// Applies overrides to the parameters and rules before the run starts.
-pub(crate) fn replace(setup: &mut AnySetup, overrides: &Overrides) -> Result<(), Problem> {
+pub(crate) fn replace(setup: &mut AnySetup, overrides: &Overrides) -> Result<(), SessionError> {
     for (name, value) in &overrides.settings {
         set(setup, name, value)?;
     }
@@ -141,7 +144,7 @@ pub(crate) fn replace(setup: &mut AnySetup, overrides: &Overrides) -> Result<(),
 }
 
 /// Returns the edit that changes a parameter while the run is in progress.
-pub fn turn(spec: &'static AnySpec, name: &str, value: &str) -> Result<Edit, Problem> {
+pub fn live_edit(spec: &'static AnySpec, name: &str, value: &str) -> Result<Edit, SessionError> {
     let bad = |expected| bad_value(name, value, expected);
     match name {
         "latency" => Ok(Edit::Latency(parse_latency(value).ok_or_else(|| bad("expected.latency"))?)),
@@ -151,7 +154,7 @@ pub fn turn(spec: &'static AnySpec, name: &str, value: &str) -> Result<Edit, Pro
         _ if counts_nodes(spec, name) => Err(fixed_parameter(name)),
         "clients" | "seed" | "client_retry" | "client_give_up" => Err(fixed_parameter(name)),
         _ => {
-            let (number, setting) = own(spec, name, value)?;
+            let (number, setting) = parse_protocol_parameter(spec, name, value)?;
             if !spec.parameters()[usize::from(number)].live {
                 return Err(fixed_parameter(name));
             }
@@ -173,16 +176,16 @@ fn clients_max(spec: &AnySpec) -> u16 {
     if spec.has_clients() { CLIENTS_MAX } else { 0 }
 }
 
-fn fixed_parameter(name: &str) -> Problem {
-    Problem::new(Text::key("problem.parameter.fixed").with("name", Arg::Plain(name.to_owned())))
+fn fixed_parameter(name: &str) -> SessionError {
+    SessionError::new(Text::key("problem.parameter.fixed").with("name", Arg::Plain(name.to_owned())))
 }
 
 /// Finds one of the protocol's own parameters by name, and returns its index and the parsed value.
-fn own(spec: &'static AnySpec, name: &str, value: &str) -> Result<(u8, Setting), Problem> {
+fn parse_protocol_parameter(spec: &'static AnySpec, name: &str, value: &str) -> Result<(u8, Setting), SessionError> {
     let found = (0_u8..).zip(spec.parameters()).find(|(_, parameter)| parameter.name == name);
     let Some((number, parameter)) = found else {
         let text = Text::key("problem.parameter.unknown").with("name", Arg::Plain(name.to_owned()));
-        return Err(Problem::new(text.with("known", Arg::Plain(known_names(spec)))));
+        return Err(SessionError::new(text.with("known", Arg::Plain(known_names(spec)))));
     };
     let (setting, expected) = match parameter.kind {
         ParameterKind::Number(..) => (value.parse().ok().map(Setting::Number), "expected.number"),
@@ -207,8 +210,13 @@ fn own(spec: &'static AnySpec, name: &str, value: &str) -> Result<(u8, Setting),
 }
 
 fn known_names(spec: &'static AnySpec) -> String {
-    let own = spec.parameters().into_iter().map(|parameter| parameter.name);
-    COMMON.into_iter().chain((spec.staff > 0).then_some("servers")).chain(own).collect::<Vec<_>>().join(", ")
+    let protocol_parameters = spec.parameters().into_iter().map(|parameter| parameter.name);
+    COMMON
+        .into_iter()
+        .chain((spec.staff > 0).then_some("servers"))
+        .chain(protocol_parameters)
+        .collect::<Vec<_>>()
+        .join(", ")
 }
 
 fn limits_text(kind: ParameterKind) -> String {
@@ -245,18 +253,21 @@ pub(crate) fn values(setup: &AnySetup) -> Vec<(&'static str, String)> {
         ("client_retry", duration_text(setup.policy.retry_after)),
         ("client_give_up", duration_text(setup.policy.give_up_after)),
     ];
-    let own = setup.spec.parameters().into_iter();
-    values.extend(own.map(|parameter| (parameter.name, value_text(parameter.kind, &parameter.get(&setup.config)))));
+    let protocol_parameters = setup.spec.parameters().into_iter();
+    values.extend(
+        protocol_parameters
+            .map(|parameter| (parameter.name, value_text(parameter.kind, &parameter.get(&setup.config)))),
+    );
     values
 }
 
 /// Returns every parameter with its type, its initial value and its value in `world`.
-pub fn dials(setup: &AnySetup, world: &AnyWorld) -> Vec<Dial> {
+pub fn describe(setup: &AnySetup, world: &AnyWorld) -> Vec<ParameterInfo> {
     let start = values(setup);
-    let dial = |name, label, kind, now: Option<String>| {
+    let info = |name, label, kind, now: Option<String>| {
         let at_start =
-            start.iter().find(|(known, _)| *known == name).map(|(_, value)| value.clone()).unwrap_or_default();
-        Dial {
+            start.iter().find(|(candidate, _)| *candidate == name).map(|(_, value)| value.clone()).unwrap_or_default();
+        ParameterInfo {
             name,
             label: Text::key(label),
             kind,
@@ -265,51 +276,51 @@ pub fn dials(setup: &AnySetup, world: &AnyWorld) -> Vec<Dial> {
             at_start,
         }
     };
-    let fixed = |name, label, kind| dial(name, label, kind, None);
-    let live = |name, label, now, kind| dial(name, label, kind, Some(now));
+    let fixed = |name, label, kind| info(name, label, kind, None);
+    let live = |name, label, now, kind| info(name, label, kind, Some(now));
     let network = world.network();
-    let (least, most) = PATIENCE;
-    let mut dials = vec![
-        live("latency", "parameter.latency", latency_text(&network.latency), DialKind::Latency),
-        live("loss", "parameter.loss", percent_text(network.loss), DialKind::Ratio { max: PPM }),
-        live("duplicate", "parameter.duplicate", percent_text(network.duplicate), DialKind::Ratio { max: PPM }),
-        live("reorder", "parameter.reorder", percent_text(network.reorder), DialKind::Ratio { max: PPM }),
+    let (min_value, max_value) = CLIENT_TIMEOUT_RANGE;
+    let mut infos = vec![
+        live("latency", "parameter.latency", latency_text(&network.latency), ParameterType::Latency),
+        live("loss", "parameter.loss", percent_text(network.loss), ParameterType::Ratio { max: PPM }),
+        live("duplicate", "parameter.duplicate", percent_text(network.duplicate), ParameterType::Ratio { max: PPM }),
+        live("reorder", "parameter.reorder", percent_text(network.reorder), ParameterType::Ratio { max: PPM }),
     ];
-    dials.extend(setup.spec.parameters().iter().map(|parameter| {
+    infos.extend(setup.spec.parameters().iter().map(|parameter| {
         let now = parameter.live.then(|| value_text(parameter.kind, &parameter.get(&world.any_config())));
-        dial(parameter.name, parameter.label, dial_kind(parameter.kind), now)
+        info(parameter.name, parameter.label, parameter_type(parameter.kind), now)
     }));
-    let nodes = DialKind::Number { min: 1, max: u32::from(setup.spec.nodes_max - setup.spec.staff) };
+    let nodes = ParameterType::Number { min: 1, max: u32::from(setup.spec.nodes_max - setup.spec.staff) };
     let (size, size_label) = size_name(setup.spec);
-    let clients = DialKind::Number { min: 0, max: u32::from(clients_max(setup.spec)) };
-    let patience = DialKind::Duration { min: least, max: most };
-    dials.extend([
+    let clients = ParameterType::Number { min: 0, max: u32::from(clients_max(setup.spec)) };
+    let timeout_type = ParameterType::Duration { min: min_value, max: max_value };
+    infos.extend([
         fixed(size, size_label, nodes),
         fixed("clients", "parameter.clients", clients),
-        fixed("seed", "parameter.seed", DialKind::Number { min: 0, max: u32::MAX }),
-        fixed("client_retry", "parameter.client_retry", patience.clone()),
-        fixed("client_give_up", "parameter.client_give_up", patience),
+        fixed("seed", "parameter.seed", ParameterType::Number { min: 0, max: u32::MAX }),
+        fixed("client_retry", "parameter.client_retry", timeout_type.clone()),
+        fixed("client_give_up", "parameter.client_give_up", timeout_type),
     ]);
-    dials.retain(|dial| setup.spec.has_clients() || !dial.name.starts_with("client"));
-    dials
+    infos.retain(|info| setup.spec.has_clients() || !info.name.starts_with("client"));
+    infos
 }
 
-fn dial_kind(kind: ParameterKind) -> DialKind {
+fn parameter_type(kind: ParameterKind) -> ParameterType {
     match kind {
-        ParameterKind::Number(min, max) => DialKind::Number { min, max },
-        ParameterKind::Duration(min, max) => DialKind::Duration { min, max },
-        ParameterKind::Range(min, max) => DialKind::Range { min, max },
-        ParameterKind::Ratio(max) => DialKind::Ratio { max },
-        ParameterKind::Choice(choices) => DialKind::Choice { choices },
-        ParameterKind::Latency => DialKind::Latency,
+        ParameterKind::Number(min, max) => ParameterType::Number { min, max },
+        ParameterKind::Duration(min, max) => ParameterType::Duration { min, max },
+        ParameterKind::Range(min, max) => ParameterType::Range { min, max },
+        ParameterKind::Ratio(max) => ParameterType::Ratio { max },
+        ParameterKind::Choice(choices) => ParameterType::Choice { choices },
+        ParameterKind::Latency => ParameterType::Latency,
     }
 }
 
 /// Formats the value of one of the protocol's own parameters in the scenario language.
 pub fn value_text(kind: ParameterKind, setting: &Setting) -> String {
     match (kind, setting) {
-        (ParameterKind::Choice(choices), Setting::Number(place)) => {
-            choices.get(*place as usize).map_or("?", |choice| choice.name).to_owned()
+        (ParameterKind::Choice(choices), Setting::Number(index)) => {
+            choices.get(*index as usize).map_or("?", |choice| choice.name).to_owned()
         }
         (_, setting) => setting_text(setting),
     }
@@ -317,32 +328,32 @@ pub fn value_text(kind: ParameterKind, setting: &Setting) -> String {
 
 /// Returns the index of a choice given by name, or by number as in older links.
 fn parse_choice(choices: &[Choice], value: &str) -> Option<u32> {
-    let named = (0..).zip(choices).find(|(_, choice)| choice.name == value).map(|(place, _)| place);
-    named.or_else(|| value.parse().ok().filter(|place| (*place as usize) < choices.len()))
+    let named = (0..).zip(choices).find(|(_, choice)| choice.name == value).map(|(index, _)| index);
+    named.or_else(|| value.parse().ok().filter(|index| (*index as usize) < choices.len()))
 }
 
-fn out_of_limits(name: &str, value: &str, kind: ParameterKind) -> Problem {
+fn out_of_limits(name: &str, value: &str, kind: ParameterKind) -> SessionError {
     let text = Text::key("problem.parameter.range").with("name", Arg::Plain(name.to_owned()));
     let text = text.with("value", Arg::Plain(value.to_owned()));
-    Problem::new(text.with("limits", Arg::Plain(limits_text(kind))))
+    SessionError::new(text.with("limits", Arg::Plain(limits_text(kind))))
 }
 
 fn count(value: &str, low: u16, high: u16) -> Option<u16> {
     value.parse().ok().filter(|number| (low..=high).contains(number))
 }
 
-fn patience(value: &str) -> Option<Time> {
-    parse_duration(value).filter(|time| (PATIENCE.0..=PATIENCE.1).contains(time))
+fn parse_timeout(value: &str) -> Option<Time> {
+    parse_duration(value).filter(|time| (CLIENT_TIMEOUT_RANGE.0..=CLIENT_TIMEOUT_RANGE.1).contains(time))
 }
 
-fn out_of_range(name: &str, value: &str, low: u16, high: u16) -> Problem {
+fn out_of_range(name: &str, value: &str, low: u16, high: u16) -> SessionError {
     let text = Text::key("problem.parameter.range").with("name", Arg::Plain(name.to_owned()));
     let text = text.with("value", Arg::Plain(value.to_owned()));
-    Problem::new(text.with("limits", Arg::Plain(format!("{low} – {high}"))))
+    SessionError::new(text.with("limits", Arg::Plain(format!("{low} – {high}"))))
 }
 
-fn bad_value(name: &str, value: &str, expected: &'static str) -> Problem {
+fn bad_value(name: &str, value: &str, expected: &'static str) -> SessionError {
     let text = Text::key("problem.parameter.value").with("name", Arg::Plain(name.to_owned()));
     let text = text.with("value", Arg::Plain(value.to_owned()));
-    Problem::new(text.with("expected", Arg::Word(expected)))
+    SessionError::new(text.with("expected", Arg::Word(expected)))
 }

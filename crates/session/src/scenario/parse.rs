@@ -1,9 +1,9 @@
 //! Parses text into a [`Script`]. Process names, message kinds and conditions are resolved when the script is executed.
 
-use super::custom_text::{Own, SAID_MAX, Said, TITLE_MAX};
+use super::custom_text::{CAPTION_MAX, Caption, CustomText, TITLE_MAX};
 pub use super::token::Token;
 pub(crate) use super::token::Tokens;
-use crate::error::Problem;
+use crate::error::SessionError;
 use crate::scenario::notation;
 use consistory_kernel::{DiskFate, MessageAct, Moment, RuleState, Storm, Time};
 use consistory_protocols::script::parse_duration;
@@ -21,7 +21,7 @@ pub struct Script<'a> {
     /// The lines after it, in order.
     pub lines: Vec<Line<'a>>,
     /// The custom title, if any.
-    pub title: Option<Own>,
+    pub title: Option<CustomText>,
     /// The comment lines at the top of the text.
     pub about: Vec<&'a str>,
 }
@@ -51,7 +51,7 @@ pub enum Statement<'a> {
     /// `expect election-safety holds`, `expect leader n3`, `expect not leader`.
     Expect(Expected<'a>),
     /// `say raft.split-vote.why`, `say en "No candidate has a majority."`.
-    Say(Said),
+    Say(Caption),
     /// `cursor 300ms`, `cursor 300ms/2`: where the page opens the run.
     Cursor(Moment),
     /// A directive or a statement of the protocol: its keyword and arguments.
@@ -168,9 +168,9 @@ pub enum Action<'a> {
 pub type Setting<'a> = (Token<'a>, Token<'a>);
 
 /// Parses a scenario. The transcript, which follows a line of four hyphens, is ignored.
-pub fn parse(text: &str) -> Result<Script<'_>, Problem> {
+pub fn parse(text: &str) -> Result<Script<'_>, SessionError> {
     if text.len() > BYTES_MAX || text.lines().count() > LINES_MAX {
-        return Err(Problem::new(Text::key("problem.scenario.too_long")));
+        return Err(SessionError::new(Text::key("problem.scenario.too_long")));
     }
     let (mut protocol, mut title) = (None, None);
     let mut about = Vec::new();
@@ -178,7 +178,7 @@ pub fn parse(text: &str) -> Result<Script<'_>, Problem> {
     let mut last = 1;
     for (number, text) in (1..).zip(text.lines()).take_while(|(_, line)| line.trim_end() != "----") {
         last = number;
-        let mut tokens = Tokens::of(text, number);
+        let mut tokens = Tokens::new(text, number);
         let Some(first) = tokens.peek() else {
             if let (Some(comment), None) = (text.trim().strip_prefix('#'), &protocol) {
                 about.push(comment.trim());
@@ -190,50 +190,50 @@ pub fn parse(text: &str) -> Result<Script<'_>, Problem> {
                 lines.push(line(&mut tokens)?);
             }
         } else if tokens.take_if("protocol") {
-            protocol = Some(tokens.need("expected.protocol")?);
+            protocol = Some(tokens.require("expected.protocol")?);
         } else {
             return Err(first.unexpected("expected.protocol_line"));
         }
         tokens.finish()?;
     }
-    let protocol = protocol.ok_or_else(|| Problem::new(Text::key("problem.scenario.no_protocol")).at(last, 1))?;
+    let protocol = protocol.ok_or_else(|| SessionError::new(Text::key("problem.scenario.no_protocol")).at(last, 1))?;
     Ok(Script { protocol, lines, title, about })
 }
 
 /// Parses a line such as `title en "A split vote"`. Returns `false` for any other statement, and an error for a second
 /// title.
-pub(crate) fn read_title(tokens: &mut Tokens<'_>, title: &mut Option<Own>) -> Result<bool, Problem> {
+pub(crate) fn read_title(tokens: &mut Tokens<'_>, title: &mut Option<CustomText>) -> Result<bool, SessionError> {
     let Some(keyword) = tokens.peek().filter(|first| first.text == "title") else { return Ok(false) };
     if title.is_some() {
-        return Err(keyword.problem(Text::key("problem.own.titles")));
+        return Err(keyword.error(Text::key("problem.own.titles")));
     }
     tokens.take();
-    *title = Some(Own::read(tokens, TITLE_MAX)?);
+    *title = Some(CustomText::parse(tokens, TITLE_MAX)?);
     Ok(true)
 }
 
 /// Parses `raft.split-vote.why` or `en "…" zh "…"`.
-fn said(tokens: &mut Tokens<'_>) -> Result<Said, Problem> {
-    let is_own = |first: Token<'_>| matches!(first.text, "en" | "zh") || first.text.starts_with('"');
-    if tokens.peek().is_some_and(is_own) {
-        return Ok(Said::Own(Own::read(tokens, SAID_MAX)?));
+fn caption(tokens: &mut Tokens<'_>) -> Result<Caption, SessionError> {
+    let is_custom = |first: Token<'_>| matches!(first.text, "en" | "zh") || first.text.starts_with('"');
+    if tokens.peek().is_some_and(is_custom) {
+        return Ok(Caption::Own(CustomText::parse(tokens, CAPTION_MAX)?));
     }
-    Ok(Said::Key(tokens.need("expected.word_key")?.text.to_owned()))
+    Ok(Caption::Key(tokens.require("expected.word_key")?.text.to_owned()))
 }
 
 /// Parses one line.
-pub(crate) fn line<'a>(tokens: &mut Tokens<'a>) -> Result<Line<'a>, Problem> {
-    let mut token = tokens.need("expected.statement")?;
+pub(crate) fn line<'a>(tokens: &mut Tokens<'a>) -> Result<Line<'a>, SessionError> {
+    let mut token = tokens.require("expected.statement")?;
     let mut at = None;
     if token.text == "at" {
         at = Some(moment(tokens)?);
-        token = tokens.need("expected.statement")?;
+        token = tokens.require("expected.statement")?;
     }
     let statement = match token.text {
         "set" => Statement::Set(settings(tokens, "expected.setting")?),
         "run" => Statement::Run(duration(tokens)?),
         "cursor" => Statement::Cursor(moment(tokens)?),
-        "say" => Statement::Say(said(tokens)?),
+        "say" => Statement::Say(caption(tokens)?),
         "await" => await_statement(tokens)?,
         "expect" => Statement::Expect(expected(tokens)?),
         _ => match action(token, tokens)? {
@@ -245,8 +245,8 @@ pub(crate) fn line<'a>(tokens: &mut Tokens<'a>) -> Result<Line<'a>, Problem> {
 }
 
 /// Parses `150ms`, or `150ms/2` for the moment after two of the events at exactly that time.
-fn moment(tokens: &mut Tokens<'_>) -> Result<Moment, Problem> {
-    let token = tokens.need("expected.time")?;
+fn moment(tokens: &mut Tokens<'_>) -> Result<Moment, SessionError> {
+    let token = tokens.require("expected.time")?;
     let (time, ties) = token.text.split_once('/').map_or((token.text, None), |(time, ties)| (time, Some(ties)));
     let ties = match ties {
         None => Some(Moment::ALL),
@@ -258,70 +258,70 @@ fn moment(tokens: &mut Tokens<'_>) -> Result<Moment, Problem> {
     }
 }
 
-fn duration(tokens: &mut Tokens<'_>) -> Result<Time, Problem> {
-    let token = tokens.need("expected.duration")?;
+fn duration(tokens: &mut Tokens<'_>) -> Result<Time, SessionError> {
+    let token = tokens.require("expected.duration")?;
     parse_duration(token.text).ok_or_else(|| token.unexpected("expected.duration"))
 }
 
-fn settings<'a>(tokens: &mut Tokens<'a>, expected: &'static str) -> Result<Vec<Setting<'a>>, Problem> {
-    let first = tokens.need(expected)?;
+fn settings<'a>(tokens: &mut Tokens<'a>, expected: &'static str) -> Result<Vec<Setting<'a>>, SessionError> {
+    let first = tokens.require(expected)?;
     std::iter::once(first).chain(tokens.rest()).map(|token| setting(token, expected)).collect()
 }
 
 /// Parses a name and its value, such as `nodes=5`.
-pub(crate) fn setting<'a>(token: Token<'a>, expected: &'static str) -> Result<Setting<'a>, Problem> {
+pub(crate) fn setting<'a>(token: Token<'a>, expected: &'static str) -> Result<Setting<'a>, SessionError> {
     let (name, value) = token.text.split_once('=').ok_or_else(|| token.unexpected(expected))?;
     let offset = u32::try_from(name.chars().count() + 1).unwrap_or(0);
     Ok((Token { text: name, ..token }, Token { text: value, column: token.column + offset, ..token }))
 }
 
 /// Parses a keyword and a duration, such as `up 200ms`.
-fn named_duration(tokens: &mut Tokens<'_>, name: &str) -> Result<Time, Problem> {
-    let token = tokens.need("expected.flap")?;
+fn named_duration(tokens: &mut Tokens<'_>, name: &str) -> Result<Time, SessionError> {
+    let token = tokens.require("expected.flap")?;
     if token.text == name { duration(tokens) } else { Err(token.unexpected("expected.flap")) }
 }
 
 /// Parses the optional suffix of `crash` that says what happens to the disk.
-fn disk(tokens: &mut Tokens<'_>) -> Result<DiskFate, Problem> {
+fn disk(tokens: &mut Tokens<'_>) -> Result<DiskFate, SessionError> {
     if tokens.take_if("lose-disk") {
         return Ok(DiskFate::Lost);
     }
     if !tokens.take_if("tear-disk") {
         return Ok(DiskFate::Kept);
     }
-    let token = tokens.need("expected.writes")?;
+    let token = tokens.require("expected.writes")?;
     let writes = token.text.parse().ok().filter(|writes| (1..=DiskFate::TORN_MAX).contains(writes));
     writes.map(DiskFate::Torn).ok_or_else(|| token.unexpected("expected.writes"))
 }
 
-fn storm(tokens: &mut Tokens<'_>) -> Result<Storm, Problem> {
-    let mut storm = Storm::default();
+fn fault_injection(tokens: &mut Tokens<'_>) -> Result<Storm, SessionError> {
+    let mut options = Storm::default();
     if !tokens.is_empty() {
         for (name, value) in settings(tokens, "expected.storm")? {
-            let set = notation::set_storm(&mut storm, name.text, value.text);
+            let set = notation::set_fault_injection(&mut options, name.text, value.text);
             set.ok_or_else(|| name.unexpected("expected.storm"))?;
         }
     }
-    Ok(storm)
+    Ok(options)
 }
 
-fn await_statement<'a>(tokens: &mut Tokens<'a>) -> Result<Statement<'a>, Problem> {
-    let mut condition = vec![tokens.need("expected.condition")?];
+fn await_statement<'a>(tokens: &mut Tokens<'a>) -> Result<Statement<'a>, SessionError> {
+    let mut condition = vec![tokens.require("expected.condition")?];
     while let Some(token) = tokens.peek().filter(|token| token.text != "within") {
         condition.push(token);
         tokens.take();
     }
-    let within = tokens.need("expected.within")?;
+    let within = tokens.require("expected.within")?;
     debug_assert_eq!(within.text, "within");
     Ok(Statement::Await(condition, duration(tokens)?))
 }
 
-fn expected<'a>(tokens: &mut Tokens<'a>) -> Result<Expected<'a>, Problem> {
+fn expected<'a>(tokens: &mut Tokens<'a>) -> Result<Expected<'a>, SessionError> {
     if tokens.take_if("not") {
-        let first = tokens.need("expected.condition")?;
+        let first = tokens.require("expected.condition")?;
         return Ok(Expected::Not(std::iter::once(first).chain(tokens.rest()).collect()));
     }
-    let subject = tokens.need("expected.property_or_condition")?;
+    let subject = tokens.require("expected.property_or_condition")?;
     if tokens.take_if("holds") {
         return Ok(Expected::Holds(subject));
     }
@@ -334,24 +334,24 @@ fn expected<'a>(tokens: &mut Tokens<'a>) -> Result<Expected<'a>, Problem> {
     Ok(Expected::So(std::iter::once(subject).chain(tokens.rest()).collect()))
 }
 
-fn action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Option<Action<'a>>, Problem> {
+fn action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Option<Action<'a>>, SessionError> {
     let action = match keyword.text {
         "crash" => {
-            let node = tokens.need("expected.node")?;
+            let node = tokens.require("expected.node")?;
             Action::Crash(node, disk(tokens)?)
         }
-        "restart" => Action::Restart(tokens.need("expected.node")?),
-        "leave" => Action::Leave(tokens.need("expected.node")?),
-        "join" => Action::Join(tokens.need("expected.node")?),
-        "pause" => Action::Pause(tokens.need("expected.node")?),
-        "resume" => Action::Resume(tokens.need("expected.node")?),
-        "timeout" => Action::Rearm(tokens.need("expected.node")?, 0),
-        "rearm" => Action::Rearm(tokens.need("expected.node")?, duration(tokens)?),
+        "restart" => Action::Restart(tokens.require("expected.node")?),
+        "leave" => Action::Leave(tokens.require("expected.node")?),
+        "join" => Action::Join(tokens.require("expected.node")?),
+        "pause" => Action::Pause(tokens.require("expected.node")?),
+        "resume" => Action::Resume(tokens.require("expected.node")?),
+        "timeout" => Action::Rearm(tokens.require("expected.node")?, 0),
+        "rearm" => Action::Rearm(tokens.require("expected.node")?, duration(tokens)?),
         "spread" => Action::Spread,
         "align" => Action::Align,
         "skew" => {
-            let node = tokens.need("expected.node")?;
-            let token = tokens.need("expected.skew")?;
+            let node = tokens.require("expected.node")?;
+            let token = tokens.require("expected.skew")?;
             Action::Skew(node, parse_skew(token.text).ok_or_else(|| token.unexpected("expected.skew"))?)
         }
         "cut" | "mend" => {
@@ -361,11 +361,11 @@ fn action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Option<Acti
         "partition" => Action::Partition(groups(tokens)?),
         "heal" if tokens.take_if("all") => Action::Calm,
         "heal" => Action::Heal,
-        "slow" => Action::Slow(tokens.need("expected.node")?, duration(tokens)?),
-        "slow-disk" => Action::SlowDisk(tokens.need("expected.node")?, duration(tokens)?),
+        "slow" => Action::Slow(tokens.require("expected.node")?, duration(tokens)?),
+        "slow-disk" => Action::SlowDisk(tokens.require("expected.node")?, duration(tokens)?),
         "jump" => {
-            let node = tokens.need("expected.node")?;
-            let token = tokens.need("expected.jump")?;
+            let node = tokens.require("expected.node")?;
+            let token = tokens.require("expected.jump")?;
             Action::Jump(node, notation::parse_signed(token.text).ok_or_else(|| token.unexpected("expected.jump"))?)
         }
         "flap" => {
@@ -374,9 +374,9 @@ fn action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Option<Acti
             Action::Flap { from, to, both, up, down: named_duration(tokens, "down")? }
         }
         "storm" if tokens.take_if("off") => Action::Storm(None),
-        "storm" => Action::Storm(Some(storm(tokens)?)),
+        "storm" => Action::Storm(Some(fault_injection(tokens)?)),
         "adversary" => {
-            let token = tokens.need("expected.switch")?;
+            let token = tokens.require("expected.switch")?;
             match token.text {
                 "on" => Action::Adversary(true),
                 "off" => Action::Adversary(false),
@@ -384,24 +384,24 @@ fn action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Option<Acti
             }
         }
         "mutant" => {
-            let token = tokens.need("expected.mutant")?;
+            let token = tokens.require("expected.mutant")?;
             Action::Mutant(token, if tokens.take_if("off") { RuleState::On } else { RuleState::Off })
         }
         "workload" => {
-            let client = tokens.need("expected.client")?;
+            let client = tokens.require("expected.client")?;
             let off = tokens.take_if("off");
             Action::Workload(client, if off { Vec::new() } else { settings(tokens, "expected.workload")? })
         }
-        "patience" => Action::Patience(tokens.need("expected.client")?, settings(tokens, "expected.patience")?),
+        "patience" => Action::Patience(tokens.require("expected.client")?, settings(tokens, "expected.patience")?),
         "latency" => {
             let (from, to) = arrow(tokens)?;
-            Action::LinkLatency(from, to, tokens.need("expected.latency")?)
+            Action::LinkLatency(from, to, tokens.require("expected.latency")?)
         }
         "drop" | "hold" | "release" | "deliver" | "delay" | "duplicate" => message_action(keyword, tokens)?,
         "client" => {
-            let client = tokens.need("expected.client")?;
-            let via = if tokens.take_if("via") { Some(tokens.need("expected.node")?) } else { None };
-            let first = tokens.need("expected.operation")?;
+            let client = tokens.require("expected.client")?;
+            let via = if tokens.take_if("via") { Some(tokens.require("expected.node")?) } else { None };
+            let first = tokens.require("expected.operation")?;
             Action::Client { client, via, operation: std::iter::once(first).chain(tokens.rest()).collect() }
         }
         _ => return Ok(None),
@@ -409,8 +409,8 @@ fn action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Option<Acti
     Ok(Some(action))
 }
 
-fn message_action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Action<'a>, Problem> {
-    let subject = tokens.need("expected.message")?;
+fn message_action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Action<'a>, SessionError> {
+    let subject = tokens.require("expected.message")?;
     let numbered = subject.text.strip_prefix('m').is_some_and(|number| number.parse::<u32>().is_ok());
     let (from, to, kind) = if numbered {
         (subject, subject, None)
@@ -434,40 +434,40 @@ fn message_action<'a>(keyword: Token<'a>, tokens: &mut Tokens<'a>) -> Result<Act
 }
 
 /// Parses `n1 -> n3` or `n1 -- n3`. The flag is `true` for both directions.
-fn link<'a>(tokens: &mut Tokens<'a>) -> Result<(Token<'a>, Token<'a>, bool), Problem> {
-    let from = tokens.need("expected.process")?;
-    let arrow = tokens.need("expected.arrow")?;
+fn link<'a>(tokens: &mut Tokens<'a>) -> Result<(Token<'a>, Token<'a>, bool), SessionError> {
+    let from = tokens.require("expected.process")?;
+    let arrow = tokens.require("expected.arrow")?;
     let both = match arrow.text {
         "->" => false,
         "--" => true,
         _ => return Err(arrow.unexpected("expected.arrow")),
     };
-    Ok((from, tokens.need("expected.process")?, both))
+    Ok((from, tokens.require("expected.process")?, both))
 }
 
-fn arrow<'a>(tokens: &mut Tokens<'a>) -> Result<(Token<'a>, Token<'a>), Problem> {
-    let from = tokens.need("expected.process")?;
+fn arrow<'a>(tokens: &mut Tokens<'a>) -> Result<(Token<'a>, Token<'a>), SessionError> {
+    let from = tokens.require("expected.process")?;
     Ok((from, arrow_to(tokens)?))
 }
 
-fn arrow_to<'a>(tokens: &mut Tokens<'a>) -> Result<Token<'a>, Problem> {
-    let arrow = tokens.need("expected.one_way")?;
+fn arrow_to<'a>(tokens: &mut Tokens<'a>) -> Result<Token<'a>, SessionError> {
+    let arrow = tokens.require("expected.one_way")?;
     if arrow.text != "->" {
         return Err(arrow.unexpected("expected.one_way"));
     }
-    tokens.need("expected.process")
+    tokens.require("expected.process")
 }
 
-fn groups<'a>(tokens: &mut Tokens<'a>) -> Result<Vec<Vec<Token<'a>>>, Problem> {
+fn groups<'a>(tokens: &mut Tokens<'a>) -> Result<Vec<Vec<Token<'a>>>, SessionError> {
     let mut groups = Vec::new();
     loop {
-        let open = tokens.need("expected.group")?;
+        let open = tokens.require("expected.group")?;
         if open.text != "{" {
             return Err(open.unexpected("expected.group"));
         }
         let mut group = Vec::new();
         loop {
-            let token = tokens.need("expected.group_end")?;
+            let token = tokens.require("expected.group_end")?;
             match token.text {
                 "}" => break,
                 "{" => return Err(token.unexpected("expected.group_end")),

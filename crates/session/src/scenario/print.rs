@@ -1,6 +1,6 @@
 //! Prints a run in the scenario language.
 
-use super::custom_text::{Own, Said};
+use super::custom_text::{Caption, CustomText};
 use crate::scenario::{notation, parameters};
 use consistory_kernel::{Body, Edit, MessageAct, Moment, ProcessId, RuleState, Time};
 use consistory_protocols::script::{duration_text, latency_text, percent_text};
@@ -8,7 +8,12 @@ use consistory_protocols::{AnySetup, Recording};
 use std::fmt::Write;
 
 /// Returns a scenario that reproduces the current branch, with the same end time and narration.
-pub fn print(setup: &AnySetup, timeline: &Recording, title: Option<&Own>, said: &[(Time, Said)]) -> String {
+pub fn print(
+    setup: &AnySetup,
+    timeline: &Recording,
+    title: Option<&CustomText>,
+    captions: &[(Time, Caption)],
+) -> String {
     let names = setup.names();
     let mut text = format!("protocol {}\n", setup.spec.id);
     if let Some(title) = title {
@@ -27,25 +32,25 @@ pub fn print(setup: &AnySetup, timeline: &Recording, title: Option<&Own>, said: 
         push(&mut text, &format!("{keyword} {} {arguments}", names.name(*node)));
     }
     let (cursor, end) = (timeline.world().moment(), timeline.tip().moment());
-    let last_said = said.last().map_or(0, |(time, _)| *time);
-    let mut said = said.iter().peekable();
+    let last_caption = captions.last().map_or(0, |(time, _)| *time);
+    let mut captions = captions.iter().peekable();
     for (_, moment, edit) in timeline.edits() {
-        while let Some((time, what)) = said.next_if(|(time, _)| *time < moment.time) {
-            push(&mut text, &format!("at {} say {what}", duration_text(*time)));
+        while let Some((time, caption)) = captions.next_if(|(time, _)| *time < moment.time) {
+            push(&mut text, &format!("at {} say {caption}", duration_text(*time)));
         }
         push(&mut text, &format!("at {} {}", moment_text(moment), statement(setup, edit)));
     }
-    for (time, what) in said {
+    for (time, caption) in captions {
         let moment = if *time == end.time { end } else { Moment::after(*time) };
-        push(&mut text, &format!("at {} say {what}", moment_text(moment)));
+        push(&mut text, &format!("at {} say {caption}", moment_text(moment)));
     }
     if cursor != Moment::after(0) {
         push(&mut text, &format!("cursor {}", moment_text(cursor)));
     }
-    let last = timeline.edits().last().map_or(0, |(_, moment, _)| moment.time).max(last_said);
+    let last = timeline.edits().last().map_or(0, |(_, moment, _)| moment.time).max(last_caption);
     // Events at the time of the last edit, but after it, run only if the script explicitly advances past them.
-    let goes_on = timeline.edits().last().is_some_and(|(step, _, _)| step.0 + 1 < timeline.tip().steps().0);
-    if end.ties != Moment::ALL || end.time == last && goes_on {
+    let has_later_events = timeline.edits().last().is_some_and(|(step, _, _)| step.0 + 1 < timeline.tip().steps().0);
+    if end.ties != Moment::ALL || end.time == last && has_later_events {
         push(&mut text, &format!("at {} run 0ms", moment_text(end)));
     } else if end.time > last {
         push(&mut text, &format!("run {}", duration_text(end.time - last)));
@@ -99,9 +104,9 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
         Edit::Loss(ratio) => format!("set loss={}", percent_text(*ratio)),
         Edit::Duplication(ratio) => format!("set duplicate={}", percent_text(*ratio)),
         Edit::Tune(parameter, setting) => {
-            let known = setup.spec.parameter(*parameter);
-            known.map_or_else(String::new, |known| {
-                format!("set {}={}", known.name, parameters::value_text(known.kind, setting))
+            let definition = setup.spec.parameter(*parameter);
+            definition.map_or_else(String::new, |definition| {
+                format!("set {}={}", definition.name, parameters::value_text(definition.kind, setting))
             })
         }
         Edit::Message(id, act) => act_statement(*act, &id.to_string()),
@@ -130,7 +135,7 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
         Edit::Reordering(ratio) => format!("set reorder={}", percent_text(*ratio)),
         Edit::Calm => "heal all".to_owned(),
         Edit::Storm(None) => "storm off".to_owned(),
-        Edit::Storm(Some(storm)) => format!("storm {}", notation::storm_text(storm)),
+        Edit::Storm(Some(options)) => format!("storm {}", notation::fault_injection_text(options)),
         Edit::Order(order) => order.text.clone(),
         Edit::Adversary(on) => format!("adversary {}", if *on { "on" } else { "off" }),
         Edit::Rule(number, rule) => {
@@ -142,17 +147,17 @@ pub fn statement(setup: &AnySetup, edit: &Edit) -> String {
         Edit::Workload(client, Some(workload)) => {
             format!("workload {} {}", name(client), notation::workload_text(workload, names))
         }
-        Edit::Patience(client, policy) => format!("patience {} {}", name(client), notation::patience_text(*policy)),
+        Edit::Patience(client, policy) => format!("patience {} {}", name(client), notation::timeouts_text(*policy)),
     }
 }
 
-fn act_statement(act: MessageAct, what: &str) -> String {
+fn act_statement(act: MessageAct, message: &str) -> String {
     match act {
-        MessageAct::Drop => format!("drop {what}"),
-        MessageAct::Hold => format!("hold {what}"),
-        MessageAct::Release => format!("release {what}"),
-        MessageAct::Deliver => format!("deliver {what}"),
-        MessageAct::Duplicate => format!("duplicate {what}"),
-        MessageAct::Delay(by) => format!("delay {what} {}", duration_text(by)),
+        MessageAct::Drop => format!("drop {message}"),
+        MessageAct::Hold => format!("hold {message}"),
+        MessageAct::Release => format!("release {message}"),
+        MessageAct::Deliver => format!("deliver {message}"),
+        MessageAct::Duplicate => format!("duplicate {message}"),
+        MessageAct::Delay(by) => format!("delay {message} {}", duration_text(by)),
     }
 }

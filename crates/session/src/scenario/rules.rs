@@ -1,6 +1,6 @@
 //! The protocol rules that can be disabled (mutants).
 
-use crate::error::Problem;
+use crate::error::SessionError;
 use consistory_kernel::{AnyWorld, RuleState};
 use consistory_protocols::{AnySetup, AnySpec};
 use consistory_scene::{Arg, Text};
@@ -26,12 +26,12 @@ pub(crate) fn number(spec: &'static AnySpec, id: &str) -> Option<u8> {
 }
 
 /// Disables a rule at the start of the run, or enables it if the id is prefixed with `-`.
-pub(crate) fn set(setup: &mut AnySetup, value: &str) -> Result<(), Problem> {
+pub(crate) fn set(setup: &mut AnySetup, value: &str) -> Result<(), SessionError> {
     let (id, state) = value.strip_prefix('-').map_or((value, RuleState::Off), |id| (id, RuleState::On));
     let number = number(setup.spec, id).ok_or_else(|| {
-        let known: Vec<&str> = setup.spec.mutants.iter().map(|mutant| mutant.id).collect();
+        let ids: Vec<&str> = setup.spec.mutants.iter().map(|mutant| mutant.id).collect();
         let text = Text::key("problem.mutant").with("name", Arg::Plain(id.to_owned()));
-        Problem::new(text.with("known", Arg::Plain(known.join(", "))))
+        SessionError::new(text.with("known", Arg::Plain(ids.join(", "))))
     })?;
     match state {
         RuleState::Off => setup.mutants |= 1 << number,

@@ -1,6 +1,6 @@
 //! Splits a line into tokens with their positions.
 
-use crate::error::Problem;
+use crate::error::SessionError;
 use consistory_scene::{Arg, Text};
 
 /// A token of a scenario text, with its position.
@@ -24,24 +24,24 @@ pub(crate) struct Tokens<'a> {
 
 impl<'a> Tokens<'a> {
     /// Splits a line at whitespace and braces, and drops its comment. A quoted string is one token.
-    pub(crate) fn of(text: &'a str, line: u32) -> Self {
+    pub(crate) fn new(text: &'a str, line: u32) -> Self {
         let mut tokens = Vec::new();
         let mut start = None;
         let mut column = 0;
-        let mut letters = text.char_indices();
+        let mut characters = text.char_indices();
         let mut push = |start: &mut Option<(usize, u32)>, end: usize| {
             if let Some((from, column)) = start.take() {
                 tokens.push(Token { text: &text[from..end], line, column });
             }
         };
-        while let Some((offset, character)) = letters.next() {
+        while let Some((offset, character)) = characters.next() {
             column += 1;
             match character {
                 // Whitespace, braces and `#` have no special meaning inside quotes.
                 '"' if start.is_none() => {
                     let mut begin = Some((offset, column));
                     let (mut end, mut is_escaped) = (text.len(), false);
-                    for (offset, character) in letters.by_ref() {
+                    for (offset, character) in characters.by_ref() {
                         column += 1;
                         if character == '"' && !is_escaped {
                             end = offset + 1;
@@ -91,10 +91,10 @@ impl<'a> Tokens<'a> {
     }
 
     /// Consumes the next token. If there is none, the error names what was `expected`.
-    pub(crate) fn need(&mut self, expected: &'static str) -> Result<Token<'a>, Problem> {
+    pub(crate) fn require(&mut self, expected: &'static str) -> Result<Token<'a>, SessionError> {
         self.take().ok_or_else(|| {
             let text = Text::key("problem.scenario.missing").with("expected", Arg::Word(expected));
-            Problem::new(text).at(self.end.0, self.end.1)
+            SessionError::new(text).at(self.end.0, self.end.1)
         })
     }
 
@@ -106,12 +106,12 @@ impl<'a> Tokens<'a> {
     }
 
     /// Returns an error if any tokens remain.
-    pub(crate) fn finish(&self) -> Result<(), Problem> {
+    pub(crate) fn finish(&self) -> Result<(), SessionError> {
         match self.peek() {
             None => Ok(()),
             Some(token) => {
                 let text = Text::key("problem.scenario.surplus").with("found", Arg::Plain(token.text.to_owned()));
-                Err(Problem::new(text).at(token.line, token.column))
+                Err(SessionError::new(text).at(token.line, token.column))
             }
         }
     }
@@ -119,14 +119,14 @@ impl<'a> Tokens<'a> {
 
 impl Token<'_> {
     /// Returns an error saying that this token is not what was `expected`.
-    pub fn unexpected(self, expected: &'static str) -> Problem {
+    pub fn unexpected(self, expected: &'static str) -> SessionError {
         let found = Arg::Plain(self.text.to_owned());
         let text = Text::key("problem.scenario.unexpected").with("found", found).with("expected", Arg::Word(expected));
-        self.problem(text)
+        self.error(text)
     }
 
     /// Returns an error at this token's position.
-    pub fn problem(self, text: Text) -> Problem {
-        Problem::new(text).at(self.line, self.column)
+    pub fn error(self, text: Text) -> SessionError {
+        SessionError::new(text).at(self.line, self.column)
     }
 }

@@ -15,7 +15,7 @@ pub fn transcript(setup: &AnySetup, timeline: &Recording) -> String {
     let name = |id| names.name(id);
     let answers = registry::answers(setup.spec.id);
     let mut text = String::new();
-    let is_crowd = setup.nodes >= CROWD_FROM;
+    let is_large_cluster = setup.nodes >= CROWD_FROM;
     let edits: Vec<_> = timeline.edits().collect();
     let mut edits = edits.into_iter().peekable();
     for step in (0..timeline.tip().steps().0).map(StepId) {
@@ -30,11 +30,11 @@ pub fn transcript(setup: &AnySetup, timeline: &Recording) -> String {
             line("--".to_owned(), &statement(setup, edit));
         }
         for note in journal.notes_of(step) {
-            let known = record.kind == StepKind::Edit && note.key.starts_with("kernel.");
+            let repeats_edit = record.kind == StepKind::Edit && note.key.starts_with("kernel.");
             // Lost writes are tracked outside the run: see `consistory_protocols::acknowledged`.
-            if (known && note.key != "kernel.finding")
+            if (repeats_edit && note.key != "kernel.finding")
                 || note.mark == Some(MarkKind::Loss)
-                || is_crowd && note.mark.is_none()
+                || is_large_cluster && note.mark.is_none()
             {
                 continue;
             }

@@ -3,7 +3,7 @@
 //! The comparison works on plain values, because code that needs a protocol's types is compiled once per protocol.
 
 use crate::registry;
-use crate::views::history::{Stage, Turn};
+use crate::views::history::{OperationEvent, Stage};
 use crate::views::{feed, history, metrics};
 use consistory_checks::Object;
 use consistory_kernel::{AnyWorld, BranchId, Counters, Moment, ProcessId, Segment, StepId, Time};
@@ -38,7 +38,7 @@ pub struct NodeState {
 }
 
 impl NodeState {
-    fn of(card: Card, known: Vec<Field>) -> Self {
+    fn new(card: Card, inspector_fields: Vec<Field>) -> Self {
         let Card { id, status, role, badge, strip, fields, .. } = card;
         // The role and badge of a crashed node's card only repeat its status.
         let unless_down = |text: Text| (status != Status::Crashed).then_some(text);
@@ -49,7 +49,7 @@ impl NodeState {
             role,
             badge,
             log: strip.filter(|strip| strip.holds == Holds::Log).unwrap_or_default(),
-            fields: known.into_iter().chain(fields).collect(),
+            fields: inspector_fields.into_iter().chain(fields).collect(),
         }
     }
 }
@@ -127,35 +127,35 @@ fn changed_cells(one: &Strip, other: &Strip) -> Vec<Change<Cell>> {
 
 /// Returns the fields whose values differ. Fields with the same name are paired in order.
 fn changed_fields(one: &[Field], other: &[Field]) -> Vec<(Text, Change<Text>)> {
-    let mut left: Vec<&Field> = other.iter().collect();
+    let mut unmatched: Vec<&Field> = other.iter().collect();
     let mut changes = Vec::new();
     for field in one {
-        let place = left.iter().position(|candidate| candidate.name == field.name);
-        let partner = place.map(|place| left.remove(place));
+        let index = unmatched.iter().position(|candidate| candidate.name == field.name);
+        let partner = index.map(|index| unmatched.remove(index));
         let change = Change::between(Some(&field.value), partner.map(|partner| &partner.value));
         changes.extend(change.map(|change| (field.name.clone(), change)));
     }
     let added = |field: &Field| (field.name.clone(), Change { one: None, other: Some(field.value.clone()) });
-    changes.extend(left.into_iter().map(added));
+    changes.extend(unmatched.into_iter().map(added));
     changes
 }
 
 /// Two branches, both cut at the end of the shorter one so that their counts are comparable.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Comparison {
+pub struct BranchDiff {
     /// The time at which they diverge, or `None` if they are equal as far as both have been simulated.
     pub parts_at: Option<Time>,
     /// The type of the object that the clients share.
     pub object: Object,
     /// The first branch.
-    pub one: Future,
+    pub one: BranchOutcome,
     /// The second branch.
-    pub other: Future,
+    pub other: BranchOutcome,
 }
 
-/// The outcome of one branch of a [`Comparison`], up to the common end.
+/// The outcome of one branch of a [`BranchDiff`], up to the common end.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Future {
+pub struct BranchOutcome {
     /// The common end, on this branch.
     pub end: Instant,
     /// The first event that differs from the other branch.
@@ -163,7 +163,7 @@ pub struct Future {
     /// The invocations and completions of client operations. [`ClientHistory`] is built from them.
     ///
     /// [`ClientHistory`]: crate::views::history::ClientHistory
-    pub turns: Vec<Turn>,
+    pub turns: Vec<OperationEvent>,
     /// The counters since the start of the run.
     pub counters: Counters,
     /// The names of the properties that were violated.
@@ -172,7 +172,7 @@ pub struct Future {
 
 /// The number of operations with each outcome.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Operations {
+pub struct OperationCounts {
     /// Operations that took effect.
     pub ok: u64,
     /// Operations that did not take effect.
@@ -183,13 +183,13 @@ pub struct Operations {
     pub pending: u64,
 }
 
-impl Operations {
+impl OperationCounts {
     /// Counts the operations in `events`.
-    pub fn of(turns: &[Turn]) -> Self {
+    pub fn from_events(events: &[OperationEvent]) -> Self {
         let mut invoked: u64 = 0;
         let mut operations = Self::default();
-        for turn in turns {
-            match &turn.stage {
+        for event in events {
+            match &event.stage {
                 Stage::Invoked => invoked += 1,
                 Stage::Ok(_) => operations.ok += 1,
                 Stage::Failed => operations.failed += 1,
@@ -201,10 +201,10 @@ impl Operations {
     }
 }
 
-impl Future {
+impl BranchOutcome {
     /// Counts the clients' operations by outcome.
-    pub fn operations(&self) -> Operations {
-        Operations::of(&self.turns)
+    pub fn operations(&self) -> OperationCounts {
+        OperationCounts::from_events(&self.turns)
     }
 
     /// Returns the time in microseconds during which an operation was overdue, as the metric `unavailable_ms` defines
@@ -215,23 +215,23 @@ impl Future {
 }
 
 /// Returns the time before `until` during which an operation was overdue, or `None` if there were no operations.
-pub(crate) fn unavailable(turns: &[Turn], until: Time) -> Option<Time> {
+pub(crate) fn unavailable(events: &[OperationEvent], until: Time) -> Option<Time> {
     let mut waits: Vec<(Time, Option<Time>)> = Vec::new();
     // A client has at most one operation in progress.
     let mut open: BTreeMap<ProcessId, usize> = BTreeMap::new();
-    for turn in turns {
-        if turn.stage == Stage::Invoked {
-            open.insert(turn.client, waits.len());
-            waits.push((turn.time, None));
-        } else if let Some(wait) = open.remove(&turn.client).and_then(|place| waits.get_mut(place)) {
-            wait.1 = Some(turn.time);
+    for event in events {
+        if event.stage == Stage::Invoked {
+            open.insert(event.client, waits.len());
+            waits.push((event.time, None));
+        } else if let Some(wait) = open.remove(&event.client).and_then(|index| waits.get_mut(index)) {
+            wait.1 = Some(event.time);
         }
     }
     (!waits.is_empty()).then(|| metrics::unavailable(waits.into_iter(), until))
 }
 
 /// Returns the cursor's position.
-pub(crate) fn here(timeline: &Recording) -> Instant {
+pub(crate) fn cursor(timeline: &Recording) -> Instant {
     let world = timeline.world();
     // The world's own moment does not distinguish an event from an edit made right after it.
     let moment = Moment { time: world.time(), ties: world.ties_at(world.time()) };
@@ -240,7 +240,7 @@ pub(crate) fn here(timeline: &Recording) -> Instant {
 
 /// Returns each node's state at an instant, or `None` if the branch does not exist or has not been simulated that far.
 pub(crate) fn states(timeline: &Recording, at: Instant) -> Option<Vec<NodeState>> {
-    if at == here(timeline) {
+    if at == cursor(timeline) {
         return Some(states_of(timeline.spec, timeline.world()));
     }
     timeline.world_at(BranchId(at.branch), at.moment).map(|world| states_of(timeline.spec, &world))
@@ -248,50 +248,50 @@ pub(crate) fn states(timeline: &Recording, at: Instant) -> Option<Vec<NodeState>
 
 fn states_of(spec: &'static AnySpec, world: &AnyWorld) -> Vec<NodeState> {
     let state = |card: Card| {
-        let known = registry::answers(spec.id).and_then(|answers| answers.node_fields(world, card.id));
-        NodeState::of(card, known.unwrap_or_default())
+        let inspector_fields = registry::answers(spec.id).and_then(|answers| answers.node_fields(world, card.id));
+        NodeState::new(card, inspector_fields.unwrap_or_default())
     };
     stage::scene(spec, world).cards.into_iter().map(state).collect()
 }
 
 /// Compares two branches. Returns `None` if either does not exist.
-pub(crate) fn compare(timeline: &Recording, one: BranchId, other: BranchId) -> Option<Comparison> {
+pub(crate) fn diff_branches(timeline: &Recording, one: BranchId, other: BranchId) -> Option<BranchDiff> {
     let moment = Moment::after(timeline.tip_of(one)?.time().min(timeline.tip_of(other)?.time()));
-    let parted = first_difference(timeline, one, other);
-    let follow = |branch: BranchId| {
+    let divergence = first_difference(timeline, one, other);
+    let outcome = |branch: BranchId| {
         let world = timeline.world_at(branch, moment)?;
         let violated =
             world.findings().iter().filter_map(|finding| timeline.spec.properties.get(usize::from(finding.property)));
-        Some(Future {
+        Some(BranchOutcome {
             end: Instant { branch: branch.0, moment },
-            parting: parted.and_then(|step| gist(feed::of_step_on(timeline, branch, step))),
-            turns: history::turns_on(timeline, branch, world.steps()),
+            parting: divergence.and_then(|step| summary_line(feed::of_step_on(timeline, branch, step))),
+            turns: history::operation_events_on(timeline, branch, world.steps()),
             counters: world.counters(),
             findings: violated.map(|property| Text::key(property.name)).collect(),
         })
     };
-    let (one, other) = (follow(one)?, follow(other)?);
+    let (one, other) = (outcome(one)?, outcome(other)?);
     let parts_at = one.parting.iter().chain(&other.parting).map(|line| line.time).min();
-    Some(Comparison { parts_at, object: timeline.spec.object, one, other })
+    Some(BranchDiff { parts_at, object: timeline.spec.object, one, other })
 }
 
 /// Returns the first step whose feed lines differ between two branches. It may be later than the fork, because the same
 /// edit may have been made on both.
 fn first_difference(timeline: &Recording, one: BranchId, other: BranchId) -> Option<StepId> {
     let paths = [timeline.path_of(one), timeline.path_of(other)];
-    let known = paths.iter().filter_map(|path| path.last()).map(|segment| segment.until.0).min()?;
-    let tell = |branch: BranchId, step: StepId| feed::of_step_on(timeline, branch, step);
-    (divided_at(&paths).0..known).map(StepId).find(|step| tell(one, *step) != tell(other, *step))
+    let inspector_fields = paths.iter().filter_map(|path| path.last()).map(|segment| segment.until.0).min()?;
+    let lines_of = |branch: BranchId, step: StepId| feed::of_step_on(timeline, branch, step);
+    (fork_step(&paths).0..inspector_fields).map(StepId).find(|step| lines_of(one, *step) != lines_of(other, *step))
 }
 
 /// Returns the first step that two paths do not share.
-fn divided_at([one, other]: &[Vec<Segment<'_>>; 2]) -> StepId {
+fn fork_step([one, other]: &[Vec<Segment<'_>>; 2]) -> StepId {
     let common = one.iter().zip(other).take_while(|(one, other)| std::ptr::eq(one.journal, other.journal));
     common.last().map_or(StepId(0), |(one, other)| one.until.min(other.until))
 }
 
 /// Returns the line that best summarises a step: the first notable one, or else the last.
-fn gist(lines: Vec<FeedLine>) -> Option<FeedLine> {
-    let place = lines.iter().position(|line| line.notable).or(lines.len().checked_sub(1))?;
-    lines.into_iter().nth(place)
+fn summary_line(lines: Vec<FeedLine>) -> Option<FeedLine> {
+    let index = lines.iter().position(|line| line.notable).or(lines.len().checked_sub(1))?;
+    lines.into_iter().nth(index)
 }

@@ -7,13 +7,13 @@ use consistory_scene::Text;
 
 /// One event.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Happening {
+pub struct Event {
     /// The event's step, or [`StepId::NONE`] for a line of narration.
     pub step: StepId,
     /// The virtual time, in microseconds.
     pub time: Time,
     /// The kind of event.
-    pub kind: HappeningKind,
+    pub kind: EventKind,
     /// The process at which it happened, or `None` for a network edit or narration.
     pub process: Option<ProcessId>,
     /// The event that sent the message, or armed the timer.
@@ -26,18 +26,18 @@ pub struct Happening {
 
 /// The kind of an event.
 #[derive(Clone, Debug, PartialEq)]
-pub enum HappeningKind {
+pub enum EventKind {
     /// An event without a message: a boot, a timer or an edit.
     Local,
     /// A message arrived.
-    Received(Carried),
+    Received(EventMessage),
     /// A message to the process was lost.
-    Lost(Carried),
+    Lost(EventMessage),
 }
 
 /// The message that an event delivered or lost.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Carried {
+pub struct EventMessage {
     /// Its id.
     pub id: MessageId,
     /// Its sender.
@@ -47,17 +47,17 @@ pub struct Carried {
 }
 
 /// Returns the events of the current branch.
-pub(crate) fn happenings(timeline: &Recording) -> Vec<Happening> {
+pub(crate) fn events(timeline: &Recording) -> Vec<Event> {
     let edits: Vec<(StepId, &Edit)> = timeline.edits().map(|(step, _, edit)| (step, edit)).collect();
-    (0..timeline.tip().steps().0).filter_map(|step| happening(timeline, &edits, StepId(step))).collect()
+    (0..timeline.tip().steps().0).filter_map(|step| event_at(timeline, &edits, StepId(step))).collect()
 }
 
 /// Returns a line of narration as an event that belongs to no process.
-pub(crate) fn told(time: Time, text: Text) -> Happening {
-    Happening {
+pub(crate) fn narration(time: Time, text: Text) -> Event {
+    Event {
         step: StepId::NONE,
         time,
-        kind: HappeningKind::Local,
+        kind: EventKind::Local,
         process: None,
         cause: None,
         lines: vec![text],
@@ -65,10 +65,10 @@ pub(crate) fn told(time: Time, text: Text) -> Happening {
     }
 }
 
-fn happening(timeline: &Recording, edits: &[(StepId, &Edit)], step: StepId) -> Option<Happening> {
+fn event_at(timeline: &Recording, edits: &[(StepId, &Edit)], step: StepId) -> Option<Event> {
     let record = timeline.record(step)?;
     let nodes = timeline.world().node_count();
-    let carried = || Carried {
+    let message = || EventMessage {
         id: MessageId(record.item),
         from: record.peer,
         name: Text {
@@ -77,16 +77,16 @@ fn happening(timeline: &Recording, edits: &[(StepId, &Edit)], step: StepId) -> O
         },
     };
     let kind = match record.kind {
-        StepKind::Deliver => HappeningKind::Received(carried()),
-        StepKind::Lose => HappeningKind::Lost(carried()),
+        StepKind::Deliver => EventKind::Received(message()),
+        StepKind::Lose => EventKind::Lost(message()),
         StepKind::Boot | StepKind::Timer | StepKind::Client | StepKind::Edit | StepKind::Fault | StepKind::Disk => {
-            HappeningKind::Local
+            EventKind::Local
         }
     };
-    let edit = edits.binary_search_by_key(&step, |(step, _)| *step).ok().map(|place| edits[place].1);
-    let process = edit.is_none_or(is_of_process).then_some(record.actor);
+    let edit = edits.binary_search_by_key(&step, |(step, _)| *step).ok().map(|index| edits[index].1);
+    let process = edit.is_none_or(is_local_edit).then_some(record.actor);
     let lines = feed::of_step(timeline, step);
-    Some(Happening {
+    Some(Event {
         step,
         time: record.time,
         kind,
@@ -98,7 +98,7 @@ fn happening(timeline: &Recording, edits: &[(StepId, &Edit)], step: StepId) -> O
 }
 
 /// Returns whether an edit applies to a single process.
-fn is_of_process(edit: &Edit) -> bool {
+fn is_local_edit(edit: &Edit) -> bool {
     match edit {
         Edit::Crash(..)
         | Edit::Restart(_)

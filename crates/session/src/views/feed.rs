@@ -1,6 +1,6 @@
 //! The event feed: each event and its reason, as translatable text.
 
-use crate::views::routing::asked_in;
+use crate::views::routing::request_target;
 use consistory_kernel::{
     Body, BranchId, DiskFate, Edit, Fact, Journal, MarkKind, MessageAct, NoteRecord, Opaque, OperationStage, Outcome,
     ParameterKind, ProcessId, RuleState, Setting, StepId, StepKind, StepRecord,
@@ -21,7 +21,7 @@ pub(crate) enum Detail {
 /// Returns the last `limit` lines before step `until`, newest first.
 pub(crate) fn lines(timeline: &Recording, until: StepId, limit: usize, detail: Detail) -> Vec<FeedLine> {
     let mut lines = Vec::new();
-    let mut of_step = Vec::new();
+    let mut step_lines = Vec::new();
     let (branch, nodes) = (timeline.current(), timeline.world().node_count());
     let mut next = until;
     while lines.len() < limit
@@ -35,8 +35,8 @@ pub(crate) fn lines(timeline: &Recording, until: StepId, limit: usize, detail: D
         match found {
             Ok(step) => {
                 next = step;
-                tell_step(timeline, branch, step, detail, &mut of_step);
-                lines.extend(of_step.drain(..).rev());
+                push_step_lines(timeline, branch, step, detail, &mut step_lines);
+                lines.extend(step_lines.drain(..).rev());
             }
             Err(first) => next = first,
         }
@@ -53,11 +53,11 @@ pub(crate) fn of_step(timeline: &Recording, step: StepId) -> Vec<FeedLine> {
 /// Returns the lines of one step of `branch`, in order.
 pub(crate) fn of_step_on(timeline: &Recording, branch: BranchId, step: StepId) -> Vec<FeedLine> {
     let mut lines = Vec::new();
-    tell_step(timeline, branch, step, Detail::Everything, &mut lines);
+    push_step_lines(timeline, branch, step, Detail::Everything, &mut lines);
     lines
 }
 
-fn tell_step(timeline: &Recording, branch: BranchId, step: StepId, detail: Detail, lines: &mut Vec<FeedLine>) {
+fn push_step_lines(timeline: &Recording, branch: BranchId, step: StepId, detail: Detail, lines: &mut Vec<FeedLine>) {
     let Some(journal) = timeline.journal_on(branch, step) else { return };
     let Some(record) = journal.step(step) else { return };
     let names = timeline.names();
@@ -68,8 +68,8 @@ fn tell_step(timeline: &Recording, branch: BranchId, step: StepId, detail: Detai
         add(text, notable);
     }
     for note in journal.notes_of(step) {
-        let judged = matches!(note.mark, Some(MarkKind::Finding | MarkKind::Loss));
-        if note.key.starts_with("kernel.") && !judged && record.kind == StepKind::Edit {
+        let is_violation = matches!(note.mark, Some(MarkKind::Finding | MarkKind::Loss));
+        if note.key.starts_with("kernel.") && !is_violation && record.kind == StepKind::Edit {
             continue;
         }
         add(note_text(timeline.spec, journal, note), note.mark.is_some());
@@ -78,7 +78,7 @@ fn tell_step(timeline: &Recording, branch: BranchId, step: StepId, detail: Detai
     let mut events = journal.operations()[start..].iter().take_while(|event| event.step == step).peekable();
     if events.peek().is_none()
         && record.actor.0 >= names.nodes()
-        && let Some(text) = turn_text(timeline, branch, step, record)
+        && let Some(text) = retry_text(timeline, branch, step, record)
     {
         add(text, true);
     }
@@ -91,11 +91,11 @@ fn tell_step(timeline: &Recording, branch: BranchId, step: StepId, detail: Detai
 }
 
 /// Describes a client switching to another node, after a timeout or a redirect.
-fn turn_text(timeline: &Recording, branch: BranchId, step: StepId, record: &StepRecord) -> Option<Text> {
-    let asked = asked_in(timeline, branch, step, record.actor).map(Arg::Process);
+fn retry_text(timeline: &Recording, branch: BranchId, step: StepId, record: &StepRecord) -> Option<Text> {
+    let target = request_target(timeline, branch, step, record.actor).map(Arg::Process);
     let (text, server) = match record.kind {
-        StepKind::Client => (Text::key("feed.retry"), asked.unwrap_or(Arg::Word("feed.another"))),
-        StepKind::Deliver => (Text::key("feed.redirected").with("from", Arg::Process(record.peer)), asked?),
+        StepKind::Client => (Text::key("feed.retry"), target.unwrap_or(Arg::Word("feed.another"))),
+        StepKind::Deliver => (Text::key("feed.redirected").with("from", Arg::Process(record.peer)), target?),
         StepKind::Boot | StepKind::Lose | StepKind::Timer | StepKind::Edit | StepKind::Fault | StepKind::Disk => {
             return None;
         }
@@ -168,7 +168,7 @@ fn operation_text(
     let (key, label) = match stage {
         OperationStage::Invoked(op) => ("feed.invoked", timeline.spec.label(op)),
         OperationStage::Ended(outcome) => {
-            let op = invoked(timeline, branch, client, serial)?;
+            let op = find_invocation(timeline, branch, client, serial)?;
             match outcome {
                 Outcome::Ok(reply) => ("feed.ok", timeline.spec.answered(op, reply)),
                 Outcome::Failed => ("feed.failed", timeline.spec.label(op)),
@@ -180,7 +180,7 @@ fn operation_text(
 }
 
 /// Finds a client's operation by serial number on a branch's path.
-fn invoked(timeline: &Recording, branch: BranchId, client: ProcessId, serial: u32) -> Option<&Opaque> {
+fn find_invocation(timeline: &Recording, branch: BranchId, client: ProcessId, serial: u32) -> Option<&Opaque> {
     timeline.path_of(branch).into_iter().rev().find_map(|segment| {
         segment.journal.operations().iter().rev().find_map(|event| match &event.stage {
             OperationStage::Invoked(op) if event.client == client && event.serial == serial => Some(op),
@@ -227,7 +227,7 @@ pub(crate) fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Te
         Edit::Tune(parameter, setting) => {
             let label = spec.parameter(*parameter).map_or("kernel.limit", |parameter| parameter.label);
             let chosen = match (spec.parameter(*parameter).map(|parameter| parameter.kind), setting) {
-                (Some(ParameterKind::Choice(choices)), Setting::Number(place)) => choices.get(*place as usize),
+                (Some(ParameterKind::Choice(choices)), Setting::Number(index)) => choices.get(*index as usize),
                 _ => None,
             };
             let shown = chosen.map_or_else(
@@ -263,13 +263,13 @@ pub(crate) fn edit_text(spec: &'static AnySpec, edit: &Edit, names: Names) -> Te
         }
         Edit::Reordering(ratio) => value("edit.reorder", percent_text(*ratio)),
         Edit::Calm => Text::key("edit.calm"),
-        Edit::Order(order) => order_text(spec, &order.text),
+        Edit::Order(order) => protocol_statement_text(spec, &order.text),
         Edit::Adversary(true) => Text::key("kernel.adversary"),
         Edit::Adversary(false) => Text::key("kernel.adversary.ended"),
         Edit::Rule(number, rule) => {
-            let says = spec.mutants.get(usize::from(*number)).map_or("kernel.limit", |mutant| mutant.says);
+            let description = spec.mutants.get(usize::from(*number)).map_or("kernel.limit", |mutant| mutant.says);
             let key = if *rule == RuleState::Off { "edit.rule.off" } else { "edit.rule.on" };
-            Text::key(key).with("rule", Arg::Word(says))
+            Text::key(key).with("rule", Arg::Word(description))
         }
         Edit::Storm(None) => Text::key("kernel.storm.ended"),
         Edit::Storm(Some(storm)) => Text::key("kernel.storm").with("faults", Arg::Number(i64::from(storm.faults))),
@@ -311,7 +311,7 @@ fn signed_percent(ppm: i32) -> String {
 }
 
 /// Describes a protocol-specific statement.
-fn order_text(spec: &'static AnySpec, order: &str) -> Text {
+fn protocol_statement_text(spec: &'static AnySpec, order: &str) -> Text {
     let (keyword, all) = order.split_once(' ').unwrap_or((order, ""));
     let (first, rest) = all.split_once(' ').unwrap_or((all, ""));
     let text = spec.order_form(keyword).map_or_else(|| Text::plain(order), |(_, key)| Text::key(key));

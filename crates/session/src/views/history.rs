@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 /// The invocation or completion of a client operation.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Turn {
+pub struct OperationEvent {
     /// The step in which it happened.
     pub step: StepId,
     /// The virtual time, in microseconds.
@@ -44,23 +44,23 @@ pub enum Stage {
 }
 
 /// Returns the operation events on the current branch before step `until`.
-pub fn turns(timeline: &Recording, until: StepId) -> Vec<Turn> {
-    turns_on(timeline, timeline.current(), until)
+pub fn operation_events(timeline: &Recording, until: StepId) -> Vec<OperationEvent> {
+    operation_events_on(timeline, timeline.current(), until)
 }
 
 /// Returns the operation events on `branch` before step `until`.
-pub fn turns_on(timeline: &Recording, branch: BranchId, until: StepId) -> Vec<Turn> {
+pub fn operation_events_on(timeline: &Recording, branch: BranchId, until: StepId) -> Vec<OperationEvent> {
     let world = timeline.tip();
     let nodes = world.node_count();
     let clients = world.process_ids().filter(|id| world.client(*id).is_some()).count() as u64;
     // For each client: its current operation, and how often it has continued as a new process.
-    let mut waiting: Vec<(Option<&Opaque>, u64)> = world.process_ids().map(|_| (None, 0)).collect();
-    let mut turns = Vec::new();
+    let mut per_client: Vec<(Option<&Opaque>, u64)> = world.process_ids().map(|_| (None, 0)).collect();
+    let mut events = Vec::new();
     for segment in timeline.path_of(branch) {
-        let known = segment.until.min(until);
-        for event in segment.journal.operations().iter().take_while(|event| event.step < known) {
-            let Some((invoked, life)) = waiting.get_mut(event.client.index()) else { continue };
-            let process = u64::from(event.client.0 - nodes) + 1 + *life * clients;
+        let end = segment.until.min(until);
+        for event in segment.journal.operations().iter().take_while(|event| event.step < end) {
+            let Some((invoked, incarnation)) = per_client.get_mut(event.client.index()) else { continue };
+            let process = u64::from(event.client.0 - nodes) + 1 + *incarnation * clients;
             if let OperationStage::Invoked(op) = &event.stage {
                 *invoked = Some(op);
             }
@@ -74,21 +74,21 @@ pub fn turns_on(timeline: &Recording, branch: BranchId, until: StepId) -> Vec<Tu
                 }
             };
             if stage == Stage::Unknown {
-                *life += 1;
+                *incarnation += 1;
             }
             let (key, call) = timeline.spec.call(op);
             let (step, time, client, delays) = (event.step, event.time, event.client, event.delays);
-            turns.push(Turn { step, time, client, process, key, call, label, delays, stage });
+            events.push(OperationEvent { step, time, client, process, key, call, label, delays, stage });
         }
     }
-    turns
+    events
 }
 
 /// The clients' operations, and the faults that were active meanwhile.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientHistory {
     /// The operations, in the order of invocation.
-    pub operations: Vec<SeenOperation>,
+    pub operations: Vec<ObservedOperation>,
     /// The operations in the form that checkers take, without those that failed.
     pub history: History,
     /// The type of the object that the clients share.
@@ -101,7 +101,7 @@ pub struct ClientHistory {
 
 /// An operation as its client observed it.
 #[derive(Clone, Debug, PartialEq)]
-pub struct SeenOperation {
+pub struct ObservedOperation {
     /// The client.
     pub client: ProcessId,
     /// The request, with its result if known.
@@ -152,7 +152,7 @@ pub enum FaultKind {
 
 /// The start or end of a fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct FaultTurn {
+pub struct FaultEvent {
     /// The virtual time, in microseconds.
     pub time: Time,
     /// The kind of fault.
@@ -164,29 +164,29 @@ pub struct FaultTurn {
 }
 
 /// Returns the starts and ends of faults before the cursor, whether edited in, injected at random or automatic.
-pub(crate) fn fault_turns(timeline: &Recording) -> Vec<FaultTurn> {
+pub(crate) fn fault_events(timeline: &Recording) -> Vec<FaultEvent> {
     let steps = timeline.world().steps();
-    let mut turns = Vec::new();
+    let mut events = Vec::new();
     for segment in timeline.path() {
-        let known = segment.until.min(steps);
-        for note in segment.journal.notes().iter().take_while(|note| note.step < known) {
+        let end = segment.until.min(steps);
+        for note in segment.journal.notes().iter().take_while(|note| note.step < end) {
             let Some((kind, begins)) = fault_of(note.key) else { continue };
             let Some(record) = segment.journal.step(note.step) else { continue };
             let process = (kind != FaultKind::Partition).then_some(note.actor);
-            let mut turn = |kind, process, begins| turns.push(FaultTurn { time: record.time, kind, process, begins });
+            let mut push = |kind, process, begins| events.push(FaultEvent { time: record.time, kind, process, begins });
             match (kind, begins) {
                 // A crash ends a pause.
-                (FaultKind::Crash, true) => turn(FaultKind::Pause, process, false),
+                (FaultKind::Crash, true) => push(FaultKind::Pause, process, false),
                 // A new partition or slowdown replaces the previous one.
-                (FaultKind::Partition | FaultKind::Slow | FaultKind::SlowDisk, true) => turn(kind, process, false),
+                (FaultKind::Partition | FaultKind::Slow | FaultKind::SlowDisk, true) => push(kind, process, false),
                 // Healing restores every cut link.
-                (FaultKind::Partition, false) if note.key == "kernel.healed" => turn(FaultKind::Cut, None, false),
+                (FaultKind::Partition, false) if note.key == "kernel.healed" => push(FaultKind::Cut, None, false),
                 (_, _) => {}
             }
-            turn(kind, process, begins);
+            push(kind, process, begins);
         }
     }
-    turns
+    events
 }
 
 /// Returns the kind of fault that a note reports, and whether the fault starts.
@@ -210,14 +210,14 @@ fn fault_of(key: &str) -> Option<(FaultKind, bool)> {
 
 impl ClientHistory {
     /// Converts an index into [`Self::history`] to an index into [`Self::operations`].
-    pub fn position(&self, place: usize) -> Option<usize> {
+    pub fn position(&self, checked_index: usize) -> Option<usize> {
         // Both lists have the same order, but the checkers' history omits failed operations.
-        let mut low = place;
+        let mut low = checked_index;
         loop {
             let found = self.operations.get(low)?.place;
             match found {
-                Some(found) if found == place => return Some(low),
-                Some(found) if found < place => low += place - found,
+                Some(found) if found == checked_index => return Some(low),
+                Some(found) if found < checked_index => low += checked_index - found,
                 Some(_) => return None,
                 None => low += 1,
             }
@@ -225,38 +225,47 @@ impl ClientHistory {
     }
 
     /// Builds a history from operation events and fault events.
-    pub fn of(turns: Vec<Turn>, object: Object, faults: &[FaultTurn]) -> Self {
+    pub fn from_events(events: Vec<OperationEvent>, object: Object, faults: &[FaultEvent]) -> Self {
         let mut recorder = Recorder::default();
-        let mut operations: Vec<SeenOperation> = Vec::new();
+        let mut operations: Vec<ObservedOperation> = Vec::new();
         let mut open: BTreeMap<ProcessId, usize> = BTreeMap::new();
-        for turn in turns {
-            let Turn { process, client, time, label, .. } = turn;
-            let state = match &turn.stage {
+        for event in events {
+            let OperationEvent { process, client, time, label, .. } = event;
+            let state = match &event.stage {
                 Stage::Invoked => OperationState::Pending,
                 Stage::Ok(_) => OperationState::Ok,
                 Stage::Failed => OperationState::Failed,
                 Stage::Unknown => OperationState::Unknown,
             };
             // The kernel's clients have one operation in progress at a time, so recording cannot fail.
-            let _ = match turn.stage {
-                Stage::Invoked => recorder.invoke(process, turn.key, turn.call, time),
+            let _ = match event.stage {
+                Stage::Invoked => recorder.invoke(process, event.key, event.call, time),
                 Stage::Ok(returned) => recorder.succeed(process, returned, time),
                 Stage::Failed => recorder.fail(process, time),
                 Stage::Unknown => recorder.lose(process, time),
             };
             if state == OperationState::Pending {
                 open.insert(client, operations.len());
-                let (invoked_at, step) = (time, turn.step);
+                let (invoked_at, step) = (time, event.step);
                 let (ended_at, last_step, place) = (None, None, None);
-                operations.push(SeenOperation { client, label, state, invoked_at, ended_at, step, last_step, place });
-            } else if let Some(operation) = open.remove(&client).and_then(|place| operations.get_mut(place)) {
-                let (ended_at, last_step) = (Some(time), Some(turn.step));
-                *operation = SeenOperation { label, state, ended_at, last_step, ..operation.clone() };
+                operations.push(ObservedOperation {
+                    client,
+                    label,
+                    state,
+                    invoked_at,
+                    ended_at,
+                    step,
+                    last_step,
+                    place,
+                });
+            } else if let Some(operation) = open.remove(&client).and_then(|index| operations.get_mut(index)) {
+                let (ended_at, last_step) = (Some(time), Some(event.step));
+                *operation = ObservedOperation { label, state, ended_at, last_step, ..operation.clone() };
             }
         }
         let took_effect = operations.iter_mut().filter(|operation| operation.state != OperationState::Failed);
-        for (place, operation) in took_effect.enumerate() {
-            operation.place = Some(place);
+        for (index, operation) in took_effect.enumerate() {
+            operation.place = Some(index);
         }
         let (history, initial) = (recorder.history(), object.initial());
         Self { operations, history, object, initial, faults: spans(faults) }
@@ -264,9 +273,9 @@ impl ClientHistory {
 }
 
 /// Pairs the starts and ends of faults into intervals.
-fn spans(turns: &[FaultTurn]) -> Vec<FaultSpan> {
+fn spans(events: &[FaultEvent]) -> Vec<FaultSpan> {
     let mut spans: Vec<FaultSpan> = Vec::new();
-    for FaultTurn { time, kind, process, begins } in turns {
+    for FaultEvent { time, kind, process, begins } in events {
         if *begins {
             spans.push(FaultSpan { kind: *kind, process: *process, from: *time, until: None });
             continue;

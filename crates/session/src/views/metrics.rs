@@ -18,11 +18,11 @@ pub const COMMON: [&str; 9] = [
 ];
 
 /// An operation is overdue, and counts as unavailability, once it has waited this long, in microseconds.
-const PATIENCE: Time = 100 * MS;
+const OVERDUE_AFTER: Time = 100 * MS;
 
 /// A metric's values in one run: usually one, none if the run does not define it, or many for a pooled metric.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Measured {
+pub struct Measurement {
     /// The name, with its unit.
     pub name: &'static str,
     /// The values.
@@ -30,12 +30,12 @@ pub struct Measured {
 }
 
 /// Returns every metric of the run, up to the tip of the current branch.
-pub fn measure(timeline: &Recording) -> Vec<Measured> {
+pub fn measure(timeline: &Recording) -> Vec<Measurement> {
     let world = timeline.tip();
     let counters = world.counters();
-    let one = |name, value: u64| Measured { name, values: vec![number(value)] };
+    let one = |name, value: u64| Measurement { name, values: vec![number(value)] };
     let operations = operations(timeline);
-    let mut measured = vec![
+    let mut measurements = vec![
         one("messages", counters.messages),
         one("bytes", counters.bytes),
         one("dropped", counters.dropped),
@@ -43,20 +43,20 @@ pub fn measure(timeline: &Recording) -> Vec<Measured> {
         one("operations_ok", counters.operations_ok),
         one("operations_failed", counters.operations_failed),
         one("operations_unknown", counters.operations_unknown),
-        Measured { name: "unavailable_ms", values: unavailable_ms(&operations, world.time()) },
-        Measured { name: "latency_ms", values: latencies(&operations) },
+        Measurement { name: "unavailable_ms", values: unavailable_ms(&operations, world.time()) },
+        Measurement { name: "latency_ms", values: latencies(&operations) },
     ];
-    measured.extend(own(timeline.spec, world));
-    measured
+    measurements.extend(protocol_metrics(timeline.spec, world));
+    measurements
 }
 
-fn own(spec: &'static AnySpec, world: &AnyWorld) -> impl Iterator<Item = Measured> {
+fn protocol_metrics(spec: &'static AnySpec, world: &AnyWorld) -> impl Iterator<Item = Measurement> {
     let metrics = spec.instruments().metrics().iter().enumerate();
-    let metrics = metrics.map(|(place, metric)| (metric.name, spec.instruments().metric(world, place)));
+    let metrics = metrics.map(|(index, metric)| (metric.name, spec.instruments().metric(world, index)));
     let figures = spec.answers().figures(world).into_iter().map(|figure| (figure.id(), Vec::from_iter(figure.value)));
     metrics.chain(figures).map(|(name, values)| {
         let unit = if name.ends_with("_ms") { milliseconds } else { number };
-        Measured { name, values: values.into_iter().map(unit).collect() }
+        Measurement { name, values: values.into_iter().map(unit).collect() }
     })
 }
 
@@ -78,7 +78,7 @@ fn operations(timeline: &Recording) -> Vec<Span> {
                     spans.push(Span { from: event.time, to: None, ok: false });
                 }
                 OperationStage::Ended(outcome) => {
-                    if let Some(span) = open.remove(&id).and_then(|place| spans.get_mut(place)) {
+                    if let Some(span) = open.remove(&id).and_then(|index| spans.get_mut(index)) {
                         span.to = Some(event.time);
                         span.ok = matches!(outcome, Outcome::Ok(_));
                     }
@@ -110,7 +110,7 @@ pub(crate) fn unavailable(operations: impl Iterator<Item = (Time, Option<Time>)>
     let mut total = 0;
     // Merge overlapping intervals in one pass.
     for (invoked_at, ended_at) in operations {
-        let from = (invoked_at + PATIENCE).max(reached);
+        let from = (invoked_at + OVERDUE_AFTER).max(reached);
         let to = ended_at.unwrap_or(now);
         total += to.saturating_sub(from);
         reached = reached.max(to);

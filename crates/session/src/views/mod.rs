@@ -1,6 +1,6 @@
 //! Views of a recorded timeline as plain data: the feed, the client history, events, metrics and differences.
 //!
-//! These are the values that a [`Session`](crate::api::Session) returns, so nothing here depends on that trait.
+//! These are the values that a [`Session`](crate::Session) returns, so nothing here depends on that trait.
 
 pub mod diff;
 pub mod events;

@@ -3,16 +3,16 @@
 use consistory_scene::FeedLine;
 
 /// The maximum number of other lines between two lines of a group.
-const REACH: usize = 12;
+const GAP_MAX: usize = 12;
 /// The key prefix of lines about lost messages. They are grouped regardless of sender and receiver.
-const LOST: &str = "kernel.lost.";
+const LOST_PREFIX: &str = "kernel.lost.";
 
 /// Returns groups of line indices, ordered by their first line. A notable line is always a group of its own.
-pub fn gather(lines: &[FeedLine]) -> Vec<Vec<usize>> {
+pub fn group_repeats(lines: &[FeedLine]) -> Vec<Vec<usize>> {
     let mut groups: Vec<Vec<usize>> = Vec::new();
     for (position, line) in lines.iter().enumerate() {
-        let is_near = |group: &&mut Vec<usize>| group.last().is_some_and(|last| position - last <= REACH + 1);
-        let repeated = groups.iter_mut().rev().take(REACH + 1).filter(is_near);
+        let is_near = |group: &&mut Vec<usize>| group.last().is_some_and(|last| position - last <= GAP_MAX + 1);
+        let repeated = groups.iter_mut().rev().take(GAP_MAX + 1).filter(is_near);
         let same = repeated.filter(|_| !line.notable).find(|group| repeats(&lines[group[0]], line));
         match same {
             Some(group) => group.push(position),
@@ -28,12 +28,12 @@ fn repeats(one: &FeedLine, other: &FeedLine) -> bool {
 
 /// Returns whether a line reports a lost message.
 pub fn is_loss(line: &FeedLine) -> bool {
-    line.text.key.starts_with(LOST)
+    line.text.key.starts_with(LOST_PREFIX)
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{REACH, gather};
+    use super::{GAP_MAX, group_repeats};
     use consistory_kernel::StepId;
     use consistory_scene::{Arg, FeedLine, Text};
 
@@ -43,7 +43,7 @@ mod tests {
     }
 
     #[test]
-    fn lost_messages_and_repeats_are_one() {
+    fn lost_messages_and_repeats_are_grouped() {
         let lines = [
             line("kernel.lost.down", 4, false),
             line("raft.accepted", 1, false),
@@ -53,18 +53,18 @@ mod tests {
             line("raft.accepted", 1, false),
             line("raft.committed", 1, true),
         ];
-        assert_eq!(gather(&lines), [vec![0, 3], vec![1, 5], vec![2], vec![4], vec![6]]);
+        assert_eq!(group_repeats(&lines), [vec![0, 3], vec![1, 5], vec![2], vec![4], vec![6]]);
     }
 
     #[test]
-    fn what_is_far_apart_is_told_apart() {
+    fn distant_lines_are_not_grouped() {
         let between = |count| {
             let mut lines = vec![line("kernel.lost.down", 4, false)];
             lines.extend((0..).take(count).map(|node| line("raft.accepted", node, false)));
             lines.push(line("kernel.lost.down", 4, false));
-            gather(&lines).len()
+            group_repeats(&lines).len()
         };
-        assert_eq!(between(REACH), REACH + 1);
-        assert_eq!(between(REACH + 1), REACH + 3);
+        assert_eq!(between(GAP_MAX), GAP_MAX + 1);
+        assert_eq!(between(GAP_MAX + 1), GAP_MAX + 3);
     }
 }

@@ -4,7 +4,7 @@ use consistory_kernel::{Body, BranchId, Journal, ProcessId, StepId, StepKind, St
 use consistory_protocols::Recording;
 
 /// The maximum number of events searched for a request's delivery, which follows the send by one message delay.
-const SEARCHED: u32 = 5_000;
+const SEARCH_STEPS_MAX: u32 = 5_000;
 
 /// Returns the sender of the message that `step` delivered.
 pub(crate) fn sender(journal: &Journal, step: StepId) -> Option<ProcessId> {
@@ -12,7 +12,12 @@ pub(crate) fn sender(journal: &Journal, step: StepId) -> Option<ProcessId> {
 }
 
 /// Returns the node to which `client` sent a request in `step` of `branch`.
-pub(crate) fn asked_in(timeline: &Recording, branch: BranchId, step: StepId, client: ProcessId) -> Option<ProcessId> {
+pub(crate) fn request_target(
+    timeline: &Recording,
+    branch: BranchId,
+    step: StepId,
+    client: ProcessId,
+) -> Option<ProcessId> {
     let tip = timeline.tip_of(branch)?;
     if let Some(request) = tip.flights().find(|flight| flight.cause == step && flight.from == client) {
         return Some(request.to);
@@ -21,7 +26,7 @@ pub(crate) fn asked_in(timeline: &Recording, branch: BranchId, step: StepId, cli
         let has_ended = matches!(record.kind, StepKind::Deliver | StepKind::Lose);
         has_ended && record.cause == step && record.peer == client && record.detail == Body::CLIENT_KIND
     };
-    let after = (step.0 + 1..tip.steps().0).take(SEARCHED as usize).map(StepId);
+    let after = (step.0 + 1..tip.steps().0).take(SEARCH_STEPS_MAX as usize).map(StepId);
     let mut records = after.filter_map(|step| timeline.journal_on(branch, step)?.step(step));
     records.find(is_request).map(|record| record.actor)
 }

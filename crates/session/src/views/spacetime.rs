@@ -20,7 +20,7 @@ pub enum Selection {
 
 /// One event at a process, or between processes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Spot {
+pub struct EventPoint {
     /// The event's step.
     pub step: StepId,
     /// The virtual time, in microseconds.
@@ -28,7 +28,7 @@ pub struct Spot {
     /// The process at which it happened.
     pub process: ProcessId,
     /// The kind of event.
-    pub kind: SpotKind,
+    pub kind: EventPointKind,
     /// The event that sent the message or armed the timer; [`StepId::NONE`] if there is none.
     pub cause: StepId,
     /// The message's sender, or the process itself if there is no message.
@@ -39,7 +39,7 @@ pub struct Spot {
 
 /// The kind of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum SpotKind {
+pub enum EventPointKind {
     /// A message between nodes arrived.
     Received,
     /// A client request or a response arrived.
@@ -54,46 +54,46 @@ pub enum SpotKind {
     Fault,
 }
 
-impl Spot {
+impl EventPoint {
     /// Returns the event that causally precedes this one: its cause, unless the message was lost.
-    fn learns_of(&self) -> StepId {
-        if self.kind == SpotKind::Lost { StepId::NONE } else { self.cause }
+    fn causal_predecessor(&self) -> StepId {
+        if self.kind == EventPointKind::Lost { StepId::NONE } else { self.cause }
     }
 
     /// Returns whether a message was delivered or lost here.
     pub fn ends_message(&self) -> bool {
-        matches!(self.kind, SpotKind::Received | SpotKind::Asked | SpotKind::Lost)
+        matches!(self.kind, EventPointKind::Received | EventPointKind::Asked | EventPointKind::Lost)
     }
 }
 
 /// The events of a branch from some step on.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Spots {
+pub struct EventPoints {
     /// The branch.
     pub branch: u32,
     /// The events, in order.
-    pub list: Vec<Spot>,
+    pub list: Vec<EventPoint>,
 }
 
 /// Returns the events of the current branch from step `from` on.
-pub(crate) fn spots(timeline: &Recording, from: StepId) -> Spots {
-    let list = (from.0..timeline.tip().steps().0).filter_map(|step| spot(timeline, StepId(step))).collect();
-    Spots { branch: timeline.current().0, list }
+pub(crate) fn spots(timeline: &Recording, from: StepId) -> EventPoints {
+    let list = (from.0..timeline.tip().steps().0).filter_map(|step| point_at(timeline, StepId(step))).collect();
+    EventPoints { branch: timeline.current().0, list }
 }
 
-fn spot(timeline: &Recording, step: StepId) -> Option<Spot> {
+fn point_at(timeline: &Recording, step: StepId) -> Option<EventPoint> {
     let journal = timeline.journal_of(step);
     let record = journal.step(step)?;
-    let of_clients = record.detail == Body::CLIENT_KIND;
+    let is_client_message = record.detail == Body::CLIENT_KIND;
     let kind = match record.kind {
-        StepKind::Deliver if of_clients => SpotKind::Asked,
-        StepKind::Deliver => SpotKind::Received,
-        StepKind::Lose => SpotKind::Lost,
-        StepKind::Boot | StepKind::Timer | StepKind::Disk => SpotKind::Local,
-        StepKind::Client => SpotKind::Client,
-        StepKind::Edit | StepKind::Fault => SpotKind::Fault,
+        StepKind::Deliver if is_client_message => EventPointKind::Asked,
+        StepKind::Deliver => EventPointKind::Received,
+        StepKind::Lose => EventPointKind::Lost,
+        StepKind::Boot | StepKind::Timer | StepKind::Disk => EventPointKind::Local,
+        StepKind::Client => EventPointKind::Client,
+        StepKind::Edit | StepKind::Fault => EventPointKind::Fault,
     };
-    Some(Spot {
+    Some(EventPoint {
         step,
         time: record.time,
         process: record.actor,
@@ -108,7 +108,7 @@ fn spot(timeline: &Recording, step: StepId) -> Option<Spot> {
 ///
 /// The relation is Lamport's happens-before: program order at a process, and from a send to its receipt.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Cone {
+pub struct CausalCone {
     /// The event itself.
     pub step: StepId,
     /// The process at which it happened.
@@ -132,56 +132,57 @@ pub enum Relation {
     Concurrent,
 }
 
-impl Cone {
+impl CausalCone {
     /// Computes the cone of `step` among the events of its branch. Returns `None` if there is no such event.
-    pub fn of(spots: &[Spot], step: StepId, processes: usize) -> Option<Self> {
-        let place = spots.binary_search_by_key(&step, |spot| spot.step).ok()?;
+    pub fn new(points: &[EventPoint], step: StepId, processes: usize) -> Option<Self> {
+        let index = points.binary_search_by_key(&step, |point| point.step).ok()?;
         let mut cone =
-            Self { step, process: spots[place].process, past: vec![None; processes], future: vec![None; processes] };
-        cone.look_back(&spots[..=place]);
-        cone.look_ahead(&spots[place..]);
+            Self { step, process: points[index].process, past: vec![None; processes], future: vec![None; processes] };
+        cone.compute_past(&points[..=index]);
+        cone.compute_future(&points[index..]);
         Some(cone)
     }
 
-    fn look_back(&mut self, spots: &[Spot]) {
-        let process_of =
-            |step: StepId| spots.binary_search_by_key(&step, |spot| spot.step).ok().map(|place| spots[place].process);
+    fn compute_past(&mut self, points: &[EventPoint]) {
+        let process_of = |step: StepId| {
+            points.binary_search_by_key(&step, |point| point.step).ok().map(|index| points[index].process)
+        };
         let mut extend = |process: ProcessId, step: StepId| {
             if let Some(last) = self.past.get_mut(process.index()) {
                 *last = (*last).max(Some(step));
             }
         };
         extend(self.process, self.step);
-        for spot in spots.iter().rev() {
-            let known = self.past.get(spot.process.index()).copied().flatten();
-            if known.is_none_or(|last| spot.step > last) {
+        for point in points.iter().rev() {
+            let boundary = self.past.get(point.process.index()).copied().flatten();
+            if boundary.is_none_or(|last| point.step > last) {
                 continue;
             }
-            if let Some(process) = process_of(spot.learns_of())
+            if let Some(process) = process_of(point.causal_predecessor())
                 && let Some(last) = self.past.get_mut(process.index())
             {
-                *last = (*last).max(Some(spot.cause));
+                *last = (*last).max(Some(point.cause));
             }
         }
     }
 
-    fn look_ahead(&mut self, spots: &[Spot]) {
+    fn compute_future(&mut self, points: &[EventPoint]) {
         if let Some(first) = self.future.get_mut(self.process.index()) {
             *first = Some(self.step);
         }
         // Only events from the cone's own step on need searching: an older cause cannot be in its future.
-        for (place, spot) in spots.iter().enumerate() {
-            let knows = |step: StepId, process: ProcessId| {
+        for (index, point) in points.iter().enumerate() {
+            let in_future = |step: StepId, process: ProcessId| {
                 self.future.get(process.index()).copied().flatten().is_some_and(|first| first <= step)
             };
-            if knows(spot.step, spot.process) {
+            if in_future(point.step, point.process) {
                 continue;
             }
-            let cause = spots[..place].binary_search_by_key(&spot.learns_of(), |spot| spot.step).ok();
-            if cause.is_some_and(|cause| knows(spots[cause].step, spots[cause].process))
-                && let Some(first) = self.future.get_mut(spot.process.index())
+            let cause = points[..index].binary_search_by_key(&point.causal_predecessor(), |point| point.step).ok();
+            if cause.is_some_and(|cause| in_future(points[cause].step, points[cause].process))
+                && let Some(first) = self.future.get_mut(point.process.index())
             {
-                *first = Some(spot.step);
+                *first = Some(point.step);
             }
         }
     }

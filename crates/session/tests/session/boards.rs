@@ -15,7 +15,7 @@ fn column(session: &dyn Session) -> Vec<String> {
 }
 
 #[test]
-fn those_who_follow_a_key_on_the_ring_have_its_copies() {
+fn the_successors_of_a_key_on_the_ring_hold_its_replicas() {
     let session = at("quorum-store/stand-ins?t=100ms");
     assert_eq!(column(&*session), ["1", "1", "1", "", ""]);
     let ring = session.scene().key_ring.clone().expect("a ring");
@@ -27,7 +27,7 @@ fn those_who_follow_a_key_on_the_ring_have_its_copies() {
 }
 
 #[test]
-fn what_a_window_does_not_admit_waits_in_sight() {
+fn requests_beyond_the_window_are_shown_as_queued() {
     let session = at("multi-paxos/window?t=52ms");
     let gauge = session.card(ProcessId(0)).and_then(|card| card.gauge).expect("the leader is busy");
     assert_eq!((gauge.have, gauge.mark), (4, 2));
@@ -36,11 +36,11 @@ fn what_a_window_does_not_admit_waits_in_sight() {
 }
 
 #[test]
-fn a_crowd_counts_what_it_does_not_show() {
+fn a_large_cluster_counts_the_rows_and_messages_it_omits() {
     let session = at("epidemics/crowd?t=1205ms");
     let board = session.board().expect("a board");
     assert_eq!(board.rows.len() + board.left_out[0], 10_000);
     let traffic = session.scene().traffic.clone();
     assert_eq!(traffic.flows.iter().flatten().sum::<u32>(), traffic.total());
-    assert!(traffic.flows.iter().flatten().all(|count| *count > 0), "anybody calls anybody: {traffic:?}");
+    assert!(traffic.flows.iter().flatten().all(|count| *count > 0), "gossip flows between all groups: {traffic:?}");
 }

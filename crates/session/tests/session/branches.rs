@@ -15,7 +15,7 @@ fn apply(session: &mut dyn Session, command: Command) -> Topics {
 fn scrubbing_back_and_forth_is_exact() {
     let mut session = start();
     let mut digests = Vec::new();
-    let times: Vec<u64> = (0..40).map(|place| place * 17 * MS).collect();
+    let times: Vec<u64> = (0..40).map(|index| index * 17 * MS).collect();
     for to in times.iter().copied() {
         apply(&mut *session, Command::Seek { to });
         digests.push((session.digest(), session.step()));
@@ -39,7 +39,7 @@ fn stepping_back_undoes_a_step() {
 }
 
 #[test]
-fn acting_in_the_past_grows_a_branch_and_keeps_the_old_one() {
+fn an_edit_in_the_past_creates_a_branch_and_keeps_the_old_one() {
     let mut session = start();
     let until = session.timeline().until;
     apply(&mut *session, Command::Seek { to: until });
@@ -61,7 +61,7 @@ fn acting_in_the_past_grows_a_branch_and_keeps_the_old_one() {
 }
 
 #[test]
-fn a_refused_command_changes_nothing() {
+fn a_rejected_command_changes_nothing() {
     let mut session = start();
     apply(&mut *session, Command::Seek { to: 200 * MS });
     let before = (session.digest(), session.timeline().branches.len());
@@ -79,7 +79,7 @@ fn a_refused_command_changes_nothing() {
 }
 
 #[test]
-fn playing_changes_no_picture_between_events() {
+fn the_scene_does_not_change_between_events() {
     let mut session = start();
     apply(&mut *session, Command::Seek { to: 50 * MS });
     let next = session.next_event().expect("the run goes on");

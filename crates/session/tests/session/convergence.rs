@@ -2,23 +2,23 @@
 
 use consistory_kernel::{MS, ProcessId, StepId};
 use consistory_scene::Exhibit;
-use consistory_session::analysis::cap::{Cap, Sides};
-use consistory_session::analysis::timestamps::Stamps;
-use consistory_session::analysis::verdicts::judge_clients;
+use consistory_session::analysis::cap::{CapOutcome, PartitionStats};
+use consistory_session::analysis::timestamps::Timestamps;
+use consistory_session::analysis::verdicts::check_history;
 use consistory_session::typing::Change;
 use consistory_session::views::history::ClientHistory;
-use consistory_session::views::spacetime::{Cone, Relation, SpotKind};
+use consistory_session::views::spacetime::{CausalCone, EventPointKind, Relation};
 use consistory_session::{Command, Session, ViewState, codec, open, open_scenario};
 
 fn run(text: &str) -> Box<dyn Session> {
-    let mut opened = open_scenario(text).unwrap_or_else(|problem| panic!("{problem:?}\n{text}"));
+    let mut opened = open_scenario(text).unwrap_or_else(|error| panic!("{error:?}\n{text}"));
     assert_eq!(opened.unmet, [], "{text}");
     opened.session.apply(Command::Seek { to: opened.session.timeline().until }).unwrap();
     opened.session
 }
 
 fn seen(session: &dyn Session) -> ClientHistory {
-    ClientHistory::of(session.turns(), session.object(), &session.fault_turns())
+    ClientHistory::from_events(session.operation_events(), session.object(), &session.fault_events())
 }
 
 fn text_at_first(session: &dyn Session) -> String {
@@ -28,7 +28,7 @@ fn text_at_first(session: &dyn Session) -> String {
 }
 
 #[test]
-fn what_is_typed_is_there_at_once_and_in_link_and_text() {
+fn typed_text_appears_at_once_and_survives_link_and_scenario() {
     let mut session = run("protocol crdt-text\nset loss=50%\nrun 1ms");
     for wanted in ["a", "a  b", "a \"#{\\ b", "🥛奶 <b>", "🥛<b>", "", " "] {
         for command in Change::between(&text_at_first(&*session), wanted).commands("c1", "n1", &*session) {
@@ -41,7 +41,7 @@ fn what_is_typed_is_there_at_once_and_in_link_and_text() {
 }
 
 #[test]
-fn an_edit_keeps_its_place_when_another_came_first() {
+fn a_change_is_transformed_against_a_concurrent_one() {
     for (mine, theirs, both) in [
         ("abcX", "12abc", "12abcX"),
         ("ac", "a12bc", "a12c"),
@@ -59,34 +59,34 @@ fn an_edit_keeps_its_place_when_another_came_first() {
 }
 
 #[test]
-fn vectors_tell_what_cones_do_and_the_other_clocks_follow() {
+fn vector_clocks_match_causal_cones_and_scalar_clocks_respect_them() {
     let session =
         run("protocol raft\nset nodes=3 loss=20%\njump n1 +200ms\ntimeout n1\nat 90ms client c1 write x 1\nrun 500ms");
-    let spots = session.spots(StepId(0)).list;
-    let stamps = Stamps::up_to(&*session, spots.last().unwrap().step).unwrap();
-    assert_eq!(stamps.len(), spots.len());
-    let mut said = Vec::new();
-    for (spot, mine) in spots.iter().zip(&stamps) {
-        let cone = Cone::of(&spots, spot.step, 5).unwrap();
-        for (other, theirs) in spots.iter().zip(&stamps) {
+    let points = session.spots(StepId(0)).list;
+    let stamps = Timestamps::up_to(&*session, points.last().unwrap().step).unwrap();
+    assert_eq!(stamps.len(), points.len());
+    let mut texts = Vec::new();
+    for (point, mine) in points.iter().zip(&stamps) {
+        let cone = CausalCone::new(&points, point.step, 5).unwrap();
+        for (other, theirs) in points.iter().zip(&stamps) {
             assert_eq!(theirs.relation(mine), cone.relation(other.step, other.process));
             assert!(
                 theirs.relation(mine) != Relation::Before
                     || theirs.lamport < mine.lamport && theirs.hybrid < mine.hybrid
             );
-            said.push(theirs.says(mine));
+            texts.push(theirs.relation_key(mine));
         }
     }
-    assert!(said.contains(&"stamps.backwards") && said.contains(&"stamps.false"));
+    assert!(texts.contains(&"stamps.backwards") && texts.contains(&"stamps.false"));
 }
 
 #[test]
-fn nothing_is_learnt_through_a_wall() {
+fn causality_does_not_cross_a_partition() {
     let session = run("protocol clocks\nset nodes=2\npartition {n1} {n2}\nrun 500ms");
-    let spots = session.spots(StepId(0)).list;
-    assert!(spots.iter().any(|spot| spot.kind == SpotKind::Lost && spot.process == ProcessId(1)));
-    let last = spots.iter().rfind(|spot| spot.process == ProcessId(1)).unwrap();
-    assert_eq!(Cone::of(&spots, last.step, 4).unwrap().relation(StepId(0), ProcessId(0)), Relation::Concurrent);
+    let points = session.spots(StepId(0)).list;
+    assert!(points.iter().any(|point| point.kind == EventPointKind::Lost && point.process == ProcessId(1)));
+    let last = points.iter().rfind(|point| point.process == ProcessId(1)).unwrap();
+    assert_eq!(CausalCone::new(&points, last.step, 4).unwrap().relation(StepId(0), ProcessId(0)), Relation::Concurrent);
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn compression_and_batches_change_bytes_and_time_and_not_the_result() {
 }
 
 #[test]
-fn entries_go_the_way_that_the_direction_says() {
+fn entries_flow_in_the_configured_direction() {
     // With 8 entries one node compares the last level of the tree, and with 16 the other does.
     for method in ["full", "delta", "tree", "tree entries=8"] {
         for (direction, pushed, pulled) in [("push", "1", ""), ("pull", "", "2"), ("push-pull", "1", "2")] {
@@ -137,7 +137,7 @@ fn each_order_of_broadcast_gives_its_model_and_no_stronger_one() {
             let session = run(&format!(
                 "protocol broadcast\nset clients=3 order={order} seed={seed} latency=1ms..9ms\nlatency n1 -> n3 100ms\n{works}run 5s"
             ));
-            let verdicts = judge_clients(&seen(&*session));
+            let verdicts = check_history(&seen(&*session));
             let holds = |id| verdicts.models.iter().find(|one| one.id == id).unwrap().holds;
             assert_eq!(holds(model), Some(true), "{order}, seed {seed}");
             is_refuted |= holds(stronger) == Some(false);
@@ -157,12 +157,17 @@ fn a_snapshot_leaves_the_entries_that_follow_it() {
 }
 
 #[test]
-fn stores_are_placed_by_what_their_clients_saw() {
+fn stores_are_classified_by_their_client_histories() {
     let measured = |id: &str| {
         let session = open(&format!("#/vs/{id}?t=5s")).unwrap().session;
         let histories = session.as_contest().unwrap().entries().iter().map(|entry| seen(&**entry.session.borrow()));
         histories
-            .map(|seen| (Cap::of(&seen, &judge_clients(&seen)).unwrap().id(), Sides::of(&seen).unwrap()))
+            .map(|observed| {
+                (
+                    CapOutcome::from_history(&observed, &check_history(&observed)).unwrap().id(),
+                    PartitionStats::from_history(&observed).unwrap(),
+                )
+            })
             .unzip::<_, _, Vec<_>, Vec<_>>()
     };
     assert_eq!(measured("two-of-three").0, ["consistent", "neither"]);
@@ -170,9 +175,9 @@ fn stores_are_placed_by_what_their_clients_saw() {
     let (kept, sides) = measured("strong-and-weak");
     assert_eq!([kept[0], kept[3], kept[7]], ["consistent", "neither", "available"]);
     let answered = |store: usize, client| sides[store].clients[&ProcessId(client)][0];
-    assert!(answered(0, 5) == 0 && answered(0, 6) > 0, "Raft answers the larger side alone");
+    assert!(answered(0, 5) == 0 && answered(0, 6) > 0, "Raft serves only the majority side");
     assert!(sides[7].latencies.iter().all(|time| (20 * MS..=40 * MS).contains(&time.unwrap())), "one round trip");
-    assert!(sides[0].latencies[0] > sides[7].latencies[0], "care costs time without a wall too");
+    assert!(sides[0].latencies[0] > sides[7].latencies[0], "consistency costs latency even without a partition");
 }
 
 #[test]
@@ -195,15 +200,15 @@ fn a_saga_that_has_only_read_is_not_half_done() {
 
 #[test]
 fn what_a_compensated_saga_showed_is_a_dirty_read() {
-    let contest = open("#/vs/locks-or-undo?t=2s").unwrap().session;
-    let entries = contest.as_contest().unwrap().entries();
+    let comparison = open("#/vs/locks-or-undo?t=2s").unwrap().session;
+    let entries = comparison.as_contest().unwrap().entries();
     let strongest: Vec<_> =
-        entries.iter().map(|entry| judge_clients(&seen(&**entry.session.borrow())).strongest[0].key).collect();
+        entries.iter().map(|entry| check_history(&seen(&**entry.session.borrow())).strongest[0].key).collect();
     assert_eq!(strongest, ["model.strict-serializable", "model.read-uncommitted", "model.strict-serializable"]);
 }
 
 #[test]
-fn a_story_is_not_told_of_another_choice_than_its_own() {
+fn narration_stops_when_a_choice_parameter_is_overridden() {
     for (kind, last) in [("or-set", "crdt-set.add-wins.say.end"), ("2p-set", "feed.strays")] {
         let session = open(&format!("#/p/crdt-set/add-wins?kind={kind}")).unwrap().session;
         assert_eq!(session.story().lines.last().unwrap().text.key, last);

@@ -1,25 +1,25 @@
 //! Hostile input: arbitrary bytes and tokens never panic, and every error has a message in both languages.
 
 use consistory_session::words::{Language, sentence, template};
-use consistory_session::{Problem, open, open_scenario, open_text};
+use consistory_session::{SessionError, open, open_scenario, open_text};
 use proptest::prelude::*;
 
 /// Checks that an error's key is translated into both languages, and that every placeholder has an argument.
-pub(crate) fn check_words(problem: &Problem) {
+pub(crate) fn check_translated(error: &SessionError) {
     for language in [Language::English, Language::Chinese] {
-        let key = problem.text.key;
-        let template = template(language, key).unwrap_or_else(|| panic!("{key} has no words"));
-        for hole in template.split("%{").skip(1).filter_map(|rest| rest.split_once('}')) {
-            let known = problem.text.args.iter().any(|(name, _)| *name == hole.0);
-            assert!(known, "{key}: nothing fills %{{{}}}", hole.0);
+        let key = error.text.key;
+        let template = template(language, key).unwrap_or_else(|| panic!("{key} has no translation"));
+        for placeholder in template.split("%{").skip(1).filter_map(|rest| rest.split_once('}')) {
+            let known = error.text.args.iter().any(|(name, _)| *name == placeholder.0);
+            assert!(known, "{key}: nothing fills %{{{}}}", placeholder.0);
         }
-        assert!(!sentence(language, &problem.text, &|id| id.to_string()).is_empty());
+        assert!(!sentence(language, &error.text, &|id| id.to_string()).is_empty());
     }
 }
 
 fn try_scenario(text: &str) {
-    if let Err(problem) = open_scenario(text) {
-        check_words(&problem);
+    if let Err(error) = open_scenario(text) {
+        check_translated(&error);
     }
 }
 
@@ -115,35 +115,35 @@ proptest! {
     #[test]
     fn any_text_as_an_address(text in "\\PC{0,200}") {
         for prefix in ["", "#/s/", "#/s/1", "#/v/", "#/v/1", "#/vs/", "#/p/", "#/p/raft/", "#/p/raft/start?"] {
-            if let Err(problem) = open(&format!("{prefix}{text}")) {
-                check_words(&problem);
+            if let Err(error) = open(&format!("{prefix}{text}")) {
+                check_translated(&error);
             }
         }
     }
 
     #[test]
-    fn any_bytes_behind_a_right_checksum(bytes in prop::collection::vec(any::<u8>(), 0..300), flag in 0_u8..3) {
+    fn any_bytes_with_a_valid_checksum(bytes in prop::collection::vec(any::<u8>(), 0..300), flag in 0_u8..3) {
         for version in ['1', '2'] {
-            let link = consistory_session::link_of_version(version, &bytes, flag);
+            let link = consistory_session::link_from_versioned_bytes(version, &bytes, flag);
             for link in [link.replace("#/s/", "#/v/"), link] {
-                if let Err(problem) = open(&link) {
-                    check_words(&problem);
+                if let Err(error) = open(&link) {
+                    check_translated(&error);
                 }
             }
         }
     }
 
     #[test]
-    fn any_words_as_a_scenario(lines in prop::collection::vec(prop::collection::vec(word(), 0..7), 0..12)) {
+    fn any_tokens_as_a_scenario(lines in prop::collection::vec(prop::collection::vec(word(), 0..7), 0..12)) {
         let lines: Vec<String> = lines.into_iter().map(|words| words.join(" ")).collect();
         try_scenario(&format!("protocol raft\n{}", lines.join("\n")));
     }
 
     #[test]
-    fn any_words_as_a_contest(lines in prop::collection::vec(prop::collection::vec(word(), 0..7), 0..12)) {
+    fn any_tokens_as_a_comparison(lines in prop::collection::vec(prop::collection::vec(word(), 0..7), 0..12)) {
         let lines: Vec<String> = lines.into_iter().map(|words| words.join(" ")).collect();
-        if let Err(problem) = open_text(&format!("versus raft, primary-backup\n{}", lines.join("\n"))) {
-            check_words(&problem);
+        if let Err(error) = open_text(&format!("versus raft, primary-backup\n{}", lines.join("\n"))) {
+            check_translated(&error);
         }
     }
 
@@ -153,19 +153,19 @@ proptest! {
     }
 
     #[test]
-    fn a_changed_link_of_a_real_run(place in 0_usize..400, replacement in "[A-Za-z0-9_-]") {
+    fn a_changed_link_of_a_real_run(index in 0_usize..400, replacement in "[A-Za-z0-9_-]") {
         let last = include_str!("golden-links.txt").lines().last().unwrap_or_default();
         let mut link = last.split_once(' ').map(|(_, link)| link.to_owned()).unwrap_or_default();
-        let place = place % link.len().max(1);
-        link.replace_range(place..=place, &replacement);
-        if let Err(problem) = open(&link) {
-            check_words(&problem);
+        let index = index % link.len().max(1);
+        link.replace_range(index..=index, &replacement);
+        if let Err(error) = open(&link) {
+            check_translated(&error);
         }
     }
 }
 
 #[test]
-fn mistakes_are_placed() {
+fn errors_have_positions() {
     for (text, line, column, key) in [
         ("", 1, 1, "problem.scenario.no_protocol"),
         ("set nodes=3", 1, 1, "problem.scenario.unexpected"),
@@ -186,8 +186,8 @@ fn mistakes_are_placed() {
         ("protocol raft\nlog n1 3 2 1", 2, 1, "problem.scenario.directive"),
         ("protocol raft\ndance n1", 2, 1, "problem.scenario.unexpected"),
     ] {
-        let problem = open_scenario(text).err().unwrap_or_else(|| panic!("{text:?} is accepted"));
-        assert_eq!((problem.line, problem.column, problem.text.key), (Some(line), Some(column), key), "{text:?}");
-        check_words(&problem);
+        let error = open_scenario(text).err().unwrap_or_else(|| panic!("{text:?} is accepted"));
+        assert_eq!((error.line, error.column, error.text.key), (Some(line), Some(column), key), "{text:?}");
+        check_translated(&error);
     }
 }

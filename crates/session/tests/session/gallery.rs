@@ -15,7 +15,7 @@ fn file_of(id: &str) -> PathBuf {
     let mut files = files.map(|file| file.expect("a readable folder").path());
     let is_meant = |path: &PathBuf| {
         let stem = path.file_stem().map(|stem| stem.to_string_lossy().into_owned()).unwrap_or_default();
-        stem.trim_start_matches(|letter: char| letter.is_ascii_digit()).strip_prefix('-') == Some(name)
+        stem.trim_start_matches(|character: char| character.is_ascii_digit()).strip_prefix('-') == Some(name)
     };
     let named = files.find(is_meant);
     named.unwrap_or_else(|| panic!("no file for {id}"))
@@ -26,10 +26,10 @@ fn every_scenario_is_as_expected() {
     let update = std::env::var_os("UPDATE_EXPECT").is_some();
     let mut failures = Vec::new();
     for item in gallery() {
-        let opened = open_scenario(item.text()).unwrap_or_else(|problem| panic!("{}: {problem:?}", item.id));
-        for problem in &opened.unmet {
-            let words = sentence(Language::English, &problem.text, &|id| id.to_string());
-            failures.push(format!("{} line {:?}: {words}", item.id, problem.line));
+        let opened = open_scenario(item.text()).unwrap_or_else(|error| panic!("{}: {error:?}", item.id));
+        for error in &opened.unmet {
+            let words = sentence(Language::English, &error.text, &|id| id.to_string());
+            failures.push(format!("{} line {:?}: {words}", item.id, error.line));
         }
         let transcript = opened.session.transcript();
         let file = file_of(item.id);
@@ -51,7 +51,7 @@ fn every_scenario_is_as_expected() {
 
 /// The page loads only the translations of the protocol that it shows.
 #[test]
-fn a_run_needs_no_words_of_another_protocol() {
+fn a_run_needs_no_translations_of_another_protocol() {
     use consistory_protocols::{spec_of, words};
     for item in gallery() {
         let (mut session, spec) = (open_scenario(item.text()).unwrap().session, spec_of(item.protocol).unwrap());
@@ -59,8 +59,8 @@ fn a_run_needs_no_words_of_another_protocol() {
         let shown = format!("{:?}", (session.scene(), session.feed(200, false), session.board()));
         let keys: std::collections::BTreeSet<&str> = shown.split('"').filter(|text| text.contains('.')).collect();
         for key in keys.into_iter().filter(|key| words::template("en", key).is_some()) {
-            let mut own = [words::WORDS, words::LATER].iter().chain(spec.words).chain(spec.answers().words);
-            assert!(own.any(|words| words.template("en", key).is_some()), "{} shows {key}", item.id);
+            let mut tables = [words::WORDS, words::LATER].iter().chain(spec.words).chain(spec.answers().words);
+            assert!(tables.any(|words| words.template("en", key).is_some()), "{} shows {key}", item.id);
         }
     }
 }

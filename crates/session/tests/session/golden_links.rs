@@ -9,14 +9,14 @@ fn every_released_link_opens() {
     let (mut opened, mut others) = (0, Vec::new());
     for line in links.lines().filter(|line| !line.starts_with('%')) {
         let (expected, link) = line.split_once(' ').expect("a digest and a link");
-        let run = open(link).unwrap_or_else(|problem| panic!("{link}: {problem:?}"));
-        let told = run.notice.map(|notice| notice.text.key);
+        let run = open(link).unwrap_or_else(|error| panic!("{link}: {error:?}"));
+        let actual = run.notice.map(|notice| notice.text.key);
         let (expected, notice) = match expected.strip_prefix('~') {
             Some(changed) => (changed, Some("problem.link.differs")),
             None => (expected, None),
         };
         let digest = format!("{:016x}", run.session.digest());
-        if (digest.as_str(), told) != (expected, notice) {
+        if (digest.as_str(), actual) != (expected, notice) {
             others.push(format!("{digest} {link}"));
         }
         opened += 1;

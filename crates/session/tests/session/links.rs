@@ -57,7 +57,7 @@ fn a_link_opens_the_same_run() {
 }
 
 #[test]
-fn a_scenario_text_performs_the_same_run() {
+fn a_scenario_text_reproduces_the_same_run() {
     let mut original = busy();
     let opened = open_scenario(&original.scenario_text()).expect("our own text");
     assert_eq!(opened.session.digest(), original.digest());
@@ -68,7 +68,7 @@ fn a_scenario_text_performs_the_same_run() {
 }
 
 #[test]
-fn lengths_are_within_their_figures() {
+fn link_lengths_are_within_their_limits() {
     for item in gallery() {
         let link = open(&format!("#/p/{}", item.id)).expect(item.id).session.link(ViewState::default(), codec());
         assert!(link.len() <= 60, "{link}");
@@ -79,7 +79,7 @@ fn lengths_are_within_their_figures() {
 }
 
 #[test]
-fn a_gallery_link_stays_short_until_somebody_acts() {
+fn a_gallery_link_stays_short_until_the_run_is_edited() {
     let mut session = open("#/p/raft/split-vote?seed=7").expect("a gallery address").session;
     assert_eq!(session.link(ViewState::default(), codec()), "#/p/raft/split-vote?seed=7");
     session.apply(Command::Seek { to: 250 * MS }).expect("time passes");
@@ -91,7 +91,7 @@ fn a_gallery_link_stays_short_until_somebody_acts() {
 }
 
 #[test]
-fn bad_addresses_get_a_sentence() {
+fn bad_addresses_give_an_error() {
     for (address, key) in [
         ("#/p/paxos9", "problem.protocol"),
         ("#/p/raft/no-such", "problem.scenario"),
@@ -129,7 +129,7 @@ fn without_a_cursor_a_text_opens_at_its_start() {
 
 /// An override may remove a node that the link's directives refer to.
 #[test]
-fn a_link_whose_prepared_node_is_taken_away_gets_a_sentence() {
+fn an_override_that_removes_a_node_with_a_directive_gives_an_error() {
     let link =
         open_scenario("protocol raft\nlog n5 1 1").expect("a scenario").session.link(ViewState::default(), codec());
     let with_nodes = |nodes: &str| {
@@ -142,8 +142,8 @@ fn a_link_whose_prepared_node_is_taken_away_gets_a_sentence() {
 
 #[test]
 fn a_latency_that_no_edit_could_set_is_refused_at_the_start() {
-    let problem = |text: &str| open_scenario(text).err().map(|problem| problem.text.key);
-    assert_eq!(problem("protocol raft\nset latency=const:86400s"), None);
-    assert_eq!(problem("protocol raft\nset latency=const:86401s"), Some("problem.setup.out_of_range"));
-    assert_eq!(problem("protocol raft\nrun 1ms\nset latency=const:86401s"), Some("problem.edit.out_of_range"));
+    let error = |text: &str| open_scenario(text).err().map(|error| error.text.key);
+    assert_eq!(error("protocol raft\nset latency=const:86400s"), None);
+    assert_eq!(error("protocol raft\nset latency=const:86401s"), Some("problem.setup.out_of_range"));
+    assert_eq!(error("protocol raft\nrun 1ms\nset latency=const:86401s"), Some("problem.edit.out_of_range"));
 }

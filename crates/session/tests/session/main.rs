@@ -1,29 +1,28 @@
-//! Integration tests of the session crate: golden transcripts, links, scenario texts, branches, topics and hostile
-//! input.
+//! Integration tests: golden transcripts, links, scenario texts, branches, topics and hostile input.
 
-mod asking;
-mod because;
 mod boards;
 mod branches;
-mod compares;
-mod contests;
+mod comparisons;
 mod convergence;
+mod custom_comparisons;
+mod custom_text;
 mod decoders;
+mod diff;
+mod explain;
 mod gallery;
 mod golden_links;
 mod guide;
-mod judgements;
+mod imported;
 mod links;
 mod mangled;
-mod narrated;
 mod notable;
-mod orders;
-mod own_contests;
 mod pictures;
-mod recorded;
+mod properties;
+mod protocol_statements;
+mod routing;
 mod rules;
+mod saved;
 mod spacetime;
 mod statements;
 mod topics;
 mod verdicts;
-mod whole;

@@ -1,7 +1,7 @@
 //! Links still open after chat clients, email and word processors have mangled them.
 
 use consistory_kernel::MS;
-use consistory_session::{Command, ViewState, codec, fragment_in, open, open_scenario};
+use consistory_session::{Command, ViewState, codec, extract_fragment, open, open_scenario};
 
 /// Returns a link long enough to wrap in an email, and the digest of its run.
 fn shared() -> (String, u64) {
@@ -13,63 +13,67 @@ fn shared() -> (String, u64) {
 }
 
 fn check(text: &str, digest: u64) {
-    let fragment = fragment_in(text).unwrap_or_else(|| panic!("{text}: no link"));
-    let opened = open(&fragment).unwrap_or_else(|problem| panic!("{text}: {problem:?}"));
+    let fragment = extract_fragment(text).unwrap_or_else(|| panic!("{text}: no link"));
+    let opened = open(&fragment).unwrap_or_else(|error| panic!("{text}: {error:?}"));
     assert_eq!((opened.session.digest(), opened.notice), (digest, None), "{text}");
 }
 
 /// Percent-encodes every byte.
-fn in_codes(text: &str) -> String {
+fn percent_encoded(text: &str) -> String {
     text.bytes().map(|byte| format!("%{byte:02X}")).collect::<Vec<_>>().concat()
 }
 
 /// Punctuation that may follow a link in a text.
-const BEHIND: [&str; 24] = [
+const TRAILING: [&str; 24] = [
     ".", ",", ")", "]", ">", "\"", "'", "”", "’", "»", "!", "?", "*", "_", "-", "…", "。", "，", "）", "」", "》",
     "”。", "). ", "/",
 ];
 
 #[test]
-fn signs_behind_a_link_are_no_part_of_it() {
+fn trailing_punctuation_is_ignored() {
     let (link, digest) = shared();
-    let contest = open("#/vs/partition?t=20ms").expect("a contest").session;
+    let comparison = open("#/vs/partition?t=20ms").expect("a comparison").session;
     let gallery = open("#/p/raft/split-vote?seed=7&loss=2%&t=250ms").expect("a gallery address").session;
     let start = open("#/p/raft/start").expect("a gallery address").session;
-    for behind in BEHIND {
-        check(&format!("https://x.example/c/{link}{behind}"), digest);
-        check(&format!("({link}{behind} and then some words"), digest);
-        check(&format!("https://x.example/?s={}{behind}", &link["#/s/".len()..]), digest);
-        check(&format!("#/p/raft/split-vote?seed=7&loss=2%&t=250ms{behind}"), gallery.digest());
-        check(&format!("#/p/raft/split-vote?seed=7&t=250ms&loss=2%25{behind}"), gallery.digest());
-        check(&format!("https://x.example/#/vs/partition?t=20ms{behind}"), contest.digest());
+    for trailing in TRAILING {
+        check(&format!("https://x.example/c/{link}{trailing}"), digest);
+        check(&format!("({link}{trailing} and then some words"), digest);
+        check(&format!("https://x.example/?s={}{trailing}", &link["#/s/".len()..]), digest);
+        check(&format!("#/p/raft/split-vote?seed=7&loss=2%&t=250ms{trailing}"), gallery.digest());
+        check(&format!("#/p/raft/split-vote?seed=7&t=250ms&loss=2%25{trailing}"), gallery.digest());
+        check(&format!("https://x.example/#/vs/partition?t=20ms{trailing}"), comparison.digest());
         // A browser's address bar encodes what is not ASCII.
-        let encoded = in_codes(behind);
-        assert_eq!(open(&format!("{link}{encoded}")).expect("encoded signs").session.digest(), digest, "{behind}");
+        let encoded = percent_encoded(trailing);
+        assert_eq!(
+            open(&format!("{link}{encoded}")).expect("encoded punctuation").session.digest(),
+            digest,
+            "{trailing}"
+        );
         check(&format!("#/p/raft/start{encoded}"), start.digest());
     }
 }
 
 #[test]
-fn what_a_mail_does_to_a_link_is_undone() {
+fn links_mangled_by_email_are_repaired() {
     let (link, digest) = shared();
-    let whole = format!("https://x.example/c/{link}");
-    assert!(whole.len() > 160, "it takes several lines: {whole}");
-    let broken = |by: &str| format!("{}{by}{}{by}{}", &whole[..70], &whole[70..140], &whole[140..]);
+    let full = format!("https://x.example/c/{link}");
+    assert!(full.len() > 160, "it takes several lines: {full}");
+    let broken = |by: &str| format!("{}{by}{}{by}{}", &full[..70], &full[70..140], &full[140..]);
     for by in ["\n", "\r\n", "=\n", "\n> ", " ", "\u{200B}", "\u{AD}"] {
         check(&broken(by), digest);
         check(&format!("My run:\n{}\nThank you", broken(by)), digest);
     }
-    let encoded = in_codes(&whole);
+    let encoded = percent_encoded(&full);
     check(&format!("https://guard.example/?url={encoded}&data=05%7C01"), digest);
     check(&format!("https://guard.example/?url={}&data=05", encoded.replace('%', "%25")), digest);
-    check(&whole.replace("--", "—"), digest);
+    check(&full.replace("--", "—"), digest);
     let seeded = open("#/p/raft/split-vote?seed=7&t=250ms").expect("a gallery address").session;
     check("#/p/raft/split-vote?seed=7&amp;t=250ms", seeded.digest());
 }
 
 /// Word processors replace `--`, which a payload may contain, with a single dash.
 #[test]
-fn a_dash_of_two_is_taken_apart() {
+fn a_dash_is_restored_to_two_hyphens() {
     let with_dashes = (1..4_000).find_map(|seed| {
         let text = format!("protocol raft\nset seed={seed}\nat 20ms crash n2\ncursor 30ms");
         let session = open_scenario(&text).expect("a scenario").session;
@@ -82,7 +86,7 @@ fn a_dash_of_two_is_taken_apart() {
 }
 
 #[test]
-fn links_are_told_from_scenarios() {
+fn fragments_are_extracted_from_urls() {
     for (text, fragment) in [
         (" https://x.example/c/#/s/1abc ", "#/s/1abc"),
         ("https://x.example/?lang=zh&s=1abc&embed=1", "#/s/1abc"),
@@ -90,12 +94,12 @@ fn links_are_told_from_scenarios() {
         ("#/p/raft/split-vote?seed=7", "#/p/raft/split-vote?seed=7"),
         ("#3 https://x.example/#/s/1abc", "#/s/1abc"),
     ] {
-        assert_eq!(fragment_in(text).as_deref(), Some(fragment), "{text}");
+        assert_eq!(extract_fragment(text).as_deref(), Some(fragment), "{text}");
     }
 }
 
 #[test]
-fn a_text_that_speaks_of_a_link_is_none() {
+fn a_scenario_that_mentions_a_link_is_not_a_link() {
     for text in [
         "protocol raft # as #/s/1abc",
         "protocol raft\n# see #/s/1abc",
@@ -105,7 +109,7 @@ fn a_text_that_speaks_of_a_link_is_none() {
         "hello",
         "100%",
     ] {
-        assert_eq!(fragment_in(text), None, "{text}");
+        assert_eq!(extract_fragment(text), None, "{text}");
     }
 }
 

@@ -16,7 +16,7 @@ fn marks(session: &dyn Session, kind: MarkKind) -> Vec<TimelineMark> {
 }
 
 #[test]
-fn every_protocol_marks_what_it_commits_and_names_it() {
+fn every_protocol_marks_and_labels_its_commits() {
     let mut commits: BTreeMap<&str, usize> = BTreeMap::new();
     for item in gallery() {
         let session = play(&format!("#/p/{}", item.id), 400 * MS);
@@ -45,7 +45,7 @@ fn the_next_notable_event_is_the_commit_after_the_election() {
 }
 
 #[test]
-fn commits_that_cannot_be_told_apart_share_a_mark() {
+fn nearby_commits_share_a_mark() {
     let text = "protocol raft\nset seed=4\nat 1ms workload c1 write=1 every=5ms\nrun 20s";
     let session = open_scenario(text).expect("a scenario").session;
     let marks = marks(&*session, MarkKind::Commit);
@@ -57,8 +57,8 @@ fn commits_that_cannot_be_told_apart_share_a_mark() {
 fn a_lost_write_is_a_loss() {
     let session = play("#/p/primary-backup/lost-write", 2_000 * MS);
     assert_eq!(session.lost_writes(), Some(1));
-    let told = marks(&*session, MarkKind::Loss);
-    assert_eq!(told.iter().map(|mark| mark.says.key).collect::<Vec<_>>(), ["kernel.writes_lost"]);
+    let actual = marks(&*session, MarkKind::Loss);
+    assert_eq!(actual.iter().map(|mark| mark.says.key).collect::<Vec<_>>(), ["kernel.writes_lost"]);
     let lost = session.checks().into_iter().find(|check| check.id == "write-lost").expect("a property");
     assert_eq!((lost.state, lost.harm), (CheckState::Reached, Some(Harm::Damage)));
     assert_eq!(play("#/p/primary-backup/failover", 2_000 * MS).lost_writes(), Some(0));
@@ -66,7 +66,7 @@ fn a_lost_write_is_a_loss() {
 }
 
 #[test]
-fn an_entry_tells_when_it_was_committed() {
+fn an_entry_shows_its_commit_time() {
     let mut session = play("#/p/raft/start", 230 * MS);
     let matrix = session.matrix().expect("a log");
     let cells: Vec<_> = matrix.rows.iter().map(|row| matrix.commit_of(&row.cells[0])).collect();
@@ -81,7 +81,7 @@ fn an_entry_tells_when_it_was_committed() {
 }
 
 #[test]
-fn what_set_a_timer_is_no_reason_for_it_to_run_out() {
+fn a_chain_of_causes_ends_at_a_timer() {
     let session = play("#/p/raft/start", 400 * MS);
     let steps = (0..session.step().0).map(StepId);
     for step in steps {
@@ -93,13 +93,13 @@ fn what_set_a_timer_is_no_reason_for_it_to_run_out() {
 }
 
 #[test]
-fn a_run_that_was_found_is_told_with_what_came_of_it() {
+fn a_counterexample_lists_its_edits_milestones_and_violation() {
     let text = "protocol raft\nset nodes=3 seed=1 mutant=vote-twice latency=const:10ms\nat 1ms timeout n1\nat 1ms timeout n2\nrun 30ms";
     let mut session = open_scenario(text).expect("a scenario").session;
     session.apply(Command::Seek { to: 30 * MS }).expect("a time of the run");
-    let told: Vec<&str> = session.story().told().iter().map(|line| line.text.key).collect();
+    let actual: Vec<&str> = session.story().merged_lines().iter().map(|line| line.text.key).collect();
     let two = |key| [key, key];
     let expect = [two("edit.timeout"), two("raft.election"), two("raft.leader")].concat();
-    assert_eq!(told[..6], expect);
-    assert!(told[6..].contains(&"feed.broken"), "{told:?}");
+    assert_eq!(actual[..6], expect);
+    assert!(actual[6..].contains(&"feed.broken"), "{actual:?}");
 }

@@ -4,7 +4,7 @@ use consistory_kernel::{MS, MessageId, ProcessId, StepId, Time};
 use consistory_scene::{Arg, Scene, Sign, Text};
 use consistory_session::export::Wording;
 use consistory_session::export::svg::{Colours, Theme, diagram, stage};
-use consistory_session::views::events::{Carried, Happening, HappeningKind};
+use consistory_session::views::events::{Event, EventKind, EventMessage};
 use consistory_session::words::Language;
 use consistory_session::{Command, Disk, EditCommand, Session, gallery, open, open_scenario, words};
 use std::collections::BTreeSet;
@@ -13,10 +13,10 @@ const TOKENS: &str = include_str!("../../../../styles/tokens.css");
 
 /// Text that attempts an injection.
 const HOSTILE: &str = "<script>&\"'";
-const HARMLESS: &str = "&lt;script&gt;&amp;&quot;&#39;";
+const ESCAPED: &str = "&lt;script&gt;&amp;&quot;&#39;";
 
 fn colours(theme: Theme) -> Colours {
-    Colours::of_style_sheet(TOKENS, theme).expect("the style sheet has every colour")
+    Colours::from_style_sheet(TOKENS, theme).expect("the style sheet has every colour")
 }
 
 /// Returns a run with a leader, at a time when messages are in flight.
@@ -29,7 +29,7 @@ fn start() -> Box<dyn Session> {
         }
         advance(&mut *session, MS);
     }
-    panic!("nothing is ever on its way");
+    panic!("no message is ever in flight");
 }
 
 fn advance(session: &mut dyn Session, by: Time) {
@@ -42,7 +42,7 @@ fn edit(session: &mut dyn Session, edit: EditCommand) {
 }
 
 /// Calls `draw` with a language's translations and the scene's process names.
-fn with_words<T>(scene: &Scene, language: Language, draw: impl Fn(&Wording<'_>) -> T) -> T {
+fn with_wording<T>(scene: &Scene, language: Language, draw: impl Fn(&Wording<'_>) -> T) -> T {
     let name = |id: ProcessId| {
         let card = scene.card(id).map(|card| card.name.clone());
         let client = || scene.clients.iter().find(|client| client.id == id).map(|client| client.name.clone());
@@ -53,13 +53,13 @@ fn with_words<T>(scene: &Scene, language: Language, draw: impl Fn(&Wording<'_>) 
 }
 
 fn stage_of(scene: &Scene, now: Time, language: Language) -> String {
-    with_words(scene, language, |wording| stage(scene, now, wording, &colours(Theme::Light)))
+    with_wording(scene, language, |wording| stage(scene, now, wording, &colours(Theme::Light)))
 }
 
-fn diagram_of(happenings: &[Happening], scene: &Scene, until: Time, language: Language) -> String {
+fn diagram_of(events: &[Event], scene: &Scene, until: Time, language: Language) -> String {
     let nodes = scene.cards.iter().map(|card| card.id);
     let processes: Vec<ProcessId> = nodes.chain(scene.clients.iter().map(|client| client.id)).collect();
-    with_words(scene, language, |wording| diagram(happenings, &processes, until, wording, &colours(Theme::Dark)))
+    with_wording(scene, language, |wording| diagram(events, &processes, until, wording, &colours(Theme::Dark)))
 }
 
 /// Checks that every tag is closed, every attribute has one value, all XML metacharacters are escaped, and no
@@ -83,7 +83,7 @@ fn check(document: &str) {
         rest = following;
     }
     assert!(open.is_empty() && rest.trim().is_empty(), "{open:?} {rest}");
-    assert!(!document.contains(">picture."), "a word is missing");
+    assert!(!document.contains(">picture."), "a translation is missing");
     for foreign in ["<script", "href", "url(", "<image", "<foreignObject", "@import"] {
         assert!(!document.contains(foreign), "{foreign}");
     }
@@ -105,7 +105,7 @@ fn check_attributes(tag: &str) {
 
 fn check_escaped(text: &str) {
     assert!(!text.contains(['<', '>', '"', '\'']), "{text}");
-    assert!(!text.contains(|letter: char| letter.is_control() && letter != '\n'), "{text:?}");
+    assert!(!text.contains(|character: char| character.is_control() && character != '\n'), "{text:?}");
     for entity in text.split('&').skip(1) {
         let known = ["amp;", "lt;", "gt;", "quot;", "#39;"];
         assert!(known.iter().any(|known| entity.starts_with(known)), "&{entity}");
@@ -122,16 +122,16 @@ fn every_scenario_is_drawn_in_both_languages() {
         let mut session = open_scenario(item.text()).expect(item.id).session;
         let until = session.timeline().until;
         session.apply(Command::Seek { to: until / 2 }).expect("a time of the run");
-        let (scene, happenings) = (session.scene(), session.happenings());
+        let (scene, events) = (session.scene(), session.events());
         let board = session.board();
-        assert!(board.is_some() || session.held().is_none(), "{} has a panel for a board", item.id);
+        assert!(board.is_some() || session.state_label().is_none(), "{} has a panel for a board", item.id);
         if let Some(board) = board {
             assert!(board.rows.iter().all(|(_, strips)| strips.len() == board.columns.len()), "{}", item.id);
         }
         for language in [Language::English, Language::Chinese] {
             let picture = stage_of(&scene, session.now(), language);
             check(&picture);
-            let space_time = diagram_of(&happenings, &scene, until, language);
+            let space_time = diagram_of(&events, &scene, until, language);
             check(&space_time);
             for name in scene.cards.iter().map(|card| &card.name).chain(scene.clients.iter().map(|client| &client.name))
             {
@@ -143,7 +143,7 @@ fn every_scenario_is_drawn_in_both_languages() {
 }
 
 #[test]
-fn the_stage_shows_what_flies() {
+fn the_cluster_view_shows_messages_in_flight() {
     let session = start();
     let scene = session.scene();
     let picture = stage_of(&scene, session.now(), Language::English);
@@ -167,7 +167,7 @@ fn the_stage_shows_what_flies() {
 }
 
 #[test]
-fn the_stage_shows_faults() {
+fn the_cluster_view_shows_faults() {
     let mut session = start();
     let before = stage_of(&session.scene(), session.now(), Language::English);
     for class in ["card crashed", "card paused", "cut", "flight held", "wall", "rules-off"] {
@@ -195,15 +195,15 @@ fn the_diagram_has_a_dot_an_arrow_or_a_cross_for_every_event() {
     let mut session = open("#/p/raft/lossy-network").expect("a gallery address").session;
     let until = 400 * MS;
     session.apply(Command::Seek { to: until }).expect("a time of the run");
-    let happenings = session.happenings();
-    let drawn = diagram_of(&happenings, &session.scene(), until, Language::English);
+    let events = session.events();
+    let drawn = diagram_of(&events, &session.scene(), until, Language::English);
     check(&drawn);
-    let of_kind = |is_it: fn(&HappeningKind) -> bool| {
-        happenings.iter().filter(|happening| happening.time <= until && is_it(&happening.kind)).count()
+    let of_kind = |predicate: fn(&EventKind) -> bool| {
+        events.iter().filter(|happening| happening.time <= until && predicate(&happening.kind)).count()
     };
-    let lost = of_kind(|kind| matches!(kind, HappeningKind::Lost(_)));
-    let received = of_kind(|kind| matches!(kind, HappeningKind::Received(_)));
-    let local = of_kind(|kind| matches!(kind, HappeningKind::Local));
+    let lost = of_kind(|kind| matches!(kind, EventKind::Lost(_)));
+    let received = of_kind(|kind| matches!(kind, EventKind::Received(_)));
+    let local = of_kind(|kind| matches!(kind, EventKind::Local));
     assert!(lost > 0 && received > 0 && local > 0, "the run has events of every kind");
     assert_eq!(occurrences(&drawn, "class=\"lost\""), lost);
     assert_eq!(occurrences(&drawn, "class=\"message\""), received);
@@ -211,12 +211,12 @@ fn the_diagram_has_a_dot_an_arrow_or_a_cross_for_every_event() {
 }
 
 /// Returns a local event at the first of two nodes, or a delivery or loss at the second.
-fn event(step: u32, time: Time, kind: HappeningKind, line: &str) -> Happening {
+fn event(step: u32, time: Time, kind: EventKind, line: &str) -> Event {
     let (process, cause) = match kind {
-        HappeningKind::Local => (ProcessId(0), None),
-        HappeningKind::Received(_) | HappeningKind::Lost(_) => (ProcessId(1), Some(StepId(0))),
+        EventKind::Local => (ProcessId(0), None),
+        EventKind::Received(_) | EventKind::Lost(_) => (ProcessId(1), Some(StepId(0))),
     };
-    Happening {
+    Event {
         step: StepId(step),
         time,
         kind,
@@ -227,27 +227,27 @@ fn event(step: u32, time: Time, kind: HappeningKind, line: &str) -> Happening {
     }
 }
 
-fn message(id: u32, name: &str) -> Carried {
-    Carried { id: MessageId(id), from: ProcessId(0), name: Text::plain(name) }
+fn message(id: u32, name: &str) -> EventMessage {
+    EventMessage { id: MessageId(id), from: ProcessId(0), name: Text::plain(name) }
 }
 
-fn two_nodes(happenings: &[Happening], until: Time) -> String {
-    with_words(&Scene::default(), Language::English, |wording| {
-        diagram(happenings, &[ProcessId(0), ProcessId(1)], until, wording, &colours(Theme::Light))
+fn two_nodes(events: &[Event], until: Time) -> String {
+    with_wording(&Scene::default(), Language::English, |wording| {
+        diagram(events, &[ProcessId(0), ProcessId(1)], until, wording, &colours(Theme::Light))
     })
 }
 
 #[test]
-fn whatever_is_told_is_told_as_text() {
-    let happenings = [
-        event(0, 1, HappeningKind::Local, HOSTILE),
-        event(1, 20 * MS, HappeningKind::Received(message(0, HOSTILE)), HOSTILE),
-        event(2, 40 * MS, HappeningKind::Lost(message(1, HOSTILE)), "\u{0}\u{7}\n"),
+fn all_text_is_escaped() {
+    let events = [
+        event(0, 1, EventKind::Local, HOSTILE),
+        event(1, 20 * MS, EventKind::Received(message(0, HOSTILE)), HOSTILE),
+        event(2, 40 * MS, EventKind::Lost(message(1, HOSTILE)), "\u{0}\u{7}\n"),
     ];
-    let drawn = two_nodes(&happenings, 50 * MS);
+    let drawn = two_nodes(&events, 50 * MS);
     check(&drawn);
     // As the title of both events, as both labels, and in the titles of both messages.
-    assert_eq!(occurrences(&drawn, HARMLESS), 6);
+    assert_eq!(occurrences(&drawn, ESCAPED), 6);
     let session = start();
     let mut scene = (*session.scene()).clone();
     HOSTILE.clone_into(&mut scene.cards[0].name);
@@ -256,34 +256,34 @@ fn whatever_is_told_is_told_as_text() {
     scene.flights[0].letter = '<';
     let picture = stage_of(&scene, session.now(), Language::English);
     check(&picture);
-    assert!(picture.contains(HARMLESS));
+    assert!(picture.contains(ESCAPED));
 }
 
 #[test]
 fn labels_that_would_overlap_are_left_out() {
-    let crowd: Vec<Happening> =
-        (0..10).map(|step| event(step, u64::from(step), HappeningKind::Local, &format!("label {step}"))).collect();
-    let drawn = two_nodes(&crowd, MS);
+    let dense: Vec<Event> =
+        (0..10).map(|step| event(step, u64::from(step), EventKind::Local, &format!("label {step}"))).collect();
+    let drawn = two_nodes(&dense, MS);
     check(&drawn);
     let labels = |drawn: &str| (0..10).filter(|step| drawn.contains(&format!(">label {step}</text>"))).count();
     assert!((1..10).contains(&labels(&drawn)), "{}", labels(&drawn));
-    let spread: Vec<Happening> = (0..10)
-        .map(|step| event(step, u64::from(step) * 50 * MS, HappeningKind::Local, &format!("label {step}")))
+    let spread: Vec<Event> = (0..10)
+        .map(|step| event(step, u64::from(step) * 50 * MS, EventKind::Local, &format!("label {step}")))
         .collect();
     assert_eq!(labels(&two_nodes(&spread, 500 * MS)), 10);
 }
 
 #[test]
-fn a_long_run_is_cut_and_says_so() {
-    let event = |step: u32| event(step, u64::from(step) * MS, HappeningKind::Local, "tick");
-    let events: Vec<Happening> = (0..2_100).map(event).collect();
+fn a_long_run_is_truncated_with_a_note() {
+    let event = |step: u32| event(step, u64::from(step) * MS, EventKind::Local, "tick");
+    let events: Vec<Event> = (0..2_100).map(event).collect();
     let drawn = two_nodes(&events, 10_000 * MS);
     check(&drawn);
     assert_eq!(occurrences(&drawn, "class=\"event\""), 2_000);
-    let said = Text::key("picture.truncated").with("count", Arg::Number(2_000)).with("hidden", Arg::Number(100));
-    let said = with_words(&Scene::default(), Language::English, |wording| (wording.sentence)(&said));
-    assert!(drawn.contains(&format!(">{said}</text>")), "{said}");
-    assert!(!two_nodes(&events[..2_000], 10_000 * MS).contains(&said));
+    let message = Text::key("picture.truncated").with("count", Arg::Number(2_000)).with("hidden", Arg::Number(100));
+    let message = with_wording(&Scene::default(), Language::English, |wording| (wording.sentence)(&message));
+    assert!(drawn.contains(&format!(">{message}</text>")), "{message}");
+    assert!(!two_nodes(&events[..2_000], 10_000 * MS).contains(&message));
     check(&two_nodes(&[], 0));
 }
 
@@ -292,8 +292,8 @@ fn the_same_run_gives_the_same_pictures() {
     let draw = || {
         let session = start();
         let (scene, now) = (session.scene(), session.now());
-        let happenings = session.happenings();
-        (stage_of(&scene, now, Language::English), diagram_of(&happenings, &scene, now, Language::English))
+        let events = session.events();
+        (stage_of(&scene, now, Language::English), diagram_of(&events, &scene, now, Language::English))
     };
     assert_eq!(draw(), draw());
 }
@@ -301,8 +301,8 @@ fn the_same_run_gives_the_same_pictures() {
 #[test]
 fn a_theme_is_read_from_the_style_sheet() {
     assert_ne!(colours(Theme::Light), colours(Theme::Dark));
-    assert_eq!(Colours::of_style_sheet("", Theme::Light), None);
-    let whole = |name: &str| Some(format!("rgb({}, 0, 0)", name.len()));
-    assert!(Colours::read(&whole).is_some());
-    assert_eq!(Colours::read(&|name| whole(name).filter(|_| name != "tone-bad-upon")), None);
+    assert_eq!(Colours::from_style_sheet("", Theme::Light), None);
+    let palette = |name: &str| Some(format!("rgb({}, 0, 0)", name.len()));
+    assert!(Colours::read(&palette).is_some());
+    assert_eq!(Colours::read(&|name| palette(name).filter(|_| name != "tone-bad-upon")), None);
 }

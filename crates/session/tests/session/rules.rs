@@ -1,7 +1,7 @@
 //! Disabling protocol rules: at the start, from a URL, and during the run.
 
 use consistory_kernel::MS;
-use consistory_session::comparison::ContestRun;
+use consistory_session::comparison::ComparisonRun;
 use consistory_session::{Command, EditCommand, RuleState, Session, ViewState, codec, open, open_scenario};
 
 /// Returns a rule's state at the cursor and at the start.
@@ -14,7 +14,7 @@ fn states(session: &dyn Session, id: &str) -> (RuleState, RuleState) {
 #[test]
 fn a_rule_is_off_from_a_moment_on() {
     let mut session = open("#/p/raft/start?seed=5").expect("a gallery address").session;
-    let mut go = |command| session.apply(command).expect("it can be done");
+    let mut go = |command| session.apply(command).expect("a valid command");
     go(Command::Advance { to: 100 * MS });
     go(Command::Edit(EditCommand::Statement("mutant vote-twice".to_owned())));
     go(Command::Advance { to: 200 * MS });
@@ -28,12 +28,12 @@ fn a_rule_is_off_from_a_moment_on() {
 }
 
 /// Two candidates in one term: a node that votes for both elects two leaders.
-const RIVALS: &str = "protocol raft\nset nodes=3 clients=0 seed=1 latency=const:10ms\nRULE\nat 1ms timeout n1\ntimeout n2\nrun 60ms\ncursor 61ms";
+const TWO_CANDIDATES: &str = "protocol raft\nset nodes=3 clients=0 seed=1 latency=const:10ms\nRULE\nat 1ms timeout n1\ntimeout n2\nrun 60ms\ncursor 61ms";
 
 #[test]
 fn a_rule_that_is_off_from_a_moment_on_can_be_broken() {
     let broken = |rule: &str| {
-        let session = open_scenario(&RIVALS.replace("RULE", rule)).expect(rule).session;
+        let session = open_scenario(&TWO_CANDIDATES.replace("RULE", rule)).expect(rule).session;
         session.findings().iter().map(|finding| finding.property).collect::<Vec<_>>()
     };
     assert_eq!(broken("at 1ms mutant vote-twice"), ["election-safety"]);
@@ -55,25 +55,27 @@ fn an_address_switches_rules_off_and_on() {
 }
 
 #[test]
-fn a_protocol_takes_part_against_itself_without_a_rule() {
+fn a_protocol_can_be_compared_with_its_mutant() {
     let text = "versus raft, raft mutant=vote-twice\nset nodes=3 clients=0 seed=1 latency=const:10ms\nat 1ms timeout n1\ntimeout n2\nrun 60ms\ncursor 61ms";
-    let contest = ContestRun::of_text(text).expect("a contest");
-    let findings: Vec<usize> = contest.entries().iter().map(|entry| entry.session.borrow().findings().len()).collect();
+    let comparison = ComparisonRun::from_text(text).expect("a comparison");
+    let findings: Vec<usize> =
+        comparison.entries().iter().map(|entry| entry.session.borrow().findings().len()).collect();
     assert_eq!(findings, [0, 1]);
-    let shared = open(&(&contest as &dyn Session).link(ViewState::default(), codec())).expect("our own link").session;
-    assert_eq!(shared.scenario_text(), (&contest as &dyn Session).scenario_text());
+    let shared =
+        open(&(&comparison as &dyn Session).link(ViewState::default(), codec())).expect("our own link").session;
+    assert_eq!(shared.scenario_text(), (&comparison as &dyn Session).scenario_text());
 }
 
 #[test]
-fn a_run_that_nobody_narrates_tells_what_was_done_and_what_broke() {
-    let session = open_scenario(&RIVALS.replace("RULE", "at 1ms mutant vote-twice")).expect("a run").session;
-    let told: Vec<&str> = session.story().lines.iter().map(|line| line.text.key).collect();
-    assert_eq!(told, ["edit.rule.off", "edit.timeout", "edit.timeout", "feed.broken"]);
+fn a_run_without_narration_lists_its_edits_and_violations() {
+    let session = open_scenario(&TWO_CANDIDATES.replace("RULE", "at 1ms mutant vote-twice")).expect("a run").session;
+    let actual: Vec<&str> = session.story().lines.iter().map(|line| line.text.key).collect();
+    assert_eq!(actual, ["edit.rule.off", "edit.timeout", "edit.timeout", "feed.broken"]);
 }
 
 #[test]
-fn a_story_ends_where_the_rules_are_no_longer_those_of_its_scenario() {
-    let told = |address: &str, statement: &str| {
+fn narration_ends_where_the_rules_differ_from_the_scenarios() {
+    let narration = |address: &str, statement: &str| {
         let mut session = open(address).expect(address).session;
         session.apply(Command::Seek { to: 180 * MS }).expect("within the run");
         if !statement.is_empty() {
@@ -81,11 +83,11 @@ fn a_story_ends_where_the_rules_are_no_longer_those_of_its_scenario() {
         }
         session.story().lines
     };
-    let whole = told("#/p/raft/start", "");
-    assert!(whole.len() > 2 && whole.iter().all(|line| line.text.key != "feed.strays"));
-    let begun = whole.iter().take_while(|line| line.time < 180 * MS).count();
-    let switched = told("#/p/raft/start", "mutant vote-twice");
+    let full = narration("#/p/raft/start", "");
+    assert!(full.len() > 2 && full.iter().all(|line| line.text.key != "feed.strays"));
+    let begun = full.iter().take_while(|line| line.time < 180 * MS).count();
+    let switched = narration("#/p/raft/start", "mutant vote-twice");
     assert_eq!((switched.len(), switched[begun].text.key), (begun + 1, "feed.strays"));
-    let other = told("#/p/raft/start?mutant=vote-twice", "");
+    let other = narration("#/p/raft/start?mutant=vote-twice", "");
     assert_eq!((other.len(), other[0].text.key), (1, "feed.strays"));
 }

@@ -3,9 +3,9 @@
 
 use consistory_kernel::MS;
 use consistory_session::words::{self, Language};
-use consistory_session::{Command, EditCommand, Problem, Session, ViewState, codec, open, open_scenario};
+use consistory_session::{Command, EditCommand, Session, SessionError, ViewState, codec, open, open_scenario};
 
-fn say(session: &mut dyn Session, text: &str) -> Result<(), Problem> {
+fn say(session: &mut dyn Session, text: &str) -> Result<(), SessionError> {
     session.apply(Command::Edit(EditCommand::Statement(text.to_owned()))).map(|_| ())
 }
 
@@ -38,7 +38,7 @@ const STATEMENTS: &[&str] = &[
 ];
 
 #[test]
-fn what_is_said_is_in_the_text_and_in_the_link() {
+fn statements_survive_the_text_and_the_link() {
     let mut session = open("#/p/raft/start?seed=5").expect("a gallery address").session;
     for statement in STATEMENTS {
         say(&mut *session, statement).expect(statement);
@@ -46,8 +46,8 @@ fn what_is_said_is_in_the_text_and_in_the_link() {
     }
     let text = session.scenario_text();
     for statement in STATEMENTS {
-        let said = text.lines().filter(|line| line.split_once(' ').is_some_and(|(_, rest)| rest.ends_with(statement)));
-        assert_eq!(said.count(), 1, "{statement} in\n{text}");
+        let texts = text.lines().filter(|line| line.split_once(' ').is_some_and(|(_, rest)| rest.ends_with(statement)));
+        assert_eq!(texts.count(), 1, "{statement} in\n{text}");
     }
     let performed = open_scenario(&text).expect("our own text");
     assert_eq!(performed.session.digest(), session.digest());
@@ -58,20 +58,20 @@ fn what_is_said_is_in_the_text_and_in_the_link() {
 }
 
 #[test]
-fn a_workload_keeps_clients_busy_and_a_storm_is_seen() {
+fn a_workload_keeps_clients_busy_and_injected_faults_are_recorded() {
     let mut session = open("#/p/raft/start?seed=5").expect("a gallery address").session;
     run(&mut *session, 1_000 * MS);
     say(&mut *session, "workload c1 write=1 think=10ms").expect("a workload");
-    say(&mut *session, "storm faults=10 every=20ms..60ms lasting=40ms..200ms").expect("a storm");
+    say(&mut *session, "storm faults=10 every=20ms..60ms lasting=40ms..200ms").expect("fault injection");
     run(&mut *session, 3_000 * MS);
-    assert!(session.turns().len() > 50, "{}", session.turns().len());
-    let faults = session.fault_turns();
+    assert!(session.operation_events().len() > 50, "{}", session.operation_events().len());
+    let faults = session.fault_events();
     let begun = faults.iter().filter(|turn| turn.begins).count();
-    assert!(begun >= 3, "the bands tell of a storm's faults: {faults:?}");
+    assert!(begun >= 3, "injected faults are recorded: {faults:?}");
 }
 
 #[test]
-fn both_ways_are_two_edits() {
+fn both_directions_are_two_edits() {
     let mut session = open("#/p/raft/start?seed=5").expect("a gallery address").session;
     say(&mut *session, "flap n1 -- n2 up 50ms down 50ms").expect("a link");
     assert_eq!((session.scene().cuts.len(), session.scene().flapping.len()), (2, 2));
@@ -80,7 +80,7 @@ fn both_ways_are_two_edits() {
 }
 
 #[test]
-fn mistakes_are_placed() {
+fn errors_have_positions() {
     let mut session = open("#/p/raft/start?seed=5").expect("a gallery address").session;
     for (text, column, expected) in [
         ("slow n9 20ms", 6, "n1"),
@@ -101,11 +101,11 @@ fn mistakes_are_placed() {
         ("flap n1 -> n2 up 0ms down 1ms", 0, "up and down for 1 us"),
         ("latency n1 -> n2 86401s", 0, "at most 24 hours"),
     ] {
-        let problem = say(&mut *session, text).expect_err(text);
-        let sentence = words::sentence(Language::English, &problem.text, &|id| id.to_string());
+        let error = say(&mut *session, text).expect_err(text);
+        let sentence = words::sentence(Language::English, &error.text, &|id| id.to_string());
         assert!(sentence.contains(expected), "{text}: {sentence}");
         if column > 0 {
-            assert_eq!(problem.column, Some(column), "{text}: {sentence}");
+            assert_eq!(error.column, Some(column), "{text}: {sentence}");
         }
     }
     let refused = say(&mut *session, "workload c1 keys=2").expect_err("nothing to draw from");

@@ -13,13 +13,13 @@ fn story() -> Box<dyn Session> {
 fn check(session: &mut dyn Session, command: &Command, expect: bool) {
     let (before, steps) = (session.now(), session.step());
     let topics = session.apply(command.clone()).expect("a valid command");
-    assert_eq!(session.step(), steps, "no event may hide what the narration tells");
+    assert_eq!(session.step(), steps, "an event would change the feed topic by itself");
     assert_eq!(topics.has(Topics::FEED), expect, "{command:?} at {before}");
     assert!(!topics.has(Topics::SCENE), "{command:?} at {before}: no card has changed");
 }
 
 #[test]
-fn narration_between_two_events_is_told() {
+fn narration_between_two_events_changes_the_feed_topic() {
     let mut session = story();
     for (to, expect) in
         [(9_999, false), (10_000, true), (10_001, false), (29_999, false), (31_000, true), (90_000, false)]
@@ -33,7 +33,7 @@ fn narration_between_two_events_is_told() {
 
 /// The rest of the narration describes a different run.
 #[test]
-fn a_branch_tells_no_narration_after_its_beginning() {
+fn a_branch_has_no_narration_after_its_fork() {
     let mut session = story();
     session.apply(Command::Seek { to: 20 * MS }).expect("a time of the run");
     session.apply(Command::Edit(EditCommand::Pause(ProcessId(0)))).expect("it is up");
@@ -47,7 +47,7 @@ fn a_branch_tells_no_narration_after_its_beginning() {
 
 /// Other branches may have forked earlier or later.
 #[test]
-fn a_branch_has_the_narration_up_to_where_its_run_parted_from_the_first() {
+fn a_branch_keeps_the_narration_up_to_its_fork_from_the_original_run() {
     let mut session = story();
     let mut lines_after_an_edit = |branch: u32, at| {
         session.apply(Command::SwitchBranch { branch }).expect("a branch");

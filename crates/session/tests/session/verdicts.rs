@@ -3,8 +3,8 @@
 use consistory_checks::{Action, Call, Object, Value};
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::{Arg, OperationState, Text};
-use consistory_session::analysis::verdicts::{Verdicts, judge_clients};
-use consistory_session::views::history::{ClientHistory, FaultKind, Stage, Turn};
+use consistory_session::analysis::verdicts::{Verdicts, check_history};
+use consistory_session::views::history::{ClientHistory, FaultKind, OperationEvent, Stage};
 use consistory_session::words::{Language, sentence};
 use consistory_session::{Command, Session, open_scenario};
 
@@ -17,7 +17,7 @@ pub(crate) fn run(text: &str) -> Box<dyn Session> {
 }
 
 pub(crate) fn history(session: &dyn Session) -> ClientHistory {
-    ClientHistory::of(session.turns(), session.object(), &session.fault_turns())
+    ClientHistory::from_events(session.operation_events(), session.object(), &session.fault_events())
 }
 
 fn failing(verdicts: &Verdicts) -> Vec<&'static str> {
@@ -46,53 +46,53 @@ run 50ms
 ";
 
 #[test]
-fn what_two_leaders_answer_is_not_linearizable() {
+fn responses_from_two_leaders_are_not_linearizable() {
     let session = run(TWO_LEADERS);
-    let seen = history(&*session);
-    let verdicts = judge_clients(&seen);
+    let observed = history(&*session);
+    let verdicts = check_history(&observed);
     assert_eq!(failing(&verdicts), ["linearizable"]);
     let linearizable = &verdicts.models[0];
     assert_eq!(linearizable.conflict, [1, 2, 3], "its write, the other side's, and the read that misses that");
-    let told = linearizable.told.as_ref().expect("a contradiction is told");
-    let others = told.args.iter().find(|(name, _)| *name == "others").map(|(_, others)| others);
-    let Some(Arg::Text(others)) = others else { panic!("{told:?}") };
-    assert_eq!((told.key, others.key), ("verdict.although", "verdict.list"), "the read, and two writes before it");
+    let actual = linearizable.told.as_ref().expect("the violation is described");
+    let others = actual.args.iter().find(|(name, _)| *name == "others").map(|(_, others)| others);
+    let Some(Arg::Text(others)) = others else { panic!("{actual:?}") };
+    assert_eq!((actual.key, others.key), ("verdict.although", "verdict.list"), "the read, and two writes before it");
     let sequential = &verdicts.models[1];
     let [order] = sequential.witnesses.as_slice() else { panic!("{:?}", sequential.witnesses) };
     assert_eq!(order.client, None);
-    let mut places = order.order.clone();
-    places.sort_unstable();
-    assert_eq!(places, (0..seen.history.operations().len()).collect::<Vec<_>>(), "every operation once");
-    assert_eq!(verdicts.models[2].witnesses, sequential.witnesses, "what holds because a stronger model does");
+    let mut indices = order.order.clone();
+    indices.sort_unstable();
+    assert_eq!(indices, (0..observed.history.operations().len()).collect::<Vec<_>>(), "every operation once");
+    assert_eq!(verdicts.models[2].witnesses, sequential.witnesses, "a weaker model shares the stronger one's witness");
     let key = |texts: &[Text]| texts.iter().map(|text| text.key).collect::<Vec<_>>();
     assert_eq!(key(&verdicts.strongest), ["verdict.sequential", "verdict.eventual"]);
     assert_eq!(key(&verdicts.weakest), ["verdict.linearizable"]);
 }
 
 #[test]
-fn the_rule_that_was_switched_off_makes_the_difference() {
+fn the_disabled_rule_causes_the_violation() {
     let session = run(&TWO_LEADERS.replace("mutant small-quorum\n", "").replace("await leader n3 within 1s\n", ""));
-    assert_eq!(failing(&judge_clients(&history(&*session))), Vec::<&str>::new());
+    assert_eq!(failing(&check_history(&history(&*session))), Vec::<&str>::new());
 }
 
 #[test]
 fn a_history_ends_at_the_cursor() {
     let mut session = run(TWO_LEADERS);
-    let whole = history(&*session);
-    assert_eq!(whole.operations.len(), 4);
-    assert_eq!(whole.faults.len(), 1);
-    assert_eq!((whole.faults[0].kind, whole.faults[0].until.is_some()), (FaultKind::Partition, true));
-    let third = whole.operations[2].clone();
+    let full = history(&*session);
+    assert_eq!(full.operations.len(), 4);
+    assert_eq!(full.faults.len(), 1);
+    assert_eq!((full.faults[0].kind, full.faults[0].until.is_some()), (FaultKind::Partition, true));
+    let third = full.operations[2].clone();
     session.apply(Command::Seek { to: third.invoked_at }).expect("a time of the run");
     let part = history(&*session);
     assert_eq!(part.operations.len(), 3);
     assert_eq!(part.operations[2].state, OperationState::Pending);
     assert_eq!((part.operations[2].step, part.operations[2].ended_at), (third.step, None));
-    assert_eq!(part.faults[0].until, None, "the network is still divided");
+    assert_eq!(part.faults[0].until, None, "the network is still partitioned");
 }
 
 #[test]
-fn who_does_not_know_how_it_ended_goes_on_as_another_process() {
+fn a_client_continues_as_a_new_process_after_an_unknown_outcome() {
     let text = "protocol raft
 set clients=1 client_give_up=300ms
 client c1 write x 1
@@ -104,13 +104,16 @@ client c1 read x
 run 100ms
 ";
     let session = run(text);
-    let turns = session.turns();
-    let told: Vec<(u64, bool)> = turns.iter().map(|turn| (turn.process, turn.stage == Stage::Unknown)).collect();
-    assert_eq!(told, [(1, false), (1, true), (2, false)]);
-    let seen = history(&*session);
-    let states: Vec<OperationState> = seen.operations.iter().map(|operation| operation.state).collect();
+    let turns = session.operation_events();
+    let actual: Vec<(u64, bool)> = turns.iter().map(|turn| (turn.process, turn.stage == Stage::Unknown)).collect();
+    assert_eq!(actual, [(1, false), (1, true), (2, false)]);
+    let observed = history(&*session);
+    let states: Vec<OperationState> = observed.operations.iter().map(|operation| operation.state).collect();
     assert_eq!(states, [OperationState::Unknown, OperationState::Pending]);
-    assert_eq!(seen.faults.iter().filter(|fault| fault.kind == FaultKind::Crash && fault.until.is_none()).count(), 3);
+    assert_eq!(
+        observed.faults.iter().filter(|fault| fault.kind == FaultKind::Crash && fault.until.is_none()).count(),
+        3
+    );
 }
 
 /// One transaction sees half of another's writes, and one reads the writes of an aborted transaction.
@@ -120,7 +123,7 @@ fn anomalies_of_transactions_are_named() {
     let both = Call::Transaction([Action::Read(x.clone()), Action::Read(y.clone())].into());
     let write =
         |value| [Action::Write(x.clone(), Value::Number(value)), Action::Write(y.clone(), Value::Number(value))];
-    let turn = |time: Time, client: u16, call: &Call, stage: Stage| Turn {
+    let turn = |time: Time, client: u16, call: &Call, stage: Stage| OperationEvent {
         step: StepId::NONE,
         time,
         client: ProcessId(client),
@@ -131,10 +134,10 @@ fn anomalies_of_transactions_are_named() {
         delays: 0,
         stage,
     };
-    let told = |turns: Vec<Turn>, id: &str| {
-        let verdicts = judge_clients(&ClientHistory::of(turns, Object::Transactions, &[]));
+    let describe = |turns: Vec<OperationEvent>, id: &str| {
+        let verdicts = check_history(&ClientHistory::from_events(turns, Object::Transactions, &[]));
         let model = verdicts.models.into_iter().find(|model| model.id == id).expect("a model");
-        model.told.map(|told| sentence(Language::English, &told, &|id| format!("c{}", id.0)))
+        model.told.map(|actual| sentence(Language::English, &actual, &|id| format!("c{}", id.0)))
     };
     let committed = Call::Transaction(write(1).into());
     let half = vec![
@@ -143,8 +146,8 @@ fn anomalies_of_transactions_are_named() {
         turn(2, 1, &committed, Stage::Ok(Value::list([]))),
         turn(3, 2, &both, Stage::Ok(Value::list([Value::Number(1), Value::Nil]))),
     ];
-    assert_eq!(told(half.clone(), "read-committed"), None);
-    let named = told(half, "snapshot-isolation").expect("it fails");
+    assert_eq!(describe(half.clone(), "read-committed"), None);
+    let named = describe(half, "snapshot-isolation").expect("it fails");
     assert!(named.starts_with("G-single, read skew: "), "{named}");
     assert!(
         named.contains("the transaction of c2 (t2) did not see the 1 that the transaction of c1 (t1) wrote to y"),
@@ -156,6 +159,6 @@ fn anomalies_of_transactions_are_named() {
         turn(2, 2, &both, Stage::Invoked),
         turn(3, 2, &both, Stage::Ok(Value::list([Value::Number(1), Value::Number(1)]))),
     ];
-    let named = told(dirty, "read-committed").expect("it fails");
+    let named = describe(dirty, "read-committed").expect("it fails");
     assert!(named.starts_with("G1a, aborted read: ") && named.ends_with("(t1) was aborted"), "{named}");
 }

@@ -1,7 +1,7 @@
 //! Draws node cards, and clients with their recent operations.
 
 use super::drawing::Drawing;
-use super::writer::{AT_END, At, Attributes, BOLD, MIDDLE, MONO, NO_FILL, SERIF, Tenths, fitted, width};
+use super::writer::{ALIGN_END, Attributes, BOLD, MIDDLE, MONO, NO_FILL, PathPoint, SERIF, Tenths, truncate, width};
 use crate::export::wording::Wording;
 use consistory_kernel::Time;
 use consistory_scene::layout::Point;
@@ -83,8 +83,8 @@ fn tone(card: &Card) -> Tone {
 
 /// Opens a scaled group with its origin at the rectangle's corner.
 fn open_box(drawing: &mut Drawing<'_>, class: &str, rect: Rect, scale: Scale) {
-    let place = At(rect.corner());
-    let transform = format!("translate({place}) scale({scale})");
+    let position = PathPoint(rect.corner());
+    let transform = format!("translate({position}) scale({scale})");
     drawing.svg.open("g", &[("class", &class), ("transform", &transform)]);
 }
 
@@ -98,11 +98,11 @@ pub(super) fn draw_card(drawing: &mut Drawing<'_>, card: &Card, now: Time, rect:
     };
     open_box(drawing, class, rect, scale);
     let title = summary(card, drawing.wording);
-    drawing.svg.words("title", &[], &title);
+    drawing.svg.text_element("title", &[], &title);
     draw_frame(drawing, card);
-    draw_head(drawing, card, now);
+    draw_header(drawing, card, now);
     draw_strip(drawing, card);
-    draw_foot(drawing, card);
+    draw_footer(drawing, card);
     if card.status == Status::Crashed {
         let (right, bottom) = (CARD.0 - 3.0, CARD.1 - 3.0);
         let path = format!("M3 3L{} {}M{} 3L3 {}", Tenths(right), Tenths(bottom), Tenths(right), Tenths(bottom));
@@ -122,12 +122,12 @@ fn draw_frame(drawing: &mut Drawing<'_>, card: &Card) {
         Emphasis::Strong if !is_down => (fill, "3", "none"),
         Emphasis::Plain | Emphasis::Tentative | Emphasis::Strong => (&colours.line_strong, "1", "none"),
     };
-    let ground = if is_down { &colours.panel } else { &colours.card };
-    let whole = Rect::of(0.0, 0.0, CARD.0, CARD.1);
-    drawing.svg.rect(whole, 8.0, &[("fill", ground)]);
+    let background = if is_down { &colours.panel } else { &colours.card };
+    let bounds = Rect::of(0.0, 0.0, CARD.0, CARD.1);
+    drawing.svg.rect(bounds, 8.0, &[("fill", background)]);
     match card.status {
         // Tint the card with the term's colour, as the page does.
-        Status::Up => drawing.svg.rect(whole, 8.0, &[("fill", fill), ("fill-opacity", &"0.08")]),
+        Status::Up => drawing.svg.rect(bounds, 8.0, &[("fill", fill), ("fill-opacity", &"0.08")]),
         Status::Crashed | Status::Absent => {}
         Status::Paused => {
             // Hatch the card, staying clear of the rounded corners.
@@ -141,11 +141,11 @@ fn draw_frame(drawing: &mut Drawing<'_>, card: &Card) {
     }
     let edge: &Attributes<'_> =
         &[NO_FILL, ("stroke", stroke), ("stroke-width", &thickness), ("stroke-dasharray", &dashes)];
-    drawing.svg.rect(whole, 8.0, edge);
+    drawing.svg.rect(bounds, 8.0, edge);
 }
 
 /// Draws a card's timer, name, role and badge.
-fn draw_head(drawing: &mut Drawing<'_>, card: &Card, now: Time) {
+fn draw_header(drawing: &mut Drawing<'_>, card: &Card, now: Time) {
     let colours = drawing.colours;
     let (ink, soft) = match card.status {
         Status::Up | Status::Paused => (&colours.ink, &colours.ink_soft),
@@ -156,21 +156,21 @@ fn draw_head(drawing: &mut Drawing<'_>, card: &Card, now: Time) {
         draw_timer(drawing, timer, tone(card), now);
         left = 32.0;
     }
-    let name = fitted(&card.name, 80.0, 19.0);
+    let name = truncate(&card.name, 80.0, 19.0);
     drawing.svg.text(Point { x: left, y: 27.5 }, 19.0, &name, &[("fill", ink), ("font-family", &SERIF), BOLD]);
     left += width(&name, 19.0) + 7.0;
-    let badge = fitted(&drawing.say(&card.badge), 84.0, 12.0);
+    let badge = truncate(&drawing.translate(&card.badge), 84.0, 12.0);
     let mut right = CARD.0 - INSET;
     if !badge.is_empty() {
         let shade = colours.tone(tone(card));
-        let across = width(&badge, 12.0) + 12.0;
-        right -= across;
-        drawing.svg.rect(Rect::of(right, 11.0, across, 20.0), 4.0, &[("fill", &shade.fill)]);
-        let middle = Point { x: right + across / 2.0, y: 25.3 };
-        drawing.svg.text(middle, 12.0, &badge, &[("fill", &shade.upon), MIDDLE, BOLD]);
+        let box_width = width(&badge, 12.0) + 12.0;
+        right -= box_width;
+        drawing.svg.rect(Rect::of(right, 11.0, box_width, 20.0), 4.0, &[("fill", &shade.fill)]);
+        let middle = Point { x: right + box_width / 2.0, y: 25.3 };
+        drawing.svg.text(middle, 12.0, &badge, &[("fill", &shade.on_fill), MIDDLE, BOLD]);
         right -= 6.0;
     }
-    let role = fitted(&drawing.say(&role(card)), right - left, 13.0);
+    let role = truncate(&drawing.translate(&role(card)), right - left, 13.0);
     let (fill, weight) = match card.emphasis {
         Emphasis::Strong => (ink, "600"),
         Emphasis::Plain | Emphasis::Tentative => (soft, "400"),
@@ -183,7 +183,7 @@ fn draw_timer(drawing: &mut Drawing<'_>, timer: &TimerArc, tone: Tone, now: Time
     const RADIUS: f64 = 7.0;
     let colours = drawing.colours;
     let centre = Point { x: 18.0, y: 21.0 };
-    let name = drawing.say(&timer.name);
+    let name = drawing.translate(&timer.name);
     drawing.svg.open_group("timer", &name);
     drawing.svg.circle(centre, RADIUS, &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-width", &"3")]);
     let left = Tenths(TAU * RADIUS * timer.remaining(now));
@@ -205,17 +205,17 @@ fn draw_strip(drawing: &mut Drawing<'_>, card: &Card) {
     let Some(strip) = &card.strip else { return };
     let label = Point { x: INSET, y: TOP + 14.0 };
     if card.log().is_some() && strip.cells.is_empty() && strip.hidden == 0 {
-        let empty = drawing.word("picture.empty-log");
-        drawing.svg.text(label, SIZE, &fitted(&empty, ROOM, SIZE), &[("fill", &colours.ink_faint)]);
+        let empty = drawing.translate_key("picture.empty-log");
+        drawing.svg.text(label, SIZE, &truncate(&empty, ROOM, SIZE), &[("fill", &colours.ink_faint)]);
         return;
     }
     let widths: Vec<f64> = strip.cells.iter().map(|cell| cell_width(cell, SIZE) + CELL_GAP).collect();
-    let is_whole = strip.hidden == 0 && widths.iter().sum::<f64>() <= ROOM;
+    let fits_entirely = strip.hidden == 0 && widths.iter().sum::<f64>() <= ROOM;
     // Leave room on the left for the count of omitted entries.
-    let mut room = if is_whole { ROOM } else { ROOM - 34.0 };
-    let fits = |across: &&f64| {
-        room -= **across;
-        room >= 0.0
+    let mut max_width = if fits_entirely { ROOM } else { ROOM - 34.0 };
+    let fits = |box_width: &&f64| {
+        max_width -= **box_width;
+        max_width >= 0.0
     };
     let shown = widths.iter().rev().take_while(fits).count();
     let skipped = strip.cells.len() - shown;
@@ -227,9 +227,9 @@ fn draw_strip(drawing: &mut Drawing<'_>, card: &Card) {
         left += width(&more, SIZE) + 5.0;
     }
     for cell in strip.cells.iter().skip(skipped) {
-        let across = cell_width(cell, SIZE);
-        draw_cell(drawing, cell, Rect::of(left, TOP, across, CELL), card.status);
-        left += across + CELL_GAP;
+        let box_width = cell_width(cell, SIZE);
+        draw_cell(drawing, cell, Rect::of(left, TOP, box_width, CELL), card.status);
+        left += box_width + CELL_GAP;
     }
 }
 
@@ -244,25 +244,25 @@ fn draw_cell(drawing: &mut Drawing<'_>, cell: &Cell, rect: Rect, status: Status)
         Status::Up | Status::Paused => colours.tone(cell.tone),
         Status::Crashed | Status::Absent => colours.tone(Tone::Muted),
     };
-    let (ground, letters, dashes) =
-        if cell.committed { (&shade.fill, &shade.upon, "none") } else { (&colours.card, &shade.fill, "3 2") };
-    let title = format!("{}: {}", cell.index, drawing.say(&cell.title));
+    let (background, foreground, dashes) =
+        if cell.committed { (&shade.fill, &shade.on_fill, "none") } else { (&colours.card, &shade.fill, "3 2") };
+    let title = format!("{}: {}", cell.index, drawing.translate(&cell.title));
     drawing.svg.open_group("cell", &title);
-    let paint: &Attributes<'_> = &[("fill", ground), ("stroke", &shade.fill), ("stroke-dasharray", &dashes)];
+    let paint: &Attributes<'_> = &[("fill", background), ("stroke", &shade.fill), ("stroke-dasharray", &dashes)];
     drawing.svg.rect(rect.grown(-0.5), 4.0, paint);
     let middle = Point { x: rect.centre.x, y: rect.centre.y + 4.0 };
-    drawing.svg.text(middle, 11.0, &cell.label, &[("fill", letters), MIDDLE, BOLD]);
+    drawing.svg.text(middle, 11.0, &cell.label, &[("fill", foreground), MIDDLE, BOLD]);
     if cell.applied {
         let corner = rect.corner();
-        let start = At(Point { x: corner.x + rect.width - 6.5, y: corner.y + rect.height - 4.5 });
+        let start = PathPoint(Point { x: corner.x + rect.width - 6.5, y: corner.y + rect.height - 4.5 });
         let tick = format!("M{start}l1.5 1.7l2.7 -4");
-        drawing.svg.path(&tick, &[NO_FILL, ("stroke", letters), ("stroke-width", &"1.3")]);
+        drawing.svg.path(&tick, &[NO_FILL, ("stroke", foreground), ("stroke-width", &"1.3")]);
     }
     drawing.svg.close();
 }
 
 /// Draws a card's stored values, its faults and its progress toward a quorum.
-fn draw_foot(drawing: &mut Drawing<'_>, card: &Card) {
+fn draw_footer(drawing: &mut Drawing<'_>, card: &Card) {
     const BASELINE: f64 = 86.0;
     let colours = drawing.colours;
     let mut right = CARD.0 - INSET;
@@ -272,18 +272,18 @@ fn draw_foot(drawing: &mut Drawing<'_>, card: &Card) {
     if let Some(dots) = card.dots {
         right = draw_dots(drawing, dots, tone(card), Point { x: right, y: BASELINE - 4.0 }) - 8.0;
     }
-    let wrong = health(drawing, card.health);
-    if !wrong.is_empty() {
-        let wrong = fitted(&wrong, (right - INSET) * 0.7, 11.0);
+    let faults = health(drawing, card.health);
+    if !faults.is_empty() {
+        let faults = truncate(&faults, (right - INSET) * 0.7, 11.0);
         let fill = &colours.tone(Tone::Warning).fill;
-        drawing.svg.text(Point { x: right, y: BASELINE }, 11.0, &wrong, &[("fill", fill), AT_END]);
-        right -= width(&wrong, 11.0) + 8.0;
+        drawing.svg.text(Point { x: right, y: BASELINE }, 11.0, &faults, &[("fill", fill), ALIGN_END]);
+        right -= width(&faults, 11.0) + 8.0;
     }
-    let field = |field: &Field| format!("{} = {}", drawing.say(&field.name), drawing.say(&field.value));
+    let field = |field: &Field| format!("{} = {}", drawing.translate(&field.name), drawing.translate(&field.value));
     let fields: Vec<String> = card.fields.iter().map(field).collect();
     if !fields.is_empty() {
         // The estimated width of a typical character matches this monospace font.
-        let fields = fitted(&fields.join(", "), right - INSET, 12.0);
+        let fields = truncate(&fields.join(", "), right - INSET, 12.0);
         let paint: &Attributes<'_> = &[("fill", &colours.ink_soft), ("font-family", &MONO)];
         drawing.svg.text(Point { x: INSET, y: BASELINE }, 12.0, &fields, paint);
     }
@@ -291,13 +291,13 @@ fn draw_foot(drawing: &mut Drawing<'_>, card: &Card) {
 
 /// Draws a bar along the top edge, with a tick at its limit.
 fn draw_gauge(drawing: &mut Drawing<'_>, gauge: &Gauge, tone: Tone) {
-    let (colours, room) = (drawing.colours, CARD.0 - 2.0 * INSET);
-    let [filled, tick] = gauge.percents().map(|percent| room * f64::from(percent) / 100.0);
+    let (colours, max_width) = (drawing.colours, CARD.0 - 2.0 * INSET);
+    let [filled, tick] = gauge.percents().map(|percent| max_width * f64::from(percent) / 100.0);
     let tone = if gauge.have > gauge.mark { Tone::Warning } else { tone };
-    let title = drawing.say(&gauge.says);
+    let title = drawing.translate(&gauge.says);
     drawing.svg.open_group("gauge", &title);
     drawing.svg.rect(
-        Rect::of(INSET, -3.0, room, 6.0),
+        Rect::of(INSET, -3.0, max_width, 6.0),
         0.0,
         &[("fill", &colours.card), ("stroke", &colours.line_strong)],
     );
@@ -312,19 +312,19 @@ fn draw_dots(drawing: &mut Drawing<'_>, dots: Dots, tone: Tone, end: Point) -> f
     let colours = drawing.colours;
     let fill = &colours.tone(tone).fill;
     let (have, quorum) = (Arg::Number(i64::from(dots.have)), Arg::Number(i64::from(dots.quorum)));
-    let title = drawing.say(&Text::key("picture.dots").with("have", have).with("quorum", quorum));
+    let title = drawing.translate(&Text::key("picture.dots").with("have", have).with("quorum", quorum));
     drawing.svg.open_group("dots", &title);
     let left = if dots.total > DOTS_MAX {
-        let said = format!("{}/{}", dots.have, dots.quorum);
-        let place = Point { x: end.x, y: end.y + 4.0 };
-        drawing.svg.text(place, 12.0, &said, &[("fill", fill), AT_END, BOLD]);
-        end.x - width(&said, 12.0)
+        let caption = format!("{}/{}", dots.have, dots.quorum);
+        let position = Point { x: end.x, y: end.y + 4.0 };
+        drawing.svg.text(position, 12.0, &caption, &[("fill", fill), ALIGN_END, BOLD]);
+        end.x - width(&caption, 12.0)
     } else {
         let left = end.x - f64::from(dots.total) * STEP - 4.0;
         let mut x = left + STEP / 2.0;
         for dot in 0..dots.total {
-            let ground = if dot < dots.have { fill } else { &colours.card };
-            drawing.svg.circle(Point { x, y: end.y }, 3.5, &[("fill", ground), ("stroke", fill)]);
+            let background = if dot < dots.have { fill } else { &colours.card };
+            drawing.svg.circle(Point { x, y: end.y }, 3.5, &[("fill", background), ("stroke", fill)]);
             if dot + 1 == dots.quorum {
                 x += 4.0;
                 let (above, below) = (Point { x: x + 3.0, y: end.y - 6.0 }, Point { x: x + 3.0, y: end.y + 6.0 });
@@ -341,22 +341,22 @@ fn draw_dots(drawing: &mut Drawing<'_>, dots: Dots, tone: Tone, end: Point) -> f
 /// Describes the faults of a node's clock, processor and disk. Empty if there are none.
 fn health(drawing: &Drawing<'_>, health: Health) -> String {
     let Health { skew_ppm, jumped, slow, slow_disk } = health;
-    let mut signs = Vec::new();
+    let mut labels = Vec::new();
     if skew_ppm != 0 {
-        signs.push(Text::key("picture.clock-rate").with("rate", Arg::Plain(rate(skew_ppm))));
+        labels.push(Text::key("picture.clock-rate").with("rate", Arg::Plain(rate(skew_ppm))));
     }
     if jumped != 0 {
         let key = if jumped < 0 { "picture.clock-back" } else { "picture.clock-forward" };
-        signs.push(Text::key(key).with("time", Arg::Time(jumped.unsigned_abs())));
+        labels.push(Text::key(key).with("time", Arg::Time(jumped.unsigned_abs())));
     }
     if slow > 0 {
-        signs.push(Text::key("picture.slow").with("time", Arg::Time(slow)));
+        labels.push(Text::key("picture.slow").with("time", Arg::Time(slow)));
     }
     if slow_disk > 0 {
-        signs.push(Text::key("picture.slow-disk").with("time", Arg::Time(slow_disk)));
+        labels.push(Text::key("picture.slow-disk").with("time", Arg::Time(slow_disk)));
     }
-    let signs: Vec<String> = signs.iter().map(|sign| drawing.say(sign)).collect();
-    signs.join(", ")
+    let labels: Vec<String> = labels.iter().map(|sign| drawing.translate(sign)).collect();
+    labels.join(", ")
 }
 
 /// Formats parts per million as a signed percentage.
@@ -370,24 +370,24 @@ fn rate(ppm: i32) -> String {
 pub(super) fn draw_client(drawing: &mut Drawing<'_>, client: &Client, now: Time, rect: Rect, scale: Scale) {
     let colours = drawing.colours;
     open_box(drawing, "client", rect, scale);
-    drawing.svg.words("title", &[], &client.name);
+    drawing.svg.text_element("title", &[], &client.name);
     let edge: &Attributes<'_> = &[("fill", &colours.card), ("stroke", &colours.line_strong)];
     drawing.svg.rect(Rect::of(0.0, 0.0, CLIENT.0, CLIENT.1), 8.0, edge);
     let fill = &colours.tone(Tone::Client).fill;
-    let name = fitted(&client.name, 100.0, 15.0);
+    let name = truncate(&client.name, 100.0, 15.0);
     drawing.svg.text(Point { x: INSET, y: 20.0 }, 15.0, &name, &[("fill", fill), ("font-family", &SERIF), BOLD]);
-    let asks = format!("→ {}", (drawing.wording.name)(client.target));
-    let asks = fitted(&asks, 70.0, 11.0);
+    let target = format!("→ {}", (drawing.wording.name)(client.target));
+    let target = truncate(&target, 70.0, 11.0);
     let end = Point { x: CLIENT.0 - INSET, y: 20.0 };
-    drawing.svg.text(end, 11.0, &asks, &[("fill", &colours.ink_faint), AT_END]);
+    drawing.svg.text(end, 11.0, &target, &[("fill", &colours.ink_faint), ALIGN_END]);
     let mut baseline = 39.0;
     for operation in client.operations.iter().skip(client.operations.len().saturating_sub(OPERATIONS)) {
         draw_operation(drawing, operation, now, baseline);
         baseline += 18.0;
     }
     if client.operations.is_empty() {
-        let none = drawing.word("picture.no-operation");
-        let none = fitted(&none, CLIENT.0 - 2.0 * INSET, 12.0);
+        let none = drawing.translate_key("picture.no-operation");
+        let none = truncate(&none, CLIENT.0 - 2.0 * INSET, 12.0);
         drawing.svg.text(Point { x: INSET, y: baseline }, 12.0, &none, &[("fill", &colours.ink_faint)]);
     }
     drawing.svg.close();
@@ -409,18 +409,18 @@ fn draw_operation(drawing: &mut Drawing<'_>, operation: &ClientOperation, now: T
     drawing.svg.text(Point { x: INSET, y: baseline }, SIZE, mark, &[("fill", fill), BOLD]);
     let mut right = CLIENT.0 - INSET;
     if let Some(state) = state {
-        let state = fitted(&drawing.say(&state), 92.0, 11.0);
+        let state = truncate(&drawing.translate(&state), 92.0, 11.0);
         let end = Point { x: right, y: baseline };
-        drawing.svg.text(end, 11.0, &state, &[("fill", &colours.ink_soft), AT_END]);
+        drawing.svg.text(end, 11.0, &state, &[("fill", &colours.ink_soft), ALIGN_END]);
         right -= width(&state, 11.0) + 6.0;
     }
     let left = INSET + 15.0;
-    let label = drawing.say(&operation.label);
-    let answered = operation.server.filter(|_| operation.state != OperationState::Pending);
-    let label = match answered {
+    let label = drawing.translate(&operation.label);
+    let server = operation.server.filter(|_| operation.state != OperationState::Pending);
+    let label = match server {
         Some(server) => format!("{label} · {}", (drawing.wording.name)(server)),
         None => label,
     };
-    let label = fitted(&label, right - left, SIZE);
+    let label = truncate(&label, right - left, SIZE);
     drawing.svg.text(Point { x: left, y: baseline }, SIZE, &label, &[("fill", &colours.ink)]);
 }

@@ -22,16 +22,16 @@ pub struct Colours {
     pub(super) ink_faint: String,
     pub(super) line: String,
     pub(super) line_strong: String,
-    tones: [Shade; 12],
+    tones: [ToneColours; 12],
 }
 
 /// The colours of a tone.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Shade {
+pub(super) struct ToneColours {
     /// The colour of lines and areas.
     pub(super) fill: String,
     /// The colour of text on such an area.
-    pub(super) upon: String,
+    pub(super) on_fill: String,
 }
 
 impl Colours {
@@ -40,9 +40,9 @@ impl Colours {
     /// `colour` must return SVG 1.1 colours: hexadecimal or `rgb(…)`.
     pub fn read(colour: &dyn Fn(&str) -> Option<String>) -> Option<Self> {
         let shade = |name: &&str| {
-            Some(Shade { fill: colour(&format!("tone-{name}"))?, upon: colour(&format!("tone-{name}-upon"))? })
+            Some(ToneColours { fill: colour(&format!("tone-{name}"))?, on_fill: colour(&format!("tone-{name}-upon"))? })
         };
-        let tones: Option<Vec<Shade>> = Tone::NAMES.iter().map(shade).collect();
+        let tones: Option<Vec<ToneColours>> = Tone::NAMES.iter().map(shade).collect();
         Some(Self {
             paper: colour("paper")?,
             panel: colour("panel")?,
@@ -58,7 +58,7 @@ impl Colours {
 
     /// Extracts a theme's colours from the text of `styles/tokens.css`, which declares both themes side by side.
     /// Returns `None` if one is missing.
-    pub fn of_style_sheet(sheet: &str, theme: Theme) -> Option<Self> {
+    pub fn from_style_sheet(sheet: &str, theme: Theme) -> Option<Self> {
         Self::read(&|name| {
             // Take the first declaration; later ones are for forced-colours mode.
             let (_, declared) = sheet.split_once(&format!("--{name}: var(--light, "))?;
@@ -72,7 +72,7 @@ impl Colours {
         })
     }
 
-    pub(super) fn tone(&self, tone: Tone) -> &Shade {
+    pub(super) fn tone(&self, tone: Tone) -> &ToneColours {
         &self.tones[tone.place()]
     }
 }

@@ -3,10 +3,10 @@
 use super::colours::Colours;
 use super::drawing::Drawing;
 use super::writer::{
-    AT_END, At, Attributes, BOLD, MIDDLE, NO_FILL, SERIF, advance, arrow_head, count, cross, fitted, width,
+    ALIGN_END, Attributes, BOLD, MIDDLE, NO_FILL, PathPoint, SERIF, advance, arrow_head, count, cross, truncate, width,
 };
 use crate::export::wording::Wording;
-use crate::views::events::{Carried, Happening, HappeningKind};
+use crate::views::events::{Event, EventKind, EventMessage};
 use consistory_kernel::{MS, ProcessId, StepId, Time};
 use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Rect, Text, Tone, length};
@@ -25,11 +25,11 @@ const WIDE_MAX: usize = 12;
 /// The top of the columns, below the headings and the names.
 const TOP: f64 = 110.0;
 /// The margin below the last event.
-const FOOT: f64 = 28.0;
+const BOTTOM_MARGIN: f64 = 28.0;
 /// The minimum distance between rows, at which two dots do not touch.
 const ROW: f64 = 12.0;
 /// The maximum height of an interval without events.
-const PAUSE: f64 = 96.0;
+const ROW_MAX: f64 = 96.0;
 /// The height of one microsecond, between those two limits.
 const MICROSECOND: f64 = 0.003;
 /// The minimum distance between time labels.
@@ -50,33 +50,34 @@ const LOST_AT: f64 = 0.8;
 ///
 /// Network edits, if there are any, get an extra column.
 pub fn diagram(
-    happenings: &[Happening],
+    events: &[Event],
     processes: &[ProcessId],
     until: Time,
     wording: &Wording<'_>,
     colours: &Colours,
 ) -> String {
-    let sheet = Sheet::new(happenings, processes, until);
+    let layout = DiagramLayout::new(events, processes, until);
     let title = (wording.sentence)(&Text::key("picture.diagram").with("time", Arg::Time(until)));
     let names: Vec<String> = processes.iter().map(|id| (wording.name)(*id)).collect();
     let description = Text::key("picture.diagram-says")
-        .with("count", number(sheet.rows.len()))
+        .with("count", number(layout.rows.len()))
         .with("processes", Arg::Plain(names.join(", ")));
     let description = (wording.sentence)(&description);
-    let mut drawing = Drawing::new((sheet.width(), sheet.bottom() + FOOT), &title, &description, wording, colours);
-    sheet.draw_headings(&mut drawing, &title);
-    sheet.draw_columns(&mut drawing);
-    for row in &sheet.rows {
-        match &row.happening.kind {
-            HappeningKind::Received(message) => sheet.draw_received(&mut drawing, row, message),
-            HappeningKind::Lost(message) => sheet.draw_lost(&mut drawing, row, message),
-            HappeningKind::Local => {}
+    let mut drawing =
+        Drawing::new((layout.width(), layout.bottom() + BOTTOM_MARGIN), &title, &description, wording, colours);
+    layout.draw_headings(&mut drawing, &title);
+    layout.draw_columns(&mut drawing);
+    for row in &layout.rows {
+        match &row.event.kind {
+            EventKind::Received(message) => layout.draw_received(&mut drawing, row, message),
+            EventKind::Lost(message) => layout.draw_lost(&mut drawing, row, message),
+            EventKind::Local => {}
         }
     }
-    for row in &sheet.rows {
-        sheet.draw_event(&mut drawing, row);
+    for row in &layout.rows {
+        layout.draw_event(&mut drawing, row);
     }
-    sheet.draw_labels(&mut drawing);
+    layout.draw_labels(&mut drawing);
     drawing.svg.finish()
 }
 
@@ -86,14 +87,14 @@ fn number(count: usize) -> Arg {
 
 /// An event with its position.
 struct Row<'a> {
-    happening: &'a Happening,
+    event: &'a Event,
     /// The index of its column.
     column: usize,
     y: f64,
 }
 
 /// The layout of a diagram.
-struct Sheet<'a> {
+struct DiagramLayout<'a> {
     processes: &'a [ProcessId],
     /// Whether there is one more column, for the network.
     has_network: bool,
@@ -103,24 +104,24 @@ struct Sheet<'a> {
     heights: BTreeMap<StepId, f64>,
 }
 
-impl<'a> Sheet<'a> {
-    fn new(happenings: &'a [Happening], processes: &'a [ProcessId], until: Time) -> Self {
-        let known: Vec<(&Happening, usize)> = happenings
+impl<'a> DiagramLayout<'a> {
+    fn new(events: &'a [Event], processes: &'a [ProcessId], until: Time) -> Self {
+        let visible: Vec<(&Event, usize)> = events
             .iter()
-            .filter(|happening| happening.time <= until)
-            .filter_map(|happening| Some((happening, column_of(processes, happening)?)))
+            .filter(|event| event.time <= until)
+            .filter_map(|event| Some((event, column_of(processes, event)?)))
             .collect();
-        let hidden = known.len().saturating_sub(EVENTS_MAX);
+        let hidden = visible.len().saturating_sub(EVENTS_MAX);
         let mut y = TOP;
         let mut before = None;
-        let place = |(happening, column): (&'a Happening, usize)| {
-            let elapsed = happening.time.saturating_sub(before.unwrap_or(happening.time));
-            before = Some(happening.time);
-            y += (micros(elapsed) * MICROSECOND).clamp(ROW, PAUSE);
-            Row { happening, column, y }
+        let position = |(event, column): (&'a Event, usize)| {
+            let elapsed = event.time.saturating_sub(before.unwrap_or(event.time));
+            before = Some(event.time);
+            y += (micros(elapsed) * MICROSECOND).clamp(ROW, ROW_MAX);
+            Row { event, column, y }
         };
-        let rows: Vec<Row<'a>> = known.into_iter().skip(hidden).map(place).collect();
-        let heights = rows.iter().map(|row| (row.happening.step, row.y)).collect();
+        let rows: Vec<Row<'a>> = visible.into_iter().skip(hidden).map(position).collect();
+        let heights = rows.iter().map(|row| (row.event.step, row.y)).collect();
         let has_network = rows.iter().any(|row| row.column == processes.len());
         Self { processes, has_network, rows, hidden, heights }
     }
@@ -151,21 +152,21 @@ impl<'a> Sheet<'a> {
     /// Draws the title, the legend and a note on omitted events.
     fn draw_headings(&self, drawing: &mut Drawing<'_>, title: &str) {
         let colours = drawing.colours;
-        let room = self.width() - 36.0;
-        let title = fitted(title, room, 16.0);
+        let max_width = self.width() - 36.0;
+        let title = truncate(title, max_width, 16.0);
         let paint: &Attributes<'_> = &[("fill", &colours.ink), ("font-family", &SERIF), BOLD];
         drawing.svg.text(Point { x: 18.0, y: 26.0 }, 16.0, &title, paint);
         let scale = if self.rows.is_empty() { "picture.no-events" } else { "picture.scale" };
         let soft = &colours.ink_soft;
-        let mut lines = vec![(drawing.word("picture.legend"), soft), (drawing.word(scale), soft)];
+        let mut lines = vec![(drawing.translate_key("picture.legend"), soft), (drawing.translate_key(scale), soft)];
         if self.hidden > 0 {
             let text = Text::key("picture.truncated");
             let text = text.with("count", number(self.rows.len())).with("hidden", number(self.hidden));
-            lines.push((drawing.say(&text), &colours.tone(Tone::Warning).fill));
+            lines.push((drawing.translate(&text), &colours.tone(Tone::Warning).fill));
         }
         let mut y = 44.0;
         for (line, fill) in lines {
-            let line = fitted(&line, room, LABEL);
+            let line = truncate(&line, max_width, LABEL);
             drawing.svg.text(Point { x: 18.0, y }, LABEL, &line, &[("fill", fill)]);
             y += LABEL_LINE + 2.0;
         }
@@ -177,20 +178,20 @@ impl<'a> Sheet<'a> {
         for (time, y) in self.ticks() {
             let (start, end) = (Point { x: GUTTER - 20.0, y }, Point { x: self.width(), y });
             drawing.svg.line(start, end, &[("stroke", &colours.line), ("stroke-width", &"1")]);
-            let time = drawing.say(&Text::key("plain").with("text", Arg::Time(time)));
-            let place = Point { x: GUTTER - 26.0, y: y + 4.0 };
-            drawing.svg.text(place, LABEL, &time, &[("fill", &colours.ink_soft), AT_END]);
+            let time = drawing.translate(&Text::key("plain").with("text", Arg::Time(time)));
+            let position = Point { x: GUTTER - 26.0, y: y + 4.0 };
+            drawing.svg.text(position, LABEL, &time, &[("fill", &colours.ink_soft), ALIGN_END]);
         }
         for column in 0..self.columns() {
             let name = match self.processes.get(column) {
                 Some(id) => (drawing.wording.name)(*id),
-                None => drawing.word("picture.network"),
+                None => drawing.translate_key("picture.network"),
             };
             let x = self.x(column);
-            let place = Point { x, y: TOP - 10.0 };
-            let name = fitted(&name, self.spacing() - 8.0, 15.0);
+            let position = Point { x, y: TOP - 10.0 };
+            let name = truncate(&name, self.spacing() - 8.0, 15.0);
             let paint: &Attributes<'_> = &[("fill", &colours.ink), ("font-family", &SERIF), MIDDLE, BOLD];
-            drawing.svg.text(place, 15.0, &name, paint);
+            drawing.svg.text(position, 15.0, &name, paint);
             let (start, end) = (Point { x, y: TOP }, Point { x, y: self.bottom() });
             let stroke = if column < self.processes.len() { &colours.line_strong } else { &colours.line };
             drawing.svg.line(start, end, &[("stroke", stroke), ("stroke-width", &"1.5")]);
@@ -200,15 +201,17 @@ impl<'a> Sheet<'a> {
     /// Returns round times with their y coordinates, preceded by the time of the first event.
     fn ticks(&self) -> Vec<(Time, f64)> {
         let (Some(first), Some(last)) = (self.rows.first(), self.rows.last()) else { return Vec::new() };
-        let mut ticks = vec![(first.happening.time, first.y)];
-        let span = last.happening.time.saturating_sub(first.happening.time);
+        let mut ticks = vec![(first.event.time, first.y)];
+        let span = last.event.time.saturating_sub(first.event.time);
         // Aim for one tick per three rows.
-        let most = u64::try_from(self.rows.len()).unwrap_or(u64::MAX) / 3 + 2;
-        let Some(step) = TICKS.into_iter().map(|step| step * MS).find(|step| span / step <= most) else { return ticks };
-        let mut next = (first.happening.time / step + 1) * step;
+        let max_ticks = u64::try_from(self.rows.len()).unwrap_or(u64::MAX) / 3 + 2;
+        let Some(step) = TICKS.into_iter().map(|step| step * MS).find(|step| span / step <= max_ticks) else {
+            return ticks;
+        };
+        let mut next = (first.event.time / step + 1) * step;
         for pair in self.rows.windows(2) {
             let [above, below] = pair else { continue };
-            let (from, to) = (above.happening.time, below.happening.time);
+            let (from, to) = (above.event.time, below.event.time);
             while next <= to {
                 let part = micros(next.saturating_sub(from)) / micros(to.saturating_sub(from)).max(1.0);
                 let y = above.y + (below.y - above.y) * part;
@@ -222,30 +225,30 @@ impl<'a> Sheet<'a> {
     }
 
     /// Returns the endpoints of a message's arrow, or `None` if its sender or its cause is unknown.
-    fn ends(&self, row: &Row<'_>, message: &Carried) -> Option<(Point, Point)> {
+    fn ends(&self, row: &Row<'_>, message: &EventMessage) -> Option<(Point, Point)> {
         let from = self.processes.iter().position(|id| *id == message.from)?;
         // A message sent by an omitted event starts at the top.
-        let sent = self.heights.get(&row.happening.cause?).copied().unwrap_or(TOP);
+        let sent = self.heights.get(&row.event.cause?).copied().unwrap_or(TOP);
         Some((Point { x: self.x(from), y: sent }, Point { x: self.x(row.column), y: row.y }))
     }
 
-    fn draw_received(&self, drawing: &mut Drawing<'_>, row: &Row<'_>, message: &Carried) {
+    fn draw_received(&self, drawing: &mut Drawing<'_>, row: &Row<'_>, message: &EventMessage) {
         let Some((sent, received)) = self.ends(row, message) else { return };
         let colours = drawing.colours;
-        let title = format!("{} {}", drawing.say(&message.name), message.id);
+        let title = format!("{} {}", drawing.translate(&message.name), message.id);
         drawing.svg.open_group("message", &title);
         let paint: &Attributes<'_> = &[NO_FILL, ("stroke", &colours.ink_faint), ("stroke-width", &"1")];
         // A message to self loops beside its column.
-        let is_own = row.happening.process == Some(message.from);
+        let is_to_self = row.event.process == Some(message.from);
         let aside = Point { x: sent.x + 28.0, y: f64::midpoint(sent.y, received.y) };
-        let before = if is_own { aside } else { sent };
+        let before = if is_to_self { aside } else { sent };
         // The arrowhead ends at the edge of the dot.
         let part = 5.0 / length(received.x - before.x, received.y - before.y).max(5.0);
         let tip = received.toward(before, part.min(0.5));
-        let path = if is_own {
-            format!("M{}Q{} {}", At(sent), At(aside), At(tip))
+        let path = if is_to_self {
+            format!("M{}Q{} {}", PathPoint(sent), PathPoint(aside), PathPoint(tip))
         } else {
-            format!("M{}L{}", At(sent), At(tip))
+            format!("M{}L{}", PathPoint(sent), PathPoint(tip))
         };
         drawing.svg.path(&path, paint);
         drawing.svg.path(&arrow_head(before, tip), paint);
@@ -253,14 +256,14 @@ impl<'a> Sheet<'a> {
     }
 
     /// Draws a lost message as a dashed line that ends in a cross.
-    fn draw_lost(&self, drawing: &mut Drawing<'_>, row: &Row<'_>, message: &Carried) {
-        let Some((sent, aimed)) = self.ends(row, message) else { return };
+    fn draw_lost(&self, drawing: &mut Drawing<'_>, row: &Row<'_>, message: &EventMessage) {
+        let Some((sent, destination)) = self.ends(row, message) else { return };
         let colours = drawing.colours;
-        let name = format!("{} {}", drawing.say(&message.name), message.id);
-        let title = drawing.say(&Text::key("picture.lost").with("message", Arg::Plain(name)));
+        let name = format!("{} {}", drawing.translate(&message.name), message.id);
+        let title = drawing.translate(&Text::key("picture.lost").with("message", Arg::Plain(name)));
         let bad = &colours.tone(Tone::Bad).fill;
         // The cross is short of the receiver's column, but at the height of the loss.
-        let lost = Point { x: sent.toward(aimed, LOST_AT).x, y: aimed.y };
+        let lost = Point { x: sent.toward(destination, LOST_AT).x, y: destination.y };
         drawing.svg.open_group("lost", &title);
         drawing.svg.line(sent, lost, &[("stroke", bad), ("stroke-width", &"1"), ("stroke-dasharray", &"5 3")]);
         drawing.svg.path(&cross(lost, 4.5), &[NO_FILL, ("stroke", bad), ("stroke-width", &"2")]);
@@ -269,12 +272,12 @@ impl<'a> Sheet<'a> {
 
     /// Draws an event as a dot, larger if it is notable. A network edit also gets a line across all columns.
     fn draw_event(&self, drawing: &mut Drawing<'_>, row: &Row<'_>) {
-        let Row { happening, column, y } = *row;
-        if matches!(happening.kind, HappeningKind::Lost(_)) {
+        let Row { event, column, y } = *row;
+        if matches!(event.kind, EventKind::Lost(_)) {
             return;
         }
         let colours = drawing.colours;
-        let lines: Vec<String> = happening.lines.iter().map(|line| drawing.say(line)).collect();
+        let lines: Vec<String> = event.lines.iter().map(|line| drawing.translate(line)).collect();
         drawing.svg.open_group("event", &lines.join(". "));
         let centre = Point { x: self.x(column), y };
         if column == self.processes.len() {
@@ -282,7 +285,7 @@ impl<'a> Sheet<'a> {
             let start = Point { x: GUTTER - 20.0, y };
             drawing.svg.line(start, centre, &[("stroke", stroke), ("stroke-dasharray", &"7 5")]);
         }
-        if happening.is_notable {
+        if event.is_notable {
             drawing.svg.circle(centre, 5.0, &[("fill", &colours.ink), ("stroke", &colours.paper)]);
         } else {
             drawing.svg.circle(centre, 3.0, &[("fill", &colours.ink_soft)]);
@@ -293,28 +296,28 @@ impl<'a> Sheet<'a> {
     /// Labels notable events to the right of their dots, skipping labels that would overlap the previous one.
     fn draw_labels(&self, drawing: &mut Drawing<'_>) {
         let colours = drawing.colours;
-        let room = self.spacing() - 16.0;
+        let max_width = self.spacing() - 16.0;
         let mut lowest = vec![0.0_f64; self.columns()];
-        for row in self.rows.iter().filter(|row| row.happening.is_notable) {
-            let lines = &row.happening.lines;
+        for row in self.rows.iter().filter(|row| row.event.is_notable) {
+            let lines = &row.event.lines;
             // The first line only reports the delivery or the timer; the others describe its effects.
-            let told: Vec<String> =
-                lines.iter().skip(usize::from(lines.len() > 1)).map(|line| drawing.say(line)).collect();
-            let label = wrapped(&told.join(" · "), room);
+            let effects: Vec<String> =
+                lines.iter().skip(usize::from(lines.len() > 1)).map(|line| drawing.translate(line)).collect();
+            let label = wrapped(&effects.join(" · "), max_width);
             let Some(last) = lowest.get_mut(row.column) else { continue };
-            if told.is_empty() || row.y - LABEL_LINE / 2.0 < *last {
+            if effects.is_empty() || row.y - LABEL_LINE / 2.0 < *last {
                 continue;
             }
-            let high = count(label.len()) * LABEL_LINE;
-            *last = row.y - LABEL_LINE / 2.0 + high;
-            let across = label.iter().map(|line| width(line, LABEL)).fold(0.0, f64::max);
+            let total_height = count(label.len()) * LABEL_LINE;
+            *last = row.y - LABEL_LINE / 2.0 + total_height;
+            let box_width = label.iter().map(|line| width(line, LABEL)).fold(0.0, f64::max);
             let left = self.x(row.column) + 9.0;
             // A background keeps the label readable over arrows.
-            let ground = Rect::of(left - 2.0, row.y - LABEL_LINE / 2.0, across + 4.0, high);
-            drawing.svg.rect(ground, 2.0, &[("fill", &colours.paper), ("fill-opacity", &"0.85")]);
+            let background = Rect::of(left - 2.0, row.y - LABEL_LINE / 2.0, box_width + 4.0, total_height);
+            drawing.svg.rect(background, 2.0, &[("fill", &colours.paper), ("fill-opacity", &"0.85")]);
             for (number, line) in label.iter().enumerate() {
-                let place = Point { x: left, y: row.y + 4.0 + count(number) * LABEL_LINE };
-                drawing.svg.text(place, LABEL, line, &[("fill", &colours.ink)]);
+                let position = Point { x: left, y: row.y + 4.0 + count(number) * LABEL_LINE };
+                drawing.svg.text(position, LABEL, line, &[("fill", &colours.ink)]);
             }
         }
     }
@@ -322,8 +325,8 @@ impl<'a> Sheet<'a> {
 
 /// Returns an event's column: that of its process, or the extra one for a network edit. Returns `None` if the process
 /// is not shown.
-fn column_of(processes: &[ProcessId], happening: &Happening) -> Option<usize> {
-    match happening.process {
+fn column_of(processes: &[ProcessId], event: &Event) -> Option<usize> {
+    match event.process {
         Some(process) => processes.iter().position(|id| *id == process),
         None => Some(processes.len()),
     }
@@ -335,15 +338,15 @@ fn micros(time: Time) -> f64 {
 }
 
 /// Wraps a text into at most two lines, truncating the second with an ellipsis.
-fn wrapped(text: &str, room: f64) -> Vec<String> {
+fn wrapped(text: &str, max_width: f64) -> Vec<String> {
     let mut used = 0.0;
-    let is_beyond = |(_, letter): &(usize, char)| {
-        used += advance(*letter) * LABEL;
-        used > room
+    let is_beyond = |(_, character): &(usize, char)| {
+        used += advance(*character) * LABEL;
+        used > max_width
     };
     let Some((end, _)) = text.char_indices().find(is_beyond) else { return vec![text.to_owned()] };
     // Break at a nearby space if there is one; Chinese text can break anywhere.
     let space = text[..end].rfind(' ').filter(|space| space * 2 > end);
     let (first, rest) = text.split_at(space.unwrap_or(end));
-    vec![first.to_owned(), fitted(rest.trim_start(), room, LABEL)]
+    vec![first.to_owned(), truncate(rest.trim_start(), max_width, LABEL)]
 }

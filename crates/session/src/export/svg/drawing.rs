@@ -26,11 +26,11 @@ impl<'a> Drawing<'a> {
         Self { svg, wording, colours }
     }
 
-    pub(super) fn say(&self, text: &Text) -> String {
+    pub(super) fn translate(&self, text: &Text) -> String {
         (self.wording.sentence)(text)
     }
 
-    pub(super) fn word(&self, key: &'static str) -> String {
-        self.say(&Text::key(key))
+    pub(super) fn translate_key(&self, key: &'static str) -> String {
+        self.translate(&Text::key(key))
     }
 }

@@ -1,7 +1,7 @@
 //! Lays out the nodes and clients of the cluster view, and routes the messages between them.
 
 use super::card::{CARD, CLIENT, Scale};
-use super::writer::{At, count};
+use super::writer::{PathPoint, count};
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, Route, Scene};
@@ -22,7 +22,7 @@ const CLIENT_GAP: f64 = 12.0;
 const STRETCH_MAX: f64 = 1.6;
 
 /// The positions of all nodes and clients.
-pub(super) struct Plan {
+pub(super) struct Layout {
     /// The box around the ring on which the cards' centres are.
     pub(super) ring: Rect,
     /// The scale of node cards.
@@ -33,19 +33,19 @@ pub(super) struct Plan {
     boxes: Vec<(ProcessId, Rect)>,
 }
 
-impl Plan {
+impl Layout {
     /// Lays out a scene at the largest scales that fit.
     pub(super) fn new(scene: &Scene) -> Self {
-        let high = count(scene.clients.len()) * (CLIENT.1 + CLIENT_GAP);
-        let clients = Scale::largest(|scale| high * scale.factor() <= BOTTOM - TOP);
+        let total_height = count(scene.clients.len()) * (CLIENT.1 + CLIENT_GAP);
+        let clients = Scale::largest(|scale| total_height * scale.factor() <= BOTTOM - TOP);
         let cards = Scale::largest(|scale| {
-            let plan = Self::with(scene, scale, clients);
-            let cards = &plan.boxes[..scene.cards.len()];
+            let layout = Self::with(scene, scale, clients);
+            let cards = &layout.boxes[..scene.cards.len()];
             let least = CARD_GAP * scale.factor();
             cards
                 .iter()
                 .enumerate()
-                .all(|(place, (_, card))| cards[place + 1..].iter().all(|(_, other)| card.gap(*other) >= least))
+                .all(|(position, (_, card))| cards[position + 1..].iter().all(|(_, other)| card.gap(*other) >= least))
         });
         Self::with(scene, cards, clients)
     }
@@ -61,14 +61,14 @@ impl Plan {
         let (radius_x, radius_y) = (radius_x.min(radius_y * STRETCH_MAX), radius_y.min(radius_x * STRETCH_MAX));
         let centre = Point { x: f64::midpoint(MARGIN, right), y: f64::midpoint(TOP, BOTTOM) };
         let around = Rect { centre, width: 2.0 * radius_x, height: 2.0 * radius_y };
-        let nodes = scene.cards.iter().zip(scene.places()).map(|(card, place)| {
-            let centre = around.on_ring(place, 1.0);
+        let nodes = scene.cards.iter().zip(scene.places()).map(|(card, position)| {
+            let centre = around.on_ring(position, 1.0);
             (card.id, Rect { centre, width: card_width, height: card_height })
         });
         let step = client_height + CLIENT_GAP * clients.factor();
         let first = centre.y - step * (count(scene.clients.len()) - 1.0) / 2.0;
-        let beside = scene.clients.iter().enumerate().map(|(place, client)| {
-            let centre = Point { x: SIZE.0 - MARGIN - client_width / 2.0, y: first + count(place) * step };
+        let beside = scene.clients.iter().enumerate().map(|(position, client)| {
+            let centre = Point { x: SIZE.0 - MARGIN - client_width / 2.0, y: first + count(position) * step };
             (client.id, Rect { centre, width: client_width, height: client_height })
         });
         Self { ring: around, cards, clients, boxes: nodes.chain(beside).collect() }
@@ -85,18 +85,18 @@ impl Plan {
 }
 
 /// Returns the SVG path of an entire route. The boxes cover its ends.
-pub(super) fn path_of(way: &Route) -> String {
-    let [start, control, end] = way.whole().map(At);
+pub(super) fn path_of(route: &Route) -> String {
+    let [start, control, end] = route.whole().map(PathPoint);
     format!("M{start}Q{control} {end}")
 }
 
 /// Returns the routes of all messages and cut links.
-pub(super) fn ways(scene: &Scene, plan: &Plan) -> BTreeMap<(ProcessId, ProcessId), Route> {
+pub(super) fn routes(scene: &Scene, layout: &Layout) -> BTreeMap<(ProcessId, ProcessId), Route> {
     let stage = Rect::of(0.0, TOP - 14.0, SIZE.0, BOTTOM - TOP + 28.0);
     let flights = scene.flights.iter().map(|flight| (flight.from, flight.to));
     let links: BTreeSet<_> = flights.chain(scene.cuts.iter().copied()).collect();
     links
         .into_iter()
-        .filter_map(|link| Some((link, Route::between(stage, &plan.boxes.iter(), link, plan.glyph())?)))
+        .filter_map(|link| Some((link, Route::between(stage, &layout.boxes.iter(), link, layout.glyph())?)))
         .collect()
 }

@@ -3,8 +3,8 @@
 use super::card::{draw_card, draw_client, summary};
 use super::colours::Colours;
 use super::drawing::Drawing;
-use super::layout::{BOTTOM, MARGIN, Plan, SIZE, path_of, ways};
-use super::writer::{At, Attributes, BOLD, MIDDLE, NO_FILL, arrow_head, cross, fitted, width};
+use super::layout::{BOTTOM, Layout, MARGIN, SIZE, path_of, routes};
+use super::writer::{Attributes, BOLD, MIDDLE, NO_FILL, PathPoint, arrow_head, cross, truncate, width};
 use crate::export::wording::Wording;
 use consistory_kernel::{ProcessId, Time};
 use consistory_scene::layout::{Point, ring};
@@ -20,34 +20,34 @@ const GROUPS: [&str; 12] = ["α", "β", "γ", "δ", "ε", "ζ", "η", "θ", "κ"
 /// Each message is drawn where the page shows it at that time, with its letter and shape: filled for a request, hollow
 /// for a reply, red and crossed when about to be lost, and in a dashed ring when held.
 pub fn stage(scene: &Scene, now: Time, wording: &Wording<'_>, colours: &Colours) -> String {
-    let plan = Plan::new(scene);
-    let ways = ways(scene, &plan);
+    let layout = Layout::new(scene);
+    let routes = routes(scene, &layout);
     let title = (wording.sentence)(&Text::key("picture.stage").with("time", Arg::Time(now)));
     let mut drawing = Drawing::new(SIZE, &title, &description(scene, wording), wording, colours);
-    let room = draw_rules_off(&mut drawing, scene);
-    draw_ring(&mut drawing, scene, &plan, room);
-    draw_keys(&mut drawing, scene, &plan);
-    draw_cuts(&mut drawing, scene, &ways);
+    let max_width = draw_rules_off(&mut drawing, scene);
+    draw_ring(&mut drawing, scene, &layout, max_width);
+    draw_keys(&mut drawing, scene, &layout);
+    draw_cuts(&mut drawing, scene, &routes);
     for link in scene.flights.iter().map(|flight| (flight.from, flight.to)).collect::<BTreeSet<_>>() {
-        if let Some(way) = ways.get(&link) {
-            drawing.svg.path(&path_of(way), &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-width", &"1")]);
+        if let Some(route) = routes.get(&link) {
+            drawing.svg.path(&path_of(route), &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-width", &"1")]);
         }
     }
     for card in &scene.cards {
-        if let Some(rect) = plan.rect(card.id) {
-            draw_card(&mut drawing, card, now, rect, plan.cards);
+        if let Some(rect) = layout.rect(card.id) {
+            draw_card(&mut drawing, card, now, rect, layout.cards);
             draw_groups_of(&mut drawing, scene, card.id, rect);
         }
     }
     for client in &scene.clients {
-        if let Some(rect) = plan.rect(client.id) {
-            draw_client(&mut drawing, client, now, rect, plan.clients);
+        if let Some(rect) = layout.rect(client.id) {
+            draw_client(&mut drawing, client, now, rect, layout.clients);
             draw_groups_of(&mut drawing, scene, client.id, rect);
         }
     }
     for flight in &scene.flights {
-        if let Some(way) = ways.get(&(flight.from, flight.to)) {
-            draw_flight(&mut drawing, flight, way.at(flight.progress(now)), plan.glyph(), now);
+        if let Some(route) = routes.get(&(flight.from, flight.to)) {
+            draw_flight(&mut drawing, flight, route.at(flight.progress(now)), layout.glyph(), now);
         }
     }
     draw_legend(&mut drawing, scene, now);
@@ -70,30 +70,30 @@ fn rules_off(scene: &Scene) -> Text {
 
 /// Draws the number of disabled rules at the top right. Returns the remaining width of the header.
 fn draw_rules_off(drawing: &mut Drawing<'_>, scene: &Scene) -> f64 {
-    const LETTERS: f64 = 13.0;
-    let room = SIZE.0 - 2.0 * MARGIN;
+    const FONT_SIZE: f64 = 13.0;
+    let max_width = SIZE.0 - 2.0 * MARGIN;
     if scene.rules_off == 0 {
-        return room;
+        return max_width;
     }
-    let said = drawing.say(&rules_off(scene));
-    let across = width(&said, LETTERS) + 16.0;
+    let caption = drawing.translate(&rules_off(scene));
+    let box_width = width(&caption, FONT_SIZE) + 16.0;
     let colours = drawing.colours;
     let bad = &colours.tone(Tone::Bad).fill;
-    let pill = Rect::of(SIZE.0 - MARGIN - across, 9.0, across, 21.0);
+    let pill = Rect::of(SIZE.0 - MARGIN - box_width, 9.0, box_width, 21.0);
     drawing.svg.open("g", &[("class", &"rules-off")]);
     drawing.svg.rect(pill, 10.5, &[("fill", &colours.card), ("stroke", bad)]);
-    drawing.svg.text(Point { x: pill.centre.x, y: 24.0 }, LETTERS, &said, &[("fill", bad), MIDDLE]);
+    drawing.svg.text(Point { x: pill.centre.x, y: 24.0 }, FONT_SIZE, &caption, &[("fill", bad), MIDDLE]);
     drawing.svg.close();
-    room - across - 12.0
+    max_width - box_width - 12.0
 }
 
 /// Draws the hash ring: the keys, and a mark for each node with a line to its card.
-fn draw_keys(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan) {
-    let figure = scene.key_ring.as_ref().and_then(|ring| ring.figure(plan.ring, plan.rect(ProcessId(0))?));
+fn draw_keys(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout) {
+    let figure = scene.key_ring.as_ref().and_then(|ring| ring.figure(layout.ring, layout.rect(ProcessId(0))?));
     let (Some(figure), colours) = (figure, drawing.colours) else { return };
     drawing.svg.ellipse(figure.circle, &[NO_FILL, ("stroke", &colours.line_strong)]);
     for (id, mark) in figure.nodes {
-        drawing.svg.line(mark, plan.rect(id).map_or(mark, |rect| rect.centre), &[("stroke", &colours.line)]);
+        drawing.svg.line(mark, layout.rect(id).map_or(mark, |rect| rect.centre), &[("stroke", &colours.line)]);
         drawing.svg.circle(mark, 4.0, &[("fill", &colours.card), ("stroke", &colours.line_strong)]);
     }
     for mark in figure.keys {
@@ -108,16 +108,16 @@ fn draw_keys(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan) {
 ///
 /// The partition line passes through the centre and crosses the ring between neighbours that share no group. The groups
 /// are listed in the header, within `max_width`.
-fn draw_ring(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan, room: f64) {
+fn draw_ring(drawing: &mut Drawing<'_>, scene: &Scene, layout: &Layout, max_width: f64) {
     let colours = drawing.colours;
-    let many = scene.cards.len();
+    let node_count = scene.cards.len();
     for (one, other) in &scene.links {
-        if let (Some(one), Some(other)) = (plan.rect(*one), plan.rect(*other)) {
+        if let (Some(one), Some(other)) = (layout.rect(*one), layout.rect(*other)) {
             drawing.svg.line(one.centre, other.centre, &[("stroke", &colours.line_strong)]);
         }
     }
-    if many > 2 && scene.is_ring() && scene.links.is_empty() && scene.key_ring.is_none() {
-        drawing.svg.ellipse(plan.ring, &[NO_FILL, ("stroke", &colours.line)]);
+    if node_count > 2 && scene.is_ring() && scene.links.is_empty() && scene.key_ring.is_none() {
+        drawing.svg.ellipse(layout.ring, &[NO_FILL, ("stroke", &colours.line)]);
     }
     if scene.groups.is_empty() {
         return;
@@ -127,17 +127,18 @@ fn draw_ring(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan, room: f64) {
     };
     let next = scene.cards.iter().cycle().skip(1);
     let neighbours = scene.cards.iter().zip(next).enumerate();
-    let parted =
+    let separated =
         neighbours.filter(|(_, (card, next))| scene.is_ring() && card.id != next.id && !is_together(card.id, next.id));
-    let ends: Vec<Point> = parted.map(|(place, _)| plan.ring.on_ring(ring(2 * place + 1, 2 * many), 1.14)).collect();
-    let middle = At(plan.ring.centre);
+    let ends: Vec<Point> =
+        separated.map(|(position, _)| layout.ring.on_ring(ring(2 * position + 1, 2 * node_count), 1.14)).collect();
+    let middle = PathPoint(layout.ring.centre);
     let mut path = String::new();
     // Writing to a string cannot fail, here and below.
     if let [start, end] = ends[..] {
-        let _ = write!(path, "M{}Q{middle} {}", At(start), At(end));
+        let _ = write!(path, "M{}Q{middle} {}", PathPoint(start), PathPoint(end));
     } else {
         for end in ends {
-            let _ = write!(path, "M{}L{middle}", At(end));
+            let _ = write!(path, "M{}L{middle}", PathPoint(end));
         }
     }
     let bad = &colours.tone(Tone::Bad).fill;
@@ -149,19 +150,19 @@ fn draw_ring(drawing: &mut Drawing<'_>, scene: &Scene, plan: &Plan, room: f64) {
         drawing.svg.path(&path, thin);
     }
     let groups: Vec<String> =
-        scene.groups.iter().enumerate().map(|(place, group)| group_text(drawing.wording, place, group)).collect();
-    let said = Text::key("picture.partition").with("groups", Arg::Plain(groups.join(" | ")));
-    let said = fitted(&drawing.say(&said), room, 13.0);
-    drawing.svg.text(Point { x: MARGIN, y: 24.0 }, 13.0, &said, &[("fill", bad)]);
+        scene.groups.iter().enumerate().map(|(position, group)| group_text(drawing.wording, position, group)).collect();
+    let caption = Text::key("picture.partition").with("groups", Arg::Plain(groups.join(" | ")));
+    let caption = truncate(&drawing.translate(&caption), max_width, 13.0);
+    drawing.svg.text(Point { x: MARGIN, y: 24.0 }, 13.0, &caption, &[("fill", bad)]);
     drawing.svg.close();
 }
 
-fn group_text(wording: &Wording<'_>, place: usize, group: &[ProcessId]) -> String {
+fn group_text(wording: &Wording<'_>, position: usize, group: &[ProcessId]) -> String {
     let names: Vec<String> = group.iter().map(|id| (wording.name)(*id)).collect();
-    format!("{} {{{}}}", sign_of(place), names.join(" "))
+    format!("{} {{{}}}", group_label(position), names.join(" "))
 }
 
-fn sign_of(group: usize) -> String {
+fn group_label(group: usize) -> String {
     GROUPS.get(group).map_or_else(|| (group + 1).to_string(), |sign| (*sign).to_owned())
 }
 
@@ -171,41 +172,41 @@ fn draw_groups_of(drawing: &mut Drawing<'_>, scene: &Scene, id: ProcessId, rect:
         return;
     }
     let of_process = scene.groups.iter().enumerate().filter(|(_, group)| group.contains(&id));
-    let signs: String = of_process.map(|(place, _)| sign_of(place)).collect();
-    let signs = if signs.is_empty() { "–" } else { signs.as_str() };
+    let labels: String = of_process.map(|(position, _)| group_label(position)).collect();
+    let labels = if labels.is_empty() { "–" } else { labels.as_str() };
     let colours = drawing.colours;
     let bad = &colours.tone(Tone::Bad).fill;
     let corner = rect.corner();
-    let across = width(signs, 12.0) + 10.0;
-    let pill = Rect::of(corner.x - 8.0, corner.y - 9.0, across, 17.0);
+    let box_width = width(labels, 12.0) + 10.0;
+    let pill = Rect::of(corner.x - 8.0, corner.y - 9.0, box_width, 17.0);
     drawing.svg.rect(pill, 8.5, &[("fill", &colours.card), ("stroke", bad)]);
     let middle = Point { x: pill.centre.x, y: pill.centre.y + 4.3 };
-    drawing.svg.text(middle, 12.0, signs, &[("fill", bad), MIDDLE]);
+    drawing.svg.text(middle, 12.0, labels, &[("fill", bad), MIDDLE]);
 }
 
 /// Draws cut links: grey, with a cross in the middle, and with an arrow if only one direction is cut.
-fn draw_cuts(drawing: &mut Drawing<'_>, scene: &Scene, ways: &BTreeMap<(ProcessId, ProcessId), Route>) {
+fn draw_cuts(drawing: &mut Drawing<'_>, scene: &Scene, routes: &BTreeMap<(ProcessId, ProcessId), Route>) {
     let colours = drawing.colours;
     for (from, to) in scene.cuts.iter().copied() {
-        let Some(way) = ways.get(&(from, to)) else { continue };
+        let Some(route) = routes.get(&(from, to)) else { continue };
         let bad = &colours.tone(Tone::Bad).fill;
         let grey: &Attributes<'_> = &[NO_FILL, ("stroke", &colours.ink_faint), ("stroke-width", &"1.5")];
         drawing.svg.open("g", &[("class", &"cut")]);
-        drawing.svg.path(&path_of(way), &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-dasharray", &"3 5")]);
-        drawing.svg.path(&cross(way.at(0.5), 5.0), &[NO_FILL, ("stroke", bad), ("stroke-width", &"2")]);
+        drawing.svg.path(&path_of(route), &[NO_FILL, ("stroke", &colours.line_strong), ("stroke-dasharray", &"3 5")]);
+        drawing.svg.path(&cross(route.at(0.5), 5.0), &[NO_FILL, ("stroke", bad), ("stroke-width", &"2")]);
         if !scene.cuts.contains(&(to, from)) {
-            drawing.svg.path(&arrow_head(way.at(0.9), way.at(1.0)), grey);
+            drawing.svg.path(&arrow_head(route.at(0.9), route.at(1.0)), grey);
         }
         drawing.svg.close();
     }
 }
 
 /// Draws a message in flight, marked if it is held or about to be lost.
-fn draw_flight(drawing: &mut Drawing<'_>, flight: &Flight, place: Point, radius: f64, now: Time) {
+fn draw_flight(drawing: &mut Drawing<'_>, flight: &Flight, position: Point, radius: f64, now: Time) {
     let colours = drawing.colours;
-    let is_dying = is_dying(flight, now);
+    let is_about_to_be_lost = is_about_to_be_lost(flight, now);
     let is_held = matches!(flight.fate, Fate::Held { .. });
-    let class = match (is_held, is_dying) {
+    let class = match (is_held, is_about_to_be_lost) {
         (true, _) => "flight held",
         (false, true) => "flight dying",
         (false, false) => "flight",
@@ -214,30 +215,30 @@ fn draw_flight(drawing: &mut Drawing<'_>, flight: &Flight, place: Point, radius:
         .with("name", Arg::Text(Box::new(flight.name.clone())))
         .with("from", Arg::Process(flight.from))
         .with("to", Arg::Process(flight.to));
-    let title = drawing.say(&title);
+    let title = drawing.translate(&title);
     drawing.svg.open_group(class, &title);
-    let tone = if is_dying { Tone::Bad } else { flight.tone };
+    let tone = if is_about_to_be_lost { Tone::Bad } else { flight.tone };
     let stroke = &colours.tone(tone).fill;
-    if is_dying {
+    if is_about_to_be_lost {
         // The glyph hides the middle of the cross, and its ends stick out.
-        drawing.svg.path(&cross(place, radius * 1.25), &[NO_FILL, ("stroke", stroke), ("stroke-width", &"2")]);
+        drawing.svg.path(&cross(position, radius * 1.25), &[NO_FILL, ("stroke", stroke), ("stroke-width", &"2")]);
     }
     let sign = match flight.sign {
         Sign::None => "",
         Sign::Plus => "+",
         Sign::Minus => "−",
     };
-    draw_glyph(drawing, flight, tone, place, radius, sign);
+    draw_glyph(drawing, flight, tone, position, radius, sign);
     if is_held {
         let dashed: &Attributes<'_> =
             &[NO_FILL, ("stroke", stroke), ("stroke-width", &"1.5"), ("stroke-dasharray", &"3 3")];
-        drawing.svg.circle(place, radius + 3.5, dashed);
+        drawing.svg.circle(position, radius + 3.5, dashed);
     }
     drawing.svg.close();
 }
 
 /// Returns whether a message will be lost and is in the last part of its flight, where the page turns it red.
-fn is_dying(flight: &Flight, now: Time) -> bool {
+fn is_about_to_be_lost(flight: &Flight, now: Time) -> bool {
     match flight.fate {
         Fate::Doomed { at } => {
             let (life, left) = (at.saturating_sub(flight.sent_at).max(1), at.saturating_sub(now));
@@ -248,20 +249,21 @@ fn is_dying(flight: &Flight, now: Time) -> bool {
 }
 
 /// Draws a message's glyph: a shape that contains its letter followed by `sign`.
-fn draw_glyph(drawing: &mut Drawing<'_>, flight: &Flight, tone: Tone, place: Point, radius: f64, sign: &str) {
+fn draw_glyph(drawing: &mut Drawing<'_>, flight: &Flight, tone: Tone, position: Point, radius: f64, sign: &str) {
     let colours = drawing.colours;
     let shade = colours.tone(tone);
-    let (ground, letters) = if flight.filled { (&shade.fill, &shade.upon) } else { (&colours.paper, &shade.fill) };
-    let outline: &Attributes<'_> = &[("fill", ground), ("stroke", &shade.fill), ("stroke-width", &"2")];
+    let (background, foreground) =
+        if flight.filled { (&shade.fill, &shade.on_fill) } else { (&colours.paper, &shade.fill) };
+    let outline: &Attributes<'_> = &[("fill", background), ("stroke", &shade.fill), ("stroke-width", &"2")];
     let corners = flight.shape.corners();
     if corners.is_empty() {
-        drawing.svg.circle(place, radius - 1.0, outline);
+        drawing.svg.circle(position, radius - 1.0, outline);
     } else {
         let mut path = String::new();
         for (right, down) in corners {
             let verb = if path.is_empty() { 'M' } else { 'L' };
-            let corner = Point { x: place.x + right * radius, y: place.y + down * radius };
-            let _ = write!(path, "{verb}{}", At(corner));
+            let corner = Point { x: position.x + right * radius, y: position.y + down * radius };
+            let _ = write!(path, "{verb}{}", PathPoint(corner));
         }
         path.push('Z');
         drawing.svg.path(&path, outline);
@@ -271,9 +273,9 @@ fn draw_glyph(drawing: &mut Drawing<'_>, flight: &Flight, tone: Tone, place: Poi
         Shape::Triangle => radius * 0.56,
         Shape::Circle | Shape::Square | Shape::Diamond | Shape::Hexagon => radius * 0.37,
     };
-    let baseline = Point { x: place.x, y: place.y + lower };
+    let baseline = Point { x: position.x, y: position.y + lower };
     let letter = format!("{}{sign}", flight.letter);
-    drawing.svg.text(baseline, radius * 1.02, &letter, &[("fill", letters), MIDDLE, BOLD]);
+    drawing.svg.text(baseline, radius * 1.02, &letter, &[("fill", foreground), MIDDLE, BOLD]);
 }
 
 /// Draws the time, and a legend of the message kinds in flight.
@@ -283,23 +285,23 @@ fn draw_legend(drawing: &mut Drawing<'_>, scene: &Scene, now: Time) {
     let colours = drawing.colours;
     let (start, end) = (Point { x: MARGIN, y: BOTTOM + 22.0 }, Point { x: SIZE.0 - MARGIN, y: BOTTOM + 22.0 });
     drawing.svg.line(start, end, &[("stroke", &colours.line)]);
-    let time = drawing.say(&Text::key("picture.time").with("time", Arg::Time(now)));
+    let time = drawing.translate(&Text::key("picture.time").with("time", Arg::Time(now)));
     drawing.svg.text(Point { x: MARGIN, y: BASELINE }, 13.0, &time, &[("fill", &colours.ink), BOLD]);
     let mut left = MARGIN + width(&time, 13.0) + 28.0;
     let mut kinds = Vec::new();
     for flight in &scene.flights {
-        let kind = (flight.letter, flight.shape, flight.filled, drawing.say(&flight.name));
+        let kind = (flight.letter, flight.shape, flight.filled, drawing.translate(&flight.name));
         if kinds.contains(&kind) {
             continue;
         }
-        let across = 2.0 * RADIUS + 6.0 + width(&kind.3, 12.0);
-        if left + across > SIZE.0 - MARGIN {
+        let box_width = 2.0 * RADIUS + 6.0 + width(&kind.3, 12.0);
+        if left + box_width > SIZE.0 - MARGIN {
             break;
         }
         draw_glyph(drawing, flight, flight.tone, Point { x: left + RADIUS, y: BASELINE - 4.5 }, RADIUS, "");
-        let place = Point { x: left + 2.0 * RADIUS + 6.0, y: BASELINE };
-        drawing.svg.text(place, 12.0, &kind.3, &[("fill", &colours.ink_soft)]);
-        left += across + 20.0;
+        let position = Point { x: left + 2.0 * RADIUS + 6.0, y: BASELINE };
+        drawing.svg.text(position, 12.0, &kind.3, &[("fill", &colours.ink_soft)]);
+        left += box_width + 20.0;
         kinds.push(kind);
     }
 }

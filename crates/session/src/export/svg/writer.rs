@@ -15,7 +15,7 @@ pub(super) const MONO: &str = "ui-monospace, 'SF Mono', 'Cascadia Mono', 'DejaVu
 /// Common text attributes.
 pub(super) const BOLD: (&str, &dyn Display) = ("font-weight", &"600");
 pub(super) const MIDDLE: (&str, &dyn Display) = ("text-anchor", &"middle");
-pub(super) const AT_END: (&str, &dyn Display) = ("text-anchor", &"end");
+pub(super) const ALIGN_END: (&str, &dyn Display) = ("text-anchor", &"end");
 /// The attribute for an unfilled path.
 pub(super) const NO_FILL: (&str, &dyn Display) = ("fill", &"none");
 
@@ -24,14 +24,14 @@ pub(super) type Attributes<'a> = [(&'static str, &'a dyn Display)];
 
 /// An SVG document under construction. It escapes all content and closes all open elements.
 pub(super) struct Svg {
-    written: String,
+    output: String,
     tags: Vec<&'static str>,
 }
 
 impl Svg {
     pub(super) fn new(width: f64, height: f64, title: &str, description: &str) -> Self {
-        let written = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
-        let mut svg = Self { written, tags: Vec::new() };
+        let output = String::from("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
+        let mut svg = Self { output, tags: Vec::new() };
         svg.open(
             "svg",
             &[
@@ -44,8 +44,8 @@ impl Svg {
                 ("font-family", &SANS),
             ],
         );
-        svg.words("title", &[("id", &"title")], title);
-        svg.words("desc", &[("id", &"description")], description);
+        svg.text_element("title", &[("id", &"title")], title);
+        svg.text_element("desc", &[("id", &"description")], description);
         svg
     }
 
@@ -54,12 +54,12 @@ impl Svg {
         while !self.tags.is_empty() {
             self.close();
         }
-        self.written
+        self.output
     }
 
     pub(super) fn open(&mut self, name: &'static str, attributes: &Attributes<'_>) {
         self.begin(name, attributes);
-        self.written.push_str(">\n");
+        self.output.push_str(">\n");
         self.tags.push(name);
     }
 
@@ -73,7 +73,7 @@ impl Svg {
     /// Opens a group with a tooltip.
     pub(super) fn open_group(&mut self, class: &str, title: &str) {
         self.open("g", &[("class", &class)]);
-        self.words("title", &[], title);
+        self.text_element("title", &[], title);
     }
 
     pub(super) fn rect(&mut self, rect: Rect, radius: f64, paint: &Attributes<'_>) {
@@ -107,52 +107,52 @@ impl Svg {
     }
 
     /// Draws a line of text with its baseline at `position`.
-    pub(super) fn text(&mut self, place: Point, size: f64, text: &str, paint: &Attributes<'_>) {
-        self.begin("text", &[("x", &Tenths(place.x)), ("y", &Tenths(place.y)), ("font-size", &Tenths(size))]);
+    pub(super) fn text(&mut self, position: Point, size: f64, text: &str, paint: &Attributes<'_>) {
+        self.begin("text", &[("x", &Tenths(position.x)), ("y", &Tenths(position.y)), ("font-size", &Tenths(size))]);
         self.attributes(paint);
-        self.written.push('>');
+        self.output.push('>');
         self.escape(&text);
         self.end("text");
     }
 
     /// Writes an element that contains only text.
-    pub(super) fn words(&mut self, name: &str, attributes: &Attributes<'_>, words: &str) {
+    pub(super) fn text_element(&mut self, name: &str, attributes: &Attributes<'_>, content: &str) {
         self.begin(name, attributes);
-        self.written.push('>');
-        self.escape(&words);
+        self.output.push('>');
+        self.escape(&content);
         self.end(name);
     }
 
     fn begin(&mut self, name: &str, attributes: &Attributes<'_>) {
-        self.written.push('<');
-        self.written.push_str(name);
+        self.output.push('<');
+        self.output.push_str(name);
         self.attributes(attributes);
     }
 
     fn attributes(&mut self, attributes: &Attributes<'_>) {
         for (name, value) in attributes {
-            self.written.push(' ');
-            self.written.push_str(name);
-            self.written.push_str("=\"");
+            self.output.push(' ');
+            self.output.push_str(name);
+            self.output.push_str("=\"");
             self.escape(value);
-            self.written.push('"');
+            self.output.push('"');
         }
     }
 
     fn end_empty(&mut self, attributes: &Attributes<'_>) {
         self.attributes(attributes);
-        self.written.push_str("/>\n");
+        self.output.push_str("/>\n");
     }
 
     fn end(&mut self, name: &str) {
-        self.written.push_str("</");
-        self.written.push_str(name);
-        self.written.push_str(">\n");
+        self.output.push_str("</");
+        self.output.push_str(name);
+        self.output.push_str(">\n");
     }
 
     fn escape(&mut self, value: &dyn Display) {
         // Writing to a string cannot fail.
-        let _ = write!(Escaped(&mut self.written), "{value}");
+        let _ = write!(Escaped(&mut self.output), "{value}");
     }
 }
 
@@ -161,8 +161,8 @@ struct Escaped<'t>(&'t mut String);
 
 impl Write for Escaped<'_> {
     fn write_str(&mut self, text: &str) -> fmt::Result {
-        for letter in text.chars() {
-            match letter {
+        for character in text.chars() {
+            match character {
                 '&' => self.0.push_str("&amp;"),
                 '<' => self.0.push_str("&lt;"),
                 '>' => self.0.push_str("&gt;"),
@@ -197,9 +197,9 @@ impl Display for Tenths {
 
 /// Displays a point in path syntax.
 #[derive(Clone, Copy)]
-pub(super) struct At(pub(super) Point);
+pub(super) struct PathPoint(pub(super) Point);
 
-impl Display for At {
+impl Display for PathPoint {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(out, "{} {}", Tenths(self.0.x), Tenths(self.0.y))
     }
@@ -207,7 +207,7 @@ impl Display for At {
 
 /// Returns the path of a diagonal cross that extends `reach` from its centre along each axis.
 pub(super) fn cross(centre: Point, reach: f64) -> String {
-    let corner = |x: f64, y: f64| At(Point { x: centre.x + x * reach, y: centre.y + y * reach });
+    let corner = |x: f64, y: f64| PathPoint(Point { x: centre.x + x * reach, y: centre.y + y * reach });
     format!("M{}L{}M{}L{}", corner(-1.0, -1.0), corner(1.0, 1.0), corner(1.0, -1.0), corner(-1.0, 1.0))
 }
 
@@ -216,44 +216,44 @@ pub(super) fn arrow_head(from: Point, tip: Point) -> String {
     const LENGTH: f64 = 8.0;
     const HALF: f64 = 4.0;
     let (x, y) = (tip.x - from.x, tip.y - from.y);
-    let whole = length(x, y).max(0.1);
-    let (x, y) = (x / whole, y / whole);
+    let norm = length(x, y).max(0.1);
+    let (x, y) = (x / norm, y / norm);
     let back = Point { x: tip.x - x * LENGTH, y: tip.y - y * LENGTH };
     let left = Point { x: back.x - y * HALF, y: back.y + x * HALF };
     let right = Point { x: back.x + y * HALF, y: back.y - x * HALF };
-    format!("M{}L{}L{}", At(left), At(tip), At(right))
+    format!("M{}L{}L{}", PathPoint(left), PathPoint(tip), PathPoint(right))
 }
 
 /// Estimates a character's width as a fraction of the font size, since the viewer's font is unknown.
-pub(super) fn advance(letter: char) -> f64 {
-    match letter {
+pub(super) fn advance(character: char) -> f64 {
+    match character {
         ' ' | '.' | ',' | ':' | ';' | '\'' | '|' | '!' | '(' | ')' | 'i' | 'j' | 'l' | 'f' | 't' | 'r' | 'I' => 0.4,
         'm' | 'w' | 'M' | 'W' => 0.9,
-        letter if letter >= '\u{1100}' => 1.0,
-        letter if letter.is_uppercase() => 0.7,
+        character if character >= '\u{1100}' => 1.0,
+        character if character.is_uppercase() => 0.7,
         _ => 0.6,
     }
 }
 
 /// Estimates the width of a text at a font size.
 pub(super) fn width(text: &str, size: f64) -> f64 {
-    text.chars().map(|letter| advance(letter) * size).sum()
+    text.chars().map(|character| advance(character) * size).sum()
 }
 
 /// Truncates a text with an ellipsis so that it fits `max_width`.
-pub(super) fn fitted(text: &str, room: f64, size: f64) -> String {
-    if width(text, size) <= room {
+pub(super) fn truncate(text: &str, max_width: f64, size: f64) -> String {
+    if width(text, size) <= max_width {
         return text.to_owned();
     }
-    let mut fitted = String::new();
+    let mut truncate = String::new();
     let mut used = advance('…') * size;
-    for letter in text.chars() {
-        used += advance(letter) * size;
-        if used > room {
+    for character in text.chars() {
+        used += advance(character) * size;
+        if used > max_width {
             break;
         }
-        fitted.push(letter);
+        truncate.push(character);
     }
-    fitted.push('…');
-    fitted
+    truncate.push('…');
+    truncate
 }

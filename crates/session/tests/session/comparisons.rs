@@ -1,16 +1,16 @@
 //! Comparisons: their text, opening them, moving and editing all runs together, and their links.
 
-use crate::decoders::check_words;
+use crate::decoders::check_translated;
 use consistory_kernel::{MS, MessageId, ProcessId, Time};
 use consistory_scene::Status;
-use consistory_session::analysis::cap::Cap;
-use consistory_session::analysis::summary::{Figures, ROWS};
-use consistory_session::analysis::verdicts::judge_clients;
-use consistory_session::comparison::{Contest, ContestRun, contests, find};
+use consistory_session::analysis::cap::CapOutcome;
+use consistory_session::analysis::summary::{ROWS, RunSummary};
+use consistory_session::analysis::verdicts::check_history;
+use consistory_session::comparison::{Comparison, ComparisonRun, comparisons, find};
 use consistory_session::views::history::ClientHistory;
 use consistory_session::words::{Language, template};
 use consistory_session::{
-    Command, Direction, EditCommand, Session, ViewState, codec, link_of_bytes, needs_more, open, open_scenario,
+    Command, Direction, EditCommand, Session, ViewState, codec, link_from_bytes, needs_full_open, open, open_scenario,
     open_text,
 };
 
@@ -23,16 +23,16 @@ at 2s heal
 run 1s
 ";
 
-fn opened(text: &str) -> ContestRun {
-    ContestRun::of_text(text).unwrap_or_else(|problem| panic!("{problem:?} in\n{text}"))
+fn opened(text: &str) -> ComparisonRun {
+    ComparisonRun::from_text(text).unwrap_or_else(|error| panic!("{error:?} in\n{text}"))
 }
 
-fn say(run: &mut ContestRun, statement: &str) {
+fn say(run: &mut ComparisonRun, statement: &str) {
     let command = Command::Edit(EditCommand::Statement(statement.to_owned()));
-    run.apply(command).unwrap_or_else(|problem| panic!("{statement}: {problem:?}"));
+    run.apply(command).unwrap_or_else(|error| panic!("{statement}: {error:?}"));
 }
 
-fn go(run: &mut ContestRun, command: Command) -> Time {
+fn go(run: &mut ComparisonRun, command: Command) -> Time {
     run.apply(command).expect("a move");
     let times: Vec<Time> = run.entries().iter().map(|entry| entry.session.borrow().now()).collect();
     assert!(times.iter().all(|time| *time == times[0]), "one clock: {times:?}");
@@ -40,38 +40,38 @@ fn go(run: &mut ContestRun, command: Command) -> Time {
 }
 
 /// Coerces to `dyn Session`, on which the queries are defined.
-fn as_run(contest: &ContestRun) -> &dyn Session {
-    contest
+fn as_run(comparison: &ComparisonRun) -> &dyn Session {
+    comparison
 }
 
 #[test]
 fn a_text_is_printed_as_it_was_written() {
-    assert_eq!(Contest::parse(PARTITION).expect("a contest").print(), PARTITION);
+    assert_eq!(Comparison::parse(PARTITION).expect("a comparison").print(), PARTITION);
     let loose = "\n#  One.\n#\nversus raft   batch=2 , raft,\n\nset  nodes=3 # three\nset seed=7\ncursor 20ms\n\
         run 50ms\ncrash n1\nat 60ms   partition { n1 n2 }{n3}\nset loss=1%\nrun 40ms\n";
     let tidy = "# One.\n#\nversus raft batch=2, raft\nset nodes=3 seed=7\nat 50ms crash n1\n\
         at 60ms partition {n1 n2} {n3}\nat 60ms set loss=1%\ncursor 20ms\nrun 40ms\n";
-    let contest = Contest::parse(loose).expect("a contest");
-    assert_eq!(contest.print(), tidy);
-    assert_eq!(Contest::parse(tidy).expect("our own text"), contest);
+    let comparison = Comparison::parse(loose).expect("a comparison");
+    assert_eq!(comparison.print(), tidy);
+    assert_eq!(Comparison::parse(tidy).expect("our own text"), comparison);
 }
 
 #[test]
-fn what_is_added_stands_at_its_time() {
-    let mut contest = Contest::parse(PARTITION).expect("a contest");
-    contest.add(600 * MS, "crash   n2").expect("an act");
-    contest.add(5_000 * MS, "heal all").expect("an act");
-    let text = contest.print();
+fn an_added_step_is_inserted_at_its_time() {
+    let mut comparison = Comparison::parse(PARTITION).expect("a comparison");
+    comparison.add(600 * MS, "crash   n2").expect("an action");
+    comparison.add(5_000 * MS, "heal all").expect("an action");
+    let text = comparison.print();
     assert!(text.contains("c2}\nat 600ms crash n2\nat 2s heal\nat 5s heal all\n"), "{text}");
-    assert!(!text.contains("run"), "the last act is the end: {text}");
+    assert!(!text.contains("run"), "the last step is the end: {text}");
     for bad in ["", "run 5s", "at 5ms heal", "await leader within 1s", "dance", "heal\nrun 3s"] {
-        check_words(&contest.add(0, bad).expect_err(bad));
+        check_translated(&comparison.add(0, bad).expect_err(bad));
     }
-    assert_eq!(contest.print(), text);
+    assert_eq!(comparison.print(), text);
 }
 
 #[test]
-fn mistakes_are_placed() {
+fn errors_have_positions() {
     for (text, line, column, key) in [
         ("", 1, 1, "problem.contest.no_contestants"),
         ("# only a comment", 1, 1, "problem.contest.no_contestants"),
@@ -103,16 +103,16 @@ fn mistakes_are_placed() {
         ("versus raft, raft\nclient c1 sing", 2, 11, "problem.operation"),
         ("versus raft, raft\nat 5ms restart n1", 2, 8, "problem.edit.is_up"),
     ] {
-        let problem = ContestRun::of_text(text).err().unwrap_or_else(|| panic!("{text:?} is accepted"));
-        assert_eq!((problem.line, problem.column, problem.text.key), (Some(line), Some(column), key), "{text:?}");
-        check_words(&problem);
+        let error = ComparisonRun::from_text(text).err().unwrap_or_else(|| panic!("{text:?} is accepted"));
+        assert_eq!((error.line, error.column, error.text.key), (Some(line), Some(column), key), "{text:?}");
+        check_translated(&error);
     }
     let long = format!("versus raft, raft\n{}", "heal\n".repeat(20_000));
-    assert_eq!(Contest::parse(&long).expect_err("too long").text.key, "problem.contest.too_long");
+    assert_eq!(Comparison::parse(&long).expect_err("too long").text.key, "problem.contest.too_long");
 }
 
 #[test]
-fn who_cannot_do_something_leaves_it_out() {
+fn a_participant_skips_steps_that_it_does_not_support() {
     let text = "versus raft nodes=5, raft nodes=3, abd
 set seed=1
 at 10ms crash n5
@@ -128,20 +128,20 @@ at 30ms pause n1
 }
 
 #[test]
-fn each_contestant_is_a_run_of_its_own() {
+fn each_participant_is_an_independent_run() {
     let mut run = opened(PARTITION);
     go(&mut run, Command::Seek { to: 1_500 * MS });
-    for (place, entry) in run.entries().iter().enumerate() {
+    for (index, entry) in run.entries().iter().enumerate() {
         let session = entry.session.borrow();
         let alone = open(&session.link(ViewState::default(), codec())).expect("a link of its own");
         assert_eq!((alone.session.digest(), alone.session.now()), (session.digest(), session.now()));
         assert_eq!(alone.notice, None);
-        let text = run.scenario_of(place).expect("a contestant");
+        let text = run.scenario_of(index).expect("a participant");
         assert!(text.starts_with(&format!("protocol {}\nset ", entry.contestant.protocol)), "{text}");
         assert_eq!(open_scenario(&text).expect("our own text").session.digest(), session.digest());
         assert_eq!(session.seed(), 4);
     }
-    let [one, other] = [0, 1].map(|place: usize| run.entries()[place].session.borrow().digest());
+    let [one, other] = [0, 1].map(|index: usize| run.entries()[index].session.borrow().digest());
     assert_ne!(one, other, "acks=0 is another run than the default");
 }
 
@@ -176,7 +176,7 @@ fn all_runs_move_together() {
 }
 
 #[test]
-fn what_is_done_is_done_to_all_and_the_script_goes_on() {
+fn an_edit_applies_to_all_runs_and_the_script_continues() {
     let mut run = opened(PARTITION);
     go(&mut run, Command::Seek { to: 300 * MS });
     let before = as_run(&run).link(ViewState::default(), codec());
@@ -189,9 +189,9 @@ fn what_is_done_is_done_to_all_and_the_script_goes_on() {
     let text = as_run(&run).scenario_text();
     assert!(text.contains("at 300ms crash n2\nat 600ms partition"), "{text}");
     // A command in one participant's view uses that run's process names.
-    let said = run.statements(2, &EditCommand::Pause(ProcessId(3))).expect("a node has a name");
-    assert_eq!(said, ["pause n4"]);
-    say(&mut run, &said[0]);
+    let texts = run.statements(2, &EditCommand::Pause(ProcessId(3))).expect("a node has a name");
+    assert_eq!(texts, ["pause n4"]);
+    say(&mut run, &texts[0]);
     let link = as_run(&run).link(ViewState::default(), codec());
     assert!(link.starts_with("#/v/1") && link != before, "{link}");
     let again = open(&link).expect("our own link").session;
@@ -200,17 +200,17 @@ fn what_is_done_is_done_to_all_and_the_script_goes_on() {
     assert_eq!(again.link(ViewState::default(), codec()), link);
     go(&mut run, Command::Advance { to: 700 * MS });
     for entry in run.entries() {
-        assert!(!entry.session.borrow().scene().groups.is_empty(), "the partition comes all the same");
+        assert!(!entry.session.borrow().scene().groups.is_empty(), "the scripted partition still happens");
     }
 }
 
 #[test]
-fn what_cannot_be_done_to_all_changes_nothing() {
+fn a_rejected_edit_changes_nothing() {
     let mut run = opened(PARTITION);
     go(&mut run, Command::Seek { to: 300 * MS });
     let (digest, text) = (run.digest(), as_run(&run).scenario_text());
     let drop = run.statements(2, &EditCommand::Drop(MessageId(0)));
-    assert_eq!(drop.expect_err("a message is of one run").text.key, "problem.contest.message");
+    assert_eq!(drop.expect_err("a message id belongs to one run").text.key, "problem.contest.message");
     for (statement, key) in [
         ("restart n1", "problem.edit.is_up"),
         ("crash n6", "problem.scenario.unexpected"),
@@ -218,79 +218,80 @@ fn what_cannot_be_done_to_all_changes_nothing() {
         ("", "problem.scenario.missing"),
     ] {
         let command = Command::Edit(EditCommand::Statement(statement.to_owned()));
-        let problem = run.apply(command).expect_err(statement);
-        assert_eq!(problem.text.key, key, "{statement}");
-        check_words(&problem);
+        let error = run.apply(command).expect_err(statement);
+        assert_eq!(error.text.key, key, "{statement}");
+        check_translated(&error);
     }
     assert_eq!((run.digest(), as_run(&run).scenario_text(), run.now()), (digest, text, 300 * MS));
 }
 
 #[test]
-fn figures_tell_the_runs_apart() {
+fn summaries_distinguish_the_runs() {
     let mut run = opened(PARTITION);
-    let until = run.contest().until;
+    let until = run.comparison().until;
     go(&mut run, Command::Seek { to: until });
-    let figures: Vec<Figures> = run.entries().iter().map(|entry| Figures::of(&**entry.session.borrow())).collect();
-    for of in &figures {
-        assert!(of.messages > 0 && of.bytes > of.messages && of.operations.ok > 0, "{of:?}");
-        let (median, most) = of.delays.expect("operations took effect");
-        assert!(median <= most && of.latency.is_some() && of.unavailable.is_some());
-        assert!(of.violated.is_empty(), "{of:?}");
+    let figures: Vec<RunSummary> =
+        run.entries().iter().map(|entry| RunSummary::from_session(&**entry.session.borrow())).collect();
+    for summary in &figures {
+        assert!(summary.messages > 0 && summary.bytes > summary.messages && summary.operations.ok > 0, "{summary:?}");
+        let (median, most) = summary.delays.expect("operations took effect");
+        assert!(median <= most && summary.latency.is_some() && summary.unavailable.is_some());
+        assert!(summary.violated.is_empty(), "{summary:?}");
     }
     // With a primary that waits for no backup, an operation takes one round trip.
     let mut calm =
         opened("versus primary-backup acks=0, raft\nset latency=const:10ms\nat 600ms client c1 write x 1\nrun 400ms\n");
     go(&mut calm, Command::Seek { to: 1_000 * MS });
-    let of = Figures::of(&**calm.entries()[0].session.borrow());
-    assert_eq!((of.latency, of.operations.ok), (Some(20 * MS), 1));
+    let summary = RunSummary::from_session(&**calm.entries()[0].session.borrow());
+    assert_eq!((summary.latency, summary.operations.ok), (Some(20 * MS), 1));
     // The primary waits for no backup, so the partition does not delay it.
     assert_eq!(figures[0].delays.map(|(median, _)| median), Some(0));
     assert!(figures[2].delays.is_some_and(|(median, _)| median >= 2), "there and back: {:?}", figures[2]);
-    assert!(ROWS.iter().all(|row| figures.iter().all(|of| (row.value)(of).is_some())));
+    assert!(ROWS.iter().all(|row| figures.iter().all(|summary| (row.value)(summary).is_some())));
     let none = opened("versus raft, abd\n");
-    let none = Figures::of(&**none.entries()[0].session.borrow());
+    let none = RunSummary::from_session(&**none.entries()[0].session.borrow());
     assert_eq!((none.delays, none.latency, none.unavailable), (None, None, None));
 }
 
 #[test]
 fn the_gallery_opens() {
-    let mut seen = 0;
-    for item in contests() {
+    let mut observed = 0;
+    for item in comparisons() {
         let (_, text) = find(item.id).expect("it is listed");
-        let contest = Contest::parse(text).unwrap_or_else(|problem| panic!("{}: {problem:?}", item.id));
-        assert_eq!(contest.print(), text, "{} is written as it is printed", item.id);
-        let protocols: Vec<&str> = contest.contestants.iter().map(|side| side.protocol.as_str()).collect();
+        let comparison = Comparison::parse(text).unwrap_or_else(|error| panic!("{}: {error:?}", item.id));
+        assert_eq!(comparison.print(), text, "{} is written as it is printed", item.id);
+        let protocols: Vec<&str> = comparison.contestants.iter().map(|side| side.protocol.as_str()).collect();
         assert_eq!(protocols, item.protocols);
         for language in [Language::English, Language::Chinese] {
             assert!(template(language, item.title).is_some() && template(language, item.summary).is_some());
         }
         let address = format!("#/vs/{}", item.id);
-        assert!(needs_more(&address));
-        let mut session = open(&address).unwrap_or_else(|problem| panic!("{address}: {problem:?}")).session;
+        assert!(needs_full_open(&address));
+        let mut session = open(&address).unwrap_or_else(|error| panic!("{address}: {error:?}")).session;
         assert_eq!(session.link(ViewState::default(), codec()), address);
-        let run = session.as_contest().expect("a contest");
+        let run = session.as_contest().expect("a comparison");
         for entry in run.entries() {
-            assert!(entry.left_out < contest.script.len(), "{}: somebody does nothing", item.id);
+            assert!(entry.left_out < comparison.script.len(), "{}: a participant skips every step", item.id);
         }
-        session.apply(Command::Seek { to: contest.until }).expect("its end");
-        let run = session.as_contest().expect("a contest");
+        session.apply(Command::Seek { to: comparison.until }).expect("its end");
+        let run = session.as_contest().expect("a comparison");
         for entry in run.entries() {
             let run = entry.session.borrow();
-            let Figures { operations: of, own, .. } = Figures::of(&**run);
+            let RunSummary { operations: summary, own, .. } = RunSummary::from_session(&**run);
             let done = if run.scene().clients.is_empty() {
                 own.iter().filter_map(|figure| figure.value).sum()
             } else {
-                of.ok + of.failed + of.unknown + of.pending
+                summary.ok + summary.failed + summary.unknown + summary.pending
             };
-            assert!(done > 0, "{}: nobody asks {:?}", item.id, entry.name);
+            assert!(done > 0, "{}: no work reaches {:?}", item.id, entry.name);
         }
-        seen += 1;
+        observed += 1;
     }
-    assert!(seen > 0, "the gallery has contests");
+    assert!(observed > 0, "the gallery has comparisons");
 }
 
 #[test]
-fn an_address_of_the_gallery_stays_short_until_somebody_acts() {
+fn a_gallery_address_stays_short_until_the_comparison_is_edited() {
     let mut session = open("#/vs/partition?seed=7&t=250ms").expect("an address").session;
     assert_eq!((session.seed(), session.now()), (7, 250 * MS));
     assert_eq!(session.scenario(), Some("partition"));
@@ -311,15 +312,15 @@ fn an_address_of_the_gallery_stays_short_until_somebody_acts() {
         ("#/v/1AAAA", "problem.link.damaged"),
         ("#/v/9AAAA", "problem.link.newer"),
     ] {
-        let problem = open(address).err().expect(address);
-        assert_eq!((problem.text.key, problem.line), (key, None), "{address}");
-        check_words(&problem);
+        let error = open(address).err().expect(address);
+        assert_eq!((error.text.key, error.line), (key, None), "{address}");
+        check_translated(&error);
     }
 }
 
 #[test]
-fn a_text_that_begins_with_versus_is_a_contest() {
-    assert!(open_text(PARTITION).expect("a contest").session.as_contest().is_some());
+fn a_text_that_begins_with_versus_is_a_comparison() {
+    assert!(open_text(PARTITION).expect("a comparison").session.as_contest().is_some());
     assert!(open_text("# versus\nprotocol raft\n").expect("a run").session.as_contest().is_none());
     assert!(open_scenario(PARTITION).is_err());
 }
@@ -329,7 +330,7 @@ fn every_released_link_opens() {
     let lines = include_str!("golden-contests.txt").lines().filter(|line| !line.starts_with('%'));
     let texts: Vec<String> = lines
         .map(|link| {
-            let session = open(link).unwrap_or_else(|problem| panic!("{link}: {problem:?}")).session;
+            let session = open(link).unwrap_or_else(|error| panic!("{link}: {error:?}")).session;
             session.scenario_text()
         })
         .collect();
@@ -342,40 +343,41 @@ fn every_released_link_opens() {
 }
 
 #[test]
-fn damaged_links_say_so() {
+fn damaged_links_give_an_error() {
     let link = as_run(&opened(PARTITION)).link(ViewState::default(), codec());
     for length in "#/v/".len()..link.len() {
-        if let Err(problem) = open(&link[..length]) {
-            check_words(&problem);
+        if let Err(error) = open(&link[..length]) {
+            check_translated(&error);
         }
     }
-    assert_eq!(open(&link[..link.len() - 3]).err().map(|problem| problem.text.key), Some("problem.link.damaged"));
+    assert_eq!(open(&link[..link.len() - 3]).err().map(|error| error.text.key), Some("problem.link.damaged"));
     // Valid checksums around payloads that are not comparisons.
     let hostile: [(&[u8], u8); 6] =
         [(b"", 0), (b"\x05hello", 0), (b"\x02hi!", 0), (b"\xff\xff\xff\xff\x0f", 0), (b"zz", 1), (b"", 2)];
     for (bytes, flag) in hostile {
-        let link = link_of_bytes(bytes, flag).replace("#/s/", "#/v/");
-        let problem = open(&link).err().unwrap_or_else(|| panic!("{bytes:?} {flag} is accepted"));
-        check_words(&problem);
+        let link = link_from_bytes(bytes, flag).replace("#/s/", "#/v/");
+        let error = open(&link).err().unwrap_or_else(|| panic!("{bytes:?} {flag} is accepted"));
+        check_translated(&error);
     }
     let long = format!("#/v/1{}", "A".repeat(20_000));
-    assert_eq!(open(&long).err().map(|problem| problem.text.key), Some("problem.link.too_long"));
+    assert_eq!(open(&long).err().map(|error| error.text.key), Some("problem.link.too_long"));
 }
 
 /// The CAP outcome follows from the client history: one store gives up availability, another consistency, and a run
 /// without a partition has no outcome.
 #[test]
-fn a_wall_shows_what_a_store_gives_up() {
+fn a_partition_shows_which_cap_property_a_store_gives_up() {
     let shown = |id: &str, at: Option<Time>| -> Vec<Option<&str>> {
-        let mut contest = open(&format!("#/vs/{id}")).expect("it is in the gallery").session;
-        let to = at.unwrap_or(contest.timeline().until);
-        contest.apply(Command::Seek { to }).expect("a time of the run");
-        let entries = contest.as_contest().expect("a contest").entries();
-        let of = |session: &dyn Session| {
-            let seen = ClientHistory::of(session.turns(), session.object(), &session.fault_turns());
-            Cap::of(&seen, &judge_clients(&seen)).map(Cap::id)
+        let mut comparison = open(&format!("#/vs/{id}")).expect("it is in the gallery").session;
+        let to = at.unwrap_or(comparison.timeline().until);
+        comparison.apply(Command::Seek { to }).expect("a time of the run");
+        let entries = comparison.as_contest().expect("a comparison").entries();
+        let classify = |session: &dyn Session| {
+            let observed =
+                ClientHistory::from_events(session.operation_events(), session.object(), &session.fault_events());
+            CapOutcome::from_history(&observed, &check_history(&observed)).map(CapOutcome::id)
         };
-        entries.iter().map(|entry| of(&**entry.session.borrow())).collect()
+        entries.iter().map(|entry| classify(&**entry.session.borrow())).collect()
     };
     assert_eq!(shown("cap", Some(910 * MS)), [Some("unasked"); 3], "a request that has just left is not unanswered");
     assert_eq!(shown("cap", None), [Some("consistent"), Some("consistent"), Some("available")]);

@@ -24,7 +24,7 @@ fn a_pasted_text_travels_in_link_and_script() {
 }
 
 #[test]
-fn an_order_waits_for_a_paused_node_and_is_no_message() {
+fn a_statement_waits_for_a_paused_node_and_is_not_counted_as_a_message() {
     let session = run(
         "protocol chord\nset nodes=1 loss=100%\npause n1\nlookups 40\nrun 1s\nexpect lookups 0\nresume n1\nrun 1ms\nexpect lookups 40\nexpect not lookups 41..\nexpect lookups 39..40",
     );
@@ -32,14 +32,14 @@ fn an_order_waits_for_a_paused_node_and_is_no_message() {
 }
 
 #[test]
-fn who_leaves_hands_its_only_copies_over() {
+fn a_leaving_node_hands_over_its_unreplicated_keys() {
     let start = "protocol chord\nset successors=1 keys=100 spare=1\njoin n8\nrun 3s\nexpect ideal";
     run(&format!("{start}\nleave n8\nrun 3s\nexpect ideal\nexpect lost 0"));
     run(&format!("{start}\ncrash n8\nrun 3s\nexpect lost 1.."));
 }
 
 #[test]
-fn a_wrong_order_is_told_with_its_form() {
+fn an_invalid_statement_reports_the_expected_form() {
     let long = format!("map-reduce\njob \"{}\"", "a ".repeat(10_001));
     for text in [
         "chord\nlookups 0",
@@ -49,13 +49,13 @@ fn a_wrong_order_is_told_with_its_form() {
         "map-reduce\njob \"…\"",
         &long,
     ] {
-        let problem = open_scenario(&format!("protocol {text}")).err().expect(text);
-        assert_eq!((problem.text.key, problem.line), ("problem.scenario.order", Some(2)));
+        let error = open_scenario(&format!("protocol {text}")).err().expect(text);
+        assert_eq!((error.text.key, error.line), ("problem.scenario.order", Some(2)));
     }
 }
 
 #[test]
-fn servers_are_counted_without_those_that_lead_them() {
+fn the_server_count_excludes_control_nodes() {
     let session = run("protocol load-balancing\nset servers=1");
     assert_eq!(session.scene().cards.iter().map(|card| card.name.as_str()).collect::<Vec<_>>(), ["users", "lb", "n1"]);
     for set in ["servers=0", "nodes=2", "clients=1"] {
@@ -64,7 +64,7 @@ fn servers_are_counted_without_those_that_lead_them() {
 }
 
 #[test]
-fn a_receipt_from_one_that_has_left_loses_no_key() {
+fn a_late_acknowledgement_from_a_departed_node_loses_no_key() {
     // The leaving node's last acknowledgement can arrive after the keys that it hands back.
     let waits = (0..200).map(|time| format!("run {time}ms")).chain(vec!["await placed within 2s".to_owned(); 30]);
     for (seed, wait) in (1..=30).cycle().zip(waits) {
@@ -75,7 +75,7 @@ fn a_receipt_from_one_that_has_left_loses_no_key() {
 }
 
 #[test]
-fn work_goes_on_where_it_can() {
+fn protocols_make_progress_under_adverse_conditions() {
     let joins = (4..=30).map(|node| format!("join n{node}; run 200ms; ")).collect::<Vec<_>>().concat();
     for script in [
         "chord; set nodes=7 seed=212; at 10ms crash n5; crash n6; crash n7; run 10s; expect overwhelmed reached; expect ideal",
@@ -92,7 +92,7 @@ fn work_goes_on_where_it_can() {
 }
 
 #[test]
-fn an_order_is_told_in_words() {
-    let told = run("protocol load-balancing\nspeed n2 25%\nrun 1ms").story().lines.remove(0).text;
-    assert_eq!(sentence(Language::English, &told, &|id| id.to_string()), "The speed of n2 is set to 25%");
+fn a_statement_is_described_in_the_walkthrough() {
+    let actual = run("protocol load-balancing\nspeed n2 25%\nrun 1ms").story().lines.remove(0).text;
+    assert_eq!(sentence(Language::English, &actual, &|id| id.to_string()), "The speed of n2 is set to 25%");
 }

@@ -2,7 +2,7 @@
 
 use consistory_kernel::{MS, Moment, ProcessId, Time};
 use consistory_scene::{Arg, Status, Text};
-use consistory_session::views::diff::{Change, Comparison, Instant, NodeDiff, Operations, diff};
+use consistory_session::views::diff::{BranchDiff, Change, Instant, NodeDiff, OperationCounts, diff};
 use consistory_session::{Command, Direction, Disk, EditCommand, Session, open_scenario};
 
 /// Elects a leader and completes one write.
@@ -53,12 +53,12 @@ fn two_branches() -> (Box<dyn Session>, Time) {
     (session, crashed)
 }
 
-fn compared(session: &dyn Session) -> Comparison {
-    session.compare(0, 1).expect("there are two branches")
+fn compared(session: &dyn Session) -> BranchDiff {
+    session.diff_branches(0, 1).expect("there are two branches")
 }
 
 fn differences(session: &dyn Session, one: Instant, other: Instant) -> Vec<NodeDiff> {
-    let states = |at: Instant| session.states(at).expect("it is known");
+    let states = |at: Instant| session.states(at).expect("the instant has been simulated");
     diff(&states(one), &states(other))
 }
 
@@ -67,28 +67,28 @@ fn of_node(nodes: &[NodeDiff], id: ProcessId) -> &NodeDiff {
 }
 
 #[test]
-fn branches_part_where_somebody_did_something_else() {
+fn branches_diverge_at_the_first_different_edit() {
     let (session, crashed) = two_branches();
     let comparison = compared(&*session);
     assert_eq!(comparison.parts_at, Some(crashed));
     let parting = comparison.other.parting.as_ref().expect("the branch begins with an edit");
     assert_eq!((&parting.text, parting.time), (&Text::key("edit.crash").with("node", Arg::Process(LEADER)), crashed));
     let original = comparison.one.parting.as_ref().expect("the first branch goes on");
-    assert_eq!(original.step, parting.step, "so many steps are the same");
+    assert_eq!(original.step, parting.step, "both branches diverge at the same step");
     assert!(original.time > crashed);
     assert_ne!(original.text, parting.text);
 }
 
 #[test]
-fn what_came_of_branches_is_counted_up_to_the_same_time() {
+fn branch_outcomes_are_counted_up_to_the_same_time() {
     let (session, crashed) = two_branches();
-    let Comparison { one, other, .. } = compared(&*session);
+    let BranchDiff { one, other, .. } = compared(&*session);
     let end = crashed + 201 * MS;
-    assert_eq!((one.end.moment.time, other.end.moment.time), (end, end), "the first branch is known longer");
+    assert_eq!((one.end.moment.time, other.end.moment.time), (end, end), "the longer branch is cut");
     assert_eq!((one.end.branch, other.end.branch), (0, 1));
-    assert_eq!(one.operations(), Operations { ok: 2, ..Operations::default() });
-    assert_eq!(other.operations(), Operations { ok: 1, pending: 1, ..Operations::default() });
-    assert!(one.counters.messages > other.counters.messages, "who is down sends nothing");
+    assert_eq!(one.operations(), OperationCounts { ok: 2, ..OperationCounts::default() });
+    assert_eq!(other.operations(), OperationCounts { ok: 1, pending: 1, ..OperationCounts::default() });
+    assert!(one.counters.messages > other.counters.messages, "a crashed node sends nothing");
     assert!(one.counters.bytes > other.counters.bytes);
     let [answered, waiting] = [&one, &other].map(|future| future.unavailable().expect("there are operations"));
     assert!(waiting > answered, "{waiting} µs against {answered} µs");
@@ -97,14 +97,14 @@ fn what_came_of_branches_is_counted_up_to_the_same_time() {
 }
 
 #[test]
-fn what_differs_at_the_common_end_is_named_node_by_node() {
+fn differences_at_the_common_end_are_listed_per_node() {
     let (session, _) = two_branches();
-    let Comparison { one, other, .. } = compared(&*session);
+    let BranchDiff { one, other, .. } = compared(&*session);
     let nodes = differences(&*session, one.end, other.end);
     let leader = of_node(&nodes, LEADER);
     assert_eq!(leader.status, Some(Change { one: Some(Status::Up), other: Some(Status::Crashed) }));
     assert_eq!(leader.role, Some(Change { one: Some(Text::key("raft.role.leader")), other: None }));
-    assert!(leader.fields.iter().all(|(_, change)| change.other.is_none()), "who is down knows nothing");
+    assert!(leader.fields.iter().all(|(_, change)| change.other.is_none()), "a crashed node has no fields");
     let follower = of_node(&nodes, FOLLOWER);
     assert_eq!(follower.status, None);
     let cell = follower.log.first().expect("the second write reached it on the first branch only");
@@ -120,13 +120,13 @@ fn nothing_differs_between_an_instant_and_itself() {
     }
     let before = |branch| Instant { branch, moment: Moment::after(crashed - MS) };
     assert_eq!(differences(&*session, before(0), before(1)), Vec::new(), "it is the same past");
-    let same = session.compare(1, 1).expect("there is such a branch");
+    let same = session.diff_branches(1, 1).expect("there is such a branch");
     assert_eq!(same.parts_at, None);
     assert_eq!(same.one, same.other);
 }
 
 #[test]
-fn an_instant_between_an_event_and_an_edit_of_its_time_can_be_told_from_both() {
+fn an_event_and_an_edit_at_the_same_time_have_distinct_instants() {
     let mut session = start();
     apply(&mut *session, Command::Step(Direction::Forward));
     let before = session.here();
@@ -140,10 +140,10 @@ fn an_instant_between_an_event_and_an_edit_of_its_time_can_be_told_from_both() {
 }
 
 #[test]
-fn what_does_not_exist_cannot_be_compared() {
+fn missing_branches_and_instants_cannot_be_compared() {
     let (session, _) = two_branches();
-    assert_eq!(session.compare(0, 2), None);
-    assert_eq!(session.compare(u32::MAX, 0), None);
+    assert_eq!(session.diff_branches(0, 2), None);
+    assert_eq!(session.diff_branches(u32::MAX, 0), None);
     let until = session.timeline().until;
     for (branch, moment) in [(2, Moment::after(0)), (1, Moment::after(until + 1)), (u32::MAX, Moment::after(Time::MAX))]
     {
@@ -157,6 +157,6 @@ fn comparing_leaves_the_run_and_its_cursor_alone() {
     let facts = || (session.here(), session.digest(), session.timeline());
     let before = facts();
     compared(&*session);
-    session.states(Instant { branch: 0, moment: Moment::after(crashed / 2) }).expect("it is known");
+    session.states(Instant { branch: 0, moment: Moment::after(crashed / 2) }).expect("the instant has been simulated");
     assert_eq!(facts(), before);
 }

@@ -25,7 +25,7 @@ fn advance(session: &mut dyn Session, by: Time) {
 fn last(session: &dyn Session, client: ProcessId) -> ClientOperation {
     let scene = session.scene();
     let client = scene.clients.iter().find(|known| known.id == client).expect("a client");
-    client.operations.last().cloned().expect("it has asked")
+    client.operations.last().cloned().expect("the client has an operation")
 }
 
 /// Returns the servers named by the feed lines with this key, newest first.
@@ -36,7 +36,7 @@ fn named(session: &dyn Session, key: &str) -> Vec<Arg> {
 }
 
 #[test]
-fn a_client_that_is_sent_on_says_whom_it_asks_and_who_answered() {
+fn a_redirected_client_reports_its_target_and_the_responding_node() {
     let mut session = led_by_n4();
     write(&mut *session, C1, ProcessId(0));
     assert_eq!(last(&*session, C1).server, Some(ProcessId(0)));
@@ -48,7 +48,7 @@ fn a_client_that_is_sent_on_says_whom_it_asks_and_who_answered() {
 }
 
 #[test]
-fn a_client_on_the_side_of_a_leader_that_is_cut_off_asks_the_others_in_vain() {
+fn a_client_partitioned_with_the_leader_retries_other_nodes_without_success() {
     let mut session = led_by_n4();
     let others = vec![ProcessId(0), ProcessId(1), ProcessId(2), ProcessId(4), C2];
     let divide = EditCommand::Partition(vec![vec![ProcessId(3), C1], others]);
@@ -59,11 +59,11 @@ fn a_client_on_the_side_of_a_leader_that_is_cut_off_asks_the_others_in_vain() {
     advance(&mut *session, 20 * MS);
     let waiting = last(&*session, C1);
     assert_eq!((waiting.state, waiting.server), (OperationState::Pending, Some(ProcessId(4))));
-    assert_eq!(named(&*session, "feed.retry"), [Arg::Process(ProcessId(4))], "its request is still under way");
+    assert_eq!(named(&*session, "feed.retry"), [Arg::Process(ProcessId(4))], "its request is still in flight");
     advance(&mut *session, 200 * MS);
-    assert_eq!(named(&*session, "feed.retry"), [Arg::Process(ProcessId(4))], "its request was stopped at the wall");
+    assert_eq!(named(&*session, "feed.retry"), [Arg::Process(ProcessId(4))], "the partition dropped its request");
     write(&mut *session, C2, ProcessId(0));
     advance(&mut *session, 1_000 * MS);
-    assert_eq!(last(&*session, C2).state, OperationState::Ok, "the majority goes on");
+    assert_eq!(last(&*session, C2).state, OperationState::Ok, "the majority makes progress");
     assert_ne!(last(&*session, C1).state, OperationState::Ok);
 }

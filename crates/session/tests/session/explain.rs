@@ -2,18 +2,18 @@
 
 use crate::verdicts::{TWO_LEADERS, history, run};
 use consistory_scene::{Arg, OperationState, Text, Why};
-use consistory_session::analysis::explain::why_step;
+use consistory_session::analysis::explain::explain_step;
 use consistory_session::{Command, Direction, Session};
 
 /// Returns the keys of an explanation's claim and facts.
-fn told(answer: &Why) -> (&'static str, Vec<&'static str>) {
+fn keys(answer: &Why) -> (&'static str, Vec<&'static str>) {
     (answer.claim.key, answer.facts.iter().map(|fact| fact.key).collect())
 }
 
 /// Returns the explanations of each operation's completion, in order of invocation.
 fn of_operations(session: &dyn Session) -> Vec<Why> {
     let ends = history(session).operations.iter().filter_map(|operation| operation.last_step).collect::<Vec<_>>();
-    ends.into_iter().flat_map(|step| why_step(session, step)).collect()
+    ends.into_iter().flat_map(|step| explain_step(session, step)).collect()
 }
 
 fn process(text: &Text, name: &str) -> Option<String> {
@@ -22,12 +22,12 @@ fn process(text: &Text, name: &str) -> Option<String> {
 }
 
 #[test]
-fn a_stale_read_is_told_with_who_answered_and_whom_it_could_not_reach() {
+fn a_stale_read_is_explained_by_the_responding_node_and_its_partition() {
     let session = run(TWO_LEADERS);
     let answers = of_operations(&*session);
     let claims: Vec<&str> = answers.iter().map(|answer| answer.claim.key).collect();
     assert_eq!(claims, ["because.fits", "because.fits", "because.fits", "because.stale"]);
-    let (_, facts) = told(&answers[3]);
+    let (_, facts) = keys(&answers[3]);
     // The conflict, the responding node, its role, the other leader, and the partition between them.
     assert_eq!(
         facts,
@@ -35,14 +35,14 @@ fn a_stale_read_is_told_with_who_answered_and_whom_it_could_not_reach() {
     );
     assert_eq!(process(&answers[3].facts[1], "node").as_deref(), Some("0"), "n1 answered");
     assert_eq!(process(&answers[3].facts[3], "node").as_deref(), Some("2"), "n3 leads as well");
-    assert!(answers[3].since.is_some(), "the step that sent the answer");
+    assert!(answers[3].since.is_some(), "the step that sent the response");
     // A consistent operation is explained by its predecessor.
-    assert_eq!(told(&answers[0]).1[0], "because.first");
-    assert_eq!(told(&answers[2]).1[0], "because.follows");
+    assert_eq!(keys(&answers[0]).1[0], "because.first");
+    assert_eq!(keys(&answers[2]).1[0], "because.follows");
 }
 
 #[test]
-fn a_read_beside_the_write_is_not_stale() {
+fn a_read_concurrent_with_the_write_is_not_stale() {
     let text = "protocol primary-backup
 set seed=5 reads=anywhere latency=const:10ms
 latency n1 -> n2 120ms
@@ -70,7 +70,7 @@ run 100ms
 }
 
 #[test]
-fn operations_that_end_without_an_answer_are_told_as_that() {
+fn an_operation_without_a_response_is_explained_as_unknown() {
     let text = "protocol raft
 set clients=1 client_give_up=300ms
 client c1 write x 1
@@ -80,11 +80,11 @@ crash n3
 run 400ms
 ";
     let answers = of_operations(&*run(text));
-    assert_eq!(told(&answers[0]), ("because.unknown", vec![]));
+    assert_eq!(keys(&answers[0]), ("because.unknown", vec![]));
 }
 
 #[test]
-fn a_broken_property_is_told_with_the_rule_and_what_led_there() {
+fn a_violation_is_explained_by_the_disabled_rule_and_earlier_events() {
     let session = run("protocol raft
 set nodes=4 seed=3
 mutant small-quorum
@@ -95,10 +95,10 @@ run 100ms
 ");
     let findings = session.findings();
     let finding = findings.iter().find(|finding| finding.property == "election-safety").expect("two leaders");
-    let answers = why_step(&*session, finding.step);
+    let answers = explain_step(&*session, finding.step);
     let answer = answers.first().expect("it is explained");
     assert_eq!((answer.rule.key, answer.source), ("raft.property.election-safety.says", "§5.2"));
-    let (claim, facts) = told(answer);
+    let (claim, facts) = keys(answer);
     assert_eq!(claim, "because.broken");
     assert_eq!(facts[0], "because.rule-off", "the rule that is off is the cause");
     for id in &finding.nodes {
@@ -109,15 +109,15 @@ run 100ms
         assert!(of_node("because.stands-in") && of_node("because.last"), "{id:?}: {facts:?}");
     }
     // A step that violates nothing and completes no operation has no explanation.
-    assert_eq!(why_step(&*session, consistory_kernel::StepId(finding.step.0 - 1)).len(), 0);
+    assert_eq!(explain_step(&*session, consistory_kernel::StepId(finding.step.0 - 1)).len(), 0);
 }
 
 #[test]
-fn a_jump_past_the_last_event_of_note_stays_where_it_is() {
+fn a_jump_past_the_last_notable_event_does_not_move() {
     let mut session = run("protocol primary-backup\nrun 500ms\n");
     let (now, until) = (session.now(), session.timeline().until);
-    let told = session.apply(Command::Jump(Direction::Forward)).expect_err("nothing but heartbeats");
-    assert_eq!(told.text.key, "problem.nothing_ahead");
+    let actual = session.apply(Command::Jump(Direction::Forward)).expect_err("nothing but heartbeats");
+    assert_eq!(actual.text.key, "problem.nothing_ahead");
     assert_eq!((session.now(), session.timeline().until), (now, until));
     // A jump reaches a notable event that has not been simulated yet.
     let mut session = run("protocol raft\nrun 10ms\n");
@@ -129,11 +129,15 @@ fn a_jump_past_the_last_event_of_note_stays_where_it_is() {
 fn an_aborted_transaction_is_shown_as_failed() {
     let session = run("protocol two-phase-commit\nvote rm2 no\nclient c1 via tm txn write x 1, write y 1\nrun 500ms\n");
     let scene = session.scene();
-    let operation = scene.clients[0].operations.last().expect("it was asked");
+    let operation = scene.clients[0].operations.last().expect("the client has an operation");
     assert_eq!((operation.state, operation.label.key), (OperationState::Failed, "transaction.aborted"));
-    let told = &of_operations(&*session)[0].claim;
-    let asked = told.args.iter().find(|(name, _)| *name == "operation").map(|(_, asked)| asked);
-    let Some(Arg::Text(asked)) = asked else { panic!("{told:?}") };
-    assert_ne!((told.key, asked.key), ("because.failed", "transaction.aborted"), "what was asked, not how it ended");
-    assert_eq!(told.key, "because.failed");
+    let actual = &of_operations(&*session)[0].claim;
+    let asked = actual.args.iter().find(|(name, _)| *name == "operation").map(|(_, asked)| asked);
+    let Some(Arg::Text(asked)) = asked else { panic!("{actual:?}") };
+    assert_ne!(
+        (actual.key, asked.key),
+        ("because.failed", "transaction.aborted"),
+        "the label is the request, not its outcome"
+    );
+    assert_eq!(actual.key, "because.failed");
 }

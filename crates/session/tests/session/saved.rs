@@ -2,7 +2,7 @@
 
 use consistory_kernel::{MS, ProcessId};
 use consistory_session::{
-    Command, Direction, Disk, EditCommand, Session, ViewState, codec, gallery, open, open_scenario, open_whole,
+    Command, Direction, Disk, EditCommand, Session, ViewState, codec, gallery, open, open_saved, open_scenario,
 };
 
 fn apply(session: &mut dyn Session, command: Command) {
@@ -15,15 +15,15 @@ fn crash(session: &mut dyn Session, at: u64, node: u16) {
 }
 
 /// Saves and reopens a run, and checks that every branch is identical.
-fn assert_comes_back(session: &mut dyn Session) {
+fn assert_round_trips(session: &mut dyn Session) {
     let view = ViewState { panel: 4, speed: 2 };
-    let text = session.whole(view, codec()).expect("it is one run");
-    let opened = open_whole(&text).unwrap_or_else(|problem| panic!("{problem:?}"));
+    let text = session.save(view, codec()).expect("it is one run");
+    let opened = open_saved(&text).unwrap_or_else(|error| panic!("{error:?}"));
     let mut again = opened.session;
     assert_eq!((opened.view, opened.notice), (view, None));
     assert_eq!((again.digest(), again.now(), again.here()), (session.digest(), session.now(), session.here()));
     assert_eq!(again.link(view, codec()), session.link(view, codec()));
-    assert_eq!(again.whole(view, codec()), Some(text));
+    assert_eq!(again.save(view, codec()), Some(text));
     let branches = session.timeline().branches;
     assert_eq!(again.timeline(), session.timeline());
     for branch in branches {
@@ -37,7 +37,7 @@ fn assert_comes_back(session: &mut dyn Session) {
 }
 
 #[test]
-fn every_branch_comes_back() {
+fn every_branch_is_restored() {
     let mut session = open("#/p/raft/stale-leader").expect("it is in the gallery").session;
     crash(&mut *session, 200 * MS, 2);
     apply(&mut *session, Command::Advance { to: 500 * MS });
@@ -47,12 +47,12 @@ fn every_branch_comes_back() {
     apply(&mut *session, Command::SwitchBranch { branch: 1 });
     apply(&mut *session, Command::Seek { to: 250 * MS });
     assert_eq!(session.timeline().branches.len(), 4);
-    assert_comes_back(&mut *session);
+    assert_round_trips(&mut *session);
 }
 
 /// A branch may fork between two events of the same time.
 #[test]
-fn a_branch_between_events_of_one_time_comes_back() {
+fn a_branch_between_simultaneous_events_is_restored() {
     let mut session = open("#/p/raft/start?latency=const:10ms").expect("it is in the gallery").session;
     apply(&mut *session, Command::Seek { to: 600 * MS });
     for back in 1..12_u16 {
@@ -64,44 +64,44 @@ fn a_branch_between_events_of_one_time_comes_back() {
         apply(&mut *session, Command::Edit(EditCommand::Cut(ProcessId(back % 5), ProcessId((back + 1) % 5))));
     }
     assert_eq!(session.timeline().branches.len(), 12);
-    assert_comes_back(&mut *session);
+    assert_round_trips(&mut *session);
 }
 
 #[test]
-fn the_address_and_the_story_of_a_scenario_stay() {
+fn a_scenario_keeps_its_address_and_walkthrough() {
     for item in gallery() {
         let mut session = open(&format!("#/p/{}", item.id)).expect(item.id).session;
         let loss = EditCommand::Set { name: "loss".into(), value: "1%".into() };
         apply(&mut *session, Command::Edit(loss));
         apply(&mut *session, Command::SwitchBranch { branch: 0 });
-        assert_comes_back(&mut *session);
+        assert_round_trips(&mut *session);
     }
     let mut session = open("#/p/raft/split-vote?seed=7").expect("it is in the gallery").session;
-    assert_comes_back(&mut *session);
-    let text = session.whole(ViewState::default(), codec()).expect("it is one run");
-    let again = open_whole(&text).expect("our own text").session;
+    assert_round_trips(&mut *session);
+    let text = session.save(ViewState::default(), codec()).expect("it is one run");
+    let again = open_saved(&text).expect("our own text").session;
     assert!(again.link(ViewState::default(), codec()).starts_with("#/p/raft/split-vote?seed=7"));
 }
 
 #[test]
-fn a_text_of_ones_own_keeps_what_it_says() {
+fn a_custom_scenario_keeps_its_narration() {
     let text = "protocol raft\nset nodes=3 seed=5\nsay hello\nat 50ms crash n1\nsay \"it is down\"\nrun 300ms";
     let mut session = open_scenario(text).or_else(|_| open_scenario(&text.replace("say \"it is down\"\n", "")));
     let session = session.as_mut().expect("a scenario");
-    assert_comes_back(&mut *session.session);
+    assert_round_trips(&mut *session.session);
 }
 
 #[test]
-fn a_damaged_text_gets_a_sentence() {
+fn a_damaged_text_gives_an_error() {
     let mut session = open("#/p/raft/start").expect("it is in the gallery").session;
     crash(&mut *session, 200 * MS, 2);
-    let text = session.whole(ViewState::default(), codec()).expect("it is one run");
+    let text = session.save(ViewState::default(), codec()).expect("it is one run");
     for length in 0..text.len() {
-        if let Err(problem) = open_whole(&text[..length]) {
-            assert!(problem.text.key.starts_with("problem."), "{problem:?}");
+        if let Err(error) = open_saved(&text[..length]) {
+            assert!(error.text.key.starts_with("problem."), "{error:?}");
         }
     }
-    assert!(open_whole("").is_err() && open_whole(&"1".repeat(200_000)).is_err());
-    let contest = open("#/vs/partition").expect("it is in the gallery").session;
-    assert_eq!(contest.whole(ViewState::default(), codec()), None);
+    assert!(open_saved("").is_err() && open_saved(&"1".repeat(200_000)).is_err());
+    let comparison = open("#/vs/partition").expect("it is in the gallery").session;
+    assert_eq!(comparison.save(ViewState::default(), codec()), None);
 }

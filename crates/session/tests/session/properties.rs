@@ -6,36 +6,36 @@ use consistory_session::{Command, Session, open_scenario};
 
 /// Runs a scenario to its end and checks that it meets its expectations.
 fn run(text: &str) -> Box<dyn Session> {
-    let opened = open_scenario(text).unwrap_or_else(|problem| panic!("{problem:?}\n{text}"));
-    let told = |text: &Text| sentence(Language::English, text, &|id| id.to_string());
-    let unmet: Vec<String> = opened.unmet.iter().map(|problem| told(&problem.text)).collect();
+    let opened = open_scenario(text).unwrap_or_else(|error| panic!("{error:?}\n{text}"));
+    let english = |text: &Text| sentence(Language::English, text, &|id| id.to_string());
+    let unmet: Vec<String> = opened.unmet.iter().map(|error| english(&error.text)).collect();
     assert_eq!(unmet, [""; 0], "{text}");
     let mut session = opened.session;
     let to = session.timeline().until;
-    session.apply(Command::Seek { to }).expect("it has been there");
+    session.apply(Command::Seek { to }).expect("a time of the run");
     session
 }
 
 /// The outcome of a property.
 #[derive(Debug, PartialEq)]
-enum Fate {
+enum PropertyOutcome {
     Held,
     Broken,
     /// It is violated, but not guaranteed in this run for the given reason.
     ByDesign(&'static str),
 }
 
-fn fate(session: &dyn Session, id: &str) -> Fate {
+fn outcome(session: &dyn Session, id: &str) -> PropertyOutcome {
     let check = session.checks().into_iter().find(|check| check.id == id).expect("the protocol has it");
     match (check.state, check.beyond) {
-        (CheckState::Violated { .. }, Some(why)) => Fate::ByDesign(why.key),
-        (CheckState::Violated { .. }, None) => Fate::Broken,
-        (_, _) => Fate::Held,
+        (CheckState::Violated { .. }, Some(why)) => PropertyOutcome::ByDesign(why.key),
+        (CheckState::Violated { .. }, None) => PropertyOutcome::Broken,
+        (_, _) => PropertyOutcome::Held,
     }
 }
 
 #[test]
-fn what_a_slow_disk_does_not_have_is_neither_committed_nor_chosen() {
+fn an_entry_not_yet_on_a_slow_disk_is_neither_committed_nor_chosen() {
     run("protocol raft
         set nodes=1 clients=1 latency=const:10ms
         at 20ms timeout n1
@@ -87,15 +87,15 @@ fn an_entry_is_committed_once_a_majority_of_its_term_has_it() {
     };
     // The request takes 10 ms to the leader, and the entry 10 ms more to n2.
     let missed = run(&stored("mutant skip-log-check", "21ms"));
-    assert_eq!(fate(&*missed, "leader-completeness"), Fate::Broken, "before the leader knows of it");
+    assert_eq!(outcome(&*missed, "leader-completeness"), PropertyOutcome::Broken, "before the leader knows of it");
     let alone = run(&stored("mutant skip-log-check", "15ms\ncut n1 -> n2\nrun 10ms"));
-    assert_eq!(fate(&*alone, "leader-completeness"), Fate::Held, "only the leader had it");
+    assert_eq!(outcome(&*alone, "leader-completeness"), PropertyOutcome::Held, "only the leader had it");
     let refused = run(&stored("", "21ms"));
-    assert_eq!(fate(&*refused, "leader-completeness"), Fate::Held);
+    assert_eq!(outcome(&*refused, "leader-completeness"), PropertyOutcome::Held);
 }
 
 #[test]
-fn nothing_has_terminated_while_nobody_has_decided() {
+fn termination_is_not_reached_before_a_node_decides() {
     for protocol in ["paxos", "majority-vote"] {
         let text = format!("protocol {protocol}\nrun 10ms\nexpect termination reached");
         assert_eq!(open_scenario(&text).expect("a scenario").unmet.len(), 1, "{protocol}");
@@ -133,7 +133,7 @@ fn a_client_finds_the_majority_past_the_followers_of_a_stale_leader() {
 }
 
 #[test]
-fn a_proposal_is_judged_when_it_is_issued() {
+fn a_proposal_is_checked_when_it_is_issued() {
     // No acceptor accepts the second proposal, because its links are cut.
     let session = run("protocol paxos
         set nodes=6 placement=apart proposers=2 learners=1 latency=const:10ms nacks=off
@@ -148,8 +148,8 @@ fn a_proposal_is_judged_when_it_is_issued() {
         cut p2 -> a2
         cut p2 -> a3
         run 1ms");
-    assert_eq!(fate(&*session, "chosen-is-kept"), Fate::Broken);
-    assert_eq!(fate(&*session, "agreement"), Fate::Held);
+    assert_eq!(outcome(&*session, "chosen-is-kept"), PropertyOutcome::Broken);
+    assert_eq!(outcome(&*session, "agreement"), PropertyOutcome::Held);
 }
 
 #[test]
@@ -168,7 +168,7 @@ fn a_follower_without_the_consistency_check_stores_each_entry_at_its_index() {
 }
 
 #[test]
-fn a_violation_is_by_design_only_outside_what_is_promised() {
+fn a_violation_is_expected_only_outside_the_protocols_guarantees() {
     let overwritten = run("protocol paxos
         mutant non-intersecting-quorums
         set nodes=3 latency=const:10ms
@@ -176,14 +176,14 @@ fn a_violation_is_by_design_only_outside_what_is_promised() {
         client c1 via n1 propose 1
         client c2 via n2 propose 2
         run 3s");
-    assert_eq!(fate(&*overwritten, "agreement"), Fate::Broken, "quorums of this size are no parameter");
+    assert_eq!(outcome(&*overwritten, "agreement"), PropertyOutcome::Broken, "quorums of this size are no parameter");
     let disjoint = run("protocol paxos
         set nodes=3 latency=const:10ms phase1_quorum=1 phase2_quorum=1
         partition {n1} {n2} {n3}
         client c1 via n1 propose 1
         client c2 via n2 propose 2
         run 3s");
-    assert_eq!(fate(&*disjoint, "agreement"), Fate::ByDesign("paxos.beyond.quorums"));
+    assert_eq!(outcome(&*disjoint, "agreement"), PropertyOutcome::ByDesign("paxos.beyond.quorums"));
     let forgotten = run("protocol raft
         set nodes=3 latency=const:10ms
         at 20ms timeout n1
@@ -196,11 +196,11 @@ fn a_violation_is_by_design_only_outside_what_is_promised() {
         restart n2
         timeout n3
         run 100ms");
-    assert_eq!(fate(&*forgotten, "leader-completeness"), Fate::ByDesign("kernel.beyond.disks"));
+    assert_eq!(outcome(&*forgotten, "leader-completeness"), PropertyOutcome::ByDesign("kernel.beyond.disks"));
 }
 
 #[test]
-fn what_an_adversary_withholds_costs_nothing_while_it_waits() {
+fn messages_that_the_adversary_withholds_cause_no_extra_events() {
     for (protocol, seconds) in [("majority-vote", 600), ("paxos", 60)] {
         let session = run(&format!(
             "protocol {protocol}

@@ -1,0 +1,77 @@
+//! Importing history files into the form of a run's history.
+
+use consistory_scene::{Arg, OperationState, Text};
+use consistory_session::SessionError;
+use consistory_session::analysis::imported::{FaultInterval, HistoryReader, ImportedHistory};
+use consistory_session::analysis::verdicts::check_history;
+
+const STALE: &str = "{:process alice, :type :invoke, :f :write, :value 1, :time 1700000000000000000}
+{:process :nemesis, :type :info, :f :start-partition, :time 1700000000005000000}
+{:process carol, :type :invoke, :f :write, :value 9, :time 1700000000006000000}
+{:process carol, :type :fail, :f :write, :value 9, :time 1700000000007000000}
+{:process alice, :type :ok, :f :write, :value 1, :time 1700000000010000000}
+{:process bob, :type :invoke, :f :read, :value nil, :time 1700000000020000000}
+{:process bob, :type :ok, :f :read, :value 0, :time 1700000000030000000}";
+
+fn import(bytes: &[u8], name: &str, subject: &str, initial: &str) -> Result<ImportedHistory, SessionError> {
+    let mut reader = HistoryReader::new(bytes.to_vec(), name, subject, initial)?;
+    while reader.read_batch()? {}
+    reader.finish()
+}
+
+fn read(text: &str) -> ImportedHistory {
+    import(text.as_bytes(), "", "", "0").expect("it can be read")
+}
+
+#[test]
+fn clients_times_and_faults_are_as_in_the_file() {
+    let imported = read(STALE);
+    let clients: Vec<&str> =
+        imported.seen.operations.iter().map(|operation| imported.client(operation.client)).collect();
+    assert_eq!(clients, ["alice", "carol", "bob"], "the failed operation is listed in invocation order");
+    let indices: Vec<Option<usize>> = imported.seen.operations.iter().map(|operation| operation.place).collect();
+    assert_eq!(indices, [Some(0), None, Some(1)]);
+    assert_eq!(imported.seen.operations[1].state, OperationState::Failed);
+    let read = &imported.seen.operations[2];
+    assert_eq!((read.invoked_at, read.ended_at), (20_000, Some(30_000)), "microseconds since the first");
+    assert_eq!(read.label, Text::plain("read → 0".to_owned()));
+    assert_eq!(imported.bands, [FaultInterval { what: "partition".to_owned(), from: 5_000, until: None }]);
+}
+
+#[test]
+fn a_contradiction_names_the_clients_of_the_file() {
+    let imported = read(STALE);
+    let verdicts = imported.resolve_verdicts(check_history(&imported.seen));
+    let linearizable = &verdicts.models[0];
+    assert_eq!((linearizable.holds, linearizable.conflict.as_slice()), (Some(false), &[0, 2][..]));
+    let actual = linearizable.told.as_ref().expect("the violation is described");
+    let client = actual.args.iter().find(|(name, _)| *name == "client").map(|(_, client)| client.clone());
+    assert_eq!(client, Some(Arg::Plain("bob".to_owned())));
+}
+
+#[test]
+fn a_numeric_client_name_is_distinguished_from_a_value() {
+    let imported = read(&STALE.replace("bob", "2"));
+    let bob = imported.seen.operations[2].client;
+    assert_eq!(imported.client(bob), "2", "lanes have the name of the file");
+    let named = Text::key("own.process").with("name", Arg::Plain("2".to_owned()));
+    assert_eq!(imported.client_arg(bob), Arg::Text(Box::new(named)));
+}
+
+#[test]
+fn a_parse_error_has_a_position() {
+    let error = import(b"{:process 1, :type :invoke, :f :read}\n{:process 1, :type :begin}", "", "", "");
+    assert_eq!(error.map_err(|error| error.line), Err(Some(2)));
+}
+
+#[test]
+fn a_bank_is_checked_once_its_initial_state_is_known() {
+    let bank = "{:process 0, :type :invoke, :f :transfer, :value {:from 0, :to 1, :amount 3}}
+{:process 0, :type :ok, :f :transfer, :value {:from 0, :to 1, :amount 3}}
+{:process 1, :type :invoke, :f :read, :value nil}
+{:process 1, :type :ok, :f :read, :value {0 7, 1 14}}";
+    let imported = import(bank.as_bytes(), "", "", "").expect("it can be read");
+    assert_eq!((imported.subject, imported.can_be_judged, imported.breach), ("subject.bank", false, None));
+    let imported = import(bank.as_bytes(), "", "", r#"{"0":10,"1":10}"#).expect("it can be read");
+    assert!(imported.can_be_judged && imported.breach.is_some(), "the total balance grew");
+}

@@ -212,7 +212,6 @@ proptest! {
         let case = Case { history: &history, object, initial: &object.initial() };
         for model in Model::ALL {
             let verdict = check_model(case, model, &mut Budget::new(10_000));
-            eprintln!("STAT {} keys={keys} {} {:?}", object.id(), model.id(), verdict.is_valid());
             match verdict {
                 Verdict::Valid { witness } if matches!(model, Model::Linearizable | Model::Sequential) => {
                     let Some(Witness { order, .. }) = witness.first() else { continue };

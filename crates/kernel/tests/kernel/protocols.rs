@@ -139,7 +139,7 @@ fn atomicity_holds_under_loss_and_crashes() {
 
 #[test]
 fn a_vote_that_is_not_forced_to_disk_breaks_atomicity() {
-    let mut violation = None;
+    let mut violations = Vec::new();
     for mutants in [0, 1 << Mutant::VoteNotForced as u8] {
         let setup = Setup { mutants, ..two_phase_commit::setup(3, 1) };
         // The second participant is scripted to vote no on the duplicate of its Prepare.
@@ -159,9 +159,9 @@ fn a_vote_that_is_not_forced_to_disk_breaks_atomicity() {
         world.apply(&copy(MessageAction::Release), &mut journal).expect("both are nodes");
         world.apply(&copy(MessageAction::Deliver), &mut journal).expect("both are nodes");
         world.run_to(Moment::after(300 * MS), &mut journal);
-        violation = world.violations().first().map(|violation| (mutants, violation.property));
+        violations.push(world.violations().first().map(|violation| violation.property));
     }
-    assert_eq!(violation, Some((1, two_phase_commit::ATOMICITY)), "and only the mutant breaks it");
+    assert_eq!(violations, [None, Some(two_phase_commit::ATOMICITY)], "only the mutant breaks atomicity");
 }
 
 /// Holds the duplicate of the Prepare until the test releases it.

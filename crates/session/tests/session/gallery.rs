@@ -2,8 +2,16 @@
 //! `UPDATE_EXPECT=1 cargo test -p consistory-session` rewrites the transcripts; read the diff.
 
 use consistory_session::words::{Language, sentence};
-use consistory_session::{gallery, open_scenario};
+use consistory_session::{GalleryItem, gallery, open_scenario};
 use std::path::PathBuf;
+
+/// Returns all scenarios, or those of the protocol whose id is in the environment variable `PROTOCOL`.
+fn scenarios() -> Vec<&'static GalleryItem> {
+    let only = std::env::var("PROTOCOL").ok();
+    let items: Vec<_> = gallery().iter().filter(|item| only.as_ref().is_none_or(|id| item.protocol == id)).collect();
+    assert!(!items.is_empty(), "PROTOCOL={only:?} has no scenarios");
+    items
+}
 
 fn file_of(id: &str) -> PathBuf {
     let (protocol, name) = id.split_once('/').expect("an id has two parts");
@@ -25,7 +33,7 @@ fn file_of(id: &str) -> PathBuf {
 fn every_scenario_is_as_expected() {
     let update = std::env::var_os("UPDATE_EXPECT").is_some();
     let mut failures = Vec::new();
-    for item in gallery() {
+    for item in scenarios() {
         let opened = open_scenario(item.text()).unwrap_or_else(|error| panic!("{}: {error:?}", item.id));
         for error in &opened.unmet {
             let words = sentence(Language::English, &error.text, &|id| id.to_string());
@@ -53,13 +61,13 @@ fn every_scenario_is_as_expected() {
 #[test]
 fn a_run_needs_no_translations_of_another_protocol() {
     use consistory_protocols::{spec_of, words};
-    for item in gallery() {
+    for item in scenarios() {
         let (mut session, spec) = (open_scenario(item.text()).unwrap().session, spec_of(item.protocol).unwrap());
         session.apply(consistory_session::Command::Seek { to: session.timeline().until }).unwrap();
         let shown = format!("{:?}", (session.scene(), session.feed(200, false), session.board()));
         let keys: std::collections::BTreeSet<&str> = shown.split('"').filter(|text| text.contains('.')).collect();
         for key in keys.into_iter().filter(|key| words::template("en", key).is_some()) {
-            let mut tables = [words::WORDS, words::LATER].iter().chain(spec.words).chain(spec.answers().words);
+            let mut tables = [words::WORDS].iter().chain(spec.words).chain(spec.answers().words);
             assert!(tables.any(|words| words.template("en", key).is_some()), "{} shows {key}", item.id);
         }
     }

@@ -24,3 +24,21 @@ macro_rules! fields {
         };
     };
 }
+
+/// Names associated types of a type parameter.
+macro_rules! types {
+    ($parameter:ident: $($name:ident)+) => {
+        $(let _ = std::marker::PhantomData::<$parameter::$name>;)+
+    };
+}
+
+/// Matches fields of enum variants.
+macro_rules! variant_fields {
+    ($first:ident $(::$segment:ident)+ $(<$($argument:ty),+>)?: $($variants:tt)+) => {{
+        use $first$(::$segment)+ as Enum;
+        let _ = |value: &Enum$(<$($argument),+>)?| variant_fields!(@match value Enum $($variants)+);
+    }};
+    (@match $value:ident $enum:ident $($variant:ident($($field:ident)+))+) => {
+        [$(matches!($value, $enum::$variant { $($field: _,)+ .. })),+]
+    };
+}

@@ -1,6 +1,6 @@
 //! Programs written against a release keep compiling.
 //!
-//! Each module names every public module, item, enum variant, inherent method and struct field of one crate, as rustdoc
+//! The modules name every public module, item, variant, field, method and trait item of the library crates, as rustdoc
 //! listed them at commit db95157. The test passes by compiling. Only append to these lists: when an item is moved or
 //! renamed, keep its old path in the crate's `compat.rs`.
 
@@ -18,4 +18,6 @@ mod protocols;
 mod scene;
 mod session;
 mod site;
+mod traits;
+mod variants;
 mod words;

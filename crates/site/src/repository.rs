@@ -1,23 +1,23 @@
-//! Where things are in the checkout.
+//! Paths in the repository, and file operations whose errors name the path.
 
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Result};
 
-/// The folder that holds the workspace's `Cargo.toml`.
+/// Returns the directory that contains the workspace's `Cargo.toml`.
 ///
-/// Cargo rebuilds this package when the checkout moves, so the path that was true at build time stays true.
+/// Cargo rebuilds this package when the checkout moves, so the path recorded at build time stays valid.
 pub fn root() -> &'static Path {
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
     package.ancestors().nth(2).unwrap_or(package)
 }
 
-/// The built page: the folder that any static host can serve.
+/// Returns the directory of the built page, which any static host can serve.
 pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
-/// The files of a folder, by their names and in that order, with what is in them.
+/// Returns the name and content of each file in a directory, sorted by name.
 pub fn files(folder: &Path) -> Result<Vec<(String, Vec<u8>)>> {
     let entries = std::fs::read_dir(folder).with_context(|| format!("could not read {}", folder.display()))?;
     let mut files = Vec::new();
@@ -30,17 +30,17 @@ pub fn files(folder: &Path) -> Result<Vec<(String, Vec<u8>)>> {
     Ok(files)
 }
 
-/// A file that is text.
+/// Reads a UTF-8 file.
 pub fn read_text(path: &Path) -> Result<String> {
     std::fs::read_to_string(path).with_context(|| format!("could not read {}", path.display()))
 }
 
-/// Writes a whole file.
+/// Creates or overwrites a file.
 pub fn write(path: &Path, bytes: &[u8]) -> Result<()> {
     std::fs::write(path, bytes).with_context(|| format!("could not write {}", path.display()))
 }
 
-/// Makes a folder that has nothing in it.
+/// Creates an empty directory, deleting any existing one.
 pub fn empty(folder: &Path) -> Result<()> {
     if folder.is_dir() {
         std::fs::remove_dir_all(folder).with_context(|| format!("could not empty {}", folder.display()))?;

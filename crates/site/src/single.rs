@@ -1,5 +1,7 @@
-//! The page as one file that a browser opens from a disk: styles and the boot script stand in it, everything else is packed
-//! and kept as text, where the boot script finds it.
+//! Bundles the page into one HTML file that a browser can open from disk.
+//!
+//! Stylesheets and the boot script are inlined. The other files are gzipped and embedded as Base64 for the boot script
+//! to unpack.
 
 use std::io::Write;
 use std::path::Path;
@@ -11,22 +13,22 @@ use flate2::{Compression, write::GzEncoder};
 
 use crate::repository::files;
 
-/// What the boot script loads into older browsers.
+/// The popover polyfill, which the boot script loads in older browsers.
 const MENUS: &str = "menus.js";
 
-/// The built page of a folder as one file that a browser opens from a disk.
+/// Bundles the built page in `dist` into one HTML file that a browser can open from disk.
 pub fn page_in_one_file(dist: &Path) -> Result<String> {
     page(&files(dist)?)
 }
 
-/// Packed as browsers unpack it.
+/// Compresses bytes with gzip at the highest level.
 pub fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
     let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
     encoder.write_all(bytes)?;
     Ok(encoder.finish()?)
 }
 
-/// The same of the page's files.
+/// Bundles the page from the name and content of each of its files.
 fn page(files: &[(String, Vec<u8>)]) -> Result<String> {
     let text = |name: &str| -> Result<&str> {
         let (_, bytes) =
@@ -41,7 +43,7 @@ fn page(files: &[(String, Vec<u8>)]) -> Result<String> {
         let link = &rest[start..end];
         match attribute(link, "href").filter(|_| link.contains("stylesheet")) {
             Some(sheet) => page.push_str(&["<style>", text(local(sheet))?, "</style>"].concat()),
-            // Nothing has to be fetched in advance.
+            // Embedded files need no preloading.
             None if link.contains("preload") => {}
             None => page.push_str(link),
         }
@@ -64,13 +66,13 @@ fn page(files: &[(String, Vec<u8>)]) -> Result<String> {
     Ok(page)
 }
 
-/// The value of an attribute in a tag of ours.
+/// Returns the value of a double-quoted attribute of an HTML tag.
 fn attribute<'t>(tag: &'t str, name: &str) -> Option<&'t str> {
     let (_, value) = tag.split_once(&format!(" {name}=\""))?;
     value.split_once('"').map(|(value, _)| value)
 }
 
-/// The name of a file beside the page.
+/// Returns the file name in a relative URL.
 fn local(address: &str) -> &str {
     address.trim_start_matches("./")
 }

@@ -1,14 +1,14 @@
-//! axe-core: the accessibility rules that a machine can check, run inside the page.
+//! Runs axe-core, an automated accessibility checker, inside the page.
 
 use serde_json::{Value, json};
 
 use crate::browser::Browser;
 use crate::engine::given;
 
-/// The levels A and AA of all versions of the guidelines up to 2.2.
+/// WCAG levels A and AA, in every version up to 2.2.
 const TAGS: [&str; 5] = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
 
-/// What axe-core finds wrong on the page as it is now: a line for each rule and element.
+/// Returns the accessibility violations of the current page, one line per rule and element.
 pub fn violations(browser: &Browser) -> Vec<String> {
     let is_there = browser.script("return typeof window.axe === 'object'", &[]);
     if is_there != json!(true) {
@@ -16,7 +16,7 @@ pub fn violations(browser: &Browser) -> Vec<String> {
         let source = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         browser.script(&format!("{source}\nwindow.axe = window.axe ?? axe;"), &[]);
     }
-    // A change of colours fades; what is judged is where it ends.
+    // Finish colour transitions first, so that contrast is measured on the final colours.
     let run = "const [tags, done] = arguments;
         for (const animation of document.getAnimations()) animation.finish();
         window.axe.run(document, { runOnly: { type: 'tag', values: tags }, resultTypes: ['violations'] })

@@ -1,4 +1,4 @@
-//! The three engines: which driver starts them, and with which capabilities.
+//! The three browser engines, with their drivers and `WebDriver` capabilities.
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -17,27 +17,27 @@ pub enum Engine {
     WebKit,
 }
 
-/// What is special about one start of a browser.
+/// User settings that can only be chosen when the browser starts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Launch {
-    /// Nothing.
+    /// The browser's defaults.
     #[default]
     Plain,
-    /// The device prefers less motion.
+    /// The user prefers reduced motion.
     ReducedMotion,
-    /// The device prefers dark colours.
+    /// The user prefers a dark colour scheme.
     Dark,
-    /// The reader has set letters of 32 pixels. Chromium only.
+    /// The default font size is 32 pixels. Chromium only.
     LargeLetters,
 }
 
 impl Engine {
-    /// The driver's program and its arguments for a port.
+    /// Returns the driver's executable and the arguments that make it listen on `port`.
     pub(crate) fn driver(self, port: u16) -> (OsString, Vec<String>) {
         match self {
             Self::Chromium => (given("CHROMEDRIVER"), vec![format!("--port={port}"), "--log-level=SEVERE".to_owned()]),
             Self::Firefox => {
-                // The port for the other protocol is one for all Firefoxes of a machine, unless it is asked for.
+                // By default all Firefox instances share one WebSocket port; 0 picks a free one.
                 let ports = [format!("--port={port}"), "--websocket-port=0".to_owned()];
                 (given("GECKODRIVER"), [&ports[..], &["--log=error".to_owned()]].concat())
             }
@@ -45,7 +45,7 @@ impl Engine {
         }
     }
 
-    /// What the driver is asked for. `profile` is an empty folder of this start.
+    /// Returns the capabilities to request from the driver. `profile` is an empty directory for the browser's profile.
     pub(crate) fn capabilities(self, launch: Launch, profile: &Path) -> Capabilities {
         let options = match self {
             Self::Chromium => ("goog:chromeOptions", chromium(launch, profile)),
@@ -54,7 +54,7 @@ impl Engine {
         };
         let mut capabilities = serde_json::Map::new();
         capabilities.insert(options.0.to_owned(), options.1);
-        // An alert of ours is an element of the page; one of the browser's own is a mistake and fails the test.
+        // The page never opens a native alert, so one that appears fails the test.
         capabilities.insert("unhandledPromptBehavior".to_owned(), json!("dismiss and notify"));
         capabilities.into()
     }
@@ -98,7 +98,7 @@ fn firefox(launch: Launch) -> Value {
             "ui.prefersReducedMotion": reduced,
             "ui.systemUsesDarkTheme": dark,
             "intl.accept_languages": "en-US, en",
-            // Nothing is fetched but what a test asks for.
+            // Turn off background network traffic.
             "app.update.enabled": false,
             "browser.safebrowsing.enabled": false,
             "datareporting.policy.dataSubmissionEnabled": false,
@@ -112,7 +112,7 @@ fn webkit() -> Value {
     json!({ "binary": given_text("CONSISTORY_MINIBROWSER"), "args": ["--automation"] })
 }
 
-/// What `cargo xtask test` tells the suite.
+/// Returns an environment variable that `cargo xtask test` sets for the suite, and panics if it is missing.
 pub(crate) fn given(name: &str) -> OsString {
     std::env::var_os(name).unwrap_or_else(|| {
         panic!("{name} is not set; `cargo xtask test --only browsers` runs this suite with all it needs")

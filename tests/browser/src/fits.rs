@@ -1,11 +1,11 @@
-//! Whether everything on the page can be read and pressed.
+//! Checks that everything on the page is legible and clickable.
 
 use crate::browser::Browser;
 use crate::page::texts;
 
 const FITS: &str = include_str!("fits.js");
 
-/// What is cut off, covered, outside of the window or too small to press now, a sentence each.
+/// Returns one line for each element that is clipped, covered, outside the window or too small to click.
 pub fn misfits(browser: &Browser) -> Vec<String> {
     browser.settle();
     texts(&browser.script(FITS, &[]))

@@ -1,59 +1,59 @@
-//! Consistory in a browser, in the words that a visitor of the English page reads.
+//! A page object for Consistory. Controls are addressed by their English labels.
 
 use serde_json::{Value, json};
 
 use crate::browser::Browser;
 
-/// The group of the buttons that move time; cards have a button “Pause” as well.
+/// The accessible name of the playback controls. Node cards also have a "Pause" button.
 const PLAYBACK: &str = "Playback";
 
-/// The page in a browser's window or frame.
+/// The Consistory page in the browser's current window or frame.
 pub struct Page<'browser> {
     browser: &'browser Browser,
 }
 
-/// Where a run stands that does not play.
+/// The position of a paused run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rest {
     /// Virtual time in microseconds.
     pub time_us: u64,
-    /// How many events happened.
+    /// The number of events processed so far.
     pub steps: u64,
-    /// The digest of the run up to here.
+    /// The digest of the run up to this position.
     pub digest: String,
 }
 
 impl<'browser> Page<'browser> {
-    /// Opens an address and waits until the page can be used.
+    /// Loads `address` and waits until the page is ready.
     pub fn open(browser: &'browser Browser, address: &str) -> Self {
         browser.load(address);
         Self::here(browser)
     }
 
-    /// The page that is open, or about to be, in the present window or frame.
+    /// Waits until the page in the current window or frame is ready.
     pub fn here(browser: &'browser Browser) -> Self {
         let page = Self { browser };
         browser.until("the page to be ready", || (page.fact("data-ready")? == "true").then_some(()));
         page
     }
 
-    /// The browser around it.
+    /// Returns the browser that shows the page.
     pub fn browser(&self) -> &'browser Browser {
         self.browser
     }
 
-    /// An attribute of the root element.
+    /// Returns an attribute of the root element.
     pub fn fact(&self, name: &str) -> Option<String> {
         let script = "return document.documentElement.getAttribute(arguments[0])";
         self.browser.script(script, &[json!(name)]).as_str().map(str::to_owned)
     }
 
-    /// Where the run stands; waits until it rests.
+    /// Waits until the run is paused and returns its position.
     pub fn rest(&self) -> Rest {
         self.rest_where("the run to rest", |_| true)
     }
 
-    /// The same, once it fulfils a condition.
+    /// Waits until the run is paused at a position that satisfies `condition`, and returns that position.
     pub fn rest_where(&self, what: &str, is_it: impl Fn(&Rest) -> bool) -> Rest {
         let script = "const { time, steps, digest } = document.documentElement.dataset; return [time, steps, digest];";
         self.browser.until(what, || {
@@ -64,12 +64,12 @@ impl<'browser> Page<'browser> {
         })
     }
 
-    /// Opens the run of a fragment in the page as it is.
+    /// Opens the run that a URL fragment names, without reloading the page.
     pub fn go(&self, fragment: &str) {
         self.browser.script("location.hash = arguments[0]", &[json!(fragment)]);
     }
 
-    /// Puts a scenario into the field of the dialog of links, in any language, once that was loaded.
+    /// Waits for the share dialog's text field and puts a scenario into it. Works in any language.
     pub fn paste(&self, text: &str) {
         let script = "const field = document.getElementById('open-text');
             if (field) field.value = arguments[0];
@@ -79,7 +79,8 @@ impl<'browser> Page<'browser> {
         });
     }
 
-    /// Opens the run of a scenario by the dialog of links, and waits for it: it comes with a panel of its own in front.
+    /// Opens a scenario through the share dialog and waits until it has loaded, because loading changes the selected
+    /// panel.
     pub fn open_text(&self, text: &str) {
         self.browser.click("button", "Share link");
         self.paste(text);
@@ -87,12 +88,12 @@ impl<'browser> Page<'browser> {
         self.browser.until("the run of the text", || self.fact("data-link")?.starts_with("#/s/").then_some(()));
     }
 
-    /// The name of each card: `n1, Leader, term 2`.
+    /// Returns the accessible name of each node card, such as `n1, Leader, term 2`.
     pub fn cards(&self) -> Vec<String> {
         self.browser.names("article")
     }
 
-    /// The nodes of that role or state, such as `Leader` or `Crashed`.
+    /// Returns the nodes that have a role or status, such as `Leader` or `Crashed`.
     pub fn nodes(&self, role: &str) -> Vec<String> {
         let of = |card: &String| {
             let mut parts = card.split(", ");
@@ -102,29 +103,29 @@ impl<'browser> Page<'browser> {
         self.cards().iter().filter_map(of).collect()
     }
 
-    /// Waits for a leader other than those.
+    /// Waits for a leader that is not in `known`, and returns it.
     pub fn leader_beside(&self, known: &[&str]) -> String {
         self.browser.until("a leader", || self.nodes("Leader").into_iter().find(|node| !known.contains(&node.as_str())))
     }
 
-    /// Waits until a node is in a role or state.
+    /// Waits until a node has a role or status.
     pub fn wait_for(&self, node: &str, role: &str) {
         self.browser
             .until(format!("{node} to be {role}"), || self.nodes(role).iter().any(|one| one == node).then_some(()));
     }
 
-    /// Presses a button of a card, which shows while the pointer is on the card.
+    /// Hovers over a node's card to reveal its buttons, and clicks one.
     pub fn press_on_card(&self, node: &str, button: &str) {
         self.browser.hover("article", &format!("{node}, *"));
         self.browser.click_inside("button", button, &format!("What to do to {node}"));
     }
 
-    /// Whether time runs.
+    /// Returns whether the run is playing.
     pub fn plays(&self) -> bool {
         self.browser.has_inside("button", "Pause", PLAYBACK)
     }
 
-    /// Starts to play, if it does not.
+    /// Starts playback if the run is paused.
     pub fn play(&self) {
         if !self.plays() {
             self.browser.click_inside("button", "Play", PLAYBACK);
@@ -132,34 +133,34 @@ impl<'browser> Page<'browser> {
         }
     }
 
-    /// Stops the time, if it runs, and says where.
+    /// Pauses the run if it is playing, and returns its position.
     pub fn pause(&self) -> Rest {
         self.browser.until("time to stand still", || {
             if !self.plays() {
                 return Some(());
             }
-            // Where that fails it may have come to rest by itself, as at a line of the story: another look tells.
+            // The click fails if the run has just paused by itself, as at a story line; the next poll sees that.
             let _ = self.browser.press("button", "Pause", PLAYBACK);
             None
         });
         self.rest()
     }
 
-    /// The number of the branch that shows, counted from 1, and how many there are.
+    /// Returns the 1-based number of the current branch and the number of branches.
     pub fn branches(&self) -> [usize; 2] {
         let button = self.browser.names("button").into_iter().find(|name| name.starts_with("Branches: "));
         let mut numbers = button.iter().flat_map(|name| name.split(' ')).filter_map(|word| word.parse().ok());
         [numbers.next(), numbers.next()].map(|number| number.unwrap_or(0))
     }
 
-    /// The sentences of all notices that complain.
+    /// Returns the text of every error notice.
     pub fn complaints(&self) -> Vec<String> {
         let script =
             "return [...document.querySelectorAll('.notice-problem .notice-text')].map((one) => one.textContent)";
         texts(&self.browser.script(script, &[]))
     }
 
-    /// The operations that a client shows, with the mark before each: `✓write x 1`.
+    /// Returns the operations that a client shows, each prefixed with its status mark: `✓write x 1`.
     pub fn operations(&self, client: &str) -> Vec<String> {
         let script = "const clients = [...document.querySelectorAll('.client')];
             const client = clients.find((one) => one.querySelector('.client-name').textContent === arguments[0]);
@@ -167,7 +168,7 @@ impl<'browser> Page<'browser> {
         texts(&self.browser.script(script, &[json!(client)]))
     }
 
-    /// Waits until a client's operation has come to that mark: `✓` done, `…` pending, `✗` failed, `?` unknown.
+    /// Waits until a client's operation has a status mark: `✓` succeeded, `…` pending, `✗` failed, `?` unknown.
     pub fn wait_for_operation(&self, client: &str, mark: &str, operation: &str) {
         let begins = format!("{mark}{operation}");
         self.browser.until(format!("{client} to show {begins}"), || {
@@ -175,7 +176,7 @@ impl<'browser> Page<'browser> {
         });
     }
 
-    /// Asserts that the error box for bugs of the page's own is not there, and that nothing complains.
+    /// Asserts that the page shows neither its fatal error box nor an error notice.
     pub fn assert_well(&self) {
         let broken = self.browser.script("return document.getElementById('failure')?.hidden === false", &[]);
         assert_eq!(
@@ -189,7 +190,7 @@ impl<'browser> Page<'browser> {
     }
 }
 
-/// The texts of a list.
+/// Returns the strings of a JSON array.
 pub fn texts(values: &Value) -> Vec<String> {
     let values = values.as_array().cloned().unwrap_or_default();
     values.iter().filter_map(Value::as_str).map(str::to_owned).collect()

@@ -1,4 +1,4 @@
-//! The hosts that the page is served from.
+//! The hosts that serve the page in tests.
 
 use std::path::{Path, PathBuf};
 
@@ -6,9 +6,9 @@ use consistory_site::server::{Server, Site};
 
 use crate::engine::given;
 
-/// What a strict host sends, and all that the page may need.
+/// A strict content security policy, which allows everything that the page may need.
 const POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'";
-/// Not at the root: the page must not care.
+/// A sub-path, because the page must not depend on being served from the root.
 const PATH: &str = "/some/sub/path/";
 
 fn dist() -> PathBuf {
@@ -17,42 +17,42 @@ fn dist() -> PathBuf {
     dist
 }
 
-/// The page under a path, with a strict content security policy.
+/// Serves the page under a sub-path with a strict content security policy.
 pub fn strict() -> Server {
     start(Site::new(dist()).under(PATH).with_header("Content-Security-Policy", POLICY))
 }
 
-/// The same for pages of any origin, also of none: what a host that wants to be embedded sends.
+/// Serves the page like [`strict`], and lets pages of any origin, even an opaque one, embed it.
 ///
-/// It names itself in its policy, because for `WebKit` nothing is 'self' to a sandboxed page.
+/// The policy names the host explicitly, because in `WebKit` `'self'` matches nothing in a sandboxed page.
 pub fn embeddable() -> Server {
     let policy = POLICY.replace("'self'", "'self' http://127.0.0.1:*");
     let site = Site::new(dist()).under(PATH).with_header("Content-Security-Policy", &policy);
     start(site.with_header("Access-Control-Allow-Origin", "*"))
 }
 
-/// The same from a host that lets browsers keep files for ten minutes, as many do.
+/// Serves the page under a sub-path to any origin, and lets browsers cache it for ten minutes, as many hosts do.
 pub fn kept() -> Server {
     let site = Site::new(dist()).under(PATH).with_header("Cache-Control", "max-age=600");
     start(site.with_header("Access-Control-Allow-Origin", "*"))
 }
 
-/// The page at the root without any header: a test may put scripts into it.
+/// Serves the page from the root without a content security policy, so that a test can inject scripts.
 pub fn plain() -> Server {
     start(Site::new(dist()))
 }
 
-/// The same from a host that has never heard of wasm.
+/// Serves the page from a host that does not know the wasm media type.
 pub fn unaware() -> Server {
     start(Site::new(dist()).with_wasm_as("application/octet-stream"))
 }
 
-/// The page as somebody opens it who has its files on a disk.
+/// Returns the `file:` URL of the built page.
 pub fn on_a_disk() -> String {
     format!("file://{}", dist().join("index.html").display())
 }
 
-/// The page's files, to be changed.
+/// Copies the built page into a temporary directory, where a test can modify it.
 fn copied() -> tempfile::TempDir {
     let folder = tempfile::tempdir().expect("the system has a folder for temporary files");
     for entry in std::fs::read_dir(dist()).expect("the built page") {
@@ -62,7 +62,7 @@ fn copied() -> tempfile::TempDir {
     folder
 }
 
-/// The page in a browser that has no popovers, and styles that cannot place them: both are switched off.
+/// Returns a copy of the page with the Popover API and CSS anchor positioning disabled.
 fn without_popovers() -> tempfile::TempDir {
     let folder = copied();
     let change = |name: &str, old: &str, new: &str| {
@@ -79,13 +79,13 @@ fn without_popovers() -> tempfile::TempDir {
     folder
 }
 
-/// A host whose visitors have a browser without popovers.
+/// Serves a page that behaves as in a browser without popovers.
 pub fn older() -> Host {
     let folder = without_popovers();
     Host { server: start(Site::new(folder.path())), _folder: folder }
 }
 
-/// A host where the page becomes another version.
+/// A host to which a new version of the page can be deployed.
 pub struct Renewed {
     folder: tempfile::TempDir,
     server: Server,
@@ -99,12 +99,12 @@ impl Renewed {
         Self { folder, server }
     }
 
-    /// Its address.
+    /// Returns the URL of the page.
     pub fn address(&self) -> String {
         self.server.address()
     }
 
-    /// Another version takes its place, where the file with this in its name is called otherwise.
+    /// Deploys a new version, in which the file whose name contains `part` has a different name.
     pub fn renew(&self, part: &str) {
         let script = self.folder.path().join("offline.js");
         let text = std::fs::read_to_string(&script).expect("it is there");
@@ -115,16 +115,16 @@ impl Renewed {
     }
 }
 
-/// The page as one file on a disk.
+/// The single-file page, on disk.
 pub struct OneFile(tempfile::TempDir);
 
 impl OneFile {
-    /// Makes it of the built page.
+    /// Bundles the built page.
     pub fn written() -> Self {
         Self::of(&dist())
     }
 
-    /// The same for a browser without popovers.
+    /// Bundles a page that behaves as in a browser without popovers.
     pub fn older() -> Self {
         Self::of(without_popovers().path())
     }
@@ -136,32 +136,32 @@ impl OneFile {
         Self(folder)
     }
 
-    /// Its address.
+    /// Returns the file's URL.
     pub fn address(&self) -> String {
         format!("file://{}", self.0.path().join("consistory.html").display())
     }
 }
 
-/// The page alone, without all that it loads: what a browser gets where the address lacks the slash at its end.
+/// Serves `index.html` without its assets, which is what a browser gets if the URL lacks its trailing slash.
 pub fn alone() -> Host {
     Host::new(&std::fs::read_to_string(dist().join("index.html")).expect("it is there"))
 }
 
-/// Another host, under another name and on a port of its own; mostly one that embeds our page.
+/// A host with a different origin from the page's. Most tests use one to embed the page.
 pub struct Host {
     server: Server,
     _folder: tempfile::TempDir,
 }
 
 impl Host {
-    /// Serves this text as a page.
+    /// Serves `html` as the index page.
     pub fn new(html: &str) -> Self {
         let folder = tempfile::tempdir().expect("the system has a folder for temporary files");
         std::fs::write(folder.path().join("index.html"), html).expect("the folder is ours");
         Self { server: start(Site::new(folder.path())), _folder: folder }
     }
 
-    /// Its address; the page's own is at `127.0.0.1`.
+    /// Returns the host's URL. It uses `localhost`, whereas the page is served from `127.0.0.1`.
     pub fn address(&self) -> String {
         self.server.address_at("localhost")
     }

@@ -1,11 +1,11 @@
-//! Finds words that nobody translated: keys that show instead of what they stand for.
+//! Finds missing translations: word keys that are displayed instead of their text.
 
 use crate::browser::Browser;
 use crate::page::texts;
 
-/// Every visible text, label and title of the page that is a word key or holds one.
+/// Returns every text, label and title on the page that contains a word key or a placeholder.
 ///
-/// A run's own text, in the form of the scenario language, names keys on purpose; it stands in a field and is left out.
+/// Text areas are skipped, because a run's scenario text legitimately contains keys.
 pub fn untranslated(browser: &Browser) -> Vec<String> {
     let script = r"
         const key = /(?:^|[^\w./-])((?:raft|app|stage|problem|feed|edit|kernel|header|panel|story|inspector|action|status|matrix|history|safety|dials|unit|timeline|dialog|share|embed|help|compare|versus|contest|faults|request|notice|legend|start|sources|announce|atlas|stamps|editor|transaction)(?:\.[a-z_-]+)+)|%\{\w+\}/;

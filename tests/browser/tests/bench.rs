@@ -1,15 +1,15 @@
-//! Figures of the page, in Chromium without a graphics card: `cargo xtask bench` runs them and prints `name value unit`.
+//! Benchmarks of the page in Chromium without a GPU. `cargo xtask bench` runs them; each prints `name value unit`.
 //!
-//! They are measured and printed, never judged: what a machine takes is no mistake of the code.
+//! They assert nothing about the results, which depend on the machine.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::{Value, json};
 
-/// Frames whose median is taken.
+/// The number of frames over which a median is taken.
 const FRAMES: usize = 300;
 
-/// From the start of the page's callback until the main thread is free again: script, rendering by Yew, style, layout
-/// and paint. A message that is posted inside of the callback is delivered when the frame's work is done.
+/// Measures the time from the start of the page's frame callback until the main thread is free again: script, Yew
+/// rendering, style, layout and paint. A message posted inside the callback is delivered once the frame's work is done.
 const MEASURE: &str = "
     const [count, done] = arguments;
     const ask = window.requestAnimationFrame;
@@ -30,7 +30,7 @@ const MEASURE: &str = "
       channel.port2.postMessage(0);
     });";
 
-/// Notes when the page says that it is ready.
+/// Records the time at which the page becomes ready.
 const WATCH: &str = "
     new MutationObserver(() => {
       const root = document.documentElement;
@@ -38,7 +38,7 @@ const WATCH: &str = "
     }).observe(document, { attributes: true, subtree: true, attributeFilter: ['data-ready'] });";
 
 fn print(name: &str, value: f64, unit: &str) {
-    // On a line of its own: the test runner has begun one with the test's name.
+    // Start a new line, because the test runner has already printed the test's name.
     println!("\n{name:<32} {value:>10.2} {unit}");
 }
 
@@ -46,7 +46,7 @@ fn is_asked_for() -> bool {
     std::env::var_os("CONSISTORY_BENCH").is_some()
 }
 
-/// Measures the frames of the run that plays.
+/// Prints the median frame times of the playing run.
 fn measure_frames(browser: &Browser, name: &str) {
     let medians = browser.script_later(MEASURE, &[json!(FRAMES)]);
     let median = |place: usize| medians[place].as_f64().expect("a time in milliseconds");
@@ -54,7 +54,7 @@ fn measure_frames(browser: &Browser, name: &str) {
     print(name, median(1), "ms median");
 }
 
-/// Five nodes at the default speed: at most 4 ms is the aim.
+/// Frame time with five nodes at the default speed. The target is at most 4 ms.
 #[test]
 #[ignore = "a measurement; `cargo xtask bench` runs it"]
 fn frame_ms() {
@@ -68,7 +68,7 @@ fn frame_ms() {
     measure_frames(&browser, "frame_ms");
 }
 
-/// Nine nodes, a leader that sends every 20 ms, and messages that travel for seconds.
+/// Nine nodes, a heartbeat every 20 ms, and latencies of seconds.
 const BUSY: &str = "protocol raft
 set nodes=9 seed=1 latency=1s..2s election_timeout=20s..40s heartbeat=20ms
 at 0ms timeout n1
@@ -76,7 +76,7 @@ await leader within 60s
 run 3s
 ";
 
-/// A thousand messages in flight: at most 8 ms is the aim.
+/// Frame time with a thousand messages in flight. The target is at most 8 ms.
 #[test]
 #[ignore = "a measurement; `cargo xtask bench` runs it"]
 fn frame_ms_with_1000_messages() {
@@ -101,7 +101,7 @@ fn frame_ms_with_1000_messages() {
     measure_frames(&browser, "frame_ms_with_1000_messages");
 }
 
-/// From the last byte of the wasm to a page that can be used.
+/// Time until the page is interactive, from the start of navigation and from the last byte of the wasm.
 #[test]
 #[ignore = "a measurement; `cargo xtask bench` runs it"]
 fn interactive_ms() {
@@ -126,7 +126,7 @@ fn time_of_one_load(browser: &Browser, address: &str) -> [f64; 2] {
     [0, 1].map(|place| times[place].as_f64().expect("the page is ready, so both happened"))
 }
 
-/// Five nodes that answer eight clients without a pause: fifty thousand events.
+/// Five nodes that serve eight busy clients, which makes fifty thousand events.
 const CROWDED: &str = "protocol raft
 set nodes=5 clients=8 seed=1 latency=1ms..2ms
 at 20ms timeout n1
@@ -142,7 +142,7 @@ workload c8 write=1 read=1 think=1ms ask=n1
 run 2s
 ";
 
-/// Pans the diagram at every frame, there and back, and tells the frames a second and the median of the work.
+/// Pans the diagram back and forth on every frame. Returns the frame rate and the median work per frame.
 const PAN: &str = "
     const [count, done] = arguments;
     const canvas = document.querySelector('.diagram-canvas');
@@ -158,13 +158,13 @@ const PAN: &str = "
     };
     requestAnimationFrame(step);";
 
-/// Draws all events at once: the worst that can be asked of the diagram.
+/// Zooms out to draw all events at once, the diagram's worst case.
 const ZOOM_OUT: &str = "
     const canvas = document.querySelector('.diagram-canvas');
     const wheel = { deltaY: 4000, ctrlKey: true, cancelable: true, bubbles: true };
     canvas.dispatchEvent(new WheelEvent('wheel', wheel)); return 0;";
 
-/// A space-time diagram of fifty thousand events that is panned: at least 50 frames a second are the aim.
+/// Frame rate while panning a space-time diagram of fifty thousand events. The target is at least 50 frames a second.
 #[test]
 #[ignore = "a measurement; `cargo xtask bench` runs it"]
 fn space_time_fps() {
@@ -192,8 +192,7 @@ fn space_time_fps() {
     }
 }
 
-/// Puts a text into the place of a file that a person chooses, and tells the longest time in which the page was busy, once a
-/// status says how many operations were read and each model has its verdict.
+/// Uploads a text as a history file and waits for the verdicts. Returns the longest task and the total time.
 const OPEN_FILE: &str = "
     const [text, done] = arguments;
     let longest = 0;
@@ -213,7 +212,7 @@ const OPEN_FILE: &str = "
     };
     look();";
 
-/// A history of ten thousand operations, as many as the page reads: nothing may keep it busy for long.
+/// Responsiveness while checking a history of ten thousand operations, the most that the page accepts.
 #[test]
 #[ignore = "a measurement; `cargo xtask bench` runs it"]
 fn own_history_ms() {

@@ -1,7 +1,7 @@
-//! Pictures of the page for a person to look at: states, sizes, themes, languages.
+//! Screenshots of the page for visual review, in several states, sizes, themes and languages.
 //!
-//! `CONSISTORY_SHOTS=folder cargo test --package consistory-browser-tests --test shots -- --ignored`, with the variables
-//! that `cargo xtask test --only browsers` sets. Every picture is a PNG named for what it shows.
+//! Run `CONSISTORY_SHOTS=folder cargo test --package consistory-browser-tests --test shots -- --ignored` with the
+//! variables that `cargo xtask test --only browsers` sets. Each screenshot is a PNG named after what it shows.
 
 use std::path::{Path, PathBuf};
 
@@ -10,7 +10,7 @@ use consistory_browser_tests::{Browser, Engine, Page, sites};
 /// Name, width, height.
 const SIZES: [(&str, u32, u32); 3] = [("desktop", 1440, 900), ("tablet", 1024, 768), ("phone", 390, 844)];
 
-/// States by the address that shows them.
+/// The name of each state and the URL fragment that shows it.
 const STATES: [(&str, &str); 4] = [
     ("start", "#/p/raft/start?t=100ms"),
     ("election", "#/p/raft/split-vote?t=135ms"),
@@ -53,7 +53,7 @@ fn shots() {
     }
 }
 
-/// A run with a broken property, opened as a visitor opens a text.
+/// Opens a run that violates a property, by pasting its scenario as a user would.
 fn violated<'browser>(browser: &'browser Browser, query: &str, lang: &str) -> Page<'browser> {
     let page = Page::open(browser, query);
     let [share, more, open] =

@@ -1,4 +1,4 @@
-//! The server, asked over a real connection.
+//! Tests of the server over real TCP connections.
 
 use std::io::{Cursor, Read, Write};
 use std::net::TcpStream;
@@ -6,7 +6,7 @@ use std::path::Path;
 
 use super::{Server, Site};
 
-/// A folder with a page, and beside it a file that must stay unreachable.
+/// Creates a site directory, and next to it a file that must not be served.
 fn folder() -> tempfile::TempDir {
     let folder = tempfile::tempdir().unwrap();
     let site = folder.path().join("site");
@@ -168,7 +168,7 @@ fn a_dropped_server_answers_nobody() {
     check(&server, "/", &["200 OK"]);
     drop(server);
     assert!(TcpStream::connect(("127.0.0.1", port)).is_err());
-    // The connection may be reset at any point; what matters is that nothing comes back.
+    // The connection may be reset at any point. The test only requires that no response arrives.
     let _ = opened_before.write_all(b"GET / HTTP/1.1\r\n\r\n");
     let mut answer = Vec::new();
     let _ = opened_before.read_to_end(&mut answer);

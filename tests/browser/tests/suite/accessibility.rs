@@ -1,4 +1,4 @@
-//! axe-core finds nothing at WCAG 2.2 AA.
+//! axe-core finds no violation of WCAG 2.2 AA.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites, violations};
 
@@ -7,7 +7,7 @@ fn look(page: &Page, place: &str, found: &mut Vec<String>) {
     found.extend(wrong.into_iter().map(|line| format!("{place}: {line}")));
 }
 
-/// The main state: a run with a leader, a selected node and every kind of mark.
+/// Checks the main view: a run with a leader, a selected node and every kind of marker.
 pub(crate) fn nothing_is_found(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -32,7 +32,7 @@ const SECTIONS: [[&str; 2]; 3] = [["Links", "链路"], ["Partition", "分区"], 
 const VIEWS: [[&str; 2]; 3] = [["Messages", "消息"], ["History", "历史"], ["Dials", "参数"]];
 const MENUS: [[&str; 2]; 2] = [["Choose a scenario", "选择场景"], ["Branches: *", "分支: *"]];
 
-/// Every dialog and view, in both themes and languages, and the sizes of tablet, phone and embedded frame.
+/// Checks every dialog and view in both themes and languages, and at tablet, phone and embed sizes.
 pub(crate) fn nothing_is_found_in_any_dress(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);

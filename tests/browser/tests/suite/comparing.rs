@@ -1,9 +1,9 @@
-//! Two instants, and two branches of a run, stand side by side; what differs is named.
+//! The compare panel shows two instants or two branches of a run side by side and lists the differences.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 use serde_json::{Value, json};
 
-/// A leader, and two writes.
+/// An election followed by two writes.
 const RUN: &str = "protocol raft
 set nodes=3 clients=1 seed=3
 at 0ms timeout n1
@@ -14,10 +14,10 @@ client c1 via n1 write x 2
 run 250ms
 ";
 
-/// The nodes of the table of differences.
+/// Returns the nodes in the table of differences.
 const NODES: &str = "return [...document.querySelectorAll('.compare-node')].map((node) => node.textContent);";
 
-/// What the panel says.
+/// Waits until the compare panel contains a text.
 fn says(browser: &Browser, words: &str) {
     let script = "return document.querySelector('.comparison')?.textContent ?? '';";
     let said = || browser.script(script, &[]).as_str().is_some_and(|text| text.contains(words)).then_some(());
@@ -37,7 +37,7 @@ pub(crate) fn futures_stand_side_by_side(engine: Engine) {
     says(&browser, "This run has one branch.");
     assert!(!browser.has("combobox", "Compare"), "there are no branches to choose");
 
-    // A pinned instant stays when other panels are looked at.
+    // A pinned instant survives switching to another panel.
     browser.focus("slider", "Time in the run");
     browser.key(&Key::Home);
     browser.click("button", "Pin this instant");
@@ -57,11 +57,11 @@ pub(crate) fn futures_stand_side_by_side(engine: Engine) {
     browser.until("another branch", || (page.branches() == [2, 2]).then_some(()));
     browser.choose("Compare", "two branches");
     says(&browser, "Branch 2: n1 crashes");
-    // What happened to both is judged while nobody waits.
+    // The histories of both branches are checked in the background.
     says(&browser, "Linearizable");
     differ(&browser, &json!(["n1"]));
 
-    // The events at which the branches part are the ways to them.
+    // Clicking the event at which a branch diverges switches to that branch.
     browser.on(".compare-parting button", "click()");
     browser.until("the first branch", || (page.branches() == [1, 2]).then_some(()));
     assert!(browser.has("combobox", "First branch") && browser.has("combobox", "Second branch"));

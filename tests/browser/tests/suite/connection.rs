@@ -1,20 +1,19 @@
-//! A connection that fails: neither the page nor the address is to blame, what is loaded later is asked for again, and
-//! nothing is lost.
+//! Network failures: the page reports them as such, retries lazy loads later, and loses no state.
 
 use crate::failure::said;
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::json;
 
-/// What the page says where a part that it can do without for now did not come.
+/// The start of the notice about a lazily loaded file that could not be fetched.
 const MISSING: &str = "A part of Consistory could not be loaded";
 
-/// From now on these addresses cannot be reached.
+/// Makes requests fail from now on if their URL matches one of the patterns.
 fn block(browser: &Browser, patterns: &[&str]) {
     browser.chromium("Network.enable", json!({}));
     browser.chromium("Network.setBlockedURLs", json!({ "urls": patterns }));
 }
 
-/// The parts that are loaded later cannot be had for a while.
+/// The lazily loaded files are temporarily unavailable.
 pub(crate) fn lost_after_the_start(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -27,12 +26,12 @@ pub(crate) fn lost_after_the_start(engine: Engine) {
     });
     assert!(!browser.has("dialog", "Share this run"), "a dialog that is not there is not open");
     browser.click("button", "Dismiss");
-    // Chinese is missing as well, and the page goes on in English.
+    // The Chinese translation is unavailable too, so the page stays in English.
     browser.click("button", "中文 (switch the page to Chinese)");
     browser.until("what is missing of the language", || (!page.complaints().is_empty()).then_some(()));
     assert!(browser.has("button", "Share link"), "the page still speaks English");
     browser.click("button", "Dismiss");
-    // What needs nothing more still works.
+    // Features that need no further download still work.
     page.press_on_card("n1", "Crash");
     page.wait_for("n1", "Crashed");
 
@@ -41,7 +40,7 @@ pub(crate) fn lost_after_the_start(engine: Engine) {
     browser.until("the dialog", || browser.has("dialog", "Share this run").then_some(()));
 }
 
-/// The page itself comes and what it needs does not.
+/// The HTML loads, but the files that it needs do not.
 pub(crate) fn lost_at_the_start(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -53,13 +52,13 @@ pub(crate) fn lost_at_the_start(engine: Engine) {
         browser.until(format!("the page without {file} to say so"), || (said(&browser) == not_loaded).then_some(()));
     }
 
-    // A run that the first files cannot open: the address is right.
+    // The URL is valid, but its protocol cannot be downloaded.
     block(&browser, &["*split_*"]);
     let page = Page::open(&browser, &format!("{start}#/p/paxos/one-round"));
     browser.until("what is missing", || page.complaints().iter().any(|said| said.starts_with(MISSING)).then_some(()));
 }
 
-/// What takes long is said, and taken back once it is there.
+/// A slow download shows a notice, which disappears when the download completes.
 pub(crate) fn slow_connection(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);

@@ -1,20 +1,20 @@
-//! Several runs on one clock: they move together, what is done is done to all, and the link holds it.
+//! Protocol comparisons: several runs share one clock, an edit applies to all of them, and the link contains it.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites, untranslated, violations};
 use serde_json::{Value, json};
 
-/// The times that the stages show.
+/// Returns the time shown on each stage.
 const TIMES: &str = "return [...document.querySelectorAll('.versus-time')].map((one) => one.textContent);";
 
-/// The rows of the table of figures: each row's cells, its name first.
+/// Returns the cells of each row of the metrics table, starting with the row's name.
 const FIGURES: &str = "return [...document.querySelectorAll('.versus-table tbody tr')]
     .map((row) => [...row.children].map((cell) => cell.textContent));";
 
-/// How many cards stand on each stage.
+/// Returns the number of cards on each stage.
 const CARDS: &str = "return [...document.querySelectorAll('.versus-run')]
     .map((run) => run.querySelectorAll('.card').length);";
 
-/// What is done, as the list says it.
+/// Returns the statements of the comparison's script.
 const SCRIPT: &str = "return [...document.querySelectorAll('.versus-statement')].map((one) => one.textContent);";
 
 fn list(browser: &Browser, script: &str) -> Vec<String> {
@@ -28,7 +28,7 @@ fn wait_for_stages(browser: &Browser) {
     browser.until("three stages", || (browser.script(CARDS, &[]) == json!([5, 5, 5])).then_some(()));
 }
 
-/// All stages show the same time, which is that of the page.
+/// Asserts that all stages show the page's time, and returns that time in microseconds.
 fn assert_one_clock(page: &Page) -> u64 {
     let browser = page.browser();
     let rest = page.rest();
@@ -41,7 +41,7 @@ fn assert_one_clock(page: &Page) -> u64 {
     rest.time_us
 }
 
-/// The cells of a row of figures.
+/// Returns the cells of the named row of the metrics table.
 fn row(browser: &Browser, name: &str) -> Vec<String> {
     let rows = browser.script(FIGURES, &[]);
     let rows = rows.as_array().cloned().unwrap_or_default();
@@ -71,7 +71,7 @@ pub(crate) fn runs_stand_side_by_side(engine: Engine) {
     page.rest_where("the next event of any run", |rest| rest.time_us > 900_000);
     assert_one_clock(&page);
 
-    // Figures, a column for each, and verdicts once they are found.
+    // The table has a column of metrics per run, and verdicts once they are computed.
     browser.until("figures", || {
         let messages = row(&browser, "Messages between nodes");
         (messages.len() == 4 && messages[1..].iter().all(|cell| cell.starts_with(|first: char| first.is_ascii_digit())))
@@ -85,7 +85,7 @@ pub(crate) fn runs_stand_side_by_side(engine: Engine) {
     act_on_all(&page, &start);
 }
 
-/// By the form and on a stage; both are in the link.
+/// Crashes one node through the form and one on a stage, and checks that the link contains both edits.
 fn act_on_all(page: &Page, start: &str) {
     let browser = page.browser();
     let crashed = |node: &str| page.nodes("Crashed").iter().filter(|name| *name == node).count();
@@ -101,7 +101,7 @@ fn act_on_all(page: &Page, start: &str) {
     for said in ["crash n2", "crash n4", "heal"] {
         assert!(statements.iter().any(|statement| statement == said), "{said} in {statements:?}");
     }
-    // What nobody can do is said, and changes nothing.
+    // An impossible edit is reported and changes nothing.
     browser.click("button", "Do it in every run");
     browser.until("a sentence", || {
         let said = list(browser, "return [document.querySelector('.versus .field-problem')?.textContent ?? ''];");
@@ -117,7 +117,7 @@ fn act_on_all(page: &Page, start: &str) {
     assert_eq!(crashed("n2") + crashed("n4"), 6);
     again.assert_well();
 
-    // One of them alone, and back.
+    // Open one of the runs alone, then go back.
     browser.click_inside("link", "Open alone", "Raft");
     browser.until("the run alone", || {
         let cards = list(browser, "return [String(document.querySelectorAll('.card').length)];");
@@ -131,15 +131,15 @@ fn act_on_all(page: &Page, start: &str) {
     again.assert_well();
 }
 
-/// By how much the page is wider and higher than the window, the height of the lowest stage, and by how much one leaves
-/// the window.
+/// Returns the page's horizontal and vertical overflow, the height of the shortest stage, and how far a stage extends
+/// beyond the window.
 const SIZES: &str = "
     const root = document.scrollingElement;
     const stages = [...document.querySelectorAll('.versus-stage')].map((one) => one.getBoundingClientRect());
     return [root.scrollWidth - root.clientWidth, root.scrollHeight - root.clientHeight,
       Math.min(...stages.map((one) => one.height)), Math.max(...stages.map((one) => one.right)) - innerWidth];";
 
-/// In both languages and themes, on a desk, a tablet, a phone and in a frame.
+/// Checks both languages and themes at desktop, tablet, phone and embed sizes.
 pub(crate) fn contests_in_any_dress(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -169,7 +169,7 @@ pub(crate) fn contests_in_any_dress(engine: Engine) {
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
-/// In any language.
+/// Waits until all stages show 900 ms. Works in any language.
 fn assert_one_clock_anyhow(page: &Page) {
     let browser = page.browser();
     browser.until("one time on all stages", || {
@@ -178,7 +178,7 @@ fn assert_one_clock_anyhow(page: &Page) {
     });
 }
 
-/// From the menu of scenarios; nothing moves at rest.
+/// A comparison opened from the scenario menu starts paused and responds to the keyboard.
 pub(crate) fn the_menu_leads_to_contests(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -187,7 +187,7 @@ pub(crate) fn the_menu_leads_to_contests(engine: Engine) {
     browser.click("button", "One partition, three ways to replicate*");
     wait_for_stages(&browser);
     assert_eq!(assert_one_clock(&page), 0);
-    // The button of the menu has the focus, and takes the space bar.
+    // The menu's button has the focus and would consume the space bar.
     browser.script("document.activeElement.blur();", &[]);
     browser.key(&Key::Right);
     page.rest_where("an arrow key to step", |rest| rest.time_us > 0);

@@ -1,4 +1,4 @@
-//! Weak consistency in the page: a text that two type into, pictures above boards, clocks, the map of models, and CAP.
+//! Weak consistency in the page: collaborative editing, plots, logical clocks, the map of consistency models, and CAP.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites, untranslated, violations};
 use serde_json::json;
@@ -35,13 +35,13 @@ pub(crate) fn two_type_into_one_text(engine: Engine) {
     browser.key(&Key::Backspace);
     browser.key(&Key::Left);
     texts_are(&browser, ["<b> i", "ice"]);
-    // The field keeps the focus, and its caret the place behind the c.
+    // The field keeps the focus, and its caret stays after the "c".
     browser.on(".editor button", "click()");
     texts_are(&browser, ["<b> ice"; 2]);
     browser.keys("icl");
     texts_are(&browser, ["<b> icicle"; 2]);
 
-    // What an input method composes is nobody's business until it is done.
+    // Text from an input method is not replicated until the composition ends.
     let composes = "const field = document.activeElement; field.dispatchEvent(new CompositionEvent('compositionstart'));
         for (const text of ['niunai', '奶']) { field.value = '<b> icicle' + text; field.dispatchEvent(new InputEvent('input')); }
         field.dispatchEvent(new CompositionEvent('compositionend'))";

@@ -1,10 +1,10 @@
-//! A course page with ten runs.
+//! A course page that embeds ten runs.
 
 use consistory_browser_tests::{Browser, Engine, sites};
 use serde_json::json;
 use std::collections::BTreeMap;
 
-/// Whether a name has a digest in it: such a file never changes, and is most of the page.
+/// Returns whether a path names a content-hashed file. These never change and make up most of the download.
 fn is_lasting(path: &str) -> bool {
     path.contains("/consistory-")
 }

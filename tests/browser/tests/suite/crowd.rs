@@ -1,11 +1,11 @@
-//! Ten thousand nodes: counted, found, walked through and watched.
+//! The large-cluster view with ten thousand nodes: legend, search, keyboard navigation and zoom.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites, violations};
 
-/// The field that finds a node.
+/// The label of the search field.
 const FIND: &str = "Find a node";
 
-/// How many nodes the legend counts in all, and how many have not heard.
+/// Returns the legend's total number of nodes and the number that have not heard the rumour.
 fn counts(browser: &Browser) -> Option<(u64, u64)> {
     let script = "return [...document.querySelectorAll('.crowd-row dd')].map((count) => count.textContent)";
     let counts = browser.script(script, &[]);

@@ -1,19 +1,19 @@
-//! A line over the stage divides nodes and clients, who say whom they ask; and fingers scroll the page around.
+//! Drawing a line across the stage partitions nodes and clients, while a swipe scrolls the page.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 use serde_json::{Value, json};
 
-/// Five servers of which n4 leads, at rest.
+/// A paused run of five servers in which n4 is the leader.
 const LED_BY_N4: &str = "?lang=en&autoplay=false#/p/raft/start?t=400ms";
 
 pub(crate) fn clients_stand_on_a_side(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
-    // High enough for the clients to stand below the ring.
+    // Tall enough for the clients to be placed below the ring.
     browser.resize(1440, 1000);
     let page = Page::open(&browser, &format!("{}{LED_BY_N4}", site.address()));
     page.rest();
-    // From the right of n1 down to between the two clients.
+    // Drag from the right of n1 down to between the two clients.
     browser.drag_over("region", "Stage", [0.66, 0.03], [0.5, 0.97]);
     browser.until("a wall between the clients", || {
         let label = label(&browser)?;
@@ -47,7 +47,7 @@ fn write(browser: &Browser, client: &str) {
     browser.until("the dialog to close", || (!browser.has("button", "Send")).then_some(()));
 }
 
-/// Puts a finger down, does something else, moves it and lifts it, in pixels of the window.
+/// Touches the screen at `from`, calls `while_held`, drags to `to` and releases. Coordinates are window pixels.
 fn touch(browser: &Browser, from: [f64; 2], to: [f64; 2], meanwhile: impl FnOnce()) {
     let send = |kind: &str, at: Option<[f64; 2]>| {
         let points: Vec<Value> = at.iter().map(|[x, y]| json!({ "x": x, "y": y })).collect();
@@ -89,14 +89,14 @@ pub(crate) fn a_swipe_scrolls_the_page_around(engine: Engine) {
     let scrolled = || browser.script("return scrollY", &[]).as_f64().unwrap_or_default();
     let go_back = || {
         browser.until("the page to be back", || {
-            // What was set in motion goes on for a while.
+            // Momentum scrolling continues for a while.
             let was = scrolled();
             browser.script("scrollTo({ top: 0, behavior: 'instant' })", &[]);
             (was < 1.0).then_some(())
         });
     };
 
-    // Over the empty stage, and from a card.
+    // Swipe once from the empty stage and once from a card.
     for from in [at(190.0, 130.0), at(80.0, 85.0)] {
         touch(&browser, from, [from[0], from[1] - 120.0], || ());
         browser.until("the page to scroll", || (scrolled() > 50.0).then_some(()));
@@ -120,7 +120,7 @@ pub(crate) fn a_swipe_scrolls_the_page_around(engine: Engine) {
     the_button_draws_one_wall(&browser, &site.address());
 }
 
-/// On the page itself: a frame of another origin does not know that the browser pretends to be a phone.
+/// Runs on the top-level page, because device emulation does not apply to a cross-origin frame.
 fn the_button_draws_one_wall(browser: &Browser, site: &str) {
     let page = Page::open(browser, &format!("{site}{LED_BY_N4}"));
     page.rest();

@@ -1,9 +1,9 @@
-//! What is loaded, and when: the code of a protocol comes when somebody opens it or points at it, and nothing else comes
-//! unasked but the tools.
+//! Lazy loading: a protocol is downloaded when the user opens or points at it. Only the tools are downloaded
+//! unprompted.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites, texts};
 
-/// The borders whose files the page has asked for.
+/// Returns the sorted names of the lazily loaded modules that the page has requested.
 fn crossed(browser: &Browser) -> Vec<String> {
     let script = "return performance.getEntriesByType('resource')
         .map((entry) => /split_(\\w+)\\.wasm/.exec(entry.name)?.[1])

@@ -1,12 +1,12 @@
-//! The page inside a page of another origin: as an iframe, in a sandbox, and as an element.
+//! The page embedded in a page of another origin: as an iframe, in a sandbox, and as a custom element.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 use serde_json::{Value, json};
 
-/// The scenario that is embedded, a time in it in milliseconds, and the digest that its transcript ends with.
+/// The embedded scenario.
 const RUN: &str = "#/p/raft/leader-election";
 
-/// A host that keeps what the run says, and can ask it.
+/// Returns a host page that records the embed's messages and can send it requests.
 fn host(frame: &str) -> String {
     format!(
         "<!doctype html><html lang=en><title>Host</title><body>
@@ -28,7 +28,7 @@ fn host(frame: &str) -> String {
     )
 }
 
-/// Asks the run and waits for its answer.
+/// Sends a request to the embed and waits for the response.
 fn ask(browser: &Browser, method: &str, value: Value) -> Value {
     let listener = browser.script("return window.ask(...arguments)", &[json!(method), value]);
     browser.until(format!("an answer to {method}"), || {
@@ -64,7 +64,7 @@ pub(crate) fn in_a_page_of_another_origin(engine: Engine) {
     use_by_hand(&Page::here(&browser));
 }
 
-/// Everything that a host can ask.
+/// Calls every method of the embedding API.
 fn converse(browser: &Browser) {
     assert_eq!(ask(browser, "play", Value::Null)["playing"], json!(true));
     let states = |script: &str| browser.script(script, &[]).as_u64().unwrap_or(0);
@@ -87,14 +87,14 @@ fn converse(browser: &Browser) {
     assert!(problem("seek", json!("soon")).is_some());
     assert!(problem("explode", Value::Null).is_some());
     assert_eq!(ask(browser, "load", json!("#/p/raft/split-vote"))["scenario"], json!("raft/split-vote"));
-    // What is not of this interface is not answered; a question after it is.
+    // A request with another API version gets no response, but the next valid request does.
     let other = browser.script("return window.ask('pause', null, 2)", &[]);
     assert_eq!(ask(browser, "load", json!(RUN))["scenario"], json!("raft/leader-election"));
     let answers = "return said.filter((one) => one.listener === arguments[0]).length";
     assert_eq!(browser.script(answers, &[other]), json!(0));
 }
 
-/// What a visitor does inside the frame.
+/// Uses the controls inside the frame as a visitor would.
 fn use_by_hand(page: &Page) {
     let browser = page.browser();
     page.pause();
@@ -108,7 +108,7 @@ fn use_by_hand(page: &Page) {
     page.assert_well();
 }
 
-/// Scripts are permitted and nothing else: the page has no origin, and storage throws.
+/// The sandbox allows only scripts, so the page has an opaque origin and storage throws.
 pub(crate) fn in_a_sandbox_without_storage(engine: Engine) {
     let site = sites::embeddable();
     let source = format!("{}?embed=1&lang=en&stops=0{RUN}", site.address());
@@ -125,7 +125,7 @@ pub(crate) fn in_a_sandbox_without_storage(engine: Engine) {
     use_by_hand(&Page::here(&browser));
 }
 
-/// `embed.js` and its element, also from another origin.
+/// Loads `embed.js` from another origin and uses its custom element.
 pub(crate) fn as_an_element_of_the_host(engine: Engine) {
     let site = sites::embeddable();
     let element = format!(
@@ -172,7 +172,8 @@ pub(crate) fn as_an_element_of_the_host(engine: Engine) {
     assert_eq!(Page::here(&browser).fact("lang").as_deref(), Some("zh-Hans"));
 }
 
-/// An element whose run is a text, asked before it is there, in the language and colours of a host that changes them.
+/// The element takes its scenario from its text, answers a call made before it is ready, and follows changes of
+/// language and theme.
 pub(crate) fn as_an_element_with_a_text(engine: Engine) {
     let site = sites::embeddable();
     let element = format!(
@@ -212,7 +213,7 @@ pub(crate) fn as_an_element_with_a_text(engine: Engine) {
         });
     };
     inside("lang", "zh-Hans");
-    // The keys go where somebody has pressed something.
+    // Click inside the frame to give it the keyboard focus.
     browser.click("button", "前进一个事件");
     browser.key(&Key::PageDown);
     browser.leave_frame();

@@ -1,15 +1,15 @@
-//! What the share dialog offers as a file is the whole run.
+//! The files that the share dialog exports contain the whole run.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::Value;
 
-/// Keeps what becomes a file, and lets no file be saved.
+/// Captures the content of each exported file and suppresses the download.
 const CATCH: &str = "
     window.files = [];
     URL.createObjectURL = (blob) => { blob.text().then((text) => window.files.push(text)); return '#'; };
     HTMLAnchorElement.prototype.click = () => {};";
 
-/// Presses the button of a picture of pixels, and answers with the beginning of the address that is saved.
+/// Clicks the PNG export button and returns the start of the URL that would be downloaded.
 const PNG: &str = "
     const done = arguments[arguments.length - 1];
     const click = HTMLAnchorElement.prototype.click;
@@ -19,7 +19,7 @@ const PNG: &str = "
     };
     [...document.querySelectorAll('button')].find((button) => button.textContent === 'Stage (PNG)').click();";
 
-/// Opens a run and the dialog that offers files.
+/// Opens a run and the share dialog.
 fn open<'browser>(browser: &'browser Browser, site: &str) -> Page<'browser> {
     let page = Page::open(browser, &format!("{site}?lang=en&autoplay=0#/p/raft/stale-leader?t=900ms"));
     browser.click("button", "Share link");

@@ -1,9 +1,9 @@
-//! An error that nobody caught: the page says so, and keeps the run.
+//! After an uncaught error the page shows an error box with a link to the run.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::json;
 
-/// What the box says that somebody sees, without its link and its buttons; nothing where there is no box.
+/// Returns the visible headlines of the fatal error box, or an empty string if the box is hidden.
 pub(crate) fn said(browser: &Browser) -> String {
     let script = "const box = document.getElementById('failure');
         const shown = [...box.querySelectorAll('strong')].filter((one) => one.checkVisibility());
@@ -11,7 +11,7 @@ pub(crate) fn said(browser: &Browser) -> String {
     browser.script(script, &[]).as_str().unwrap_or_default().to_owned()
 }
 
-/// The wasm ends without a word: a trap, after which it cannot be asked for anything.
+/// The wasm traps without a panic message and cannot be called afterwards.
 pub(crate) fn a_trap_keeps_the_run(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -21,14 +21,14 @@ pub(crate) fn a_trap_keeps_the_run(engine: Engine) {
     let link =
         browser.until("the edited run's link", || page.fact("data-link").filter(|link| link.starts_with("#/s/1")));
 
-    // What is not ours, such as a browser's extension, may fail as it likes.
+    // Errors from other scripts, such as browser extensions, are ignored.
     let others = "const error = new Error('of another');
         dispatchEvent(new ErrorEvent('error', { error, filename: 'extension://another/script.js' }));
         return 0;";
     browser.script(others, &[]);
     assert_eq!(said(&browser), "", "{engine:?}");
 
-    // Scripts of Firefox' driver cannot import; there the event alone has to do.
+    // Scripts run by geckodriver cannot import modules, so in Firefox the test only dispatches the error event.
     let trap = if engine == Engine::Firefox {
         "const error = new WebAssembly.RuntimeError('index out of bounds');
          dispatchEvent(new ErrorEvent('error', { error }));
@@ -51,7 +51,7 @@ pub(crate) fn a_trap_keeps_the_run(engine: Engine) {
     let target = browser.script("return document.getElementById('failure-link').hash", &[]);
     assert_eq!(target, json!(link), "{engine:?}");
 
-    // The link leads to the same run.
+    // The link opens the same run.
     let again = Page::open(&browser, &format!("{}?lang=en&autoplay=0{link}", site.address()));
     again.wait_for("n1", "Crashed");
     again.assert_well();

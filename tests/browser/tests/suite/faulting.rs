@@ -1,8 +1,8 @@
-//! Faults and clients that work by themselves: said by forms, seen on the stage, kept in the link.
+//! Faults and workloads entered in forms appear on the stage and in the feed, and selecting an event shows its causes.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 
-/// The text of the stage's cards and of the feed.
+/// Returns the text of all elements that match a selector.
 fn shown(browser: &Browser, of: &str) -> String {
     let script = format!("return [...document.querySelectorAll('{of}')].map((each) => each.textContent).join('\\n');");
     browser.script(&script, &[]).as_str().unwrap_or_default().to_owned()
@@ -22,7 +22,7 @@ pub(crate) fn forms_say_what_the_run_keeps(engine: Engine) {
     browser.click("button", "Apply");
     wait_for(&browser, ".card", "slow 35.0 ms");
 
-    // What makes no sense is said, and nothing happens.
+    // Invalid input is reported and changes nothing.
     browser.fill("Milliseconds", "much");
     browser.click("button", "Apply");
     wait_for(&browser, ".field-problem", "duration");
@@ -67,8 +67,8 @@ pub(crate) fn what_led_there_lights_up(engine: Engine) {
         const seen = new Set(); for (let at = 0; at < data.length; at += 4) seen.add(data[at] << 16 | data[at + 1] << 8 | data[at + 2]);
         return seen.size;";
     browser.until("a picture", || (browser.script(canvas, &[]).as_u64() > Some(3)).then_some(()));
-    // The keys go from event to event, and what the event is is said.
-    // WebKit scrolls to what has the focus only a moment later, which would look like the key's doing.
+    // The arrow keys move from event to event, and the selected event is described. WebKit scrolls to a focused element
+    // after a delay, which would look like an effect of the key.
     browser.on(".diagram-frame", "focus({ preventScroll: true })");
     let place = "return Math.round(document.querySelector('.diagram-frame').getBoundingClientRect().top);";
     let before = browser.script(place, &[]);
@@ -85,7 +85,7 @@ pub(crate) fn what_led_there_lights_up(engine: Engine) {
     browser.click("button", "Close");
     browser.until("the dialog to close", || (!browser.has("dialog", "Space-time")).then_some(()));
 
-    // An entry of a log says why it is as it is.
+    // Clicking a log entry explains its state.
     browser.click("tab", "Log");
     browser.on(".cell-button", "click()");
     browser.until("an answer", || shown(&browser, ".answer summary").contains("ntry 1").then_some(()));

@@ -1,23 +1,24 @@
-//! Everything can be read and pressed, whatever ran and whatever it is read on.
+//! Everything is legible and clickable for every scenario, viewport size and display setting.
 
 use consistory_browser_tests::{Browser, Engine, Launch, Page, misfits, sites};
 use serde_json::json;
 
 use crate::gallery::{Golden, goldens};
 
-/// Viewports of desks, tablets and phones, also lying; half of a desk's is what 200 % of zoom leave of it.
+/// Viewports of desktops, tablets and phones, including landscape. 720×450 is a desktop at 200% zoom.
 const SIZES: [(u32, u32); 8] =
     [(1440, 900), (1280, 800), (1024, 768), (768, 1024), (720, 450), (390, 844), (320, 640), (844, 390)];
 const LANGUAGES: [&str; 2] = ["en", "zh"];
-/// At how many sizes a run is measured, which go around so that every protocol is measured at all of them.
+/// The number of sizes at which each scenario is checked. The sizes rotate, so that each protocol is checked at all of
+/// them.
 const SIZES_OF_A_RUN: usize = 2;
-/// Set to anything, it has every run measured at every size in both languages, which takes minutes.
+/// If this variable is set, every scenario is checked at every size in both languages, which takes minutes.
 const EVERYTHING: &str = "CONSISTORY_EVERY_SIZE";
 
-/// Nine nodes, and a run that is a minute old.
+/// A run with nine nodes, and a run that is a minute long.
 const CROWDED: [&str; 2] = ["raft/cluster-of-nine?t=500ms", "raft/start?t=60s"];
 
-/// Each run of the gallery at its end.
+/// Checks the final state of each gallery scenario.
 pub(crate) fn the_gallery_at_every_size(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -41,7 +42,7 @@ pub(crate) fn the_gallery_at_every_size(engine: Engine) {
     assert!(found.is_empty(), "{} findings\n{}", found.len(), found.join("\n"));
 }
 
-/// For each run of the gallery how many measurements those of its protocol before it take.
+/// Returns, for each gallery scenario, how many checks the preceding scenarios of its protocol take.
 fn turns() -> Vec<usize> {
     let mut protocol = String::new();
     let mut turn = 0;
@@ -62,7 +63,7 @@ fn at_sizes(browser: &Browser, sizes: &[(u32, u32)], what: &str) -> Vec<String> 
     sizes.iter().copied().flat_map(of).collect()
 }
 
-/// Crowded and old runs at every size in both languages.
+/// Checks the crowded runs at every size in both languages.
 fn crowded_runs(browser: &Browser, dress: &str) {
     let site = sites::strict();
     let mut found = Vec::new();
@@ -77,7 +78,7 @@ fn crowded_runs(browser: &Browser, dress: &str) {
     assert!(found.is_empty(), "{} findings\n{}", found.len(), found.join("\n"));
 }
 
-/// In the system's own colours, where borders and weights are others.
+/// Forced colours change borders and font weights.
 pub(crate) fn crowded_runs_in_forced_colours(engine: Engine) {
     let browser = Browser::start(engine);
     let forced = json!({ "features": [{ "name": "forced-colors", "value": "active" }] });
@@ -85,12 +86,12 @@ pub(crate) fn crowded_runs_in_forced_colours(engine: Engine) {
     crowded_runs(&browser, "forced colours");
 }
 
-/// With letters twice as large as usual.
+/// The default font size is doubled.
 pub(crate) fn crowded_runs_in_large_letters(engine: Engine) {
     crowded_runs(&Browser::start_as(engine, Launch::LargeLetters), "letters of 32 px");
 }
 
-/// With the sheet up on a phone, its last line is in sight, and what it tells of: every node with its role, term and log.
+/// With the story sheet open on a phone, its last line is visible, and so are the role, term and log of every node.
 pub(crate) fn a_story_beside_its_evidence(engine: Engine) {
     let script = "const isSeen = (element) => {
           const { left, top, width, height } = element.getBoundingClientRect();
@@ -108,7 +109,7 @@ pub(crate) fn a_story_beside_its_evidence(engine: Engine) {
         browser.click("tab", "Story");
         assert_eq!(at_sizes(&browser, &[size], "story"), [""; 0]);
         let seen = browser.script(script, &[]);
-        // One node is down, and has no term.
+        // One node is down and shows no term.
         assert_eq!(seen, json!([5, 5, 4, 5, 1]), "{size:?}");
     }
     browser.resize(390, 844);

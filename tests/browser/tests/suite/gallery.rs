@@ -1,4 +1,4 @@
-//! The same run has the same digest in every engine as it has natively.
+//! Every gallery scenario has the same digest in each engine as it has natively.
 
 use std::path::{Path, PathBuf};
 
@@ -6,9 +6,9 @@ use consistory_browser_tests::{Browser, Engine, Page, Rest, sites};
 
 /// A scenario and the last line of its transcript.
 pub(crate) struct Golden {
-    /// `raft/split-vote`.
+    /// The scenario's id, such as `raft/split-vote`.
     pub(crate) id: String,
-    /// As the line has it: `281.729ms`.
+    /// The end time as the transcript spells it, such as `281.729ms`.
     pub(crate) time: String,
     events: u64,
     pub(crate) digest: String,
@@ -18,13 +18,13 @@ pub(crate) fn digests_are_the_golden_ones(engine: Engine) {
     let goldens = goldens();
     let site = sites::strict();
     let browser = Browser::start(engine);
-    // In one window, one after the other: what one run leaves behind must not reach the next.
+    // Run all scenarios in one window, to check that no state leaks from one into the next.
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     let mut before = page.rest();
     for Golden { id, time, events, digest } in &goldens {
         page.go(&format!("#/p/{id}?t={time}"));
         let time_us = microseconds(time);
-        // The run before may have ended at the same moment; no two runs have one digest.
+        // The previous run may have ended at the same time, but never with the same digest.
         let opened = |rest: &Rest| rest.time_us == time_us && rest.digest != before.digest;
         let rest = page.rest_where(&format!("{id} at {time}"), opened);
         assert_eq!((rest.steps, &rest.digest), (*events, digest), "{engine:?} {id} at {time}");
@@ -33,7 +33,7 @@ pub(crate) fn digests_are_the_golden_ones(engine: Engine) {
     }
 }
 
-/// Every scenario of the gallery.
+/// Returns every scenario of the gallery, sorted by id.
 pub(crate) fn goldens() -> Vec<Golden> {
     let protocols = consistory_site::repository::root().join("crates/protocols/src");
     let mut goldens: Vec<Golden> = files(&protocols)
@@ -55,7 +55,7 @@ fn files(folder: &Path) -> Vec<PathBuf> {
     entries.map(|entry| entry.expect("a folder can be listed").path()).collect()
 }
 
-/// `03-split-vote.scn` of the folder `raft/scenarios` is `raft/split-vote`.
+/// Reads a scenario file. The id of `raft/scenarios/03-split-vote.scn` is `raft/split-vote`.
 fn golden(file: &Path) -> Golden {
     let name = file.file_stem().expect("it ends with .scn").to_string_lossy();
     let name = name.trim_start_matches(|letter: char| letter.is_ascii_digit()).trim_start_matches('-');
@@ -71,7 +71,7 @@ fn golden(file: &Path) -> Golden {
     Golden { id: format!("{protocol}/{name}"), time, events, digest }
 }
 
-/// `281.729ms` or `1.08s` in microseconds.
+/// Converts a time such as `281.729ms` or `1.08s` to microseconds.
 fn microseconds(time: &str) -> u64 {
     let of = |text: &str, places: usize| {
         let (whole, part) = text.split_once('.').unwrap_or((text, ""));

@@ -1,21 +1,21 @@
-//! The address is always the run: reloading, going back and forward lose nothing, also where the browser keeps nothing.
+//! The URL tracks the run: reload, back and forward lose nothing, even if storage is unavailable.
 
 use consistory_browser_tests::{Browser, Engine, Page, Rest, sites};
 use serde_json::json;
 
-/// What the address bar names.
+/// Returns the fragment of the current URL.
 fn hash(browser: &Browser) -> String {
     browser.script("return location.hash", &[]).as_str().unwrap_or_default().to_owned()
 }
 
-/// Waits until the address is the link of the run as it is now.
+/// Waits until the URL's fragment starts with `prefix`, and returns it.
 fn wait_for_address(page: &Page, begins: &str) -> String {
     page.browser().until(format!("the address to begin with {begins}"), || {
         Some(hash(page.browser())).filter(|hash| hash.starts_with(begins))
     })
 }
 
-/// Crashes a node in the past of a run, which grows a branch, and waits until the address has it.
+/// Creates a branch by crashing a node in the run's past, and waits until the URL reflects it.
 fn branch(page: &Page) -> Rest {
     let browser = page.browser();
     browser.click("button", "Next notable event");
@@ -30,7 +30,7 @@ fn branch(page: &Page) -> Rest {
         let hash = hash(browser);
         (hash != before && hash.starts_with("#/s/1") && page.fact("data-link").is_some()).then_some(())
     });
-    // What follows it soon belongs to it, too.
+    // URL updates are throttled, so another one may follow.
     browser.until("the address to come to rest", || {
         let script = "const [done] = arguments; const one = location.hash;
             setTimeout(() => done(one === location.hash), 1500);";
@@ -49,7 +49,7 @@ pub(crate) fn a_reload_keeps_all_branches(engine: Engine) {
     browser.reload();
     let page = Page::here(&browser);
     assert_eq!((page.rest(), page.branches()), (there.clone(), [2, 2]));
-    // The other one is whole as well, and has the scenario's address again.
+    // The first branch is intact too, and has the scenario's URL again.
     browser.click("button", "Branches: *");
     browser.click("button", "1. *");
     browser.until("the first branch", || (page.branches() == [1, 2]).then_some(()));
@@ -59,14 +59,14 @@ pub(crate) fn a_reload_keeps_all_branches(engine: Engine) {
     browser.reload();
     let page = Page::here(&browser);
     assert_eq!((page.rest(), page.branches()), (first, [1, 2]));
-    // The share dialog says which one its link has.
+    // The share dialog says which branch its link contains.
     browser.click("button", "Share link");
     browser.until("a sentence about the branch", || {
         let said = browser.script("return document.querySelector('.dialog-body .note')?.textContent ?? ''", &[]);
         said.as_str().is_some_and(|said| said.starts_with("The link carries branch 1 of 2")).then_some(())
     });
     page.assert_well();
-    // Time that runs is followed as well.
+    // The URL is also updated during playback.
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=1&stops=0#/p/raft/start", site.address()));
     browser.until("the address to follow", || (page.plays() && hash(&browser).contains("?t=")).then_some(()));
 }
@@ -89,7 +89,7 @@ pub(crate) fn back_leads_to_the_run_before(engine: Engine) {
     title("A split vote");
     browser.click("button", "Next notable event");
     let second = page.rest_where("another run", |rest| rest.time_us > 0 && rest.digest != first.digest);
-    // It stands between two events of one time, which the address of a scenario cannot say.
+    // The cursor is between two simultaneous events, which a gallery URL cannot express.
     wait_for_address(&page, "#/s/1");
     assert_eq!(browser.script(entries, &[]).as_u64(), Some(before + 1), "one entry for another run, none for a step");
     browser.script("history.back()", &[]);
@@ -102,7 +102,7 @@ pub(crate) fn back_leads_to_the_run_before(engine: Engine) {
     page.assert_well();
 }
 
-/// Neither storage nor history can be had: the page works, and its share dialog has the run.
+/// Storage and the History API both throw, and the page keeps working.
 pub(crate) fn works_where_nothing_is_kept(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -128,13 +128,13 @@ pub(crate) fn works_where_nothing_is_kept(engine: Engine) {
     page.assert_well();
 }
 
-/// What a link cannot hold is not in the address, which says so; the device has it.
+/// A run that is too long for a URL is saved in local storage, and a notice says so.
 pub(crate) fn a_very_long_run_is_kept_here(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     browser.click("button", "Share link");
-    // Requests that do not repeat, so that nothing can be packed.
+    // Random requests, so that the link cannot be compressed.
     let mut seed = 7_u64;
     let mut number = || {
         seed = seed.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);

@@ -1,11 +1,11 @@
-//! Everything of the story with keys only, and the focus visible at every stop.
+//! The main workflow works with the keyboard alone, and the focus is always visible.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 
-/// Stops of the Tab key before a control counts as out of reach.
+/// The number of Tab presses after which a control counts as unreachable.
 const STOPS_MAX: usize = 80;
 
-/// What has the focus: what it is called, and why that cannot be seen.
+/// Returns the focused element's accessible name, and the reasons why its focus indicator is invisible.
 const FOCUS: &str = r"
     const element = document.activeElement;
     if (!element || element === document.body || !document.hasFocus()) return null;
@@ -19,7 +19,7 @@ const FOCUS: &str = r"
     if (box.right < 0 || box.bottom < 0 || box.left > innerWidth || box.top > innerHeight) faults.push('it is outside the window');
     return [nameOf(element), faults.join(', ')];";
 
-/// Keys on the page, and what has the focus.
+/// Sends keys to the page and tracks the focus.
 struct Keyboard<'page> {
     page: &'page Page<'page>,
 }
@@ -37,7 +37,8 @@ impl Keyboard<'_> {
         self.browser().key(key);
     }
 
-    /// The name of what has the focus, and why that cannot be seen; empty where it can.
+    /// Returns the focused element's name and why its focus indicator is invisible. The reason is empty if it is
+    /// visible.
     fn focus(&self) -> Option<(String, String)> {
         let focus = self.browser().in_words(FOCUS, &[]);
         Some((focus[0].as_str()?.to_owned(), focus[1].as_str()?.to_owned()))
@@ -57,7 +58,8 @@ impl Keyboard<'_> {
         self.walk_to(name, || self.key(&Key::Tab));
     }
 
-    /// The same in the other direction: past the last control some browsers go on to their own, and do not come back.
+    /// Presses Shift+Tab until the named control has the focus. Tabbing forward would not do: after the last control,
+    /// some browsers move the focus to their own UI and never return it.
     fn tab_back_to(&self, name: &str) {
         self.walk_to(name, || self.browser().chord(&Key::Shift, &Key::Tab));
     }
@@ -77,7 +79,7 @@ impl Keyboard<'_> {
         panic!("{:?}: Tab does not reach “{name}”, only {stops:?}", self.browser().engine());
     }
 
-    /// Goes to a card with the arrow keys and into its buttons.
+    /// Moves to a node's card with the arrow keys and activates one of its buttons.
     fn press_on_card(&self, node: &str, button: &str) {
         let cards = self.page.cards();
         let position =
@@ -102,7 +104,7 @@ pub(crate) fn with_keys_only(engine: Engine) {
     let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
     let keyboard = Keyboard { page: &page };
 
-    // Space is for playing as long as nothing else has the focus.
+    // Space toggles playback while no control has the focus.
     keyboard.press(" ");
     browser.until("the pause", || (!page.plays()).then_some(()));
     let paused = page.rest();
@@ -112,7 +114,7 @@ pub(crate) fn with_keys_only(engine: Engine) {
     page.rest_where("a step back", |rest| rest.steps < stepped.steps);
     help(&keyboard);
 
-    // From 1/100 to 1/10.
+    // Raise the speed from 1/100 to 1/10.
     keyboard.press("]]]");
     browser.until("the speed", || (browser.value("combobox", "Speed") == "6").then_some(()));
     keyboard.press(" ");
@@ -144,7 +146,8 @@ pub(crate) fn with_keys_only(engine: Engine) {
     share(&keyboard, &there.digest);
     page.assert_well();
 
-    // After somebody has chosen from the list, it would show its own choice rather than the run's.
+    // Once the user has picked an option, a `<select>` ignores its `selected` attributes. It must still follow the
+    // run's speed.
     browser.choose("Speed", "1/500×");
     browser.script("document.activeElement?.blur()", &[]);
     keyboard.press("]");
@@ -159,7 +162,7 @@ fn help(keyboard: &Keyboard) {
     browser.until("the help to close", || (!browser.has("dialog", "Help")).then_some(()));
 }
 
-/// Puts the crashed node into a group of its own.
+/// Partitions the crashed node from the others.
 fn divide(keyboard: &Keyboard, node: &str) {
     let browser = keyboard.browser();
     keyboard.tab_back_to("Faults");
@@ -180,11 +183,11 @@ fn divide(keyboard: &Keyboard, node: &str) {
     keyboard.key(&Key::Escape);
     browser.until("the dialog to close", || (!browser.has("dialog", "Faults")).then_some(()));
     keyboard.wait_for_focus("Faults");
-    // Space would press the button again.
+    // Otherwise Space would activate the button again.
     browser.script("document.activeElement.blur()", &[]);
 }
 
-/// Goes back on the slider and crashes another node there.
+/// Moves the time slider back and crashes another node at that point.
 fn scrub_and_branch(keyboard: &Keyboard, end_us: u64) {
     let (browser, page) = (keyboard.browser(), keyboard.page);
     keyboard.tab_to("Time in the run");
@@ -216,7 +219,7 @@ fn share(keyboard: &Keyboard, digest: &str) {
     browser.close_window_for(first);
 }
 
-/// Gathers what had the focus whenever a frame is shown while the page's body has it.
+/// On every frame in which `<body>` has the focus, records the element that had it last.
 const WATCH: &str = r"
     window.lost = [];
     let last = 'nothing';
@@ -228,7 +231,7 @@ const WATCH: &str = r"
     };
     look();";
 
-/// Tabs and presses where something goes away with the focus: by a press, and by time.
+/// Removes the focused element in several ways, by user action and by the passage of time.
 pub(crate) fn the_focus_is_never_lost(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -236,7 +239,7 @@ pub(crate) fn the_focus_is_never_lost(engine: Engine) {
     let page = Page::open(&browser, &address);
     page.rest_where("the scenario", |rest| rest.steps > 5);
     let keyboard = Keyboard { page: &page };
-    // What keeps the focus comes with the rest of the page.
+    // Focus management is part of the lazily loaded tools.
     let is_whole = "return Boolean(document.querySelector('div.sr-only[role=status]'))";
     browser.until("the whole page", || (browser.script(is_whole, &[]) == serde_json::json!(true)).then_some(()));
     browser.focus("button", "Play");
@@ -257,12 +260,12 @@ fn press(keyboard: &Keyboard, role: &str, name: &str) {
     keyboard.key(&Key::Enter);
 }
 
-/// The buttons of a message go once it has arrived.
+/// A message's toolbar disappears when the message is delivered.
 fn a_message_arrives(keyboard: &Keyboard) {
     let (browser, page) = (keyboard.browser(), keyboard.page);
     page.go("#/p/raft/start?t=175ms");
     press(keyboard, "tab", "Messages");
-    // The letter on the message comes before its name.
+    // The button's name starts with the message's one-letter symbol.
     press(keyboard, "button", "VRequestVote*");
     let buttons = "return document.querySelectorAll('.message-toolbar').length";
     browser.until("the message's buttons", || (browser.script(buttons, &[]) == serde_json::json!(1)).then_some(()));
@@ -308,7 +311,7 @@ fn a_notice_is_dismissed(keyboard: &Keyboard) {
     browser.until("the notice to go", || keyboard.page.complaints().is_empty().then_some(()));
 }
 
-/// The button that begins it becomes the one that cancels it, and that one goes when something is found.
+/// The search button turns into a cancel button, which disappears when a counterexample is found.
 fn a_hunt_is_cancelled(keyboard: &Keyboard) {
     press(keyboard, "tab", "Rules");
     press(keyboard, "button", "Find *");

@@ -1,4 +1,4 @@
-//! Nothing is cut, nothing overlaps, and the page never scrolls, at the sizes that people have.
+//! At common viewport sizes nothing is clipped, nothing overlaps, and the page does not scroll.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites, violations};
 use serde_json::Value;
@@ -6,7 +6,7 @@ use serde_json::Value;
 /// Width, height, whether embedded.
 const SIZES: [(u32, u32, bool); 4] = [(1440, 900, false), (1024, 768, false), (390, 844, false), (640, 400, true)];
 
-/// Texts that are wider than the box which hides what does not fit, elements that leave the window, and a page that scrolls.
+/// Reports clipped text, elements that leave the window, and a page that scrolls.
 const CUT: &str = r"
     const found = [];
     const root = document.scrollingElement;
@@ -60,7 +60,7 @@ fn lines(found: &Value) -> Vec<String> {
     found.iter().filter_map(Value::as_str).map(str::to_owned).collect()
 }
 
-/// Looks at every size in both languages, and gathers everything that is wrong before it complains.
+/// Runs a check at every size in both languages and returns all problems.
 fn look(browser: &Browser, site: &str, scenario: &str, script: &str) -> Vec<String> {
     let mut found = Vec::new();
     for (width, height, embedded) in SIZES {
@@ -95,7 +95,7 @@ pub(crate) fn cards_keep_apart(engine: Engine) {
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
-/// Dialogs by the English and Chinese names of what opens them.
+/// The English and Chinese labels of the buttons that open each dialog.
 const DIALOGS: [[&str; 2]; 5] = [
     ["Share link", "分享链接"],
     ["Embed", "嵌入"],
@@ -104,7 +104,7 @@ const DIALOGS: [[&str; 2]; 5] = [
     ["Request", "请求"],
 ];
 
-/// On a phone every dialog fits, and axe-core finds nothing in it.
+/// On a phone every dialog fits and has no accessibility violation.
 pub(crate) fn dialogs_fit_a_phone(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -125,7 +125,7 @@ pub(crate) fn dialogs_fit_a_phone(engine: Engine) {
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
-/// The names of dials that stand below their own fields.
+/// Returns the parameter labels that are covered by their own input fields.
 const COVERED: &str = "
     const dials = [...document.querySelectorAll('.dial')].filter((dial) => dial.querySelector('.dial-fields'));
     const isCovered = (dial) => {

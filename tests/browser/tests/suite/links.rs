@@ -1,8 +1,8 @@
-//! A link that somebody cut, changed or made up gets one sentence and a working page.
+//! A truncated, corrupted or invented link produces one error message and leaves the page working.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 
-/// A bad address and how the sentence about it begins.
+/// An invalid link and the start of its error message.
 struct Bad {
     what: &'static str,
     fragment: String,
@@ -15,7 +15,7 @@ fn bad(what: &'static str, fragment: impl Into<String>, says: &'static str) -> B
     Bad { what, fragment: fragment.into(), says }
 }
 
-/// Ways to spoil a link that is right.
+/// Returns invalid links, some of them derived from the valid link `good`.
 fn spoilt(good: &str) -> Vec<Bad> {
     let middle = good.len() / 2;
     let cut = &good[..good.len() - 7];
@@ -45,17 +45,17 @@ pub(crate) fn bad_links_get_one_sentence(engine: Engine) {
     let page = Page::open(&browser, &start);
     let good = edited_link(&page);
     for Bad { what, fragment, says } in spoilt(&good) {
-        // As the first thing that this visitor opens.
+        // Open the link in a fresh page.
         let fresh = Page::open(&browser, &format!("{start}{fragment}"));
         assert_one_sentence(&fresh, what, says);
         assert_works(&fresh);
     }
-    // Typed over a run that is open: that run stays.
+    // Entering an invalid link while a run is open keeps that run.
     let page = Page::open(&browser, &start);
     let fresh = page.rest();
     page.go(&good);
     let before = page.rest_where("the good link", |rest| *rest != fresh);
-    // With the full stop of the sentence that it stood in.
+    // A link still works when it is copied with the full stop that ends its sentence.
     let marked = Page::open(&browser, &format!("{start}{good}."));
     assert_eq!((marked.rest(), marked.complaints()), (before.clone(), Vec::new()));
     for Bad { what, fragment, says } in spoilt(&good).into_iter().take(4) {
@@ -67,7 +67,7 @@ pub(crate) fn bad_links_get_one_sentence(engine: Engine) {
     }
 }
 
-/// The link of a run with an edit.
+/// Edits the run and returns its link.
 fn edited_link(page: &Page) -> String {
     page.browser().click("button", "Next notable event");
     page.rest_where("a step", |rest| rest.steps > 0);

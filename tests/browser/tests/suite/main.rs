@@ -1,6 +1,6 @@
-//! The built page in three engines: a test for each scenario and engine.
+//! End-to-end tests of the built page: one test per scenario and engine.
 //!
-//! `cargo xtask test --only browsers` runs them; a name after `--` chooses: `keyboard`, `::webkit`.
+//! `cargo xtask test --only browsers` runs them. A filter after `--` selects some: `keyboard`, `::webkit`.
 
 mod accessibility;
 mod comparing;
@@ -36,8 +36,7 @@ mod story;
 mod systems;
 mod verdicts;
 
-/// A module for each scenario, with a test for each engine: tests run in the order of their names, and two engines side by
-/// side, one of which may run only once, are done sooner than one after the other.
+/// Generates a module for each scenario with a test for each engine. Tests run in name order, so the engines alternate.
 macro_rules! scenarios {
     (@test $engine:ident, $variant:ident, $file:ident::$scenario:ident) => {
         #[test]

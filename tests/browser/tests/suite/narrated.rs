@@ -1,9 +1,9 @@
-//! Runs that a lecturer titles and narrates: on the page, under an embedded stage, with a goal, and on the whole screen.
+//! Runs with a custom title and narration: on the page, in an embed's caption, with a goal, and in full screen.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::{Value, json};
 
-/// What must stay a text, wherever it is shown.
+/// A title with markup, which must be displayed as plain text everywhere.
 const TITLE: &str = "</script><img src=x onerror=alert(1)> \"Who\" leads?";
 
 fn lecture() -> String {
@@ -14,7 +14,7 @@ fn lecture() -> String {
     )
 }
 
-/// A text with a title becomes a run with a story, and so does its link.
+/// A scenario's title and narration are displayed, and survive in its link.
 pub(crate) fn in_words_of_ones_own(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -43,7 +43,7 @@ pub(crate) fn in_words_of_ones_own(engine: Engine) {
     page.assert_well();
 }
 
-/// The present sentence and a goal stand under the stage, and the host is told when the goal is reached.
+/// An embed shows the current story line and the goal below the stage, and notifies the host when the goal is reached.
 pub(crate) fn under_an_embedded_stage(engine: Engine) {
     let site = sites::embeddable();
     let text = lecture().replace('&', "&amp;").replace('<', "&lt;");
@@ -92,7 +92,7 @@ pub(crate) fn under_an_embedded_stage(engine: Engine) {
     page.assert_well();
 }
 
-/// A goal that there is not is told with those that there are.
+/// An unknown goal produces an error that lists the valid goals.
 pub(crate) fn with_an_unknown_goal(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -104,7 +104,7 @@ pub(crate) fn with_an_unknown_goal(engine: Engine) {
     });
 }
 
-/// The stage and its controls take the whole screen, and give it back; also in a frame.
+/// An embed enters and leaves full screen.
 pub(crate) fn on_the_whole_screen(engine: Engine) {
     let site = sites::embeddable();
     let frame = |allow: &str| {
@@ -126,7 +126,7 @@ pub(crate) fn on_the_whole_screen(engine: Engine) {
         browser.until("the screen as it was", || (!is_full()).then_some(()));
         page.assert_well();
     }
-    // A host that does not allow it gets no button that would do nothing.
+    // If the host does not allow full screen, the button is hidden.
     let host = sites::Host::new(&frame(""));
     browser.load(&host.address());
     browser.enter_frame();

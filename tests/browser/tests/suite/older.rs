@@ -1,10 +1,10 @@
-//! Browsers without popovers, as Chrome 111, Safari 16.4 and Firefox 115 are: the page brings its own.
+//! The popover polyfill, for browsers such as Chrome 111, Safari 16.4 and Firefox 115.
 
 use crate::own_contests::keys_move;
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 use serde_json::json;
 
-/// The ids or names of the menus that show.
+/// Returns the id or label of each open menu.
 fn shown(browser: &Browser) -> Vec<String> {
     let script = "const all = [...document.querySelectorAll('[popover]')];
         return all.filter((one) => one.getClientRects().length).map((one) => one.id || one.getAttribute('aria-label'));";
@@ -16,7 +16,7 @@ fn wait_for(browser: &Browser, menus: &[&str]) {
     browser.until(format!("{menus:?} to be open"), || (shown(browser) == menus).then_some(()));
 }
 
-/// Whether the open menu lies beside its button, in the window and above everything else.
+/// Returns whether the open menu is next to its button, inside the window and on top of everything else.
 fn is_in_place(browser: &Browser) -> bool {
     let script = "const menu = [...document.querySelectorAll('.menu')].find((one) => one.offsetWidth);
         const [at, button] = [menu, menu.previousElementSibling].map((one) => one.getBoundingClientRect());
@@ -35,13 +35,13 @@ pub(crate) fn menus_open_without_popovers(engine: Engine) {
     browser.click("button", "Choose a protocol");
     wait_for(&browser, &["protocol-menu"]);
     browser.until("the menu beside its button", || is_in_place(&browser).then_some(()));
-    // Another one takes its place, and the same button closes it.
+    // Opening another menu closes the first, and a menu's button toggles it.
     browser.click("button", "Branches: *");
     wait_for(&browser, &["branch-menu"]);
     browser.until("the menu beside its button", || is_in_place(&browser).then_some(()));
     browser.click("button", "Branches: *");
     wait_for(&browser, &[]);
-    // Whatever is pressed outside closes it too.
+    // A click outside also closes the menu.
     browser.click("button", "Choose a protocol");
     wait_for(&browser, &["protocol-menu"]);
     browser.click("button", "Next notable event");
@@ -51,7 +51,7 @@ pub(crate) fn menus_open_without_popovers(engine: Engine) {
     wait_for(&browser, &[]);
     browser.until("Raft", || page.fact("data-link").filter(|link| link.starts_with("#/p/raft/")).map(|_| ()));
 
-    // The menu of a node, and at once that of another one.
+    // Open one node's menu, then another's without closing the first.
     page.press_on_card("n2", "More for n2");
     wait_for(&browser, &["Node n2"]);
     page.press_on_card("n5", "More for n5");
@@ -71,7 +71,7 @@ pub(crate) fn keys_move_in_menus(engine: Engine) {
     keys_move(&Browser::start(engine), &site.address());
 }
 
-/// What older browsers need is also in the page that is one file.
+/// The single-file page includes the polyfill.
 pub(crate) fn one_file_has_its_menus(engine: Engine) {
     let file = sites::OneFile::older();
     let browser = Browser::start(engine);

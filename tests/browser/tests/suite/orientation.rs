@@ -1,18 +1,18 @@
-//! What a newcomer finds: what the page is, three things to begin with, and what every sign means.
+//! What a new user sees: the tagline, the three-step tutorial, the legend, and screen reader announcements.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites, texts};
 use serde_json::json;
 
-/// What the page says of itself.
+/// The page's tagline.
 const LINE: &str = "Simulated servers try to agree. Watch, break, rewind.";
 
-/// The text above the stage; empty where there is none.
+/// Returns the text of the welcome banner, or an empty string if there is none.
 fn welcome(browser: &Browser) -> String {
     let script = "return document.querySelector('.welcome')?.innerText ?? ''";
     browser.script(script, &[]).as_str().unwrap_or_default().to_owned()
 }
 
-/// Which of the three things are ticked.
+/// Returns whether each of the three tutorial steps is ticked.
 fn ticked(browser: &Browser) -> Vec<bool> {
     let script = "return [...document.querySelectorAll('.welcome-number')].map((one) => one.textContent)";
     texts(&browser.script(script, &[])).iter().map(|number| number == "✓").collect()
@@ -46,7 +46,7 @@ pub(crate) fn a_first_visit_has_a_start(engine: Engine) {
     page.assert_well();
 }
 
-/// Who follows a link wants to see what was shared, and who reads another page knows where he is.
+/// A shared link shows only the tagline, and an embed shows no banner at all.
 pub(crate) fn a_link_has_no_start(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -62,7 +62,7 @@ pub(crate) fn a_link_has_no_start(engine: Engine) {
     assert_eq!(welcome(&browser), "");
 }
 
-/// Where the browser refuses to store anything, the start can be skipped all the same.
+/// The tutorial can be skipped even if the browser denies access to storage.
 pub(crate) fn works_without_storage(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -74,7 +74,7 @@ pub(crate) fn works_without_storage(engine: Engine) {
     page.assert_well();
 }
 
-/// Every message that is on its way is explained, and stands first.
+/// The legend lists the symbols that are on the stage first.
 pub(crate) fn the_legend_explains_what_is_there(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
@@ -96,7 +96,7 @@ pub(crate) fn the_legend_explains_what_is_there(engine: Engine) {
     ] {
         assert!(lines.iter().any(|known| known == line), "{engine:?}: no “{line}” in {lines:#?}");
     }
-    // What the canvas of the stage shows is painted here, too.
+    // Symbols from the stage's canvas are painted in the legend too.
     let script = "return [...document.querySelectorAll('.legend-canvas')].filter((canvas) =>
         !canvas.getContext('2d').getImageData(0, 0, canvas.width, canvas.height).data.some((byte) => byte)).length;";
     assert_eq!(browser.script(script, &[]), json!(0), "{engine:?}: empty canvases");
@@ -106,7 +106,7 @@ pub(crate) fn the_legend_explains_what_is_there(engine: Engine) {
     page.assert_well();
 }
 
-/// Screen readers hear who leads and what was committed, and not too often.
+/// Leader changes and commits are announced to screen readers, at a limited rate.
 pub(crate) fn what_matters_is_announced(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);

@@ -1,16 +1,17 @@
-//! Protocols of one's own choice side by side: who takes part, with which parameters, and what happens.
+//! Custom comparisons, in which the user chooses the protocols, parameters and script; and keyboard navigation in
+//! menus.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 use serde_json::json;
 
-/// The names of the runs that stand side by side.
+/// Returns the titles of the compared runs.
 fn runs(browser: &Browser) -> Vec<String> {
     let script = "return [...document.querySelectorAll('.versus-run-title')].map((one) => one.textContent);";
     let found = browser.script(script, &[]);
     found.as_array().into_iter().flatten().filter_map(|one| one.as_str().map(str::to_owned)).collect()
 }
 
-/// Writes a script at once: not every driver types the end of a line.
+/// Sets the comparison's script directly, because not every driver can type a line break.
 fn write(browser: &Browser, text: &str) {
     let script = "const field = document.getElementById('own-script');
         field.value = arguments[0];
@@ -28,7 +29,7 @@ pub(crate) fn protocols_are_chosen(engine: Engine) {
     browser.choose("Protocol 2", "Multi-Paxos");
     browser.click("button", "Add a protocol");
     browser.choose("Protocol 3", "Raft");
-    // The same protocol with another parameter.
+    // The third run is the same protocol as the first, with a different parameter.
     let open = "const side = document.querySelectorAll('.own-side')[2]; side.querySelector('details').open = true;";
     browser.script(open, &[]);
     let set = "const field = document.getElementById('own-2-nodes-0');
@@ -41,7 +42,7 @@ pub(crate) fn protocols_are_chosen(engine: Engine) {
         (browser.script(script, &[]) == json!("Parameters (changed: 1)")).then_some(())
     });
 
-    // A mistake is told at its place, and selected.
+    // A syntax error is reported with its position, and the offending text is selected.
     write(&browser, "set nodes=5\nat 20ms crush n1\nrun 1s");
     browser.click("button", "Compare");
     browser.until("the mistake", || {
@@ -62,7 +63,7 @@ pub(crate) fn protocols_are_chosen(engine: Engine) {
     });
     page.assert_well();
 
-    // Shared as any run; the dialog begins with what is open.
+    // The link opens the same comparison, and the dialog starts from it.
     let page = Page::open(&browser, &format!("{start}{link}"));
     browser.until("the same runs", || (runs(&browser) == expected).then_some(()));
     browser.click("button", "Compare protocols…");
@@ -75,14 +76,14 @@ pub(crate) fn protocols_are_chosen(engine: Engine) {
     page.assert_well();
 }
 
-/// Menus open at the present item, and keys move in them.
+/// A menu opens at the current item and supports keyboard navigation.
 pub(crate) fn keys_move_in_menus(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     keys_move(&browser, &site.address());
 }
 
-/// The same, at any address of the page.
+/// Checks keyboard navigation in the protocol menu of the page at `address`.
 pub(crate) fn keys_move(browser: &Browser, address: &str) {
     let page = Page::open(browser, &format!("{address}?lang=en&autoplay=0#/p/paxos/one-round"));
     let focused = |begins: &str| {
@@ -113,7 +114,7 @@ pub(crate) fn keys_move(browser: &Browser, address: &str) {
     focused("Compare protocols…");
     browser.key(&Key::Escape);
     focused("Choose a protocol");
-    // It shows the present item again, wherever it was left.
+    // Reopening the menu focuses the current item, not the one that was focused last.
     open();
     focused("Paxos");
     browser.key(&Key::Escape);

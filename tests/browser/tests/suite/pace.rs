@@ -1,9 +1,8 @@
-//! A run goes at its reader's pace: it stops where its story tells something, hurries where nothing happens, and stands
-//! still behind a dialog.
+//! Playback pauses at each story line, fast-forwards through idle periods, and pauses while a dialog is open.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 
-/// What is told large below the stage.
+/// Returns the story line shown below the stage.
 const TOLD: &str = "return document.querySelector('.telling-text')?.textContent ?? '';";
 
 pub(crate) fn the_story_waits_for_its_reader(engine: Engine) {
@@ -14,19 +13,19 @@ pub(crate) fn the_story_waits_for_its_reader(engine: Engine) {
     let before = page.rest();
     browser.choose("Speed", "1/10×");
 
-    // It stops by itself, at the time of the line and not later, and the button goes on.
+    // The button resumes playback, which pauses exactly at the time of the next line.
     browser.click("button", "Go on");
     let first = page.rest_where("the first line", |rest| rest.time_us > before.time_us);
     assert_eq!(first.time_us, 170_175, "the election, as the transcript has it");
     let line = browser.until("the line", || Some(told()).filter(|line| line.contains("asks the other four")));
-    // So does the space bar.
+    // The space bar also resumes playback.
     browser.script("document.activeElement?.blur()", &[]);
     browser.keys(" ");
     let second = page.rest_where("the second line", |rest| rest.time_us > first.time_us);
     assert_eq!(second.time_us, 195_208);
     browser.until("another line", || (told() != line).then_some(()));
 
-    // A dialog holds the run, which goes on afterwards.
+    // A dialog pauses the run, which resumes when the dialog closes.
     browser.click("switch", "Stop at each step");
     browser.until("no caption", || told().is_empty().then_some(()));
     page.play();
@@ -38,19 +37,19 @@ pub(crate) fn the_story_waits_for_its_reader(engine: Engine) {
     browser.until("the run to go on", || page.plays().then_some(()));
     page.pause();
 
-    // The switch is kept.
+    // The setting persists across page loads.
     let again = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/start", site.address()));
     assert_eq!(told(), "");
     again.assert_well();
 }
 
-/// At 1/1000 the first election timeout would take minutes.
+/// Without fast-forwarding, the first election timeout would take minutes at 1/1000 speed.
 pub(crate) fn nobody_waits_for_nothing(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0&stops=0#/p/raft/start?t=0ms", site.address()));
     browser.choose("Speed", "1/1,000×");
-    // The sign is there for less than a second.
+    // The indicator is shown for less than a second, so polling could miss it.
     let watch = "const root = document.documentElement;
         const look = () => { if (document.querySelector('.hurries')) root.dataset.hurried = 'true'; };
         new MutationObserver(look).observe(document.body, { subtree: true, childList: true });";
@@ -59,7 +58,7 @@ pub(crate) fn nobody_waits_for_nothing(engine: Engine) {
     browser.until("the sign that time runs ahead", || page.fact("data-hurried"));
     browser.until("an election", || (!page.nodes("Candidate").is_empty()).then_some(()));
     page.pause();
-    // Only the clock was led.
+    // Fast-forwarding has not changed the run.
     browser.click("button", "Next notable event");
     page.rest_where("the leader", |rest| rest.time_us == 195_208);
     browser.click("button", "Next notable event");
@@ -67,7 +66,7 @@ pub(crate) fn nobody_waits_for_nothing(engine: Engine) {
     page.assert_well();
 }
 
-/// Nobody presses anything.
+/// An embed that plays automatically continues past story lines without user input.
 pub(crate) fn a_run_on_a_wall_goes_on_by_itself(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);

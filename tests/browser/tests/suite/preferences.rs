@@ -1,4 +1,4 @@
-//! Language and theme: from the address, from the last visit, by a button, and complete.
+//! Language and theme: set by URL or button, remembered between visits, and fully translated.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites, untranslated};
 use serde_json::json;
@@ -15,7 +15,7 @@ pub(crate) fn language_is_switched_and_kept(engine: Engine) {
     assert_language(&page, "zh-Hans", "分享链接");
     browser.reload();
     assert_language(&Page::here(&browser), "zh-Hans", "分享链接");
-    // What the address asks for goes before what was stored, and is not stored itself.
+    // The URL parameter overrides the stored preference, and is not stored itself.
     let asked = Page::open(&browser, &format!("{}?autoplay=0&lang=en", site.address()));
     assert_language(&asked, "en", "Share link");
     let page = Page::open(&browser, &format!("{}?autoplay=0", site.address()));
@@ -50,7 +50,7 @@ pub(crate) fn theme_is_switched_and_kept(engine: Engine) {
     assert_eq!(asked.fact("data-theme").as_deref(), Some("light"), "the address goes first");
 }
 
-/// Dialogs by the English and Chinese names of what opens them.
+/// The English and Chinese labels of the buttons that open each dialog.
 const DIALOGS: [[&str; 2]; 5] = [
     ["Share link", "分享链接"],
     ["Embed", "嵌入"],
@@ -65,7 +65,7 @@ pub(crate) fn every_word_is_translated(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     for (place, lang) in ["en", "zh"].into_iter().enumerate() {
-        // Far enough for terms, votes, entries, operations and partitions.
+        // By this time the run has terms, votes, log entries, operations and a partition.
         let address = format!("{}?lang={lang}&autoplay=0#/p/raft/stale-leader?t=600ms", site.address());
         let page = Page::open(&browser, &address);
         page.rest_where("the scenario", |rest| rest.steps > 10);
@@ -77,7 +77,7 @@ pub(crate) fn every_word_is_translated(engine: Engine) {
             browser.click("tab", view[place]);
             assert_translated(&page, lang, view[place]);
         }
-        // Explains the newest event.
+        // Select the newest event to show its explanation.
         browser.click_inside("button", "*", ["Events", "事件"][place]);
         assert_translated(&page, lang, "an event");
         for dialog in DIALOGS {
@@ -99,7 +99,8 @@ fn assert_translated(page: &Page, lang: &str, place: &str) {
     assert_eq!(untranslated(page.browser()), [""; 0], "{:?} in {lang}, {place}", page.browser().engine());
 }
 
-/// Elements whose letters have the colour of paper, and behind whose letters the browser would lay paper.
+/// Returns the elements whose text has the page's background colour and would be invisible on the backplate that the
+/// browser draws in forced-colours mode.
 const HIDDEN_LETTERS: &str = "
     const paper = getComputedStyle(document.body).backgroundColor;
     return [...document.querySelectorAll('#app *')].filter((one) => {
@@ -109,7 +110,7 @@ const HIDDEN_LETTERS: &str = "
       return has_letters && !inherits && style.color === paper && style.forcedColorAdjust !== 'none';
     }).map((one) => one.className);";
 
-/// A device with colours of its own.
+/// No text is invisible in forced-colours mode.
 pub(crate) fn forced_colours_hide_no_letters(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);

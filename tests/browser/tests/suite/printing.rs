@@ -1,11 +1,11 @@
-//! The page on paper, whole and in a page of its host: the still picture, and the link that opens it.
+//! Printing the page or an embed produces a static picture of the run and a link to it.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::json;
 
 const RUN: &str = "#/p/raft/split-vote?t=300ms";
 
-/// What a browser says before it prints, and what the sheet holds then: its text, its pictures and its colours.
+/// Dispatches `beforeprint` and returns the text, pictures and colours of the print view.
 const PREPARE: &str = "
     dispatchEvent(new Event('beforeprint'));
     const sheet = document.getElementById('still');
@@ -41,7 +41,7 @@ pub(crate) fn as_a_still_with_its_link(engine: Engine) {
     page.assert_well();
 }
 
-/// On paper nothing else is there, and nothing is cut.
+/// In print media only the print view is shown, and nothing is clipped.
 pub(crate) fn on_white_paper(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);

@@ -1,9 +1,9 @@
-//! A history of the reader's own: pasted or from a file, judged as that of a run, and in no link.
+//! A history that the user pastes or uploads is checked like a run's history, and is not added to the URL.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 use serde_json::json;
 
-/// A file in the place of what a person chooses, or drops on the panel.
+/// Simulates choosing a file in the file picker.
 const CHOOSE: &str = "const files = new DataTransfer();
     files.items.add(new File([arguments[0]], 'history.edn'));
     const field = document.getElementById('own-file');
@@ -44,7 +44,7 @@ pub(crate) fn own_histories_are_judged(engine: Engine) {
     assert!(browser.script(drawn, &[])[1].as_u64() > Some(0), "the partition is a band");
     assert_eq!(browser.script(address, &[]), before, "the address does not carry it");
 
-    // It is still there after another panel was looked at, until the reader has done with it.
+    // The history survives switching panels, until the user closes it.
     browser.click("tab", "Log");
     browser.click("tab", "History");
     wait("Back to this run");
@@ -58,7 +58,7 @@ pub(crate) fn own_histories_are_judged(engine: Engine) {
     });
     assert!(problem.contains(":type is :invoke, :ok, :fail or :info"), "{problem}");
 
-    // A file, chosen or dropped; one that is longer than the picture is gone through by a slider.
+    // Choose a file, then drop one. A history that is longer than the chart gets a slider.
     let long: String = (1..=60)
         .flat_map(|value| {
             ["invoke", "ok"].map(|kind| format!("{{:process 7, :type :{kind}, :f :write, :value {value}}}\n"))

@@ -1,9 +1,9 @@
-//! At rest the page uses no processor, and nothing moves by itself for somebody who wants less motion.
+//! An idle page uses no CPU, and nothing plays automatically if the user prefers reduced motion.
 
 use consistory_browser_tests::{Browser, Engine, Launch, Page, sites};
 use serde_json::{Value, json};
 
-/// Put into the page itself: counts how often it asks for a frame, and for a timer.
+/// Counts the page's requests for animation frames and timers.
 const COUNTER: &str = "
     const counts = document.documentElement.dataset;
     counts.frames = counts.timers = '0';
@@ -16,7 +16,7 @@ const COUNTER: &str = "
       };
     }";
 
-/// Adds a script element, because some engines run a driver's script in a world of its own.
+/// Runs a script through a `<script>` element, because some engines run `WebDriver` scripts in an isolated world.
 fn put_into_page(browser: &Browser, source: &str) {
     let script = "const element = document.createElement('script');
         element.textContent = `(() => { ${arguments[0]} })()`;
@@ -24,7 +24,8 @@ fn put_into_page(browser: &Browser, source: &str) {
     browser.script(script, &[json!(source)]);
 }
 
-/// How many frames and timers the page asks for in a while: longer than it waits before it writes its address again.
+/// Returns how many frames and timers the page requests in 1.5 s, which is longer than the interval between its URL
+/// updates.
 fn asked_for(browser: &Browser) -> u64 {
     let script = "const done = arguments[0];
         const counts = document.documentElement.dataset;
@@ -39,23 +40,23 @@ pub(crate) fn no_frame_is_asked_for_at_rest(engine: Engine) {
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
     put_into_page(&browser, COUNTER);
-    // What comes later asks for some, too.
+    // Wait for the lazily loaded tools, which also request frames and timers.
     let is_whole = "return Boolean(document.querySelector('div.sr-only[role=status]'))";
     browser.until("the whole page", || (browser.script(is_whole, &[]) == json!(true)).then_some(()));
     browser.until("frames while it plays", || (asked_for(&browser) > 3).then_some(()));
     page.pause();
     browser.until("no frame at rest", || (asked_for(&browser) == 0).then_some(()));
-    // And it stays so: once more, and after something was done.
+    // The page stays idle, and becomes idle again after an edit.
     assert_eq!(asked_for(&browser), 0);
     browser.click("button", "One event forward");
     page.press_on_card("n1", "Crash");
     browser.until("no frame after an edit", || (asked_for(&browser) == 0).then_some(()));
-    // Somebody who returns to playing gets frames again.
+    // Frames resume with playback.
     page.play();
     assert!(asked_for(&browser) > 0);
 }
 
-/// Another tab in front hides the page: its time does not run on.
+/// A page that is hidden behind another tab requests no frames.
 pub(crate) fn a_hidden_page_stands_still(engine: Engine) {
     let site = sites::plain();
     let browser = Browser::start(engine);
@@ -91,7 +92,7 @@ pub(crate) fn less_motion_means_no_autoplay(engine: Engine) {
     let before = page.rest();
     browser.script_later("setTimeout(arguments[0], 500)", &[]);
     assert_eq!(page.rest(), before);
-    // Who asks for it gets it.
+    // The user can still start playback.
     page.play();
     assert!(page.plays());
     page.assert_well();

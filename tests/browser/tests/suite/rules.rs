@@ -1,14 +1,14 @@
-//! A rule is switched off in the page, and a run is found that shows why it is there.
+//! The user disables a protocol rule, and the page finds a counterexample that shows why the rule is needed.
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 
-/// What happens without the rule, as the page says it.
+/// The label of the rule's switch, which describes what happens without the rule.
 const VOTE_TWICE: &str = "A server may vote for several candidates in one term, so two of them can win it.";
 
-/// The last line of the story.
+/// Returns the last line of the story.
 const TOLD: &str = "return [...document.querySelectorAll('.story-text')].at(-1)?.textContent ?? '';";
 
-/// What the stage says of rules that are off.
+/// Returns the text of the stage's badge for disabled rules.
 const BADGE: &str = "return document.querySelector('.stage-rules')?.textContent ?? '';";
 
 pub(crate) fn a_broken_rule_is_hunted_down(engine: Engine) {
@@ -20,7 +20,7 @@ pub(crate) fn a_broken_rule_is_hunted_down(engine: Engine) {
     let has_badge = || browser.script(BADGE, &[]) == "Rules switched off: 1";
     assert!(!has_badge());
 
-    // A hunt can be cancelled.
+    // The search can be cancelled.
     browser.click("button", "Find what goes wrong");
     browser.click("button", "Cancel");
     browser.until("the end of the hunt", || browser.has("button", "Find what goes wrong").then_some(()));
@@ -28,7 +28,7 @@ pub(crate) fn a_broken_rule_is_hunted_down(engine: Engine) {
     browser.click("switch", VOTE_TWICE);
     browser.until("the badge on the stage", || has_badge().then_some(()));
     browser.click("button", "Find what goes wrong");
-    // It opens the run that it has found right before something breaks.
+    // The counterexample opens just before the violation.
     let told = || browser.script(TOLD, &[]).as_str().map(str::to_owned).unwrap_or_default();
     let before = page.rest_where("the run that was found", |rest| rest.time_us != 100_000);
     assert!(has_badge(), "the run is without the rule");

@@ -1,4 +1,4 @@
-//! Where the page cannot start, it says why and what helps; and it starts where a host does things in its own way.
+//! Start-up: the page explains why it cannot start, and it works on unusual hosts, as a single file, and offline.
 
 use crate::failure::said;
 use consistory_browser_tests::{Browser, Engine, Page, sites};
@@ -10,13 +10,13 @@ fn wait_for(browser: &Browser, what: &str, sentence: &str) {
 
 pub(crate) fn says_why_it_does_not(engine: Engine) {
     let browser = Browser::start(engine);
-    // Firefox' driver lets a file read others, which nobody's own Firefox does.
+    // geckodriver lets a `file:` page read other files, which Firefox does not allow by default.
     if engine != Engine::Firefox {
         browser.load(&sites::on_a_disk());
         wait_for(&browser, "a file on a disk", "Consistory was opened as a file");
     }
 
-    // Without style sheets and scripts the page has only what it says from the beginning.
+    // Without its stylesheets and scripts the page shows only its static HTML.
     let alone = sites::alone();
     browser.load(&alone.address());
     let late = "const [late] = document.getElementsByClassName('skeleton-late');
@@ -24,7 +24,7 @@ pub(crate) fn says_why_it_does_not(engine: Engine) {
     let told = browser.script(late, &[]);
     assert!(told.as_str().is_some_and(|told| told.contains("a slash at the end of the address")), "{engine:?}: {told}");
 
-    // A sandbox, and a host that does not permit pages without an origin to read its files.
+    // A sandboxed frame whose host does not allow opaque origins to read its files.
     let site = sites::plain();
     let frame =
         format!("<iframe src='{}?embed=1' sandbox='allow-scripts' width=640 height=400></iframe>", site.address());
@@ -52,7 +52,7 @@ pub(crate) fn says_that_the_browser_is_too_old(engine: Engine) {
     wait_for(&browser, "a browser without wasm", "This browser is too old");
 }
 
-/// One file on a disk has everything in it, also what is loaded later.
+/// The single-file page contains everything, including the lazily loaded modules.
 pub(crate) fn works_as_one_file(engine: Engine) {
     let file = sites::OneFile::written();
     let browser = Browser::start(engine);
@@ -64,19 +64,19 @@ pub(crate) fn works_as_one_file(engine: Engine) {
     page.assert_well();
 }
 
-/// After a first visit the host may be gone: the page works, with the protocols that were opened.
+/// After the first visit the page works without its host, for the protocols that were opened.
 pub(crate) fn works_offline(engine: Engine) {
     let site = sites::plain();
     let address = site.address();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{address}?lang=en&autoplay=0#/p/paxos/one-round"));
     let wait_for = |run: &str| browser.until(run, || (page.fact("data-link").as_deref() == Some(run)).then_some(()));
-    // A link is there with the tools, which ask more of the protocol.
+    // The link appears once the tools have loaded.
     wait_for("#/p/paxos/one-round");
     page.go("#/p/raft/start");
     wait_for("#/p/raft/start");
     browser.script_later("const done = arguments[0]; navigator.serviceWorker.ready.then(() => done());", &[]);
-    // What was loaded before it was there is handed over.
+    // Files that were loaded before the service worker started are cached too.
     let kept = "const done = arguments[0];
         const look = async () => {
           const names = ['split_paxos.', 'split_paxos_asked.', 'split_raft_asked.'];
@@ -93,7 +93,7 @@ pub(crate) fn works_offline(engine: Engine) {
     browser.until("a dialog", || browser.has("dialog", "分享此次模拟").then_some(()));
 }
 
-/// A page that is open goes on with the files that it began with, also with those that it has not asked for yet.
+/// An open page keeps using the version that it started with, even for files that it has not requested yet.
 pub(crate) fn outlives_an_update(engine: Engine) {
     let site = sites::Renewed::first();
     let address = format!("{}?lang=en&autoplay=0", site.address());

@@ -1,4 +1,4 @@
-//! What a visitor does with mouse or finger: watch, crash, divide, write, go back, do something else, share.
+//! The main workflow with a pointer: watch, crash a node, partition, write, rewind, branch and share.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 
@@ -13,7 +13,7 @@ pub(crate) fn with_the_pointer(engine: Engine) {
     page.press_on_card(&first, "Crash");
     page.wait_for(&first, "Crashed");
     let second = page.leader_beside(&[&first]);
-    // From here on what happens must not depend on how fast the browser is.
+    // Pause, so that the next steps do not depend on the browser's speed.
     page.pause();
 
     let apart = page.nodes("Follower").into_iter().next().expect("two of five are a leader and a crashed node");
@@ -39,7 +39,7 @@ pub(crate) fn with_the_pointer(engine: Engine) {
     page.assert_well();
 }
 
-/// Puts these nodes into a group of their own, in the faults dialog.
+/// Partitions the given nodes from the others through the faults dialog.
 fn divide(page: &Page, apart: &[&str]) {
     let browser = page.browser();
     browser.click("button", "Faults");
@@ -60,7 +60,7 @@ fn write(page: &Page) {
     browser.until("the client's operation", || (!page.operations("c1").is_empty()).then_some(()));
 }
 
-/// The link of the share dialog shows the same moment of the same run in another window.
+/// Checks that the share dialog's links open the same position of the same run in another window.
 fn share_and_open(page: &Page, digest: &str) {
     let browser = page.browser();
     browser.click("button", "Share link");

@@ -1,4 +1,4 @@
-//! Hash tables, queues and a pasted text in the page, and the guide.
+//! The protocol guide, and the widgets of MapReduce, load balancing, Chord and data placement.
 
 use crate::converging::says;
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites, violations};

@@ -1,8 +1,8 @@
-//! What the clients saw is judged while the run goes on, and a verdict names the operations that contradict each other.
+//! The client history is checked as the run proceeds, and a verdict names the conflicting operations.
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 
-/// A majority that is one too small: both sides of a partition go on, and a client reads what was overwritten.
+/// With a quorum that is one too small, both sides of a partition make progress, and a client reads a stale value.
 const TWO_LEADERS: &str = "protocol raft
 set nodes=4 clients=3 seed=3
 mutant small-quorum
@@ -44,13 +44,13 @@ pub(crate) fn contradictions_are_named(engine: Engine) {
     let marked = browser.script("return [document.querySelectorAll('tr.history-conflict').length, document.querySelectorAll('.bar.history-conflict').length];", &[]);
     assert_eq!(marked, serde_json::json!([3, 3]), "rows and bars of the contradiction");
 
-    // An order that explains what holds can be played.
+    // The witness order of a model that holds can be played back.
     browser.click("button", "✓Sequential: holds");
     browser.click("button", "Play the order");
     let played = "return document.querySelectorAll('tr.history-played').length;";
     browser.until("an operation of the order", || (browser.script(played, &[]) == 1).then_some(()));
 
-    // An operation leads to the event that answered it, and to why it came out so.
+    // Clicking an operation explains its result and leads to the event that produced it.
     let press = "[...document.querySelectorAll('table.history .line-button')].find((button) => button.textContent === 'x → 2').click();";
     browser.script(press, &[]);
     let answers =
@@ -65,7 +65,7 @@ pub(crate) fn contradictions_are_named(engine: Engine) {
         browser.script(title, &[]).as_str().filter(|title| title.contains("n1")).map(|_| ())
     });
 
-    // Before the second write the history is another one.
+    // At the start of the run the history has no violation.
     browser.focus("slider", "Time in the run");
     browser.key(&consistory_browser_tests::Key::Home);
     browser.until("nothing to judge", || (!browser.has("button", "✗Linearizable: fails")).then_some(()));

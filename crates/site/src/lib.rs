@@ -4,6 +4,6 @@
 
 pub mod repository;
 pub mod server;
-mod single;
+mod single_file;
 
-pub use single::{gzip, page_in_one_file};
+pub use single_file::{gzip, page_in_one_file};

@@ -3,25 +3,25 @@
 use serde_json::{Value, json};
 
 use crate::browser::Browser;
-use crate::engine::given;
+use crate::engine::required_env;
 
 /// WCAG levels A and AA, in every version up to 2.2.
 const TAGS: [&str; 5] = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa"];
 
 /// Returns the accessibility violations of the current page, one line per rule and element.
 pub fn violations(browser: &Browser) -> Vec<String> {
-    let is_there = browser.script("return typeof window.axe === 'object'", &[]);
-    if is_there != json!(true) {
-        let path = given("CONSISTORY_AXE");
+    let is_loaded = browser.execute("return typeof window.axe === 'object'", &[]);
+    if is_loaded != json!(true) {
+        let path = required_env("CONSISTORY_AXE");
         let source = std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
-        browser.script(&format!("{source}\nwindow.axe = window.axe ?? axe;"), &[]);
+        browser.execute(&format!("{source}\nwindow.axe = window.axe ?? axe;"), &[]);
     }
     // Finish colour transitions first, so that contrast is measured on the final colours.
     let run = "const [tags, done] = arguments;
         for (const animation of document.getAnimations()) animation.finish();
         window.axe.run(document, { runOnly: { type: 'tag', values: tags }, resultTypes: ['violations'] })
           .then((results) => done(results.violations), (error) => done([{ id: String(error), nodes: [] }]));";
-    let found = browser.script_later(run, &[json!(TAGS)]);
+    let found = browser.execute_async(run, &[json!(TAGS)]);
     let rules = found.as_array().cloned().unwrap_or_default();
     rules.iter().flat_map(lines).collect()
 }

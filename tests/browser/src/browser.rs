@@ -1,436 +1,310 @@
-//! One browser and what a person does to it, without a word about the page that it shows.
+//! User actions and queries in one browser. Nothing here is specific to Consistory.
 
+use std::cell::Cell;
 use std::fmt::Display;
-use std::future::Future;
-use std::sync::{Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 use serde_json::{Value, json};
 use thirtyfour::components::SelectElement;
 use thirtyfour::error::WebDriverResult;
-use thirtyfour::session::scriptret::ScriptRet;
-use thirtyfour::{Key, Rect, WebDriver, WebElement, WindowHandle};
-use tokio::runtime::Runtime;
-use tokio::time::MissedTickBehavior;
+use thirtyfour::{Key, WebDriver, WebElement, WindowHandle};
 
-use crate::driver::{Driver, Turn};
-use crate::engine::{Engine, Launch};
-use crate::page::texts;
+use crate::engine::{Engine, Settings};
+use crate::page::strings;
+use crate::session::Session;
 
-/// How long a state may take to come about. Generous: two cores may be busy with twenty compilers, and then everything
-/// takes ten times as long. Below the two minutes after which a command to the driver is given up.
-const PATIENCE: Duration = Duration::from_secs(100);
-/// So much of it one look may use up.
-const LONGEST_TURN: Duration = Duration::from_secs(5);
-/// Time between two looks at what is waited for.
-const PAUSE: Duration = Duration::from_millis(40);
+/// Defines `find(role, name, group)` and `nameOf(element)`.
+const QUERIES: &str = include_str!("find.js");
 
-const FIND: &str = include_str!("find.js");
+/// Returns whether an element is in the same position two frames later, or after 100 ms if no frames are rendered.
+const IS_STABLE: &str = "const [element, done] = arguments;
+    const position = () => { const { left, top } = element.getBoundingClientRect(); return `${left} ${top}`; };
+    const before = position();
+    const compare = () => done(position() === before);
+    const timer = setTimeout(compare, 100);
+    requestAnimationFrame(() => requestAnimationFrame(() => { clearTimeout(timer); compare(); }));";
 
-/// A running browser, which a test has for itself; it ends when this is dropped, or waits for the next test.
+/// A browser that belongs to one test.
+///
+/// Controls are addressed by ARIA role and accessible name; a name that ends with `*` matches by prefix. Every method
+/// panics if the driver reports an error, stops responding, or the test's deadline passes.
 pub struct Browser {
-    engine: Engine,
-    launch: Launch,
-    /// There until this is dropped.
-    running: Option<Running>,
-    _turn: Turn,
+    session: Session,
+    /// Whether the first window still shows its initial blank page.
+    is_blank: Cell<bool>,
 }
-
-/// What runs, whichever test has it.
-struct Running {
-    runtime: Runtime,
-    session: WebDriver,
-    /// The window as it is at first.
-    window: Rect,
-    // After the session, because they are dropped in this order.
-    _driver: Driver,
-}
-
-/// Browsers for the next tests: one takes longer to start than most tests last. Every test has sites at ports of its own,
-/// thus storage of its own.
-static RESTED: Mutex<Vec<(Engine, Running)>> = Mutex::new(Vec::new());
-
-/// Whether an element is in the same place two frames later, or, where there are none, a moment later.
-const STANDS_STILL: &str = "const [element, done] = arguments;
-    const place = () => { const { left, top } = element.getBoundingClientRect(); return `${left} ${top}`; };
-    const before = place();
-    const tell = () => done(place() === before);
-    const timer = setTimeout(tell, 100);
-    requestAnimationFrame(() => requestAnimationFrame(() => { clearTimeout(timer); tell(); }));";
 
 impl Browser {
-    /// Starts a browser with an empty profile.
+    /// Starts a browser, or reuses one that an earlier test has finished with.
     pub fn start(engine: Engine) -> Self {
-        Self::start_as(engine, Launch::Plain)
+        Self::start_with(engine, Settings::Default)
     }
 
-    /// Starts a browser on a device with special wishes.
-    pub fn start_as(engine: Engine, launch: Launch) -> Self {
-        let turn = Turn::take(engine);
-        let rested = if launch == Launch::Plain { rested(engine) } else { None };
-        let running = rested.unwrap_or_else(|| Running::start(engine, launch));
-        Self { engine, launch, running: Some(running), _turn: turn }
+    /// Starts a browser with the given user settings.
+    pub fn start_with(engine: Engine, settings: Settings) -> Self {
+        Self { session: Session::start(engine, settings), is_blank: Cell::new(true) }
     }
 
-    /// Which engine it is.
+    /// Sets how long the whole test may take, counted from the start of the browser. The default is five minutes.
+    #[must_use]
+    pub fn with_deadline(self, timeout: Duration) -> Self {
+        self.session.set_timeout(timeout);
+        self
+    }
+
+    /// Returns the browser's engine.
     pub fn engine(&self) -> Engine {
-        self.engine
+        self.session.engine()
     }
 
-    /// Loads an address, from nothing: a change of the hash alone would not load the page again.
+    /// Loads a URL in a new document, even if it differs from the current URL only in its fragment.
     pub fn load(&self, address: &str) {
-        self.navigate("about:blank");
-        self.navigate(address);
-    }
-
-    /// What typing an address into the bar does.
-    pub fn navigate(&self, address: &str) {
-        self.done(address, self.session().goto(address));
+        if !self.is_blank.replace(false) {
+            self.session.run("load about:blank", self.webdriver().goto("about:blank"));
+        }
+        self.session.run(&format!("load {address}"), self.webdriver().goto(address));
     }
 
     /// Reloads the page.
     pub fn reload(&self) {
-        self.done("reload", self.session().refresh());
+        self.session.run("reload", self.webdriver().refresh());
     }
 
-    /// The result of a script's `return`.
-    pub fn script(&self, script: &str, arguments: &[Value]) -> Value {
-        self.done(script, self.session().execute(script, arguments.to_vec())).json().clone()
+    /// Runs a script and returns its result.
+    pub fn execute(&self, script: &str, arguments: &[Value]) -> Value {
+        self.session.run(script, self.webdriver().execute(script, arguments.to_vec())).json().clone()
     }
 
-    /// The result that a script hands to its last argument, a function.
-    pub fn script_later(&self, script: &str, arguments: &[Value]) -> Value {
-        self.done(script, self.session().execute_async(script, arguments.to_vec())).json().clone()
+    /// Runs a script and returns the value that it passes to its last argument, a callback.
+    pub fn execute_async(&self, script: &str, arguments: &[Value]) -> Value {
+        self.session.run(script, self.webdriver().execute_async(script, arguments.to_vec())).json().clone()
     }
 
-    /// The same, in a script that may call `find(role, name, group)` and `nameOf(element)`.
-    pub fn in_words(&self, script: &str, arguments: &[Value]) -> Value {
-        self.script(&format!("{FIND}\n{script}"), arguments)
+    /// Runs a script that may call `find(role, name, group)` and `nameOf(element)`, and returns its result.
+    pub fn execute_with_queries(&self, script: &str, arguments: &[Value]) -> Value {
+        let command = self.webdriver().execute(format!("{QUERIES}\n{script}"), arguments.to_vec());
+        self.session.run(script, command).json().clone()
     }
 
-    /// A command of Chromium's own protocol.
-    pub fn chromium(&self, command: &str, parameters: Value) -> Value {
-        self.done(command, self.session().cdp().send_raw(command, parameters))
+    /// Sends a command of the Chrome `DevTools` Protocol. Chromium only.
+    pub fn cdp(&self, command: &str, parameters: Value) -> Value {
+        self.session.run(command, self.webdriver().cdp().send_raw(command, parameters))
     }
 
-    /// Waits until something is there, or ends the test with what the page says at that moment.
-    pub fn until<T>(&self, what: impl Display, look: impl FnMut() -> Option<T>) -> T {
-        until(&self.running().runtime, look)
-            .unwrap_or_else(|| panic!("{:?} waited in vain for {what}\n{}", self.engine, self.state()))
+    /// Returns the console's errors and warnings since the last call, including failed requests. Chromium only.
+    pub fn console_problems(&self) -> Vec<String> {
+        let entries = self.session.run("read the console", self.webdriver().browser_log());
+        entries.iter().map(|entry| format!("{}: {}", entry.level, entry.message)).collect()
     }
 
-    /// Does something to the first element of a selector, such as `click()`, once there is one.
-    pub fn on(&self, selector: &str, deed: &str) {
+    /// Calls `poll` until it returns a value. `condition` completes "wait for …" in the failure message.
+    pub fn wait_until<T>(&self, condition: impl Display, poll: impl FnMut() -> Option<T>) -> T {
+        self.session.wait_until(&condition.to_string(), poll)
+    }
+
+    /// Waits for an element that matches a selector and evaluates `element.<call>`, such as `click()`.
+    pub fn call_on(&self, selector: &str, call: &str) {
         let script = format!(
             "const found = document.querySelector(arguments[0]);
-            if (found) found.{deed};
+            if (found) found.{call};
             return Boolean(found);"
         );
-        self.until(selector, || (self.script(&script, &[json!(selector)]) == json!(true)).then_some(()));
+        self.wait_until(selector, || (self.execute(&script, &[json!(selector)]) == json!(true)).then_some(()));
     }
 
-    /// How many controls of that role and name show; a name that ends with `*` stands for all that begin so.
+    /// Returns the number of visible controls with this role and name.
     pub fn count(&self, role: &str, name: &str) -> usize {
-        let found = self.in_words("return find(...arguments).length;", &[json!(role), json!(name)]);
+        let found = self.execute_with_queries("return find(...arguments).length;", &[json!(role), json!(name)]);
         usize::try_from(found.as_u64().unwrap_or(0)).unwrap_or(usize::MAX)
     }
 
-    /// Whether a control of that role and name shows.
+    /// Returns whether a control with this role and name is visible.
     pub fn has(&self, role: &str, name: &str) -> bool {
         self.count(role, name) > 0
     }
 
-    /// The same inside a group or region of that name.
-    pub fn has_inside(&self, role: &str, name: &str, group: &str) -> bool {
-        let found = self.in_words("return find(...arguments).length > 0;", &[json!(role), json!(name), json!(group)]);
-        found == json!(true)
+    /// Returns whether a control with this role and name is visible inside the named group or region.
+    pub fn has_within(&self, role: &str, name: &str, group: &str) -> bool {
+        let arguments = [json!(role), json!(name), json!(group)];
+        self.execute_with_queries("return find(...arguments).length > 0;", &arguments) == json!(true)
     }
 
-    /// The accessible names of all controls of a role that show.
+    /// Returns the accessible names of all visible controls with this role.
     pub fn names(&self, role: &str) -> Vec<String> {
-        texts(&self.in_words("return find(arguments[0], '*').map(nameOf);", &[json!(role)]))
+        strings(&self.execute_with_queries("return find(arguments[0], '*').map(nameOf);", &[json!(role)]))
     }
 
-    /// Waits for a control and presses it.
+    /// Waits for a control and clicks it.
     pub fn click(&self, role: &str, name: &str) {
-        self.click_inside(role, name, "");
+        self.click_within(role, name, "");
     }
 
-    /// The same inside a group or region of that name.
-    pub fn click_inside(&self, role: &str, name: &str, group: &str) {
-        self.until(format!("{role} “{name}” to press"), || self.press(role, name, group));
+    /// Waits for a control inside the named group or region and clicks it.
+    pub fn click_within(&self, role: &str, name: &str, group: &str) {
+        self.wait_until(format!("{role} “{name}” to be clicked"), || self.try_click(role, name, group));
     }
 
-    /// Presses a control if it is there now and stands still.
-    pub fn press(&self, role: &str, name: &str, group: &str) -> Option<()> {
+    /// Clicks a control if it is visible and not moving. Returns `None` otherwise.
+    pub fn try_click(&self, role: &str, name: &str, group: &str) -> Option<()> {
         let element = self.find(role, name, group)?;
-        // A press lands where the control stood: something above it may just have changed its height. And it may be replaced
-        // between the look and the press. Then another look follows.
-        let look = self.session().execute_async(STANDS_STILL, vec![element.to_json().ok()?]);
-        if self.wait(look).ok()?.json() != &json!(true) {
+        // The driver clicks at coordinates, so it would miss a control that a layout change is moving.
+        let is_stable = self.webdriver().execute_async(IS_STABLE, vec![element.to_json().ok()?]);
+        if self.session.try_run("check that the control is not moving", is_stable)?.json() != &json!(true) {
             return None;
         }
-        self.wait(element.click()).ok()
+        self.session.try_run("click", element.click())
     }
 
-    /// Gives a control the focus.
+    /// Waits for a control and focuses it.
     pub fn focus(&self, role: &str, name: &str) {
         let element = self.get(role, name);
-        self.done(name, element.focus());
+        self.session.run(&format!("focus {role} “{name}”"), element.focus());
     }
 
-    /// Moves the pointer over a control.
+    /// Waits for a control and moves the pointer onto it.
     pub fn hover(&self, role: &str, name: &str) {
-        self.until(format!("{role} “{name}” to point at"), || {
+        self.wait_until(format!("{role} “{name}” to be hovered"), || {
             let element = self.find(role, name, "")?;
-            self.wait(self.session().action_chain().move_to_element_center(&element).perform()).ok()
+            // By default a pointer move takes 250 ms.
+            let actions = self.webdriver().action_chain_with_delay(None, Some(Duration::ZERO));
+            self.session.try_run("move the pointer", actions.move_to_element_center(&element).perform())
         });
     }
 
-    /// Presses the pointer on a control at that part of its width, moves it to another part and lets go.
+    /// Drags horizontally across a control. `from` and `to` are fractions of its width.
     pub fn drag_along(&self, role: &str, name: &str, [from, to]: [f64; 2]) {
         self.drag_over(role, name, [from, 0.5], [to, 0.5]);
     }
 
-    /// Drags from one place on something to another; places are parts of its width and height.
+    /// Drags between two points of a control, which are given as fractions of its width and height.
     pub fn drag_over(&self, role: &str, name: &str, from: [f64; 2], to: [f64; 2]) {
         let element = self.get(role, name);
-        let size = self.done("size of a control", element.rect());
-        #[expect(clippy::cast_possible_truncation, reason = "pixels of a window")]
-        let place = |[x, y]: [f64; 2]| [(size.width * (x - 0.5)) as i64, (size.height * (y - 0.5)) as i64];
-        let ([x, y], to) = (place(from), place(to));
-        let chain = self.session().action_chain().move_to_element_with_offset(&element, x, y).click_and_hold();
-        self.done("drag", chain.move_by_offset(to[0] - x, to[1] - y).release().perform());
+        let size = self.session.run(&format!("measure {role} “{name}”"), element.rect());
+        #[expect(clippy::cast_possible_truncation, reason = "window coordinates are small")]
+        let offset = |[x, y]: [f64; 2]| [(size.width * (x - 0.5)) as i64, (size.height * (y - 0.5)) as i64];
+        let ([x, y], to) = (offset(from), offset(to));
+        let actions = self.webdriver().action_chain().move_to_element_with_offset(&element, x, y).click_and_hold();
+        self.session.run("drag", actions.move_by_offset(to[0] - x, to[1] - y).release().perform());
     }
 
-    /// Chooses an option of a list by its words.
-    pub fn choose(&self, list: &str, option: &str) {
-        self.until(format!("option “{option}” of “{list}”"), || {
+    /// Selects the option with this text in the named `<select>`.
+    pub fn select(&self, list: &str, option: &str) {
+        self.wait_until(format!("option “{option}” of “{list}” to be selected"), || {
             let element = self.find("combobox", list, "")?;
-            self.wait(async { SelectElement::new(&element).await?.select_by_exact_text(option).await }).ok()
+            self.session
+                .try_run("select", async { SelectElement::new(&element).await?.select_by_exact_text(option).await })
         });
     }
 
-    /// What is typed into a field, or chosen in a list.
+    /// Returns the value of a text field or `<select>`.
     pub fn value(&self, role: &str, name: &str) -> String {
-        self.done(name, self.get(role, name).prop("value")).unwrap_or_default()
+        let element = self.get(role, name);
+        self.session.run(&format!("read {role} “{name}”"), element.prop("value")).unwrap_or_default()
     }
 
-    /// Types into a field, in place of what it holds.
+    /// Replaces the content of a text field by typing.
     pub fn fill(&self, name: &str, text: &str) {
         let field = self.get("textbox", name);
-        self.done(name, async {
+        self.session.run(&format!("type {text:?} into “{name}”"), async {
             field.clear().await?;
             field.send_keys(text).await
         });
     }
 
-    /// Presses and releases keys, one after the other.
-    pub fn keys(&self, keys: &str) {
-        self.done("keys", self.session().action_chain().send_keys(keys).perform());
+    /// Presses and releases each key in turn.
+    pub fn send_keys(&self, keys: &str) {
+        self.session.run(&format!("type {keys:?}"), self.webdriver().action_chain().send_keys(keys).perform());
     }
 
     /// Presses and releases one key.
-    pub fn key(&self, key: &Key) {
-        self.keys(&key.value().to_string());
+    pub fn press_key(&self, key: &Key) {
+        let actions = self.webdriver().action_chain().send_keys(key.value().to_string());
+        self.session.run(&format!("press {key:?}"), actions.perform());
     }
 
-    /// Presses a key while another one is held.
-    pub fn chord(&self, held: &Key, key: &Key) {
-        let chain = self.session().action_chain().key_down(held.value());
-        self.done("keys", chain.send_keys(key.value().to_string()).key_up(held.value()).perform());
+    /// Presses a key while a modifier is held.
+    pub fn press_chord(&self, modifier: &Key, key: &Key) {
+        let actions = self.webdriver().action_chain().key_down(modifier.value());
+        let actions = actions.send_keys(key.value().to_string()).key_up(modifier.value());
+        self.session.run(&format!("press {modifier:?}+{key:?}"), actions.perform());
     }
 
-    /// Opens another window and goes on in it; gives the handle of the first.
+    /// Opens a window and switches to it. Returns the handle of the previous window.
     pub fn open_window(&self) -> WindowHandle {
-        self.go_to_new(self.session().new_window())
+        self.switch_to_new(self.webdriver().new_window())
     }
 
-    /// Opens another tab in front of the present one and goes on in it; gives the handle of the first.
+    /// Opens a tab in front of the current one and switches to it. Returns the handle of the previous tab.
     pub fn open_tab(&self) -> WindowHandle {
-        self.go_to_new(self.session().new_tab())
+        self.switch_to_new(self.webdriver().new_tab())
     }
 
-    fn go_to_new(&self, opening: impl Future<Output = WebDriverResult<WindowHandle>>) -> WindowHandle {
-        self.done("window", async {
-            let first = self.session().window().await?;
-            let second = opening.await?;
-            self.session().switch_to_window(second).await?;
-            Ok(first)
-        })
-    }
-
-    /// Closes this window and goes on in another one.
-    pub fn close_window_for(&self, other: WindowHandle) {
-        self.done("window", async {
-            self.session().close_window().await?;
-            self.session().switch_to_window(other).await
+    /// Closes the current window and switches to another.
+    pub fn close_window_and_switch_to(&self, other: WindowHandle) {
+        self.session.run("close the window", async {
+            self.webdriver().close_window().await?;
+            self.webdriver().switch_to_window(other).await
         });
     }
 
-    /// Goes on inside the first frame of the page, once it is there.
+    /// Waits for the page's first frame and switches to it.
     pub fn enter_frame(&self) {
-        self.until("a frame", || self.wait(self.session().enter_frame(0)).ok());
+        self.wait_until("a frame", || self.session.try_run("enter the frame", self.webdriver().enter_frame(0)));
     }
 
-    /// Goes on in the page around the frame.
+    /// Switches back to the top-level page.
     pub fn leave_frame(&self) {
-        self.done("leave the frame", self.session().enter_default_frame());
+        self.session.run("leave the frame", self.webdriver().enter_default_frame());
     }
 
-    /// Makes the page so large: the viewport, without the browser's own frame.
+    /// Sets the size of the viewport in CSS pixels.
     pub fn resize(&self, width: u32, height: u32) {
-        if self.engine == Engine::Chromium {
-            // A window is never as narrow as a phone.
+        if self.engine() == Engine::Chromium {
+            // A Chromium window cannot be as narrow as a phone.
             let size = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
-            self.chromium("Emulation.setDeviceMetricsOverride", size);
+            self.cdp("Emulation.setDeviceMetricsOverride", size);
             return;
         }
-        let frame = self.script("return [outerWidth - innerWidth, outerHeight - innerHeight]", &[]);
-        let frame = [0, 1].map(|place| u32::try_from(frame[place].as_i64().unwrap_or(0)).unwrap_or(0));
-        self.done("size", self.session().set_window_rect(0, 0, width + frame[0], height + frame[1]));
+        let border = self.execute("return [outerWidth - innerWidth, outerHeight - innerHeight]", &[]);
+        let border = [0, 1].map(|axis| u32::try_from(border[axis].as_i64().unwrap_or(0)).unwrap_or(0));
+        self.session.run("resize", self.webdriver().set_window_rect(0, 0, width + border[0], height + border[1]));
     }
 
-    /// Waits until everything has been laid out and stands where it will stay.
+    /// Waits for pending layout, and skips animations to their end.
     pub fn settle(&self) {
         let script = "const done = arguments[0];
             requestAnimationFrame(() => requestAnimationFrame(() => setTimeout(() => {
               for (const animation of document.getAnimations()) animation.finish();
               done();
             })));";
-        self.script_later(script, &[]);
+        self.execute_async(script, &[]);
     }
 
-    /// A picture of the viewport, as PNG.
-    pub fn picture(&self) -> Vec<u8> {
-        self.done("picture", self.session().screenshot_as_png())
+    /// Returns a PNG screenshot of the viewport.
+    pub fn screenshot(&self) -> Vec<u8> {
+        self.session.run("take a screenshot", self.webdriver().screenshot_as_png())
     }
 
-    fn running(&self) -> &Running {
-        self.running.as_ref().expect("it runs as long as the browser lives")
+    fn webdriver(&self) -> &WebDriver {
+        self.session.webdriver()
     }
 
-    fn session(&self) -> &WebDriver {
-        &self.running().session
+    fn switch_to_new(&self, open: impl Future<Output = WebDriverResult<WindowHandle>>) -> WindowHandle {
+        self.session.run("open a window", async {
+            let previous = self.webdriver().window().await?;
+            self.webdriver().switch_to_window(open.await?).await?;
+            Ok(previous)
+        })
     }
 
     fn find(&self, role: &str, name: &str, group: &str) -> Option<WebElement> {
-        let script = format!("{FIND}\nreturn find(...arguments)[0] ?? null;");
+        let script = format!("{QUERIES}\nreturn find(...arguments)[0] ?? null;");
         let arguments = vec![json!(role), json!(name), json!(group)];
-        let found = self.wait(self.session().execute(script, arguments)).ok()?;
+        let found = self.session.try_run("find the control", self.webdriver().execute(script, arguments))?;
         if found.json().is_null() { None } else { found.element().ok() }
     }
 
     fn get(&self, role: &str, name: &str) -> WebElement {
-        self.until(format!("{role} “{name}”"), || self.find(role, name, ""))
-    }
-
-    fn wait<T>(&self, command: impl Future<Output = T>) -> T {
-        self.running().runtime.block_on(command)
-    }
-
-    fn done<T>(&self, what: &str, command: impl Future<Output = WebDriverResult<T>>) -> T {
-        self.wait(command).unwrap_or_else(|error| {
-            let what: String = what.chars().take(200).collect();
-            panic!("{:?} refused: {what}: {error}\n{}", self.engine, self.state())
-        })
-    }
-
-    /// What a person would tell of the page when something went wrong.
-    fn state(&self) -> String {
-        let script = "const root = document.documentElement;
-            const attributes = [...root.attributes].map((one) => `${one.name}=${one.value.slice(0, 80)}`).join(' ');
-            return `at ${location.href.slice(0, 200)}\\n<html ${attributes}>\\n${document.body?.innerText.slice(0, 1200)}`;";
-        let said: WebDriverResult<ScriptRet> = self.wait(self.session().execute(script, Vec::new()));
-        match said {
-            Ok(said) => said.json().as_str().unwrap_or_default().to_owned(),
-            Err(error) => format!("(the page does not answer: {error})"),
-        }
-    }
-}
-
-impl Running {
-    fn start(engine: Engine, launch: Launch) -> Self {
-        let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build().expect("a runtime starts");
-        let driver = Driver::start(engine);
-        until(&runtime, || driver.is_listening().then_some(()))
-            .unwrap_or_else(|| panic!("the driver of {engine:?} does not listen"));
-        let capabilities = engine.capabilities(launch, driver.folder());
-        let session = runtime
-            .block_on(async { WebDriver::new(driver.address(), capabilities).await })
-            .unwrap_or_else(|error| panic!("{engine:?} does not start: {error:?}"));
-        let settings = async {
-            session.set_script_timeout(PATIENCE).await?;
-            session.set_page_load_timeout(PATIENCE).await?;
-            session.get_window_rect().await
-        };
-        let window = runtime.block_on(settings).expect("the session takes time-outs and has a window");
-        Self { runtime, session, window, _driver: driver }
-    }
-
-    /// Leaves one new window, as large as at first: what a test told the browser about a window ends with that window.
-    fn tidy(&self) -> WebDriverResult<()> {
-        self.runtime.block_on(async {
-            self.session.action_chain().reset_actions().await?;
-            let windows = self.session.windows().await?;
-            let new = self.session.new_tab().await?;
-            for window in windows {
-                self.session.switch_to_window(window).await?;
-                self.session.close_window().await?;
-            }
-            self.session.switch_to_window(new).await?;
-            let Rect { x, y, width, height } = self.window;
-            let [width, height] = [width, height].map(|length| u32::try_from(length).unwrap_or_default());
-            self.session.set_window_rect(x, y, width, height).await
-        })
-    }
-}
-
-/// A browser of that engine that waits for a test.
-fn rested(engine: Engine) -> Option<Running> {
-    let mut rested = all_rested();
-    let place = rested.iter().position(|(one, _)| *one == engine)?;
-    Some(rested.swap_remove(place).1)
-}
-
-fn all_rested() -> MutexGuard<'static, Vec<(Engine, Running)>> {
-    // The list is whole at any moment.
-    RESTED.lock().unwrap_or_else(PoisonError::into_inner)
-}
-
-impl Drop for Browser {
-    fn drop(&mut self) {
-        let Some(running) = self.running.take() else { return };
-        // What a failed test leaves behind is not known.
-        if self.launch == Launch::Plain && !std::thread::panicking() && running.tidy().is_ok() {
-            all_rested().push((self.engine, running));
-        } else {
-            // A browser that is gone already has nothing to end; its driver ends in any case.
-            let _ = running.runtime.block_on(running.session.quit());
-        }
-    }
-}
-
-/// The one place where the suite waits: looks again and again until there is something or patience ends.
-///
-/// A machine that stood still for minutes has not given the page that time, so a turn counts for a few seconds at most.
-fn until<T>(runtime: &Runtime, mut look: impl FnMut() -> Option<T>) -> Option<T> {
-    let mut waited = Duration::ZERO;
-    loop {
-        let turn = Instant::now();
-        if let Some(found) = look() {
-            return Some(found);
-        }
-        if waited > PATIENCE {
-            return None;
-        }
-        runtime.block_on(async {
-            let mut ticks = tokio::time::interval(PAUSE);
-            ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
-            // The first tick is at once.
-            ticks.tick().await;
-            ticks.tick().await;
-        });
-        waited += turn.elapsed().min(LONGEST_TURN);
+        self.wait_until(format!("{role} “{name}”"), || self.find(role, name, ""))
     }
 }

@@ -19,48 +19,56 @@ pub enum Engine {
 
 /// User settings that can only be chosen when the browser starts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Launch {
+pub enum Settings {
     /// The browser's defaults.
     #[default]
-    Plain,
+    Default,
     /// The user prefers reduced motion.
     ReducedMotion,
     /// The user prefers a dark colour scheme.
     Dark,
     /// The default font size is 32 pixels. Chromium only.
-    LargeLetters,
+    LargeFont,
 }
 
 impl Engine {
     /// Returns the driver's executable and the arguments that make it listen on `port`.
     pub(crate) fn driver(self, port: u16) -> (OsString, Vec<String>) {
         match self {
-            Self::Chromium => (given("CHROMEDRIVER"), vec![format!("--port={port}"), "--log-level=SEVERE".to_owned()]),
+            Self::Chromium => {
+                let logging = ["--log-level=SEVERE", "--enable-chrome-logs"].map(str::to_owned);
+                (required_env("CHROMEDRIVER"), [&[format!("--port={port}")], &logging[..]].concat())
+            }
             Self::Firefox => {
                 // By default all Firefox instances share one WebSocket port; 0 picks a free one.
                 let ports = [format!("--port={port}"), "--websocket-port=0".to_owned()];
-                (given("GECKODRIVER"), [&ports[..], &["--log=error".to_owned()]].concat())
+                (required_env("GECKODRIVER"), [&ports[..], &["--log=error".to_owned()]].concat())
             }
-            Self::WebKit => (given("WEBKITDRIVER"), vec![format!("--port={port}")]),
+            Self::WebKit => (required_env("WEBKITDRIVER"), vec![format!("--port={port}")]),
         }
     }
 
     /// Returns the capabilities to request from the driver. `profile` is an empty directory for the browser's profile.
-    pub(crate) fn capabilities(self, launch: Launch, profile: &Path) -> Capabilities {
+    ///
+    /// Each browser prints the page's console messages, so they can be saved even if it hangs or crashes.
+    pub(crate) fn capabilities(self, settings: Settings, profile: &Path) -> Capabilities {
         let options = match self {
-            Self::Chromium => ("goog:chromeOptions", chromium(launch, profile)),
-            Self::Firefox => ("moz:firefoxOptions", firefox(launch)),
+            Self::Chromium => ("goog:chromeOptions", chromium(settings, profile)),
+            Self::Firefox => ("moz:firefoxOptions", firefox(settings)),
             Self::WebKit => ("webkitgtk:browserOptions", webkit()),
         };
         let mut capabilities = serde_json::Map::new();
         capabilities.insert(options.0.to_owned(), options.1);
         // The page never opens a native alert, so one that appears fails the test.
         capabilities.insert("unhandledPromptBehavior".to_owned(), json!("dismiss and notify"));
+        if self == Self::Chromium {
+            capabilities.insert("goog:loggingPrefs".to_owned(), json!({ "browser": "WARNING" }));
+        }
         capabilities.into()
     }
 }
 
-fn chromium(launch: Launch, profile: &Path) -> Value {
+fn chromium(settings: Settings, profile: &Path) -> Value {
     let mut arguments: Vec<String> = [
         "--headless=new",
         "--no-sandbox",
@@ -71,32 +79,34 @@ fn chromium(launch: Launch, profile: &Path) -> Value {
         "--disable-background-networking",
         "--disable-component-update",
         "--disable-sync",
+        "--enable-logging=stderr",
         "--lang=en-US",
         "--window-size=1440,1000",
     ]
     .map(str::to_owned)
     .to_vec();
     arguments.push(format!("--user-data-dir={}", profile.display()));
-    let mut letters = 16;
-    match launch {
-        Launch::Plain => {}
-        Launch::ReducedMotion => arguments.push("--force-prefers-reduced-motion".to_owned()),
-        Launch::Dark => arguments.push("--force-dark-mode".to_owned()),
-        Launch::LargeLetters => letters = 32,
+    let mut font_size = 16;
+    match settings {
+        Settings::Default => {}
+        Settings::ReducedMotion => arguments.push("--force-prefers-reduced-motion".to_owned()),
+        Settings::Dark => arguments.push("--force-dark-mode".to_owned()),
+        Settings::LargeFont => font_size = 32,
     }
-    let preferences = json!({ "webkit": { "webprefs": { "default_font_size": letters } } });
-    json!({ "binary": given_text("CONSISTORY_CHROMIUM"), "args": arguments, "prefs": preferences })
+    let preferences = json!({ "webkit": { "webprefs": { "default_font_size": font_size } } });
+    json!({ "binary": required_env_string("CONSISTORY_CHROMIUM"), "args": arguments, "prefs": preferences })
 }
 
-fn firefox(launch: Launch) -> Value {
-    let reduced = i32::from(launch == Launch::ReducedMotion);
-    let dark = i32::from(launch == Launch::Dark);
+fn firefox(settings: Settings) -> Value {
+    let reduced = i32::from(settings == Settings::ReducedMotion);
+    let dark = i32::from(settings == Settings::Dark);
     json!({
-        "binary": given_text("CONSISTORY_FIREFOX"),
+        "binary": required_env_string("CONSISTORY_FIREFOX"),
         "args": ["-headless", "--width=1440", "--height=1000"],
         "prefs": {
             "ui.prefersReducedMotion": reduced,
             "ui.systemUsesDarkTheme": dark,
+            "devtools.console.stdout.content": true,
             "intl.accept_languages": "en-US, en",
             // Turn off background network traffic.
             "app.update.enabled": false,
@@ -109,16 +119,16 @@ fn firefox(launch: Launch) -> Value {
 }
 
 fn webkit() -> Value {
-    json!({ "binary": given_text("CONSISTORY_MINIBROWSER"), "args": ["--automation"] })
+    json!({ "binary": required_env_string("CONSISTORY_MINIBROWSER"), "args": ["--automation", "--enable-write-console-messages-to-stdout=true"] })
 }
 
 /// Returns an environment variable that `cargo xtask test` sets for the suite, and panics if it is missing.
-pub(crate) fn given(name: &str) -> OsString {
+pub(crate) fn required_env(name: &str) -> OsString {
     std::env::var_os(name).unwrap_or_else(|| {
         panic!("{name} is not set; `cargo xtask test --only browsers` runs this suite with all it needs")
     })
 }
 
-fn given_text(name: &str) -> String {
-    given(name).to_string_lossy().into_owned()
+fn required_env_string(name: &str) -> String {
+    required_env(name).to_string_lossy().into_owned()
 }

@@ -1,22 +1,28 @@
-//! Drives the built page in three real browsers over `WebDriver`. The tests themselves are in `tests/`.
+//! Drives the built page in three browsers over `WebDriver`. The tests themselves are in `tests/`.
 //!
-//! [`Browser`] is one window of one engine and everything that a person does to it; [`Page`] is Consistory in that
-//! window, in the words that a visitor reads; [`sites`] are the hosts that it is served from. Drivers, browsers and
-//! servers are on loopback and end with the value that started them.
+//! [`Browser`] performs user actions in one browser, [`Page`] is a page object for Consistory, and [`sites`] has the
+//! hosts that serve it. Drivers, browsers and servers listen on loopback only.
+//!
+//! Every driver command, every wait and every test has a time limit. A test that fails leaves a screenshot, the console
+//! output and a log of its steps in `target/browser-failures/`, and its browser is killed.
 
+mod artifacts;
 mod axe;
 mod browser;
 mod driver;
 mod engine;
-mod fits;
+mod instance;
+mod layout;
 mod page;
+mod session;
 pub mod sites;
-mod words;
+mod stopwatch;
+mod translations;
 
 pub use axe::violations;
 pub use browser::Browser;
-pub use engine::{Engine, Launch};
-pub use fits::misfits;
-pub use page::{Page, Rest, texts};
+pub use engine::{Engine, Settings};
+pub use layout::layout_problems;
+pub use page::{Page, Position, strings};
 pub use thirtyfour::Key;
-pub use words::untranslated;
+pub use translations::untranslated;

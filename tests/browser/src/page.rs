@@ -14,7 +14,7 @@ pub struct Page<'browser> {
 
 /// The position of a paused run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Rest {
+pub struct Position {
     /// Virtual time in microseconds.
     pub time_us: u64,
     /// The number of events processed so far.
@@ -27,13 +27,13 @@ impl<'browser> Page<'browser> {
     /// Loads `address` and waits until the page is ready.
     pub fn open(browser: &'browser Browser, address: &str) -> Self {
         browser.load(address);
-        Self::here(browser)
+        Self::attach(browser)
     }
 
     /// Waits until the page in the current window or frame is ready.
-    pub fn here(browser: &'browser Browser) -> Self {
+    pub fn attach(browser: &'browser Browser) -> Self {
         let page = Self { browser };
-        browser.until("the page to be ready", || (page.fact("data-ready")? == "true").then_some(()));
+        browser.wait_until("the page to be ready", || (page.attribute("data-ready")? == "true").then_some(()));
         page
     }
 
@@ -43,30 +43,30 @@ impl<'browser> Page<'browser> {
     }
 
     /// Returns an attribute of the root element.
-    pub fn fact(&self, name: &str) -> Option<String> {
+    pub fn attribute(&self, name: &str) -> Option<String> {
         let script = "return document.documentElement.getAttribute(arguments[0])";
-        self.browser.script(script, &[json!(name)]).as_str().map(str::to_owned)
+        self.browser.execute(script, &[json!(name)]).as_str().map(str::to_owned)
     }
 
     /// Waits until the run is paused and returns its position.
-    pub fn rest(&self) -> Rest {
-        self.rest_where("the run to rest", |_| true)
+    pub fn position(&self) -> Position {
+        self.wait_for_position("the run to pause", |_| true)
     }
 
     /// Waits until the run is paused at a position that satisfies `condition`, and returns that position.
-    pub fn rest_where(&self, what: &str, is_it: impl Fn(&Rest) -> bool) -> Rest {
+    pub fn wait_for_position(&self, what: &str, condition: impl Fn(&Position) -> bool) -> Position {
         let script = "const { time, steps, digest } = document.documentElement.dataset; return [time, steps, digest];";
-        self.browser.until(what, || {
-            let facts = self.browser.script(script, &[]);
-            let number = |place: usize| facts[place].as_str()?.parse().ok();
-            let rest = Rest { time_us: number(0)?, steps: number(1)?, digest: facts[2].as_str()?.to_owned() };
-            is_it(&rest).then_some(rest)
+        self.browser.wait_until(what, || {
+            let values = self.browser.execute(script, &[]);
+            let number = |index: usize| values[index].as_str()?.parse().ok();
+            let rest = Position { time_us: number(0)?, steps: number(1)?, digest: values[2].as_str()?.to_owned() };
+            condition(&rest).then_some(rest)
         })
     }
 
     /// Opens the run that a URL fragment names, without reloading the page.
-    pub fn go(&self, fragment: &str) {
-        self.browser.script("location.hash = arguments[0]", &[json!(fragment)]);
+    pub fn set_fragment(&self, fragment: &str) {
+        self.browser.execute("location.hash = arguments[0]", &[json!(fragment)]);
     }
 
     /// Waits for the share dialog's text field and puts a scenario into it. Works in any language.
@@ -74,18 +74,20 @@ impl<'browser> Page<'browser> {
         let script = "const field = document.getElementById('open-text');
             if (field) field.value = arguments[0];
             return Boolean(field);";
-        self.browser.until("the field for a link or a scenario", || {
-            (self.browser.script(script, &[json!(text)]) == json!(true)).then_some(())
+        self.browser.wait_until("the field for a link or a scenario", || {
+            (self.browser.execute(script, &[json!(text)]) == json!(true)).then_some(())
         });
     }
 
     /// Opens a scenario through the share dialog and waits until it has loaded, because loading changes the selected
     /// panel.
-    pub fn open_text(&self, text: &str) {
+    pub fn open_scenario(&self, text: &str) {
         self.browser.click("button", "Share link");
         self.paste(text);
         self.browser.click("button", "Open");
-        self.browser.until("the run of the text", || self.fact("data-link")?.starts_with("#/s/").then_some(()));
+        self.browser.wait_until("the pasted scenario to open", || {
+            self.attribute("data-link")?.starts_with("#/s/").then_some(())
+        });
     }
 
     /// Returns the accessible name of each node card, such as `n1, Leader, term 2`.
@@ -95,55 +97,57 @@ impl<'browser> Page<'browser> {
 
     /// Returns the nodes that have a role or status, such as `Leader` or `Crashed`.
     pub fn nodes(&self, role: &str) -> Vec<String> {
-        let of = |card: &String| {
+        let node_with_role = |card: &String| {
             let mut parts = card.split(", ");
             let node = parts.next()?;
             (parts.next()? == role).then(|| node.to_owned())
         };
-        self.cards().iter().filter_map(of).collect()
+        self.cards().iter().filter_map(node_with_role).collect()
     }
 
     /// Waits for a leader that is not in `known`, and returns it.
-    pub fn leader_beside(&self, known: &[&str]) -> String {
-        self.browser.until("a leader", || self.nodes("Leader").into_iter().find(|node| !known.contains(&node.as_str())))
+    pub fn wait_for_leader_except(&self, known: &[&str]) -> String {
+        self.browser
+            .wait_until("a leader", || self.nodes("Leader").into_iter().find(|node| !known.contains(&node.as_str())))
     }
 
     /// Waits until a node has a role or status.
-    pub fn wait_for(&self, node: &str, role: &str) {
-        self.browser
-            .until(format!("{node} to be {role}"), || self.nodes(role).iter().any(|one| one == node).then_some(()));
+    pub fn wait_for_role(&self, node: &str, role: &str) {
+        self.browser.wait_until(format!("{node} to be {role}"), || {
+            self.nodes(role).iter().any(|one| one == node).then_some(())
+        });
     }
 
     /// Hovers over a node's card to reveal its buttons, and clicks one.
-    pub fn press_on_card(&self, node: &str, button: &str) {
+    pub fn click_on_card(&self, node: &str, button: &str) {
         self.browser.hover("article", &format!("{node}, *"));
-        self.browser.click_inside("button", button, &format!("What to do to {node}"));
+        self.browser.click_within("button", button, &format!("What to do to {node}"));
     }
 
     /// Returns whether the run is playing.
-    pub fn plays(&self) -> bool {
-        self.browser.has_inside("button", "Pause", PLAYBACK)
+    pub fn is_playing(&self) -> bool {
+        self.browser.has_within("button", "Pause", PLAYBACK)
     }
 
     /// Starts playback if the run is paused.
     pub fn play(&self) {
-        if !self.plays() {
-            self.browser.click_inside("button", "Play", PLAYBACK);
-            self.browser.until("time to run", || self.fact("data-digest").is_none().then_some(()));
+        if !self.is_playing() {
+            self.browser.click_within("button", "Play", PLAYBACK);
+            self.browser.wait_until("playback to start", || self.attribute("data-digest").is_none().then_some(()));
         }
     }
 
     /// Pauses the run if it is playing, and returns its position.
-    pub fn pause(&self) -> Rest {
-        self.browser.until("time to stand still", || {
-            if !self.plays() {
+    pub fn pause(&self) -> Position {
+        self.browser.wait_until("playback to pause", || {
+            if !self.is_playing() {
                 return Some(());
             }
             // The click fails if the run has just paused by itself, as at a story line; the next poll sees that.
-            let _ = self.browser.press("button", "Pause", PLAYBACK);
+            let _ = self.browser.try_click("button", "Pause", PLAYBACK);
             None
         });
-        self.rest()
+        self.position()
     }
 
     /// Returns the 1-based number of the current branch and the number of branches.
@@ -154,10 +158,10 @@ impl<'browser> Page<'browser> {
     }
 
     /// Returns the text of every error notice.
-    pub fn complaints(&self) -> Vec<String> {
+    pub fn error_notices(&self) -> Vec<String> {
         let script =
             "return [...document.querySelectorAll('.notice-problem .notice-text')].map((one) => one.textContent)";
-        texts(&self.browser.script(script, &[]))
+        strings(&self.browser.execute(script, &[]))
     }
 
     /// Returns the operations that a client shows, each prefixed with its status mark: `✓write x 1`.
@@ -165,33 +169,33 @@ impl<'browser> Page<'browser> {
         let script = "const clients = [...document.querySelectorAll('.client')];
             const client = clients.find((one) => one.querySelector('.client-name').textContent === arguments[0]);
             return [...(client?.querySelectorAll('.operation:not(.operation-none)') ?? [])].map((one) => one.textContent);";
-        texts(&self.browser.script(script, &[json!(client)]))
+        strings(&self.browser.execute(script, &[json!(client)]))
     }
 
     /// Waits until a client's operation has a status mark: `✓` succeeded, `…` pending, `✗` failed, `?` unknown.
     pub fn wait_for_operation(&self, client: &str, mark: &str, operation: &str) {
-        let begins = format!("{mark}{operation}");
-        self.browser.until(format!("{client} to show {begins}"), || {
-            self.operations(client).iter().any(|shown| shown.starts_with(&begins)).then_some(())
+        let prefix = format!("{mark}{operation}");
+        self.browser.wait_until(format!("{client} to show {prefix}"), || {
+            self.operations(client).iter().any(|shown| shown.starts_with(&prefix)).then_some(())
         });
     }
 
     /// Asserts that the page shows neither its fatal error box nor an error notice.
-    pub fn assert_well(&self) {
-        let broken = self.browser.script("return document.getElementById('failure')?.hidden === false", &[]);
+    pub fn assert_no_errors(&self) {
+        let has_failed = self.browser.execute("return document.getElementById('failure')?.hidden === false", &[]);
         assert_eq!(
-            broken,
+            has_failed,
             json!(false),
             "{:?}: the page stopped: {:?}",
             self.browser.engine(),
-            self.fact("data-failure")
+            self.attribute("data-failure")
         );
-        assert_eq!(self.complaints(), [""; 0], "{:?}", self.browser.engine());
+        assert_eq!(self.error_notices(), [""; 0], "{:?}", self.browser.engine());
     }
 }
 
 /// Returns the strings of a JSON array.
-pub fn texts(values: &Value) -> Vec<String> {
+pub fn strings(values: &Value) -> Vec<String> {
     let values = values.as_array().cloned().unwrap_or_default();
     values.iter().filter_map(Value::as_str).map(str::to_owned).collect()
 }

@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 
 use consistory_site::server::{Server, Site};
 
-use crate::engine::given;
+use crate::engine::required_env;
 
 /// A strict content security policy, which allows everything that the page may need.
 const POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'";
@@ -12,7 +12,7 @@ const POLICY: &str = "default-src 'self'; script-src 'self' 'wasm-unsafe-eval'";
 const PATH: &str = "/some/sub/path/";
 
 fn dist() -> PathBuf {
-    let dist = PathBuf::from(given("CONSISTORY_DIST"));
+    let dist = PathBuf::from(required_env("CONSISTORY_DIST"));
     assert!(dist.join("index.html").is_file(), "{} holds no built page; `cargo xtask build` makes it", dist.display());
     dist
 }
@@ -32,7 +32,7 @@ pub fn embeddable() -> Server {
 }
 
 /// Serves the page under a sub-path to any origin, and lets browsers cache it for ten minutes, as many hosts do.
-pub fn kept() -> Server {
+pub fn cacheable() -> Server {
     let site = Site::new(dist()).under(PATH).with_header("Cache-Control", "max-age=600");
     start(site.with_header("Access-Control-Allow-Origin", "*"))
 }
@@ -43,58 +43,61 @@ pub fn plain() -> Server {
 }
 
 /// Serves the page from a host that does not know the wasm media type.
-pub fn unaware() -> Server {
+pub fn without_wasm_media_type() -> Server {
     start(Site::new(dist()).with_wasm_as("application/octet-stream"))
 }
 
 /// Returns the `file:` URL of the built page.
-pub fn on_a_disk() -> String {
+pub fn file_url() -> String {
     format!("file://{}", dist().join("index.html").display())
 }
 
 /// Copies the built page into a temporary directory, where a test can modify it.
-fn copied() -> tempfile::TempDir {
-    let folder = tempfile::tempdir().expect("the system has a folder for temporary files");
-    for entry in std::fs::read_dir(dist()).expect("the built page") {
-        let entry = entry.expect("a folder can be listed");
-        std::fs::copy(entry.path(), folder.path().join(entry.file_name())).expect("the folder is ours");
+fn copy_of_dist() -> tempfile::TempDir {
+    let folder = tempfile::tempdir().expect("create a temporary directory");
+    for entry in std::fs::read_dir(dist()).expect("the built page is readable") {
+        let entry = entry.expect("the directory is readable");
+        std::fs::copy(entry.path(), folder.path().join(entry.file_name()))
+            .expect("the temporary directory is writable");
     }
     folder
 }
 
 /// Returns a copy of the page with the Popover API and CSS anchor positioning disabled.
-fn without_popovers() -> tempfile::TempDir {
-    let folder = copied();
-    let change = |name: &str, old: &str, new: &str| {
+fn copy_without_popovers() -> tempfile::TempDir {
+    let folder = copy_of_dist();
+    let replace = |name: &str, old: &str, new: &str| {
         let path = folder.path().join(name);
-        let text = std::fs::read_to_string(&path).expect("it is there");
-        assert!(text.contains(old), "{name} does not say {old} any more");
-        std::fs::write(path, text.replace(old, new)).expect("the folder is ours");
+        let text = std::fs::read_to_string(&path).expect("the built page has this file");
+        assert!(text.contains(old), "{name} no longer contains {old}");
+        std::fs::write(path, text.replace(old, new)).expect("the temporary directory is writable");
     };
-    change("index.html", "<head>", &format!("<head>{}", include_str!("without_popovers.html")));
-    let names = std::fs::read_dir(dist()).expect("the built page").map(|entry| entry.expect("it can be listed"));
+    replace("index.html", "<head>", &format!("<head>{}", include_str!("without_popovers.html")));
+    let names = std::fs::read_dir(dist())
+        .expect("the built page is readable")
+        .map(|entry| entry.expect("the directory is readable"));
     let mut names = names.map(|entry| entry.file_name().to_string_lossy().into_owned());
-    let panels = names.find(|name| name.starts_with("panels-")).expect("it has styles");
-    change(&panels, "position-area", "position-unknown");
+    let panels = names.find(|name| name.starts_with("panels-")).expect("the built page has a panels stylesheet");
+    replace(&panels, "position-area", "position-unknown");
     folder
 }
 
 /// Serves a page that behaves as in a browser without popovers.
-pub fn older() -> Host {
-    let folder = without_popovers();
+pub fn without_popovers() -> Host {
+    let folder = copy_without_popovers();
     Host { server: start(Site::new(folder.path())), _folder: folder }
 }
 
 /// A host to which a new version of the page can be deployed.
-pub struct Renewed {
+pub struct Updatable {
     folder: tempfile::TempDir,
     server: Server,
 }
 
-impl Renewed {
+impl Updatable {
     /// Serves the first version.
-    pub fn first() -> Self {
-        let folder = copied();
+    pub fn start() -> Self {
+        let folder = copy_of_dist();
         let server = start(Site::new(folder.path()));
         Self { folder, server }
     }
@@ -105,34 +108,35 @@ impl Renewed {
     }
 
     /// Deploys a new version, in which the file whose name contains `part` has a different name.
-    pub fn renew(&self, part: &str) {
+    pub fn deploy_update(&self, part: &str) {
         let script = self.folder.path().join("offline.js");
-        let text = std::fs::read_to_string(&script).expect("it is there");
-        let old = text.split('"').find(|name| name.contains(part)).expect("the file is kept");
+        let text = std::fs::read_to_string(&script).expect("the built page has this file");
+        let old = text.split('"').find(|name| name.contains(part)).expect("the service worker lists the file");
         let new = format!("another-{old}");
-        std::fs::rename(self.folder.path().join(old), self.folder.path().join(&new)).expect("the folder is ours");
-        std::fs::write(&script, text.replace(old, &new)).expect("the folder is ours");
+        std::fs::rename(self.folder.path().join(old), self.folder.path().join(&new))
+            .expect("the temporary directory is writable");
+        std::fs::write(&script, text.replace(old, &new)).expect("the temporary directory is writable");
     }
 }
 
 /// The single-file page, on disk.
-pub struct OneFile(tempfile::TempDir);
+pub struct SingleFile(tempfile::TempDir);
 
-impl OneFile {
+impl SingleFile {
     /// Bundles the built page.
-    pub fn written() -> Self {
-        Self::of(&dist())
+    pub fn new() -> Self {
+        Self::from_dist(&dist())
     }
 
     /// Bundles a page that behaves as in a browser without popovers.
-    pub fn older() -> Self {
-        Self::of(without_popovers().path())
+    pub fn without_popovers() -> Self {
+        Self::from_dist(copy_without_popovers().path())
     }
 
-    fn of(dist: &Path) -> Self {
-        let folder = tempfile::tempdir().expect("the system has a folder for temporary files");
-        let page = consistory_site::page_in_one_file(dist).expect("the built page");
-        std::fs::write(folder.path().join("consistory.html"), page).expect("the folder is ours");
+    fn from_dist(dist: &Path) -> Self {
+        let folder = tempfile::tempdir().expect("create a temporary directory");
+        let page = consistory_site::page_in_one_file(dist).expect("the built page is readable");
+        std::fs::write(folder.path().join("consistory.html"), page).expect("the temporary directory is writable");
         Self(folder)
     }
 
@@ -143,8 +147,8 @@ impl OneFile {
 }
 
 /// Serves `index.html` without its assets, which is what a browser gets if the URL lacks its trailing slash.
-pub fn alone() -> Host {
-    Host::new(&std::fs::read_to_string(dist().join("index.html")).expect("it is there"))
+pub fn index_only() -> Host {
+    Host::new(&std::fs::read_to_string(dist().join("index.html")).expect("the built page has this file"))
 }
 
 /// A host with a different origin from the page's. Most tests use one to embed the page.
@@ -156,8 +160,8 @@ pub struct Host {
 impl Host {
     /// Serves `html` as the index page.
     pub fn new(html: &str) -> Self {
-        let folder = tempfile::tempdir().expect("the system has a folder for temporary files");
-        std::fs::write(folder.path().join("index.html"), html).expect("the folder is ours");
+        let folder = tempfile::tempdir().expect("create a temporary directory");
+        std::fs::write(folder.path().join("index.html"), html).expect("the temporary directory is writable");
         Self { server: start(Site::new(folder.path())), _folder: folder }
     }
 

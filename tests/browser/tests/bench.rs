@@ -10,7 +10,7 @@ const FRAMES: usize = 300;
 
 /// Measures the time from the start of the page's frame callback until the main thread is free again: script, Yew
 /// rendering, style, layout and paint. A message posted inside the callback is delivered once the frame's work is done.
-const MEASURE: &str = "
+const MEASURE_FRAMES: &str = "
     const [count, done] = arguments;
     const ask = window.requestAnimationFrame;
     const scripts = [], frames = [];
@@ -31,7 +31,7 @@ const MEASURE: &str = "
     });";
 
 /// Records the time at which the page becomes ready.
-const WATCH: &str = "
+const RECORD_READY_TIME: &str = "
     new MutationObserver(() => {
       const root = document.documentElement;
       if (root?.dataset.ready && !window.readyAt) window.readyAt = performance.now();
@@ -42,34 +42,34 @@ fn print(name: &str, value: f64, unit: &str) {
     println!("\n{name:<32} {value:>10.2} {unit}");
 }
 
-fn is_asked_for() -> bool {
+fn is_enabled() -> bool {
     std::env::var_os("CONSISTORY_BENCH").is_some()
 }
 
 /// Prints the median frame times of the playing run.
 fn measure_frames(browser: &Browser, name: &str) {
-    let medians = browser.script_later(MEASURE, &[json!(FRAMES)]);
-    let median = |place: usize| medians[place].as_f64().expect("a time in milliseconds");
+    let medians = browser.execute_async(MEASURE_FRAMES, &[json!(FRAMES)]);
+    let median = |index: usize| medians[index].as_f64().expect("a time in milliseconds");
     print(&format!("{name}_script"), median(0), "ms median");
     print(name, median(1), "ms median");
 }
 
 /// Frame time with five nodes at the default speed. The target is at most 4 ms.
 #[test]
-#[ignore = "a measurement; `cargo xtask bench` runs it"]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
 fn frame_ms() {
-    if !is_asked_for() {
+    if !is_enabled() {
         return;
     }
     let site = sites::strict();
     let browser = Browser::start(Engine::Chromium);
     let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
-    page.leader_beside(&[]);
+    page.wait_for_leader_except(&[]);
     measure_frames(&browser, "frame_ms");
 }
 
 /// Nine nodes, a heartbeat every 20 ms, and latencies of seconds.
-const BUSY: &str = "protocol raft
+const MANY_MESSAGES: &str = "protocol raft
 set nodes=9 seed=1 latency=1s..2s election_timeout=20s..40s heartbeat=20ms
 at 0ms timeout n1
 await leader within 60s
@@ -78,23 +78,23 @@ run 3s
 
 /// Frame time with a thousand messages in flight. The target is at most 8 ms.
 #[test]
-#[ignore = "a measurement; `cargo xtask bench` runs it"]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
 fn frame_ms_with_1000_messages() {
-    if !is_asked_for() {
+    if !is_enabled() {
         return;
     }
     let site = sites::strict();
     let browser = Browser::start(Engine::Chromium);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    page.open_text(BUSY);
+    page.open_scenario(MANY_MESSAGES);
     browser.click("tab", "Messages");
     browser.focus("slider", "Time in the run");
-    browser.key(&consistory_browser_tests::Key::End);
+    browser.press_key(&consistory_browser_tests::Key::End);
     let in_flight = "const rows = document.querySelectorAll('.flight').length;
         const more = document.querySelector('.flights + .empty')?.textContent.match(/\\d[\\d,]*/)?.[0] ?? '0';
         return rows + Number(more.replaceAll(',', ''));";
-    let count =
-        browser.until("many messages", || browser.script(in_flight, &[]).as_f64().filter(|count| *count >= 1000.0));
+    let count = browser
+        .wait_until("many messages", || browser.execute(in_flight, &[]).as_f64().filter(|count| *count >= 1000.0));
     print("messages_in_flight", count, "messages");
     browser.click("tab", "Log");
     page.play();
@@ -103,14 +103,14 @@ fn frame_ms_with_1000_messages() {
 
 /// Time until the page is interactive, from the start of navigation and from the last byte of the wasm.
 #[test]
-#[ignore = "a measurement; `cargo xtask bench` runs it"]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
 fn interactive_ms() {
-    if !is_asked_for() {
+    if !is_enabled() {
         return;
     }
     let site = sites::strict();
     let browser = Browser::start(Engine::Chromium);
-    browser.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": WATCH }));
+    browser.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": RECORD_READY_TIME }));
     let mut times: Vec<[f64; 2]> = (0..7).map(|_| time_of_one_load(&browser, &site.address())).collect();
     times.sort_by(|one, other| one[1].total_cmp(&other[1]));
     let [wasm, ready] = times[times.len() / 2];
@@ -122,12 +122,12 @@ fn time_of_one_load(browser: &Browser, address: &str) -> [f64; 2] {
     Page::open(browser, &format!("{address}?lang=en"));
     let script = "const wasm = performance.getEntriesByType('resource').find((one) => one.name.endsWith('.wasm'));
         return [wasm?.responseEnd ?? null, window.readyAt ?? null];";
-    let times: Value = browser.script(script, &[]);
-    [0, 1].map(|place| times[place].as_f64().expect("the page is ready, so both happened"))
+    let times: Value = browser.execute(script, &[]);
+    [0, 1].map(|index| times[index].as_f64().expect("a ready page has both timestamps"))
 }
 
 /// Five nodes that serve eight busy clients, which makes fifty thousand events.
-const CROWDED: &str = "protocol raft
+const MANY_EVENTS: &str = "protocol raft
 set nodes=5 clients=8 seed=1 latency=1ms..2ms
 at 20ms timeout n1
 await leader within 1s
@@ -166,29 +166,29 @@ const ZOOM_OUT: &str = "
 
 /// Frame rate while panning a space-time diagram of fifty thousand events. The target is at least 50 frames a second.
 #[test]
-#[ignore = "a measurement; `cargo xtask bench` runs it"]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
 fn space_time_fps() {
-    if !is_asked_for() {
+    if !is_enabled() {
         return;
     }
     let site = sites::strict();
     let browser = Browser::start(Engine::Chromium);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    page.open_text(CROWDED);
+    page.open_scenario(MANY_EVENTS);
     browser.focus("slider", "Time in the run");
-    browser.key(&consistory_browser_tests::Key::End);
-    let events = page.rest_where("many events", |rest| rest.steps > 50_000).steps;
+    browser.press_key(&consistory_browser_tests::Key::End);
+    let events = page.wait_for_position("many events", |rest| rest.steps > 50_000).steps;
     print("space_time_events", f64::from(u32::try_from(events).unwrap_or(u32::MAX)), "events");
     browser.click("tab", "Space-time");
-    browser.until("the diagram", || browser.has("button", "Enlarge").then_some(()));
+    browser.wait_until("the diagram", || browser.has("button", "Enlarge").then_some(()));
     browser.click("button", "Enlarge");
     browser.settle();
     for name in ["space_time", "space_time_all_at_once"] {
-        let panned = browser.script_later(PAN, &[json!(FRAMES)]);
-        let number = |place: usize| panned[place].as_f64().expect("a number");
+        let panned = browser.execute_async(PAN, &[json!(FRAMES)]);
+        let number = |index: usize| panned[index].as_f64().expect("a number");
         print(&format!("{name}_fps"), number(0), "frames/s");
         print(&format!("{name}_ms"), number(1), "ms median of a frame's work");
-        browser.script(ZOOM_OUT, &[]);
+        browser.execute(ZOOM_OUT, &[]);
     }
 }
 
@@ -214,9 +214,9 @@ const OPEN_FILE: &str = "
 
 /// Responsiveness while checking a history of ten thousand operations, the most that the page accepts.
 #[test]
-#[ignore = "a measurement; `cargo xtask bench` runs it"]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
 fn own_history_ms() {
-    if !is_asked_for() {
+    if !is_enabled() {
         return;
     }
     let site = sites::strict();
@@ -235,20 +235,21 @@ fn own_history_ms() {
     };
     let lists = |number: usize| {
         let (process, key) = (number % 5, number / 10);
-        let seen: Vec<String> = (0..number % 10).map(|value| value.to_string()).collect();
-        let (value, seen) = (number % 10, seen.join(" "));
-        let asked = format!(":f :txn, :value [[:r {key} nil] [:append {key} {value}]]");
-        let told = format!(":f :txn, :value [[:r {key} [{seen}]] [:append {key} {value}]]");
-        [record("invoke", process, 2 * number, &asked), record("ok", process, 2 * number + 1, &told)].concat()
+        let observed: Vec<String> = (0..number % 10).map(|value| value.to_string()).collect();
+        let (value, observed) = (number % 10, observed.join(" "));
+        let invocation = format!(":f :txn, :value [[:r {key} nil] [:append {key} {value}]]");
+        let completion = format!(":f :txn, :value [[:r {key} [{observed}]] [:append {key} {value}]]");
+        [record("invoke", process, 2 * number, &invocation), record("ok", process, 2 * number + 1, &completion)]
+            .concat()
     };
     let files: [(&str, String); 2] =
         [("registers", (0..10_000).map(registers).collect()), ("lists", (0..10_000).map(lists).collect())];
     for (name, text) in files {
         Page::open(&browser, &format!("{}?lang=en&autoplay=0&file={name}", site.address()));
         browser.click("tab", "History");
-        browser.until("the panel", || browser.has("disclosure", "Judge a history of your own").then_some(()));
-        let times = browser.script_later(OPEN_FILE, &[json!(text)]);
-        let time = |place: usize| times[place].as_f64().expect("a time in milliseconds");
+        browser.wait_until("the panel", || browser.has("disclosure", "Judge a history of your own").then_some(()));
+        let times = browser.execute_async(OPEN_FILE, &[json!(text)]);
+        let time = |index: usize| times[index].as_f64().expect("a time in milliseconds");
         print(&format!("own_{name}_longest_task_ms"), time(0), "ms");
         print(&format!("own_{name}_until_judged_ms"), time(1), "ms");
     }

@@ -4,6 +4,7 @@
 //! variables that `cargo xtask test --only browsers` sets. Each screenshot is a PNG named after what it shows.
 
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use consistory_browser_tests::{Browser, Engine, Page, sites};
 
@@ -29,32 +30,32 @@ run 200ms
 ";
 
 #[test]
-#[ignore = "pictures for a person; CONSISTORY_SHOTS names the folder"]
+#[ignore = "screenshots for visual review; CONSISTORY_SHOTS names the folder"]
 fn shots() {
     let folder = PathBuf::from(std::env::var_os("CONSISTORY_SHOTS").expect("CONSISTORY_SHOTS names a folder"));
-    std::fs::create_dir_all(&folder).expect("the folder can be made");
+    std::fs::create_dir_all(&folder).expect("create the output directory");
     let site = sites::strict();
-    let browser = Browser::start(Engine::Chromium);
+    let browser = Browser::start(Engine::Chromium).with_deadline(Duration::from_mins(15));
     for (lang, theme) in [("en", "light"), ("en", "dark"), ("zh", "light"), ("zh", "dark")] {
         let query = format!("{}?lang={lang}&theme={theme}&autoplay=0", site.address());
         for (size, width, height) in SIZES {
             browser.resize(width, height);
             for (state, fragment) in STATES {
                 let page = Page::open(&browser, &format!("{query}{fragment}"));
-                take(&page, &folder, &format!("{state}-{size}-{lang}-{theme}"));
+                capture(&page, &folder, &format!("{state}-{size}-{lang}-{theme}"));
             }
-            take(&violated(&browser, &query, lang), &folder, &format!("violated-{size}-{lang}-{theme}"));
+            capture(&open_violation(&browser, &query, lang), &folder, &format!("violated-{size}-{lang}-{theme}"));
         }
         browser.resize(640, 400);
         let page = Page::open(&browser, &format!("{query}&embed=1#/p/raft/stale-leader?t=600ms"));
-        take(&page, &folder, &format!("embedded-{lang}-{theme}"));
+        capture(&page, &folder, &format!("embedded-{lang}-{theme}"));
         browser.resize(1440, 900);
-        dialogs(&browser, &query, lang, &folder, theme);
+        capture_dialogs(&browser, &query, lang, &folder, theme);
     }
 }
 
 /// Opens a run that violates a property, by pasting its scenario as a user would.
-fn violated<'browser>(browser: &'browser Browser, query: &str, lang: &str) -> Page<'browser> {
+fn open_violation<'browser>(browser: &'browser Browser, query: &str, lang: &str) -> Page<'browser> {
     let page = Page::open(browser, query);
     let [share, more, open] =
         if lang == "en" { ["Share link", "More", "Open"] } else { ["分享链接", "更多", "打开"] };
@@ -66,11 +67,11 @@ fn violated<'browser>(browser: &'browser Browser, query: &str, lang: &str) -> Pa
     }
     page.paste(VIOLATED);
     browser.click("button", open);
-    page.rest_where("the mutant's run", |rest| rest.steps > 20);
+    page.wait_for_position("the mutant's run", |rest| rest.steps > 20);
     page
 }
 
-fn dialogs(browser: &Browser, query: &str, lang: &str, folder: &Path, theme: &str) {
+fn capture_dialogs(browser: &Browser, query: &str, lang: &str, folder: &Path, theme: &str) {
     let names = [
         ["Share link", "分享链接"],
         ["Embed", "嵌入"],
@@ -78,18 +79,18 @@ fn dialogs(browser: &Browser, query: &str, lang: &str, folder: &Path, theme: &st
         ["Faults", "故障"],
         ["Request", "请求"],
     ];
-    let place = usize::from(lang == "zh");
+    let language = usize::from(lang == "zh");
     let page = Page::open(browser, &format!("{query}#/p/raft/stale-leader?t=600ms"));
     for name in names {
-        browser.click("button", name[place]);
-        take(&page, folder, &format!("dialog-{}-{lang}-{theme}", name[0].to_lowercase().replace(' ', "-")));
-        browser.click("button", ["Close", "关闭"][place]);
+        browser.click("button", name[language]);
+        capture(&page, folder, &format!("dialog-{}-{lang}-{theme}", name[0].to_lowercase().replace(' ', "-")));
+        browser.click("button", ["Close", "关闭"][language]);
     }
 }
 
-fn take(page: &Page, folder: &Path, name: &str) {
-    page.rest();
+fn capture(page: &Page, folder: &Path, name: &str) {
+    page.position();
     page.browser().settle();
     let path = folder.join(format!("{name}.png"));
-    std::fs::write(&path, page.browser().picture()).expect("the folder can be written");
+    std::fs::write(&path, page.browser().screenshot()).expect("the output directory is writable");
 }

@@ -23,31 +23,31 @@ fn site(folder: &tempfile::TempDir) -> Site {
     Site::new(folder.path().join("site"))
 }
 
-fn ask(server: &Server, request: &str) -> String {
-    String::from_utf8_lossy(&ask_for_bytes(server, request)).into_owned()
+fn send(server: &Server, request: &str) -> String {
+    String::from_utf8_lossy(&send_for_bytes(server, request)).into_owned()
 }
 
-fn ask_for_bytes(server: &Server, request: &str) -> Vec<u8> {
+fn send_for_bytes(server: &Server, request: &str) -> Vec<u8> {
     let mut connection = TcpStream::connect(("127.0.0.1", server.port())).unwrap();
     connection.write_all(request.as_bytes()).unwrap();
-    let mut answer = Vec::new();
-    connection.read_to_end(&mut answer).unwrap();
-    answer
+    let mut response = Vec::new();
+    connection.read_to_end(&mut response).unwrap();
+    response
 }
 
 fn get(server: &Server, target: &str) -> String {
-    ask(server, &format!("GET {target} HTTP/1.1\r\nHost: here\r\n\r\n"))
+    send(server, &format!("GET {target} HTTP/1.1\r\nHost: here\r\n\r\n"))
 }
 
 fn check(server: &Server, target: &str, expect: &[&str]) {
-    let answer = get(server, target);
+    let response = get(server, target);
     for part in expect {
-        assert!(answer.contains(part), "{target} lacks {part}:\n{answer}");
+        assert!(response.contains(part), "{target} lacks {part}:\n{response}");
     }
 }
 
 #[test]
-fn files_come_with_their_media_type() {
+fn files_have_their_media_type() {
     let folder = folder();
     let server = site(&folder).start().unwrap();
     let html = "Content-Type: text/html; charset=utf-8\r\n";
@@ -70,7 +70,7 @@ fn a_folder_without_its_slash_is_redirected() {
 }
 
 #[test]
-fn a_site_under_a_path_is_nowhere_else() {
+fn paths_outside_the_mount_are_not_found() {
     let folder = folder();
     let server = site(&folder).under("some/sub/path/").start().unwrap();
     let address = format!("http://127.0.0.1:{}/some/sub/path/", server.port());
@@ -85,7 +85,7 @@ fn a_site_under_a_path_is_nowhere_else() {
 #[test]
 fn nothing_outside_the_folder_is_served() {
     let folder = folder();
-    link(&folder.path().join("secret.txt"), &folder.path().join("site/link.txt"));
+    create_symlink(&folder.path().join("secret.txt"), &folder.path().join("site/link.txt"));
     let server = site(&folder).start().unwrap();
     let attempts = [
         "/../secret.txt",
@@ -101,21 +101,21 @@ fn nothing_outside_the_folder_is_served() {
         "/nothing",
     ];
     for target in attempts {
-        let answer = get(&server, target);
-        assert!(answer.starts_with("HTTP/1.1 404"), "{target}: {answer}");
+        let response = get(&server, target);
+        assert!(response.starts_with("HTTP/1.1 404"), "{target}: {response}");
     }
 }
 
 #[cfg(unix)]
-fn link(from: &Path, to: &Path) {
+fn create_symlink(from: &Path, to: &Path) {
     std::os::unix::fs::symlink(from, to).unwrap();
 }
 
 #[cfg(not(unix))]
-fn link(_from: &Path, _to: &Path) {}
+fn create_symlink(_from: &Path, _to: &Path) {}
 
 #[test]
-fn a_site_adds_its_headers_to_every_answer() {
+fn site_headers_are_added_to_every_response() {
     let folder = folder();
     let server = site(&folder)
         .with_header("Access-Control-Allow-Origin", "*")
@@ -129,38 +129,38 @@ fn a_site_adds_its_headers_to_every_answer() {
 }
 
 #[test]
-fn brotli_is_sent_to_those_who_take_it() {
+fn brotli_is_used_if_accepted() {
     let folder = folder();
     let text = "the same again, ".repeat(100);
     std::fs::write(folder.path().join("site/long.js"), &text).unwrap();
     let server = site(&folder).start().unwrap();
     let request = "GET /long.js HTTP/1.1\r\naccept-encoding: gzip, br\r\n\r\n";
     for _ in 0..2 {
-        let answer = ask_for_bytes(&server, request);
-        let end = answer.windows(4).position(|bytes| bytes == b"\r\n\r\n").unwrap();
-        let (head, body) = answer.split_at(end + 4);
+        let response = send_for_bytes(&server, request);
+        let end = response.windows(4).position(|bytes| bytes == b"\r\n\r\n").unwrap();
+        let (head, body) = response.split_at(end + 4);
         assert!(String::from_utf8_lossy(head).contains("Content-Encoding: br\r\n"));
         assert!(body.len() < 100);
         let mut plain = Vec::new();
         brotli::BrotliDecompress(&mut Cursor::new(body), &mut plain).unwrap();
         assert_eq!(plain, text.as_bytes());
     }
-    let answer = get(&server, "/long.js");
-    assert!(answer.ends_with(&text) && !answer.contains("Content-Encoding"));
+    let response = get(&server, "/long.js");
+    assert!(response.ends_with(&text) && !response.contains("Content-Encoding"));
 }
 
 #[test]
-fn only_reading_is_possible() {
+fn only_get_and_head_are_allowed() {
     let folder = folder();
     let server = site(&folder).start().unwrap();
-    assert!(ask(&server, "POST / HTTP/1.1\r\n\r\n").starts_with("HTTP/1.1 405"));
-    let head = ask(&server, "HEAD / HTTP/1.1\r\n\r\n");
+    assert!(send(&server, "POST / HTTP/1.1\r\n\r\n").starts_with("HTTP/1.1 405"));
+    let head = send(&server, "HEAD / HTTP/1.1\r\n\r\n");
     assert!(head.contains("Content-Length: 21\r\n") && head.ends_with("\r\n\r\n"), "{head}");
-    assert_eq!(ask(&server, "nonsense\r\n\r\n"), "");
+    assert_eq!(send(&server, "nonsense\r\n\r\n"), "");
 }
 
 #[test]
-fn a_dropped_server_answers_nobody() {
+fn a_dropped_server_stops_responding() {
     let folder = folder();
     let server = site(&folder).start().unwrap();
     let port = server.port();
@@ -170,13 +170,13 @@ fn a_dropped_server_answers_nobody() {
     assert!(TcpStream::connect(("127.0.0.1", port)).is_err());
     // The connection may be reset at any point. The test only requires that no response arrives.
     let _ = opened_before.write_all(b"GET / HTTP/1.1\r\n\r\n");
-    let mut answer = Vec::new();
-    let _ = opened_before.read_to_end(&mut answer);
-    assert_eq!(answer, b"");
+    let mut response = Vec::new();
+    let _ = opened_before.read_to_end(&mut response);
+    assert_eq!(response, b"");
 }
 
 #[test]
-fn a_taken_port_is_said_to_be_taken() {
+fn a_port_in_use_is_reported() {
     let folder = folder();
     let server = site(&folder).start().unwrap();
     let error = site(&folder).start_at(server.port()).unwrap_err();

@@ -2,21 +2,21 @@
 
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites, violations};
 
-fn look(page: &Page, place: &str, found: &mut Vec<String>) {
+fn audit(page: &Page, context: &str, found: &mut Vec<String>) {
     let wrong = violations(page.browser());
-    found.extend(wrong.into_iter().map(|line| format!("{place}: {line}")));
+    found.extend(wrong.into_iter().map(|line| format!("{context}: {line}")));
 }
 
 /// Checks the main view: a run with a leader, a selected node and every kind of marker.
-pub(crate) fn nothing_is_found(engine: Engine) {
+pub(crate) fn main_view_has_no_violations(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let mut found = Vec::new();
     for theme in ["light", "dark"] {
         let address = format!("{}?lang=en&autoplay=0&theme={theme}#/p/raft/stale-leader?t=600ms", site.address());
         let page = Page::open(&browser, &address);
-        page.rest_where("the scenario", |rest| rest.steps > 10);
-        look(&page, &format!("the start, {theme}"), &mut found);
+        page.wait_for_position("the scenario", |rest| rest.steps > 10);
+        audit(&page, &format!("the start, {theme}"), &mut found);
     }
     assert!(found.is_empty(), "{engine:?}\n{}", found.join("\n"));
 }
@@ -33,44 +33,45 @@ const VIEWS: [[&str; 2]; 3] = [["Messages", "消息"], ["History", "历史"], ["
 const MENUS: [[&str; 2]; 2] = [["Choose a scenario", "选择场景"], ["Branches: *", "分支: *"]];
 
 /// Checks every dialog and view in both themes and languages, and at tablet, phone and embed sizes.
-pub(crate) fn nothing_is_found_in_any_dress(engine: Engine) {
+pub(crate) fn dialogs_and_sizes_have_no_violations(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let mut found = Vec::new();
-    for (lang, theme, place) in [("en", "light", 0), ("zh", "dark", 1)] {
+    for (lang, theme, language) in [("en", "light", 0), ("zh", "dark", 1)] {
         browser.resize(1440, 900);
         let query = format!("?lang={lang}&theme={theme}&autoplay=0");
-        let address = |more: &str| format!("{}{query}{more}#/p/raft/stale-leader?t=600ms", site.address());
+        let address =
+            |extra_query: &str| format!("{}{query}{extra_query}#/p/raft/stale-leader?t=600ms", site.address());
         let page = Page::open(&browser, &address(""));
-        page.rest_where("the scenario", |rest| rest.steps > 10);
+        page.wait_for_position("the scenario", |rest| rest.steps > 10);
         for view in VIEWS {
-            browser.click("tab", view[place]);
-            look(&page, &format!("{query} {}", view[place]), &mut found);
+            browser.click("tab", view[language]);
+            audit(&page, &format!("{query} {}", view[language]), &mut found);
         }
         for menu in MENUS {
-            browser.click("button", menu[place]);
-            look(&page, &format!("{query} {}", menu[place]), &mut found);
-            browser.key(&Key::Escape);
+            browser.click("button", menu[language]);
+            audit(&page, &format!("{query} {}", menu[language]), &mut found);
+            browser.press_key(&Key::Escape);
         }
         for dialog in DIALOGS {
-            browser.click("button", dialog[place]);
-            look(&page, &format!("{query} {}", dialog[place]), &mut found);
+            browser.click("button", dialog[language]);
+            audit(&page, &format!("{query} {}", dialog[language]), &mut found);
             if dialog[0] == "Faults" {
                 for section in SECTIONS {
-                    browser.click("tab", section[place]);
-                    look(&page, &format!("{query} {}", section[place]), &mut found);
+                    browser.click("tab", section[language]);
+                    audit(&page, &format!("{query} {}", section[language]), &mut found);
                 }
             }
-            browser.click("button", ["Close", "关闭"][place]);
+            browser.click("button", ["Close", "关闭"][language]);
         }
-        for (width, height, more) in [(1024, 768, ""), (390, 844, ""), (640, 400, "&embed=1")] {
+        for (width, height, extra_query) in [(1024, 768, ""), (390, 844, ""), (640, 400, "&embed=1")] {
             browser.resize(width, height);
-            let page = Page::open(&browser, &address(more));
-            page.rest();
-            look(&page, &format!("{query}{more} {width}×{height}"), &mut found);
+            let page = Page::open(&browser, &address(extra_query));
+            page.position();
+            audit(&page, &format!("{query}{extra_query} {width}×{height}"), &mut found);
         }
     }
     let damaged = Page::open(&browser, &format!("{}?lang=en#/s/1damaged", site.address()));
-    look(&damaged, "a notice", &mut found);
+    audit(&damaged, "a notice", &mut found);
     assert!(found.is_empty(), "{}", found.join("\n"));
 }

@@ -29,25 +29,25 @@ fn host(frame: &str) -> String {
 }
 
 /// Sends a request to the embed and waits for the response.
-fn ask(browser: &Browser, method: &str, value: Value) -> Value {
-    let listener = browser.script("return window.ask(...arguments)", &[json!(method), value]);
-    browser.until(format!("an answer to {method}"), || {
+fn request(browser: &Browser, method: &str, value: Value) -> Value {
+    let listener = browser.execute("return window.ask(...arguments)", &[json!(method), value]);
+    browser.wait_until(format!("a response to {method}"), || {
         let script = "return window.said.find((one) => one.listener === arguments[0]) ?? null";
-        let answer = browser.script(script, std::slice::from_ref(&listener));
-        (!answer.is_null()).then(|| answer["value"].clone())
+        let response = browser.execute(script, std::slice::from_ref(&listener));
+        (!response.is_null()).then(|| response["value"].clone())
     })
 }
 
 fn wait_for_event(browser: &Browser, event: &str) -> Value {
-    browser.until(format!("the event {event}"), || {
+    browser.wait_until(format!("the event {event}"), || {
         let script =
             "return window.said.find((one) => one.event === arguments[0] && one.listener === undefined) ?? null";
-        let said = browser.script(script, &[json!(event)]);
-        (!said.is_null()).then_some(said)
+        let message = browser.execute(script, &[json!(event)]);
+        (!message.is_null()).then_some(message)
     })
 }
 
-pub(crate) fn in_a_page_of_another_origin(engine: Engine) {
+pub(crate) fn works_in_cross_origin_frame(engine: Engine) {
     let site = sites::strict();
     let source = format!("{}?embed=1&lang=en&stops=0{RUN}", site.address());
     let frame = format!("<iframe src='{source}' title='A run' width=640 height=400></iframe>");
@@ -59,57 +59,57 @@ pub(crate) fn in_a_page_of_another_origin(engine: Engine) {
     assert_eq!(ready["value"]["scenario"], json!("raft/leader-election"));
     assert!(wait_for_event(&browser, "resize")["value"]["height"].as_f64().is_some_and(|height| height >= 400.0));
 
-    converse(&browser);
+    exercise_api(&browser);
     browser.enter_frame();
-    use_by_hand(&Page::here(&browser));
+    use_controls(&Page::attach(&browser));
 }
 
 /// Calls every method of the embedding API.
-fn converse(browser: &Browser) {
-    assert_eq!(ask(browser, "play", Value::Null)["playing"], json!(true));
-    let states = |script: &str| browser.script(script, &[]).as_u64().unwrap_or(0);
-    browser.until("states while it plays", || {
+fn exercise_api(browser: &Browser) {
+    assert_eq!(request(browser, "play", Value::Null)["playing"], json!(true));
+    let states = |script: &str| browser.execute(script, &[]).as_u64().unwrap_or(0);
+    browser.wait_until("states while it plays", || {
         (states("return said.filter((one) => one.event === 'state').length") > 2).then_some(())
     });
-    assert_eq!(ask(browser, "pause", Value::Null)["playing"], json!(false));
-    let there = ask(browser, "seek", json!(101.207));
-    assert_eq!(there["digest"], json!("7c60fd6861af23de"), "the end of the transcript of leader-election");
-    assert_eq!(there["time"], json!(101.207));
-    assert_eq!(ask(browser, "get", json!("state")), there);
-    let back = ask(browser, "step", json!("back"));
-    assert!(back["step"].as_u64() < there["step"].as_u64(), "{back}");
-    assert_eq!(ask(browser, "step", json!("forward"))["digest"], there["digest"]);
-    assert!(ask(browser, "get", json!("link")).as_str().is_some_and(|link| link.starts_with("#/")));
-    assert!(ask(browser, "get", json!("scenario")).as_str().is_some_and(|text| text.contains("protocol raft")));
-    let problem = |method: &str, value: Value| ask(browser, method, value)["problem"].as_str().map(str::to_owned);
-    assert!(problem("load", json!("#/s/1damaged")).is_some_and(|said| said.starts_with("This link is damaged")));
+    assert_eq!(request(browser, "pause", Value::Null)["playing"], json!(false));
+    let at_end = request(browser, "seek", json!(101.207));
+    assert_eq!(at_end["digest"], json!("7c60fd6861af23de"), "the end of the transcript of leader-election");
+    assert_eq!(at_end["time"], json!(101.207));
+    assert_eq!(request(browser, "get", json!("state")), at_end);
+    let back = request(browser, "step", json!("back"));
+    assert!(back["step"].as_u64() < at_end["step"].as_u64(), "{back}");
+    assert_eq!(request(browser, "step", json!("forward"))["digest"], at_end["digest"]);
+    assert!(request(browser, "get", json!("link")).as_str().is_some_and(|link| link.starts_with("#/")));
+    assert!(request(browser, "get", json!("scenario")).as_str().is_some_and(|text| text.contains("protocol raft")));
+    let problem = |method: &str, value: Value| request(browser, method, value)["problem"].as_str().map(str::to_owned);
+    assert!(problem("load", json!("#/s/1damaged")).is_some_and(|message| message.starts_with("This link is damaged")));
     assert!(problem("seek", json!(-1)).is_some());
     assert!(problem("seek", json!("soon")).is_some());
     assert!(problem("explode", Value::Null).is_some());
-    assert_eq!(ask(browser, "load", json!("#/p/raft/split-vote"))["scenario"], json!("raft/split-vote"));
+    assert_eq!(request(browser, "load", json!("#/p/raft/split-vote"))["scenario"], json!("raft/split-vote"));
     // A request with another API version gets no response, but the next valid request does.
-    let other = browser.script("return window.ask('pause', null, 2)", &[]);
-    assert_eq!(ask(browser, "load", json!(RUN))["scenario"], json!("raft/leader-election"));
-    let answers = "return said.filter((one) => one.listener === arguments[0]).length";
-    assert_eq!(browser.script(answers, &[other]), json!(0));
+    let other = browser.execute("return window.ask('pause', null, 2)", &[]);
+    assert_eq!(request(browser, "load", json!(RUN))["scenario"], json!("raft/leader-election"));
+    let responses = "return said.filter((one) => one.listener === arguments[0]).length";
+    assert_eq!(browser.execute(responses, &[other]), json!(0));
 }
 
 /// Uses the controls inside the frame as a visitor would.
-fn use_by_hand(page: &Page) {
+fn use_controls(page: &Page) {
     let browser = page.browser();
     page.pause();
-    browser.choose("Speed", "1/10×");
+    browser.select("Speed", "1/10×");
     page.play();
-    let leader = page.leader_beside(&[]);
-    page.press_on_card(&leader, "Crash");
-    page.wait_for(&leader, "Crashed");
+    let leader = page.wait_for_leader_except(&[]);
+    page.click_on_card(&leader, "Crash");
+    page.wait_for_role(&leader, "Crashed");
     page.pause();
-    assert!(browser.has("link", "Open in Consistory*"), "the way to the whole page");
-    page.assert_well();
+    assert!(browser.has("link", "Open in Consistory*"), "the embed links to the full page");
+    page.assert_no_errors();
 }
 
 /// The sandbox allows only scripts, so the page has an opaque origin and storage throws.
-pub(crate) fn in_a_sandbox_without_storage(engine: Engine) {
+pub(crate) fn works_in_sandbox_without_storage(engine: Engine) {
     let site = sites::embeddable();
     let source = format!("{}?embed=1&lang=en&stops=0{RUN}", site.address());
     let frame = format!("<iframe src='{source}' title='A run' sandbox='allow-scripts' width=640 height=400></iframe>");
@@ -117,16 +117,16 @@ pub(crate) fn in_a_sandbox_without_storage(engine: Engine) {
     let browser = Browser::start(engine);
     browser.load(&host.address());
     assert_eq!(wait_for_event(&browser, "ready")["origin"], json!("null"));
-    assert_eq!(ask(&browser, "pause", Value::Null)["playing"], json!(false));
-    assert_eq!(ask(&browser, "seek", json!(101.207))["digest"], json!("7c60fd6861af23de"));
+    assert_eq!(request(&browser, "pause", Value::Null)["playing"], json!(false));
+    assert_eq!(request(&browser, "seek", json!(101.207))["digest"], json!("7c60fd6861af23de"));
     browser.enter_frame();
     let storage = "try { localStorage.length; return 'works'; } catch { return 'throws'; }";
-    assert_eq!(browser.script(storage, &[]), json!("throws"), "otherwise this tests nothing");
-    use_by_hand(&Page::here(&browser));
+    assert_eq!(browser.execute(storage, &[]), json!("throws"), "otherwise this tests nothing");
+    use_controls(&Page::attach(&browser));
 }
 
 /// Loads `embed.js` from another origin and uses its custom element.
-pub(crate) fn as_an_element_of_the_host(engine: Engine) {
+pub(crate) fn works_as_custom_element(engine: Engine) {
     let site = sites::embeddable();
     let element = format!(
         "<!doctype html><html lang=en><title>Host</title><body style='margin:0'>
@@ -143,38 +143,39 @@ pub(crate) fn as_an_element_of_the_host(engine: Engine) {
     let host = sites::Host::new(&element);
     let browser = Browser::start(engine);
     browser.load(&host.address());
-    let has_heard = |name: &str| {
-        browser.until(format!("consistory-{name}"), || {
+    let wait_for_dom_event = |name: &str| {
+        browser.wait_until(format!("consistory-{name}"), || {
             let script = "return window.heard.some((one) => one[0] === arguments[0])";
-            (browser.script(script, &[json!(name)]) == json!(true)).then_some(())
+            (browser.execute(script, &[json!(name)]) == json!(true)).then_some(())
         });
     };
-    has_heard("ready");
-    has_heard("resize");
+    wait_for_dom_event("ready");
+    wait_for_dom_event("resize");
     let call = |method: &str, value: Value| {
         let script = "const [method, value, done] = arguments;
             document.querySelector('consistory-run')[method](value).then(done, (error) => done(String(error)));";
-        browser.script_later(script, &[json!(method), value])
+        browser.execute_async(script, &[json!(method), value])
     };
     call("pause", Value::Null);
     assert_eq!(call("seek", json!(101.207))["digest"], json!("7c60fd6861af23de"));
-    has_heard("checkpoint");
-    let frame = browser.script(
+    wait_for_dom_event("checkpoint");
+    let frame = browser.execute(
         "const frame = document.querySelector('consistory-run iframe'); return [frame.title, frame.loading, frame.clientHeight];",
         &[],
     );
     assert_eq!((&frame[0], &frame[1]), (&json!("一次运行"), &json!("lazy")));
     assert!(frame[2].as_f64().is_some_and(|height| (400.0..=720.0).contains(&height)), "{frame}");
-    browser.script("document.querySelector('consistory-run').setAttribute('run', '#/p/raft/split-vote')", &[]);
-    browser
-        .until("the other run", || (call("get", json!("state"))["scenario"] == json!("raft/split-vote")).then_some(()));
+    browser.execute("document.querySelector('consistory-run').setAttribute('run', '#/p/raft/split-vote')", &[]);
+    browser.wait_until("the other run", || {
+        (call("get", json!("state"))["scenario"] == json!("raft/split-vote")).then_some(())
+    });
     browser.enter_frame();
-    assert_eq!(Page::here(&browser).fact("lang").as_deref(), Some("zh-Hans"));
+    assert_eq!(Page::attach(&browser).attribute("lang").as_deref(), Some("zh-Hans"));
 }
 
 /// The element takes its scenario from its text, answers a call made before it is ready, and follows changes of
 /// language and theme.
-pub(crate) fn as_an_element_with_a_text(engine: Engine) {
+pub(crate) fn custom_element_accepts_inline_scenario(engine: Engine) {
     let site = sites::embeddable();
     let element = format!(
         "<!doctype html><html lang=en><title>Host</title><body style='margin:0'>
@@ -196,30 +197,32 @@ pub(crate) fn as_an_element_with_a_text(engine: Engine) {
     let host = sites::Host::new(&element);
     let browser = Browser::start(engine);
     browser.load(&host.address());
-    let state = browser.script_later(
+    let state = browser.execute_async(
         "const done = arguments[0];
         const wait = () => window.asked ? window.asked.then(done) : requestAnimationFrame(wait);
         wait();",
         &[],
     );
     assert_eq!((&state["protocol"], &state["playing"]), (&json!("paxos"), &json!(false)), "{state}");
-    assert_eq!(browser.script("return document.querySelector('consistory-run').innerText.trim()", &[]), json!(""));
+    assert_eq!(browser.execute("return document.querySelector('consistory-run').innerText.trim()", &[]), json!(""));
 
     let set = "document.querySelector('consistory-run').setAttribute(...arguments)";
-    let inside = |what: &str, is: &str| {
+    let wait_for_attribute = |what: &str, is: &str| {
         browser.enter_frame();
-        browser.until(format!("{what} to be {is}"), || {
-            (Page::here(&browser).fact(what).as_deref() == Some(is)).then_some(())
+        browser.wait_until(format!("{what} to be {is}"), || {
+            (Page::attach(&browser).attribute(what).as_deref() == Some(is)).then_some(())
         });
     };
-    inside("lang", "zh-Hans");
+    wait_for_attribute("lang", "zh-Hans");
     // Click inside the frame to give it the keyboard focus.
     browser.click("button", "前进一个事件");
-    browser.key(&Key::PageDown);
+    browser.press_key(&Key::PageDown);
     browser.leave_frame();
-    browser.until("the key to be told", || (browser.script("return keys", &[]) == json!(["PageDown"])).then_some(()));
-    browser.script(set, &[json!("lang"), json!("en")]);
-    browser.script(set, &[json!("theme"), json!("dark")]);
-    inside("lang", "en");
-    assert_eq!(Page::here(&browser).fact("data-theme").as_deref(), Some("dark"));
+    browser.wait_until("the key event to reach the host", || {
+        (browser.execute("return keys", &[]) == json!(["PageDown"])).then_some(())
+    });
+    browser.execute(set, &[json!("lang"), json!("en")]);
+    browser.execute(set, &[json!("theme"), json!("dark")]);
+    wait_for_attribute("lang", "en");
+    assert_eq!(Page::attach(&browser).attribute("data-theme").as_deref(), Some("dark"));
 }

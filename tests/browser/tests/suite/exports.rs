@@ -4,13 +4,13 @@ use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::Value;
 
 /// Captures the content of each exported file and suppresses the download.
-const CATCH: &str = "
+const CAPTURE_FILES: &str = "
     window.files = [];
     URL.createObjectURL = (blob) => { blob.text().then((text) => window.files.push(text)); return '#'; };
     HTMLAnchorElement.prototype.click = () => {};";
 
 /// Clicks the PNG export button and returns the start of the URL that would be downloaded.
-const PNG: &str = "
+const EXPORT_PNG: &str = "
     const done = arguments[arguments.length - 1];
     const click = HTMLAnchorElement.prototype.click;
     HTMLAnchorElement.prototype.click = function () {
@@ -23,25 +23,25 @@ const PNG: &str = "
 fn open<'browser>(browser: &'browser Browser, site: &str) -> Page<'browser> {
     let page = Page::open(browser, &format!("{site}?lang=en&autoplay=0#/p/raft/stale-leader?t=900ms"));
     browser.click("button", "Share link");
-    browser.until("the dialog", || browser.has("button", "Stage (PNG)").then_some(()));
+    browser.wait_until("the dialog", || browser.has("button", "Stage (PNG)").then_some(()));
     page
 }
 
-pub(crate) fn files_hold_the_run(engine: Engine) {
+pub(crate) fn files_contain_the_whole_run(engine: Engine) {
     let (site, strict) = (sites::plain(), sites::strict());
     let browser = Browser::start(engine);
     open(&browser, &strict.address());
-    let drawing = browser.script_later(PNG, &[]);
-    assert_eq!(drawing.as_str().map(|address| &address[..5]), Some("blob:"), "a host that forbids such pictures");
+    let drawing = browser.execute_async(EXPORT_PNG, &[]);
+    assert_eq!(drawing.as_str().map(|address| &address[..5]), Some("blob:"), "a strict host gets an SVG instead");
 
     let page = open(&browser, &site.address());
-    let png = browser.script_later(PNG, &[]);
-    assert_eq!(png.as_str(), Some("data:image/png;base64,"), "a picture of pixels");
-    browser.script(CATCH, &[]);
+    let png = browser.execute_async(EXPORT_PNG, &[]);
+    assert_eq!(png.as_str(), Some("data:image/png;base64,"), "a PNG image");
+    browser.execute(CAPTURE_FILES, &[]);
     let file = |button: &str, number: usize| {
         browser.click("button", button);
-        let files = browser.until(button, || {
-            browser.script("return window.files;", &[]).as_array().filter(|files| files.len() == number).cloned()
+        let files = browser.wait_until(button, || {
+            browser.execute("return window.files;", &[]).as_array().filter(|files| files.len() == number).cloned()
         });
         files[number - 1].as_str().map(str::to_owned).expect("a text")
     };
@@ -58,6 +58,6 @@ pub(crate) fn files_hold_the_run(engine: Engine) {
     assert!(stage.contains("<svg") && stage.contains("class=\"card\"") && stage.contains(">n5<"), "{}", &stage[..200]);
     let picture = file("Space-time (SVG)", 5);
     assert!(picture.contains("<svg") && picture.contains("class=\"message\""), "{}", &picture[..200]);
-    assert_eq!(browser.script("return window.files.length;", &[]), Value::from(5));
-    page.assert_well();
+    assert_eq!(browser.execute("return window.files.length;", &[]), Value::from(5));
+    page.assert_no_errors();
 }

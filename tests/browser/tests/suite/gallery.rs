@@ -1,8 +1,9 @@
 //! Every gallery scenario has the same digest in each engine as it has natively.
 
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
-use consistory_browser_tests::{Browser, Engine, Page, Rest, sites};
+use consistory_browser_tests::{Browser, Engine, Page, Position, sites};
 
 /// A scenario and the last line of its transcript.
 pub(crate) struct Golden {
@@ -14,21 +15,21 @@ pub(crate) struct Golden {
     pub(crate) digest: String,
 }
 
-pub(crate) fn digests_are_the_golden_ones(engine: Engine) {
+pub(crate) fn digests_match_transcripts(engine: Engine) {
     let goldens = goldens();
     let site = sites::strict();
-    let browser = Browser::start(engine);
+    let browser = Browser::start(engine).with_deadline(Duration::from_mins(15));
     // Run all scenarios in one window, to check that no state leaks from one into the next.
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    let mut before = page.rest();
+    let mut before = page.position();
     for Golden { id, time, events, digest } in &goldens {
-        page.go(&format!("#/p/{id}?t={time}"));
+        page.set_fragment(&format!("#/p/{id}?t={time}"));
         let time_us = microseconds(time);
         // The previous run may have ended at the same time, but never with the same digest.
-        let opened = |rest: &Rest| rest.time_us == time_us && rest.digest != before.digest;
-        let rest = page.rest_where(&format!("{id} at {time}"), opened);
+        let opened = |rest: &Position| rest.time_us == time_us && rest.digest != before.digest;
+        let rest = page.wait_for_position(&format!("{id} at {time}"), opened);
         assert_eq!((rest.steps, &rest.digest), (*events, digest), "{engine:?} {id} at {time}");
-        page.assert_well();
+        page.assert_no_errors();
         before = rest;
     }
 }
@@ -52,15 +53,15 @@ pub(crate) fn goldens() -> Vec<Golden> {
 
 fn files(folder: &Path) -> Vec<PathBuf> {
     let entries = std::fs::read_dir(folder).unwrap_or_else(|error| panic!("{}: {error}", folder.display()));
-    entries.map(|entry| entry.expect("a folder can be listed").path()).collect()
+    entries.map(|entry| entry.expect("the directory is readable").path()).collect()
 }
 
 /// Reads a scenario file. The id of `raft/scenarios/03-split-vote.scn` is `raft/split-vote`.
 fn golden(file: &Path) -> Golden {
-    let name = file.file_stem().expect("it ends with .scn").to_string_lossy();
-    let name = name.trim_start_matches(|letter: char| letter.is_ascii_digit()).trim_start_matches('-');
-    let protocol = file.ancestors().nth(2).and_then(Path::file_name).expect("it lies below a protocol");
-    let text = std::fs::read_to_string(file).expect("a scenario is a text");
+    let name = file.file_stem().expect("a scenario file has a name").to_string_lossy();
+    let name = name.trim_start_matches(|character: char| character.is_ascii_digit()).trim_start_matches('-');
+    let protocol = file.ancestors().nth(2).and_then(Path::file_name).expect("a scenario is in a protocol's directory");
+    let text = std::fs::read_to_string(file).expect("a scenario is UTF-8");
     let last = text.lines().last().unwrap_or_default();
     let value = |key: &str| last.split_whitespace().find_map(|word| word.strip_prefix(key)).map(str::to_owned);
     let parts =
@@ -73,12 +74,12 @@ fn golden(file: &Path) -> Golden {
 
 /// Converts a time such as `281.729ms` or `1.08s` to microseconds.
 fn microseconds(time: &str) -> u64 {
-    let of = |text: &str, places: usize| {
-        let (whole, part) = text.split_once('.').unwrap_or((text, ""));
-        format!("{whole}{part:0<places$}").parse().unwrap_or_else(|_| panic!("{time} is no time"))
+    let parse = |text: &str, decimals: usize| {
+        let (integer, fraction) = text.split_once('.').unwrap_or((text, ""));
+        format!("{integer}{fraction:0<decimals$}").parse().unwrap_or_else(|_| panic!("{time} is not a time"))
     };
     match time.strip_suffix("ms") {
-        Some(text) => of(text, 3),
-        None => of(time.strip_suffix('s').unwrap_or_else(|| panic!("{time} has no unit")), 6),
+        Some(text) => parse(text, 3),
+        None => parse(time.strip_suffix('s').unwrap_or_else(|| panic!("{time} has no unit")), 6),
     }
 }

@@ -3,7 +3,7 @@
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites};
 
 /// The number of Tab presses after which a control counts as unreachable.
-const STOPS_MAX: usize = 80;
+const TAB_STOPS_MAX: usize = 80;
 
 /// Returns the focused element's accessible name, and the reasons why its focus indicator is invisible.
 const FOCUS: &str = r"
@@ -30,43 +30,43 @@ impl Keyboard<'_> {
     }
 
     fn press(&self, keys: &str) {
-        self.browser().keys(keys);
+        self.browser().send_keys(keys);
     }
 
-    fn key(&self, key: &Key) {
-        self.browser().key(key);
+    fn press_key(&self, key: &Key) {
+        self.browser().press_key(key);
     }
 
     /// Returns the focused element's name and why its focus indicator is invisible. The reason is empty if it is
     /// visible.
     fn focus(&self) -> Option<(String, String)> {
-        let focus = self.browser().in_words(FOCUS, &[]);
+        let focus = self.browser().execute_with_queries(FOCUS, &[]);
         Some((focus[0].as_str()?.to_owned(), focus[1].as_str()?.to_owned()))
     }
 
     fn has_focus(&self, name: &str) -> bool {
-        let is_it = |focus: &str| name.strip_suffix('*').map_or(focus == name, |start| focus.starts_with(start));
-        self.focus().is_some_and(|(focus, _)| is_it(&focus))
+        let matches = |focus: &str| name.strip_suffix('*').map_or(focus == name, |start| focus.starts_with(start));
+        self.focus().is_some_and(|(focus, _)| matches(&focus))
     }
 
     fn wait_for_focus(&self, name: &str) {
-        self.browser().until(format!("the focus on “{name}”"), || self.has_focus(name).then_some(()));
+        self.browser().wait_until(format!("the focus on “{name}”"), || self.has_focus(name).then_some(()));
     }
 
     /// Presses Tab until the control of that name has the focus.
     fn tab_to(&self, name: &str) {
-        self.walk_to(name, || self.key(&Key::Tab));
+        self.walk_to(name, || self.press_key(&Key::Tab));
     }
 
     /// Presses Shift+Tab until the named control has the focus. Tabbing forward would not do: after the last control,
     /// some browsers move the focus to their own UI and never return it.
     fn tab_back_to(&self, name: &str) {
-        self.walk_to(name, || self.browser().chord(&Key::Shift, &Key::Tab));
+        self.walk_to(name, || self.browser().press_chord(&Key::Shift, &Key::Tab));
     }
 
     fn walk_to(&self, name: &str, step: impl Fn()) {
         let mut stops = Vec::new();
-        for _ in 0..STOPS_MAX {
+        for _ in 0..TAB_STOPS_MAX {
             step();
             if let Some((focus, invisible)) = self.focus() {
                 assert_eq!(invisible, "", "{:?}: the focus on “{focus}”", self.browser().engine());
@@ -84,21 +84,21 @@ impl Keyboard<'_> {
         let cards = self.page.cards();
         let position =
             cards.iter().position(|card| card.starts_with(&format!("{node}, "))).expect("a card of the stage");
-        self.key(&Key::Home);
+        self.press_key(&Key::Home);
         self.wait_for_focus(&cards[0]);
         for card in &cards[1..=position] {
-            self.key(&Key::Right);
+            self.press_key(&Key::Right);
             self.wait_for_focus(&format!("{}*", &card[..4]));
         }
-        self.key(&Key::Enter);
+        self.press_key(&Key::Enter);
         while !self.has_focus(button) {
-            self.key(&Key::Tab);
+            self.press_key(&Key::Tab);
         }
-        self.key(&Key::Enter);
+        self.press_key(&Key::Enter);
     }
 }
 
-pub(crate) fn with_keys_only(engine: Engine) {
+pub(crate) fn workflow_needs_no_pointer(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&stops=0", site.address()));
@@ -106,121 +106,122 @@ pub(crate) fn with_keys_only(engine: Engine) {
 
     // Space toggles playback while no control has the focus.
     keyboard.press(" ");
-    browser.until("the pause", || (!page.plays()).then_some(()));
-    let paused = page.rest();
-    keyboard.key(&Key::Right);
-    let stepped = page.rest_where("a step", |rest| rest.steps > paused.steps);
-    keyboard.key(&Key::Left);
-    page.rest_where("a step back", |rest| rest.steps < stepped.steps);
-    help(&keyboard);
+    browser.wait_until("the pause", || (!page.is_playing()).then_some(()));
+    let paused = page.position();
+    keyboard.press_key(&Key::Right);
+    let stepped = page.wait_for_position("a step", |rest| rest.steps > paused.steps);
+    keyboard.press_key(&Key::Left);
+    page.wait_for_position("a step back", |rest| rest.steps < stepped.steps);
+    open_and_close_help(&keyboard);
 
     // Raise the speed from 1/100 to 1/10.
     keyboard.press("]]]");
-    browser.until("the speed", || (browser.value("combobox", "Speed") == "6").then_some(()));
+    browser.wait_until("the speed", || (browser.value("combobox", "Speed") == "6").then_some(()));
     keyboard.press(" ");
-    let first = page.leader_beside(&[]);
+    let first = page.wait_for_leader_except(&[]);
     keyboard.press(" ");
-    page.rest();
+    page.position();
 
-    browser.script("document.activeElement?.blur()", &[]);
+    browser.execute("document.activeElement?.blur()", &[]);
     keyboard.tab_back_to("Skip to the nodes");
-    keyboard.key(&Key::Enter);
+    keyboard.press_key(&Key::Enter);
     keyboard.wait_for_focus("n1, *");
     keyboard.press_on_card(&first, "Crash");
-    page.wait_for(&first, "Crashed");
+    page.wait_for_role(&first, "Crashed");
 
-    divide(&keyboard, &first);
+    partition(&keyboard, &first);
     keyboard.press(" ");
-    let second = page.leader_beside(&[&first]);
+    let second = page.wait_for_leader_except(&[&first]);
     assert_ne!(first, second);
     keyboard.press("c");
     keyboard.wait_for_focus("Operation");
-    keyboard.key(&Key::Enter);
+    keyboard.press_key(&Key::Enter);
     page.wait_for_operation("c1", "✓", "x ← 1");
-    browser.until("the dialog to close", || (!browser.has("dialog", "Send a request")).then_some(()));
+    browser.wait_until("the dialog to close", || (!browser.has("dialog", "Send a request")).then_some(()));
     keyboard.press(" ");
-    let end = page.rest();
+    let end = page.position();
 
     scrub_and_branch(&keyboard, end.time_us);
-    let there = page.rest();
-    share(&keyboard, &there.digest);
-    page.assert_well();
+    let branched = page.position();
+    share(&keyboard, &branched.digest);
+    page.assert_no_errors();
 
     // Once the user has picked an option, a `<select>` ignores its `selected` attributes. It must still follow the
     // run's speed.
-    browser.choose("Speed", "1/500×");
-    browser.script("document.activeElement?.blur()", &[]);
+    browser.select("Speed", "1/500×");
+    browser.execute("document.activeElement?.blur()", &[]);
     keyboard.press("]");
-    browser.until("the speed beside the list", || (browser.value("combobox", "Speed") == "2").then_some(()));
+    browser
+        .wait_until("the list to follow the speed key", || (browser.value("combobox", "Speed") == "2").then_some(()));
 }
 
-fn help(keyboard: &Keyboard) {
+fn open_and_close_help(keyboard: &Keyboard) {
     let browser = keyboard.browser();
     keyboard.press("?");
-    browser.until("the help", || browser.has("dialog", "Help").then_some(()));
-    keyboard.key(&Key::Escape);
-    browser.until("the help to close", || (!browser.has("dialog", "Help")).then_some(()));
+    browser.wait_until("the help", || browser.has("dialog", "Help").then_some(()));
+    keyboard.press_key(&Key::Escape);
+    browser.wait_until("the help to close", || (!browser.has("dialog", "Help")).then_some(()));
 }
 
 /// Partitions the crashed node from the others.
-fn divide(keyboard: &Keyboard, node: &str) {
+fn partition(keyboard: &Keyboard, node: &str) {
     let browser = keyboard.browser();
     keyboard.tab_back_to("Faults");
-    keyboard.key(&Key::Enter);
-    browser.until("the faults", || browser.has("dialog", "Faults").then_some(()));
+    keyboard.press_key(&Key::Enter);
+    browser.wait_until("the faults", || browser.has("dialog", "Faults").then_some(()));
     keyboard.tab_to("Nodes");
-    keyboard.key(&Key::Right);
+    keyboard.press_key(&Key::Right);
     keyboard.wait_for_focus("Links");
-    keyboard.key(&Key::Right);
+    keyboard.press_key(&Key::Right);
     keyboard.wait_for_focus("Partition");
     let list = format!("Group of {node}");
     keyboard.tab_to(&list);
-    keyboard.key(&Key::Down);
-    browser.until("the group", || (browser.value("combobox", &list) == "2").then_some(()));
+    keyboard.press_key(&Key::Down);
+    browser.wait_until("the group", || (browser.value("combobox", &list) == "2").then_some(()));
     keyboard.tab_to("Divide the network");
-    keyboard.key(&Key::Enter);
-    browser.until("the partition", || browser.has("button", "Heal the network").then_some(()));
-    keyboard.key(&Key::Escape);
-    browser.until("the dialog to close", || (!browser.has("dialog", "Faults")).then_some(()));
+    keyboard.press_key(&Key::Enter);
+    browser.wait_until("the partition", || browser.has("button", "Heal the network").then_some(()));
+    keyboard.press_key(&Key::Escape);
+    browser.wait_until("the dialog to close", || (!browser.has("dialog", "Faults")).then_some(()));
     keyboard.wait_for_focus("Faults");
     // Otherwise Space would activate the button again.
-    browser.script("document.activeElement.blur()", &[]);
+    browser.execute("document.activeElement.blur()", &[]);
 }
 
 /// Moves the time slider back and crashes another node at that point.
 fn scrub_and_branch(keyboard: &Keyboard, end_us: u64) {
     let (browser, page) = (keyboard.browser(), keyboard.page);
     keyboard.tab_to("Time in the run");
-    keyboard.key(&Key::PageDown);
-    keyboard.key(&Key::PageDown);
-    let past = page.rest_where("the cursor to go back", |rest| rest.time_us < end_us);
-    keyboard.key(&Key::Left);
-    page.rest_where("one event back", |rest| rest.steps < past.steps);
+    keyboard.press_key(&Key::PageDown);
+    keyboard.press_key(&Key::PageDown);
+    let past = page.wait_for_position("the cursor to go back", |rest| rest.time_us < end_us);
+    keyboard.press_key(&Key::Left);
+    page.wait_for_position("one event back", |rest| rest.steps < past.steps);
     keyboard.tab_back_to("Skip to the nodes");
-    keyboard.key(&Key::Enter);
+    keyboard.press_key(&Key::Enter);
     keyboard.wait_for_focus("n*");
-    let node = page.nodes("Follower").into_iter().next().expect("somebody follows");
-    let (before, branches) = (page.rest(), page.branches());
+    let node = page.nodes("Follower").into_iter().next().expect("there is a follower");
+    let (before, branches) = (page.position(), page.branches());
     keyboard.press_on_card(&node, "Crash");
-    page.rest_where("the edit", |rest| rest.digest != before.digest);
-    browser.until("another branch", || (page.branches() == [branches[1] + 1; 2]).then_some(()));
-    keyboard.key(&Key::Escape);
+    page.wait_for_position("the edit", |rest| rest.digest != before.digest);
+    browser.wait_until("another branch", || (page.branches() == [branches[1] + 1; 2]).then_some(()));
+    keyboard.press_key(&Key::Escape);
 }
 
 fn share(keyboard: &Keyboard, digest: &str) {
     let browser = keyboard.browser();
     keyboard.tab_back_to("Share link");
-    keyboard.key(&Key::Enter);
+    keyboard.press_key(&Key::Enter);
     keyboard.wait_for_focus("Copy the link");
     let link = browser.value("textbox", "Link");
-    keyboard.key(&Key::Escape);
+    keyboard.press_key(&Key::Escape);
     let first = browser.open_window();
-    assert_eq!(Page::open(browser, &link).rest().digest, digest);
-    browser.close_window_for(first);
+    assert_eq!(Page::open(browser, &link).position().digest, digest);
+    browser.close_window_and_switch_to(first);
 }
 
 /// On every frame in which `<body>` has the focus, records the element that had it last.
-const WATCH: &str = r"
+const RECORD_LOST_FOCUS: &str = r"
     window.lost = [];
     let last = 'nothing';
     const look = () => {
@@ -232,90 +233,94 @@ const WATCH: &str = r"
     look();";
 
 /// Removes the focused element in several ways, by user action and by the passage of time.
-pub(crate) fn the_focus_is_never_lost(engine: Engine) {
+pub(crate) fn focus_is_never_lost(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let address = format!("{}?lang=en&autoplay=0#/p/raft/leader-election?t=12ms", site.address());
     let page = Page::open(&browser, &address);
-    page.rest_where("the scenario", |rest| rest.steps > 5);
+    page.wait_for_position("the scenario", |rest| rest.steps > 5);
     let keyboard = Keyboard { page: &page };
     // Focus management is part of the lazily loaded tools.
-    let is_whole = "return Boolean(document.querySelector('div.sr-only[role=status]'))";
-    browser.until("the whole page", || (browser.script(is_whole, &[]) == serde_json::json!(true)).then_some(()));
+    let has_tools = "return Boolean(document.querySelector('div.sr-only[role=status]'))";
+    browser
+        .wait_until("the tools to load", || (browser.execute(has_tools, &[]) == serde_json::json!(true)).then_some(()));
     browser.focus("button", "Play");
-    browser.in_words(WATCH, &[]);
+    browser.execute_with_queries(RECORD_LOST_FOCUS, &[]);
 
-    a_story_ends(&keyboard);
-    a_message_arrives(&keyboard);
-    what_opens_is_closed(&keyboard);
-    a_notice_is_dismissed(&keyboard);
-    a_hunt_is_cancelled(&keyboard);
-    let lost = browser.script("return window.lost", &[]);
+    finish_story(&keyboard);
+    deliver_focused_message(&keyboard);
+    open_and_close_dialogs(&keyboard);
+    dismiss_notice(&keyboard);
+    cancel_search(&keyboard);
+    let lost = browser.execute("return window.lost", &[]);
     assert_eq!(lost, serde_json::json!([]), "{engine:?}: the page's body had the focus after these");
-    page.assert_well();
+    page.assert_no_errors();
 }
 
 fn press(keyboard: &Keyboard, role: &str, name: &str) {
     keyboard.browser().focus(role, name);
-    keyboard.key(&Key::Enter);
+    keyboard.press_key(&Key::Enter);
 }
 
 /// A message's toolbar disappears when the message is delivered.
-fn a_message_arrives(keyboard: &Keyboard) {
+fn deliver_focused_message(keyboard: &Keyboard) {
     let (browser, page) = (keyboard.browser(), keyboard.page);
-    page.go("#/p/raft/start?t=175ms");
+    page.set_fragment("#/p/raft/start?t=175ms");
     press(keyboard, "tab", "Messages");
     // The button's name starts with the message's one-letter symbol.
     press(keyboard, "button", "VRequestVote*");
     let buttons = "return document.querySelectorAll('.message-toolbar').length";
-    browser.until("the message's buttons", || (browser.script(buttons, &[]) == serde_json::json!(1)).then_some(()));
-    browser.on(".message-toolbar button", "focus()");
-    browser.on(".play", "click()");
-    browser.until("the buttons to go", || (browser.script(buttons, &[]) == serde_json::json!(0)).then_some(()));
+    browser
+        .wait_until("the message's buttons", || (browser.execute(buttons, &[]) == serde_json::json!(1)).then_some(()));
+    browser.call_on(".message-toolbar button", "focus()");
+    browser.call_on(".play", "click()");
+    browser.wait_until("the buttons to disappear", || {
+        (browser.execute(buttons, &[]) == serde_json::json!(0)).then_some(())
+    });
     page.pause();
 }
 
-fn a_story_ends(keyboard: &Keyboard) {
+fn finish_story(keyboard: &Keyboard) {
     let browser = keyboard.browser();
     let next = "The story goes on at *";
     while browser.has("button", next) {
-        let before = keyboard.page.rest();
+        let before = keyboard.page.position();
         press(keyboard, "button", next);
-        keyboard.page.rest_where("the next part", |rest| rest.time_us > before.time_us);
+        keyboard.page.wait_for_position("the next part", |rest| rest.time_us > before.time_us);
     }
 }
 
-fn what_opens_is_closed(keyboard: &Keyboard) {
+fn open_and_close_dialogs(keyboard: &Keyboard) {
     let browser = keyboard.browser();
     for dialog in ["Legend", "Help and keys", "Faults", "Request", "Share link"] {
         press(keyboard, "button", dialog);
-        browser.until(dialog, || browser.has("dialog", "*").then_some(()));
-        keyboard.key(&Key::Escape);
-        browser.until(format!("{dialog} to close"), || (!browser.has("dialog", "*")).then_some(()));
+        browser.wait_until(dialog, || browser.has("dialog", "*").then_some(()));
+        keyboard.press_key(&Key::Escape);
+        browser.wait_until(format!("{dialog} to close"), || (!browser.has("dialog", "*")).then_some(()));
         keyboard.wait_for_focus(dialog);
     }
     browser.resize(900, 900);
     press(keyboard, "button", "Details and checks");
     keyboard.wait_for_focus("Close");
-    keyboard.key(&Key::Enter);
+    keyboard.press_key(&Key::Enter);
     keyboard.wait_for_focus("Details and checks");
     browser.resize(1440, 900);
 }
 
-fn a_notice_is_dismissed(keyboard: &Keyboard) {
+fn dismiss_notice(keyboard: &Keyboard) {
     let browser = keyboard.browser();
-    keyboard.page.go("#/s/no-such-run");
-    browser.until("a complaint", || (!keyboard.page.complaints().is_empty()).then_some(()));
-    browser.on(".notice button", "focus()");
-    keyboard.key(&Key::Enter);
-    browser.until("the notice to go", || keyboard.page.complaints().is_empty().then_some(()));
+    keyboard.page.set_fragment("#/s/no-such-run");
+    browser.wait_until("an error notice", || (!keyboard.page.error_notices().is_empty()).then_some(()));
+    browser.call_on(".notice button", "focus()");
+    keyboard.press_key(&Key::Enter);
+    browser.wait_until("the notice to disappear", || keyboard.page.error_notices().is_empty().then_some(()));
 }
 
 /// The search button turns into a cancel button, which disappears when a counterexample is found.
-fn a_hunt_is_cancelled(keyboard: &Keyboard) {
+fn cancel_search(keyboard: &Keyboard) {
     press(keyboard, "tab", "Rules");
     press(keyboard, "button", "Find *");
     keyboard.wait_for_focus("Cancel*");
-    keyboard.key(&Key::Enter);
+    keyboard.press_key(&Key::Enter);
     keyboard.wait_for_focus("Find *");
 }

@@ -7,7 +7,7 @@ use serde_json::Value;
 const SIZES: [(u32, u32, bool); 4] = [(1440, 900, false), (1024, 768, false), (390, 844, false), (640, 400, true)];
 
 /// Reports clipped text, elements that leave the window, and a page that scrolls.
-const CUT: &str = r"
+const CLIPPED: &str = r"
     const found = [];
     const root = document.scrollingElement;
     if (root.scrollHeight > root.clientHeight + 1) found.push(`the page scrolls down: ${root.scrollHeight} > ${root.clientHeight}`);
@@ -68,9 +68,9 @@ fn look(browser: &Browser, site: &str, scenario: &str, script: &str) -> Vec<Stri
         for lang in ["en", "zh"] {
             let embed = if embedded { "&embed=1" } else { "" };
             let address = format!("{site}?lang={lang}&autoplay=0{embed}#/p/raft/{scenario}");
-            Page::open(browser, &address).rest();
+            Page::open(browser, &address).position();
             browser.settle();
-            let wrong = lines(&browser.script(script, &[]));
+            let wrong = lines(&browser.execute(script, &[]));
             found.extend(wrong.into_iter().map(|line| format!("{width}×{height} {lang} {scenario}: {line}")));
         }
     }
@@ -81,7 +81,7 @@ pub(crate) fn nothing_is_cut_at_any_size(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let found = ["start?t=300ms", "stale-leader?t=700ms", "cluster-of-nine?t=500ms"]
-        .map(|scenario| look(&browser, &site.address(), scenario, CUT))
+        .map(|scenario| look(&browser, &site.address(), scenario, CLIPPED))
         .concat();
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
@@ -105,21 +105,21 @@ const DIALOGS: [[&str; 2]; 5] = [
 ];
 
 /// On a phone every dialog fits and has no accessibility violation.
-pub(crate) fn dialogs_fit_a_phone(engine: Engine) {
+pub(crate) fn dialogs_fit_on_a_phone(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let mut found = Vec::new();
     browser.resize(390, 844);
-    for (place, lang) in ["en", "zh"].into_iter().enumerate() {
+    for (language, lang) in ["en", "zh"].into_iter().enumerate() {
         let address = format!("{}?lang={lang}&autoplay=0#/p/raft/stale-leader?t=600ms", site.address());
-        Page::open(&browser, &address).rest();
+        Page::open(&browser, &address).position();
         for dialog in DIALOGS {
-            browser.click("button", ["More", "更多"][place]);
-            browser.click("button", dialog[place]);
+            browser.click("button", ["More", "更多"][language]);
+            browser.click("button", dialog[language]);
             browser.settle();
-            let wrong = [lines(&browser.script(CUT, &[])), violations(&browser)].concat();
-            found.extend(wrong.into_iter().map(|line| format!("{}: {line}", dialog[place])));
-            browser.click("button", ["Close", "关闭"][place]);
+            let wrong = [lines(&browser.execute(CLIPPED, &[])), violations(&browser)].concat();
+            found.extend(wrong.into_iter().map(|line| format!("{}: {line}", dialog[language])));
+            browser.click("button", ["Close", "关闭"][language]);
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
@@ -136,12 +136,13 @@ const COVERED: &str = "
     };
     return dials.length > 0 ? dials.filter(isCovered).map((dial) => dial.firstElementChild.textContent) : null;";
 
-pub(crate) fn dials_stand_beside_their_names(engine: Engine) {
+pub(crate) fn parameter_labels_are_not_covered(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     browser.resize(1024, 768);
     browser.click("tab", "Dials");
-    let covered = browser.until("the dials", || Some(browser.script(COVERED, &[])).filter(|found| !found.is_null()));
+    let covered =
+        browser.wait_until("the parameters", || Some(browser.execute(COVERED, &[])).filter(|found| !found.is_null()));
     assert_eq!(covered, serde_json::json!([]));
 }

@@ -3,38 +3,38 @@
 //! `cargo xtask test --only browsers` runs them. A filter after `--` selects some: `keyboard`, `::webkit`.
 
 mod accessibility;
-mod comparing;
-mod connection;
-mod contests;
-mod converging;
-mod course;
-mod crowd;
-mod dividing;
-mod downloads;
+mod compare_panel;
+mod comparisons;
+mod counterexamples;
+mod course_page;
+mod custom_comparisons;
 mod embedding;
 mod exports;
-mod failure;
-mod faulting;
-mod fitting;
+mod fatal_errors;
+mod faults;
 mod gallery;
-mod kept;
+mod idle;
 mod keyboard;
+mod large_cluster;
 mod layout;
+mod lazy_loading;
 mod links;
-mod narrated;
-mod older;
-mod orientation;
-mod own_contests;
-mod pace;
+mod narration;
+mod network_failures;
+mod onboarding;
+mod partitions;
+mod persistence;
+mod playback;
+mod pointer;
+mod popover_polyfill;
 mod preferences;
 mod printing;
-mod recorded;
-mod rest;
-mod rules;
-mod starting;
-mod story;
-mod systems;
+mod responsive;
+mod startup;
+mod uploaded_histories;
 mod verdicts;
+mod weak_consistency;
+mod widgets;
 
 /// Generates a module for each scenario with a test for each engine. Tests run in name order, so the engines alternate.
 macro_rules! scenarios {
@@ -44,7 +44,7 @@ macro_rules! scenarios {
             crate::$file::$scenario(consistory_browser_tests::Engine::$variant);
         }
     };
-    (@tests everywhere, $file:ident::$scenario:ident) => {
+    (@tests all_engines, $file:ident::$scenario:ident) => {
         scenarios! { @test chromium, Chromium, $file::$scenario }
         scenarios! { @test firefox, Firefox, $file::$scenario }
         scenarios! { @test webkit, WebKit, $file::$scenario }
@@ -68,95 +68,95 @@ macro_rules! scenarios {
 }
 
 scenarios! {
-    everywhere {
-        story => story::with_the_pointer,
-        verdicts => verdicts::contradictions_are_named,
-        recorded => recorded::own_histories_are_judged,
-        comparing => comparing::futures_stand_side_by_side,
-        contests => contests::runs_stand_side_by_side,
-        contest_menu => contests::the_menu_leads_to_contests,
-        rules => rules::a_broken_rule_is_hunted_down,
-        exports => exports::files_hold_the_run,
-        crowd => crowd::is_counted_and_walked_through,
-        lens => crowd::has_flows_from_afar_and_cards_from_near,
-        typing => converging::two_type_into_one_text,
-        exhibits => converging::pictures_say_what_was_measured,
-        guide => systems::the_guide_advises_and_shows_why,
-        dial_anew => systems::a_turned_dial_plays_the_scenario_anew,
-        slow_arrival => systems::a_run_leaves_the_address_to_one_that_is_loaded,
-        systems => systems::orders_queues_and_fingers_are_seen,
-        atlas => converging::the_map_shows_what_separates_models,
-        dividing => dividing::clients_stand_on_a_side,
-        faults => faulting::forms_say_what_the_run_keeps,
-        causes => faulting::what_led_there_lights_up,
-        failure => failure::a_trap_keeps_the_run,
-        keyboard => keyboard::with_keys_only,
-        focus => keyboard::the_focus_is_never_lost,
-        start => orientation::a_first_visit_has_a_start,
-        start_of_links => orientation::a_link_has_no_start,
-        legend => orientation::the_legend_explains_what_is_there,
-        announcements => orientation::what_matters_is_announced,
-        gallery => gallery::digests_are_the_golden_ones,
-        links => links::bad_links_get_one_sentence,
-        kept => kept::a_reload_keeps_all_branches,
-        history => kept::back_leads_to_the_run_before,
-        nothing_kept => kept::works_where_nothing_is_kept,
-        long_run => kept::a_very_long_run_is_kept_here,
-        own_contest => own_contests::protocols_are_chosen,
-        menu_keys => own_contests::keys_move_in_menus,
-        older_menus => older::menus_open_without_popovers,
-        older_keys => older::keys_move_in_menus,
-        embedding => embedding::in_a_page_of_another_origin,
-        sandbox => embedding::in_a_sandbox_without_storage,
-        element => embedding::as_an_element_of_the_host,
-        element_with_text => embedding::as_an_element_with_a_text,
-        narrated => narrated::in_words_of_ones_own,
-        caption => narrated::under_an_embedded_stage,
-        whole_screen => narrated::on_the_whole_screen,
-        printing => printing::as_a_still_with_its_link,
-        downloads => downloads::protocols_come_when_they_are_opened,
-        embedded_download => downloads::an_embed_needs_one_protocol,
-        starting => starting::says_why_it_does_not,
-        wasm_type => starting::starts_where_wasm_is_unknown,
-        one_file => starting::works_as_one_file,
-        offline => starting::works_offline,
-        update => starting::outlives_an_update,
-        language => preferences::language_is_switched_and_kept,
-        theme => preferences::theme_is_switched_and_kept,
-        words => preferences::every_word_is_translated,
-        accessibility => accessibility::nothing_is_found,
-        pace => pace::the_story_waits_for_its_reader,
-        hurry => pace::nobody_waits_for_nothing,
-        by_itself => pace::a_run_on_a_wall_goes_on_by_itself,
-        idle => rest::no_frame_is_asked_for_at_rest,
+    all_engines {
+        pointer => pointer::works_with_a_pointer,
+        verdicts => verdicts::conflicting_operations_are_named,
+        uploaded_histories => uploaded_histories::uploaded_histories_are_checked,
+        compare_panel => compare_panel::instants_and_branches_are_compared,
+        comparisons => comparisons::runs_share_clock_and_edits,
+        comparison_menu => comparisons::opens_from_scenario_menu,
+        counterexample => counterexamples::disabled_rule_yields_a_counterexample,
+        exports => exports::files_contain_the_whole_run,
+        large_cluster => large_cluster::nodes_are_counted_and_navigable,
+        large_cluster_zoom => large_cluster::zoom_switches_between_flows_and_cards,
+        collaborative_editing => weak_consistency::concurrent_edits_converge,
+        plots => weak_consistency::plots_show_measurements,
+        guide => widgets::guide_recommends_and_opens_comparison,
+        parameter_change => widgets::changed_parameter_restarts_scenario,
+        slow_protocol_load => widgets::old_run_does_not_overwrite_url_of_loading_run,
+        widgets => widgets::widgets_show_counts_queues_and_fingers,
+        model_map => weak_consistency::model_map_shows_separating_histories,
+        partition => partitions::drawn_partition_includes_clients,
+        faults => faults::forms_inject_faults_and_workloads,
+        causes => faults::selected_event_highlights_its_causes,
+        fatal_error => fatal_errors::trap_preserves_the_run,
+        keyboard => keyboard::workflow_needs_no_pointer,
+        focus => keyboard::focus_is_never_lost,
+        tutorial => onboarding::first_visit_shows_tutorial,
+        tutorial_on_shared_link => onboarding::shared_link_shows_no_tutorial,
+        legend => onboarding::legend_explains_visible_symbols,
+        announcements => onboarding::key_events_are_announced,
+        gallery => gallery::digests_match_transcripts,
+        links => links::invalid_links_show_one_error,
+        reload => persistence::reload_keeps_all_branches,
+        history => persistence::back_returns_to_previous_run,
+        no_storage => persistence::works_without_storage_or_history,
+        long_run => persistence::very_long_run_is_stored_locally,
+        custom_comparison => custom_comparisons::user_builds_a_comparison,
+        menu_keys => custom_comparisons::menus_support_keyboard_navigation,
+        polyfill_menus => popover_polyfill::menus_open_without_popovers,
+        polyfill_keys => popover_polyfill::menus_support_keyboard_navigation,
+        embedding => embedding::works_in_cross_origin_frame,
+        sandbox => embedding::works_in_sandbox_without_storage,
+        element => embedding::works_as_custom_element,
+        element_with_scenario => embedding::custom_element_accepts_inline_scenario,
+        narration => narration::custom_title_and_story_are_shown,
+        caption => narration::embed_shows_caption_and_goal,
+        full_screen => narration::embed_toggles_full_screen,
+        printing => printing::print_view_has_picture_and_link,
+        downloads => lazy_loading::protocols_load_on_demand,
+        embedded_download => lazy_loading::embed_loads_only_its_protocol,
+        startup_errors => startup::failure_to_start_is_explained,
+        wasm_type => startup::starts_without_wasm_media_type,
+        single_file => startup::works_as_single_file,
+        offline => startup::works_offline,
+        update => startup::open_page_survives_an_update,
+        language => preferences::language_is_switched_and_remembered,
+        theme => preferences::theme_is_switched_and_remembered,
+        translations => preferences::every_word_is_translated,
+        accessibility => accessibility::main_view_has_no_violations,
+        story_pauses => playback::playback_pauses_at_story_lines,
+        fast_forward => playback::idle_periods_are_fast_forwarded,
+        unattended_playback => playback::unattended_embed_keeps_playing,
+        idle => idle::paused_page_requests_no_frames,
     }
 
     chromium_only {
         sizes => layout::nothing_is_cut_at_any_size,
         cards => layout::cards_keep_apart,
-        gallery_sizes => fitting::the_gallery_at_every_size,
-        crowded_in_forced_colours => fitting::crowded_runs_in_forced_colours,
-        crowded_in_large_letters => fitting::crowded_runs_in_large_letters,
-        story_and_stage => fitting::a_story_beside_its_evidence,
-        swiping => dividing::a_swipe_scrolls_the_page_around,
-        phone_dialogs => layout::dialogs_fit_a_phone,
-        dials => layout::dials_stand_beside_their_names,
-        dialogs_and_sizes => accessibility::nothing_is_found_in_any_dress,
-        contests_and_sizes => contests::contests_in_any_dress,
-        unknown_goal => narrated::with_an_unknown_goal,
-        paper => printing::on_white_paper,
-        course => course::ten_runs_are_one_download,
-        hidden => rest::a_hidden_page_stands_still,
-        start_without_storage => orientation::works_without_storage,
-        old_browser => starting::says_that_the_browser_is_too_old,
-        older_file => older::one_file_has_its_menus,
-        connection => connection::lost_after_the_start,
-        slow_connection => connection::slow_connection,
-        connection_at_the_start => connection::lost_at_the_start,
-        forced_colours => preferences::forced_colours_hide_no_letters,
+        gallery_sizes => responsive::gallery_fits_every_size,
+        crowded_in_forced_colours => responsive::crowded_runs_fit_in_forced_colours,
+        crowded_with_large_font => responsive::crowded_runs_fit_with_large_font,
+        story_and_stage => responsive::story_sheet_leaves_nodes_visible,
+        swiping => partitions::swipe_scrolls_the_host_page,
+        phone_dialogs => layout::dialogs_fit_on_a_phone,
+        parameter_labels => layout::parameter_labels_are_not_covered,
+        dialogs_and_sizes => accessibility::dialogs_and_sizes_have_no_violations,
+        comparison_sizes => comparisons::fits_every_size_and_theme,
+        unknown_goal => narration::unknown_goal_is_reported,
+        paper => printing::print_view_fits_the_paper,
+        course_page => course_page::ten_embeds_share_one_download,
+        hidden => idle::hidden_page_requests_no_frames,
+        tutorial_without_storage => onboarding::tutorial_works_without_storage,
+        old_browser => startup::old_browser_is_reported,
+        polyfill_single_file => popover_polyfill::single_file_includes_polyfill,
+        connection_lost => network_failures::lazy_loads_are_retried,
+        slow_connection => network_failures::slow_download_shows_a_notice,
+        connection_lost_at_startup => network_failures::failed_start_is_reported,
+        forced_colours => preferences::forced_colours_hide_no_text,
     }
 
     chromium_and_firefox {
-        nothing_plays_by_itself => rest::less_motion_means_no_autoplay,
+        reduced_motion => idle::reduced_motion_disables_autoplay,
     }
 }

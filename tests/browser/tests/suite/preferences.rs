@@ -6,7 +6,7 @@ use serde_json::json;
 const TO_CHINESE: &str = "中文 (switch the page to Chinese)";
 const TO_ENGLISH: &str = "English（切换为英文页面）";
 
-pub(crate) fn language_is_switched_and_kept(engine: Engine) {
+pub(crate) fn language_is_switched_and_remembered(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?autoplay=0", site.address()));
@@ -14,40 +14,40 @@ pub(crate) fn language_is_switched_and_kept(engine: Engine) {
     browser.click("button", TO_CHINESE);
     assert_language(&page, "zh-Hans", "分享链接");
     browser.reload();
-    assert_language(&Page::here(&browser), "zh-Hans", "分享链接");
+    assert_language(&Page::attach(&browser), "zh-Hans", "分享链接");
     // The URL parameter overrides the stored preference, and is not stored itself.
-    let asked = Page::open(&browser, &format!("{}?autoplay=0&lang=en", site.address()));
-    assert_language(&asked, "en", "Share link");
+    let overridden = Page::open(&browser, &format!("{}?autoplay=0&lang=en", site.address()));
+    assert_language(&overridden, "en", "Share link");
     let page = Page::open(&browser, &format!("{}?autoplay=0", site.address()));
     assert_language(&page, "zh-Hans", "分享链接");
     browser.click("button", TO_ENGLISH);
     assert_language(&page, "en", "Share link");
-    page.assert_well();
+    page.assert_no_errors();
 }
 
 fn assert_language(page: &Page, lang: &str, share: &str) {
     let browser = page.browser();
-    browser.until(format!("the page in {lang}"), || (page.fact("lang")? == lang).then_some(()));
-    browser.until(share, || browser.has("button", share).then_some(()));
+    browser.wait_until(format!("the page in {lang}"), || (page.attribute("lang")? == lang).then_some(()));
+    browser.wait_until(share, || browser.has("button", share).then_some(()));
 }
 
-pub(crate) fn theme_is_switched_and_kept(engine: Engine) {
+pub(crate) fn theme_is_switched_and_remembered(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let address = format!("{}?autoplay=0&lang=en", site.address());
     let page = Page::open(&browser, &address);
-    let paper = || browser.script("return getComputedStyle(document.body).backgroundColor", &[]);
-    assert_eq!(page.fact("data-theme").as_deref(), Some("auto"));
+    let background = || browser.execute("return getComputedStyle(document.body).backgroundColor", &[]);
+    assert_eq!(page.attribute("data-theme").as_deref(), Some("auto"));
     browser.click("button", "Theme: as the system. Change to light.");
-    browser.until("the light theme", || (page.fact("data-theme")? == "light").then_some(()));
-    let light = paper();
+    browser.wait_until("the light theme", || (page.attribute("data-theme")? == "light").then_some(()));
+    let light = background();
     browser.click("button", "Theme: light. Change to dark.");
-    browser.until("the dark theme", || (page.fact("data-theme")? == "dark").then_some(()));
-    browser.until("other colours", || (paper() != light).then_some(()));
+    browser.wait_until("the dark theme", || (page.attribute("data-theme")? == "dark").then_some(()));
+    browser.wait_until("other colours", || (background() != light).then_some(()));
     browser.reload();
-    assert_eq!(Page::here(&browser).fact("data-theme").as_deref(), Some("dark"), "a choice is kept");
-    let asked = Page::open(&browser, &format!("{address}&theme=light"));
-    assert_eq!(asked.fact("data-theme").as_deref(), Some("light"), "the address goes first");
+    assert_eq!(Page::attach(&browser).attribute("data-theme").as_deref(), Some("dark"), "the choice is remembered");
+    let overridden = Page::open(&browser, &format!("{address}&theme=light"));
+    assert_eq!(overridden.attribute("data-theme").as_deref(), Some("light"), "the URL overrides the stored theme");
 }
 
 /// The English and Chinese labels of the buttons that open each dialog.
@@ -64,44 +64,44 @@ const SECTIONS: [[&str; 2]; 4] = [["Nodes", "节点"], ["Links", "链路"], ["Pa
 pub(crate) fn every_word_is_translated(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
-    for (place, lang) in ["en", "zh"].into_iter().enumerate() {
+    for (language, lang) in ["en", "zh"].into_iter().enumerate() {
         // By this time the run has terms, votes, log entries, operations and a partition.
         let address = format!("{}?lang={lang}&autoplay=0#/p/raft/stale-leader?t=600ms", site.address());
         let page = Page::open(&browser, &address);
-        page.rest_where("the scenario", |rest| rest.steps > 10);
+        page.wait_for_position("the scenario", |rest| rest.steps > 10);
         assert_translated(&page, lang, "the start");
-        let details = ["Every event", "全部事件"][place];
+        let details = ["Every event", "全部事件"][language];
         browser.click("switch", details);
         assert_translated(&page, lang, details);
         for view in VIEWS {
-            browser.click("tab", view[place]);
-            assert_translated(&page, lang, view[place]);
+            browser.click("tab", view[language]);
+            assert_translated(&page, lang, view[language]);
         }
         // Select the newest event to show its explanation.
-        browser.click_inside("button", "*", ["Events", "事件"][place]);
+        browser.click_within("button", "*", ["Events", "事件"][language]);
         assert_translated(&page, lang, "an event");
         for dialog in DIALOGS {
-            browser.click("button", dialog[place]);
-            assert_translated(&page, lang, dialog[place]);
+            browser.click("button", dialog[language]);
+            assert_translated(&page, lang, dialog[language]);
             if dialog[0] == "Faults" {
                 for section in SECTIONS {
-                    browser.click("tab", section[place]);
-                    assert_translated(&page, lang, section[place]);
+                    browser.click("tab", section[language]);
+                    assert_translated(&page, lang, section[language]);
                 }
             }
-            browser.click("button", ["Close", "关闭"][place]);
+            browser.click("button", ["Close", "关闭"][language]);
         }
-        page.assert_well();
+        page.assert_no_errors();
     }
 }
 
-fn assert_translated(page: &Page, lang: &str, place: &str) {
-    assert_eq!(untranslated(page.browser()), [""; 0], "{:?} in {lang}, {place}", page.browser().engine());
+fn assert_translated(page: &Page, lang: &str, context: &str) {
+    assert_eq!(untranslated(page.browser()), [""; 0], "{:?} in {lang}, {context}", page.browser().engine());
 }
 
 /// Returns the elements whose text has the page's background colour and would be invisible on the backplate that the
 /// browser draws in forced-colours mode.
-const HIDDEN_LETTERS: &str = "
+const INVISIBLE_TEXT: &str = "
     const paper = getComputedStyle(document.body).backgroundColor;
     return [...document.querySelectorAll('#app *')].filter((one) => {
       const style = getComputedStyle(one);
@@ -111,14 +111,14 @@ const HIDDEN_LETTERS: &str = "
     }).map((one) => one.className);";
 
 /// No text is invisible in forced-colours mode.
-pub(crate) fn forced_colours_hide_no_letters(engine: Engine) {
+pub(crate) fn forced_colours_hide_no_text(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let forced = json!({ "features": [{ "name": "forced-colors", "value": "active" }] });
-    browser.chromium("Emulation.setEmulatedMedia", forced);
+    browser.cdp("Emulation.setEmulatedMedia", forced);
     let address = format!("{}?lang=en&autoplay=0#/p/raft/stale-leader?t=600ms", site.address());
     let page = Page::open(&browser, &address);
-    page.wait_for("n1", "Leader");
-    assert_eq!(browser.script("return matchMedia('(forced-colors: active)').matches", &[]), json!(true));
-    assert_eq!(browser.script(HIDDEN_LETTERS, &[]), json!([]));
+    page.wait_for_role("n1", "Leader");
+    assert_eq!(browser.execute("return matchMedia('(forced-colors: active)').matches", &[]), json!(true));
+    assert_eq!(browser.execute(INVISIBLE_TEXT, &[]), json!([]));
 }

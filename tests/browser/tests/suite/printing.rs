@@ -18,7 +18,7 @@ const PREPARE: &str = "
       isSeen: sheet.getClientRects().length > 0,
     };";
 
-pub(crate) fn as_a_still_with_its_link(engine: Engine) {
+pub(crate) fn print_view_has_picture_and_link(engine: Engine) {
     let site = sites::embeddable();
     let browser = Browser::start(engine);
     let address = format!("{}?embed=1&lang=en&theme=dark{RUN}", site.address());
@@ -27,22 +27,22 @@ pub(crate) fn as_a_still_with_its_link(engine: Engine) {
     ));
     browser.load(&host.address());
     browser.enter_frame();
-    let page = Page::here(&browser);
-    let sheet = browser.until("a sheet", || {
-        let sheet = browser.script(PREPARE, &[]);
+    let page = Page::attach(&browser);
+    let sheet = browser.wait_until("the print view", || {
+        let sheet = browser.execute(PREPARE, &[]);
         (!sheet.is_null()).then_some(sheet)
     });
     assert_eq!(sheet["title"], json!("A split vote"));
     assert_eq!(sheet["link"], json!(format!("{}{RUN}", site.address())));
     assert_eq!((&sheet["cards"], &sheet["paper"]), (&json!([true]), &json!("rgb(255, 255, 255)")), "{sheet}");
     assert_eq!((&sheet["theme"], &sheet["isSeen"]), (&json!("dark"), &json!(false)), "the screen stays as it is");
-    browser.script("dispatchEvent(new Event('afterprint'))", &[]);
-    assert_eq!(browser.script("return document.getElementById('still')", &[]), json!(null));
-    page.assert_well();
+    browser.execute("dispatchEvent(new Event('afterprint'))", &[]);
+    assert_eq!(browser.execute("return document.getElementById('still')", &[]), json!(null));
+    page.assert_no_errors();
 }
 
 /// In print media only the print view is shown, and nothing is clipped.
-pub(crate) fn on_white_paper(engine: Engine) {
+pub(crate) fn print_view_fits_the_paper(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     Page::open(&browser, &format!("{}?lang=en{RUN}", site.address()));
@@ -55,17 +55,17 @@ pub(crate) fn on_white_paper(engine: Engine) {
         return [document.getElementById('app').getClientRects().length, getComputedStyle(document.body).backgroundColor,
           getComputedStyle(sheet).color, [...sheet.querySelectorAll('h1, p, svg')].every(within)];";
     for (width, height) in [(640, 400), (794, 1123), (1123, 794)] {
-        browser.chromium(
+        browser.cdp(
             "Emulation.setDeviceMetricsOverride",
             json!({"width": width, "height": height, "deviceScaleFactor": 1, "mobile": false}),
         );
-        browser.until("paper", || {
-            browser.chromium("Emulation.setEmulatedMedia", json!({"media": "screen"}));
-            browser.chromium("Emulation.setEmulatedMedia", json!({"media": "print"}));
-            let seen = browser.script(measure, &[]);
+        browser.wait_until("the print layout", || {
+            browser.cdp("Emulation.setEmulatedMedia", json!({"media": "screen"}));
+            browser.cdp("Emulation.setEmulatedMedia", json!({"media": "print"}));
+            let seen = browser.execute(measure, &[]);
             (seen == json!([0, "rgb(255, 255, 255)", "rgb(0, 0, 0)", true])).then_some(())
         });
     }
-    let printed = browser.chromium("Page.printToPDF", json!({}));
+    let printed = browser.cdp("Page.printToPDF", json!({}));
     assert!(printed["data"].as_str().is_some_and(|data| data.len() > 10_000), "a sheet with a picture");
 }

@@ -22,52 +22,53 @@ client c1 read x
 run 100ms
 ";
 
-pub(crate) fn contradictions_are_named(engine: Engine) {
+pub(crate) fn conflicting_operations_are_named(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    page.open_text(TWO_LEADERS);
+    page.open_scenario(TWO_LEADERS);
     browser.click("tab", "History");
     browser.focus("slider", "Time in the run");
-    browser.key(&consistory_browser_tests::Key::End);
-    let wait = |name: &str| browser.until(name, || browser.has("button", name).then_some(()));
+    browser.press_key(&consistory_browser_tests::Key::End);
+    let wait = |name: &str| browser.wait_until(name, || browser.has("button", name).then_some(()));
     wait("✗Linearizable: fails");
     assert!(browser.has("button", "✓Sequential: holds"));
     browser.click("button", "✗Linearizable: fails");
     let lines = "return [...document.querySelectorAll('.model-told')].map((line) => line.textContent);";
-    let lines = browser
-        .until("the contradiction", || browser.script(lines, &[]).as_array().filter(|lines| lines.len() == 1).cloned());
-    let told = lines[0].as_str().unwrap_or_default();
+    let lines = browser.wait_until("the contradiction", || {
+        browser.execute(lines, &[]).as_array().filter(|lines| lines.len() == 1).cloned()
+    });
+    let text = lines[0].as_str().unwrap_or_default();
     for part in ["c1 did x → 2", "although", "c1 had done x ← 2", "c3 had done x ← 3"] {
-        assert!(told.contains(part), "{told} does not tell {part}");
+        assert!(text.contains(part), "{text} does not contain {part}");
     }
-    let marked = browser.script("return [document.querySelectorAll('tr.history-conflict').length, document.querySelectorAll('.bar.history-conflict').length];", &[]);
+    let marked = browser.execute("return [document.querySelectorAll('tr.history-conflict').length, document.querySelectorAll('.bar.history-conflict').length];", &[]);
     assert_eq!(marked, serde_json::json!([3, 3]), "rows and bars of the contradiction");
 
     // The witness order of a model that holds can be played back.
     browser.click("button", "✓Sequential: holds");
     browser.click("button", "Play the order");
     let played = "return document.querySelectorAll('tr.history-played').length;";
-    browser.until("an operation of the order", || (browser.script(played, &[]) == 1).then_some(()));
+    browser.wait_until("an operation of the order", || (browser.execute(played, &[]) == 1).then_some(()));
 
     // Clicking an operation explains its result and leads to the event that produced it.
     let press = "[...document.querySelectorAll('table.history .line-button')].find((button) => button.textContent === 'x → 2').click();";
-    browser.script(press, &[]);
+    browser.execute(press, &[]);
     let answers =
         "return [...document.querySelectorAll('.answers summary')].map((line) => line.textContent).join('|');";
-    let told = browser.until("why it is so", || {
-        browser.script(answers, &[]).as_str().filter(|told| !told.is_empty()).map(str::to_owned)
+    let text = browser.wait_until("the explanation", || {
+        browser.execute(answers, &[]).as_str().filter(|text| !text.is_empty()).map(str::to_owned)
     });
-    assert_eq!(told, "x → 2 of c1 is stale: the value had been replaced before it began");
+    assert_eq!(text, "x → 2 of c1 is stale: the value had been replaced before it began");
     browser.click("button", "Show the event that made it so");
     let title = "return document.querySelector('#inspector-title')?.textContent ?? '';";
-    browser.until("the event of the node that answered", || {
-        browser.script(title, &[]).as_str().filter(|title| title.contains("n1")).map(|_| ())
+    browser.wait_until("the event of the node that answered", || {
+        browser.execute(title, &[]).as_str().filter(|title| title.contains("n1")).map(|_| ())
     });
 
     // At the start of the run the history has no violation.
     browser.focus("slider", "Time in the run");
-    browser.key(&consistory_browser_tests::Key::Home);
-    browser.until("nothing to judge", || (!browser.has("button", "✗Linearizable: fails")).then_some(()));
-    page.assert_well();
+    browser.press_key(&consistory_browser_tests::Key::Home);
+    browser.wait_until("the violation to disappear", || (!browser.has("button", "✗Linearizable: fails")).then_some(()));
+    page.assert_no_errors();
 }

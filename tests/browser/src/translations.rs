@@ -1,7 +1,7 @@
 //! Finds missing translations: word keys that are displayed instead of their text.
 
 use crate::browser::Browser;
-use crate::page::texts;
+use crate::page::strings;
 
 /// Returns every text, label and title on the page that contains a word key or a placeholder.
 ///
@@ -20,5 +20,5 @@ pub fn untranslated(browser: &Browser) -> Vec<String> {
           }
         }
         return texts.filter((text) => key.test(text));";
-    texts(&browser.script(script, &[]))
+    strings(&browser.execute(script, &[]))
 }

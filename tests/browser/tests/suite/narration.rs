@@ -15,7 +15,7 @@ fn lecture() -> String {
 }
 
 /// A scenario's title and narration are displayed, and survive in its link.
-pub(crate) fn in_words_of_ones_own(engine: Engine) {
+pub(crate) fn custom_title_and_story_are_shown(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en", site.address()));
@@ -23,28 +23,28 @@ pub(crate) fn in_words_of_ones_own(engine: Engine) {
     browser.click("button", "Share link");
     page.paste(&lecture());
     browser.click("button", "Open");
-    let is_told = |sentence: &str| {
-        browser.until(format!("the story to say {sentence}"), || {
-            let told = browser.script("return document.querySelector('.story')?.innerText ?? ''", &[]);
-            told.as_str().is_some_and(|told| told.contains(sentence)).then_some(())
+    let wait_for_story = |sentence: &str| {
+        browser.wait_until(format!("the story to say {sentence}"), || {
+            let text = browser.execute("return document.querySelector('.story')?.innerText ?? ''", &[]);
+            text.as_str().is_some_and(|text| text.contains(sentence)).then_some(())
         });
     };
-    is_told(TITLE);
-    is_told("Nobody leads yet.");
-    let title = || browser.script("return document.title", &[]);
+    wait_for_story(TITLE);
+    wait_for_story("Nobody leads yet.");
+    let title = || browser.execute("return document.title", &[]);
     assert_eq!(title(), json!(format!("{TITLE} – Raft – Consistory")));
-    let fragment = browser.script("return location.hash", &[]);
+    let fragment = browser.execute("return location.hash", &[]);
     assert!(fragment.as_str().is_some_and(|fragment| fragment.starts_with("#/s/2")), "{fragment}");
 
     browser.load(&format!("{}?lang=zh{}", site.address(), fragment.as_str().unwrap_or_default()));
-    let page = Page::here(&browser);
-    is_told("谁来领导？");
+    let page = Page::attach(&browser);
+    wait_for_story("谁来领导？");
     assert_eq!(title(), json!("谁来领导？ – Raft – Consistory"));
-    page.assert_well();
+    page.assert_no_errors();
 }
 
 /// An embed shows the current story line and the goal below the stage, and notifies the host when the goal is reached.
-pub(crate) fn under_an_embedded_stage(engine: Engine) {
+pub(crate) fn embed_shows_caption_and_goal(engine: Engine) {
     let site = sites::embeddable();
     let text = lecture().replace('&', "&amp;").replace('<', "&lt;");
     let element = format!(
@@ -62,50 +62,50 @@ pub(crate) fn under_an_embedded_stage(engine: Engine) {
     browser.load(&host.address());
     let seek = |to: u32| {
         let script = "const [to, done] = arguments; document.querySelector('consistory-run').seek(to).then(done)";
-        browser.script_later(script, &[json!(to)])
+        browser.execute_async(script, &[json!(to)])
     };
-    let is_shown = |sentence: &str| {
+    let wait_for_caption = |sentence: &str| {
         browser.enter_frame();
-        browser.until(format!("the caption to say {sentence}"), || {
-            let told = browser.script("return document.querySelector('.caption')?.innerText ?? ''", &[]);
-            told.as_str().is_some_and(|told| told.contains(sentence)).then_some(())
+        browser.wait_until(format!("the caption to say {sentence}"), || {
+            let text = browser.execute("return document.querySelector('.caption')?.innerText ?? ''", &[]);
+            text.as_str().is_some_and(|text| text.contains(sentence)).then_some(())
         });
         browser.leave_frame();
     };
     seek(5);
-    is_shown(TITLE);
-    is_shown("Goal: A leader is elected");
+    wait_for_caption(TITLE);
+    wait_for_caption("Goal: A leader is elected");
     seek(100);
-    is_shown("1/2 Nobody leads yet.");
-    assert_eq!(browser.script("return reached", &[]), json!([]));
+    wait_for_caption("1/2 Nobody leads yet.");
+    assert_eq!(browser.execute("return reached", &[]), json!([]));
     seek(400);
-    is_shown("2/2 n1 asks for votes.");
-    is_shown("✓ Goal reached: A leader is elected");
-    browser.until("the host to know", || {
-        (browser.script("return reached", &[]) == json!(["leader-elected"])).then_some(())
+    wait_for_caption("2/2 n1 asks for votes.");
+    wait_for_caption("✓ Goal reached: A leader is elected");
+    browser.wait_until("the goal event", || {
+        (browser.execute("return reached", &[]) == json!(["leader-elected"])).then_some(())
     });
     browser.enter_frame();
-    let page = Page::here(&browser);
+    let page = Page::attach(&browser);
     let covers = "const caption = document.querySelector('.caption').getBoundingClientRect();
         return [...document.querySelectorAll('.card')].some((card) => card.getBoundingClientRect().bottom > caption.top);";
-    assert_eq!(browser.script(covers, &[]), json!(false));
-    page.assert_well();
+    assert_eq!(browser.execute(covers, &[]), json!(false));
+    page.assert_no_errors();
 }
 
 /// An unknown goal produces an error that lists the valid goals.
-pub(crate) fn with_an_unknown_goal(engine: Engine) {
+pub(crate) fn unknown_goal_is_reported(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     Page::open(&browser, &format!("{}?lang=en&embed=1&goal=joy#/p/raft/start", site.address()));
-    browser.until("a sentence", || {
-        let told = browser.script("return document.querySelector('.caption [role=alert]')?.innerText ?? ''", &[]);
-        let told = told.as_str().unwrap_or_default().to_owned();
-        (told.contains("no goal “joy”") && told.contains("leader-elected, ")).then_some(())
+    browser.wait_until("an explanatory message", || {
+        let text = browser.execute("return document.querySelector('.caption [role=alert]')?.innerText ?? ''", &[]);
+        let text = text.as_str().unwrap_or_default().to_owned();
+        (text.contains("no goal “joy”") && text.contains("leader-elected, ")).then_some(())
     });
 }
 
 /// An embed enters and leaves full screen.
-pub(crate) fn on_the_whole_screen(engine: Engine) {
+pub(crate) fn embed_toggles_full_screen(engine: Engine) {
     let site = sites::embeddable();
     let frame = |allow: &str| {
         let source = format!("{}?embed=1&lang=en&autoplay=0#/p/raft/start", site.address());
@@ -117,19 +117,19 @@ pub(crate) fn on_the_whole_screen(engine: Engine) {
     let host = sites::Host::new(&frame("allow='fullscreen'"));
     browser.load(&host.address());
     browser.enter_frame();
-    let page = Page::here(&browser);
-    let is_full = || browser.script("return document.fullscreenElement !== null", &[]) == Value::Bool(true);
-    if browser.script("return document.fullscreenEnabled", &[]) == json!(true) {
+    let page = Page::attach(&browser);
+    let is_full = || browser.execute("return document.fullscreenElement !== null", &[]) == Value::Bool(true);
+    if browser.execute("return document.fullscreenEnabled", &[]) == json!(true) {
         browser.click("button", "Full screen");
-        browser.until("the whole screen", || is_full().then_some(()));
-        browser.keys("f");
-        browser.until("the screen as it was", || (!is_full()).then_some(()));
-        page.assert_well();
+        browser.wait_until("full screen", || is_full().then_some(()));
+        browser.send_keys("f");
+        browser.wait_until("full screen to end", || (!is_full()).then_some(()));
+        page.assert_no_errors();
     }
     // If the host does not allow full screen, the button is hidden.
     let host = sites::Host::new(&frame(""));
     browser.load(&host.address());
     browser.enter_frame();
-    Page::here(&browser);
+    Page::attach(&browser);
     assert!(!browser.has("button", "Full screen"));
 }

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 const TIMES: &str = "return [...document.querySelectorAll('.versus-time')].map((one) => one.textContent);";
 
 /// Returns the cells of each row of the metrics table, starting with the row's name.
-const FIGURES: &str = "return [...document.querySelectorAll('.versus-table tbody tr')]
+const METRICS: &str = "return [...document.querySelectorAll('.versus-table tbody tr')]
     .map((row) => [...row.children].map((cell) => cell.textContent));";
 
 /// Returns the number of cards on each stage.
@@ -18,21 +18,21 @@ const CARDS: &str = "return [...document.querySelectorAll('.versus-run')]
 const SCRIPT: &str = "return [...document.querySelectorAll('.versus-statement')].map((one) => one.textContent);";
 
 fn list(browser: &Browser, script: &str) -> Vec<String> {
-    let found = browser.script(script, &[]);
+    let found = browser.execute(script, &[]);
     let found = found.as_array().cloned().unwrap_or_default();
     found.iter().map(|one| one.as_str().unwrap_or_default().to_owned()).collect()
 }
 
 /// Waits for three stages with their cards.
 fn wait_for_stages(browser: &Browser) {
-    browser.until("three stages", || (browser.script(CARDS, &[]) == json!([5, 5, 5])).then_some(()));
+    browser.wait_until("three stages", || (browser.execute(CARDS, &[]) == json!([5, 5, 5])).then_some(()));
 }
 
 /// Asserts that all stages show the page's time, and returns that time in microseconds.
 fn assert_one_clock(page: &Page) -> u64 {
     let browser = page.browser();
-    let rest = page.rest();
-    let shown = browser.until("the stages to show the time", || {
+    let rest = page.position();
+    let shown = browser.wait_until("the stages to show the time", || {
         let times = list(browser, TIMES);
         let readout = list(browser, "return [document.querySelector('.readout').lastChild.textContent];");
         (times.len() == 3 && times.iter().all(|time| *time == readout[0])).then_some(times)
@@ -43,14 +43,14 @@ fn assert_one_clock(page: &Page) -> u64 {
 
 /// Returns the cells of the named row of the metrics table.
 fn row(browser: &Browser, name: &str) -> Vec<String> {
-    let rows = browser.script(FIGURES, &[]);
+    let rows = browser.execute(METRICS, &[]);
     let rows = rows.as_array().cloned().unwrap_or_default();
     let text = |cell: &Value| cell.as_str().unwrap_or_default().to_owned();
     let rows = rows.iter().map(|row| row.as_array().into_iter().flatten().map(text).collect::<Vec<_>>());
     rows.into_iter().find(|row| row.first().is_some_and(|first| first == name)).unwrap_or_default()
 }
 
-pub(crate) fn runs_stand_side_by_side(engine: Engine) {
+pub(crate) fn runs_share_clock_and_edits(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     browser.resize(1440, 900);
@@ -60,75 +60,75 @@ pub(crate) fn runs_stand_side_by_side(engine: Engine) {
     assert_eq!(assert_one_clock(&page), 0);
 
     page.play();
-    browser.until("time to pass", || (list(&browser, TIMES).first()? != "0.0 ms").then_some(()));
+    browser.wait_until("time to pass", || (list(&browser, TIMES).first()? != "0.0 ms").then_some(()));
     page.pause();
     assert!(assert_one_clock(&page) > 0);
-    page.go("#/vs/partition?t=900ms");
-    page.rest_where("the partition", |rest| rest.time_us == 900_000);
+    page.set_fragment("#/vs/partition?t=900ms");
+    page.wait_for_position("the partition", |rest| rest.time_us == 900_000);
     wait_for_stages(&browser);
     assert_eq!(assert_one_clock(&page), 900_000);
     browser.click("button", "One event forward");
-    page.rest_where("the next event of any run", |rest| rest.time_us > 900_000);
+    page.wait_for_position("the next event of any run", |rest| rest.time_us > 900_000);
     assert_one_clock(&page);
 
     // The table has a column of metrics per run, and verdicts once they are computed.
-    browser.until("figures", || {
+    browser.wait_until("metrics", || {
         let messages = row(&browser, "Messages between nodes");
         (messages.len() == 4 && messages[1..].iter().all(|cell| cell.starts_with(|first: char| first.is_ascii_digit())))
             .then_some(())
     });
-    browser.until("verdicts", || {
+    browser.wait_until("verdicts", || {
         let verdicts = row(&browser, "Strongest model that holds in this run");
         (verdicts.len() == 4 && !verdicts.iter().any(|cell| cell == "judging…")).then_some(())
     });
-    page.assert_well();
-    act_on_all(&page, &start);
+    page.assert_no_errors();
+    edit_all_runs(&page, &start);
 }
 
 /// Crashes one node through the form and one on a stage, and checks that the link contains both edits.
-fn act_on_all(page: &Page, start: &str) {
+fn edit_all_runs(page: &Page, start: &str) {
     let browser = page.browser();
     let crashed = |node: &str| page.nodes("Crashed").iter().filter(|name| *name == node).count();
-    browser.choose("What", "Crash");
-    browser.choose("Node", "n2");
+    browser.select("What", "Crash");
+    browser.select("Node", "n2");
     browser.click("button", "Do it in every run");
-    browser.until("n2 to be down in every run", || (crashed("n2") == 3).then_some(()));
-    browser.on(".versus", "scrollTop = 0");
-    page.press_on_card("n4", "Crash");
-    browser.until("n4 to be down in every run", || (crashed("n4") == 3).then_some(()));
+    browser.wait_until("n2 to be down in every run", || (crashed("n2") == 3).then_some(()));
+    browser.call_on(".versus", "scrollTop = 0");
+    page.click_on_card("n4", "Crash");
+    browser.wait_until("n4 to be down in every run", || (crashed("n4") == 3).then_some(()));
     let time = assert_one_clock(page);
     let statements = list(browser, SCRIPT);
-    for said in ["crash n2", "crash n4", "heal"] {
-        assert!(statements.iter().any(|statement| statement == said), "{said} in {statements:?}");
+    for text in ["crash n2", "crash n4", "heal"] {
+        assert!(statements.iter().any(|statement| statement == text), "{text} in {statements:?}");
     }
     // An impossible edit is reported and changes nothing.
     browser.click("button", "Do it in every run");
-    browser.until("a sentence", || {
-        let said = list(browser, "return [document.querySelector('.versus .field-problem')?.textContent ?? ''];");
-        said.first()?.starts_with("n2 is down").then_some(())
+    browser.wait_until("an explanatory message", || {
+        let text = list(browser, "return [document.querySelector('.versus .field-problem')?.textContent ?? ''];");
+        text.first()?.starts_with("n2 is down").then_some(())
     });
-    let before = page.rest();
-    let link = page.fact("data-link").unwrap_or_default();
+    let before = page.position();
+    let link = page.attribute("data-link").unwrap_or_default();
     assert!(link.starts_with("#/v/1"), "{link}");
     let again = Page::open(browser, &format!("{start}{link}"));
     wait_for_stages(browser);
-    assert_eq!(again.rest(), before, "the link opens the same");
+    assert_eq!(again.position(), before, "the link opens the same position");
     assert_eq!(assert_one_clock(&again), time);
     assert_eq!(crashed("n2") + crashed("n4"), 6);
-    again.assert_well();
+    again.assert_no_errors();
 
     // Open one of the runs alone, then go back.
-    browser.click_inside("link", "Open alone", "Raft");
-    browser.until("the run alone", || {
+    browser.click_within("link", "Open alone", "Raft");
+    browser.wait_until("the run alone", || {
         let cards = list(browser, "return [String(document.querySelectorAll('.card').length)];");
         (cards == ["5"] && browser.has("button", "Faults")).then_some(())
     });
-    assert_eq!(again.rest().time_us, time);
-    browser.script("history.back();", &[]);
+    assert_eq!(again.position().time_us, time);
+    browser.execute("history.back();", &[]);
     wait_for_stages(browser);
     browser.click("button", "One run alone");
-    browser.until("the first scenario", || browser.has("button", "Faults").then_some(()));
-    again.assert_well();
+    browser.wait_until("the first scenario", || browser.has("button", "Faults").then_some(()));
+    again.assert_no_errors();
 }
 
 /// Returns the page's horizontal and vertical overflow, the height of the shortest stage, and how far a stage extends
@@ -140,46 +140,46 @@ const SIZES: &str = "
       Math.min(...stages.map((one) => one.height)), Math.max(...stages.map((one) => one.right)) - innerWidth];";
 
 /// Checks both languages and themes at desktop, tablet, phone and embed sizes.
-pub(crate) fn contests_in_any_dress(engine: Engine) {
+pub(crate) fn fits_every_size_and_theme(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let mut found = Vec::new();
     for (lang, theme) in [("en", "light"), ("zh", "dark")] {
-        for (width, height, more) in
+        for (width, height, extra_query) in
             [(1440, 900, ""), (1024, 768, ""), (800, 900, ""), (390, 844, ""), (640, 400, "&embed=1")]
         {
             browser.resize(width, height);
-            let query = format!("?lang={lang}&theme={theme}&autoplay=0{more}");
+            let query = format!("?lang={lang}&theme={theme}&autoplay=0{extra_query}");
             let page = Page::open(&browser, &format!("{}{query}#/vs/partition?t=900ms", site.address()));
             wait_for_stages(&browser);
-            assert_one_clock_anyhow(&page);
+            wait_for_common_time(&page);
             browser.settle();
             let place = format!("{query} {width}×{height}");
             found.extend(violations(&browser).into_iter().map(|line| format!("{place}: {line}")));
             found.extend(untranslated(&browser).into_iter().map(|text| format!("{place}: {text}")));
-            let sizes = browser.script(SIZES, &[]);
+            let sizes = browser.execute(SIZES, &[]);
             let extent = |place: usize| sizes[place].as_f64().unwrap_or(f64::MAX);
             assert!(extent(0) <= 1.0 && extent(1) <= 1.0, "{place}: the page scrolls: {sizes}");
             assert!(extent(2) >= 300.0 && extent(3) <= 1.0, "{place}: a stage is too small or cut: {sizes}");
-            let has_table = browser.script("return document.querySelector('.versus-table') !== null;", &[]);
-            assert_eq!(has_table, json!(more.is_empty()), "{place}: a frame has stages and controls only");
-            page.assert_well();
+            let has_table = browser.execute("return document.querySelector('.versus-table') !== null;", &[]);
+            assert_eq!(has_table, json!(extra_query.is_empty()), "{place}: a frame has stages and controls only");
+            page.assert_no_errors();
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
 /// Waits until all stages show 900 ms. Works in any language.
-fn assert_one_clock_anyhow(page: &Page) {
+fn wait_for_common_time(page: &Page) {
     let browser = page.browser();
-    browser.until("one time on all stages", || {
+    browser.wait_until("one time on all stages", || {
         let times = list(browser, TIMES);
         (times.len() == 3 && times.iter().all(|time| *time == times[0] && time.contains("900"))).then_some(())
     });
 }
 
 /// A comparison opened from the scenario menu starts paused and responds to the keyboard.
-pub(crate) fn the_menu_leads_to_contests(engine: Engine) {
+pub(crate) fn opens_from_scenario_menu(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
@@ -188,13 +188,13 @@ pub(crate) fn the_menu_leads_to_contests(engine: Engine) {
     wait_for_stages(&browser);
     assert_eq!(assert_one_clock(&page), 0);
     // The menu's button has the focus and would consume the space bar.
-    browser.script("document.activeElement.blur();", &[]);
-    browser.key(&Key::Right);
-    page.rest_where("an arrow key to step", |rest| rest.time_us > 0);
+    browser.execute("document.activeElement.blur();", &[]);
+    browser.press_key(&Key::Right);
+    page.wait_for_position("an arrow key to step", |rest| rest.time_us > 0);
     let step = assert_one_clock(&page);
-    browser.keys(" ");
-    browser.until("the space bar to play", || page.plays().then_some(()));
+    browser.send_keys(" ");
+    browser.wait_until("the space bar to play", || page.is_playing().then_some(()));
     page.pause();
     assert!(assert_one_clock(&page) >= step);
-    page.assert_well();
+    page.assert_no_errors();
 }

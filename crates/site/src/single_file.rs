@@ -18,7 +18,7 @@ const MENUS: &str = "menus.js";
 
 /// Bundles the built page in `dist` into one HTML file that a browser can open from disk.
 pub fn page_in_one_file(dist: &Path) -> Result<String> {
-    page(&files(dist)?)
+    bundle(&files(dist)?)
 }
 
 /// Compresses bytes with gzip at the highest level.
@@ -29,31 +29,31 @@ pub fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
 }
 
 /// Bundles the page from the name and content of each of its files.
-fn page(files: &[(String, Vec<u8>)]) -> Result<String> {
+fn bundle(files: &[(String, Vec<u8>)]) -> Result<String> {
     let text = |name: &str| -> Result<&str> {
         let (_, bytes) =
-            files.iter().find(|(known, _)| known == name).with_context(|| format!("there is no {name}"))?;
+            files.iter().find(|(candidate, _)| candidate == name).with_context(|| format!("{name} is missing"))?;
         Ok(std::str::from_utf8(bytes)?)
     };
     let mut page = String::new();
     let mut rest = text("index.html")?;
     while let Some(start) = rest.find("<link ") {
-        let end = start + rest[start..].find('>').context("a link ends")? + 1;
+        let end = start + rest[start..].find('>').context("a <link> tag is not closed")? + 1;
         page.push_str(&rest[..start]);
         let link = &rest[start..end];
         match attribute(link, "href").filter(|_| link.contains("stylesheet")) {
-            Some(sheet) => page.push_str(&["<style>", text(local(sheet))?, "</style>"].concat()),
+            Some(sheet) => page.push_str(&["<style>", text(file_name(sheet))?, "</style>"].concat()),
             // Embedded files need no preloading.
             None if link.contains("preload") => {}
             None => page.push_str(link),
         }
         rest = &rest[end..];
     }
-    let start = rest.find("<script ").context("the page has its boot script")?;
-    let end = start + rest[start..].find('>').context("the boot script's tag ends")? + 1;
+    let start = rest.find("<script ").context("index.html has no boot script")?;
+    let end = start + rest[start..].find('>').context("the boot script's tag is not closed")? + 1;
     let tag = &rest[start..end];
-    let boot = text(local(attribute(tag, "src").context("the boot script has an address")?))?;
-    ensure!(!boot.contains("</script"), "the boot script would end early");
+    let boot = text(file_name(attribute(tag, "src").context("the boot script has no src attribute")?))?;
+    ensure!(!boot.contains("</script"), "the boot script contains </script and cannot be inlined");
     page.push_str(&rest[..start]);
     for (name, bytes) in files.iter().filter(|(name, _)| name.starts_with("consistory-") || name == MENUS) {
         let text = STANDARD.encode(gzip(bytes)?);
@@ -73,7 +73,7 @@ fn attribute<'t>(tag: &'t str, name: &str) -> Option<&'t str> {
 }
 
 /// Returns the file name in a relative URL.
-fn local(address: &str) -> &str {
+fn file_name(address: &str) -> &str {
     address.trim_start_matches("./")
 }
 
@@ -82,7 +82,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn everything_is_in_the_page() {
+    fn bundle_contains_every_file() {
         let index = r#"<head><link rel="icon" href="data:,"><link rel="stylesheet" href="./a.css"><link rel="modulepreload" href="./x.js"></head>
 <body><script defer src="./boot.js" data-js="./consistory-1.js" data-wasm="./consistory-1.wasm"></script></body>"#;
         let file = |name: &str, text: &str| (name.to_owned(), text.as_bytes().to_vec());
@@ -93,7 +93,7 @@ mod tests {
             file("index.html", index),
             file("menus.js", "open()"),
         ];
-        let page = page(&files).unwrap();
+        let page = bundle(&files).unwrap();
         assert!(page.contains("<style>p{color:red}</style></head>"), "{page}");
         for name in ["consistory-1.js", "menus.js"] {
             assert!(page.contains(&format!("data-file=\"{name}\">H4sI")), "{name}: {page}");

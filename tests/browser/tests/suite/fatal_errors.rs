@@ -4,29 +4,29 @@ use consistory_browser_tests::{Browser, Engine, Page, sites};
 use serde_json::json;
 
 /// Returns the visible headlines of the fatal error box, or an empty string if the box is hidden.
-pub(crate) fn said(browser: &Browser) -> String {
+pub(crate) fn failure_headline(browser: &Browser) -> String {
     let script = "const box = document.getElementById('failure');
         const shown = [...box.querySelectorAll('strong')].filter((one) => one.checkVisibility());
         return box.hidden ? '' : shown.map((one) => one.textContent).join('\\n');";
-    browser.script(script, &[]).as_str().unwrap_or_default().to_owned()
+    browser.execute(script, &[]).as_str().unwrap_or_default().to_owned()
 }
 
 /// The wasm traps without a panic message and cannot be called afterwards.
-pub(crate) fn a_trap_keeps_the_run(engine: Engine) {
+pub(crate) fn trap_preserves_the_run(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    page.press_on_card("n1", "Crash");
-    page.wait_for("n1", "Crashed");
-    let link =
-        browser.until("the edited run's link", || page.fact("data-link").filter(|link| link.starts_with("#/s/1")));
+    page.click_on_card("n1", "Crash");
+    page.wait_for_role("n1", "Crashed");
+    let link = browser
+        .wait_until("the edited run's link", || page.attribute("data-link").filter(|link| link.starts_with("#/s/1")));
 
     // Errors from other scripts, such as browser extensions, are ignored.
-    let others = "const error = new Error('of another');
+    let foreign_error = "const error = new Error('of another');
         dispatchEvent(new ErrorEvent('error', { error, filename: 'extension://another/script.js' }));
         return 0;";
-    browser.script(others, &[]);
-    assert_eq!(said(&browser), "", "{engine:?}");
+    browser.execute(foreign_error, &[]);
+    assert_eq!(failure_headline(&browser), "", "{engine:?}");
 
     // Scripts run by geckodriver cannot import modules, so in Firefox the test only dispatches the error event.
     let trap = if engine == Engine::Firefox {
@@ -42,17 +42,17 @@ pub(crate) fn a_trap_keeps_the_run(engine: Engine) {
            done();
          });"
     };
-    browser.script_later(trap, &[]);
-    browser.until("the page to say so", || (!said(&browser).is_empty()).then_some(()));
+    browser.execute_async(trap, &[]);
+    browser.wait_until("the fatal error box", || (!failure_headline(&browser).is_empty()).then_some(()));
     assert_eq!(
-        said(&browser),
+        failure_headline(&browser),
         "Consistory stopped because of a mistake in its own code.\nConsistory 因自身代码的错误而停止。"
     );
-    let target = browser.script("return document.getElementById('failure-link').hash", &[]);
+    let target = browser.execute("return document.getElementById('failure-link').hash", &[]);
     assert_eq!(target, json!(link), "{engine:?}");
 
     // The link opens the same run.
     let again = Page::open(&browser, &format!("{}?lang=en&autoplay=0{link}", site.address()));
-    again.wait_for("n1", "Crashed");
-    again.assert_well();
+    again.wait_for_role("n1", "Crashed");
+    again.assert_no_errors();
 }

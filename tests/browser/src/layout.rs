@@ -1,12 +1,12 @@
 //! Checks that everything on the page is legible and clickable.
 
 use crate::browser::Browser;
-use crate::page::texts;
+use crate::page::strings;
 
-const FITS: &str = include_str!("fits.js");
+const CHECK_LAYOUT: &str = include_str!("fits.js");
 
 /// Returns one line for each element that is clipped, covered, outside the window or too small to click.
-pub fn misfits(browser: &Browser) -> Vec<String> {
+pub fn layout_problems(browser: &Browser) -> Vec<String> {
     browser.settle();
-    texts(&browser.script(FITS, &[]))
+    strings(&browser.execute(CHECK_LAYOUT, &[]))
 }

@@ -1,43 +1,45 @@
 //! Lazy loading: a protocol is downloaded when the user opens or points at it. Only the tools are downloaded
 //! unprompted.
 
-use consistory_browser_tests::{Browser, Engine, Page, sites, texts};
+use consistory_browser_tests::{Browser, Engine, Page, sites, strings};
 
 /// Returns the sorted names of the lazily loaded modules that the page has requested.
-fn crossed(browser: &Browser) -> Vec<String> {
+fn requested_modules(browser: &Browser) -> Vec<String> {
     let script = "return performance.getEntriesByType('resource')
         .map((entry) => /split_(\\w+)\\.wasm/.exec(entry.name)?.[1])
         .filter((name) => name);";
-    let mut names = texts(&browser.script(script, &[]));
+    let mut names = strings(&browser.execute(script, &[]));
     names.sort();
     names
 }
 
-fn wait_for(browser: &Browser, border: &str) {
-    browser.until(format!("the file of {border}"), || crossed(browser).iter().any(|name| name == border).then_some(()));
+fn wait_for(browser: &Browser, module: &str) {
+    browser.wait_until(format!("the file of {module}"), || {
+        requested_modules(browser).iter().any(|name| name == module).then_some(())
+    });
 }
 
-pub(crate) fn protocols_come_when_they_are_opened(engine: Engine) {
+pub(crate) fn protocols_load_on_demand(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     browser.click("button", "Choose a protocol");
     wait_for(&browser, "tools");
-    let epidemics =
-        browser.until("the menu", || browser.names("button").into_iter().find(|name| name.starts_with("Epidemics")));
+    let epidemics = browser
+        .wait_until("the menu", || browser.names("button").into_iter().find(|name| name.starts_with("Epidemics")));
     wait_for(&browser, "raft_asked");
-    assert_eq!(crossed(&browser), ["raft_asked", "tools"], "{engine:?}: what everybody gets");
+    assert_eq!(requested_modules(&browser), ["raft_asked", "tools"], "{engine:?}: modules loaded without user action");
     browser.focus("button", &epidemics);
     wait_for(&browser, "epidemics");
     wait_for(&browser, "epidemics_asked");
     browser.click("button", &epidemics);
-    browser.until("the run", || page.fact("data-link").filter(|link| link.starts_with("#/p/epidemics")));
-    page.assert_well();
-    let known = crossed(&browser);
-    assert!(known.iter().all(|name| !name.starts_with("paxos") && name != "history"), "{engine:?}: {known:?}");
+    browser.wait_until("the run", || page.attribute("data-link").filter(|link| link.starts_with("#/p/epidemics")));
+    page.assert_no_errors();
+    let requested = requested_modules(&browser);
+    assert!(requested.iter().all(|name| !name.starts_with("paxos") && name != "history"), "{engine:?}: {requested:?}");
 }
 
-pub(crate) fn an_embed_needs_one_protocol(engine: Engine) {
+pub(crate) fn embed_loads_only_its_protocol(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?embed=1&lang=en&autoplay=0#/p/paxos/one-round", site.address()));
@@ -46,7 +48,7 @@ pub(crate) fn an_embed_needs_one_protocol(engine: Engine) {
     let order =
         "const of = (name) => performance.getEntriesByType('resource').find((entry) => entry.name.includes(name));
         return of('split_paxos.').responseEnd < of('split_tools.').startTime;";
-    assert_eq!(browser.script(order, &[]), serde_json::json!(true), "{engine:?}: the protocol comes alone");
+    assert_eq!(browser.execute(order, &[]), serde_json::json!(true), "{engine:?}: the protocol loads before the tools");
     wait_for(&browser, "paxos_asked");
-    assert!(crossed(&browser).iter().all(|name| !name.starts_with("raft")), "{engine:?}");
+    assert!(requested_modules(&browser).iter().all(|name| !name.starts_with("raft")), "{engine:?}");
 }

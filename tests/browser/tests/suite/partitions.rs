@@ -6,63 +6,66 @@ use serde_json::{Value, json};
 /// A paused run of five servers in which n4 is the leader.
 const LED_BY_N4: &str = "?lang=en&autoplay=false#/p/raft/start?t=400ms";
 
-pub(crate) fn clients_stand_on_a_side(engine: Engine) {
+pub(crate) fn drawn_partition_includes_clients(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     // Tall enough for the clients to be placed below the ring.
     browser.resize(1440, 1000);
     let page = Page::open(&browser, &format!("{}{LED_BY_N4}", site.address()));
-    page.rest();
+    page.position();
     // Drag from the right of n1 down to between the two clients.
     browser.drag_over("region", "Stage", [0.66, 0.03], [0.5, 0.97]);
-    browser.until("a wall between the clients", || {
-        let label = label(&browser)?;
+    browser.wait_until("a partition between the clients", || {
+        let label = partition_label(&browser)?;
         (label.contains("{n1 n4 n5 c1}") && label.contains("{n2 n3 c2}")).then_some(())
     });
 
     write(&browser, "c1");
     write(&browser, "c2");
-    browser.choose("Speed", "1/10×");
+    browser.select("Speed", "1/10×");
     page.play();
     page.wait_for_operation("c1", "✓", "x ← 1· n4");
     assert!(browser.has("region", "c1, x ← 1, answered by n4"), "{:?}", browser.names("region"));
-    browser.until("c2 to turn to n2", || {
+    browser.wait_until("c2 to retry at n2", || {
         page.operations("c2").iter().any(|shown| shown.contains("asks n2")).then_some(())
     });
-    browser.until("the event", || {
-        let said = "return document.body.textContent.includes('c2 has no answer yet and asks n2')";
-        browser.script(said, &[]).as_bool().filter(|said| *said)
+    browser.wait_until("the event", || {
+        let is_shown = "return document.body.textContent.includes('c2 has no answer yet and asks n2')";
+        browser.execute(is_shown, &[]).as_bool().filter(|is_shown| *is_shown)
     });
-    page.assert_well();
+    page.assert_no_errors();
 }
 
-fn label(browser: &Browser) -> Option<String> {
-    browser.script("return document.querySelector('.wall-label')?.textContent ?? null", &[]).as_str().map(str::to_owned)
+fn partition_label(browser: &Browser) -> Option<String> {
+    browser
+        .execute("return document.querySelector('.wall-label')?.textContent ?? null", &[])
+        .as_str()
+        .map(str::to_owned)
 }
 
 fn write(browser: &Browser, client: &str) {
     browser.click("button", &format!("Send a request as {client}"));
     browser.fill("Operation", "write x 1");
     browser.click("button", "Send");
-    browser.until("the dialog to close", || (!browser.has("button", "Send")).then_some(()));
+    browser.wait_until("the dialog to close", || (!browser.has("button", "Send")).then_some(()));
 }
 
 /// Touches the screen at `from`, calls `while_held`, drags to `to` and releases. Coordinates are window pixels.
-fn touch(browser: &Browser, from: [f64; 2], to: [f64; 2], meanwhile: impl FnOnce()) {
+fn touch(browser: &Browser, from: [f64; 2], to: [f64; 2], while_held: impl FnOnce()) {
     let send = |kind: &str, at: Option<[f64; 2]>| {
         let points: Vec<Value> = at.iter().map(|[x, y]| json!({ "x": x, "y": y })).collect();
-        browser.chromium("Input.dispatchTouchEvent", json!({ "type": kind, "touchPoints": points }));
+        browser.cdp("Input.dispatchTouchEvent", json!({ "type": kind, "touchPoints": points }));
     };
     send("touchStart", Some(from));
-    meanwhile();
+    while_held();
     for step in 1..=12 {
-        let part = f64::from(step) / 12.0;
-        send("touchMove", Some([from[0] + (to[0] - from[0]) * part, from[1] + (to[1] - from[1]) * part]));
+        let fraction = f64::from(step) / 12.0;
+        send("touchMove", Some([from[0] + (to[0] - from[0]) * fraction, from[1] + (to[1] - from[1]) * fraction]));
     }
     send("touchEnd", None);
 }
 
-pub(crate) fn a_swipe_scrolls_the_page_around(engine: Engine) {
+pub(crate) fn swipe_scrolls_the_host_page(engine: Engine) {
     let site = sites::strict();
     let source = format!("{}{}", site.address(), LED_BY_N4.replace("?lang", "?embed=1&lang"));
     let host = sites::Host::new(&format!(
@@ -71,27 +74,27 @@ pub(crate) fn a_swipe_scrolls_the_page_around(engine: Engine) {
     ));
     let browser = Browser::start(engine);
     let phone = json!({ "width": 390, "height": 844, "deviceScaleFactor": 1, "mobile": true });
-    browser.chromium("Emulation.setDeviceMetricsOverride", phone);
-    browser.chromium("Emulation.setTouchEmulationEnabled", json!({ "enabled": true }));
+    browser.cdp("Emulation.setDeviceMetricsOverride", phone);
+    browser.cdp("Emulation.setTouchEmulationEnabled", json!({ "enabled": true }));
     browser.load(&host.address());
     browser.enter_frame();
-    Page::here(&browser).rest();
+    Page::attach(&browser).position();
     browser.leave_frame();
-    let top = browser.script("return document.querySelector('iframe').getBoundingClientRect().top", &[]);
-    let top = top.as_f64().expect("a place");
+    let top = browser.execute("return document.querySelector('iframe').getBoundingClientRect().top", &[]);
+    let top = top.as_f64().expect("a coordinate");
     let at = |x: f64, y: f64| [x, top + y];
-    let in_frame = |look: &dyn Fn() -> Option<String>| {
+    let in_frame = |query: &dyn Fn() -> Option<String>| {
         browser.enter_frame();
-        let seen = look();
+        let seen = query();
         browser.leave_frame();
         seen
     };
-    let scrolled = || browser.script("return scrollY", &[]).as_f64().unwrap_or_default();
+    let scrolled = || browser.execute("return scrollY", &[]).as_f64().unwrap_or_default();
     let go_back = || {
-        browser.until("the page to be back", || {
+        browser.wait_until("the page to scroll back to the top", || {
             // Momentum scrolling continues for a while.
             let was = scrolled();
-            browser.script("scrollTo({ top: 0, behavior: 'instant' })", &[]);
+            browser.execute("scrollTo({ top: 0, behavior: 'instant' })", &[]);
             (was < 1.0).then_some(())
         });
     };
@@ -99,41 +102,41 @@ pub(crate) fn a_swipe_scrolls_the_page_around(engine: Engine) {
     // Swipe once from the empty stage and once from a card.
     for from in [at(190.0, 130.0), at(80.0, 85.0)] {
         touch(&browser, from, [from[0], from[1] - 120.0], || ());
-        browser.until("the page to scroll", || (scrolled() > 50.0).then_some(()));
+        browser.wait_until("the page to scroll", || (scrolled() > 50.0).then_some(()));
         go_back();
-        assert_eq!(in_frame(&|| label(&browser)), None, "a swipe draws no wall");
+        assert_eq!(in_frame(&|| partition_label(&browser)), None, "a swipe does not draw a partition");
     }
     let wheel = json!({ "type": "mouseWheel", "x": 190, "y": top + 130.0, "deltaX": 0, "deltaY": 120 });
-    browser.chromium("Input.dispatchMouseEvent", wheel);
-    browser.until("the wheel to scroll", || (scrolled() > 50.0).then_some(()));
+    browser.cdp("Input.dispatchMouseEvent", wheel);
+    browser.wait_until("the wheel to scroll", || (scrolled() > 50.0).then_some(()));
     go_back();
 
     let (left, right) = (at(10.0, 112.0), at(370.0, 112.0));
     let held = "return document.querySelector('.fingertip-holds') && 'held'";
-    let holds = || in_frame(&|| browser.script(held, &[]).as_str().map(str::to_owned));
+    let holds = || in_frame(&|| browser.execute(held, &[]).as_str().map(str::to_owned));
     touch(&browser, left, right, || {
-        browser.until("the finger to hold", holds);
+        browser.wait_until("the long press to register", holds);
     });
-    browser.until("a wall after a long press", || in_frame(&|| label(&browser)));
-    assert!(scrolled() < 1.0, "who draws does not scroll");
+    browser.wait_until("a partition after a long press", || in_frame(&|| partition_label(&browser)));
+    assert!(scrolled() < 1.0, "drawing does not scroll the page");
 
-    the_button_draws_one_wall(&browser, &site.address());
+    button_enables_drawing_once(&browser, &site.address());
 }
 
 /// Runs on the top-level page, because device emulation does not apply to a cross-origin frame.
-fn the_button_draws_one_wall(browser: &Browser, site: &str) {
+fn button_enables_drawing_once(browser: &Browser, site: &str) {
     let page = Page::open(browser, &format!("{site}{LED_BY_N4}"));
-    page.rest();
+    page.position();
     browser.click("button", "Divide the network");
-    browser.until("a way to cancel", || browser.has("button", "Draw a line *").then_some(()));
-    browser.key(&Key::Escape);
-    browser.until("Escape to cancel", || browser.has("button", "Divide the network").then_some(()));
+    browser.wait_until("drawing mode", || browser.has("button", "Draw a line *").then_some(()));
+    browser.press_key(&Key::Escape);
+    browser.wait_until("Escape to cancel", || browser.has("button", "Divide the network").then_some(()));
     touch(browser, [195.0, 200.0], [195.0, 500.0], || ());
-    assert_eq!(label(browser), None, "a swipe draws no wall");
+    assert_eq!(partition_label(browser), None, "a swipe does not draw a partition");
     browser.click("button", "Divide the network");
-    browser.until("a way to cancel", || browser.has("button", "Draw a line *").then_some(()));
+    browser.wait_until("drawing mode", || browser.has("button", "Draw a line *").then_some(()));
     touch(browser, [195.0, 200.0], [195.0, 500.0], || ());
-    browser.until("a wall at once", || label(browser));
-    browser.until("one press to be for one wall", || browser.has("button", "Divide the network").then_some(()));
-    page.assert_well();
+    browser.wait_until("a partition without a long press", || partition_label(browser));
+    browser.wait_until("drawing mode to end", || browser.has("button", "Divide the network").then_some(()));
+    page.assert_no_errors();
 }

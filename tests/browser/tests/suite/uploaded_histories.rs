@@ -20,29 +20,29 @@ const STALE: &str = "{:process alice, :type :invoke, :f :write, :value 1, :time 
 {:process bob, :type :invoke, :f :read, :value nil, :time 20000000}
 {:process bob, :type :ok, :f :read, :value 0, :time 30000000}";
 
-pub(crate) fn own_histories_are_judged(engine: Engine) {
+pub(crate) fn uploaded_histories_are_checked(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     let address = "return location.href;";
-    let before = browser.script(address, &[]);
+    let before = browser.execute(address, &[]);
     browser.click("tab", "History");
     browser.click("disclosure", "Judge a history of your own");
     browser.fill("Or paste it", STALE);
     browser.click("button", "Judge it");
-    let wait = |name: &str| browser.until(name, || browser.has("button", name).then_some(()));
+    let wait = |name: &str| browser.wait_until(name, || browser.has("button", name).then_some(()));
     wait("✗Linearizable: fails");
     browser.click("button", "✗Linearizable: fails");
-    let told = "return document.querySelector('#own-history .model-told')?.textContent ?? '';";
-    let told = browser.until("the contradiction", || {
-        browser.script(told, &[]).as_str().filter(|told| told.contains("bob did read → 0")).map(str::to_owned)
+    let text = "return document.querySelector('#own-history .model-told')?.textContent ?? '';";
+    let text = browser.wait_until("the contradiction", || {
+        browser.execute(text, &[]).as_str().filter(|text| text.contains("bob did read → 0")).map(str::to_owned)
     });
-    assert!(told.contains("20.0 ms"), "{told}");
+    assert!(text.contains("20.0 ms"), "{text}");
     let drawn = "return [document.querySelectorAll('tr.history-conflict').length, \
                  document.querySelectorAll('.bar-fault-partition').length];";
-    assert!(browser.script(drawn, &[])[0].as_u64() > Some(0), "the operations are marked");
-    assert!(browser.script(drawn, &[])[1].as_u64() > Some(0), "the partition is a band");
-    assert_eq!(browser.script(address, &[]), before, "the address does not carry it");
+    assert!(browser.execute(drawn, &[])[0].as_u64() > Some(0), "the operations are marked");
+    assert!(browser.execute(drawn, &[])[1].as_u64() > Some(0), "the partition is a band");
+    assert_eq!(browser.execute(address, &[]), before, "the address does not carry it");
 
     // The history survives switching panels, until the user closes it.
     browser.click("tab", "Log");
@@ -53,8 +53,8 @@ pub(crate) fn own_histories_are_judged(engine: Engine) {
     browser.fill("Or paste it", "{:process 1, :type :begin}");
     browser.click("button", "Judge it");
     let problem = "return document.querySelector('.own-problem')?.textContent ?? '';";
-    let problem = browser.until("what is wrong", || {
-        browser.script(problem, &[]).as_str().filter(|told| !told.is_empty()).map(str::to_owned)
+    let problem = browser.wait_until("the parse error", || {
+        browser.execute(problem, &[]).as_str().filter(|text| !text.is_empty()).map(str::to_owned)
     });
     assert!(problem.contains(":type is :invoke, :ok, :fail or :info"), "{problem}");
 
@@ -64,16 +64,16 @@ pub(crate) fn own_histories_are_judged(engine: Engine) {
             ["invoke", "ok"].map(|kind| format!("{{:process 7, :type :{kind}, :f :write, :value {value}}}\n"))
         })
         .collect();
-    browser.script(CHOOSE, &[json!(long)]);
+    browser.execute(CHOOSE, &[json!(long)]);
     wait("✓Linearizable: holds");
     let rows = "return [...document.querySelectorAll('#own-history tbody tr')].map((row) => row.innerText).join();";
-    assert!(!browser.script(rows, &[]).as_str().unwrap_or_default().contains("write 60"), "the first are shown");
+    assert!(!browser.execute(rows, &[]).as_str().unwrap_or_default().contains("write 60"), "the first are shown");
     browser.focus("slider", "First operation that is shown");
-    browser.key(&Key::End);
-    browser.until("the last operation", || {
-        browser.script(rows, &[]).as_str().is_some_and(|rows| rows.contains("write 60")).then_some(())
+    browser.press_key(&Key::End);
+    browser.wait_until("the last operation", || {
+        browser.execute(rows, &[]).as_str().is_some_and(|rows| rows.contains("write 60")).then_some(())
     });
-    browser.script(DROP, &[json!(STALE)]);
+    browser.execute(DROP, &[json!(STALE)]);
     wait("✗Linearizable: fails");
-    page.assert_well();
+    page.assert_no_errors();
 }

@@ -1,6 +1,8 @@
 //! Everything is legible and clickable for every scenario, viewport size and display setting.
 
-use consistory_browser_tests::{Browser, Engine, Launch, Page, misfits, sites};
+use std::time::Duration;
+
+use consistory_browser_tests::{Browser, Engine, Page, Settings, layout_problems, sites};
 use serde_json::json;
 
 use crate::gallery::{Golden, goldens};
@@ -11,88 +13,88 @@ const SIZES: [(u32, u32); 8] =
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 /// The number of sizes at which each scenario is checked. The sizes rotate, so that each protocol is checked at all of
 /// them.
-const SIZES_OF_A_RUN: usize = 2;
+const SIZES_PER_SCENARIO: usize = 2;
 /// If this variable is set, every scenario is checked at every size in both languages, which takes minutes.
-const EVERYTHING: &str = "CONSISTORY_EVERY_SIZE";
+const EVERY_SIZE: &str = "CONSISTORY_EVERY_SIZE";
 
 /// A run with nine nodes, and a run that is a minute long.
 const CROWDED: [&str; 2] = ["raft/cluster-of-nine?t=500ms", "raft/start?t=60s"];
 
 /// Checks the final state of each gallery scenario.
-pub(crate) fn the_gallery_at_every_size(engine: Engine) {
+pub(crate) fn gallery_fits_every_size(engine: Engine) {
     let site = sites::strict();
-    let browser = Browser::start(engine);
-    let everything = std::env::var_os(EVERYTHING).is_some();
+    let every_size = std::env::var_os(EVERY_SIZE).is_some();
+    let browser = Browser::start(engine).with_deadline(Duration::from_mins(if every_size { 120 } else { 15 }));
     let mut found = Vec::new();
     for (language, lang) in LANGUAGES.into_iter().enumerate() {
         let page = Page::open(&browser, &format!("{}?lang={lang}&autoplay=0", site.address()));
-        for (Golden { id, time, digest, .. }, first) in goldens().iter().zip(turns()) {
-            let sizes = if everything {
+        for (Golden { id, time, digest, .. }, first) in goldens().iter().zip(rotation_offsets()) {
+            let sizes = if every_size {
                 SIZES.to_vec()
             } else if first / SIZES.len() % LANGUAGES.len() == language {
-                (first..first + SIZES_OF_A_RUN).map(|turn| SIZES[turn % SIZES.len()]).collect()
+                (first..first + SIZES_PER_SCENARIO).map(|offset| SIZES[offset % SIZES.len()]).collect()
             } else {
                 continue;
             };
-            page.go(&format!("#/p/{id}?t={time}"));
-            page.rest_where(id, |rest| rest.digest == *digest);
-            found.extend(at_sizes(&browser, &sizes, &format!("{lang} {id}")));
+            page.set_fragment(&format!("#/p/{id}?t={time}"));
+            page.wait_for_position(id, |rest| rest.digest == *digest);
+            found.extend(problems_at_sizes(&browser, &sizes, &format!("{lang} {id}")));
         }
     }
     assert!(found.is_empty(), "{} findings\n{}", found.len(), found.join("\n"));
 }
 
 /// Returns, for each gallery scenario, how many checks the preceding scenarios of its protocol take.
-fn turns() -> Vec<usize> {
+fn rotation_offsets() -> Vec<usize> {
     let mut protocol = String::new();
-    let mut turn = 0;
-    let turn_of = |golden: &Golden| {
+    let mut offset = 0;
+    let offset_of = |golden: &Golden| {
         let own = golden.id.split('/').next().unwrap_or_default();
-        turn = if own == protocol { turn + SIZES_OF_A_RUN } else { 0 };
+        offset = if own == protocol { offset + SIZES_PER_SCENARIO } else { 0 };
         own.clone_into(&mut protocol);
-        turn
+        offset
     };
-    goldens().iter().map(turn_of).collect()
+    goldens().iter().map(offset_of).collect()
 }
 
-fn at_sizes(browser: &Browser, sizes: &[(u32, u32)], what: &str) -> Vec<String> {
-    let of = |(width, height)| {
+fn problems_at_sizes(browser: &Browser, sizes: &[(u32, u32)], what: &str) -> Vec<String> {
+    let check = |(width, height)| {
         browser.resize(width, height);
-        misfits(browser).into_iter().map(move |line| format!("{width}×{height} {what}: {line}"))
+        layout_problems(browser).into_iter().map(move |line| format!("{width}×{height} {what}: {line}"))
     };
-    sizes.iter().copied().flat_map(of).collect()
+    sizes.iter().copied().flat_map(check).collect()
 }
 
 /// Checks the crowded runs at every size in both languages.
-fn crowded_runs(browser: &Browser, dress: &str) {
+fn check_crowded_runs(browser: &Browser, variant: &str) {
     let site = sites::strict();
     let mut found = Vec::new();
     for lang in LANGUAGES {
         let page = Page::open(browser, &format!("{}?lang={lang}&autoplay=0", site.address()));
         for run in CROWDED {
-            page.go(&format!("#/p/{run}"));
-            page.rest();
-            found.extend(at_sizes(browser, &SIZES, &format!("{lang} {run}, {dress}")));
+            page.set_fragment(&format!("#/p/{run}"));
+            page.position();
+            found.extend(problems_at_sizes(browser, &SIZES, &format!("{lang} {run}, {variant}")));
         }
     }
     assert!(found.is_empty(), "{} findings\n{}", found.len(), found.join("\n"));
 }
 
 /// Forced colours change borders and font weights.
-pub(crate) fn crowded_runs_in_forced_colours(engine: Engine) {
+pub(crate) fn crowded_runs_fit_in_forced_colours(engine: Engine) {
     let browser = Browser::start(engine);
     let forced = json!({ "features": [{ "name": "forced-colors", "value": "active" }] });
-    browser.chromium("Emulation.setEmulatedMedia", forced);
-    crowded_runs(&browser, "forced colours");
+    browser.cdp("Emulation.setEmulatedMedia", forced);
+    check_crowded_runs(&browser, "forced colours");
 }
 
 /// The default font size is doubled.
-pub(crate) fn crowded_runs_in_large_letters(engine: Engine) {
-    crowded_runs(&Browser::start_as(engine, Launch::LargeLetters), "letters of 32 px");
+pub(crate) fn crowded_runs_fit_with_large_font(engine: Engine) {
+    check_crowded_runs(&Browser::start_with(engine, Settings::LargeFont), "32 px font");
 }
 
 /// With the story sheet open on a phone, its last line is visible, and so are the role, term and log of every node.
-pub(crate) fn a_story_beside_its_evidence(engine: Engine) {
+pub(crate) fn story_sheet_leaves_nodes_visible(engine: Engine) {
     let script = "const isSeen = (element) => {
           const { left, top, width, height } = element.getBoundingClientRect();
           const shown = document.elementFromPoint(left + width / 2, top + height / 2);
@@ -105,19 +107,19 @@ pub(crate) fn a_story_beside_its_evidence(engine: Engine) {
     for size in [(390, 844), (390, 664)] {
         browser.resize(size.0, size.1);
         let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/figure-8?t=480ms", site.address()));
-        page.rest();
+        page.position();
         browser.click("tab", "Story");
-        assert_eq!(at_sizes(&browser, &[size], "story"), [""; 0]);
-        let seen = browser.script(script, &[]);
+        assert_eq!(problems_at_sizes(&browser, &[size], "story"), [""; 0]);
+        let seen = browser.execute(script, &[]);
         // One node is down and shows no term.
         assert_eq!(seen, json!([5, 5, 4, 5, 1]), "{size:?}");
     }
     browser.resize(390, 844);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/log-repair?t=20ms", site.address()));
-    page.rest();
+    page.position();
     browser.click("tab", "Story");
-    assert_eq!(at_sizes(&browser, &[(390, 844)], "seven logs"), [""; 0]);
+    assert_eq!(problems_at_sizes(&browser, &[(390, 844)], "seven logs"), [""; 0]);
     let ends =
         "return [...document.querySelectorAll('.card .cell:last-child')].map((cell) => cell.textContent).join('')";
-    assert_eq!(browser.script(ends, &[]), json!("6646743"), "the logs end as in Figure 7 of the paper");
+    assert_eq!(browser.execute(ends, &[]), json!("6646743"), "the logs end as in Figure 7 of the paper");
 }

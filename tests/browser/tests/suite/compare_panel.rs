@@ -18,54 +18,54 @@ run 250ms
 const NODES: &str = "return [...document.querySelectorAll('.compare-node')].map((node) => node.textContent);";
 
 /// Waits until the compare panel contains a text.
-fn says(browser: &Browser, words: &str) {
+fn wait_for_text(browser: &Browser, expected: &str) {
     let script = "return document.querySelector('.comparison')?.textContent ?? '';";
-    let said = || browser.script(script, &[]).as_str().is_some_and(|text| text.contains(words)).then_some(());
-    browser.until(words, said);
+    let has_text = || browser.execute(script, &[]).as_str().is_some_and(|text| text.contains(expected)).then_some(());
+    browser.wait_until(expected, has_text);
 }
 
-fn differ(browser: &Browser, nodes: &Value) {
-    browser.until(format!("{nodes} to differ"), || (browser.script(NODES, &[]) == *nodes).then_some(()));
+fn wait_for_differences(browser: &Browser, nodes: &Value) {
+    browser.wait_until(format!("{nodes} to differ"), || (browser.execute(NODES, &[]) == *nodes).then_some(()));
 }
 
-pub(crate) fn futures_stand_side_by_side(engine: Engine) {
+pub(crate) fn instants_and_branches_are_compared(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
-    page.open_text(RUN);
+    page.open_scenario(RUN);
     browser.click("tab", "Compare");
-    says(&browser, "This run has one branch.");
+    wait_for_text(&browser, "This run has one branch.");
     assert!(!browser.has("combobox", "Compare"), "there are no branches to choose");
 
     // A pinned instant survives switching to another panel.
     browser.focus("slider", "Time in the run");
-    browser.key(&Key::Home);
+    browser.press_key(&Key::Home);
     browser.click("button", "Pin this instant");
-    says(&browser, "No node differs.");
+    wait_for_text(&browser, "No node differs.");
     browser.click("tab", "Log");
     browser.focus("slider", "Time in the run");
-    browser.key(&Key::End);
+    browser.press_key(&Key::End);
     browser.click("tab", "Compare");
-    differ(&browser, &json!(["n1", "n2", "n3"]));
+    wait_for_differences(&browser, &json!(["n1", "n2", "n3"]));
     browser.click("button", "Let it go");
-    says(&browser, "No instant is pinned.");
+    wait_for_text(&browser, "No instant is pinned.");
 
-    let end = page.rest();
+    let end = page.position();
     browser.drag_along("slider", "Time in the run", [0.7, 0.4]);
-    page.rest_where("the cursor to go back", |rest| rest.time_us > 0 && rest.time_us < end.time_us);
-    page.press_on_card("n1", "Crash");
-    browser.until("another branch", || (page.branches() == [2, 2]).then_some(()));
-    browser.choose("Compare", "two branches");
-    says(&browser, "Branch 2: n1 crashes");
+    page.wait_for_position("the cursor to go back", |rest| rest.time_us > 0 && rest.time_us < end.time_us);
+    page.click_on_card("n1", "Crash");
+    browser.wait_until("another branch", || (page.branches() == [2, 2]).then_some(()));
+    browser.select("Compare", "two branches");
+    wait_for_text(&browser, "Branch 2: n1 crashes");
     // The histories of both branches are checked in the background.
-    says(&browser, "Linearizable");
-    differ(&browser, &json!(["n1"]));
+    wait_for_text(&browser, "Linearizable");
+    wait_for_differences(&browser, &json!(["n1"]));
 
     // Clicking the event at which a branch diverges switches to that branch.
-    browser.on(".compare-parting button", "click()");
-    browser.until("the first branch", || (page.branches() == [1, 2]).then_some(()));
+    browser.call_on(".compare-parting button", "click()");
+    browser.wait_until("the first branch", || (page.branches() == [1, 2]).then_some(()));
     assert!(browser.has("combobox", "First branch") && browser.has("combobox", "Second branch"));
-    browser.choose("Second branch", "1. the run as it was first");
-    says(&browser, "Nothing differs, as far as both are known.");
-    page.assert_well();
+    browser.select("Second branch", "1. the run as it was first");
+    wait_for_text(&browser, "Nothing differs, as far as both are known.");
+    page.assert_no_errors();
 }

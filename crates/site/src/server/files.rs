@@ -1,75 +1,83 @@
-//! From a request to a file: paths, media types, compression.
+//! Maps a request to a response: path resolution, media types and compression.
 
 use std::collections::BTreeMap;
 use std::io::{self, Cursor};
 use std::path::{Path, PathBuf};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Mutex, PoisonError};
 use std::time::SystemTime;
 
-use super::Site;
-use super::http::{Answer, Request};
+use http_body_util::Full;
+use hyper::body::Bytes;
+use hyper::header::{self, HeaderMap, HeaderName, HeaderValue};
+use hyper::http::request::Parts;
+use hyper::{Method, StatusCode};
+use percent_encoding::percent_decode_str;
 
-/// Compression for the way over loopback: most of the gain for little time. Hosts do better and do it once.
+use super::Site;
+
+/// Gives most of the size reduction in little time. Real hosts compress harder, ahead of time.
 const BROTLI_QUALITY: i32 = 5;
 
 const WASM: &str = "application/wasm";
 
-/// Compressed files, each as it was at a time.
-type Compressed = BTreeMap<(PathBuf, SystemTime), Arc<Vec<u8>>>;
+/// Compressed files by path and modification time. All servers share the cache, because tests serve the same page repeatedly.
+static COMPRESSED: Mutex<BTreeMap<(PathBuf, SystemTime), Bytes>> = Mutex::new(BTreeMap::new());
 
-/// What was compressed so far, for every site of the process: tests serve the same page again and again.
-static COMPRESSED: Mutex<Compressed> = Mutex::new(Compressed::new());
+type Response = hyper::Response<Full<Bytes>>;
 
-/// A site.
+/// The request handler of a [`Site`].
 #[derive(Debug)]
 pub(super) struct Files {
-    site: Site,
-    /// The directory without symbolic links, so that what a path resolves to can be compared with it.
+    /// The site's directory in canonical form, so that resolved paths can be compared with it.
     root: PathBuf,
+    mount: String,
+    headers: HeaderMap,
+    wasm_type: HeaderValue,
 }
 
 impl Files {
-    pub(super) fn new(site: Site) -> io::Result<Self> {
-        let root = site.directory.canonicalize()?;
-        Ok(Self { site, root })
+    pub(super) fn new(site: &Site) -> io::Result<Self> {
+        let mut headers = HeaderMap::new();
+        for (name, value) in &site.headers {
+            headers.append(parse::<HeaderName>(name)?, parse(value)?);
+        }
+        let wasm_type = parse(site.wasm_type.as_deref().unwrap_or(WASM))?;
+        Ok(Self { root: site.directory.canonicalize()?, mount: site.mount.clone(), headers, wasm_type })
     }
 
-    pub(super) fn answer(&self, request: &Request) -> Answer {
-        let mut answer = self.answer_without_site_headers(request);
-        let site = &self.site.headers;
-        answer.headers.retain(|(own, _)| site.iter().all(|(name, _)| !name.eq_ignore_ascii_case(own)));
-        answer.headers.extend(site.iter().cloned());
-        answer
+    /// Returns the response to a request. Blocks on the file system.
+    pub(super) fn respond(&self, request: &Parts) -> Response {
+        let mut response = self.route(request).unwrap_or_else(|| {
+            plain(StatusCode::NOT_FOUND, format!("There is nothing here. The site is at {}\n", self.mount))
+        });
+        response.headers_mut().extend(self.headers.clone());
+        response
     }
 
-    fn answer_without_site_headers(&self, request: &Request) -> Answer {
-        if !matches!(request.method.as_str(), "GET" | "HEAD") {
-            let mut answer = plain("405 Method Not Allowed", "only GET and HEAD");
-            answer.headers.push(header("Allow", "GET, HEAD"));
-            return answer;
+    /// Returns `None` if the request names no readable file.
+    fn route(&self, request: &Parts) -> Option<Response> {
+        if !matches!(request.method, Method::GET | Method::HEAD) {
+            let mut response = plain(StatusCode::METHOD_NOT_ALLOWED, "only GET and HEAD".to_owned());
+            response.headers_mut().insert(header::ALLOW, HeaderValue::from_static("GET, HEAD"));
+            return Some(response);
         }
-        let (path, query) = match request.target.split_once('?') {
-            Some((path, query)) => (path, format!("?{query}")),
-            None => (request.target.as_str(), String::new()),
-        };
-        if format!("{path}/") == self.site.mount {
-            return redirect(&format!("{path}/{query}"));
+        let path = request.uri.path();
+        if format!("{path}/") == self.mount {
+            return redirect_to_directory(request);
         }
-        let Some(file) = path.strip_prefix(&self.site.mount).and_then(|inside| self.resolve(inside)) else {
-            return self.not_found();
-        };
-        if file.is_dir() {
-            if !path.ends_with('/') {
-                return redirect(&format!("{path}/{query}"));
-            }
-            return self.file(request, &file.join("index.html"));
+        let file = self.resolve(path.strip_prefix(&self.mount)?)?;
+        if !file.is_dir() {
+            self.file(request, &file)
+        } else if path.ends_with('/') {
+            self.file(request, &file.join("index.html"))
+        } else {
+            redirect_to_directory(request)
         }
-        self.file(request, &file)
     }
 
-    /// The file or folder that a path stands for; `None` when there is none below the root.
-    fn resolve(&self, inside: &str) -> Option<PathBuf> {
-        let decoded = percent_decoded(inside)?;
+    /// Returns the file or directory that a URL path names, or `None` if there is none inside the root.
+    fn resolve(&self, relative: &str) -> Option<PathBuf> {
+        let decoded = percent_decode_str(relative).decode_utf8().ok()?;
         let mut file = self.root.clone();
         for segment in decoded.split('/') {
             match segment {
@@ -79,82 +87,74 @@ impl Files {
                 name => file.push(name),
             }
         }
-        // A symbolic link may still lead outside.
+        // A symbolic link may still point outside the root.
         let resolved = file.canonicalize().ok()?;
         resolved.starts_with(&self.root).then_some(resolved)
     }
 
-    fn file(&self, request: &Request, path: &Path) -> Answer {
-        let (Ok(content), Ok(metadata)) = (std::fs::read(path), path.metadata()) else {
-            return self.not_found();
-        };
-        let (mut media_type, is_compressible) = media_type(path);
-        if let Some(other) = &self.site.wasm_type
-            && media_type == WASM
-        {
-            media_type = other;
-        }
-        let mut headers = vec![
-            header("Content-Type", media_type),
-            header("X-Content-Type-Options", "nosniff"),
-            // A rebuilt page is seen at once.
-            header("Cache-Control", "no-cache"),
-        ];
-        let mut body = Arc::new(content);
+    fn file(&self, request: &Parts, path: &Path) -> Option<Response> {
+        let (media_type, is_compressible) = media_type(path);
+        let media_type = if media_type == WASM { self.wasm_type.clone() } else { HeaderValue::from_static(media_type) };
+        let mut response = hyper::Response::builder()
+            .header(header::CONTENT_TYPE, media_type)
+            .header(header::X_CONTENT_TYPE_OPTIONS, "nosniff")
+            // Browsers pick up a rebuilt page immediately.
+            .header(header::CACHE_CONTROL, "no-cache");
         if is_compressible {
-            headers.push(header("Vary", "Accept-Encoding"));
+            response = response.header(header::VARY, "Accept-Encoding");
         }
-        if is_compressible
-            && request.accepts_brotli
-            && let Ok(modified) = metadata.modified()
-            && let Ok(compressed) = compressed(path, modified, &body)
-        {
-            headers.push(header("Content-Encoding", "br"));
-            body = compressed;
-        }
-        Answer { status: "200 OK", headers, body }
-    }
-
-    fn not_found(&self) -> Answer {
-        let text = format!("There is nothing here. The site is at {}\n", self.site.mount);
-        plain("404 Not Found", &text)
+        let body = if is_compressible && accepts_brotli(request) {
+            response = response.header(header::CONTENT_ENCODING, "br");
+            read_compressed(path).ok()?
+        } else {
+            std::fs::read(path).ok()?.into()
+        };
+        response.body(Full::new(body)).ok()
     }
 }
 
-fn compressed(path: &Path, modified: SystemTime, content: &[u8]) -> io::Result<Arc<Vec<u8>>> {
-    // The map is whole at any moment, also when another thread panicked while it held the lock.
-    let mut compressed = COMPRESSED.lock().unwrap_or_else(PoisonError::into_inner);
-    let key = (path.to_owned(), modified);
-    if let Some(body) = compressed.get(&key) {
-        return Ok(Arc::clone(body));
+/// Parses a header's name or value.
+fn parse<T: std::str::FromStr>(text: &str) -> io::Result<T> {
+    text.parse()
+        .map_err(|_| io::Error::new(io::ErrorKind::InvalidInput, format!("{text:?} is not valid in an HTTP header")))
+}
+
+fn accepts_brotli(request: &Parts) -> bool {
+    let lists = request.headers.get_all(header::ACCEPT_ENCODING).iter().filter_map(|list| list.to_str().ok());
+    lists.flat_map(|list| list.split(',')).any(|coding| coding.trim() == "br")
+}
+
+fn read_compressed(path: &Path) -> io::Result<Bytes> {
+    // A panic cannot leave the cache half updated.
+    let cache = || COMPRESSED.lock().unwrap_or_else(PoisonError::into_inner);
+    let key = (path.to_owned(), path.metadata()?.modified()?);
+    if let Some(body) = cache().get(&key) {
+        return Ok(body.clone());
     }
     let parameters = brotli::enc::BrotliEncoderParams { quality: BROTLI_QUALITY, ..Default::default() };
     let mut body = Vec::new();
-    brotli::BrotliCompress(&mut Cursor::new(content), &mut body, &parameters)?;
-    let body = Arc::new(body);
-    compressed.insert(key, Arc::clone(&body));
-    Ok(body)
+    brotli::BrotliCompress(&mut Cursor::new(std::fs::read(path)?), &mut body, &parameters)?;
+    Ok(cache().entry(key).or_insert(body.into()).clone())
 }
 
-fn redirect(to: &str) -> Answer {
-    let mut answer = plain("301 Moved Permanently", to);
-    answer.headers.push(header("Location", to));
-    answer
+/// Redirects to the requested URL with a slash appended to its path.
+fn redirect_to_directory(request: &Parts) -> Option<Response> {
+    let query = request.uri.query().map(|query| format!("?{query}")).unwrap_or_default();
+    let target = format!("{}/{query}", request.uri.path());
+    let location = parse(&target).ok()?;
+    let mut response = plain(StatusCode::MOVED_PERMANENTLY, target);
+    response.headers_mut().insert(header::LOCATION, location);
+    Some(response)
 }
 
-fn plain(status: &'static str, text: &str) -> Answer {
-    Answer {
-        status,
-        headers: vec![header("Content-Type", "text/plain; charset=utf-8")],
-        body: Arc::new(text.as_bytes().to_vec()),
-    }
+fn plain(status: StatusCode, text: String) -> Response {
+    let mut response = Response::new(text.into());
+    *response.status_mut() = status;
+    response.headers_mut().insert(header::CONTENT_TYPE, HeaderValue::from_static("text/plain; charset=utf-8"));
+    response
 }
 
-fn header(name: &str, value: &str) -> (String, String) {
-    (name.to_owned(), value.to_owned())
-}
-
-/// The media type that a file's name stands for, and whether its content is worth compressing.
+/// Returns the media type for a file's extension, and whether that type is worth compressing.
 fn media_type(path: &Path) -> (&'static str, bool) {
     let extension = path.extension().and_then(|text| text.to_str()).unwrap_or("");
     match extension {
@@ -174,21 +174,4 @@ fn media_type(path: &Path) -> (&'static str, bool) {
         "woff2" => ("font/woff2", false),
         _ => ("application/octet-stream", false),
     }
-}
-
-/// `%20` and the like as bytes; `None` when that is malformed or not UTF-8.
-fn percent_decoded(text: &str) -> Option<String> {
-    let mut bytes = Vec::with_capacity(text.len());
-    let mut rest = text.as_bytes();
-    while let Some((&byte, after)) = rest.split_first() {
-        if byte == b'%' {
-            let digits = after.get(..2).filter(|digits| digits.iter().all(u8::is_ascii_hexdigit))?;
-            bytes.push(u8::from_str_radix(std::str::from_utf8(digits).ok()?, 16).ok()?);
-            rest = &after[2..];
-        } else {
-            bytes.push(byte);
-            rest = after;
-        }
-    }
-    String::from_utf8(bytes).ok()
 }

@@ -1,122 +1,137 @@
-//! A file server for the built page on loopback: what `cargo xtask serve` and the browser suite use.
+//! A static file server on loopback, built on hyper. `cargo xtask serve` and the browser suite use it.
 //!
-//! It can stand for the hosts that the page meets: under a sub-path, with a content security policy, with or without
-//! `Access-Control-Allow-Origin`. Two servers on two ports, or one called `127.0.0.1` and `localhost`, are two origins.
-//!
-//! It is our own because a test of the page without network needs connections that end with the server: every answer
-//! closes its connection. The usual small servers keep them open and then leave requests unanswered.
+//! It can imitate the hosts that the page is deployed to: under a sub-path, with a content security policy, with or without
+//! `Access-Control-Allow-Origin`. Two ports, or the names `127.0.0.1` and `localhost`, give two origins.
 
 mod files;
-mod http;
 
 use std::io;
-use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::net::{Ipv4Addr, SocketAddr};
 use std::path::PathBuf;
-use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
 
+use hyper::Request;
+use hyper::body::Incoming;
+use hyper::server::conn::http1;
+use hyper::service::service_fn;
+use hyper_util::rt::TokioIo;
+use tokio::net::TcpListener;
+use tokio::task::AbortHandle;
+
 use files::Files;
 
-/// What to serve, and how.
+/// The configuration of a server: which directory it serves, at which path, and with which headers.
 #[derive(Debug, Clone)]
 pub struct Site {
     directory: PathBuf,
     mount: String,
     headers: Vec<(String, String)>,
-    /// What it calls the wasm, where that is not what it is.
+    /// The media type for `.wasm` files, if not `application/wasm`.
     wasm_type: Option<String>,
 }
 
 impl Site {
-    /// The files below `directory`, at the root of the host.
+    /// Creates a site that serves the files in `directory` at `/`.
     pub fn new(directory: impl Into<PathBuf>) -> Self {
         Self { directory: directory.into(), mount: "/".to_owned(), headers: Vec::new(), wasm_type: None }
     }
 
-    /// Moves the site below a path, such as `/some/sub/path/`; everything outside it is 404.
+    /// Mounts the site at a path such as `/some/sub/path/`. Requests outside that path get a 404.
     #[must_use]
     pub fn under(mut self, path: &str) -> Self {
-        let inside = path.trim_matches('/');
-        self.mount = if inside.is_empty() { "/".to_owned() } else { format!("/{inside}/") };
+        let path = path.trim_matches('/');
+        self.mount = if path.is_empty() { "/".to_owned() } else { format!("/{path}/") };
         self
     }
 
-    /// Gives every answer a header, such as `Content-Security-Policy`, in the place of one of that name.
+    /// Adds a header such as `Content-Security-Policy` to every response, replacing a default header of that name.
     #[must_use]
     pub fn with_header(mut self, name: &str, value: &str) -> Self {
         self.headers.push((name.to_owned(), value.to_owned()));
         self
     }
 
-    /// Calls the wasm something else, as hosts do that do not know it.
+    /// Serves `.wasm` files with another media type, as a host that does not know WebAssembly would.
     #[must_use]
     pub fn with_wasm_as(mut self, media_type: &str) -> Self {
         self.wasm_type = Some(media_type.to_owned());
         self
     }
 
-    /// Serves on a free port until the server is dropped.
+    /// Starts a server on a free port.
     pub fn start(self) -> io::Result<Server> {
         self.start_at(0)
     }
 
-    /// Serves on this port until the server is dropped. 0 is any free port; a taken port is `ErrorKind::AddrInUse`.
+    /// Starts a server on `port`, or on a free port if `port` is 0.
+    ///
+    /// Fails with [`io::ErrorKind::AddrInUse`] if the port is taken, and with [`io::ErrorKind::InvalidInput`] if a
+    /// configured header or media type is not valid HTTP.
     pub fn start_at(self, port: u16) -> io::Result<Server> {
-        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port))?;
+        let listener = std::net::TcpListener::bind((Ipv4Addr::LOCALHOST, port))?;
+        listener.set_nonblocking(true)?;
         let socket = listener.local_addr()?;
-        let mount = self.mount.clone();
-        let files = Arc::new(Files::new(self)?);
-        let stopped = Arc::new(AtomicBool::new(false));
-        let stopped_inside = Arc::clone(&stopped);
+        let files = Arc::new(Files::new(&self)?);
         let log = Log::default();
-        let log_inside = Arc::clone(&log);
+        let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build()?;
+        let listener = {
+            let _context = runtime.enter();
+            TcpListener::from_std(listener)?
+        };
+        let task = runtime.spawn(accept(listener, files, Arc::clone(&log)));
+        let stop = task.abort_handle();
+        // The task runs until it is aborted. The thread then drops the runtime, which closes every connection.
         let thread = std::thread::Builder::new()
             .name(format!("server on port {}", socket.port()))
-            .spawn(move || accept(&listener, &files, &log_inside, &stopped_inside))?;
-        Ok(Server { socket, mount, log, stopped, thread: Some(thread) })
+            .spawn(move || drop(runtime.block_on(task)))?;
+        Ok(Server { socket, mount: self.mount, log, stop, thread: Some(thread) })
     }
 }
 
-/// The paths that were asked for, in order.
+/// The requested paths, in order.
 type Log = Arc<Mutex<Vec<String>>>;
 
-/// A running server; dropping it ends it, and a later request is refused.
+/// A running server. Dropping it closes its port and all open connections.
 #[derive(Debug)]
 pub struct Server {
     socket: SocketAddr,
     mount: String,
     log: Log,
-    stopped: Arc<AtomicBool>,
+    stop: AbortHandle,
     thread: Option<JoinHandle<()>>,
 }
 
 impl Server {
-    /// The address of the site, with a slash at its end: `http://127.0.0.1:8080/`.
+    /// Returns the site's URL, with a trailing slash: `http://127.0.0.1:8080/`.
     pub fn address(&self) -> String {
         self.address_at("127.0.0.1")
     }
 
-    /// The same site under another name of this machine, which makes it another origin: `localhost`.
+    /// Returns the site's URL with another name for this machine, such as `localhost`, which makes it another origin.
     pub fn address_at(&self, host: &str) -> String {
         format!("http://{host}:{}{}", self.port(), self.mount)
     }
 
-    /// The port that it listens on.
+    /// Returns the port that the server listens on.
     pub fn port(&self) -> u16 {
         self.socket.port()
     }
 
-    /// The paths that were asked for so far, in order, without their queries.
+    /// Returns the paths requested so far, in order and without query strings.
     pub fn log(&self) -> Vec<String> {
-        // A list of strings is whole at any moment.
+        // A panic cannot leave the list half updated.
         self.log.lock().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
     /// Blocks until the process is interrupted.
     pub fn wait(mut self) {
+        self.join();
+    }
+
+    fn join(&mut self) {
         if let Some(thread) = self.thread.take() {
-            // The thread ends only when the server is dropped, or by a panic that it has already printed.
+            // If the thread panicked, it has already printed why.
             let _ = thread.join();
         }
     }
@@ -124,36 +139,25 @@ impl Server {
 
 impl Drop for Server {
     fn drop(&mut self) {
-        self.stopped.store(true, Ordering::SeqCst);
-        // Wakes the thread that waits for a connection. If this fails, the listener is already gone.
-        let _ = TcpStream::connect(self.socket);
-        if let Some(thread) = self.thread.take() {
-            // A panic in there was printed when it happened.
-            let _ = thread.join();
-        }
+        self.stop.abort();
+        self.join();
     }
 }
 
-fn accept(listener: &TcpListener, files: &Arc<Files>, log: &Log, stopped: &Arc<AtomicBool>) {
-    for connection in listener.incoming() {
-        if stopped.load(Ordering::SeqCst) {
-            return;
-        }
-        // A browser that gave up while it was connecting is not our trouble.
-        let Ok(connection) = connection else { continue };
-        let files = Arc::clone(files);
-        let log = Arc::clone(log);
-        let stopped = Arc::clone(stopped);
-        // Browsers open connections in advance and leave them idle, so each gets a thread of its own.
-        std::thread::spawn(move || {
-            // The other side may leave at any time; then nobody waits for the answer.
-            let _ = http::converse(&connection, |request| {
-                let is_running = !stopped.load(Ordering::SeqCst);
-                let path = request.target.split('?').next().unwrap_or_default();
-                log.lock().unwrap_or_else(PoisonError::into_inner).push(path.to_owned());
-                is_running.then(|| files.answer(request))
-            });
+async fn accept(listener: TcpListener, files: Arc<Files>, log: Log) {
+    loop {
+        // A client may give up while it is connecting.
+        let Ok((stream, _)) = listener.accept().await else { continue };
+        let (files, log) = (Arc::clone(&files), Arc::clone(&log));
+        let service = service_fn(move |request: Request<Incoming>| {
+            log.lock().unwrap_or_else(PoisonError::into_inner).push(request.uri().path().to_owned());
+            let (files, (head, _)) = (Arc::clone(&files), request.into_parts());
+            tokio::task::spawn_blocking(move || files.respond(&head))
         });
+        // Connecting over loopback is cheap, so each connection serves one request. An error ends only its connection.
+        let mut http = http1::Builder::new();
+        http.keep_alive(false).title_case_headers(true);
+        tokio::spawn(http.serve_connection(TokioIo::new(stream), service));
     }
 }
 

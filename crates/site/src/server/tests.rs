@@ -129,6 +129,20 @@ fn site_headers_are_added_to_every_response() {
 }
 
 #[test]
+fn a_site_header_replaces_the_default_one() {
+    let folder = folder();
+    let response = get(&site(&folder).with_header("cache-control", "max-age=600").start().unwrap(), "/");
+    assert!(response.contains("Cache-Control: max-age=600\r\n") && !response.contains("no-cache"), "{response}");
+}
+
+#[test]
+fn an_invalid_header_is_rejected() {
+    let folder = folder();
+    let error = site(&folder).with_header("Name", "two\nlines").start().unwrap_err();
+    assert_eq!(error.kind(), std::io::ErrorKind::InvalidInput);
+}
+
+#[test]
 fn brotli_is_used_if_accepted() {
     let folder = folder();
     let text = "the same again, ".repeat(100);
@@ -156,7 +170,7 @@ fn only_get_and_head_are_allowed() {
     assert!(send(&server, "POST / HTTP/1.1\r\n\r\n").starts_with("HTTP/1.1 405"));
     let head = send(&server, "HEAD / HTTP/1.1\r\n\r\n");
     assert!(head.contains("Content-Length: 21\r\n") && head.ends_with("\r\n\r\n"), "{head}");
-    assert_eq!(send(&server, "nonsense\r\n\r\n"), "");
+    assert!(send(&server, "nonsense\r\n\r\n").starts_with("HTTP/1.1 400"));
 }
 
 #[test]

@@ -205,8 +205,10 @@ impl Browser {
     /// Replaces the content of a text field by typing.
     pub fn fill(&self, name: &str, text: &str) {
         let field = self.get("textbox", name);
+        // The driver's own "clear" fires no `input` event, so a render before the first key would restore the old text.
+        let clear = "arguments[0].value = ''; arguments[0].dispatchEvent(new Event('input', { bubbles: true }));";
         self.session.run(&format!("type {text:?} into “{name}”"), async {
-            field.clear().await?;
+            self.webdriver().execute(clear, vec![field.to_json()?]).await?;
             field.send_keys(text).await
         });
     }

@@ -44,7 +44,11 @@ impl Engine {
                 let ports = [format!("--port={port}"), "--websocket-port=0".to_owned()];
                 (required_env("GECKODRIVER"), [&ports[..], &["--log=error".to_owned()]].concat())
             }
-            Self::WebKit => (required_env("WEBKITDRIVER"), vec![format!("--port={port}")]),
+            Self::WebKit => {
+                // Console messages go to standard output, which is fully buffered when it is a file.
+                let driver = required_env_string("WEBKITDRIVER");
+                ("stdbuf".into(), vec!["--output=L".to_owned(), driver, format!("--port={port}")])
+            }
         }
     }
 

@@ -45,7 +45,7 @@ pub(crate) fn forms_inject_faults_and_workloads(engine: Engine) {
     browser.click("button", "Start");
     wait_for_text(&browser, ".event", "c2 works by itself from now on");
     browser.click("button", "Close");
-    let text = page.attribute("link");
+    let link = page.attribute("data-link");
     browser.focus("slider", "Time in the run");
     let before = page.position();
     browser.select("Speed", "1×");
@@ -54,7 +54,7 @@ pub(crate) fn forms_inject_faults_and_workloads(engine: Engine) {
         (!page.operations("c1").is_empty() && !page.operations("c2").is_empty()).then_some(())
     });
     let after = page.pause();
-    assert!(after.time_us > before.time_us, "{text:?}");
+    assert!(after.time_us > before.time_us, "{link:?}");
     page.assert_no_errors();
 }
 

@@ -6,6 +6,9 @@ use crate::browser::Browser;
 
 /// The accessible name of the playback controls. Node cards also have a "Pause" button.
 const PLAYBACK: &str = "Playback";
+/// An expression for the text of every error notice.
+const ERROR_NOTICES: &str =
+    "[...document.querySelectorAll('.notice-problem .notice-text')].map((one) => one.textContent)";
 
 /// The Consistory page in the browser's current window or frame.
 pub struct Page<'browser> {
@@ -159,9 +162,7 @@ impl<'browser> Page<'browser> {
 
     /// Returns the text of every error notice.
     pub fn error_notices(&self) -> Vec<String> {
-        let script =
-            "return [...document.querySelectorAll('.notice-problem .notice-text')].map((one) => one.textContent)";
-        strings(&self.browser.execute(script, &[]))
+        strings(&self.browser.execute(&format!("return {ERROR_NOTICES}"), &[]))
     }
 
     /// Returns the operations that a client shows, each prefixed with its status mark: `✓write x 1`.
@@ -182,15 +183,10 @@ impl<'browser> Page<'browser> {
 
     /// Asserts that the page shows neither its fatal error box nor an error notice.
     pub fn assert_no_errors(&self) {
-        let has_failed = self.browser.execute("return document.getElementById('failure')?.hidden === false", &[]);
-        assert_eq!(
-            has_failed,
-            json!(false),
-            "{:?}: the page stopped: {:?}",
-            self.browser.engine(),
-            self.attribute("data-failure")
-        );
-        assert_eq!(self.error_notices(), [""; 0], "{:?}", self.browser.engine());
+        let script = format!("return [document.getElementById('failure')?.hidden === false, {ERROR_NOTICES}]");
+        let (state, engine) = (self.browser.execute(&script, &[]), self.browser.engine());
+        assert_eq!(state[0], json!(false), "{engine:?}: the page stopped: {:?}", self.attribute("data-failure"));
+        assert_eq!(strings(&state[1]), [""; 0], "{engine:?}");
     }
 }
 

@@ -35,6 +35,15 @@ fn count_requests(browser: &Browser) -> u64 {
     browser.execute_async(script, &[]).as_u64().expect("a count")
 }
 
+/// Waits until the page has requested more than `count` further frames and timers.
+fn wait_for_requests(browser: &Browser, count: u64) {
+    browser.execute("const counts = document.documentElement.dataset; counts.frames = counts.timers = '0';", &[]);
+    let script =
+        "const counts = document.documentElement.dataset; return Number(counts.frames) + Number(counts.timers);";
+    browser
+        .wait_until("frames during playback", || browser.execute(script, &[]).as_u64().filter(|total| *total > count));
+}
+
 pub(crate) fn paused_page_requests_no_frames(engine: Engine) {
     let site = sites::plain();
     let browser = Browser::start(engine);
@@ -43,7 +52,7 @@ pub(crate) fn paused_page_requests_no_frames(engine: Engine) {
     // Wait for the lazily loaded tools, which also request frames and timers.
     let has_tools = "return Boolean(document.querySelector('div.sr-only[role=status]'))";
     browser.wait_until("the tools to load", || (browser.execute(has_tools, &[]) == json!(true)).then_some(()));
-    browser.wait_until("frames while it plays", || (count_requests(&browser) > 3).then_some(()));
+    wait_for_requests(&browser, 3);
     page.pause();
     browser.wait_until("no frames while paused", || (count_requests(&browser) == 0).then_some(()));
     // The page stays idle, and becomes idle again after an edit.
@@ -53,7 +62,7 @@ pub(crate) fn paused_page_requests_no_frames(engine: Engine) {
     browser.wait_until("no frame after an edit", || (count_requests(&browser) == 0).then_some(()));
     // Frames resume with playback.
     page.play();
-    assert!(count_requests(&browser) > 0);
+    wait_for_requests(&browser, 3);
 }
 
 /// A page that is hidden behind another tab requests no frames.

@@ -60,8 +60,8 @@ fn lines(found: &Value) -> Vec<String> {
     found.iter().filter_map(Value::as_str).map(str::to_owned).collect()
 }
 
-/// Runs a check at every size in both languages and returns all problems.
-fn look(browser: &Browser, site: &str, scenario: &str, script: &str) -> Vec<String> {
+/// Runs the checks at every size in both languages and returns all problems.
+fn check(browser: &Browser, site: &str, scenario: &str, scripts: &[&str]) -> Vec<String> {
     let mut found = Vec::new();
     for (width, height, embedded) in SIZES {
         browser.resize(width, height);
@@ -70,28 +70,21 @@ fn look(browser: &Browser, site: &str, scenario: &str, script: &str) -> Vec<Stri
             let address = format!("{site}?lang={lang}&autoplay=0{embed}#/p/raft/{scenario}");
             Page::open(browser, &address).position();
             browser.settle();
-            let wrong = lines(&browser.execute(script, &[]));
-            found.extend(wrong.into_iter().map(|line| format!("{width}×{height} {lang} {scenario}: {line}")));
+            let problems = scripts.iter().flat_map(|script| lines(&browser.execute(script, &[])));
+            found.extend(problems.map(|line| format!("{width}×{height} {lang} {scenario}: {line}")));
         }
     }
     found
 }
 
-pub(crate) fn nothing_is_cut_at_any_size(engine: Engine) {
+/// Both checks share their page loads, which take most of the time.
+pub(crate) fn nothing_is_clipped_or_overlaps(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
-    let found = ["start?t=300ms", "stale-leader?t=700ms", "cluster-of-nine?t=500ms"]
-        .map(|scenario| look(&browser, &site.address(), scenario, CLIPPED))
+    let mut found = ["start?t=300ms", "stale-leader?t=700ms", "cluster-of-nine?t=500ms"]
+        .map(|scenario| check(&browser, &site.address(), scenario, &[CLIPPED, OVERLAPS]))
         .concat();
-    assert!(found.is_empty(), "{}", found.join("\n"));
-}
-
-pub(crate) fn cards_keep_apart(engine: Engine) {
-    let site = sites::strict();
-    let browser = Browser::start(engine);
-    let found = ["start?t=300ms", "stale-leader?t=700ms", "cluster-of-nine?t=500ms", "cluster-of-one?t=100ms"]
-        .map(|scenario| look(&browser, &site.address(), scenario, OVERLAPS))
-        .concat();
+    found.extend(check(&browser, &site.address(), "cluster-of-one?t=100ms", &[OVERLAPS]));
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 

@@ -132,8 +132,7 @@ scenarios! {
     }
 
     chromium_only {
-        sizes => layout::nothing_is_cut_at_any_size,
-        cards => layout::cards_keep_apart,
+        sizes => layout::nothing_is_clipped_or_overlaps,
         gallery_sizes => responsive::gallery_fits_every_size,
         crowded_in_forced_colours => responsive::crowded_runs_fit_in_forced_colours,
         crowded_with_large_font => responsive::crowded_runs_fit_with_large_font,

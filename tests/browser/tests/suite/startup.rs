@@ -100,7 +100,11 @@ pub(crate) fn open_page_survives_an_update(engine: Engine) {
     let address = format!("{}?lang=en&autoplay=0", site.address());
     let browser = Browser::start(engine);
     Page::open(&browser, &address);
-    browser.execute_async("const done = arguments[0]; navigator.serviceWorker.ready.then(() => done());", &[]);
+    // The page itself registers the worker only after eight seconds, which `works_offline` covers.
+    let register = "const done = arguments[0];
+        navigator.serviceWorker.register(new URL('offline.js', document.baseURI))
+          .then(() => navigator.serviceWorker.ready).then(() => done());";
+    browser.execute_async(register, &[]);
     let page = Page::open(&browser, &address);
     site.deploy_update("split_chinese");
     let update = "const done = arguments[0];

@@ -47,6 +47,11 @@ pub fn without_wasm_media_type() -> Server {
     start(Site::new(dist()).with_wasm_as("application/octet-stream"))
 }
 
+/// Serves the unsplit page that `trunk build` wrote to the directory in `CONSISTORY_TRUNK_DIST`.
+pub fn trunk() -> Server {
+    start(Site::new(required_env("CONSISTORY_TRUNK_DIST")))
+}
+
 /// Returns the `file:` URL of the built page.
 pub fn file_url() -> String {
     format!("file://{}", dist().join("index.html").display())

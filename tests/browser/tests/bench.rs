@@ -254,3 +254,45 @@ fn own_history_ms() {
         print(&format!("own_{name}_until_judged_ms"), time(1), "ms");
     }
 }
+
+/// Resolves once no resource has finished loading for three seconds, twice as long as the page delays its background loads.
+const NETWORK_IDLE: &str = "
+    const done = arguments[0];
+    let timer = setTimeout(done, 3000);
+    new PerformanceObserver(() => {
+      clearTimeout(timer);
+      timer = setTimeout(done, 3000);
+    }).observe({ type: 'resource' });";
+
+/// Prints how many HTTP requests a first visit makes until the run plays and the network is idle, the HTML included.
+fn count_requests(name: &str, query_and_fragment: &str) {
+    let site = sites::strict();
+    let browser = Browser::start(Engine::Chromium);
+    // The service worker starts after a delay and downloads the whole page for offline use, which is not part of loading it.
+    let no_worker = "delete Navigator.prototype.serviceWorker;";
+    browser.cdp("Page.addScriptToEvaluateOnNewDocument", json!({ "source": no_worker }));
+    let page = Page::open(&browser, &format!("{}{query_and_fragment}", site.address()));
+    browser.wait_until("the run to appear", || (!page.cards().is_empty()).then_some(()));
+    page.play();
+    browser.execute_async(NETWORK_IDLE, &[]);
+    page.assert_no_errors();
+    print(name, f64::from(u32::try_from(site.log().len()).unwrap_or(u32::MAX)), "requests");
+}
+
+/// HTTP requests for an embedded Raft run. The target is at most 15.
+#[test]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
+fn requests_raft_embed() {
+    if is_enabled() {
+        count_requests("requests_raft_embed", "?embed=1&lang=en&stops=0#/p/raft/start");
+    }
+}
+
+/// HTTP requests for the CAP comparison. The target is at most 25.
+#[test]
+#[ignore = "a benchmark; `cargo xtask bench` runs it"]
+fn requests_cap_comparison() {
+    if is_enabled() {
+        count_requests("requests_cap_comparison", "?lang=en&stops=0#/vs/cap");
+    }
+}

@@ -31,6 +31,7 @@ mod preferences;
 mod printing;
 mod responsive;
 mod startup;
+mod trunk;
 mod uploaded_histories;
 mod verdicts;
 mod weak_consistency;
@@ -132,6 +133,7 @@ scenarios! {
     }
 
     chromium_only {
+        trunk => trunk::unsplit_page_works,
         sizes => layout::nothing_is_clipped_or_overlaps,
         gallery_sizes => responsive::gallery_fits_every_size,
         crowded_in_forced_colours => responsive::crowded_runs_fit_in_forced_colours,

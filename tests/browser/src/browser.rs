@@ -63,11 +63,13 @@ impl Browser {
             self.session.run("load about:blank", self.webdriver().goto("about:blank"));
         }
         self.session.run(&format!("load {address}"), self.webdriver().goto(address));
+        self.session.record_console();
     }
 
     /// Reloads the page.
     pub fn reload(&self) {
         self.session.run("reload", self.webdriver().refresh());
+        self.session.record_console();
     }
 
     /// Runs a script and returns its result.
@@ -252,6 +254,7 @@ impl Browser {
     /// Waits for the page's first frame and switches to it.
     pub fn enter_frame(&self) {
         self.wait_until("a frame", || self.session.try_run("enter the frame", self.webdriver().enter_frame(0)));
+        self.session.record_console();
     }
 
     /// Switches back to the top-level page.

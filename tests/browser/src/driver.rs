@@ -18,7 +18,7 @@ const REAPER: &str = r#"cat >/dev/null; kill -s KILL -- "-$0"
 for _ in 1 2 3 4 5 6 7 8 9 10; do kill -s 0 -- "-$0" || break; sleep 0.05; done
 rm -rf -- "$1""#;
 
-/// The file that receives the output of the driver and its browser, which includes the page's console.
+/// The file that receives the output of the driver and its browser.
 const OUTPUT: &str = "output.log";
 
 /// A running `WebDriver` server.

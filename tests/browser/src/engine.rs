@@ -44,17 +44,13 @@ impl Engine {
                 let ports = [format!("--port={port}"), "--websocket-port=0".to_owned()];
                 (required_env("GECKODRIVER"), [&ports[..], &["--log=error".to_owned()]].concat())
             }
-            Self::WebKit => {
-                // Console messages go to standard output, which is fully buffered when it is a file.
-                let driver = required_env_string("WEBKITDRIVER");
-                ("stdbuf".into(), vec!["--output=L".to_owned(), driver, format!("--port={port}")])
-            }
+            Self::WebKit => (required_env("WEBKITDRIVER"), vec![format!("--port={port}")]),
         }
     }
 
     /// Returns the capabilities to request from the driver. `profile` is an empty directory for the browser's profile.
     ///
-    /// Each browser prints the page's console messages, so they can be saved even if it hangs or crashes.
+    /// Chromium and Firefox print the page's console messages, so these can be saved even after a hang or a crash.
     pub(crate) fn capabilities(self, settings: Settings, profile: &Path) -> Capabilities {
         let options = match self {
             Self::Chromium => ("goog:chromeOptions", chromium(settings, profile)),
@@ -123,7 +119,7 @@ fn firefox(settings: Settings) -> Value {
 }
 
 fn webkit() -> Value {
-    json!({ "binary": required_env_string("CONSISTORY_MINIBROWSER"), "args": ["--automation", "--enable-write-console-messages-to-stdout=true"] })
+    json!({ "binary": required_env_string("CONSISTORY_MINIBROWSER"), "args": ["--automation"] })
 }
 
 /// Returns an environment variable that `cargo xtask test` sets for the suite, and panics if it is missing.

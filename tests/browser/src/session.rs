@@ -23,6 +23,20 @@ const DESCRIBE_PAGE: &str = "const root = document.documentElement;
     const attributes = [...root.attributes].map((one) => `${one.name}=${one.value.slice(0, 80)}`).join(' ');
     return `at ${location.href.slice(0, 200)}\\n<html ${attributes}>\\n${document.body?.innerText.slice(0, 1200)}`;";
 
+/// Copies the document's console messages and uncaught errors into `window.recordedConsole`.
+const RECORD_CONSOLE: &str = "if (window.recordedConsole) return;
+    const lines = (window.recordedConsole = []);
+    for (const level of ['debug', 'log', 'info', 'warn', 'error']) {
+      const original = console[level];
+      console[level] = (...values) => {
+        lines.push(`console.${level}: ${values.map(String).join(' ')}`);
+        original.apply(console, values);
+      };
+    }
+    addEventListener('error', (event) => lines.push(`uncaught: ${event.message} ${event.error?.stack ?? ''}`));
+    addEventListener('unhandledrejection', (event) => lines.push(`unhandled rejection: ${event.reason}`));";
+const READ_CONSOLE: &str = "return window.recordedConsole?.join('\\n')";
+
 /// A browser that belongs to one test.
 ///
 /// Dropping it returns the browser to the pool. During a panic it reports the failure and kills the browser instead.
@@ -61,6 +75,13 @@ impl Session {
 
     pub(crate) fn set_timeout(&self, timeout: Duration) {
         self.timeout.set(timeout);
+    }
+
+    /// Starts recording the current document's console in `WebKit`, which prints no console messages under automation.
+    pub(crate) fn record_console(&self) {
+        if self.engine() == Engine::WebKit {
+            self.try_run("record the console", self.webdriver().execute(RECORD_CONSOLE, Vec::new()));
+        }
     }
 
     /// Runs a driver command, and fails the test if it returns an error or takes too long.
@@ -126,17 +147,24 @@ impl Session {
     fn report_failure(&self) {
         let Instance { runtime, webdriver, driver, .. } = self.instance();
         let artifacts = Artifacts::create();
-        artifacts.save("console.log", &driver.output());
-        artifacts.save("steps.log", self.steps.borrow().concat().as_bytes());
+        let query = |script: &str| {
+            let result = self.stopwatch.block_on(runtime, REPORT_TIMEOUT, webdriver.execute(script, Vec::new()));
+            result?.ok()?.json().as_str().map(str::to_owned)
+        };
+        let mut console = driver.output();
         match self.stopwatch.block_on(runtime, REPORT_TIMEOUT, webdriver.screenshot_as_png()) {
-            Some(Ok(png)) => artifacts.save("screenshot.png", &png),
-            Some(Err(error)) => eprintln!("no screenshot: {error}"),
-            None => return eprintln!("no screenshot: the browser does not respond"),
+            Some(screenshot) => {
+                eprintln!("{}", query(DESCRIBE_PAGE).unwrap_or_default());
+                console.extend(query(READ_CONSOLE).unwrap_or_default().bytes());
+                match screenshot {
+                    Ok(png) => artifacts.save("screenshot.png", &png),
+                    Err(error) => eprintln!("no screenshot: {error}"),
+                }
+            }
+            None => eprintln!("no screenshot: the browser does not respond"),
         }
-        let description = webdriver.execute(DESCRIBE_PAGE, Vec::new());
-        if let Some(Ok(description)) = self.stopwatch.block_on(runtime, REPORT_TIMEOUT, description) {
-            eprintln!("{}", description.json().as_str().unwrap_or_default());
-        }
+        artifacts.save("console.log", &console);
+        artifacts.save("steps.log", self.steps.borrow().concat().as_bytes());
     }
 }
 

@@ -129,7 +129,7 @@ pub struct SingleFile(tempfile::TempDir);
 
 impl SingleFile {
     /// Bundles the built page.
-    pub fn new() -> Self {
+    pub fn bundle() -> Self {
         Self::from_dist(&dist())
     }
 

@@ -54,7 +54,7 @@ pub(crate) fn old_browser_is_reported(engine: Engine) {
 
 /// The single-file page contains everything, including the lazily loaded modules.
 pub(crate) fn works_as_single_file(engine: Engine) {
-    let file = sites::SingleFile::new();
+    let file = sites::SingleFile::bundle();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/paxos/one-round", file.address()));
     let is_there = || (page.attribute("data-link").as_deref() == Some("#/p/paxos/one-round")).then_some(());

@@ -1,4 +1,4 @@
-//! The protocol guide, and the widgets of MapReduce, load balancing, Chord and data placement.
+//! The protocol guide, and the widgets of `MapReduce`, load balancing, Chord and data placement.
 
 use crate::weak_consistency::wait_for_text;
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites, violations};

@@ -62,8 +62,8 @@ impl<'browser> Page<'browser> {
         self.browser.wait_until(what, || {
             let values = self.browser.execute(script, &[]);
             let number = |index: usize| values[index].as_str()?.parse().ok();
-            let rest = Position { time_us: number(0)?, steps: number(1)?, digest: values[2].as_str()?.to_owned() };
-            condition(&rest).then_some(rest)
+            let position = Position { time_us: number(0)?, steps: number(1)?, digest: values[2].as_str()?.to_owned() };
+            condition(&position).then_some(position)
         })
     }
 

@@ -177,7 +177,7 @@ fn space_time_fps() {
     page.open_scenario(MANY_EVENTS);
     browser.focus("slider", "Time in the run");
     browser.press_key(&consistory_browser_tests::Key::End);
-    let events = page.wait_for_position("many events", |rest| rest.steps > 50_000).steps;
+    let events = page.wait_for_position("many events", |position| position.steps > 50_000).steps;
     print("space_time_events", f64::from(u32::try_from(events).unwrap_or(u32::MAX)), "events");
     browser.click("tab", "Space-time");
     browser.wait_until("the diagram", || browser.has("button", "Enlarge").then_some(()));

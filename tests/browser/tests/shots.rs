@@ -67,7 +67,7 @@ fn open_violation<'browser>(browser: &'browser Browser, query: &str, lang: &str)
     }
     page.paste(VIOLATED);
     browser.click("button", open);
-    page.wait_for_position("the mutant's run", |rest| rest.steps > 20);
+    page.wait_for_position("the mutant's run", |position| position.steps > 20);
     page
 }
 

@@ -3,8 +3,8 @@
 use consistory_browser_tests::{Browser, Engine, Key, Page, sites, violations};
 
 fn audit(page: &Page, context: &str, found: &mut Vec<String>) {
-    let wrong = violations(page.browser());
-    found.extend(wrong.into_iter().map(|line| format!("{context}: {line}")));
+    let problems = violations(page.browser());
+    found.extend(problems.into_iter().map(|line| format!("{context}: {line}")));
 }
 
 /// Checks the main view: a run with a leader, a selected node and every kind of marker.
@@ -15,7 +15,7 @@ pub(crate) fn main_view_has_no_violations(engine: Engine) {
     for theme in ["light", "dark"] {
         let address = format!("{}?lang=en&autoplay=0&theme={theme}#/p/raft/stale-leader?t=600ms", site.address());
         let page = Page::open(&browser, &address);
-        page.wait_for_position("the scenario", |rest| rest.steps > 10);
+        page.wait_for_position("the scenario", |position| position.steps > 10);
         audit(&page, &format!("the start, {theme}"), &mut found);
     }
     assert!(found.is_empty(), "{engine:?}\n{}", found.join("\n"));
@@ -43,7 +43,7 @@ pub(crate) fn dialogs_and_sizes_have_no_violations(engine: Engine) {
         let address =
             |extra_query: &str| format!("{}{query}{extra_query}#/p/raft/stale-leader?t=600ms", site.address());
         let page = Page::open(&browser, &address(""));
-        page.wait_for_position("the scenario", |rest| rest.steps > 10);
+        page.wait_for_position("the scenario", |position| position.steps > 10);
         for view in VIEWS {
             browser.click("tab", view[language]);
             audit(&page, &format!("{query} {}", view[language]), &mut found);

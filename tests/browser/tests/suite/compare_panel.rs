@@ -52,7 +52,7 @@ pub(crate) fn instants_and_branches_are_compared(engine: Engine) {
 
     let end = page.position();
     browser.drag_along("slider", "Time in the run", [0.7, 0.4]);
-    page.wait_for_position("the cursor to go back", |rest| rest.time_us > 0 && rest.time_us < end.time_us);
+    page.wait_for_position("the cursor to go back", |position| position.time_us > 0 && position.time_us < end.time_us);
     page.click_on_card("n1", "Crash");
     browser.wait_until("another branch", || (page.branches() == [2, 2]).then_some(()));
     browser.select("Compare", "two branches");

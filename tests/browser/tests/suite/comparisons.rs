@@ -31,14 +31,14 @@ fn wait_for_stages(browser: &Browser) {
 /// Asserts that all stages show the page's time, and returns that time in microseconds.
 fn assert_one_clock(page: &Page) -> u64 {
     let browser = page.browser();
-    let rest = page.position();
+    let position = page.position();
     let shown = browser.wait_until("the stages to show the time", || {
         let times = list(browser, TIMES);
         let readout = list(browser, "return [document.querySelector('.readout').lastChild.textContent];");
         (times.len() == 3 && times.iter().all(|time| *time == readout[0])).then_some(times)
     });
     assert!(shown[0].ends_with("ms"), "{shown:?}");
-    rest.time_us
+    position.time_us
 }
 
 /// Returns the cells of the named row of the metrics table.
@@ -64,11 +64,11 @@ pub(crate) fn runs_share_clock_and_edits(engine: Engine) {
     page.pause();
     assert!(assert_one_clock(&page) > 0);
     page.set_fragment("#/vs/partition?t=900ms");
-    page.wait_for_position("the partition", |rest| rest.time_us == 900_000);
+    page.wait_for_position("the partition", |position| position.time_us == 900_000);
     wait_for_stages(&browser);
     assert_eq!(assert_one_clock(&page), 900_000);
     browser.click("button", "One event forward");
-    page.wait_for_position("the next event of any run", |rest| rest.time_us > 900_000);
+    page.wait_for_position("the next event of any run", |position| position.time_us > 900_000);
     assert_one_clock(&page);
 
     // The table has a column of metrics per run, and verdicts once they are computed.
@@ -154,15 +154,15 @@ pub(crate) fn fits_every_size_and_theme(engine: Engine) {
             wait_for_stages(&browser);
             wait_for_common_time(&page);
             browser.settle();
-            let place = format!("{query} {width}×{height}");
-            found.extend(violations(&browser).into_iter().map(|line| format!("{place}: {line}")));
-            found.extend(untranslated(&browser).into_iter().map(|text| format!("{place}: {text}")));
+            let context = format!("{query} {width}×{height}");
+            found.extend(violations(&browser).into_iter().map(|line| format!("{context}: {line}")));
+            found.extend(untranslated(&browser).into_iter().map(|text| format!("{context}: {text}")));
             let sizes = browser.execute(SIZES, &[]);
-            let extent = |place: usize| sizes[place].as_f64().unwrap_or(f64::MAX);
-            assert!(extent(0) <= 1.0 && extent(1) <= 1.0, "{place}: the page scrolls: {sizes}");
-            assert!(extent(2) >= 300.0 && extent(3) <= 1.0, "{place}: a stage is too small or cut: {sizes}");
+            let extent = |index: usize| sizes[index].as_f64().unwrap_or(f64::MAX);
+            assert!(extent(0) <= 1.0 && extent(1) <= 1.0, "{context}: the page scrolls: {sizes}");
+            assert!(extent(2) >= 300.0 && extent(3) <= 1.0, "{context}: a stage is too small or cut: {sizes}");
             let has_table = browser.execute("return document.querySelector('.versus-table') !== null;", &[]);
-            assert_eq!(has_table, json!(extra_query.is_empty()), "{place}: a frame has stages and controls only");
+            assert_eq!(has_table, json!(extra_query.is_empty()), "{context}: a frame has stages and controls only");
             page.assert_no_errors();
         }
     }
@@ -190,7 +190,7 @@ pub(crate) fn opens_from_scenario_menu(engine: Engine) {
     // The menu's button has the focus and would consume the space bar.
     browser.execute("document.activeElement.blur();", &[]);
     browser.press_key(&Key::Right);
-    page.wait_for_position("an arrow key to step", |rest| rest.time_us > 0);
+    page.wait_for_position("an arrow key to step", |position| position.time_us > 0);
     let step = assert_one_clock(&page);
     browser.send_keys(" ");
     browser.wait_until("the space bar to play", || page.is_playing().then_some(()));

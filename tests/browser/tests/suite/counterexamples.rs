@@ -30,13 +30,13 @@ pub(crate) fn disabled_rule_yields_a_counterexample(engine: Engine) {
     browser.click("button", "Find what goes wrong");
     // The counterexample opens just before the violation.
     let text = || browser.execute(LAST_STORY_LINE, &[]).as_str().map(str::to_owned).unwrap_or_default();
-    let before = page.wait_for_position("the counterexample", |rest| rest.time_us != 100_000);
+    let before = page.wait_for_position("the counterexample", |position| position.time_us != 100_000);
     assert!(has_badge(), "the counterexample has the rule disabled");
     let is_before = || !["", "Election Safety is broken"].contains(&text().as_str());
     browser.wait_until("the counterexample's story", || is_before().then_some(()));
     browser.execute("document.activeElement?.blur()", &[]);
     browser.press_key(&Key::Right);
-    page.wait_for_position("the event that breaks it", |rest| rest.steps == before.steps + 1);
+    page.wait_for_position("the event that breaks it", |position| position.steps == before.steps + 1);
     browser.wait_until("the story to report the violation", || (text() == "Election Safety is broken").then_some(()));
     page.assert_no_errors();
 }

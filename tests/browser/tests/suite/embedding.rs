@@ -11,14 +11,14 @@ fn host(frame: &str) -> String {
     format!(
         "<!doctype html><html lang=en><title>Host</title><body>
         <script>
-          window.said = [];
+          window.received = [];
           addEventListener('message', (event) => {{
-            if (event.data?.context === 'consistory') said.push({{ origin: event.origin, ...event.data }});
+            if (event.data?.context === 'consistory') received.push({{ origin: event.origin, ...event.data }});
           }});
-          let asked = 0;
-          window.ask = (method, value, version = 1) => {{
-            asked += 1;
-            const listener = `question-${{asked}}`;
+          let requests = 0;
+          window.request = (method, value, version = 1) => {{
+            requests += 1;
+            const listener = `request-${{requests}}`;
             const message = {{ context: 'consistory', version, method, value, listener }};
             document.querySelector('iframe').contentWindow.postMessage(message, '*');
             return listener;
@@ -30,9 +30,9 @@ fn host(frame: &str) -> String {
 
 /// Sends a request to the embed and waits for the response.
 fn request(browser: &Browser, method: &str, value: Value) -> Value {
-    let listener = browser.execute("return window.ask(...arguments)", &[json!(method), value]);
+    let listener = browser.execute("return window.request(...arguments)", &[json!(method), value]);
     browser.wait_until(format!("a response to {method}"), || {
-        let script = "return window.said.find((one) => one.listener === arguments[0]) ?? null";
+        let script = "return window.received.find((one) => one.listener === arguments[0]) ?? null";
         let response = browser.execute(script, std::slice::from_ref(&listener));
         (!response.is_null()).then(|| response["value"].clone())
     })
@@ -41,7 +41,7 @@ fn request(browser: &Browser, method: &str, value: Value) -> Value {
 fn wait_for_event(browser: &Browser, event: &str) -> Value {
     browser.wait_until(format!("the event {event}"), || {
         let script =
-            "return window.said.find((one) => one.event === arguments[0] && one.listener === undefined) ?? null";
+            "return window.received.find((one) => one.event === arguments[0] && one.listener === undefined) ?? null";
         let message = browser.execute(script, &[json!(event)]);
         (!message.is_null()).then_some(message)
     })
@@ -69,7 +69,7 @@ fn exercise_api(browser: &Browser) {
     assert_eq!(request(browser, "play", Value::Null)["playing"], json!(true));
     let states = |script: &str| browser.execute(script, &[]).as_u64().unwrap_or(0);
     browser.wait_until("states while it plays", || {
-        (states("return said.filter((one) => one.event === 'state').length") > 2).then_some(())
+        (states("return received.filter((one) => one.event === 'state').length") > 2).then_some(())
     });
     assert_eq!(request(browser, "pause", Value::Null)["playing"], json!(false));
     let at_end = request(browser, "seek", json!(101.207));
@@ -88,9 +88,9 @@ fn exercise_api(browser: &Browser) {
     assert!(problem("explode", Value::Null).is_some());
     assert_eq!(request(browser, "load", json!("#/p/raft/split-vote"))["scenario"], json!("raft/split-vote"));
     // A request with another API version gets no response, but the next valid request does.
-    let other = browser.execute("return window.ask('pause', null, 2)", &[]);
+    let other = browser.execute("return window.request('pause', null, 2)", &[]);
     assert_eq!(request(browser, "load", json!(RUN))["scenario"], json!("raft/leader-election"));
-    let responses = "return said.filter((one) => one.listener === arguments[0]).length";
+    let responses = "return received.filter((one) => one.listener === arguments[0]).length";
     assert_eq!(browser.execute(responses, &[other]), json!(0));
 }
 
@@ -131,9 +131,9 @@ pub(crate) fn works_as_custom_element(engine: Engine) {
     let element = format!(
         "<!doctype html><html lang=en><title>Host</title><body style='margin:0'>
         <script>
-          window.heard = [];
+          window.events = [];
           for (const name of ['ready', 'resize', 'state', 'finding', 'checkpoint']) {{
-            addEventListener(`consistory-${{name}}`, (event) => heard.push([name, event.detail]), true);
+            addEventListener(`consistory-${{name}}`, (event) => events.push([name, event.detail]), true);
           }}
         </script>
         <script type=module src='{}embed.js'></script>
@@ -145,7 +145,7 @@ pub(crate) fn works_as_custom_element(engine: Engine) {
     browser.load(&host.address());
     let wait_for_dom_event = |name: &str| {
         browser.wait_until(format!("consistory-{name}"), || {
-            let script = "return window.heard.some((one) => one[0] === arguments[0])";
+            let script = "return window.events.some((one) => one[0] === arguments[0])";
             (browser.execute(script, &[json!(name)]) == json!(true)).then_some(())
         });
     };
@@ -190,7 +190,7 @@ pub(crate) fn custom_element_accepts_inline_scenario(engine: Engine) {
         </consistory-run></section>
         <script type=module>
           import '{}embed.js';
-          window.asked = document.querySelector('consistory-run').get('state');
+          window.earlyState = document.querySelector('consistory-run').get('state');
         </script>",
         site.address()
     );
@@ -199,7 +199,7 @@ pub(crate) fn custom_element_accepts_inline_scenario(engine: Engine) {
     browser.load(&host.address());
     let state = browser.execute_async(
         "const done = arguments[0];
-        const wait = () => window.asked ? window.asked.then(done) : requestAnimationFrame(wait);
+        const wait = () => window.earlyState ? window.earlyState.then(done) : requestAnimationFrame(wait);
         wait();",
         &[],
     );

@@ -26,11 +26,11 @@ pub(crate) fn digests_match_transcripts(engine: Engine) {
         page.set_fragment(&format!("#/p/{id}?t={time}"));
         let time_us = microseconds(time);
         // The previous run may have ended at the same time, but never with the same digest.
-        let opened = |rest: &Position| rest.time_us == time_us && rest.digest != before.digest;
-        let rest = page.wait_for_position(&format!("{id} at {time}"), opened);
-        assert_eq!((rest.steps, &rest.digest), (*events, digest), "{engine:?} {id} at {time}");
+        let opened = |position: &Position| position.time_us == time_us && position.digest != before.digest;
+        let position = page.wait_for_position(&format!("{id} at {time}"), opened);
+        assert_eq!((position.steps, &position.digest), (*events, digest), "{engine:?} {id} at {time}");
         page.assert_no_errors();
-        before = rest;
+        before = position;
     }
 }
 

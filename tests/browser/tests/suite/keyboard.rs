@@ -109,9 +109,9 @@ pub(crate) fn workflow_needs_no_pointer(engine: Engine) {
     browser.wait_until("the pause", || (!page.is_playing()).then_some(()));
     let paused = page.position();
     keyboard.press_key(&Key::Right);
-    let stepped = page.wait_for_position("a step", |rest| rest.steps > paused.steps);
+    let stepped = page.wait_for_position("a step", |position| position.steps > paused.steps);
     keyboard.press_key(&Key::Left);
-    page.wait_for_position("a step back", |rest| rest.steps < stepped.steps);
+    page.wait_for_position("a step back", |position| position.steps < stepped.steps);
     open_and_close_help(&keyboard);
 
     // Raise the speed from 1/100 to 1/10.
@@ -194,16 +194,16 @@ fn scrub_and_branch(keyboard: &Keyboard, end_us: u64) {
     keyboard.tab_to("Time in the run");
     keyboard.press_key(&Key::PageDown);
     keyboard.press_key(&Key::PageDown);
-    let past = page.wait_for_position("the cursor to go back", |rest| rest.time_us < end_us);
+    let past = page.wait_for_position("the cursor to go back", |position| position.time_us < end_us);
     keyboard.press_key(&Key::Left);
-    page.wait_for_position("one event back", |rest| rest.steps < past.steps);
+    page.wait_for_position("one event back", |position| position.steps < past.steps);
     keyboard.tab_back_to("Skip to the nodes");
     keyboard.press_key(&Key::Enter);
     keyboard.wait_for_focus("n*");
     let node = page.nodes("Follower").into_iter().next().expect("there is a follower");
     let (before, branches) = (page.position(), page.branches());
     keyboard.press_on_card(&node, "Crash");
-    page.wait_for_position("the edit", |rest| rest.digest != before.digest);
+    page.wait_for_position("the edit", |position| position.digest != before.digest);
     browser.wait_until("another branch", || (page.branches() == [branches[1] + 1; 2]).then_some(()));
     keyboard.press_key(&Key::Escape);
 }
@@ -238,7 +238,7 @@ pub(crate) fn focus_is_never_lost(engine: Engine) {
     let browser = Browser::start(engine);
     let address = format!("{}?lang=en&autoplay=0#/p/raft/leader-election?t=12ms", site.address());
     let page = Page::open(&browser, &address);
-    page.wait_for_position("the scenario", |rest| rest.steps > 5);
+    page.wait_for_position("the scenario", |position| position.steps > 5);
     let keyboard = Keyboard { page: &page };
     // Focus management is part of the lazily loaded tools.
     let has_tools = "return Boolean(document.querySelector('div.sr-only[role=status]'))";
@@ -286,7 +286,7 @@ fn finish_story(keyboard: &Keyboard) {
     while browser.has("button", next) {
         let before = keyboard.page.position();
         press(keyboard, "button", next);
-        keyboard.page.wait_for_position("the next part", |rest| rest.time_us > before.time_us);
+        keyboard.page.wait_for_position("the next part", |position| position.time_us > before.time_us);
     }
 }
 

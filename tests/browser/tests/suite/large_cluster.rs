@@ -50,8 +50,8 @@ pub(crate) fn nodes_are_counted_and_navigable(engine: Engine) {
     page.play();
     browser.wait_until("more to have heard", || counts(&browser).filter(|(_, left)| left + 500 < before));
     page.pause();
-    let wrong = violations(&browser);
-    assert!(wrong.is_empty(), "{engine:?}\n{}", wrong.join("\n"));
+    let problems = violations(&browser);
+    assert!(problems.is_empty(), "{engine:?}\n{}", problems.join("\n"));
     page.assert_no_errors();
 }
 

@@ -110,8 +110,8 @@ pub(crate) fn dialogs_fit_on_a_phone(engine: Engine) {
             browser.click("button", ["More", "更多"][language]);
             browser.click("button", dialog[language]);
             browser.settle();
-            let wrong = [lines(&browser.execute(CLIPPED, &[])), violations(&browser)].concat();
-            found.extend(wrong.into_iter().map(|line| format!("{}: {line}", dialog[language])));
+            let problems = [lines(&browser.execute(CLIPPED, &[])), violations(&browser)].concat();
+            found.extend(problems.into_iter().map(|line| format!("{}: {line}", dialog[language])));
             browser.click("button", ["Close", "关闭"][language]);
         }
     }

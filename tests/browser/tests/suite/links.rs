@@ -54,7 +54,7 @@ pub(crate) fn invalid_links_show_one_error(engine: Engine) {
     let page = Page::open(&browser, &start);
     let fresh = page.position();
     page.set_fragment(&good);
-    let before = page.wait_for_position("the good link", |rest| *rest != fresh);
+    let before = page.wait_for_position("the good link", |position| *position != fresh);
     // A link still works when it is copied with the full stop that ends its sentence.
     let with_full_stop = Page::open(&browser, &format!("{start}{good}."));
     assert_eq!((with_full_stop.position(), with_full_stop.error_notices()), (before.clone(), Vec::new()));
@@ -71,7 +71,7 @@ pub(crate) fn invalid_links_show_one_error(engine: Engine) {
 /// Edits the run and returns its link.
 fn edited_link(page: &Page) -> String {
     page.browser().click("button", "Next notable event");
-    page.wait_for_position("a step", |rest| rest.steps > 0);
+    page.wait_for_position("a step", |position| position.steps > 0);
     page.click_on_card("n1", "Crash");
     let browser = page.browser();
     browser.wait_until("the edited run's link", || page.attribute("data-link").filter(|link| link.starts_with("#/s/1")))
@@ -90,5 +90,5 @@ fn assert_one_error(page: &Page, case: &str, message: &str) {
 fn assert_works(page: &Page) {
     let before = page.position();
     page.browser().click("button", "One event forward");
-    page.wait_for_position("the page to work", |rest| rest.steps > before.steps);
+    page.wait_for_position("the page to work", |position| position.steps > before.steps);
 }

@@ -79,7 +79,7 @@ pub(crate) fn legend_explains_visible_symbols(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0#/p/raft/leader-election?t=12ms", site.address()));
-    page.wait_for_position("the scenario", |rest| rest.steps > 5);
+    page.wait_for_position("the scenario", |position| position.steps > 5);
     browser.focus("button", "Legend");
     browser.press_key(&Key::Enter);
     browser.wait_until("the legend", || browser.has("dialog", "Legend").then_some(()));

@@ -20,9 +20,9 @@ fn create_branch(page: &Page) -> Position {
     let browser = page.browser();
     browser.click("button", "Next notable event");
     browser.click("button", "Next notable event");
-    let later = page.wait_for_position("some events", |rest| rest.steps > 6);
+    let ahead = page.wait_for_position("some events", |position| position.steps > 6);
     browser.click("button", "Previous notable event");
-    page.wait_for_position("an earlier event", |rest| rest.steps < later.steps);
+    page.wait_for_position("an earlier event", |position| position.steps < ahead.steps);
     let before = hash(browser);
     page.click_on_card("n1", "Crash");
     browser.wait_until("another branch", || (page.branches() == [2, 2]).then_some(()));
@@ -90,16 +90,17 @@ pub(crate) fn back_returns_to_previous_run(engine: Engine) {
     };
     title("A split vote");
     browser.click("button", "Next notable event");
-    let second = page.wait_for_position("another run", |rest| rest.time_us > 0 && rest.digest != first.digest);
+    let second =
+        page.wait_for_position("another run", |position| position.time_us > 0 && position.digest != first.digest);
     // The cursor is between two simultaneous events, which a gallery URL cannot express.
     wait_for_address(&page, "#/s/1");
     assert_eq!(browser.execute(entries, &[]).as_u64(), Some(before + 1), "one entry for another run, none for a step");
     browser.execute("history.back()", &[]);
-    page.wait_for_position("the run before", |rest| *rest == first);
+    page.wait_for_position("the run before", |position| *position == first);
     assert_eq!(page.branches(), [2, 2]);
     title("A leader that does not know");
     browser.execute("history.forward()", &[]);
-    page.wait_for_position("the run after it", |rest| *rest == second);
+    page.wait_for_position("the run after it", |position| *position == second);
     assert_eq!(page.branches(), [1, 1]);
     page.assert_no_errors();
 }
@@ -122,10 +123,10 @@ pub(crate) fn works_without_storage_or_history(engine: Engine) {
     browser.execute(no_history, &[]);
     let shown = hash(&browser);
     page.click_on_card("n2", "Crash");
-    page.wait_for_position("the edit", |rest| rest.digest != branched.digest);
+    page.wait_for_position("the edit", |position| position.digest != branched.digest);
     browser.click("button", "Choose a scenario");
     browser.click("button", "A split vote*");
-    page.wait_for_position("the other run", |rest| rest.time_us == 100_000);
+    page.wait_for_position("the other run", |position| position.time_us == 100_000);
     assert_eq!(hash(&browser), shown);
     page.assert_no_errors();
 }
@@ -147,7 +148,7 @@ pub(crate) fn very_long_run_is_stored_locally(engine: Engine) {
         .collect();
     page.paste(&format!("protocol raft\n{}cursor 5ms\n", statements.concat()));
     browser.click("button", "Open");
-    let long = page.wait_for_position("the long run", |rest| rest.time_us == 5_000);
+    let long = page.wait_for_position("the long run", |position| position.time_us == 5_000);
     browser.wait_until("an explanatory message", || {
         let text =
             browser.execute("return document.querySelector('.notice-info .notice-text')?.textContent ?? ''", &[]);

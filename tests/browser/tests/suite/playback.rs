@@ -15,13 +15,13 @@ pub(crate) fn playback_pauses_at_story_lines(engine: Engine) {
 
     // The button resumes playback, which pauses exactly at the time of the next line.
     browser.click("button", "Go on");
-    let first = page.wait_for_position("the first line", |rest| rest.time_us > before.time_us);
+    let first = page.wait_for_position("the first line", |position| position.time_us > before.time_us);
     assert_eq!(first.time_us, 170_175, "the election, as the transcript has it");
     let line = browser.wait_until("the line", || Some(text()).filter(|line| line.contains("asks the other four")));
     // The space bar also resumes playback.
     browser.execute("document.activeElement?.blur()", &[]);
     browser.send_keys(" ");
-    let second = page.wait_for_position("the second line", |rest| rest.time_us > first.time_us);
+    let second = page.wait_for_position("the second line", |position| position.time_us > first.time_us);
     assert_eq!(second.time_us, 195_208);
     browser.wait_until("another line", || (text() != line).then_some(()));
 
@@ -60,9 +60,9 @@ pub(crate) fn idle_periods_are_fast_forwarded(engine: Engine) {
     page.pause();
     // Fast-forwarding has not changed the run.
     browser.click("button", "Next notable event");
-    page.wait_for_position("the leader", |rest| rest.time_us == 195_208);
+    page.wait_for_position("the leader", |position| position.time_us == 195_208);
     browser.click("button", "Next notable event");
-    page.wait_for_position("the commit", |rest| rest.time_us == 221_729);
+    page.wait_for_position("the commit", |position| position.time_us == 221_729);
     page.assert_no_errors();
 }
 

@@ -25,14 +25,14 @@ pub(crate) fn works_with_a_pointer(engine: Engine) {
 
     let end = page.pause();
     browser.drag_along("slider", "Time in the run", [0.9, 0.2]);
-    let past = page.wait_for_position("the cursor to go back", |rest| rest.time_us < end.time_us);
+    let past = page.wait_for_position("the cursor to go back", |position| position.time_us < end.time_us);
     assert!(past.time_us > 0 && past.steps < end.steps, "{past:?} after {end:?}");
     let branches = page.branches();
 
     let other = page.nodes("Follower").into_iter().next().expect("there is always a follower");
     page.click_on_card(&other, "Crash");
     browser.wait_until("another branch", || (page.branches() == [branches[1] + 1; 2]).then_some(()));
-    let edited = page.wait_for_position("the edit", |rest| rest.digest != past.digest);
+    let edited = page.wait_for_position("the edit", |position| position.digest != past.digest);
 
     share_and_open(&page, &edited.digest);
     go_back_to_the_first_branch(&page);

@@ -68,7 +68,7 @@ pub(crate) fn every_word_is_translated(engine: Engine) {
         // By this time the run has terms, votes, log entries, operations and a partition.
         let address = format!("{}?lang={lang}&autoplay=0#/p/raft/stale-leader?t=600ms", site.address());
         let page = Page::open(&browser, &address);
-        page.wait_for_position("the scenario", |rest| rest.steps > 10);
+        page.wait_for_position("the scenario", |position| position.steps > 10);
         assert_translated(&page, lang, "the start");
         let details = ["Every event", "全部事件"][language];
         browser.click("switch", details);

@@ -37,7 +37,7 @@ pub(crate) fn gallery_fits_every_size(engine: Engine) {
                 continue;
             };
             page.set_fragment(&format!("#/p/{id}?t={time}"));
-            page.wait_for_position(id, |rest| rest.digest == *digest);
+            page.wait_for_position(id, |position| position.digest == *digest);
             found.extend(problems_at_sizes(&browser, &sizes, &format!("{lang} {id}")));
         }
     }

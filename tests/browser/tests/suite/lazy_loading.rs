@@ -3,11 +3,11 @@
 
 use consistory_browser_tests::{Browser, Engine, Page, sites, strings};
 
-/// Returns the sorted names of the lazily loaded modules that the page has requested.
+/// Returns the sorted names of the lazily loaded modules that the page has requested, leaving out shared code.
 fn requested_modules(browser: &Browser) -> Vec<String> {
     let script = "return performance.getEntriesByType('resource')
-        .map((entry) => /split_(\\w+)\\.wasm/.exec(entry.name)?.[1])
-        .filter((name) => name);";
+        .map((entry) => /-[0-9a-f]{16}-(\\w+)\\.wasm/.exec(entry.name)?.[1])
+        .filter((name) => name && !name.startsWith('shared_'));";
     let mut names = strings(&browser.execute(script, &[]));
     names.sort();
     names
@@ -27,16 +27,20 @@ pub(crate) fn protocols_load_on_demand(engine: Engine) {
     wait_for(&browser, "tools");
     let epidemics = browser
         .wait_until("the menu", || browser.names("button").into_iter().find(|name| name.starts_with("Epidemics")));
-    wait_for(&browser, "raft_asked");
-    assert_eq!(requested_modules(&browser), ["raft_asked", "tools"], "{engine:?}: modules loaded without user action");
+    let mut unprompted = requested_modules(&browser);
+    // Raft is the protocol of the open run.
+    unprompted.retain(|name| name != "protocol_raft");
+    assert_eq!(unprompted, ["tools"], "{engine:?}: modules loaded without user action");
     browser.focus("button", &epidemics);
-    wait_for(&browser, "epidemics");
-    wait_for(&browser, "epidemics_asked");
+    wait_for(&browser, "protocol_epidemics");
     browser.click("button", &epidemics);
     browser.wait_until("the run", || page.attribute("data-link").filter(|link| link.starts_with("#/p/epidemics")));
     page.assert_no_errors();
     let requested = requested_modules(&browser);
-    assert!(requested.iter().all(|name| !name.starts_with("paxos") && name != "history"), "{engine:?}: {requested:?}");
+    assert!(
+        requested.iter().all(|name| !name.starts_with("protocol_paxos") && name != "analysis"),
+        "{engine:?}: {requested:?}"
+    );
 }
 
 pub(crate) fn embed_loads_only_its_protocol(engine: Engine) {
@@ -47,8 +51,8 @@ pub(crate) fn embed_loads_only_its_protocol(engine: Engine) {
     wait_for(&browser, "tools");
     let order =
         "const of = (name) => performance.getEntriesByType('resource').find((entry) => entry.name.includes(name));
-        return of('split_paxos.').responseEnd < of('split_tools.').startTime;";
+        return of('-protocol_paxos.').responseEnd < of('-tools.').startTime;";
     assert_eq!(browser.execute(order, &[]), serde_json::json!(true), "{engine:?}: the protocol loads before the tools");
-    wait_for(&browser, "paxos_asked");
-    assert!(requested_modules(&browser).iter().all(|name| !name.starts_with("raft")), "{engine:?}");
+    browser.wait_until("the tools to start", || page.attribute("data-link"));
+    assert!(requested_modules(&browser).iter().all(|name| !name.starts_with("protocol_raft")), "{engine:?}");
 }

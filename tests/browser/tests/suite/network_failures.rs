@@ -7,6 +7,9 @@ use serde_json::json;
 /// The start of the notice about a lazily loaded file that could not be fetched.
 const MISSING: &str = "A part of Consistory could not be loaded";
 
+/// URL patterns of the lazily loaded files that these tests need.
+const LAZY_FILES: [&str; 4] = ["*-tools.wasm", "*-dialogs.wasm", "*-chinese.wasm", "*-protocol_paxos.wasm"];
+
 /// Makes requests fail from now on if their URL matches one of the patterns.
 fn block(browser: &Browser, patterns: &[&str]) {
     browser.cdp("Network.enable", json!({}));
@@ -17,7 +20,7 @@ fn block(browser: &Browser, patterns: &[&str]) {
 pub(crate) fn lazy_loads_are_retried(engine: Engine) {
     let site = sites::strict();
     let browser = Browser::start(engine);
-    block(&browser, &["*split_*"]);
+    block(&browser, &LAZY_FILES);
     let page = Page::open(&browser, &format!("{}?lang=en&autoplay=0", site.address()));
     browser.click("button", "Share link");
     browser.wait_until("the notice about the failed download", || {
@@ -55,7 +58,7 @@ pub(crate) fn failed_start_is_reported(engine: Engine) {
     }
 
     // The URL is valid, but its protocol cannot be downloaded.
-    block(&browser, &["*split_*"]);
+    block(&browser, &LAZY_FILES);
     let page = Page::open(&browser, &format!("{start}#/p/paxos/one-round"));
     browser.wait_until("the notice about the failed download", || {
         page.error_notices().iter().any(|notices| notices.starts_with(MISSING)).then_some(())

@@ -79,8 +79,9 @@ pub(crate) fn works_offline(engine: Engine) {
     browser.execute_async("const done = arguments[0]; navigator.serviceWorker.ready.then(() => done());", &[]);
     // Files that were loaded before the service worker started are cached too.
     let is_epidemics_cached = "const done = arguments[0];
+        const loaded = performance.getEntriesByType('resource').map((entry) => entry.name);
+        const names = ['-protocol_paxos.', ...loaded.filter((name) => name.includes('-protocol_'))];
         const look = async () => {
-          const names = ['split_paxos.', 'split_paxos_asked.', 'split_raft_asked.'];
           const urls = (await (await caches.open((await caches.keys())[0])).keys()).map((request) => request.url);
           if (names.every((name) => urls.some((url) => url.includes(name)))) done(urls.some((url) => url.includes('epidemics')));
           else setTimeout(look, 50);
@@ -106,7 +107,7 @@ pub(crate) fn open_page_survives_an_update(engine: Engine) {
           .then(() => navigator.serviceWorker.ready).then(() => done());";
     browser.execute_async(register, &[]);
     let page = Page::open(&browser, &address);
-    site.deploy_update("split_chinese");
+    site.deploy_update("-chinese.wasm");
     let update = "const done = arguments[0];
         navigator.serviceWorker.ready.then(async (registration) => {
           await registration.update();

@@ -108,7 +108,7 @@ fn run_wasm() -> Result<()> {
 }
 
 fn run_in_browsers(names: &[&str]) -> Result<()> {
-    let browsers = Browsers::start()?;
+    let browsers = Browsers::locate()?;
     // The measured work happens in the browser, so the suite needs no optimisation. It runs on one thread because
     // concurrent benchmarks disturb each other.
     let mut command = process::cargo(["test", "--test=bench", "--package", browsers::PACKAGE]);

@@ -1,9 +1,8 @@
-//! Sets up the browser suite's environment: drivers, browsers, the built page, and a virtual display for `WebKit`.
+//! Sets up the browser suite's environment: drivers, browsers and the built page.
 
 use std::ffi::OsString;
-use std::io::{BufRead, BufReader};
 use std::path::{Path, PathBuf};
-use std::process::{Child, Command, Stdio};
+use std::process::Command;
 
 use anyhow::{Context, Result};
 
@@ -13,10 +12,9 @@ use crate::{process, repository, tools};
 /// The package name of the browser suite.
 pub(crate) const PACKAGE: &str = "consistory-browser-tests";
 
-/// The environment for one run of the suite. Dropping it stops the virtual display.
+/// The environment for one run of the suite.
 pub(crate) struct Browsers {
     environment: Vec<(&'static str, OsString)>,
-    _display: Display,
 }
 
 /// Installs any missing tools that the suite needs.
@@ -42,10 +40,9 @@ pub(crate) fn chromium() -> Result<PathBuf> {
 }
 
 impl Browsers {
-    /// Installs missing tools, locates the browsers and drivers, and starts the virtual display.
-    pub(crate) fn start() -> Result<Self> {
+    /// Installs missing tools, and locates the browsers and drivers.
+    pub(crate) fn locate() -> Result<Self> {
         ensure_tools()?;
-        let display = Display::start()?;
         let environment = vec![
             ("CHROMEDRIVER", chromedriver()?.into()),
             ("GECKODRIVER", tools::GECKODRIVER.program("geckodriver").into()),
@@ -56,7 +53,6 @@ impl Browsers {
             ("CONSISTORY_AXE", tools::AXE.file("axe.min.js").into()),
             ("CONSISTORY_DIST", repository::dist().into()),
             ("CONSISTORY_TRUNK_DIST", trunk_dist().into()),
-            ("DISPLAY", display.name.clone().into()),
             // Running as root in a virtual display, WebKit has no GPU and cannot use its sandbox.
             ("WEBKIT_DISABLE_COMPOSITING_MODE", "1".into()),
             ("WEBKIT_DISABLE_SANDBOX_THIS_IS_DANGEROUS", "1".into()),
@@ -66,7 +62,7 @@ impl Browsers {
             // compiler.
             ("JSC_useConcurrentJIT", "0".into()),
         ];
-        Ok(Self { environment, _display: display })
+        Ok(Self { environment })
     }
 
     /// Sets the suite's environment variables on `command`.
@@ -107,44 +103,4 @@ fn subfolders(folder: &Path) -> Vec<PathBuf> {
         return Vec::new();
     };
     entries.filter_map(|entry| Some(entry.ok()?.path())).filter(|path| path.is_dir()).collect()
-}
-
-/// A virtual X display, stopped on drop.
-struct Display {
-    server: Child,
-    /// The value for `DISPLAY`, such as `:1`.
-    name: String,
-}
-
-impl Display {
-    fn start() -> Result<Self> {
-        // With `-displayfd 1`, the server picks a free display number and prints it once it accepts connections.
-        let mut server = Command::new("Xvfb")
-            .args(["-displayfd", "1", "-screen", "0", "1440x1000x24"])
-            .args(["-nolisten", "tcp"])
-            .stdin(Stdio::null())
-            .stdout(Stdio::piped())
-            .stderr(Stdio::null())
-            .spawn()
-            .context("could not start Xvfb, the virtual display that WebKit needs")?;
-        let output = server.stdout.take();
-        // Constructed here so that `Drop` also stops the server on an early return.
-        let mut display = Self { server, name: String::new() };
-        let mut number = String::new();
-        BufReader::new(output.context("Xvfb has no standard output")?)
-            .read_line(&mut number)
-            .context("Xvfb did not report its display number")?;
-        let number: u32 =
-            number.trim().parse().context("Xvfb exited during startup; run `Xvfb -displayfd 1` to see why")?;
-        display.name = format!(":{number}");
-        Ok(display)
-    }
-}
-
-impl Drop for Display {
-    fn drop(&mut self) {
-        // Errors are ignored because the server may already have exited.
-        let _ = self.server.kill();
-        let _ = self.server.wait();
-    }
 }

@@ -246,7 +246,7 @@ fn browser_tests(arguments: &[OsString]) -> Result<()> {
     if !browsers::trunk_dist().join("index.html").is_file() {
         trunk_build()?;
     }
-    let browsers = Browsers::start()?;
+    let browsers = Browsers::locate()?;
     let mut command = process::cargo(["test", "--package", browsers::PACKAGE]);
     browsers.set_env(&mut command);
     process::run(command.args(arguments))

@@ -110,6 +110,9 @@ fn protocols_shown<T: consistory_protocols::transaction::view::Shown>() {
 }
 
 fn session_session<T: consistory_session::Session>() {
+    methods!(dyn consistory_session::Session: link whole scenario_text checks matrix board figures haste held card curve
+        thread aspects crowd_by turns happenings fault_turns states compare inspect why why_broken answered dials rules
+        trace transcript);
     methods!(T: protocol scenario apply now step next_event digest here scene feed timeline spots step_of object forms
         story findings seed counters lost_writes as_any as_contest);
 }

@@ -1,4 +1,4 @@
-//! CAP as it was measured: each run stands in the corner that its clients' history puts it in.
+//! The measured CAP trade-off: each run is placed in the quadrant that its client history supports.
 
 use crate::i18n::milliseconds;
 use crate::store::Store;
@@ -8,7 +8,7 @@ use consistory_scene::{Arg, Text};
 use consistory_session::cap::{Cap, Sides};
 use yew::prelude::*;
 
-/// A run whose network was divided.
+/// The measurements of a run whose network was partitioned.
 pub(super) struct Measured<'a> {
     pub(super) name: &'a Text,
     /// The names of its clients.
@@ -24,7 +24,7 @@ const CORNERS: [(&str, &str); 4] = [
     ("available", "versus.cap.available"),
 ];
 
-/// The four corners; nothing before anybody has asked during a partition.
+/// Renders the four quadrants, or nothing until a client has sent a request during a partition.
 pub(super) fn corners(store: &Store, runs: &[Measured<'_>]) -> Html {
     if runs.iter().all(|run| run.cap.asked == 0) {
         return Html::default();

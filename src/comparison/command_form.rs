@@ -1,4 +1,4 @@
-//! The form that does something to all runs: what, and to whom by name. It says a statement of the scenario language.
+//! The form that applies a scenario statement to all runs of a comparison. It addresses nodes by name.
 
 use crate::store::Store;
 use crate::ui::elements::subtitle;
@@ -7,7 +7,7 @@ use crate::ui::hooks::{Watch, use_store};
 use consistory_session::{Command, EditCommand, Problem, Topics};
 use yew::prelude::*;
 
-/// What can be done, with the keys of its visible names.
+/// The commands, with the keys of their labels.
 const ACTS: [(&str, &str); 12] = [
     ("crash", "versus.crash"),
     ("restart", "versus.restart"),
@@ -23,10 +23,10 @@ const ACTS: [(&str, &str); 12] = [
     ("heal all", "versus.calm"),
 ];
 
-/// A storm that a protocol should survive.
+/// The statement for random fault injection that a protocol should survive.
 const STORM: &str = "storm faults=20 every=200ms..600ms lasting=200ms..900ms spare=majority";
 
-/// What the form holds.
+/// The values of the form.
 #[derive(Clone, PartialEq)]
 struct Draft {
     act: &'static str,
@@ -36,11 +36,11 @@ struct Draft {
 
 /// The nodes of all runs.
 struct Nodes {
-    /// Every name that there is.
+    /// The names of the nodes that any run has.
     all: Vec<String>,
-    /// The names that each run has.
+    /// The names of the nodes that every run has.
     common: Vec<String>,
-    /// The clients that each run has.
+    /// The names of the clients that every run has.
     clients: Vec<String>,
 }
 
@@ -63,13 +63,13 @@ impl Nodes {
         }
         let is_common = |name: &&String| runs.iter().all(|run| run.contains(*name));
         let common = all.iter().filter(is_common).cloned().collect();
-        // Clients are numbered alike: the run with the fewest has those that all have.
+        // All runs number their clients alike, so the shortest list is the common one.
         let clients = clients.into_iter().min_by_key(Vec::len).unwrap_or_default();
         Self { all, common, clients }
     }
 }
 
-/// How many nodes an act names.
+/// Returns the number of nodes that a command takes.
 fn named(act: &str) -> usize {
     match act {
         "crash" | "restart" | "pause" | "resume" | "halves" => 1,
@@ -78,7 +78,8 @@ fn named(act: &str) -> usize {
     }
 }
 
-/// A majority of the nodes from that one on, and the rest; clients stand on one side and the other in turn.
+/// Returns the statement that separates a majority, starting at `node`, from the rest. Clients alternate between the
+/// sides.
 fn halves(node: &str, nodes: &[String], clients: &[String]) -> String {
     let mut around: Vec<&str> = nodes.iter().map(String::as_str).collect();
     let place = around.iter().position(|name| *name == node).unwrap_or(0);
@@ -96,7 +97,7 @@ fn halves(node: &str, nodes: &[String], clients: &[String]) -> String {
     format!("partition {}", groups.join(" "))
 }
 
-/// The statement that a filled form says.
+/// Returns the statement for the form's values.
 fn statement(filled: &Draft, nodes: &Nodes) -> String {
     let Draft { act, node, other } = filled;
     match *act {
@@ -108,7 +109,7 @@ fn statement(filled: &Draft, nodes: &Nodes) -> String {
     }
 }
 
-/// What is filled in; where a run has come that has no such node, the first that there is.
+/// Replaces node names that the current runs do not have with the first ones that they do.
 fn with_valid_nodes(filled: Draft, nodes: &Nodes) -> Draft {
     let list = if filled.act == "halves" { &nodes.common } else { &nodes.all };
     let or = |name: String, place: usize| {

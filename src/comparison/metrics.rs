@@ -1,5 +1,5 @@
-//! The figures of all runs, a column for each. The best of a row is marked by a star and said; verdicts come when they
-//! are found, so that no frame waits for them.
+//! The metrics of all runs, with a column for each. The best value in a row has a star and a label for screen readers.
+//! Verdicts are computed outside of rendering, so that they delay no frame.
 
 use super::cap::{Measured, corners};
 use crate::i18n::{milliseconds, number};
@@ -19,7 +19,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The names of [`ROWS`].
+/// The label keys of [`ROWS`].
 const NAMES: [&str; ROWS.len()] = [
     "compare.ok",
     "compare.failed",
@@ -35,10 +35,10 @@ const NAMES: [&str; ROWS.len()] = [
     "compare.forced-writes",
 ];
 
-/// How long a judge waits while time runs, in milliseconds: what the clients saw changes all the while.
+/// The delay before a check during playback, when the history changes constantly, in milliseconds.
 const PAUSE_MS: u32 = 400;
 
-/// A history with what was said of it.
+/// A client history and the checker's verdicts on it.
 #[derive(Clone, PartialEq)]
 struct CheckedHistory {
     seen: Rc<ClientHistory>,
@@ -75,7 +75,7 @@ fn figure(store: &Store, row: &Row, figures: &Figures) -> String {
     }
 }
 
-/// Names in a row, as the language joins them.
+/// Joins names with the language's separator.
 fn joined(store: &Store, names: &[Text]) -> String {
     if names.is_empty() {
         return store.word("compare.none");
@@ -160,7 +160,7 @@ fn strongest(store: &Store, judged: Option<&CheckedHistory>, seen: &ClientHistor
     }
 }
 
-/// What a run kept while the network was divided.
+/// Describes which CAP guarantees a run kept during a partition.
 fn divided(store: &Store, judged: Option<&CheckedHistory>) -> String {
     let cap = judged.and_then(|CheckedHistory { seen, verdicts }| Cap::of(seen, verdicts));
     cap.map_or_else(|| store.word("compare.none"), |cap| store.text(&cap.text()))
@@ -169,7 +169,7 @@ fn divided(store: &Store, judged: Option<&CheckedHistory>) -> String {
 /// The metrics of all runs, one column each.
 #[component]
 pub(super) fn MetricsTable() -> Html {
-    // Told whenever some run has moved, at most ten times a second.
+    // This topic is notified whenever a run advances, at most ten times a second.
     let store = &use_store(Watch::topics(Topics::FEED));
     let columns = columns(store);
     let figures: Vec<Figures> = columns.iter().map(|column| column.figures.clone()).collect();

@@ -1,8 +1,8 @@
-//! Several runs side by side: their stages on one clock, their figures, and what is done to all of them.
+//! A comparison: several runs side by side on one clock, with their metrics and a shared script.
 //!
-//! The page's own store holds the contest, which moves all of its runs; so playback, timeline, keys, links and the
-//! embedding interface need to know nothing of it. Each stage has a store of its own, which shares its run with the
-//! contest and follows the page's clock.
+//! The page's store holds the comparison as a single session that drives all of its runs, so playback, the timeline,
+//! shortcuts, links and the embedding API need no special case. Each cluster view has its own store, which shares its
+//! run with the comparison and follows the page's clock.
 
 mod cap;
 mod command_form;
@@ -26,7 +26,7 @@ use sides::Side;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What is known of a contestant apart from its run: its name, and how many acts it leaves out.
+/// A participant's name and session, and the number of scripted commands that it skips.
 struct EntryInfo {
     name: Text,
     session: Shared,
@@ -48,7 +48,7 @@ fn known(store: &Store) -> Vec<EntryInfo> {
 /// The runs of a comparison, side by side.
 #[component]
 pub(crate) fn ComparisonView() -> Html {
-    // Another run, and whatever is done, tells every topic.
+    // Opening a run or editing it notifies every topic.
     let store = &use_store(Watch::topics(Topics::DIALS));
     let entries = known(store);
     let sides = use_memo(store.run_id(), |_| {
@@ -125,11 +125,11 @@ fn head(store: &Store) -> Html {
     }
 }
 
-/// What is done to all, and the way to each moment.
+/// Renders the shared script. Clicking a command moves the cursor to its time.
 fn script(store: &Store) -> Html {
     let acts: Vec<(Time, String)> = store.read(|session| {
         let Some(contest) = session.as_contest() else { return Vec::new() };
-        // What is said is told above.
+        // The narration is already shown above.
         let done = contest.contest().script.iter().filter(|act| !act.statement.starts_with("say "));
         done.map(|act| (act.at, act.statement.clone())).collect()
     });

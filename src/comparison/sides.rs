@@ -1,4 +1,4 @@
-//! One of the runs: its name, its clock, the way to it alone, and its stage.
+//! One run of a comparison: its name, its clock, a link that opens it alone, and its cluster view.
 
 use crate::cluster::ClusterView;
 use crate::i18n::{count, milliseconds};
@@ -14,7 +14,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// A contestant's run with a store of its own.
+/// A participant's run, with its own store.
 pub(super) struct Side {
     name: Text,
     store: Store,
@@ -22,7 +22,7 @@ pub(super) struct Side {
 }
 
 impl Side {
-    /// A store that follows the page's, for the run at that place of the contest.
+    /// Creates the side for the run at `index` in the comparison. Its store follows `leader`.
     pub(super) fn new(leader: &Store, place: usize, name: Text, session: Shared) -> Self {
         let store = Store::following(leader, session, edit_handler(leader, place));
         let subscriptions = [
@@ -41,17 +41,17 @@ impl Side {
         Self { name, store, _subscriptions: subscriptions }
     }
 
-    /// Its store.
+    /// Returns the side's store.
     pub(super) fn store(&self) -> &Store {
         &self.store
     }
 
-    /// Draws it; `left_out` is how many acts it could not do.
+    /// Renders the side. `skipped` is the number of scripted commands that the run could not apply.
     pub(super) fn view(&self, leader: &Store, place: usize, left_out: usize) -> Html {
         let heading = format!("versus-run-{place}");
         let missing = Text::key("versus.left-out").with("count", count(left_out));
         html! {
-            // Under another key the stage is made anew, with the store that it now has.
+            // A new key remounts the cluster view with the new store.
             <section key={format!("{}-{place}", leader.run_id())} class="versus-run" aria-labelledby={heading.clone()}>
                 <div class="versus-run-head">
                     <h2 id={heading.clone()} class="versus-run-title">{ leader.text(&self.name) }</h2>
@@ -77,18 +77,18 @@ impl Side {
         }
     }
 
-    /// The way to this run alone, as it is now. The link is written when it is followed: keeping it up to date would
-    /// encode the run at every step.
+    /// Renders a link that opens this run alone. Its URL is set on click, because keeping it current would encode the
+    /// run at every step.
     fn alone(&self, leader: &Store, heading: &str) -> Html {
         let store = self.store.clone();
         let onclick = leader.callback(move |leader, event: MouseEvent| {
             let link = store.read(|session| session.link(ViewState::default(), codec()));
             if leader.settings().embedded {
-                // Following a link would be an entry in the history of the page around.
+                // Following a link would add an entry to the host page's history.
                 event.prevent_default();
                 leader.open(&link);
             } else if let Some(anchor) = event.target_dyn_into::<Element>() {
-                // An anchor takes any text as its address.
+                // This cannot fail, because `href` accepts any text.
                 let _ = anchor.set_attribute("href", &link);
             }
         });
@@ -101,7 +101,7 @@ impl Side {
     }
 }
 
-/// Does to all runs what is ordered on one stage, in the names that it has there.
+/// Returns a handler that applies an edit on one side to all runs, using that side's process names.
 fn edit_handler(leader: &Store, place: usize) -> EditHandler {
     let leader = leader.downgrade();
     Rc::new(move |edit: EditCommand| {
@@ -119,7 +119,7 @@ fn edit_handler(leader: &Store, place: usize) -> EditHandler {
     })
 }
 
-/// Tells the topics of the contest to those who read one of its runs; not its scene where it has not moved.
+/// Forwards the comparison's topics to the store of one run. If that run has not advanced, forwards only the timeline.
 fn follow_topics(leader: &Store, own: &Store) -> Subscription {
     let own = own.clone();
     let seen = Cell::new(own.read(|session| session.step()));
@@ -143,7 +143,7 @@ fn follow_settings(leader: &Store, own: &Store) -> Subscription {
     })
 }
 
-/// Opens a dialog that was asked for on a stage: it is about all runs, and so the page's.
+/// Opens dialogs that a side requests in the page's store instead, because they apply to all runs.
 fn pass_dialogs_on(leader: &Store, own: &Store) -> Subscription {
     let (leader, of) = (leader.downgrade(), own.downgrade());
     own.subscribe_view(move || {
@@ -156,7 +156,7 @@ fn pass_dialogs_on(leader: &Store, own: &Store) -> Subscription {
     })
 }
 
-/// The process of the same name in another run.
+/// Returns the process with the same name in another run.
 fn same(own: &Store, other: &Store, selection: Selection) -> Option<Selection> {
     let Selection::Process(id) = selection else { return None };
     let name = own.process_name(id);

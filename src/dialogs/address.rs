@@ -1,21 +1,21 @@
-//! Addresses of a run: the full link, and the one for chats.
+//! Helpers for building the URLs of a run.
 
-/// The page's own address without its query and fragment.
+/// Returns the page's URL without its query and fragment.
 pub(crate) fn base() -> String {
     let href = web_sys::window().and_then(|window| window.location().href().ok()).unwrap_or_default();
     href.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// The link for applications that cut an address at `#`: the fragment as a query.
+/// Returns a link with the fragment moved into the query, for chat applications that truncate URLs at `#`.
 pub(crate) fn for_chats(base: &str, fragment: &str) -> String {
     let payload = fragment.strip_prefix("#/s/").or_else(|| fragment.strip_prefix("#/")).unwrap_or(fragment);
-    // A gallery link has a query of its own, whose signs would end this one.
+    // A gallery link has its own query, whose delimiters must be escaped.
     let signs = [("%", "%25"), ("?", "%3F"), ("&", "%26"), ("=", "%3D"), ("#", "%23"), ("+", "%2B")];
     let payload = signs.iter().fold(payload.to_owned(), |text, (sign, code)| text.replace(sign, code));
     format!("{base}?s={payload}")
 }
 
-/// A text as it may stand between the quotes of an HTML attribute.
+/// Escapes a text for use in a double-quoted HTML attribute.
 pub(crate) fn attribute(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
 }

@@ -1,4 +1,4 @@
-//! A text that can be copied: a readonly field, a button, and what became of it.
+//! A read-only text field with a button that copies it to the clipboard.
 
 use crate::ui::form::label;
 use crate::ui::hooks::{Watch, use_store};
@@ -8,19 +8,19 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// What became of an attempt to copy.
+/// The outcome of the last attempt to copy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Outcome {
-    /// There was none yet.
+    /// There has been no attempt.
     None,
     /// The text is in the clipboard.
     Copied,
-    /// The text is selected instead, to be copied by hand.
+    /// The browser refused, so the text was selected for copying by hand.
     Refused,
 }
 
 impl Outcome {
-    /// The sentence that says so.
+    /// Returns the key of the status message.
     fn sentence(self) -> Option<&'static str> {
         match self {
             Self::None => None,
@@ -30,17 +30,17 @@ impl Outcome {
     }
 }
 
-/// Writes to the clipboard; false where the browser or the embedding page forbids it.
+/// Writes to the clipboard. Returns `false` if the browser or the embedding page forbids it.
 async fn write(text: String) -> bool {
     let Some(window) = web_sys::window() else { return false };
     let navigator = window.navigator();
-    // On an address that is not secure there is no clipboard at all, and asking it would throw.
+    // An insecure context has no clipboard, and calling it would throw.
     let present =
         Reflect::get(&navigator, &JsValue::from_str("clipboard")).is_ok_and(|clipboard| !clipboard.is_undefined());
     present && JsFuture::from(navigator.clipboard().write_text(&text)).await.is_ok()
 }
 
-/// Selects the whole text of the field with that id.
+/// Selects all text in the field with the given id.
 fn select(id: &str) {
     let document = web_sys::window().and_then(|window| window.document());
     let Some(field) = document.and_then(|document| document.get_element_by_id(id)) else { return };
@@ -56,17 +56,17 @@ fn select(id: &str) {
 pub(crate) struct CopyFieldProps {
     /// The field's id.
     pub(crate) id: &'static str,
-    /// The word of its label.
+    /// The key of the label.
     pub(crate) label: &'static str,
-    /// The sentence below it.
+    /// The note below the field.
     pub(crate) note: String,
-    /// The word of the button.
+    /// The key of the button's label.
     pub(crate) button: &'static str,
-    /// How many lines it shows; one is an input field.
+    /// The number of lines. A single line is rendered as an `<input>`.
     pub(crate) rows: u32,
-    /// Whether the button is the dialog's main one.
+    /// Whether the button is the dialog's primary action.
     pub(crate) primary: bool,
-    /// The text.
+    /// The text to copy.
     pub(crate) value: String,
 }
 

@@ -1,4 +1,4 @@
-//! Forms that say statements of the scenario language: fields to fill, and buttons that say something with what they hold.
+//! Forms whose buttons build scenario statements from the fields and apply them to the run.
 
 use crate::store::Store;
 use crate::ui::elements::subtitle;
@@ -6,40 +6,40 @@ use crate::ui::form::{Choice, choices, entered, label};
 use consistory_session::{Command, EditCommand, Problem};
 use yew::prelude::*;
 
-/// The most characters that a list beside another one can show.
+/// The longest option label that fits a narrow field, in characters.
 const SHORT: usize = 14;
 
 /// A field of a form.
 pub(super) struct Field {
-    /// Its id in the document.
+    /// The element id.
     pub(super) id: &'static str,
-    /// The word of its label.
+    /// The key of the label.
     pub(super) title: &'static str,
-    /// What can be chosen; a number is typed where there is nothing.
+    /// The options of a selector. Empty for a numeric field.
     pub(super) list: Vec<Choice>,
 }
 
 impl Field {
-    /// A field for a number.
+    /// Creates a numeric field.
     pub(super) fn number(id: &'static str, title: &'static str) -> Self {
         Self { id, title, list: Vec::new() }
     }
 
-    /// A list to choose from.
+    /// Creates a selector.
     pub(super) fn list(id: &'static str, title: &'static str, list: Vec<Choice>) -> Self {
         Self { id, title, list }
     }
 }
 
-/// Choices whose values are words of the scenario language, with the keys of their visible names.
+/// Builds options from pairs of a scenario keyword and a label key.
 pub(super) fn named(store: &Store, list: &[(&'static str, &'static str)]) -> Vec<Choice> {
     list.iter().map(|(value, key)| ((*value).to_owned(), store.word(key))).collect()
 }
 
-/// A button of a form: its word, and the statements that it says.
+/// A button's label key, and the function that builds its statements from the field values.
 pub(super) type SubmitButton = (&'static str, fn(&[String]) -> Vec<String>);
 
-/// What the fields of a form hold, and what was wrong with the last order.
+/// The values of a form's fields, and the problem with the last submission.
 pub(super) struct CommandForm {
     values: UseStateHandle<Vec<String>>,
     refused: UseStateHandle<Option<Problem>>,
@@ -53,7 +53,7 @@ pub(super) fn use_command_form(initial: &[&str]) -> CommandForm {
 }
 
 impl CommandForm {
-    /// What a field holds.
+    /// Returns the value of a field.
     pub(super) fn value(&self, position: usize) -> String {
         self.values.get(position).cloned().unwrap_or_default()
     }
@@ -91,7 +91,7 @@ impl CommandForm {
         html! { <button key={title} type="button" {class} {onclick}>{ store.word(title) }</button> }
     }
 
-    /// The fields in a row, the buttons, and what was wrong.
+    /// Renders the fields, the problem with the last submission, and the buttons.
     pub(super) fn view(&self, store: &Store, title: &'static str, fields: Vec<Field>, orders: &[SubmitButton]) -> Html {
         let problem = self.refused.as_ref().map(|problem| store.text(&problem.text));
         html! {

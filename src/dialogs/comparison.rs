@@ -1,4 +1,4 @@
-//! Puts protocols of the reader's choice side by side: who takes part, with which parameters, and what happens.
+//! The editor of a custom comparison: its protocols, their parameters and the shared script.
 
 use crate::i18n::count;
 use crate::panels::parameters::parameter_rows;
@@ -17,7 +17,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// How many runs fit beside each other.
+/// The minimum and maximum number of runs in a comparison.
 const LEAST: usize = 2;
 const MOST: usize = 8;
 
@@ -39,7 +39,7 @@ fn contestant(protocol: &str) -> Contestant {
     Contestant { protocol: protocol.to_owned(), settings: Vec::new() }
 }
 
-/// The present protocol beside one that it is often compared with, in the contest that does so.
+/// Pairs `protocol` with another one from a predefined comparison. Returns both, and the id of that comparison.
 fn proposed(protocol: &str) -> (Vec<Contestant>, Option<&'static str>) {
     let item = contests().find(|item| item.protocols.contains(&protocol)).or_else(|| contests().next());
     let other = item.and_then(|item| item.protocols.iter().find(|other| **other != protocol));
@@ -57,7 +57,7 @@ fn initial_comparison(store: &Store, ready: &Scripts) -> (Vec<Contestant>, Strin
 }
 
 impl Form {
-    /// What happens when somebody changes who takes part.
+    /// Returns a callback that applies `change` to the list of participants.
     fn change<E: 'static>(&self, change: impl Fn(&mut Vec<Contestant>, E) + 'static) -> Callback<E> {
         let sides = self.sides.clone();
         Callback::from(move |event: E| {
@@ -104,7 +104,7 @@ impl Form {
         }
     }
 
-    /// The ready scripts, and the text itself.
+    /// Renders the selector of predefined scripts, and the script's text area.
     fn script(&self, store: &Store, sides: &[Contestant], text: &str) -> Html {
         const OWN: &str = "own";
         let chosen = self.ready.iter().find(|(_, script)| script == text).map_or(OWN, |(item, _)| item.id);
@@ -131,7 +131,7 @@ impl Form {
                 script.set(text);
             })
         };
-        // What can be told without a run is told while somebody writes.
+        // Errors that can be found without running are reported as the user types.
         let mistake = || Contest::parse(&text_of(sides, text)).err().map(in_script);
         let said = (*self.problem).clone().or_else(mistake).map(|problem| store.problem_text(&problem));
         html! {
@@ -176,7 +176,7 @@ impl Form {
     }
 }
 
-/// Gives a contestant a parameter of its own, unless it has that value anyway.
+/// Overrides a parameter for one participant, or removes the override if the value is the inherited one.
 fn set(side: &mut Contestant, shared: &Settings, dial: &Dial, value: String) -> Result<(), Problem> {
     check_setting(&side.protocol, dial.name, &value)?;
     let value_of = |settings: &Settings| {
@@ -193,10 +193,11 @@ fn set(side: &mut Contestant, shared: &Settings, dial: &Dial, value: String) -> 
     Ok(())
 }
 
-/// Takes the reader into the text: to the rest of the line from a place on, or to its beginning.
+/// Focuses the text area. Selects from a one-based line and column to the end of that line, or puts the caret at the
+/// start.
 fn select(field: &NodeRef, place: Option<(u32, u32)>) {
     let Some(field) = field.cast::<HtmlTextAreaElement>() else { return };
-    // An element that cannot have the focus leaves it where it is.
+    // If focusing fails, the focus stays where it is.
     let _ = field.focus();
     let text = field.value();
     let (line, column) = place.unwrap_or((1, 1));
@@ -205,7 +206,7 @@ fn select(field: &NodeRef, place: Option<(u32, u32)>) {
     let skipped: usize = own.chars().take(column as usize - 1).map(char::len_utf16).sum();
     let from = u32::try_from(before + skipped).unwrap_or(0);
     let end = u32::try_from(before + own.encode_utf16().count()).unwrap_or(from);
-    // Only a field of another type refuses.
+    // This fails only for input types that have no selection.
     let _ = field.set_selection_range(from, if place.is_some() { end } else { from });
 }
 

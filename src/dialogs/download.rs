@@ -1,4 +1,4 @@
-//! The run as a file: pictures of it, and what other tools read.
+//! Exports the run as an image, or as a file for other tools.
 
 use crate::store::Store;
 use crate::ui::elements::button;
@@ -11,7 +11,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, BlobPropertyBag, CanvasRenderingContext2d, HtmlCanvasElement, HtmlElement, HtmlImageElement, Url};
 use yew::prelude::*;
 
-/// What a run can be exported as.
+/// An export format.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
     Jsonl,
@@ -21,7 +21,7 @@ enum Form {
     Diagram,
 }
 
-/// The whole current branch in a form, or the stage as it is now, in the reader's language and colours.
+/// Exports the current branch, or a snapshot of the cluster view, in the user's language and theme.
 fn export(store: &Store, form: Form) -> Option<String> {
     let wording = Wording { sentence: &|of| store.text(of), name: &|id| store.process_name(id) };
     store.read(|session| {
@@ -41,22 +41,22 @@ fn export(store: &Store, form: Form) -> Option<String> {
     })
 }
 
-/// The colours of the dialog as they are now.
+/// Returns the dialog's current colours.
 fn own_colours() -> Option<Colours> {
     colours(&web_sys::window()?.document()?.query_selector(".dialog-body").ok()??.dyn_into().ok()?)
 }
 
-/// The colours that an element has now.
+/// Returns the theme's colours as they are resolved for `probe`.
 pub(crate) fn colours(probe: &HtmlElement) -> Option<Colours> {
     let window = web_sys::window()?;
     let read = |name: &str| {
-        // Mixed colours are resolved only in a property that takes a colour.
+        // The browser resolves mixed colours only in a property that takes a colour.
         probe.style().set_property("outline-color", &format!("var(--{name})")).ok()?;
         let style = window.get_computed_style(probe).ok()??;
         style.get_property_value("outline-color").ok()
     };
     let colours = Colours::read(&read);
-    // It was there only to be asked.
+    // The property was set only to be read back.
     let _ = probe.style().remove_property("outline-color");
     colours
 }
@@ -68,10 +68,10 @@ fn address_of(parts: &JsValue, kind: &str) -> Option<String> {
     Url::create_object_url_with_blob(&blob).ok()
 }
 
-/// Draws a picture on a canvas at twice its size, and offers that as a file; or the picture as it is, where the page's host
-/// forbids pictures that are made here.
+/// Rasterises an SVG image at twice its size and downloads it. Downloads the SVG instead if the page's host forbids
+/// generated images.
 fn download_png(name: &'static str, svg: &str) -> Option<()> {
-    /// Pixels per unit of the picture.
+    /// Pixels per SVG unit.
     const DENSITY: u32 = 2;
     let address = address_of(&JsValue::from_str(svg), "image/svg+xml")?;
     let image = HtmlImageElement::new().ok()?;
@@ -91,13 +91,13 @@ fn download_png(name: &'static str, svg: &str) -> Option<()> {
         }
     };
     let loaded = Closure::once_into_js(move || {
-        // Nobody is waiting for an answer.
+        // There is no caller to report a failure to.
         let _ = drawn();
     });
     image.set_onload(Some(loaded.unchecked_ref()));
     let text = svg.to_owned();
     let refused = Closure::once_into_js(move || {
-        // As above.
+        // There is no caller to report a failure to.
         let _ = download(&name.replace(".png", ".svg"), &text);
     });
     image.set_onerror(Some(refused.unchecked_ref()));
@@ -105,7 +105,7 @@ fn download_png(name: &'static str, svg: &str) -> Option<()> {
     Some(())
 }
 
-/// Offers what is at an address as a file.
+/// Downloads a URL as a file.
 fn save(name: &str, address: &str) -> Option<()> {
     let document = web_sys::window()?.document()?;
     let anchor: HtmlElement = document.create_element("a").ok()?.dyn_into().ok()?;
@@ -115,7 +115,7 @@ fn save(name: &str, address: &str) -> Option<()> {
     Some(())
 }
 
-/// Offers a text as a file. Where the browser forbids it, as in some frames, nothing happens.
+/// Downloads a text as a file. Does nothing if the browser forbids it, as in some frames.
 fn download(name: &str, text: &str) -> Option<()> {
     let address = address_of(&JsValue::from_str(text), "text/plain")?;
     save(name, &address)?;
@@ -125,13 +125,13 @@ fn download(name: &str, text: &str) -> Option<()> {
 fn download_button(store: &Store, word: &'static str, name: &'static str, form: Form, is_png: bool) -> Html {
     let onclick = store.callback(move |store, _| {
         let Some(text) = export(store, form) else { return };
-        // Nobody is waiting for an answer.
+        // A download that the browser refuses is ignored.
         let _ = if is_png { download_png(name, &text) } else { download(name, &text) };
     });
     button(store, "button", word, onclick)
 }
 
-/// Buttons for every form.
+/// Renders a download button for each format.
 pub(super) fn downloads(store: &Store) -> Html {
     html! {
         <section class="dialog-section" aria-labelledby="export-title">

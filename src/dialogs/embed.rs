@@ -1,4 +1,4 @@
-//! Snippets that put the run into another page.
+//! HTML snippets that embed the run in another page.
 
 use super::address::{attribute, base};
 use super::clipboard::{CopyField, CopyFieldProps};
@@ -8,7 +8,7 @@ use crate::ui::hooks::{Watch, use_store};
 use consistory_scene::{Arg, Text};
 use yew::prelude::*;
 
-/// The height that the snippets give, in pixels: room for nine cards, the timeline and the controls.
+/// The height of the embedded frame, in CSS pixels. It fits nine cards, the timeline and the controls.
 const HEIGHT: u32 = 480;
 
 fn iframe(source: &str, title: &str) -> String {
@@ -31,16 +31,16 @@ fn element(base: &str, fragment: &str, tag: &str, title: &str, wishes: &EmbedOpt
     )
 }
 
-/// What stands under the embedded stage.
+/// What is shown below the embedded cluster view.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct EmbedOptions {
     story: bool,
-    /// The id of a property; empty for none.
+    /// The id of a property, or empty for none.
     goal: String,
 }
 
 impl EmbedOptions {
-    /// The same in an address.
+    /// Returns the options as URL query parameters.
     fn query(&self) -> String {
         let story = if self.story { "&story=1" } else { "" };
         let goal = if self.goal.is_empty() { "" } else { "&goal=" };
@@ -48,12 +48,12 @@ impl EmbedOptions {
     }
 }
 
-/// The folder that a page's address stands in.
+/// Returns the directory part of a URL.
 fn folder(base: &str) -> &str {
     base.rfind('/').map_or(base, |end| &base[..=end])
 }
 
-/// What a run can be asked to reach. Runs of a contest have many in common.
+/// Returns the properties that can be set as a goal, without the duplicates that the runs of a comparison share.
 fn goals(store: &Store) -> Vec<(&'static str, Text)> {
     let mut goals: Vec<(&'static str, Text)> = Vec::new();
     for check in store.read(|session| session.checks()) {
@@ -64,7 +64,7 @@ fn goals(store: &Store) -> Vec<(&'static str, Text)> {
     goals
 }
 
-/// The choices of what stands under the stage.
+/// Renders the controls for the embed options.
 fn wishes(store: &Store, wishes: &UseStateHandle<EmbedOptions>, goals: &[(&'static str, Text)]) -> Html {
     let EmbedOptions { story, goal } = (**wishes).clone();
     let tick = wishes.clone();

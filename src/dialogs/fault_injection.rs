@@ -1,10 +1,10 @@
-//! Faults that come by themselves, and the end of every fault.
+//! The form that starts and stops random fault injection, and clears all faults.
 
 use super::command_form::{Field, named, use_command_form};
 use crate::ui::hooks::{Watch, use_store};
 use yew::prelude::*;
 
-/// The pauses between faults, and how long each lasts, that the form offers.
+/// The selectable intervals between faults. [`DURATIONS`] lists how long each may last.
 const EVERY: [(&str, &str); 3] =
     [("50ms..200ms", "storm.every.short"), ("200ms..600ms", "storm.every.medium"), ("1s..3s", "storm.every.long")];
 const LASTING: [(&str, &str); 3] = [

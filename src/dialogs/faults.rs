@@ -1,4 +1,4 @@
-//! Everything that can be broken, by buttons and lists: nodes, links, a partition, the network's dials.
+//! The fault dialog, with tabs for nodes, links, partitions, random fault injection and network parameters.
 
 use super::fault_injection::FaultInjectionForm;
 use super::links::Links;

@@ -1,4 +1,5 @@
-//! Which one do I need? The reader ticks needs; the candidates are run here and now, and each reason opens its run.
+//! The guide to choosing a protocol. The user ticks requirements, the candidates are run on the spot, and each reason
+//! links to its run.
 
 use super::base;
 use super::clipboard::{CopyField, CopyFieldProps};
@@ -15,11 +16,11 @@ use std::cell::Cell;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
-/// The name of the answers in an address.
+/// The query parameter that holds the user's answers.
 const QUERY: &str = "guide";
 
 thread_local! {
-    /// The answers stay while the reader watches a run.
+    /// The last answers, which are kept while the user watches a run.
     static LAST: Cell<Wishes> = Cell::default();
 }
 
@@ -133,7 +134,7 @@ fn headline(wishes: Wishes, table: &[Vec<Outcome>]) -> Text {
     Text::key(key).with("name", Arg::Word(TOPICS[wishes.topic].candidates[best].0))
 }
 
-/// Opens the contest of a trial.
+/// Renders a button that opens the comparison of a trial.
 fn watch(store: &Store, topic: &'static Topic, trial: usize) -> Html {
     let trial = &topic.trials[trial];
     let onclick = store.callback(move |store, _: MouseEvent| {

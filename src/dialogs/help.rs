@@ -1,4 +1,4 @@
-//! Help: the keys, what can be grabbed, and the switch for single-letter keys.
+//! The help dialog: keyboard shortcuts, pointer gestures and accessibility settings.
 
 use crate::store::settings::{SettingChange, Welcome};
 use crate::store::{Dialog, Store, ViewChange};
@@ -7,14 +7,14 @@ use crate::ui::form::is_ticked;
 use crate::ui::hooks::{Watch, use_store};
 use yew::prelude::*;
 
-/// What a key cap shows: a letter or sign as it is, or a word.
+/// The label of a key: a literal symbol, or the key of a translated name.
 #[derive(Clone, Copy)]
 enum Cap {
     Sign(&'static str),
     Word(&'static str),
 }
 
-/// The keys of a command, and what it does.
+/// The keys of each shortcut, and the key of its description.
 const KEYS: [(&[Cap], &str); 12] = [
     (&[Cap::Word("help.space")], "help.play"),
     (&[Cap::Sign("←"), Cap::Sign("→")], "help.step"),
@@ -30,7 +30,7 @@ const KEYS: [(&[Cap], &str); 12] = [
     (&[Cap::Word("help.cards")], "help.cards-does"),
 ];
 
-/// What can be grabbed with pointer or finger.
+/// The keys of the descriptions of pointer and touch gestures.
 const GRABS: [&str; 6] =
     ["help.grab-card", "help.grab-link", "help.grab-wall", "help.grab-message", "help.grab-timeline", "help.grab-twin"];
 
@@ -42,7 +42,7 @@ fn cap(store: &Store, cap: Cap) -> Html {
     html! { <kbd>{ shown }</kbd> }
 }
 
-/// A setting that is on or off, and the id of the sentence that says what for.
+/// Renders a switch for a boolean setting. `id` is the element id of its description.
 fn switch(
     store: &Store,
     id: &'static str,
@@ -69,7 +69,7 @@ pub(crate) fn Help() -> Html {
     let settings = store.settings();
     let single_keys = ("help.single-keys", "help.single-keys-why");
     let motion = ("help.motion", "help.motion-why");
-    // The start stands above a single stage.
+    // The welcome banner appears only above a single, non-embedded run.
     let is_whole = !settings.embedded && store.read(|session| session.as_contest().is_none());
     let start = store.callback(move |store, _: MouseEvent| {
         store.update_settings(SettingChange::Welcome(Welcome::Start));

@@ -1,4 +1,4 @@
-//! The table of links: a box per direction, ticked where it is cut.
+//! The table of links, with a checkbox per direction that is ticked if it is cut.
 
 use crate::store::Store;
 use crate::ui::elements::button;
@@ -9,7 +9,7 @@ use consistory_scene::{Arg, Text};
 use consistory_session::{EditCommand, Topics};
 use yew::prelude::*;
 
-/// One direction of one link.
+/// Renders the checkbox for one direction of a link.
 fn link_box(store: &Store, from: ProcessId, to: ProcessId, cut: bool) -> Html {
     let onchange = store.callback(move |store, event: Event| {
         store.edit(if is_ticked(&event) { EditCommand::Cut(from, to) } else { EditCommand::Mend(from, to) });
@@ -69,7 +69,7 @@ pub(crate) fn Links() -> Html {
     }
 }
 
-/// Mends everything that is cut, or says that nothing is; what has it reads the scene.
+/// Renders a button that restores all links, or a note if none is cut. The calling component must watch the scene.
 pub(crate) fn heal(store: &Store) -> Html {
     let scene = store.read(|session| session.scene());
     if scene.cuts.is_empty() && scene.groups.is_empty() {

@@ -83,7 +83,7 @@ fn ClientTabs() -> Html {
     tabs(&row, &on_select, content)
 }
 
-/// What a protocol offers in the place of requests.
+/// Renders the actions that a protocol without clients offers instead of requests.
 fn without_clients(store: &Store) -> Html {
     let exhibits = store.read(|session| session.board()).map(|board| board.exhibits).unwrap_or_default();
     html! {

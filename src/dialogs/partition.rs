@@ -1,4 +1,4 @@
-//! A partition by picking a group for each process.
+//! A form that partitions the network by assigning each process to a group.
 
 use super::links::heal;
 use crate::store::Store;
@@ -9,25 +9,25 @@ use consistory_scene::{Arg, Scene, Text};
 use consistory_session::{EditCommand, Topics};
 use yew::prelude::*;
 
-/// How many groups can be picked.
+/// The number of groups on offer, unless the current partition has more.
 const GROUPS_MAX: usize = 4;
-/// Stands for a client that reaches everyone.
+/// The group number of a client that reaches all nodes.
 const EVERYONE: usize = 0;
 
-/// The group of each process, counted from 1.
+/// The group of each process, numbered from 1.
 type Picks = Vec<(ProcessId, usize)>;
 
-/// The groups as the partition in force has them.
+/// Returns the assignments of the current partition.
 fn present(scene: &Scene) -> Picks {
     let group = |id: ProcessId| scene.groups.iter().position(|group| group.contains(&id)).map(|group| group + 1);
-    // Nodes that no group names form one more.
+    // Nodes that are in no group form an additional one.
     let rest = if scene.groups.is_empty() { 1 } else { scene.groups.len() + 1 };
     let nodes = scene.cards.iter().map(|card| (card.id, group(card.id).unwrap_or(rest)));
     let clients = scene.clients.iter().map(|client| (client.id, group(client.id).unwrap_or(EVERYONE)));
     nodes.chain(clients).collect()
 }
 
-/// The picked groups that are not empty.
+/// Returns the members of each non-empty group.
 fn picked(picks: &[(ProcessId, usize)]) -> Vec<Vec<ProcessId>> {
     let last = picks.iter().map(|(_, group)| *group).max().unwrap_or(EVERYONE);
     let members = |wanted: usize| picks.iter().filter(|(_, group)| *group == wanted).map(|(id, _)| *id).collect();
@@ -35,7 +35,7 @@ fn picked(picks: &[(ProcessId, usize)]) -> Vec<Vec<ProcessId>> {
     groups.into_iter().filter(|group| !group.is_empty()).collect()
 }
 
-/// The list of groups that a process can be in.
+/// Renders the group selector of a process.
 fn pick(
     store: &Store,
     picks: &UseStateHandle<Picks>,

@@ -1,4 +1,4 @@
-//! A client's request: who asks, what, and whom first.
+//! The form for a client request: the client, the operation and the node to contact first.
 
 use crate::store::{Store, ViewChange};
 use crate::ui::form::{Choice, choices, entered, label, main_button};
@@ -9,7 +9,7 @@ use consistory_session::{Command, EditCommand, Problem, Selection, check_operati
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What the form holds.
+/// The values of the form.
 #[derive(Clone, PartialEq)]
 struct Draft {
     client: ProcessId,
@@ -27,7 +27,7 @@ impl Draft {
         let client = scene.clients.iter().find(|client| Some(client.id) == chosen).or(scene.clients.first())?;
         let target = chosen.filter(|id| scene.card(*id).is_some_and(|card| card.status != Status::Crashed));
         let forms = store.read(|session| session.forms());
-        // What changes something comes first, where there is more than looking.
+        // Prefer an operation that writes, if the protocol has one.
         let operation = forms.iter().find(|form| !form.starts_with("read")).or(forms.first())?;
         Some(Self { client: client.id, operation: (*operation).to_owned(), target })
     }
@@ -48,13 +48,13 @@ fn choice(id: ProcessId, name: &str) -> Choice {
 
 /// The state of the form.
 struct Form {
-    /// None where the run has no clients.
+    /// `None` if the run has no clients.
     draft: UseStateHandle<Option<Draft>>,
     refused: UseStateHandle<Option<Problem>>,
 }
 
 impl Form {
-    /// A label and the list of processes that it names.
+    /// Renders a labelled selector of processes.
     fn processes(
         &self,
         store: &Store,
@@ -80,7 +80,7 @@ impl Form {
         }
     }
 
-    /// What writes another operation into the form.
+    /// Returns a function that sets the draft's operation.
     fn write(&self) -> Rc<dyn Fn(String)> {
         let (draft, refused) = (self.draft.clone(), self.refused.clone());
         Rc::new(move |operation| {
@@ -89,7 +89,7 @@ impl Form {
         })
     }
 
-    /// What sends the request.
+    /// Returns a function that sends the request.
     fn send(&self, store: &Store) -> Rc<dyn Fn()> {
         let (store, draft, refused) = (store.clone(), self.draft.clone(), self.refused.clone());
         Rc::new(move || match (*draft).clone().map(|draft| draft.send(&store)) {
@@ -99,7 +99,7 @@ impl Form {
         })
     }
 
-    /// The operation in words, what is wrong with it, and examples.
+    /// Renders the operation field, its validation error and the example buttons.
     fn operation(&self, store: &Store, operation: String, problem: Option<String>, send: Rc<dyn Fn()>) -> Html {
         let forms = store.read(|session| session.forms());
         let write = self.write();

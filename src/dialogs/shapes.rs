@@ -1,4 +1,4 @@
-//! Partitions with a name: shapes of partial connectivity that are known for what they do to protocols.
+//! Named partitions: topologies of partial connectivity that are known to trouble protocols.
 
 use super::command_form::{Field, named, use_command_form};
 use crate::store::Store;
@@ -16,11 +16,11 @@ const SHAPES: [(&str, &str); 5] = [
     ("chain", "shape.chain"),
 ];
 
-/// The groups of a shape, around the node at that place. Where it has two sides, each client stands on one: with halves
-/// they take turns, and a node alone is alone. In the other shapes clients reach everybody.
+/// Returns the groups of a shape around the node at index `hub`. Clients alternate between the sides of `halves`, and
+/// join the larger side of `alone`. In the other shapes they reach all nodes.
 fn groups(shape: &str, nodes: &[&str], clients: &[&str], hub: usize) -> Vec<Vec<String>> {
     let owned = |list: &[&str]| list.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
-    // The named node comes first.
+    // Put the hub first.
     let mut around = nodes.to_vec();
     let by = hub.min(around.len());
     around.rotate_left(by);
@@ -28,7 +28,7 @@ fn groups(shape: &str, nodes: &[&str], clients: &[&str], hub: usize) -> Vec<Vec<
     match shape {
         "halves" => {
             let (majority, rest) = around.split_at((middle + 1).min(around.len()));
-            // There may be no rest.
+            // With two nodes or fewer, the minority is empty.
             let with = if rest.is_empty() { &[] } else { clients };
             let turn = |first: usize| with.iter().copied().skip(first).step_by(2).collect::<Vec<_>>();
             vec![owned(&[majority, &turn(0)].concat()), owned(&[rest, &turn(1)].concat())]
@@ -45,7 +45,7 @@ fn groups(shape: &str, nodes: &[&str], clients: &[&str], hub: usize) -> Vec<Vec<
 
 fn divide(values: &[String]) -> Vec<String> {
     let [shape, choice] = values else { return Vec::new() };
-    // The choice names the node, and after it all nodes and all clients.
+    // The value has the form `hub:nodes;clients`.
     let Some((hub, all)) = choice.split_once(':') else { return Vec::new() };
     let (nodes, clients) = all.split_once(';').unwrap_or((all, ""));
     let nodes: Vec<&str> = nodes.split(',').collect();
@@ -56,7 +56,7 @@ fn divide(values: &[String]) -> Vec<String> {
     vec![format!("partition {}", groups.join(" "))]
 }
 
-/// What the list of nodes offers: each name, with everybody's.
+/// Returns an option for each node. Its value also lists all nodes and clients, which the statement needs.
 fn list(store: &Store) -> Vec<(String, String)> {
     let scene = store.read(|session| session.scene());
     let nodes = scene.cards.iter().map(|card| card.name.clone()).collect::<Vec<_>>().join(",");

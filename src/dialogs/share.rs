@@ -1,4 +1,4 @@
-//! Shares the run as a link or as a text, and opens one that somebody else shared.
+//! Shares the run as a link or as scenario text, and opens a shared one.
 
 use super::address::{base, for_chats};
 use super::clipboard::{CopyField, CopyFieldProps};
@@ -13,7 +13,7 @@ use consistory_session::{Problem, Session, fragment_in};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// Opens a pasted link or scenario whose protocol is there.
+/// Opens a pasted link or scenario. Its protocol must already be loaded.
 fn open(store: &Store, text: &str) -> Result<(), Problem> {
     if text.trim().is_empty() {
         return Err(Problem::new(Text::key("share.open-empty")));
@@ -24,13 +24,13 @@ fn open(store: &Store, text: &str) -> Result<(), Problem> {
     }
 }
 
-/// How long a link is, in words.
+/// Describes the length of a link.
 fn length(store: &Store, link: &str) -> String {
     let count = i64::try_from(link.chars().count()).unwrap_or(i64::MAX);
     store.text(&Text::key("share.length").with("count", Arg::Number(count)))
 }
 
-/// Which of its branches a link carries; nothing where there is one only.
+/// Describes the branch that a link contains, or returns `None` if the run has only one.
 fn branch_of(session: &dyn Session) -> Option<Text> {
     let branches = session.timeline().branches;
     let current = branches.iter().position(|branch| branch.current).filter(|_| branches.len() > 1)?;

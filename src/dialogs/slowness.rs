@@ -1,4 +1,4 @@
-//! What is wrong with one node, or with one link, short of a crash or a cut: slowness, disks, clocks, travel times, flapping.
+//! Forms for degrading a node or a link: slow nodes and disks, torn writes, clock jumps, latency and flapping.
 
 use super::command_form::{Field, named, use_command_form};
 use crate::store::Store;
@@ -7,7 +7,7 @@ use crate::ui::hooks::{Watch, use_store};
 use consistory_session::Topics;
 use yew::prelude::*;
 
-/// What can be done to a node, as the beginning of a statement, with an amount.
+/// The faults for a node, each as the start of a statement and a label key. All take an amount.
 const EFFECTS: [(&str, &str); 5] = [
     ("slow", "effect.slow"),
     ("slow-disk", "effect.slow-disk"),
@@ -16,7 +16,7 @@ const EFFECTS: [(&str, &str); 5] = [
     ("tear-disk", "effect.tear-disk"),
 ];
 
-/// The statement that an effect on a node is.
+/// Builds the statement that injects a fault into a node.
 fn node_order(values: &[String]) -> Vec<String> {
     let [node, effect, amount] = values else { return Vec::new() };
     let amount = amount.trim();
@@ -27,7 +27,7 @@ fn node_order(values: &[String]) -> Vec<String> {
     }]
 }
 
-/// The nodes by name, and the clients where they count.
+/// Returns an option for each node and, if `with_clients`, for each client.
 fn processes(store: &Store, with_clients: bool) -> Vec<Choice> {
     let scene = store.read(|session| session.scene());
     let nodes = scene.cards.iter().map(|card| card.name.clone());

@@ -1,4 +1,4 @@
-//! Clients that work by themselves: the mix of what they ask, how fast, whom, and how patient they are.
+//! Forms for client workloads: the operation mix, the rate, the target node and the timeouts.
 
 use super::command_form::{Field, named, use_command_form};
 use crate::store::Store;
@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 const PACES: [(&str, &str); 2] = [("think", "workload.think"), ("every", "workload.every")];
 
-/// The names of the clients that a choice means; the list of all travels in the value.
+/// Returns the client names in an option's value. The option for all clients lists them, separated by commas.
 fn clients(choice: &str) -> impl Iterator<Item = &str> {
     choice.split(',')
 }

@@ -1,4 +1,4 @@
-//! Buttons for what can be done to a node, a client or a message. Who shows them reads the scene.
+//! Buttons that act on a node, a client or a message. The calling component must watch the scene.
 
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::elements::{button, row};
@@ -8,14 +8,14 @@ use consistory_scene::{Arg, Fate, Status, Text};
 use consistory_session::{Disk, EditCommand};
 use yew::prelude::*;
 
-/// How much later "Delay" makes a message arrive.
+/// The delay that the "Delay" button adds to a message.
 const DELAY: Time = 10 * MS;
 
 fn edit_button(store: &Store, title: &'static str, edit: EditCommand) -> Html {
     button(store, "button", title, store.action(edit))
 }
 
-/// What can be done to a node, as its state permits; a client can be asked to send a request.
+/// Renders the actions that a node's status permits, or those of a client.
 pub(crate) fn process_actions(store: &Store, id: ProcessId) -> Html {
     let edit = |title, edit| edit_button(store, title, edit);
     let crash = || edit("action.crash", EditCommand::Crash(id, Disk::Kept));
@@ -47,7 +47,7 @@ pub(crate) fn process_actions(store: &Store, id: ProcessId) -> Html {
     row(buttons)
 }
 
-/// What can be done to a message on its way; nothing once it has arrived.
+/// Renders the actions for a message in flight, or nothing once it has arrived.
 pub(crate) fn message_actions(store: &Store, id: MessageId) -> Html {
     let edit = |title, edit| edit_button(store, title, edit);
     let fate = store.read(|session| session.scene().flight(id).map(|flight| flight.fate));
@@ -66,10 +66,10 @@ pub(crate) fn message_actions(store: &Store, id: MessageId) -> Html {
     row(buttons)
 }
 
-/// Clock rates that can be chosen, in parts per million of difference from real time.
+/// The selectable clock skews, in parts per million.
 const RATES_PPM: [i32; 7] = [-200_000, -100_000, -20_000, 0, 20_000, 100_000, 200_000];
 
-/// One percent.
+/// One percent, in parts per million.
 const PERCENT: Ppm = 10_000;
 
 /// Formats parts per million as a percentage without trailing zeros.
@@ -86,8 +86,8 @@ fn rate_text(ppm: i32) -> Text {
     Text::key(key).with("percent", Arg::Plain(percent(ppm.unsigned_abs())))
 }
 
-/// Chooses how fast a node's clock runs; nothing for a client, whose clock is never read. `list` distinguishes the ids
-/// of this choice from those of another.
+/// Renders the selector of a node's clock rate, or nothing for a client, whose clock is never read. `id_prefix` makes
+/// the element id unique.
 pub(crate) fn clock_rate(store: &Store, id: ProcessId, list: &'static str) -> Html {
     let Some(present) = store.read(|session| session.scene().card(id).map(|card| card.health.skew_ppm)) else {
         return Html::default();

@@ -1,4 +1,4 @@
-//! A protocol's board: who holds what.
+//! A protocol's board: a table of the data that each process holds.
 
 use super::widgets::exhibit;
 use crate::cluster::cell;
@@ -7,7 +7,7 @@ use crate::store::Store;
 use consistory_scene::{Board, Strip, Text};
 use yew::prelude::*;
 
-/// The table, how to read it, and what it leaves out.
+/// Renders the widgets, the table and a note that explains the table and counts the omitted rows and columns.
 pub(super) fn board(store: &Store, board: &Board) -> Html {
     let left_out = ["board.more-rows", "board.more-columns"].into_iter().zip(board.left_out);
     html! {

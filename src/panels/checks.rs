@@ -1,4 +1,4 @@
-//! The named properties, each with its state, its source and, where it is broken, the way to the step that broke it.
+//! The checked properties, each with its state, its source and a link to the step that violated it.
 
 use super::sources::works;
 use crate::store::Store;
@@ -9,7 +9,7 @@ use consistory_scene::{Arg, Check, CheckState, Expectation, Harm, Text};
 use consistory_session::Topics;
 use yew::prelude::*;
 
-/// The class, the symbol and the word of a state: never colour alone.
+/// Returns the CSS class, the symbol and the label key of a check's state, so that it is never shown by colour alone.
 fn state(check: &Check) -> (&'static str, &'static str, &'static str) {
     match &check.state {
         CheckState::Violated { .. } if check.beyond.is_some() => ("state-expected", "!", "safety.by-design"),
@@ -25,7 +25,7 @@ fn state(check: &Check) -> (&'static str, &'static str, &'static str) {
     }
 }
 
-/// Which nodes broke it, and when; the way to the step that did.
+/// Renders which nodes violated a property and when, with a button that goes to that step.
 fn broken(store: &Store, state: &CheckState) -> Html {
     let CheckState::Violated { step, time, nodes } = state else { return Html::default() };
     let names: Vec<String> = nodes.iter().map(|id| store.process_name(*id)).collect();
@@ -42,10 +42,10 @@ fn broken(store: &Store, state: &CheckState) -> Html {
     }
 }
 
-/// A source that is longer stands only in the explanation, in characters.
+/// The longest source shown in the summary line, in characters. Longer ones appear only in the explanation.
 const SOURCE_SHORT: usize = 12;
 
-/// One property; opening it explains it.
+/// Renders one property, which expands to its explanation.
 fn check_line(store: &Store, check: &Check) -> Html {
     let (class_name, symbol, name) = state(check);
     let source = Text::key("safety.source").with("source", Arg::Plain(check.source.to_owned()));

@@ -1,4 +1,4 @@
-//! The event feed: what happened, newest first, with the reason.
+//! The event feed, which lists events and their reasons, newest first.
 
 use crate::i18n::{count, milliseconds};
 use crate::store::{Store, ViewChange};
@@ -9,11 +9,11 @@ use consistory_session::repeats::{gather, is_loss};
 use consistory_session::{Command, Selection, Topics};
 use yew::prelude::*;
 
-/// Lines that are shown at first, and that "Show earlier events" adds.
+/// The number of lines shown initially, and added by "Show earlier events".
 const PAGE: usize = 60;
 
-/// Lines with keys that stay theirs while newer ones come, and whether each is the last of its step: a step may have
-/// several lines.
+/// Yields each line with a key that is stable as newer lines arrive, and with whether it is the last line of its step.
+/// A step may have several lines.
 pub(crate) fn keyed(lines: &[FeedLine]) -> impl Iterator<Item = (String, bool, &FeedLine)> {
     lines.iter().enumerate().map(|(position, line)| {
         let before = lines[..position].iter().rev().take_while(|other| other.step == line.step).count();
@@ -22,8 +22,8 @@ pub(crate) fn keyed(lines: &[FeedLine]) -> impl Iterator<Item = (String, bool, &
     })
 }
 
-/// One line of the feed: selecting it explains the step, and then offers to go there if `offers_go`. Tab reaches it if
-/// `is_stop` or selected.
+/// Renders one line of the feed. Selecting it explains the step and, if `has_go_button`, shows a button that goes
+/// there. It is in the tab order if it is selected or `is_tab_stop`.
 pub(crate) fn event_line(
     store: &Store,
     key: String,
@@ -58,15 +58,15 @@ pub(crate) fn event_line(
     }
 }
 
-/// Lines are asked for until they fill a screen, or there are so many times as many as are shown.
+/// Lines are fetched until they form this many groups, or number [`MAX_FETCH_FACTOR`] times the limit.
 const SCREEN: usize = 20;
 const MOST: usize = 16;
 
-/// The last lines, repeats gathered, and whether there are earlier ones.
+/// Returns the latest lines, their indices grouped by repetition, and whether there are earlier lines.
 fn read(store: &Store, limit: usize, details: bool) -> (Vec<FeedLine>, Vec<Vec<usize>>, bool) {
     let mut asked = limit;
     loop {
-        // One more than shown tells whether there are earlier ones.
+        // The extra line shows whether there are earlier ones.
         let mut lines = store.read(|session| session.feed(asked + 1, details));
         let earlier = lines.len() > asked;
         lines.truncate(asked);
@@ -80,7 +80,7 @@ fn read(store: &Store, limit: usize, details: bool) -> (Vec<FeedLine>, Vec<Vec<u
     }
 }
 
-/// Repeats as one line, with their number; pressing it shows each.
+/// Renders repeated events as one line with their count, which expands to the individual events.
 fn repeats(
     store: &Store,
     key: String,
@@ -150,7 +150,7 @@ pub(crate) fn Feed() -> Html {
                         }
                         several => {
                             let several: Vec<_> = several.iter().map(|place| known[*place].clone()).collect();
-                            // The same key while more of them come: how many of the kind are newer.
+                            // The key is the number of newer groups of this kind, so it is stable as the group grows.
                             let kind = |place: usize| lines[place].text.key;
                             let newer = groups[..position].iter().filter(|other| other.len() > 1);
                             let newer = newer.filter(|other| kind(other[0]) == kind(group[0])).count();

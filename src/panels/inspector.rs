@@ -1,4 +1,4 @@
-//! The inspector: what a selected node, message or event holds, what can be done to it, and why it is so.
+//! The inspector, which shows the fields, actions and causes of the selected node, message or event.
 
 use super::action::{clock_rate, message_actions, process_actions};
 use super::feed::{event_line, keyed};
@@ -44,7 +44,7 @@ pub(super) fn fields(store: &Store, fields: &[Field]) -> Html {
 
 fn causes(store: &Store, inspection: &Inspection, selection: Selection) -> Html {
     if inspection.causes.is_empty() {
-        // A process is not caused by one event, so there is nothing to be missing.
+        // A process or log entry has no single cause, so an empty list needs no notice.
         return match selection {
             Selection::Process(_) | Selection::Entry(..) => Html::default(),
             Selection::Message(_) | Selection::Step(_) => empty(store, "inspector.no-cause"),
@@ -63,7 +63,7 @@ fn causes(store: &Store, inspection: &Inspection, selection: Selection) -> Html 
     }
 }
 
-/// The answers to "why" are loaded later. Nothing is said about messages, whose causes are listed.
+/// Renders the lazily loaded explanations. Messages have none, because their causes are listed.
 fn why(selection: Selection) -> Html {
     match selection {
         Selection::Process(_) | Selection::Entry(..) | Selection::Step(_) => lazy(LazyId::Why),

@@ -1,4 +1,4 @@
-//! The log matrix: a row per node, a column per index, and what the leader knows of each follower.
+//! The log matrix: a row per node, a column per index, and the leader's progress for each follower.
 
 use super::board::board;
 use crate::store::{Store, ViewChange};
@@ -9,7 +9,7 @@ use consistory_scene::{Arg, Cell, LogKind, Matrix, MatrixRow, Text};
 use consistory_session::{Selection, Topics};
 use yew::prelude::*;
 
-/// What is said of a cell; `commit` is when it was committed, and whether its node knows that.
+/// Returns the description of a cell. `commit` is the commit time, and whether the cell's node knows of the commit.
 fn cell_title(store: &Store, kind: LogKind, cell: &Cell, commit: Option<(Time, bool)>) -> String {
     let (place, committed, uncommitted) = match kind {
         LogKind::Entries => ("matrix.cell", "matrix.committed", "matrix.uncommitted"),
@@ -35,7 +35,7 @@ fn cell_title(store: &Store, kind: LogKind, cell: &Cell, commit: Option<(Time, b
     title
 }
 
-/// A cell of a log; an empty place where there is none.
+/// Renders a log cell, or an empty slot for `None`.
 pub(super) fn cell_html(store: &Store, kind: LogKind, cell: Option<&Cell>, commit: Option<(Time, bool)>) -> Html {
     let Some(cell) = cell else {
         return html! { <span class="cell cell-empty"><span class="sr-only">{ store.word("matrix.empty-cell") }</span></span> };
@@ -55,7 +55,7 @@ pub(super) fn cell_html(store: &Store, kind: LogKind, cell: Option<&Cell>, commi
     }
 }
 
-/// A cell as a button that asks why it is so.
+/// Renders a cell as a button that selects the entry.
 fn entry(store: &Store, matrix: &Matrix, row: &MatrixRow, index: u32) -> Html {
     let kind = matrix.kind;
     let Some(cell) = row.cells.iter().find(|cell| cell.index == index) else {
@@ -108,7 +108,7 @@ fn table(store: &Store, matrix: &Matrix) -> Html {
     }
 }
 
-/// How cells look, and what that means.
+/// Returns the CSS classes and the label key of each cell style.
 pub(crate) fn legend(kind: LogKind) -> &'static [(&'static str, &'static str)] {
     match kind {
         LogKind::Entries => &[

@@ -1,9 +1,9 @@
-//! A new run with another value of a parameter, or without a rule, from its start: the address or the text that asks for it.
+//! Restarts the run with a different parameter value or rule state, by building a new URL fragment or scenario text.
 
 use crate::store::Store;
 use consistory_session::{Dial, Problem, Rule, RuleState, Session, open};
 
-/// What a run starts with.
+/// The parameters and rules that a run starts with.
 struct Start {
     dials: Vec<Dial>,
     rules: Vec<Rule>,
@@ -15,7 +15,8 @@ impl Start {
     }
 }
 
-/// Starts the present run anew with that value: its scenario, or, where there is none, its own text.
+/// Restarts the current run with `name` set to `value`: from its gallery scenario if it has one, otherwise from its own
+/// text.
 pub(crate) fn restart(store: &Store, name: &str, value: &str) -> Result<(), Problem> {
     match store.read(|session| session.scenario()) {
         Some(scenario) => {
@@ -27,12 +28,12 @@ pub(crate) fn restart(store: &Store, name: &str, value: &str) -> Result<(), Prob
     }
 }
 
-/// The name under which a run starts with a rule or without it, and the value for either.
+/// Returns the name and value of the setting that starts a run with a rule in the given state.
 pub(crate) fn of_rule(id: &str, state: RuleState) -> (&'static str, String) {
     ("mutant", if state == RuleState::Off { id.to_owned() } else { format!("-{id}") })
 }
 
-/// The short address of a scenario with everything that differs from how its author set it.
+/// Returns the short URL fragment of a scenario, with every setting that differs from the scenario's default.
 fn address(scenario: &str, usual: &Start, present: &Start, (name, value): (&str, &str)) -> String {
     let is_usual =
         |dial: &Dial, value: &str| usual.dials.iter().any(|other| other.name == dial.name && other.at_start == value);
@@ -55,7 +56,7 @@ fn address(scenario: &str, usual: &Start, present: &Start, (name, value): (&str,
     format!("#/p/{scenario}{mark}{}", query.join("&"))
 }
 
-/// A scenario's text with one more setting after those that it has; the last one counts.
+/// Returns the scenario text with a setting appended to its header, where it overrides earlier ones.
 fn with_setting(text: &str, name: &str, value: &str) -> String {
     let is_head = |line: &&str| {
         let word = line.split_whitespace().next().unwrap_or_default();

@@ -1,18 +1,18 @@
-//! The works that a protocol follows: which one a source names, and all that is needed to find it.
+//! Citations of the works that a protocol is based on.
 
 use crate::store::Store;
 use consistory_scene::{Arg, Text};
 use consistory_session::{Work, cited, is_place};
 use yew::prelude::*;
 
-/// The short names of the works that the properties cite; opened, the works themselves.
+/// Renders the short names of the works that the properties cite, which expand to the full references.
 pub(crate) fn works(store: &Store) -> Html {
     let (protocol, checks) = store.read(|session| (session.protocol(), session.checks()));
     let mut works: Vec<Work> = Vec::new();
     let mut names = Vec::new();
     for source in checks.iter().map(|check| check.source) {
         let Some(work) = cited(protocol, source).filter(|work| !works.contains(work)) else { continue };
-        // Where a section stands alone, this says whose it is.
+        // Mark the work that bare section numbers refer to.
         names.push(if is_place(source) { [&work.name, " (§)"].concat() } else { work.name.clone() });
         works.push(work);
     }
@@ -32,7 +32,7 @@ pub(crate) fn works(store: &Store) -> Html {
     }
 }
 
-/// A source with the work that it is about: a place alone says nothing to who has not read it.
+/// Renders a source as a link to its work. A bare section number is prefixed with the name of the work.
 pub(crate) fn citation(store: &Store, source: &'static str) -> Html {
     let Some(work) = cited(store.read(|session| session.protocol()), source) else { return source.into() };
     let shown = if is_place(source) { [&work.name, ", ", source].concat() } else { source.to_owned() };

@@ -1,4 +1,4 @@
-//! The story: what the run is about, its narration and what to try.
+//! The walkthrough panel: the scenario's summary, its narration and a suggestion of what to try.
 
 use crate::i18n::milliseconds;
 use crate::store::settings::SettingChange;
@@ -16,7 +16,7 @@ fn at(store: &Store, key: &'static str, time: Time) -> String {
     store.text(&Text::key(key).with("time", Arg::Time(time)))
 }
 
-/// One line of narration; selecting it moves the run to its moment.
+/// Renders one line of narration. Clicking it moves the cursor to its time.
 fn line_html(store: &Store, position: usize, line: &StoryLine, current: bool) -> Html {
     let time = line.time;
     let words = html! {
@@ -37,13 +37,13 @@ fn line_html(store: &Store, position: usize, line: &StoryLine, current: bool) ->
     }
 }
 
-/// Moves the run to where the story goes on.
+/// Renders a button that moves the cursor to the next line of narration.
 fn next_part(store: &Store, time: Time) -> Html {
     let sentence = at(store, "story.next", time);
     sentence_button("button button-small story-next", "next", sentence, store.action(Command::Seek { to: time }))
 }
 
-/// Whether the run stops at each line.
+/// Renders the switch that pauses playback at each line.
 fn stops(store: &Store) -> Html {
     let on = store.settings().stops;
     let toggle = store.callback(move |store, _: Event| store.update_settings(SettingChange::Stops(!on)));
@@ -55,7 +55,7 @@ fn stops(store: &Store) -> Html {
     }
 }
 
-/// Scrolls to what was told last: the story itself beside the stage, the sheet's panel on a phone.
+/// Scrolls to the latest line. The scrolling element is the section itself, or the sheet's tab panel on a phone.
 fn scroll_to_end(node: &NodeRef) {
     let Some(story) = node.cast::<Element>() else { return };
     story.set_scroll_top(story.scroll_height());
@@ -108,7 +108,7 @@ pub(crate) fn Story() -> Html {
                     }
                 </ol>
             }
-            // Elsewhere the caption has it.
+            // The other layouts have this button above the timeline.
             if story.is_narrated && store.settings().stops && store.read_view(|view| view.layout == Layout::Phone) {
                 { go_on(store) }
             }

@@ -1,4 +1,4 @@
-//! Why, and why not: what is so, the rule that decides it, the numbers, and the event that made it so.
+//! Explanations of the selection: a claim, the rule that decides it, the supporting facts and the event that caused it.
 
 use super::sources::citation;
 use crate::store::{Store, ViewChange};
@@ -35,7 +35,7 @@ pub(crate) fn Explanations() -> Html {
     answers_html(store, &answers)
 }
 
-/// What is so, the rule that decides it, the numbers, and the event that made it so.
+/// Renders the explanations, or nothing if there are none.
 fn answers_html(store: &Store, answers: &[Why]) -> Html {
     if answers.is_empty() {
         return Html::default();

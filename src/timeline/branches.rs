@@ -1,4 +1,4 @@
-//! The branches of the run: acting in the past grew them, and any of them can be played again.
+//! The menu of the run's branches. An edit in the past creates a branch, and any branch can be replayed.
 
 use crate::i18n::count;
 use crate::store::Store;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 
 const MENU: &str = "branch-menu";
 
-/// A button that says which branch the cursor is on, and lists all.
+/// Renders a button that names the current branch and opens a menu of all of them.
 pub(crate) fn branches(store: &Store, branches: &[BranchLine]) -> Html {
     let current = branches.iter().find(|branch| branch.current).map_or(0, |branch| branch.id);
     let name = Text::key("timeline.branch")
@@ -30,7 +30,7 @@ pub(crate) fn branches(store: &Store, branches: &[BranchLine]) -> Html {
     menu(button, content)
 }
 
-/// What was done differently on a branch, and the time that it covers.
+/// Renders a menu item with the edit that created a branch and the interval that it covers.
 fn item(store: &Store, branch: &BranchLine) -> Html {
     let interval = Text::key("timeline.branch-interval")
         .with("from", Arg::Time(branch.from))

@@ -1,4 +1,4 @@
-//! Playback: play and pause, steps, jumps, speed, and the time of the cursor.
+//! The playback controls: play and pause, step, jump, speed, and the cursor's time.
 
 use crate::i18n::milliseconds;
 use crate::store::action::Action;
@@ -41,7 +41,7 @@ fn speed_text((numerator, denominator): (u32, u32)) -> Text {
     }
 }
 
-/// Chooses how fast virtual time runs against real time.
+/// Renders the selector of the ratio of virtual time to real time.
 fn speed_chooser(store: &Store, speed: usize) -> Html {
     let onchange = store.callback(move |store, event: Event| {
         if let Ok(speed) = entered(&event).parse() {

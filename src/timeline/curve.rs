@@ -1,4 +1,5 @@
-//! What a protocol counts, as a curve above the timeline: solid is this run, dashed is theory.
+//! The protocol's progress as a curve above the timeline. The solid line is measured, and the dashed line is the
+//! theory.
 
 use super::{cursor, share, span};
 use crate::ui::hooks::{Watch, use_store};
@@ -8,7 +9,7 @@ use consistory_session::Topics;
 use std::fmt::Write;
 use yew::prelude::*;
 
-/// The height of the drawing, in its own units; it is as wide as 100,000 of them.
+/// The height of the SVG view box, whose width is 100,000.
 const HEIGHT: u64 = 1_000;
 
 /// The curve above the timeline. Renders nothing if the protocol counts nothing.
@@ -38,7 +39,7 @@ pub(crate) fn ProgressCurve() -> Html {
     }
 }
 
-/// How far it has come by a time, in a sentence.
+/// Describes the progress at time `now`.
 pub(crate) fn counted(curve: &Curve, now: Time) -> Text {
     let reached = curve.measured.iter().take_while(|(time, _)| *time <= now).last().map_or(0, |(_, count)| *count);
     let count = |of: u32| Arg::Number(i64::from(of));
@@ -47,17 +48,17 @@ pub(crate) fn counted(curve: &Curve, now: Time) -> Text {
     said.with("count", count(reached)).with("total", count(top(curve)))
 }
 
-/// The number at the top of the drawing.
+/// Returns the value at the top of the chart.
 fn top(curve: &Curve) -> u32 {
     curve.of.or_else(|| curve.measured.iter().map(|(_, count)| *count).max()).unwrap_or(0)
 }
 
-/// The last number goes on as far as the run is known.
+/// Returns the point that extends the last measured value to `until`.
 fn last(curve: &Curve, until: Time) -> (Time, u32) {
     (until, curve.measured.last().map_or(0, |(_, count)| *count))
 }
 
-/// The path through points; one that was measured goes on level up to the next.
+/// Returns the SVG path through `points`. Measured values are drawn as a step function.
 fn path(curve: &Curve, points: impl Iterator<Item = (Time, u32)>, span: Time, is_measured: bool) -> String {
     let (mut path, top) = (String::new(), u64::from(top(curve).max(1)));
     for (time, count) in points {

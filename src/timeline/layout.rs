@@ -1,30 +1,31 @@
-//! Where things stand on the timeline's track: its span, axis ticks and marks that do not collide. Pure arithmetic.
+//! The layout of the timeline's track: its span, its axis ticks and non-overlapping marks. It does not depend on the
+//! browser.
 
 use consistory_kernel::{MS, Time};
 use consistory_scene::{MarkKind, TimelineMark};
 
-/// The least span of the track, so that the first events of a run do not jump about.
+/// The minimum span of the track, which keeps the first events of a run from jumping around.
 const SPAN_MIN: Time = 400 * MS;
-/// Centres of marks keep this distance, so that each is a target of its own.
+/// The minimum distance between the centres of marks, which keeps each a separate click target.
 const MARK_GAP_PX: u32 = 26;
-/// From the centre of a mark to its label.
+/// The distance from the centre of a mark to its label.
 const LABEL_OFFSET_PX: u32 = 16;
 /// The average advance of a narrow (Latin) character of a label.
 const NARROW_PX: u32 = 7;
 /// The average advance of a wide (Chinese) character of a label.
 const WIDE_PX: u32 = 13;
-/// Room that an axis label needs.
+/// The width that an axis label needs.
 const TICK_GAP_PX: u32 = 84;
 
-/// The virtual time that the whole track stands for: the next round number that leaves room ahead of `until`.
+/// Returns the virtual time that the track covers: the next round number that leaves room after `until`.
 ///
-/// It grows in steps, so that the track does not creep while the run plays.
+/// It grows in steps, so that the track does not creep during playback.
 pub(crate) fn span(until: Time) -> Time {
     let wanted = (until + until / 16).max(SPAN_MIN);
     round_up(wanted, &[10, 15, 20, 25, 30, 40, 50, 60, 80])
 }
 
-/// The smallest of `steps` × a power of ten that is at least `wanted`; the steps are between 10 and 99.
+/// Returns the smallest of `steps` × a power of ten that is at least `minimum`. The steps are between 10 and 99.
 fn round_up(wanted: Time, steps: &[Time]) -> Time {
     let mut scale: Time = 1;
     loop {
@@ -38,20 +39,20 @@ fn round_up(wanted: Time, steps: &[Time]) -> Time {
     }
 }
 
-/// Times of the axis labels, round and far enough apart for a track of that width.
+/// Returns round times for the axis labels, far enough apart for a track of `width` pixels.
 pub(crate) fn ticks(span: Time, width: u32) -> Vec<Time> {
     let most = Time::from((width / TICK_GAP_PX).max(2));
     let every = round_up((span / most).max(1), &[10, 20, 25, 50]);
     (0..=span / every).map(|number| number * every).collect()
 }
 
-/// The place of a time on a track of that width, in pixels.
+/// Returns the position of a time on a track of `width` pixels.
 pub(crate) fn place(time: Time, span: Time, width: u32) -> u32 {
     let offset = time.min(span).saturating_mul(Time::from(width)) / span.max(1);
     u32::try_from(offset).unwrap_or(width)
 }
 
-/// The place of a time on the track, in thousandths of a percent.
+/// Returns the position of a time on the track, in thousandths of a percent.
 pub(crate) fn share(time: Time, span: Time) -> u32 {
     place(time, span, 100_000)
 }
@@ -61,7 +62,7 @@ pub(crate) fn percent(share: u32) -> String {
     format!("{:.3}%", f64::from(share) / 1_000.0)
 }
 
-/// The time at a part (0 to 1) of the track.
+/// Returns the time at a fraction (0 to 1) of the track.
 pub(crate) fn time_at(fraction: f64, span: Time) -> Time {
     #[expect(
         clippy::cast_precision_loss,
@@ -73,25 +74,25 @@ pub(crate) fn time_at(fraction: f64, span: Time) -> Time {
     time
 }
 
-/// Marks that share one place because they are too close to be told apart.
+/// Marks that share one position because they are too close to be distinguished.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Cluster {
-    /// The most important of them; the place is its own.
+    /// The most important mark, which determines the position.
     pub(crate) lead: TimelineMark,
-    /// The others, in order of time.
+    /// The other marks, in time order.
     pub(crate) others: Vec<TimelineMark>,
     /// Whether there is room for the lead's label.
     pub(crate) labelled: bool,
 }
 
 impl Cluster {
-    /// How many marks stand behind the lead.
+    /// Returns the number of marks hidden behind the lead.
     pub(crate) fn behind(&self) -> usize {
         self.others.len() + self.others.iter().chain([&self.lead]).map(|mark| mark.more as usize).sum::<usize>()
     }
 }
 
-/// How much a kind of mark matters when there is room for one only; less is more.
+/// Returns the priority of a kind of mark. The lowest value leads a cluster.
 fn rank(kind: MarkKind) -> u8 {
     match kind {
         MarkKind::Finding => 0,
@@ -105,13 +106,13 @@ fn rank(kind: MarkKind) -> u8 {
     }
 }
 
-/// The width of a label in pixels, as far as it can be known without drawing it.
+/// Estimates the width of a label in pixels.
 fn label_width(label: &str) -> u32 {
     label.chars().map(|character| if character.is_ascii() { NARROW_PX } else { WIDE_PX }).sum()
 }
 
-/// Puts each mark at its place or, where a more important one already stands there, into that one's cluster;
-/// then gives labels to those that have room until the next mark.
+/// Merges each mark into the cluster of a more important one nearby, or starts a new cluster. Then labels the clusters
+/// that have room before the next one.
 pub(crate) fn cluster(
     marks: &[TimelineMark],
     span: Time,

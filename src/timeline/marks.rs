@@ -1,4 +1,4 @@
-//! The marks above the track: turning points of the run, each a button that goes there.
+//! The marks above the track. Each is a button that goes to a notable event.
 
 use super::layout::{Cluster, percent, share};
 use crate::i18n::count;
@@ -11,10 +11,10 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// How many of the marks behind a leading one are named; the rest are counted.
+/// The number of hidden marks that a tooltip lists. The rest are only counted.
 const NAMED_MAX: usize = 6;
 
-/// The class, the shape and the word of a kind: never colour alone.
+/// Returns the CSS class, the SVG path and the label key of a kind of mark, so that it is never shown by colour alone.
 pub(crate) fn kind_look(kind: MarkKind) -> (&'static str, &'static str, &'static str) {
     match kind {
         MarkKind::Leader => {
@@ -43,7 +43,7 @@ fn sentence(store: &Store, mark: &TimelineMark) -> String {
     store.text(&sentence)
 }
 
-/// All sentences of a cluster, one a line.
+/// Returns the tooltip of a cluster, with one line per mark.
 fn title(store: &Store, cluster: &Cluster) -> String {
     let mut lines = sentence(store, &cluster.lead);
     for mark in cluster.others.iter().take(NAMED_MAX) {
@@ -63,7 +63,7 @@ fn go(store: &Store, step: StepId) {
     store.update_view(ViewChange::Select(Some(Selection::Step(step))));
 }
 
-/// One mark. Tab stops at one of them; the arrow keys reach the others.
+/// Renders one mark. Only one mark is a tab stop, and the arrow keys reach the others.
 fn mark(store: &Store, cluster: &Cluster, span: Time, stop: bool) -> Html {
     let lead = &cluster.lead;
     let at = lead.step;
@@ -86,14 +86,14 @@ fn mark(store: &Store, cluster: &Cluster, span: Time, stop: bool) -> Html {
         >
             { shape("mark-shape", outline) }
             if cluster.labelled {
-                // The number is drawn by the style sheet: the accessible name lists the others in words.
+                // The style sheet draws the count, because the accessible name already lists the other marks.
                 <span class="mark-label" data-more={more}>{ store.text(&lead.label) }</span>
             }
         </button>
     }
 }
 
-/// Moves the focus along the marks.
+/// Moves the focus to the previous or next mark on an arrow key.
 fn focus_neighbour(event: &KeyboardEvent) {
     let forward = match event.key().as_str() {
         "ArrowRight" => true,
@@ -105,12 +105,12 @@ fn focus_neighbour(event: &KeyboardEvent) {
     let Some(mark) = event.target_dyn_into::<HtmlElement>() else { return };
     let neighbour = if forward { mark.next_element_sibling() } else { mark.previous_element_sibling() };
     if let Some(neighbour) = neighbour.and_then(|neighbour| neighbour.dyn_into::<HtmlElement>().ok()) {
-        // An element that cannot have the focus leaves it where it is.
+        // If focusing fails, the focus stays where it is.
         let _ = neighbour.focus();
     }
 }
 
-/// All marks, by place, on a track that stands for `span`.
+/// Renders all marks on a track that covers `span`.
 pub(crate) fn marks(store: &Store, clusters: &[Cluster], span: Time) -> Html {
     if clusters.is_empty() {
         return html! { <p class="track-empty">{ store.word("timeline.no-marks") }</p> };

@@ -1,4 +1,4 @@
-//! The timeline at the foot of the page: playback, the track to scrub on, branches.
+//! The timeline at the bottom of the page: the playback controls, the track and the branch menu.
 
 mod branches;
 mod controls;
@@ -22,7 +22,7 @@ use narration::Narration;
 use track::Track;
 use yew::prelude::*;
 
-/// The timeline bar.
+/// Renders the timeline bar.
 pub(crate) fn timeline_bar(store: &Store) -> Html {
     html! {
         <footer class="timeline" aria-label={store.word("timeline.label")}>
@@ -43,7 +43,7 @@ fn Facts() -> Html {
     let store = &use_store(Watch::topics(Topics::TIMELINE.and(Topics::DIALS)));
     let (timeline, seed) = store.read(|session| (session.timeline(), session.seed()));
     let events = Text::key("timeline.events").with("count", Arg::Number(i64::from(timeline.steps)));
-    // A seed is a name, not a quantity: it has no separators.
+    // A seed is an identifier, so it has no thousands separators.
     let seed = Text::key("timeline.seed").with("seed", Arg::Plain(seed.to_string()));
     html! {
         <>

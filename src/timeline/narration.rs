@@ -1,4 +1,4 @@
-//! The line of the story that the run is at, large below the stage, with the way on.
+//! The current line of narration, shown in large type below the cluster view with a button to continue.
 
 use crate::store::pace::stops;
 use crate::store::{Drawer, Panel, Store, ViewChange};
@@ -7,7 +7,7 @@ use crate::ui::hooks::{Watch, use_store};
 use consistory_session::Topics;
 use yew::prelude::*;
 
-/// Plays on, or stops: one button, which keeps the focus.
+/// Renders the continue or pause button. It is a single element, so that it keeps the focus.
 pub(crate) fn go_on(store: &Store) -> Html {
     let playing = store.read_view(|view| view.playing);
     let word = store.word(if playing { "story.stop" } else { "story.go-on" });
@@ -18,9 +18,9 @@ pub(crate) fn go_on(store: &Store) -> Html {
 #[component]
 pub(crate) fn Narration() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED.and(Topics::TIMELINE)).and_view());
-    // There the story itself is below the stage.
+    // The sheet already shows the narration below the cluster view.
     let is_told = store.read_view(|view| view.drawer == Some(Drawer::Sheet) && view.panel == Panel::Story);
-    // In a frame the sentence stands under the stage, where its address asks for it.
+    // An embedded run has its own caption, if its URL asks for one.
     if is_told || store.settings().embedded || !stops(store) {
         return Html::default();
     }

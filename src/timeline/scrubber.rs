@@ -10,18 +10,18 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Page Up and Page Down move by this part of the track.
+/// Page Up and Page Down move by the span divided by this number.
 const PAGES: Time = 10;
 
 /// A drag of the playhead.
 pub(crate) struct Drag {
     store: Store,
-    /// The time that the whole track stood for when the drag began; none while nothing is dragged. The track keeps it:
-    /// it must not shrink under the pointer.
+    /// The track's span when the drag began, or `None` if there is no drag. The track keeps this span, so that it does
+    /// not shrink under the pointer.
     span: UseStateHandle<Option<Time>>,
-    /// Whether the run played before, and goes on afterwards.
+    /// Whether to resume playback when the drag ends.
     resume: Cell<bool>,
-    /// Where the pointer last was; the next frame goes there, so that a frame seeks once at most.
+    /// The time under the pointer. The next frame seeks there, so that there is at most one seek per frame.
     wanted: Cell<Option<Time>>,
 }
 
@@ -31,7 +31,7 @@ impl Drag {
         Self { store: store.clone(), span, resume: Cell::default(), wanted: Cell::default() }
     }
 
-    /// Goes where the pointer last was.
+    /// Seeks to the pointer's last position, if it has moved.
     pub(crate) fn seek(&self) {
         if let Some(to) = self.wanted.take() {
             self.store.apply(Command::Seek { to });
@@ -72,7 +72,7 @@ impl Drag {
     }
 }
 
-/// What the slider says of where it stands: the time, and the term.
+/// Returns the slider's accessible value: the time and the label of the current band, such as the term.
 fn value_text(store: &Store, now: Time, bands: &[Band]) -> String {
     let sentence = match bands.iter().rev().find(|band| band.from <= now).and_then(|band| band.label.as_ref()) {
         Some(band) => Text::key("timeline.position-band").with("band", Arg::Plain(store.text(band))),
@@ -81,7 +81,7 @@ fn value_text(store: &Store, now: Time, bands: &[Band]) -> String {
     store.text(&sentence.with("time", Arg::Time(now)))
 }
 
-/// The command of a key on the slider.
+/// Returns the command for a key pressed on the slider.
 fn key_command(event: &KeyboardEvent, now: Time, span: Time, until: Time) -> Option<Command> {
     let travel = |direction| if event.shift_key() { Command::Jump(direction) } else { Command::Step(direction) };
     match event.key().as_str() {
@@ -95,7 +95,7 @@ fn key_command(event: &KeyboardEvent, now: Time, span: Time, until: Time) -> Opt
     }
 }
 
-/// A slider over the whole track, which stands for `span`.
+/// Renders a slider over the whole track, which covers `span`.
 pub(crate) fn scrubber(store: &Store, drag: &Rc<Drag>, span: Time, timeline: &TimelineView) -> Html {
     let now = store.read(|session| session.now());
     let pressed = drag.clone();

@@ -1,4 +1,4 @@
-//! The track: term bands, axis, marks and the playhead over them.
+//! The track: the term bands, the axis, the marks and the playhead.
 
 use super::layout::{cluster, percent, place, share, span, ticks};
 use super::marks::marks;
@@ -13,9 +13,9 @@ use consistory_scene::TimelineView;
 use consistory_session::Topics;
 use yew::prelude::*;
 
-/// Room that a character of a band's label needs, in pixels.
+/// The width of a character in a band's label, in pixels.
 const CHARACTER_PX: u32 = 8;
-/// A band narrower than this is not drawn: it could not be seen.
+/// Narrower bands would be invisible, and are not drawn.
 const BAND_MIN_PX: u32 = 1;
 
 /// Converts a width to pixels at the default font size: a larger font leaves room for fewer labels.
@@ -65,10 +65,10 @@ pub(crate) fn Track() -> Html {
     }
 }
 
-/// The classes and the style of a line at the cursor.
+/// Returns the classes and the style of a line at the cursor.
 ///
-/// While time runs it is placed ten times a second and glides in between, which is the compositor's
-/// work: a new style in each frame would take a quarter of the frame's time.
+/// During playback the line is positioned ten times a second, and the compositor animates it in between. Setting a
+/// style in every frame would take a quarter of the frame's time.
 pub(crate) fn cursor(store: &Store, name: &'static str, span: Time) -> (Classes, String) {
     let style = format!("transform:translateX({})", percent(share(store.read(|session| session.now()), span)));
     (classes!(name, store.read_view(|view| view.playing).then_some("playhead-glides")), style)
@@ -79,13 +79,13 @@ fn playhead(store: &Store, span: Time) -> Html {
     html! { <div {class} ~style={style} aria-hidden="true"><span class="playhead-knob"></span></div> }
 }
 
-/// What is below the playhead, and what is above it. Neither changes while only the cursor moves.
+/// The layers below and above the playhead. Neither changes while only the cursor moves.
 struct Layers {
     below: Html,
     labels: Html,
 }
 
-/// What a [`Layers`] is drawn from.
+/// The inputs for rendering [`Layers`].
 struct LayerBuilder<'a> {
     store: &'a Store,
     timeline: &'a TimelineView,
@@ -93,7 +93,7 @@ struct LayerBuilder<'a> {
     width: u32,
 }
 
-/// A band as it is drawn, from `left` to `right` in thousandths of a percent.
+/// The layout of a band, which extends from `left` to `right` in thousandths of a percent.
 struct Stretch {
     tone: &'static str,
     left: u32,
@@ -132,13 +132,13 @@ impl LayerBuilder<'_> {
         Layers { below, labels: drawing("band-labels", labels) }
     }
 
-    /// The bands that are wide enough to be seen, each with its position.
+    /// Returns the bands that are wide enough to be visible, with their indices.
     fn stretches(&self) -> Vec<(usize, Stretch)> {
         let TimelineView { bands, until, .. } = self.timeline;
         let place = |time| place(time, self.span, self.width);
         let mut stretches = Vec::new();
         for (position, band) in bands.iter().enumerate() {
-            // It ends where the next begins, or where the branch is no longer known.
+            // A band ends where the next begins, or at the end of the simulated time.
             let end = bands.get(position + 1).map_or(*until, |next| next.from);
             let pixels = place(end).saturating_sub(place(band.from));
             if pixels < BAND_MIN_PX {
@@ -187,7 +187,7 @@ fn tick(store: &Store, time: Time, span: Time) -> Html {
     }
 }
 
-/// A drawing over the whole width of the track, which says nothing to assistive technology.
+/// Renders an SVG layer that spans the track and is hidden from assistive technology.
 fn drawing(class: &'static str, content: Html) -> Html {
     html! { <svg {class} aria-hidden="true" focusable="false">{ content }</svg> }
 }

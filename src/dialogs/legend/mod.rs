@@ -1,4 +1,5 @@
-//! The legend: every sign of the stage, drawn by what draws the real one, and what it means. What is there now comes first.
+//! The legend, which explains every symbol of the cluster view and draws it with the same code. Symbols that are
+//! currently visible come first.
 
 mod signs;
 
@@ -11,24 +12,24 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlCanvasElement};
 use yew::prelude::*;
 
-/// How a sign is drawn.
+/// How a symbol is rendered.
 pub(super) enum Rendering {
-    /// By the canvas of the stage.
+    /// By the cluster view's canvas painter.
     Canvas(Sample),
-    /// By elements with the classes of the real one.
+    /// As elements with the same CSS classes as the original.
     Elements(Html),
 }
 
-/// A sign and what it means.
+/// A symbol and its meaning.
 pub(super) struct Entry {
     pub(super) drawn: Rendering,
-    /// What it is called, if it has a name.
+    /// The symbol's name, if it has one.
     pub(super) name: Option<String>,
     pub(super) says: String,
     pub(super) is_here: bool,
 }
 
-/// The signs that are on the stage, or the others.
+/// Renders either the symbols that are currently visible or the remaining ones.
 fn section(store: &Store, groups: &[Group], is_here: bool) -> Html {
     let lists = groups.iter().map(|group| {
         let entries: Vec<&Entry> = group.entries.iter().filter(|entry| entry.is_here == is_here).collect();

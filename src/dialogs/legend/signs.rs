@@ -1,4 +1,4 @@
-//! Which signs there are, and which of them the run shows now.
+//! Lists the legend's symbols, and determines which of them the run currently shows.
 
 use super::{Entry, Rendering};
 use crate::cluster::{Sample, cell, gauge, mark, quorum, signs, state_class};
@@ -16,20 +16,20 @@ use consistory_session::{Session, messages};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Signs that belong together, below a word.
+/// Related symbols under a heading.
 pub(super) struct Group {
     pub(super) title: &'static str,
     pub(super) entries: Vec<Entry>,
 }
 
-/// How long a sample message is on its way.
+/// The time that a sample message is in flight.
 const JOURNEY: Time = 1_000;
 
-/// A piece of a link, and the cross of one that is cut.
+/// SVG paths for a link segment, and for the cross on a cut link.
 const WAY: &str = "M4 10H40";
 const CROSS: &str = "M17 5L27 15M27 5L17 15";
 
-/// What the legend is about: one run, or all of a contest.
+/// A snapshot of the run, or of all runs in a comparison.
 struct Observed {
     scenes: Vec<Rc<Scene>>,
     signs: Vec<MessageSign>,
@@ -73,7 +73,7 @@ impl Observed {
     }
 }
 
-/// Every sign of the run, by what it is about.
+/// Returns all symbols of the run, grouped by subject.
 pub(super) fn groups(store: &Store) -> Vec<Group> {
     let seen = Observed::look(store);
     let group = |title, entries| Group { title, entries };
@@ -91,7 +91,7 @@ fn entry(drawn: Rendering, says: String, is_here: bool) -> Entry {
     Entry { drawn, name: None, says, is_here }
 }
 
-/// A message that looks like that.
+/// Returns a sample message with the given appearance.
 fn flight(sign: &MessageSign, fate: Fate) -> Flight {
     Flight {
         id: MessageId(0),
@@ -135,7 +135,7 @@ fn of_messages(store: &Store, seen: &Observed) -> Vec<Entry> {
     entries
 }
 
-/// A card without anything on it.
+/// Renders an empty node card.
 fn card(class_names: &'static str) -> Html {
     html! {
         <span class={classes!("card", "legend-card", class_names)}>
@@ -146,7 +146,7 @@ fn card(class_names: &'static str) -> Html {
     }
 }
 
-/// Different texts, one after the other.
+/// Joins the distinct, non-empty texts with commas.
 fn listed(store: &Store, texts: impl Iterator<Item = Text>) -> String {
     let mut listed: Vec<String> = Vec::new();
     for text in texts.map(|text| store.text(&text)).filter(|text| !text.is_empty()) {
@@ -163,7 +163,7 @@ fn of_nodes(store: &Store, seen: &Observed) -> Vec<Entry> {
         (Emphasis::Tentative, "card-tentative tone-neutral", "legend.border-tentative", "legend.role-tentative"),
         (Emphasis::Strong, "card-strong tone-neutral", "legend.border-strong", "legend.role-strong"),
     ];
-    // What is so now is named as the cards name it; for the rest there is a word for all protocols.
+    // Use the names on the current cards, or a protocol-independent term if there are none.
     let filled = |key, hole, now: String, otherwise| {
         let shown = if now.is_empty() { store.word(otherwise) } else { now.clone() };
         (store.text(&Text::key(key).with(hole, Arg::Plain(shown))), !now.is_empty())
@@ -195,7 +195,7 @@ fn of_nodes(store: &Store, seen: &Observed) -> Vec<Entry> {
         (Status::Absent, "card-absent tone-muted", "legend.absent"),
     ] {
         let is_here = seen.cards().any(|card| card.status == status);
-        // Few protocols have nodes that come and go.
+        // Only protocols with dynamic membership have absent nodes.
         if status == Status::Absent && !seen.is_open() {
             continue;
         }
@@ -216,7 +216,7 @@ fn of_nodes(store: &Store, seen: &Observed) -> Vec<Entry> {
     entries
 }
 
-/// Signs that few protocols have, where they are on the stage.
+/// Returns the symbols that few protocols use, but only if they are currently visible.
 fn of_few(store: &Store, seen: &Observed) -> Vec<Entry> {
     let bar = seen.cards().find_map(|card| card.gauge.as_ref()).map(|bar| {
         let says = Text::key("legend.gauge").with("says", Arg::Text(Box::new(bar.says.clone())));
@@ -257,7 +257,7 @@ fn of_network(store: &Store, seen: &Observed) -> Vec<Entry> {
             html! { <svg class="legend-line" viewBox="0 0 44 20"><g class={group}>{ for paths }</g></svg> },
         )
     };
-    // Neighbours are the protocol's: most have none.
+    // Most protocols define no neighbour links.
     let links = any(|scene| !scene.links.is_empty())
         .then(|| entry(line("", &[("links", WAY)]), store.word("legend.links"), true));
     let faults = [

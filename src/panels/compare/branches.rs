@@ -1,4 +1,4 @@
-//! Two branches side by side: where they part, what came of each, and what their nodes know at the same time.
+//! Compares two branches: where they diverge, their metrics, and the state of their nodes at the same time.
 
 use super::differences::differences;
 use crate::i18n::{milliseconds, number};
@@ -16,10 +16,10 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Histories whose verdicts are kept: those of the two branches, and those before the last change.
+/// The number of histories whose verdicts are cached: those of both branches, before and after the last change.
 const KEPT: usize = 4;
 
-/// What is compared, in the order of the rows.
+/// The label keys of the metrics, in row order.
 const FIGURES: [&str; 11] = [
     "compare.ok",
     "compare.failed",
@@ -34,28 +34,28 @@ const FIGURES: [&str; 11] = [
     "compare.unavailable",
 ];
 
-/// What a branch has in the rows of [`FIGURES`].
+/// A branch's value for each of [`FIGURES`].
 type Column = [String; FIGURES.len()];
 
-/// A history with what was said of it.
+/// A client history and the checker's verdicts on it.
 #[derive(Clone, PartialEq)]
 struct CheckedHistory {
     seen: Rc<ClientHistory>,
     verdicts: Rc<Verdicts>,
 }
 
-/// The visible name of a branch.
+/// Returns the display name of a branch.
 fn branch_name(store: &Store, branch: u32) -> String {
     store.text(&Text::key("compare.branch").with("number", Arg::Number(i64::from(branch) + 1)))
 }
 
-/// The first branch, and the present one; where the cursor is on the first, the youngest.
+/// Returns the first branch and the current one, or the first and the newest if the cursor is on the first.
 fn proposal(branches: &[BranchLine]) -> [u32; 2] {
     let present = branches.iter().find(|branch| branch.current && branch.id > 0);
     [0, present.or(branches.last()).map_or(0, |branch| branch.id)]
 }
 
-/// Names in a row, as the language joins them.
+/// Joins names with the language's separator.
 fn joined(store: &Store, names: &[Text]) -> String {
     if names.is_empty() {
         return store.word("compare.none");
@@ -114,7 +114,7 @@ fn figures(store: &Store, headings: [String; 2], [one, other]: &[Column; 2]) -> 
     }
 }
 
-/// An event of a branch, and the way there.
+/// Renders an event as a button that switches to its branch and goes to it.
 fn event(store: &Store, branch: u32, line: &FeedLine) -> Html {
     let step = line.step;
     let go = store.callback(move |store, _: MouseEvent| {
@@ -149,7 +149,7 @@ fn parting(store: &Store, comparison: &Comparison) -> Html {
     }
 }
 
-/// A list of all branches, to choose one side from.
+/// Renders the branch selector of one side.
 fn chooser(
     store: &Store,
     chosen: &UseStateHandle<(u32, [u32; 2])>,

@@ -1,4 +1,4 @@
-//! What differs between the nodes on the two sides, as a table with a group of rows for each node.
+//! A table of the differences between two states, with a group of rows for each node.
 
 use crate::panels::matrix::cell_html;
 use crate::store::Store;
@@ -7,7 +7,7 @@ use consistory_scene::{Cell, LogKind, Status, Text};
 use consistory_session::compare::{Change, NodeDiff};
 use yew::prelude::*;
 
-/// A name, and what it is on either side.
+/// A label and the value on each side.
 type Row = (String, Html, Html);
 
 fn status_text(status: Status) -> Text {
@@ -28,7 +28,7 @@ fn row_of_words(store: &Store, name: String, change: &Change<Text>) -> Row {
     (name, words(store, change.one.as_ref()), words(store, change.other.as_ref()))
 }
 
-/// Cells of a log, each with its index before it.
+/// Renders log cells, each preceded by its index.
 fn cells(store: &Store, kind: LogKind, cells: &[&Cell]) -> Html {
     if cells.is_empty() {
         return words(store, None);
@@ -79,7 +79,7 @@ fn group(store: &Store, node: &NodeDiff) -> Html {
     }
 }
 
-/// The table, or that nothing differs. The headings name the two sides.
+/// Renders the table, or a notice if nothing differs. `headings` names the two sides.
 pub(super) fn differences(store: &Store, nodes: &[NodeDiff], headings: [String; 2]) -> Html {
     if nodes.is_empty() {
         return empty(store, "compare.nothing");

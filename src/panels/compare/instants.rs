@@ -1,4 +1,4 @@
-//! The present instant beside a pinned one.
+//! Compares the current instant with a pinned one.
 
 use super::differences::differences;
 use crate::store::{Store, ViewChange};
@@ -9,7 +9,7 @@ use consistory_session::Topics;
 use consistory_session::compare::{Instant, diff};
 use yew::prelude::*;
 
-/// The button that pins the present instant.
+/// Renders the button that pins the current instant.
 fn pin(store: &Store) -> Html {
     let onclick = store.callback(move |store, _: MouseEvent| {
         let here = store.read(|session| session.here());
@@ -18,14 +18,14 @@ fn pin(store: &Store) -> Html {
     button(store, "button button-small", "compare.pin", onclick)
 }
 
-/// Which instant is pinned, seen from one on that branch.
+/// Describes the pinned instant, and names its branch if that is not `branch`.
 fn sentence(store: &Store, pinned: Instant, branch: u32) -> String {
     let key = if pinned.branch == branch { "compare.pinned-at" } else { "compare.pinned-on" };
     let number = Arg::Number(i64::from(pinned.branch) + 1);
     store.text(&Text::key(key).with("time", Arg::Time(pinned.moment.time)).with("number", number))
 }
 
-/// What has changed since the pinned instant.
+/// The changes since the pinned instant.
 #[component]
 pub(super) fn Instants() -> Html {
     let store = &use_store(Watch::topics(Topics::SCENE).and_view());

@@ -1,4 +1,4 @@
-//! What differs: between the present instant and a pinned one, or between two branches of the run.
+//! The panel that compares the current instant with a pinned one, or two branches of the run.
 
 mod branches;
 mod differences;
@@ -12,10 +12,10 @@ use consistory_session::Topics;
 use instants::Instants;
 use yew::prelude::*;
 
-/// What stands on the two sides.
+/// What the panel compares.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Sides {
-    /// A pinned instant and the present one.
+    /// A pinned instant and the current one.
     Instants,
     /// Two branches.
     Branches,
@@ -24,7 +24,7 @@ enum Sides {
 impl Sides {
     const ALL: [Self; 2] = [Self::Instants, Self::Branches];
 
-    /// Its visible name, which is its value in the list besides.
+    /// Returns the key of the label, which is also the value of the `<option>`.
     fn word(self) -> &'static str {
         match self {
             Self::Instants => "compare.instants",

@@ -1,5 +1,5 @@
-//! The space-time diagram: time downward, a column per process, a line per message; what is pointed at lights up what
-//! happened before and after it.
+//! The space-time diagram: time runs downward, with a column per process and a line per message. Hovering over an event
+//! highlights its causal past and future.
 
 mod paint;
 mod plot;
@@ -24,19 +24,19 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlCanvasElement, HtmlElement, WheelEvent};
 use yew::prelude::*;
 
-/// How near a pointer must come to an event.
+/// The maximum distance at which the pointer hits an event, in CSS pixels.
 const REACH: f64 = 14.0;
-/// What a key moves by, in pixels.
+/// The distance that Page Up and Page Down scroll, in CSS pixels.
 const PAGE_PX: f64 = 240.0;
 
-/// What the panel paints, shared with its listeners.
+/// The plot and its painter, shared between the component and its listeners.
 struct Surface {
     plot: RefCell<Plot>,
     painter: RefCell<Option<Painter>>,
     names: RefCell<Vec<String>>,
-    /// The run, the branch and the events that are in the plot.
+    /// The run id, the branch and the number of events that the plot holds.
     taken: Cell<(u32, u32, usize)>,
-    /// Where a drag is, and how far it has gone.
+    /// During a drag, the pointer's last y coordinate and the total distance moved.
     drag: Cell<Option<(f64, f64)>>,
 }
 
@@ -64,7 +64,7 @@ impl Surface {
         painter.paint(&self.plot.borrow(), &lights, density);
     }
 
-    /// Takes what is new; `true` when it was something else than before.
+    /// Adds new events to the plot, or replaces all of them if the run or the branch has changed.
     fn refresh(&self, store: &Store) {
         let processes = processes(store);
         store.with_spots(|spots| {
@@ -81,8 +81,8 @@ impl Surface {
     }
 }
 
-/// Whose events are shown: everybody's. Of a crowd those of clients and whom they ask, and of all by whom something has come to
-/// the node that is selected.
+/// Returns the processes whose events are shown. In a large cluster, these are only the clients, the nodes that they
+/// contact, and the nodes on the causal path to the selected node. Otherwise all are shown.
 fn processes(store: &Store) -> Vec<ProcessId> {
     let selected = store.read_view(|view| view.selection);
     store.read(|session| {
@@ -98,7 +98,7 @@ fn processes(store: &Store) -> Vec<ProcessId> {
     })
 }
 
-/// Of a crowd, whose events are not shown.
+/// In a large cluster, renders a note on how many nodes are shown.
 fn left_out(store: &Store) -> Html {
     let Some(nodes) = store.read(|session| Some(session.scene().crowd.as_ref()?.nodes.len())) else {
         return Html::default();
@@ -108,7 +108,7 @@ fn left_out(store: &Store) -> Html {
     html! { <p class="note">{ store.text(&says) }</p> }
 }
 
-/// Switches for what is shown, and buttons.
+/// Renders the axis, filter and zoom buttons.
 fn controls(
     store: &Store,
     surface: &Rc<Surface>,
@@ -166,7 +166,7 @@ fn controls(
     html! { <div class="actions diagram-controls">{ row(buttons) }</div> }
 }
 
-/// The processes as switches: whose column is shown.
+/// Renders a toggle for each process's column.
 fn columns(store: &Store, filter_state: &UseStateHandle<Filter>) -> Html {
     let filter = **filter_state;
     let toggle = |id: ProcessId| {
@@ -195,7 +195,7 @@ fn pointer(store: &Store, surface: &Rc<Surface>) -> [Callback<PointerEvent>; 4] 
         made(|surface, _, event| {
             surface.drag.set(Some((f64::from(event.client_y()), 0.0)));
             if let Some(canvas) = event.target_dyn_into::<HtmlElement>() {
-                // Without a capture the drag ends at the edge.
+                // Without pointer capture, the drag merely ends at the edge of the canvas.
                 let _ = canvas.set_pointer_capture(event.pointer_id());
             }
         }),
@@ -222,7 +222,7 @@ fn pointer(store: &Store, surface: &Rc<Surface>) -> [Callback<PointerEvent>; 4] 
     ]
 }
 
-/// Arrow keys go from event to event, Enter takes the cursor there.
+/// Returns the keyboard handler. Arrow keys move between events, and Enter moves the cursor to the selected one.
 fn on_key(store: &Store, surface: &Rc<Surface>) -> Callback<KeyboardEvent> {
     let surface = surface.clone();
     store.callback(move |store, event: KeyboardEvent| {
@@ -253,13 +253,13 @@ fn on_key(store: &Store, surface: &Rc<Surface>) -> Callback<KeyboardEvent> {
     })
 }
 
-/// What the event is that is pointed at or selected.
+/// Describes the hovered or selected event.
 fn told(store: &Store) -> String {
     let step = store.read_view(|view| view.pointed.or(view.selection));
     let step = step.and_then(|selection| store.read(|session| session.step_of(selection)));
     let told = step.and_then(|step| store.read(|session| session.inspect(Selection::Step(step))));
     let Some(told) = told else { return store.word("diagram.hint") };
-    // The first of its fields is its time.
+    // The first field is the event's time.
     match told.fields.into_iter().next() {
         Some(time) => [store.text(&told.title), store.text(&time.value)].join(", "),
         None => store.text(&told.title),

@@ -1,4 +1,4 @@
-//! Paints the space-time diagram on a canvas: only what is in the picture, and of what coincides only one.
+//! Paints the space-time diagram on a canvas. Skips marks that are outside the viewport or coincide with another.
 
 use super::plot::{GUTTER, HEAD, Mark, Plot};
 use crate::cluster::canvas::magnify;
@@ -10,24 +10,24 @@ use core::f64::consts::TAU;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-/// Radius of an event, and of a turning point.
+/// The radii of ordinary and notable events, in CSS pixels.
 const DOT: f64 = 2.6;
 const TURNING: f64 = 4.2;
 
-/// What is painted besides the events.
+/// Everything that is painted besides the events.
 pub(super) struct Overlay<'l> {
-    /// What is lit.
+    /// The causal cone to highlight.
     pub(super) cone: Option<&'l Cone>,
-    /// Steps before the cursor, and its time.
+    /// The number of steps before the cursor.
     pub(super) steps: StepId,
     pub(super) now: Time,
-    /// How a time is written.
+    /// Formats a time.
     pub(super) time: &'l dyn Fn(Time) -> String,
     /// The names of the columns.
     pub(super) names: &'l [String],
 }
 
-/// How something stands out.
+/// How a mark is highlighted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Highlight {
     Plain,
@@ -60,7 +60,7 @@ impl Painter {
 
     pub(super) fn paint(&self, plot: &Plot, lights: &Overlay<'_>, density: f64) {
         let (width, height) = plot.size;
-        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a canvas has few pixels")]
+        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a canvas size is small and positive")]
         let pixels = |length: f64| (length * density).round().max(1.0) as u32;
         if self.canvas.width() != pixels(width) || self.canvas.height() != pixels(height) {
             self.canvas.set_width(pixels(width));
@@ -108,7 +108,7 @@ impl Painter {
         self.context.stroke();
     }
 
-    /// Colour, width and strength of what stands out in that way. Before and after also differ by their lines.
+    /// Returns the colour, line width and opacity of a highlight. Past and future also differ in their dash pattern.
     fn pen(&self, light: Highlight) -> (&JsValue, f64, f64) {
         match light {
             Highlight::Plain => (self.tone(Tone::Neutral), 1.0, 0.75),
@@ -124,14 +124,14 @@ impl Painter {
         self.stroke(colour);
         self.context.set_line_width(width);
         self.context.set_global_alpha(strength);
-        // The list of dashes is a constant of ours.
+        // This cannot fail, because both dash patterns are valid.
         let _ = self.context.set_line_dash(if light == Highlight::After { &self.dash } else { &self.no_dash });
         self.context.begin_path();
         let mut last = (f64::NAN, f64::NAN, f64::NAN);
         for (mark, _) in marks.iter().filter(|(_, of)| *of == light) {
             let Some((x, y)) = mark.sent else { continue };
             let here = (x, mark.x, (mark.y * 2.0).round());
-            // Of messages that coincide one is enough; there may be thousands.
+            // Thousands of messages may coincide, and one is enough.
             if here == last {
                 continue;
             }
@@ -146,7 +146,7 @@ impl Painter {
         let _ = self.context.set_line_dash(&self.no_dash);
     }
 
-    /// An arrow's head where a message arrived, a cross where it was lost.
+    /// Adds an arrowhead to the path, or a cross if the message was lost.
     fn tip(&self, (x, y): (f64, f64), (right, down): (f64, f64), is_lost: bool) {
         if is_lost {
             for (from, to) in [((-4.0, -4.0), (4.0, 4.0)), ((-4.0, 4.0), (4.0, -4.0))] {
@@ -183,7 +183,7 @@ impl Painter {
                 self.context.rect(mark.x - radius, mark.y - radius, 2.0 * radius, 2.0 * radius);
             } else if spot.kind != SpotKind::Lost {
                 self.context.move_to(mark.x + radius, mark.y);
-                // It fails only for a negative radius.
+                // This fails only for a negative radius.
                 let _ = self.context.arc(mark.x, mark.y, radius, 0.0, TAU);
             }
         }
@@ -210,14 +210,14 @@ impl Painter {
         }
     }
 
-    /// The names above and the times at the left, over what they would otherwise be lost in.
+    /// Paints the column names and the time labels on top of the events.
     fn paint_head(&self, plot: &Plot, lights: &Overlay<'_>) {
         self.fill(&self.palette.paper);
         self.context.fill_rect(0.0, 0.0, plot.size.0, HEAD);
         self.fill(self.tone(Tone::Neutral));
         self.context.set_text_align("center");
         for (x, name) in plot.columns.iter().filter_map(|id| plot.x(*id)).zip(lights.names) {
-            // A text without a place is not written.
+            // A label that cannot be drawn is omitted.
             let _ = self.context.fill_text(name, x, HEAD / 2.0);
         }
         self.context.set_text_align("right");

@@ -1,48 +1,48 @@
-//! Where events are in the space-time diagram: columns, rows, what is shown, what is near a point. No browser in here.
+//! The layout of the space-time diagram: columns, rows, filtering and hit testing. It does not depend on the browser.
 
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_session::spacetime::{Spot, SpotKind};
 
-/// Room for the times at the left, in CSS pixels.
+/// The width of the time labels on the left, in CSS pixels.
 pub(super) const GUTTER: f64 = 68.0;
-/// Room for the names at the top.
+/// The height of the column names at the top, in CSS pixels.
 pub(super) const HEAD: f64 = 22.0;
-/// Distance of two events when every event has a row of its own.
+/// The default row height on [`Axis::Order`], in CSS pixels.
 const ROW: f64 = 18.0;
-/// At most about so many events are drawn at once.
+/// The approximate maximum number of events drawn at once.
 const DRAWN_MAX: usize = 3_000;
-/// The least and the greatest scale, in pixels per row or per millisecond.
+/// The minimum and maximum scale, in pixels per row or per millisecond.
 const SCALES: (f64, f64) = (0.002, 60.0);
 
-/// What the rows are.
+/// The meaning of the vertical axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Axis {
-    /// Every event has a row of its own: nothing overlaps.
+    /// Each event has its own row, so that none overlap.
     Order,
-    /// A row is a time: distances are durations.
+    /// A row is a millisecond, so that distances are durations.
     Time,
 }
 
-/// What is shown.
+/// Selects the events that are shown. Notable events are shown whatever their kind.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Filter {
-    /// Starts and timers that are no turning points.
+    /// Whether to show starts and timers.
     pub(super) local: bool,
-    /// Messages between nodes.
+    /// Whether to show messages between nodes.
     pub(super) messages: bool,
-    /// Clients, and what they ask and are told.
+    /// Whether to show client events, requests and responses.
     pub(super) clients: bool,
-    /// Processes that are left out, one bit each.
+    /// A bit set of the hidden processes.
     pub(super) hidden: u128,
 }
 
 impl Filter {
-    /// Processes from that id on cannot be left out.
+    /// Only processes with an id below this can be hidden.
     pub(super) const HIDDEN: u16 = 128;
-    /// Everything.
+    /// Shows everything.
     pub(super) const ALL: Self = Self { local: true, messages: true, clients: true, hidden: 0 };
 
-    /// Whether a process has a column.
+    /// Returns whether a process has a column.
     pub(super) fn has(self, process: ProcessId) -> bool {
         process.0 >= Self::HIDDEN || self.hidden >> process.0 & 1 == 0
     }
@@ -58,35 +58,35 @@ impl Filter {
     }
 }
 
-/// The diagram as it stands.
+/// The events of the diagram, and its viewport.
 pub(super) struct Plot {
     /// Every event, in order.
     pub(super) spots: Vec<Spot>,
-    /// Processes that have a column, in the order of their ids: of others nothing is shown.
+    /// The processes that have a column, sorted by id. Events of other processes are not shown.
     pub(super) columns: Vec<ProcessId>,
-    /// The events that are shown, as positions among all.
+    /// The indices into `spots` of the events that pass the filter.
     shown: Vec<u32>,
-    /// By place among those shown: the least row at which a message begins that ends there or later.
+    /// For each index into `shown`, the earliest row at which a message was sent that ends at that index or later.
     begins: Vec<f64>,
     filter: Filter,
     axis: Axis,
-    /// The row at the top.
+    /// The row at the top of the viewport.
     top: f64,
     /// Pixels per row.
     scale: f64,
-    /// The size of the picture, names included, in CSS pixels.
+    /// The size of the viewport including the column names, in CSS pixels.
     pub(super) size: (f64, f64),
 }
 
-/// A place among the events that are shown, with where it is drawn.
+/// A visible event and its position.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Mark {
-    /// Position among all events.
+    /// The index into [`Plot::spots`].
     pub(super) place: usize,
-    /// Where, in CSS pixels.
+    /// The horizontal position, in CSS pixels.
     pub(super) x: f64,
     pub(super) y: f64,
-    /// Where the message that ended there set out, if one did.
+    /// The position of the send event, if this event ends a message.
     pub(super) sent: Option<(f64, f64)>,
 }
 
@@ -105,7 +105,7 @@ impl Plot {
         }
     }
 
-    /// Takes the events from some position on; what was there before them stays.
+    /// Replaces the events from index `from` onward with `new`.
     pub(super) fn take(&mut self, from: usize, new: &[Spot], processes: &[ProcessId]) {
         let is_longer = from == self.spots.len();
         self.spots.truncate(from);
@@ -123,14 +123,14 @@ impl Plot {
         }
     }
 
-    /// Shows other things, or on another axis. What was at the top stays there as nearly as it can.
+    /// Changes the filter and the axis, and keeps the top event in place as far as possible.
     pub(super) fn set(&mut self, filter: Filter, axis: Axis, processes: &[ProcessId]) {
         if (filter, axis) == (self.filter, self.axis) {
             return;
         }
         let at_top = self.shown.get(self.first_below(self.top)).copied();
         if axis != self.axis {
-            // About as many events in a window as before.
+            // These scales fit about the same number of events into the viewport.
             self.scale = match axis {
                 Axis::Order => ROW,
                 Axis::Time => 4.0,
@@ -174,7 +174,7 @@ impl Plot {
         self.row_of(place.min(self.spots.len().saturating_sub(1)))
     }
 
-    /// The row of an event, shown or not: where it would be.
+    /// Returns the row of an event, or the row that it would have if it is filtered out.
     fn row_of(&self, place: usize) -> f64 {
         match self.axis {
             Axis::Time => self.spots.get(place).map_or(0.0, |spot| milliseconds(spot.time)),
@@ -189,7 +189,7 @@ impl Plot {
         }
     }
 
-    /// The row of the last event, and one more.
+    /// Returns the row at which the events end.
     fn end(&self) -> f64 {
         match self.axis {
             Axis::Time => self.spots.last().map_or(0.0, |spot| milliseconds(spot.time)),
@@ -197,7 +197,7 @@ impl Plot {
         }
     }
 
-    /// The first of those shown that is not above a row.
+    /// Returns the index into `shown` of the first event at or below `row`.
     fn first_below(&self, row: f64) -> usize {
         match self.axis {
             Axis::Time => self.shown.partition_point(|place| milliseconds(self.spots[*place as usize].time) < row),
@@ -210,18 +210,18 @@ impl Plot {
     }
 
     fn keep_inside(&mut self) {
-        // Half an empty window below the last event, so that it can be in the middle.
+        // Allow half a viewport below the last event, so that it can be centred.
         let most = (self.end() - self.rows() / 2.0).max(0.0);
         self.top = self.top.clamp(0.0, most);
     }
 
-    /// Moves by that many pixels.
+    /// Scrolls down by `down` pixels.
     pub(super) fn pan(&mut self, down: f64) {
         self.top += down / self.scale;
         self.keep_inside();
     }
 
-    /// Magnifies around a height of the picture.
+    /// Zooms by `factor`, keeping the y coordinate `anchor_y` fixed.
     pub(super) fn zoom(&mut self, by: f64, around: f64) {
         let fixed = self.top + (around - HEAD) / self.scale;
         self.scale = (self.scale * by).clamp(SCALES.0, SCALES.1);
@@ -229,7 +229,7 @@ impl Plot {
         self.keep_inside();
     }
 
-    /// Brings an event into the picture, if it is not there.
+    /// Scrolls an event into view.
     pub(super) fn reveal(&mut self, step: StepId) {
         let row = self.row_of_step(step);
         let margin = self.rows() / 6.0;
@@ -241,19 +241,19 @@ impl Plot {
         self.keep_inside();
     }
 
-    /// The height of a row of the picture.
+    /// Returns the y coordinate of a row.
     fn y(&self, row: f64) -> f64 {
         HEAD + (row - self.top) * self.scale + if self.axis == Axis::Order { self.scale / 2.0 } else { 4.0 }
     }
 
-    /// The middle of a process's column; none if it has none.
+    /// Returns the x coordinate of the centre of a process's column, if it has one.
     pub(super) fn x(&self, process: ProcessId) -> Option<f64> {
         let column = self.columns.iter().position(|known| *known == process)?;
         let width = (self.size.0 - GUTTER).max(1.0) / count(self.columns.len().max(1));
         Some(GUTTER + width * (count(column) + 0.5))
     }
 
-    /// The height at which the cursor stands after that many steps, at that time.
+    /// Returns the y coordinate of the cursor after `steps` steps, at time `now`.
     pub(super) fn cursor(&self, steps: StepId, now: Time) -> f64 {
         match self.axis {
             Axis::Time => self.y(milliseconds(now)),
@@ -264,8 +264,8 @@ impl Plot {
         }
     }
 
-    /// Every event and message that is in the picture, at least in part; of more than [`DRAWN_MAX`] an even sample, in
-    /// which nothing could be told apart anyway.
+    /// Returns the events and messages that are at least partly in the viewport. Beyond [`DRAWN_MAX`], where they could
+    /// not be distinguished anyway, returns an even sample.
     pub(super) fn visible(&self) -> impl Iterator<Item = Mark> + '_ {
         let bottom = self.top + self.rows();
         let first = self.first_below(self.top - 1.0);
@@ -288,14 +288,14 @@ impl Plot {
         Some((self.x(spot.from)?, self.y(self.row_of_step(spot.cause))))
     }
 
-    /// The event nearest to a point, within that distance.
+    /// Returns the event nearest to a point, if one is within `radius`.
     pub(super) fn near(&self, x: f64, y: f64, reach: f64) -> Option<StepId> {
         let away = |mark: &Mark| (mark.x - x).hypot(mark.y - y);
         let near = self.visible().filter(|mark| away(mark) <= reach);
         near.min_by(|one, other| away(one).total_cmp(&away(other))).map(|mark| self.spots[mark.place].step)
     }
 
-    /// The event that is shown so many places after one, or the first in the picture.
+    /// Returns the shown event `offset` positions after `from`, or the first in the viewport if `from` is `None`.
     pub(super) fn neighbour(&self, of: Option<StepId>, by: isize) -> Option<StepId> {
         let place = match of {
             Some(step) => {
@@ -307,9 +307,10 @@ impl Plot {
         self.shown.get(place).map(|place| self.spots[*place as usize].step)
     }
 
-    /// Times at round distances, with their heights; on the axis of order, the time of some of the rows.
+    /// Returns the y coordinate and time of each axis label: round times on [`Axis::Time`], and the times of evenly
+    /// spaced rows on [`Axis::Order`].
     pub(super) fn ticks(&self) -> Vec<(f64, Time)> {
-        /// Least distance of two times, in pixels.
+        /// The minimum distance between labels, in CSS pixels.
         const APART: f64 = 44.0;
         let bottom = self.top + self.rows();
         match self.axis {
@@ -336,7 +337,7 @@ impl Plot {
     }
 }
 
-#[expect(clippy::cast_precision_loss, reason = "a run has fewer events than 2^52, and is shorter in microseconds")]
+#[expect(clippy::cast_precision_loss, reason = "a run is shorter than 2^52 microseconds")]
 fn milliseconds(time: Time) -> f64 {
     time as f64 / 1_000.0
 }
@@ -362,7 +363,7 @@ mod tests {
     use consistory_kernel::{ProcessId, StepId};
     use consistory_session::spacetime::{Spot, SpotKind};
 
-    /// Two nodes that send each other one message after the other, 10 ms apart, with a timer before each.
+    /// Returns a plot of two nodes that take turns sending a message when a timer fires. Events are 10 ms apart.
     fn plot(events: u32) -> Plot {
         let spots: Vec<Spot> = (0..events)
             .map(|number| {
@@ -392,14 +393,14 @@ mod tests {
     #[test]
     fn what_is_in_the_picture_is_drawn_and_nothing_else() {
         let mut plot = plot(1_000);
-        // 180 pixels are ten rows; half a row above and below may be seen.
+        // 180 pixels are ten rows. Half a row above and below may be visible.
         assert_eq!(steps(&plot), (0..=10).collect::<Vec<_>>());
         plot.pan(18.0 * 500.0);
         assert_eq!(steps(&plot), (499..=510).collect::<Vec<_>>());
         let mark = plot.visible().next().expect("there are events");
         assert_eq!((mark.x, mark.sent.map(|(x, _)| x)), (GUTTER + 150.0, Some(GUTTER + 50.0)));
         plot.pan(1e9);
-        assert_eq!(steps(&plot).last(), Some(&999), "one cannot get lost");
+        assert_eq!(steps(&plot).last(), Some(&999), "scrolling stops at the last event");
     }
 
     #[test]

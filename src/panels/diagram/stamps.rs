@@ -1,4 +1,4 @@
-//! The last two events that were selected, with what four kinds of clocks say of them.
+//! Compares the physical, Lamport, hybrid and vector timestamps of the last two selected events.
 
 use crate::i18n::milliseconds;
 use crate::store::Store;

@@ -1,5 +1,5 @@
-//! The map of consistency models: each stands above those that it implies. A model or an arrow that is pressed shows its
-//! histories, which are judged here and now.
+//! The map of consistency models, in which each model is above those that it implies. Clicking a model or an arrow
+//! shows example histories, which are checked on the spot.
 
 use super::verdicts::{self, Played};
 use super::{Marked, bars};
@@ -12,7 +12,7 @@ use consistory_session::atlas::{Availability, Example, Model, TOPS, entry};
 use consistory_session::verdicts::{WitnessOrder, judge_clients, words};
 use yew::prelude::*;
 
-/// A model, and the one above it where the arrow between them is meant.
+/// A selected model. If an arrow is selected, the second element is the stronger model at its other end.
 type Choice = (Model, Option<Model>);
 
 /// The state that the parts of the map share.
@@ -22,7 +22,7 @@ struct ModelMap {
     told: NodeRef,
 }
 
-/// The class and the words of an availability.
+/// Returns the CSS class and the label key of an availability class.
 fn look(availability: Availability) -> (&'static str, &'static str) {
     match availability {
         Availability::Total => ("atlas-total", "atlas.total"),
@@ -38,7 +38,7 @@ fn title(store: &Store, (model, above): Choice) -> String {
     store.text(&above.map_or_else(|| Text::key(words(model).0), between))
 }
 
-/// How many of the weakest models stand below one.
+/// Returns the number of leaves in the tree below a model, or 1 if it is a leaf.
 fn breadth(model: Model) -> usize {
     model.implies().iter().copied().map(breadth).sum::<usize>().max(1)
 }
@@ -49,7 +49,7 @@ impl ModelMap {
         let onclick = Callback::from(move |_: MouseEvent| {
             played.set(None);
             chosen.set(choice);
-            // On a phone it stands below the map.
+            // On a phone, the details are below the map.
             if let Some(told) = told.cast::<web_sys::Element>() {
                 told.scroll_into_view();
             }
@@ -73,7 +73,8 @@ impl ModelMap {
         }
     }
 
-    /// A history with the verdict of a model. It plays in the order that explains it, if one does for everybody.
+    /// Renders an example history with a model's verdict. It plays in the witness order if one covers all clients, and
+    /// otherwise in time order.
     fn example(&self, store: &Store, number: usize, example: Example, model: Model) -> Html {
         let seen = example.seen(model);
         let Some(verdict) = judge_clients(&seen).models.into_iter().find(|one| one.id == model.id()) else {

@@ -1,5 +1,5 @@
-//! The operations as bars on one axis of time, a lane for each client; faults are bands behind them. The table has the
-//! same in words.
+//! Draws operations as bars on a time axis, with a lane for each client and faults as bands behind them. The table of
+//! operations is the text equivalent.
 
 use super::{Marked, shown_step, state};
 use crate::i18n::milliseconds;
@@ -10,15 +10,15 @@ use consistory_scene::{Arg, Client, OperationState, Text};
 use consistory_session::history::{ClientHistory, FaultKind, SeenOperation};
 use yew::prelude::*;
 
-/// Operations that the bars show, the newest or those that are marked: more would be too narrow to be read. The table has
-/// the others.
+/// The maximum number of bars, which show the newest or the marked operations. More would be too narrow to read. The
+/// table lists the others.
 pub(super) const NEWEST: usize = 24;
 
-/// The width of a lane in the narrowest layout, and of a letter in it, in CSS pixels.
+/// The widths of a lane in the narrowest layout and of a character, in CSS pixels.
 const LANE_PX: u64 = 260;
 const LETTER_PX: u64 = 6;
 
-/// The stretch of time that the bars show.
+/// The time interval that the chart covers.
 #[derive(Clone, Copy)]
 struct Span {
     from: Time,
@@ -26,7 +26,7 @@ struct Span {
 }
 
 impl Span {
-    /// From the first invocation to the last end, or to now while somebody waits.
+    /// Returns the interval from the first invocation to the last completion, or to `now` if an operation is pending.
     fn of<'o>(operations: impl Iterator<Item = &'o SeenOperation>, now: Option<Time>) -> Self {
         let (mut from, mut until) = (Time::MAX, 0);
         for operation in operations {
@@ -37,26 +37,26 @@ impl Span {
         Self { from, until: until.max(from + 1) }
     }
 
-    /// A part of the span in hundredths of a percent.
+    /// Returns a duration as a fraction of the span, in hundredths of a percent.
     fn part(self, of: Time) -> u64 {
         let whole = self.until - self.from;
-        // A recorded history may last longer than its time could be multiplied.
+        // An imported history may be so long that the multiplication would overflow.
         let (of, unit) = if whole > Time::MAX / 10_000 { (of / 10_000, whole / 10_000) } else { (of, whole) };
         of.min(unit) * 10_000 / unit
     }
 
-    /// Whether a text of so many letters fits into a stretch, where a lane is as narrow as it gets.
+    /// Returns whether a label of `chars` characters fits into an interval in the narrowest layout.
     fn has_room(self, from: Time, until: Time, letters: usize) -> bool {
         let pixels = self.part(until.saturating_sub(from)) * LANE_PX / 10_000;
         pixels >= letters as u64 * LETTER_PX + LETTER_PX
     }
 
-    /// Where a time is, as an attribute of SVG takes it.
+    /// Returns the position of a time as an SVG percentage.
     fn at(self, time: Time) -> String {
         percent(self.part(time.saturating_sub(self.from)))
     }
 
-    /// How wide a stretch is; never so narrow that it cannot be seen.
+    /// Returns the width of an interval as an SVG percentage, with a minimum that keeps it visible.
     fn width(self, from: Time, until: Time) -> String {
         let from = from.max(self.from);
         percent(self.part(until.saturating_sub(from)).max(60))
@@ -78,7 +78,7 @@ fn fault_class(kind: FaultKind) -> (&'static str, &'static str) {
     }
 }
 
-/// A stretch of time in which something was wrong.
+/// The interval during which a fault was active.
 pub(super) struct Band {
     class: &'static str,
     pub(super) title: String,
@@ -86,18 +86,18 @@ pub(super) struct Band {
     pub(super) until: Option<Time>,
 }
 
-/// What is drawn: a lane for each client, and behind them the bands.
+/// The contents of a chart: a lane for each client, and the fault bands behind them.
 pub(super) struct Drawing<'s> {
     /// The clients, with their names.
     pub(super) lanes: Vec<(ProcessId, String)>,
     pub(super) bands: Vec<Band>,
-    /// The operations by their positions.
+    /// The operations, with their indices in the history.
     pub(super) operations: Vec<(usize, &'s SeenOperation)>,
-    /// The cursor's time; none where nothing goes on.
+    /// The cursor's time, or `None` if the history is not part of a run.
     pub(super) now: Option<Time>,
-    /// What a press of an operation does.
+    /// Returns the click handler of an operation.
     pub(super) press: &'s dyn Fn(&SeenOperation) -> Option<Callback<MouseEvent>>,
-    /// A time, as the axis shows it.
+    /// Formats a time for the axis.
     pub(super) time: &'s dyn Fn(Time) -> String,
 }
 
@@ -106,7 +106,7 @@ impl Drawing<'_> {
         Span::of(self.operations.iter().map(|(_, operation)| *operation), self.now)
     }
 
-    /// The bands that reach into the time of the operations.
+    /// Returns the bands that overlap the time span of the operations.
     pub(super) fn bands_in_view(&self) -> impl Iterator<Item = &Band> {
         let span = self.span();
         self.bands
@@ -116,7 +116,7 @@ impl Drawing<'_> {
 }
 
 impl Band {
-    /// A fault in the words of a recorded history.
+    /// Creates a band from the name of a fault in an imported history.
     pub(super) fn named(what: &str, from: Time, until: Option<Time>) -> Self {
         let class = match what {
             "kill" => fault_class(FaultKind::Crash).0,
@@ -175,7 +175,8 @@ fn bar(store: &Store, operation: &SeenOperation, span: Span, marked: &'static st
     }
 }
 
-/// The positions of what is drawn. A contradiction is seen whole, wherever its operations are; an order where it is played.
+/// Returns the indices of the operations to draw. The window follows the playback of a witness order, or else includes
+/// the conflicting operations however far apart they are.
 pub(super) fn in_view(marked: &Marked, first: usize, count: usize) -> Vec<usize> {
     let around = |from: usize, until: usize| from.saturating_sub((NEWEST - 1 - (until - from)) / 2);
     let first = match (marked.played, marked.conflict.iter().min(), marked.conflict.iter().max()) {
@@ -188,7 +189,7 @@ pub(super) fn in_view(marked: &Marked, first: usize, count: usize) -> Vec<usize>
     (first..count).take(NEWEST).collect()
 }
 
-/// The picture of a run. Pointers may press a bar; the table does the same by keys.
+/// Renders the chart of a run's history. Bars are clickable, and the table offers the same by keyboard.
 pub(super) fn bars(store: &Store, clients: &[Client], seen: &ClientHistory, now: Time, marked: &Marked) -> Html {
     let in_view = in_view(marked, usize::MAX, seen.operations.len());
     let bands = seen.faults.iter().map(|fault| Band {
@@ -208,7 +209,7 @@ pub(super) fn bars(store: &Store, clients: &[Client], seen: &ClientHistory, now:
     draw(store, &drawing, marked)
 }
 
-/// The picture of some operations.
+/// Renders a chart.
 pub(super) fn draw(store: &Store, drawing: &Drawing<'_>, marked: &Marked) -> Html {
     let span = drawing.span();
     let of_client = |client: ProcessId| {

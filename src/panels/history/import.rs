@@ -1,5 +1,5 @@
-//! A recorded history of the reader's own, in the place of the run's: from a file, dropped or pasted. It is read and judged
-//! here, and nothing of it is sent anywhere.
+//! Imports a recorded history, from a file or pasted text, and shows it in place of the run's. It is parsed and checked
+//! in the browser, and never sent anywhere.
 
 use super::bars::{self, Band, Drawing, NEWEST, in_view};
 use super::verdicts::{self, Played};
@@ -22,21 +22,21 @@ use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DragEvent, Element, FileList, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 
-/// The way in, and its field for a history that is pasted.
+/// The element ids of the import form and of its paste field.
 const INVITATION: &str = "own-invitation";
 const PASTED: &str = "own-pasted";
 
-/// What the reader comes to, once a history was given.
+/// The element id of the result, which receives the focus after an import.
 const RESULT: &str = "own-history";
 
 thread_local! {
-    /// What the reader gave, kept while another panel is shown. It is no part of the run, so that no link carries it.
+    /// The imported history, which is kept while another panel is shown. It is not part of the run, so links omit it.
     static KEPT: RefCell<Option<Imported>> = const { RefCell::new(None) };
-    /// How often the reader gave something, or took it away: what is being read meanwhile is not asked for any more.
+    /// Incremented whenever a history is imported or closed, which cancels any parsing in progress.
     static GIVEN: Cell<u32> = const { Cell::new(0) };
 }
 
-/// A file, and what is said of it besides.
+/// A file and the user's options for parsing it.
 #[derive(Clone)]
 struct InputFile {
     name: String,
@@ -45,14 +45,14 @@ struct InputFile {
     initial: String,
 }
 
-/// What is known of a file.
+/// A file, the result of parsing it, and its verdicts once they are known.
 struct ParsedFile {
     given: InputFile,
     read: Result<Rc<OwnHistory>, Problem>,
     verdicts: Option<Verdicts>,
 }
 
-/// A file with what is known of it; equal where nothing more was learnt.
+/// A shared [`ParsedFile`] that is compared by identity.
 #[derive(Clone)]
 struct Imported(Rc<ParsedFile>);
 
@@ -66,9 +66,9 @@ impl PartialEq for Imported {
 #[derive(Clone)]
 pub(super) struct Import {
     own: UseStateHandle<Option<Imported>>,
-    /// The first operation in view.
+    /// The index of the first operation in view.
     first: UseStateHandle<usize>,
-    /// The model that is explained, and where the playing of its order is.
+    /// The index of the model that is explained.
     chosen: UseStateHandle<Option<usize>>,
     played: UseStateHandle<Played>,
 }
@@ -94,7 +94,7 @@ pub(super) fn use_import(chosen: UseStateHandle<Option<usize>>, played: UseState
 }
 
 impl Import {
-    /// The panel with the way in above it; a file can be dropped anywhere on it.
+    /// Renders the import form above `content`. A file can be dropped anywhere on either.
     pub(super) fn drop_zone(&self, store: &Store, content: Html) -> Html {
         let own = self.clone();
         let drop = Callback::from(move |event: DragEvent| {
@@ -114,7 +114,7 @@ impl Import {
         let choose = Callback::from(move |event: Event| {
             let Some(input) = event.target_dyn_into::<HtmlInputElement>() else { return };
             own.take_first(input.files());
-            // The same file can be chosen again, once it was changed.
+            // Clear the input, so that the same file can be chosen again after it has been edited.
             input.set_value("");
         });
         let own = self.clone();
@@ -136,7 +136,7 @@ impl Import {
         }
     }
 
-    /// The history in the place of the run's, where there is one.
+    /// Renders the imported history, if there is one.
     pub(super) fn view(&self, store: &Store) -> Option<Html> {
         let Imported(known) = (*self.own).clone()?;
         let own = self.clone();
@@ -168,7 +168,7 @@ impl Import {
         })
     }
 
-    /// What the file does not say: the reader may.
+    /// Renders the options for what the file does not specify: the data type and its initial value.
     fn questions(&self, store: &Store, known: &ParsedFile) -> Html {
         let subjects = subjects().map(|(id, name)| (id.to_owned(), store.word(name)));
         let list: Vec<Choice> = [(String::new(), store.word("own.guess"))].into_iter().chain(subjects).collect();
@@ -220,7 +220,7 @@ impl Import {
         }
     }
 
-    /// Moves through a history that is longer than what is drawn.
+    /// Renders the slider that scrolls through a history too long to draw at once.
     fn window(&self, store: &Store, in_view: &[usize], count: usize) -> Html {
         let first = in_view.first().map_or(0, |position| position + 1);
         let (state, played) = (self.first.clone(), self.played.clone());
@@ -248,14 +248,14 @@ impl Import {
         }
     }
 
-    /// Takes the first of the files that somebody chose or dropped.
+    /// Imports the first of the files that the user chose or dropped.
     fn take_first(&self, files: Option<FileList>) {
         let Some(file) = files.and_then(|files| files.get(0)) else { return };
         let own = self.clone();
         #[expect(
             clippy::cast_possible_truncation,
             clippy::cast_sign_loss,
-            reason = "a browser counts bytes, as a float"
+            reason = "a file size is a whole number of bytes"
         )]
         let size = file.size() as u64;
         let given = InputFile::named(file.name());
@@ -282,12 +282,12 @@ impl Import {
         self.keep(Some(ParsedFile { given, read: Err(problem), verdicts: None }));
     }
 
-    /// Takes what replaces the way in: it closes, and the reader goes on at the result.
+    /// Imports a new history, then collapses the form and focuses the result.
     fn take_new(&self, given: InputFile) {
         self.begin_anew();
         self.read(given, || {
             if let Some(invitation) = element(INVITATION) {
-                // Where there is none, there is nothing to close.
+                // Removing an attribute cannot fail.
                 let _ = invitation.remove_attribute("open");
             }
             focus::set(element(RESULT));
@@ -298,7 +298,7 @@ impl Import {
         self.read(given, || {});
     }
 
-    /// Reads what was given and has it judged; `then` comes once it was drawn.
+    /// Parses a file and checks its history. Calls `on_rendered` once the parsed history has been rendered.
     fn read(&self, given: InputFile, then: impl FnOnce() + 'static) {
         let number = GIVEN.get().wrapping_add(1);
         GIVEN.set(number);
@@ -316,7 +316,7 @@ impl Import {
         });
     }
 
-    /// Judges one model after the other; the page has its turn in between.
+    /// Checks one model at a time, yielding to the browser in between.
     async fn judge(self, kept: Imported) {
         let Ok(history) = &kept.0.read else { return };
         let mut judging = Judging::default();
@@ -338,7 +338,7 @@ impl Import {
     }
 }
 
-/// Reads a file piece by piece, while somebody asks for it; the page has its turn in between.
+/// Parses a file in chunks, yielding to the browser in between. Returns `None` as soon as `is_current` returns `false`.
 async fn read(given: &InputFile, is_asked_for: impl Fn() -> bool) -> Option<Result<OwnHistory, Problem>> {
     TimeoutFuture::new(0).await;
     let mut reader = match OwnReader::new(given.bytes.to_vec(), &given.name, &given.subject, &given.initial) {
@@ -368,7 +368,7 @@ fn element(id: &str) -> Option<Element> {
     web_sys::window()?.document()?.get_element_by_id(id)
 }
 
-/// The operations in view: as bars, in a lane for each client that has one there, and in words.
+/// Renders the operations in view as a chart and as a table. Only clients with an operation in view get a lane.
 fn operations(store: &Store, own: &OwnHistory, in_view: &[usize], marked: &Marked) -> Html {
     let operations = in_view.iter().filter_map(|place| Some((*place, own.seen.operations.get(*place)?)));
     let operations: Vec<_> = operations.collect();

@@ -1,4 +1,4 @@
-//! The clients' history: what each asked and saw on one axis of time, and which consistency models that satisfies.
+//! The client history: each client's operations on a common time axis, and the consistency models that they satisfy.
 
 mod atlas;
 mod bars;
@@ -22,10 +22,11 @@ use std::cell::Cell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Rows that the table shows, besides those that are marked.
+/// The number of most recent operations in the table. Marked operations are always listed.
 const ROWS: usize = 100;
 
-/// The class, the symbol and the word of a state: never colour alone.
+/// Returns the CSS class, the symbol and the label key of an operation's state, so that it is never shown by colour
+/// alone.
 fn state(state: OperationState) -> (&'static str, &'static str, &'static str) {
     match state {
         OperationState::Pending => ("state-pending", "…", "history.pending"),
@@ -43,14 +44,14 @@ fn interval(operation: &SeenOperation) -> Text {
     }
 }
 
-/// The operations that stand out: those that contradict each other, and the one that the playing of an order is at.
+/// The highlighted operations: those that conflict, and the current one in the playback of a witness order.
 struct Marked {
     conflict: Vec<usize>,
     played: Option<usize>,
 }
 
 impl Marked {
-    /// What the chosen model has stand out.
+    /// Returns the operations to highlight for the selected model.
     fn of(
         verdicts: Option<&Verdicts>,
         chosen: &UseStateHandle<Option<usize>>,
@@ -72,7 +73,7 @@ impl Marked {
     }
 }
 
-/// A history with what was said of it.
+/// A client history and the checker's verdicts on it.
 #[derive(Clone, PartialEq)]
 struct CheckedHistory {
     seen: Rc<ClientHistory>,
@@ -87,7 +88,7 @@ fn table(store: &Store, seen: &ClientHistory, marked: &Marked) -> Html {
     operations_table(store, rows.collect())
 }
 
-/// Rows of operations under their headings.
+/// Renders the table of operations around `rows`.
 fn operations_table(store: &Store, rows: Html) -> Html {
     html! {
         <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("history.caption")}>
@@ -105,7 +106,7 @@ fn operations_table(store: &Store, rows: Html) -> Html {
     }
 }
 
-/// The cells of an operation's row.
+/// Renders the cells of an operation's row.
 fn cells(store: &Store, client: String, label: Html, time: String, of: OperationState) -> Html {
     let (class_name, symbol, name) = state(of);
     html! {
@@ -118,7 +119,7 @@ fn cells(store: &Store, client: String, label: Html, time: String, of: Operation
     }
 }
 
-/// The event that tells the most of an operation: how it ended, and else how it began.
+/// Returns the step that represents an operation: its completion, or else its invocation.
 fn shown_step(operation: &SeenOperation) -> StepId {
     operation.last_step.unwrap_or(operation.step)
 }

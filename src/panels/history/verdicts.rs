@@ -1,4 +1,4 @@
-//! The consistency models, the strongest above, each with its verdict; pressing one explains it.
+//! The verdict for each consistency model, strongest first. Clicking a model explains its verdict.
 
 use crate::browser::focus;
 use crate::i18n;
@@ -14,7 +14,7 @@ use gloo::timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The class, the symbol and the word of a verdict: never colour alone.
+/// Returns the CSS class, the symbol and the label key of a verdict, so that it is never shown by colour alone.
 pub(super) fn state(model: &ModelVerdict) -> (&'static str, &'static str, &'static str) {
     match model.holds {
         Some(true) => ("state-good", "✓", "verdict.holds"),
@@ -23,7 +23,7 @@ pub(super) fn state(model: &ModelVerdict) -> (&'static str, &'static str, &'stat
     }
 }
 
-/// Names in a row, as the language joins them.
+/// Joins names with the language's separator.
 fn joined(store: &Store, names: &[Text]) -> Arg {
     let names: Vec<String> = names.iter().map(|name| store.text(name)).collect();
     Arg::Plain(names.join(&store.word("verdict.and")))
@@ -58,13 +58,13 @@ fn model(store: &Store, position: usize, model: &ModelVerdict, chosen: &UseState
     }
 }
 
-/// How long the playing of an order stays at one operation, in milliseconds.
+/// How long the playback of a witness order stays at each operation, in milliseconds.
 const PACE_MS: u32 = 700;
 
-/// Which order is played, and the place in it.
+/// The index of the witness order that is being played, and the position in it.
 pub(super) type Played = Option<(usize, usize)>;
 
-/// Goes on along an order, until its end or until somebody else decides where to be.
+/// Advances through a witness order on a timer, until it ends or something else changes the position.
 fn go_on(played: UseStateHandle<Played>, (number, place): (usize, usize), count: usize) {
     let next = move || {
         if *played == Some((number, place)) && place + 1 < count {
@@ -75,10 +75,10 @@ fn go_on(played: UseStateHandle<Played>, (number, place): (usize, usize), count:
     Timeout::new(PACE_MS, next).forget();
 }
 
-/// How a client is named in a text.
+/// Returns the text argument that names a client.
 pub(super) type Named<'n> = &'n dyn Fn(ProcessId) -> Arg;
 
-/// An order that explains what was seen: it can be played, or gone along by hand.
+/// Renders a witness order, with a play button and a slider.
 pub(super) fn order(
     store: &Store,
     (number, heading): (usize, &Text),
@@ -132,7 +132,7 @@ pub(super) fn order(
     }
 }
 
-/// Scrolls to the first of the operations that contradict each other, whatever they stand in, and gives it the focus.
+/// Focuses the first conflicting operation, and scrolls its containers to reveal it.
 fn show_marked(event: &MouseEvent) -> Option<()> {
     let panel = event.target_dyn_into::<Element>()?.closest(".tab-panel").ok()??;
     let row = panel.query_selector("tr.history-conflict").ok()??;
@@ -174,7 +174,7 @@ fn explanation(
     }
 }
 
-/// The verdicts, or that they are being found.
+/// Renders the verdicts, or a placeholder while the check is running.
 pub(super) fn panel(
     store: &Store,
     verdicts: Option<&Verdicts>,

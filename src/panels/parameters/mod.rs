@@ -1,4 +1,4 @@
-//! The dials: the run's parameters, with their units and what is wrong with a value that was refused.
+//! The parameters panel: an input for each of the run's parameters, with its unit and any validation error.
 
 mod value;
 
@@ -13,12 +13,12 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The parameter that the "another seed" button turns.
+/// The name of the parameter that has an "another seed" button.
 const SEED: &str = "seed";
-/// Seeds that the button proposes are short, so that they can be said aloud.
+/// The exclusive upper bound of random seeds, which keeps them short enough to say aloud.
 const SEED_BELOW: f64 = 10_000.0;
 
-/// Turns a dial, or starts a new run where the parameter is fixed at the start; what was wrong with the value.
+/// Sets a parameter, restarting the run if it is fixed at the start. Returns the problem if the value is refused.
 fn set_parameter(store: &Store, dial: &Dial, value: String) -> Option<Problem> {
     if dial.live {
         let name = dial.name.to_owned();
@@ -26,18 +26,18 @@ fn set_parameter(store: &Store, dial: &Dial, value: String) -> Option<Problem> {
     } else {
         let panel = store.read_view(|view| view.panel);
         let problem = restart(store, dial.name, &value).err();
-        // Another run brings its own panel to the front; the reader is still busy with this one.
+        // Opening a run selects its default panel, but the user is still working in this one.
         store.update_view(ViewChange::Panel(panel));
         problem
     }
 }
 
-/// A seed that was not thought of.
+/// Returns a random seed.
 fn another_seed() -> String {
     #[expect(
         clippy::cast_possible_truncation,
         clippy::cast_sign_loss,
-        reason = "between 0 and SEED_BELOW; what is behind the point is to be cut off"
+        reason = "the value is between 0 and SEED_LIMIT, and truncation is intended"
     )]
     let seed = (js_sys::Math::random() * SEED_BELOW) as u32;
     seed.to_string()
@@ -54,7 +54,7 @@ fn unit(kind: &DialKind) -> Option<&'static str> {
 fn hint(store: &Store, kind: &DialKind) -> Option<String> {
     match kind {
         DialKind::Latency => Some(store.word("dials.latency-hint")),
-        // Every number will do, so there is nothing to say about limits.
+        // An unbounded number needs no hint about its range.
         DialKind::Number { max, .. } if *max == u32::MAX => None,
         DialKind::Number { min, max } => {
             let range = Text::key("dials.number-hint")
@@ -66,7 +66,7 @@ fn hint(store: &Store, kind: &DialKind) -> Option<String> {
     }
 }
 
-/// The accessible name of one field of a dial.
+/// Returns the accessible name of one of a parameter's fields.
 fn field_label(store: &Store, label: &str, position: usize, count: usize) -> String {
     let named = |key| store.text(&Text::key(key).with("label", Arg::Plain(label.to_owned())));
     match (position, count) {
@@ -100,7 +100,7 @@ impl Row {
     }
 }
 
-/// The input fields of a dial, with their unit.
+/// Renders the input fields of a parameter, with their unit.
 fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option<&str>) -> Html {
     let kind = &row.dial.kind;
     if let DialKind::Choice { choices } = kind {
@@ -111,7 +111,7 @@ fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option
     let bad = row.problem.is_some();
     let (min, max) = value::limits(kind).unzip();
     let field = |position: usize, text: String| {
-        // Kept at once: when something else has the dials drawn again, what is half written stays.
+        // Store every keystroke, so that an unrelated render does not discard partial input.
         let oninput = {
             let row = row.clone();
             Callback::from(move |event: InputEvent| row.keep(position, &event))
@@ -160,7 +160,7 @@ fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option
     }
 }
 
-/// The list of a dial whose values have names.
+/// Renders the selector of a parameter whose values have names.
 fn list(store: &Store, row: &Rc<Row>, id: &str, choices: &'static [Choice], described: Option<&str>) -> Html {
     let chosen = row.texts.borrow().first().cloned().unwrap_or_default();
     let onchange = {
@@ -218,7 +218,8 @@ fn ParameterRow(ParameterRowProps { list, dial, on_set }: &ParameterRowProps) ->
         let onclick = Callback::from(move |_| row.submit(another_seed()));
         button(store, "button button-small", "dials.new-seed", onclick)
     });
-    // A dial that is turned leaves what the scenario was still to do; this plays all of it with the value.
+    // Changing a parameter during a run drops the rest of the scenario. This button replays all of it with the new
+    // value.
     let is_turned = row.dial.value != row.dial.at_start && store.read(|session| session.as_contest().is_none());
     let anew = is_turned.then(|| {
 let (row, fixed) = (row.clone(), Dial { live: false, ..row.dial.clone() });

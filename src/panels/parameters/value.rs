@@ -1,9 +1,11 @@
-//! Between a dial's value in the scenario language (`2%`, `150ms..300ms`) and the numbers of its input fields.
+//! Converts between a parameter's value in the scenario language (`2%`, `150ms..300ms`) and the text of its input
+//! fields.
 
 use consistory_kernel::Ppm;
 use consistory_session::{DialKind, milliseconds_text, parse_duration, percent_text};
 
-/// The texts of the input fields for a value: one, or two for a range. A value of another form is shown as it is.
+/// Returns the field texts for a value: two for a range, otherwise one. A value that cannot be parsed is shown
+/// unchanged.
 pub(crate) fn fields(kind: &DialKind, value: &str) -> Vec<String> {
     match kind {
         DialKind::Number { .. } | DialKind::Latency | DialKind::Choice { .. } => vec![value.to_owned()],
@@ -16,7 +18,7 @@ pub(crate) fn fields(kind: &DialKind, value: &str) -> Vec<String> {
     }
 }
 
-/// The value in the scenario language that the fields mean; the session judges whether it is allowed.
+/// Returns the value that the fields represent, in the scenario language. The session validates it.
 pub(crate) fn value(kind: &DialKind, fields: &[String]) -> String {
     let field = |position: usize| fields.get(position).map_or("", |field| field.trim());
     match kind {
@@ -27,12 +29,12 @@ pub(crate) fn value(kind: &DialKind, fields: &[String]) -> String {
     }
 }
 
-/// A duration such as `1.5s`, `50ms` or `200us` as a number of milliseconds.
+/// Converts a duration such as `1.5s`, `50ms` or `200us` to a number of milliseconds.
 fn milliseconds(duration: &str) -> String {
     parse_duration(duration).map_or_else(|| duration.to_owned(), milliseconds_text)
 }
 
-/// The least and the greatest number that a field takes, as texts; none where it takes words.
+/// Returns the `min` and `max` attributes of a field, or `None` if it is not numeric.
 pub(crate) fn limits(kind: &DialKind) -> Option<(String, String)> {
     match kind {
         DialKind::Number { min, max } => Some((min.to_string(), max.to_string())),
@@ -44,7 +46,7 @@ pub(crate) fn limits(kind: &DialKind) -> Option<(String, String)> {
     }
 }
 
-/// The number of percent.
+/// Formats a ratio as a percentage without the percent sign.
 fn percent(ratio: Ppm) -> String {
     percent_text(ratio).trim_end_matches('%').to_owned()
 }

@@ -1,4 +1,4 @@
-//! The rules of the protocol, each with what goes wrong without it, and the hunt for a run that shows it.
+//! The protocol's rules, the effect of disabling each, and the search for a counterexample.
 
 mod search;
 
@@ -33,7 +33,7 @@ pub(crate) fn Rules() -> Html {
     }
 }
 
-/// What happens without a rule, with a switch that lets it happen, and which property breaks then.
+/// Renders a rule: a switch that disables it, and the property that is then violated.
 fn line(store: &Store, rule: &Rule) -> Html {
     let below = format!("rule-{}", rule.id);
     let is_off = rule.now == RuleState::Off;
@@ -63,12 +63,12 @@ fn line(store: &Store, rule: &Rule) -> Html {
     }
 }
 
-/// Starts the run again with a rule or without it.
+/// Restarts the run with a rule enabled or disabled.
 fn begin_anew(store: &Store, id: &str, state: RuleState) {
     let (name, value) = of_rule(id, state);
     if let Err(problem) = restart(store, name, &value) {
         store.show_problem(problem);
     }
-    // Another run brings its own panel to the front; the reader is still busy with this one.
+    // Opening a run selects its default panel, but the user is still working in this one.
     store.update_view(ViewChange::Panel(Panel::Rules));
 }

@@ -1,4 +1,4 @@
-//! The hunt for a run in which something goes wrong: a few milliseconds at a time, so that the page goes on.
+//! The counterexample search. It runs in slices of a few milliseconds, so that the page stays responsive.
 
 use crate::store::{NoticeKind, Panel, Store, ViewChange};
 use crate::ui::elements::button;
@@ -12,21 +12,21 @@ use std::cell::Cell;
 use std::rc::{Rc, Weak};
 use yew::prelude::*;
 
-/// How long the hunt works at a time, in milliseconds.
+/// The length of a time slice, in milliseconds.
 const SLICE_MS: f64 = 6.0;
-/// How long it then leaves the page alone, in milliseconds.
+/// The pause between time slices, in milliseconds.
 const PAUSE_MS: u32 = 4;
-/// So many runs are tried before it gives up.
+/// The number of runs after which the search gives up.
 const RUNS: u64 = 3_000;
 
-/// What is known of a hunt.
+/// The status of the search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Status {
-    /// Nobody has asked for one.
+    /// No search is running.
     Idle,
-    /// It goes on.
+    /// A search is running.
     On(Progress),
-    /// It has found nothing in so many runs.
+    /// The search gave up after this many runs.
     Nothing(u64),
 }
 
@@ -60,7 +60,7 @@ pub(super) fn Search(&SearchProps { protocol, has_rules_off }: &SearchProps) -> 
     let press = store.callback(move |store, _: MouseEvent| {
         let number = current.get() + 1;
         current.set(number);
-        // As things are now: the panel may not have drawn the last change yet.
+        // Read the current state, because the last change may not have been rendered yet.
         let is_on = matches!(*status, Status::On(_));
         let rules = store.read(|session| session.rules());
         match learned(protocol).ok().filter(|_| !is_on).map(|spec| Hunter::new(spec, &off(&rules))) {
@@ -75,18 +75,18 @@ pub(super) fn Search(&SearchProps { protocol, has_rules_off }: &SearchProps) -> 
         <>
             <p class="note">{ store.word(about) }</p>
             { button(store, "button", if is_on { "rules.cancel" } else { "rules.find" }, press) }
-            // A count that changes all the time would keep a screen reader from everything else.
+            // A live region with a constantly changing count would monopolise a screen reader.
             <p role={(!is_on).then_some("status")}>{ sentence }</p>
         </>
     }
 }
 
-/// The rules that are off, by their ids.
+/// Returns the ids of the disabled rules.
 fn off(rules: &[Rule]) -> Vec<&'static str> {
     rules.iter().filter(|rule| rule.now == RuleState::Off).map(|rule| rule.id).collect()
 }
 
-/// Works for a while, and goes on later; not for a hunt that was cancelled.
+/// Schedules the next time slice, which does nothing if the search has been cancelled by then.
 fn go_on(store: Store, status: UseStateSetter<Status>, (present, number): (Weak<Cell<u32>>, u32), mut hunter: Hunter) {
     let slice = move || {
         if present.upgrade().is_none_or(|present| present.get() != number) {
@@ -114,7 +114,7 @@ fn go_on(store: Store, status: UseStateSetter<Status>, (present, number): (Weak<
     Timeout::new(PAUSE_MS, slice).forget();
 }
 
-/// Opens the run that was found, just before the event that breaks something, and says what that is.
+/// Opens a counterexample just before the violating event, and names the property in a notice.
 fn show(store: &Store, text: &str) {
     if let Err(problem) = store.try_scenario(text) {
         store.show_problem(problem);

@@ -1,6 +1,6 @@
-//! Copies of a shared text, each a field to type in.
+//! A text field for each replica of a shared text.
 //!
-//! Yew does not own their values: it would move the caret at each edit of somebody else, and end what an input method composes.
+//! The fields are uncontrolled: Yew would move the caret on every remote edit, and interrupt input method composition.
 
 use crate::store::action::Action;
 use crate::store::{Store, ViewChange};
@@ -18,9 +18,9 @@ use yew::prelude::*;
 #[derive(Default)]
 struct Line {
     input: NodeRef,
-    /// The text that was put into the field last.
+    /// The text that was last written into the field.
     shown: RefCell<String>,
-    /// Whether it has something that the run has not been told yet.
+    /// Whether the field holds input that has not been applied to the run yet.
     is_busy: Cell<bool>,
 }
 
@@ -33,7 +33,7 @@ fn editors(store: &Store) -> Vec<Editor> {
 }
 
 impl Line {
-    /// Tells the run what was typed, and lets it play, so that the edit travels.
+    /// Applies the user's edit to the run, and starts playback so that it is replicated.
     fn tell(&self, store: &Store, place: usize) -> Option<()> {
         let (editor, value) = (editors(store).into_iter().nth(place)?, self.input.cast::<HtmlInputElement>()?.value());
         let shown = self.shown.borrow().clone();
@@ -49,12 +49,12 @@ impl Line {
         self.show(editors(store).get(place)?.text())
     }
 
-    /// Puts a text into the field; the caret stays behind its letter.
+    /// Writes a text into the field, keeping the caret after the same character.
     fn show(&self, text: String) -> Option<()> {
         let input = self.input.cast::<HtmlInputElement>().filter(|_| !self.is_busy.get())?;
         let old = input.value();
         if old != text {
-            // A field counts in UTF-16.
+            // Selection offsets are in UTF-16 code units.
             let change = Change::between(&old, &text);
             let [start, end] = [input.selection_start(), input.selection_end()].map(|units| {
                 let before = char::decode_utf16(old.encode_utf16().take(units.ok().flatten().unwrap_or(0) as usize));
@@ -62,7 +62,7 @@ impl Line {
                     .unwrap_or(0)
             });
             input.set_value(&text);
-            // Safari gives the focus to a field whose selection is set.
+            // Safari focuses a field when its selection is set.
             if input.matches(":focus").unwrap_or(false) {
                 input.set_selection_range(start, end).ok()?;
             }

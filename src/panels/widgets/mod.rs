@@ -1,4 +1,4 @@
-//! What a protocol shows above its board.
+//! The widgets that a protocol shows above its board.
 
 mod editors;
 mod paste;
@@ -12,7 +12,7 @@ use editors::Editors;
 use std::fmt::Write;
 use yew::prelude::*;
 
-/// One of them.
+/// Renders a widget.
 pub(crate) fn exhibit(store: &Store, exhibit: &Exhibit) -> Html {
     match exhibit {
         Exhibit::Plot(drawn) => plot(store, drawn),
@@ -31,7 +31,7 @@ pub(crate) fn exhibit(store: &Store, exhibit: &Exhibit) -> Html {
     }
 }
 
-/// What is offered takes time, so that the run plays.
+/// Returns a callback that applies a statement and starts playback, because its effects take time.
 fn offer(store: &Store, statement: String) -> Callback<MouseEvent> {
     store.callback(move |store, _| {
         store.edit(EditCommand::Statement(statement.clone()));
@@ -69,7 +69,7 @@ fn join(store: &Store, [mine, theirs, merged]: &[Field; 3]) -> Html {
 }
 
 fn plot(store: &Store, plot: &Plot) -> Html {
-    // One path for each pen and tone: a tree has two thousand lines.
+    // Merge lines into one path per pen and tone, because a tree has two thousand of them.
     let mut paths: Vec<(Pen, Tone, String)> = Vec::new();
     for (pen, tone, points) in &plot.lines {
         let place = paths.iter().position(|known| (known.0, known.1) == (*pen, *tone)).unwrap_or_else(|| {

@@ -1,4 +1,4 @@
-//! A field for a text of the reader's own, which becomes a statement.
+//! A field whose text becomes the argument of a scenario statement.
 
 use super::offer;
 use crate::i18n::count;
@@ -10,7 +10,7 @@ use consistory_session::typing::one_line;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// The field with its button. Yew does not own its value, so that the run can play while somebody types.
+/// Renders the field and its button. The field is uncontrolled, so that the run can play while the user types.
 pub(super) fn field(store: &Store, says: &'static str, keyword: &'static str, most: usize) -> Html {
     let node = NodeRef::default();
     let onclick = {

@@ -9,7 +9,7 @@ use consistory_session::cap::{Cap, Sides};
 use yew::prelude::*;
 
 /// The measurements of a run whose network was partitioned.
-pub(super) struct Measured<'a> {
+pub(super) struct CapMeasurement<'a> {
     pub(super) name: &'a Text,
     /// The names of its clients.
     pub(super) clients: &'a [(ProcessId, String)],
@@ -17,7 +17,7 @@ pub(super) struct Measured<'a> {
     pub(super) sides: Sides,
 }
 
-const CORNERS: [(&str, &str); 4] = [
+const QUADRANTS: [(&str, &str); 4] = [
     ("consistent", "versus.cap.consistent"),
     ("both", "versus.cap.both"),
     ("neither", "versus.cap.neither"),
@@ -25,7 +25,7 @@ const CORNERS: [(&str, &str); 4] = [
 ];
 
 /// Renders the four quadrants, or nothing until a client has sent a request during a partition.
-pub(super) fn corners(store: &Store, runs: &[Measured<'_>]) -> Html {
+pub(super) fn quadrants(store: &Store, runs: &[CapMeasurement<'_>]) -> Html {
     if runs.iter().all(|run| run.cap.asked == 0) {
         return Html::default();
     }
@@ -33,7 +33,7 @@ pub(super) fn corners(store: &Store, runs: &[Measured<'_>]) -> Html {
         <>
             { subtitle(store, "versus.cap.title") }
             <div class="cap">
-                for (id, name) in CORNERS {
+                for (id, name) in QUADRANTS {
                     <div class="cap-corner" role="group" aria-label={store.word(name)}>
                         <p class="cap-name">{ store.word(name) }</p>
                         { for runs.iter().filter(|run| run.cap.id() == id).map(|run| line(store, run)) }
@@ -45,15 +45,16 @@ pub(super) fn corners(store: &Store, runs: &[Measured<'_>]) -> Html {
     }
 }
 
-fn line(store: &Store, run: &Measured<'_>) -> Html {
+fn line(store: &Store, run: &CapMeasurement<'_>) -> Html {
     let side = |(id, name): &(ProcessId, String)| {
-        run.sides.clients.get(id).map(|[answered, asked]| format!("{name} {answered}/{asked}"))
+        run.sides.clients.get(id).map(|[responses, requests]| format!("{name} {responses}/{requests}"))
     };
     let sides = Arg::Plain(run.clients.iter().filter_map(side).collect::<Vec<_>>().join(" · "));
-    let [calm, divided] = run
+    let [connected, partitioned] = run
         .sides
         .latencies
         .map(|time| Arg::Plain(time.map_or_else(|| "–".to_owned(), |time| milliseconds(store.language(), time))));
-    let figures = Text::key("versus.cap.figures").with("sides", sides).with("calm", calm).with("divided", divided);
+    let figures =
+        Text::key("versus.cap.figures").with("sides", sides).with("calm", connected).with("divided", partitioned);
     html! { <p class="cap-run"><strong>{ store.text(run.name) }</strong><br />{ store.text(&figures) }</p> }
 }

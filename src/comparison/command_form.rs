@@ -8,7 +8,7 @@ use consistory_session::{Command, EditCommand, Problem, Topics};
 use yew::prelude::*;
 
 /// The commands, with the keys of their labels.
-const ACTS: [(&str, &str); 12] = [
+const COMMANDS: [(&str, &str); 12] = [
     ("crash", "versus.crash"),
     ("restart", "versus.restart"),
     ("pause", "versus.pause"),
@@ -24,12 +24,12 @@ const ACTS: [(&str, &str); 12] = [
 ];
 
 /// The statement for random fault injection that a protocol should survive.
-const STORM: &str = "storm faults=20 every=200ms..600ms lasting=200ms..900ms spare=majority";
+const FAULT_INJECTION: &str = "storm faults=20 every=200ms..600ms lasting=200ms..900ms spare=majority";
 
 /// The values of the form.
 #[derive(Clone, PartialEq)]
 struct Draft {
-    act: &'static str,
+    command: &'static str,
     node: String,
     other: String,
 }
@@ -70,8 +70,8 @@ impl Nodes {
 }
 
 /// Returns the number of nodes that a command takes.
-fn named(act: &str) -> usize {
-    match act {
+fn node_count(command: &str) -> usize {
+    match command {
         "crash" | "restart" | "pause" | "resume" | "halves" => 1,
         "cut" => 2,
         _ => 0,
@@ -81,11 +81,11 @@ fn named(act: &str) -> usize {
 /// Returns the statement that separates a majority, starting at `node`, from the rest. Clients alternate between the
 /// sides.
 fn halves(node: &str, nodes: &[String], clients: &[String]) -> String {
-    let mut around: Vec<&str> = nodes.iter().map(String::as_str).collect();
-    let place = around.iter().position(|name| *name == node).unwrap_or(0);
-    around.rotate_left(place);
-    let majority = around.len() / 2 + 1;
-    let (one, other) = around.split_at(majority.min(around.len()));
+    let mut rotated: Vec<&str> = nodes.iter().map(String::as_str).collect();
+    let index = rotated.iter().position(|name| *name == node).unwrap_or(0);
+    rotated.rotate_left(index);
+    let majority = rotated.len() / 2 + 1;
+    let (one, other) = rotated.split_at(majority.min(rotated.len()));
     let sides = [one, other].into_iter().filter(|side| !side.is_empty());
     let count = sides.clone().count();
     let groups = sides.enumerate().map(|(number, side)| {
@@ -98,24 +98,24 @@ fn halves(node: &str, nodes: &[String], clients: &[String]) -> String {
 }
 
 /// Returns the statement for the form's values.
-fn statement(filled: &Draft, nodes: &Nodes) -> String {
-    let Draft { act, node, other } = filled;
-    match *act {
+fn statement(draft: &Draft, nodes: &Nodes) -> String {
+    let Draft { command, node, other } = draft;
+    match *command {
         "halves" => halves(node, &nodes.common, &nodes.clients),
-        "storm" => STORM.to_owned(),
+        "storm" => FAULT_INJECTION.to_owned(),
         "cut" => format!("cut {node} -- {other}"),
-        _ if named(act) == 1 => format!("{act} {node}"),
-        _ => (*act).to_owned(),
+        _ if node_count(command) == 1 => format!("{command} {node}"),
+        _ => (*command).to_owned(),
     }
 }
 
 /// Replaces node names that the current runs do not have with the first ones that they do.
-fn with_valid_nodes(filled: Draft, nodes: &Nodes) -> Draft {
-    let list = if filled.act == "halves" { &nodes.common } else { &nodes.all };
-    let or = |name: String, place: usize| {
-        if list.contains(&name) { name } else { list.get(place).or(list.first()).cloned().unwrap_or_default() }
+fn with_valid_nodes(draft: Draft, nodes: &Nodes) -> Draft {
+    let list = if draft.command == "halves" { &nodes.common } else { &nodes.all };
+    let or = |name: String, index: usize| {
+        if list.contains(&name) { name } else { list.get(index).or(list.first()).cloned().unwrap_or_default() }
     };
-    Draft { act: filled.act, node: or(filled.node, 0), other: or(filled.other, 1) }
+    Draft { command: draft.command, node: or(draft.node, 0), other: or(draft.other, 1) }
 }
 
 fn field(
@@ -126,11 +126,11 @@ fn field(
     chosen: &str,
     fill: fn(&mut Draft, String),
 ) -> Html {
-    let filled = state.clone();
+    let draft = state.clone();
     let onchange = Callback::from(move |event: Event| {
-        let mut changed = (*filled).clone();
+        let mut changed = (*draft).clone();
         fill(&mut changed, entered(&event));
-        filled.set(changed);
+        draft.set(changed);
     });
     html! {
         <div key={id} class="order-field">
@@ -140,21 +140,23 @@ fn field(
     }
 }
 
-fn fields(store: &Store, state: &UseStateHandle<Draft>, filled: &Draft, nodes: &Nodes) -> Vec<Html> {
+fn fields(store: &Store, state: &UseStateHandle<Draft>, draft: &Draft, nodes: &Nodes) -> Vec<Html> {
     let same = |name: &String| (name.clone(), name.clone());
-    let whom = if filled.act == "halves" { &nodes.common } else { &nodes.all };
-    let whom = || whom.iter().map(same).collect::<Vec<_>>();
-    let acts = ACTS.iter().map(|(act, key)| ((*act).to_owned(), store.word(key))).collect();
-    let mut fields = vec![field(store, state, ("versus-act", "versus.what"), acts, filled.act, |filled, value| {
-        filled.act = ACTS.iter().map(|(act, _)| *act).find(|act| *act == value).unwrap_or(ACTS[0].0);
-    })];
-    if named(filled.act) > 0 {
-        let fill = |filled: &mut Draft, name| filled.node = name;
-        fields.push(field(store, state, ("versus-node", "versus.node"), whom(), &filled.node, fill));
+    let candidates = if draft.command == "halves" { &nodes.common } else { &nodes.all };
+    let candidates = || candidates.iter().map(same).collect::<Vec<_>>();
+    let commands = COMMANDS.iter().map(|(command, key)| ((*command).to_owned(), store.word(key))).collect();
+    let mut fields =
+        vec![field(store, state, ("versus-act", "versus.what"), commands, draft.command, |draft, value| {
+            draft.command =
+                COMMANDS.iter().map(|(command, _)| *command).find(|command| *command == value).unwrap_or(COMMANDS[0].0);
+        })];
+    if node_count(draft.command) > 0 {
+        let fill = |draft: &mut Draft, name| draft.node = name;
+        fields.push(field(store, state, ("versus-node", "versus.node"), candidates(), &draft.node, fill));
     }
-    if named(filled.act) > 1 {
-        let fill = |filled: &mut Draft, name| filled.other = name;
-        fields.push(field(store, state, ("versus-other", "versus.other"), whom(), &filled.other, fill));
+    if node_count(draft.command) > 1 {
+        let fill = |draft: &mut Draft, name| draft.other = name;
+        fields.push(field(store, state, ("versus-other", "versus.other"), candidates(), &draft.other, fill));
     }
     fields
 }
@@ -163,26 +165,26 @@ fn fields(store: &Store, state: &UseStateHandle<Draft>, filled: &Draft, nodes: &
 #[component]
 pub(super) fn CommandForm() -> Html {
     let store = &use_store(Watch::topics(Topics::DIALS));
-    let state = use_state_eq(|| Draft { act: ACTS[0].0, node: String::new(), other: String::new() });
-    let refused = use_state_eq(|| None::<Problem>);
+    let state = use_state_eq(|| Draft { command: COMMANDS[0].0, node: String::new(), other: String::new() });
+    let error = use_state_eq(|| None::<Problem>);
     let nodes = Nodes::of(store);
-    let filled = with_valid_nodes((*state).clone(), &nodes);
-    let act = {
-        let said = statement(&filled, &nodes);
-        let refused = refused.setter();
+    let draft = with_valid_nodes((*state).clone(), &nodes);
+    let onclick = {
+        let text = statement(&draft, &nodes);
+        let error = error.setter();
         store.callback(move |store, _: MouseEvent| {
-            let edit = EditCommand::Statement(said.clone());
-            refused.set(store.try_apply(Command::Edit(edit)).err());
+            let edit = EditCommand::Statement(text.clone());
+            error.set(store.try_apply(Command::Edit(edit)).err());
         })
     };
-    let problem = refused.as_ref().map(|problem| store.text(&problem.text));
-    let is_possible = filled.act != "cut" || filled.node != filled.other;
+    let problem = error.as_ref().map(|problem| store.text(&problem.text));
+    let is_possible = draft.command != "cut" || draft.node != draft.other;
     html! {
         <div role="group" aria-label={store.word("versus.act")}>
             { subtitle(store, "versus.act") }
-            <div class="order-fields">{ for fields(store, &state, &filled, &nodes) }</div>
+            <div class="order-fields">{ for fields(store, &state, &draft, &nodes) }</div>
             <p class="field-problem" aria-live="polite">{ problem }</p>
-            <div class="actions">{ main_button(store, "versus.do", is_possible, None, act) }</div>
+            <div class="actions">{ main_button(store, "versus.do", is_possible, None, onclick) }</div>
         </div>
     }
 }
@@ -196,24 +198,24 @@ mod tests {
         Nodes { all: owned(nodes), common: owned(nodes), clients: owned(clients) }
     }
 
-    fn say(act: &'static str, node: &str, other: &str) -> String {
+    fn build(command: &'static str, node: &str, other: &str) -> String {
         let nodes = nodes(&["n1", "n2", "n3", "n4", "n5"], &["c1", "c2"]);
-        statement(&Draft { act, node: node.to_owned(), other: other.to_owned() }, &nodes)
+        statement(&Draft { command, node: node.to_owned(), other: other.to_owned() }, &nodes)
     }
 
     #[test]
-    fn the_form_says_statements() {
-        assert_eq!(say("crash", "n2", "n1"), "crash n2");
-        assert_eq!(say("cut", "n2", "n1"), "cut n2 -- n1");
-        assert_eq!(say("halves", "n4", ""), "partition {n4 n5 n1 c1} {n2 n3 c2}");
-        assert_eq!(say("heal all", "n4", ""), "heal all");
-        assert_eq!(say("adversary on", "n4", ""), "adversary on");
-        assert!(say("storm", "", "").starts_with("storm faults=20 "));
+    fn form_builds_statements() {
+        assert_eq!(build("crash", "n2", "n1"), "crash n2");
+        assert_eq!(build("cut", "n2", "n1"), "cut n2 -- n1");
+        assert_eq!(build("halves", "n4", ""), "partition {n4 n5 n1 c1} {n2 n3 c2}");
+        assert_eq!(build("heal all", "n4", ""), "heal all");
+        assert_eq!(build("adversary on", "n4", ""), "adversary on");
+        assert!(build("storm", "", "").starts_with("storm faults=20 "));
     }
 
     #[test]
-    fn a_single_node_stands_alone() {
-        let filled = Draft { act: "halves", node: "n1".to_owned(), other: String::new() };
-        assert_eq!(statement(&filled, &nodes(&["n1"], &["c1"])), "partition {n1}");
+    fn halves_of_one_node_are_one_group() {
+        let draft = Draft { command: "halves", node: "n1".to_owned(), other: String::new() };
+        assert_eq!(statement(&draft, &nodes(&["n1"], &["c1"])), "partition {n1}");
     }
 }

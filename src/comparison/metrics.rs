@@ -1,7 +1,7 @@
 //! The metrics of all runs, with a column for each. The best value in a row has a star and a label for screen readers.
 //! Verdicts are computed outside of rendering, so that they delay no frame.
 
-use super::cap::{Measured, corners};
+use super::cap::{CapMeasurement, quadrants};
 use crate::i18n::{milliseconds, number};
 use crate::store::Store;
 use crate::ui::elements::subtitle;
@@ -20,7 +20,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The label keys of [`ROWS`].
-const NAMES: [&str; ROWS.len()] = [
+const ROW_LABELS: [&str; ROWS.len()] = [
     "compare.ok",
     "compare.failed",
     "compare.unknown",
@@ -41,7 +41,7 @@ const PAUSE_MS: u32 = 400;
 /// A client history and the checker's verdicts on it.
 #[derive(Clone, PartialEq)]
 struct CheckedHistory {
-    seen: Rc<ClientHistory>,
+    history: Rc<ClientHistory>,
     verdicts: Rc<Verdicts>,
 }
 
@@ -50,7 +50,7 @@ struct Column {
     name: Text,
     figures: Figures,
     clients: Vec<(ProcessId, String)>,
-    seen: Rc<ClientHistory>,
+    history: Rc<ClientHistory>,
 }
 
 fn columns(store: &Store) -> Vec<Column> {
@@ -58,9 +58,9 @@ fn columns(store: &Store) -> Vec<Column> {
         let Some(contest) = session.as_contest() else { return Vec::new() };
         let column = |entry: &Entry| {
             let run = entry.session.borrow();
-            let seen = ClientHistory::of(run.turns(), run.object(), &run.fault_turns());
+            let history = ClientHistory::of(run.turns(), run.object(), &run.fault_turns());
             let clients = run.scene().clients.iter().map(|client| (client.id, client.name.clone())).collect();
-            Column { clients, name: entry.name.clone(), figures: Figures::of(&**run), seen: Rc::new(seen) }
+            Column { clients, name: entry.name.clone(), figures: Figures::of(&**run), history: Rc::new(history) }
         };
         contest.entries().iter().map(column).collect()
     })
@@ -76,7 +76,7 @@ fn figure(store: &Store, row: &Row, figures: &Figures) -> String {
 }
 
 /// Joins names with the language's separator.
-fn joined(store: &Store, names: &[Text]) -> String {
+fn join_names(store: &Store, names: &[Text]) -> String {
     if names.is_empty() {
         return store.word("compare.none");
     }
@@ -93,11 +93,11 @@ fn row(store: &Store, name: &'static str, cells: Vec<Html>) -> Html {
     }
 }
 
-fn numbers(store: &Store, (row_of, name): (&Row, &'static str), figures: &[Figures]) -> Html {
-    let cell = |(place, (of, is_best)): (usize, (&Figures, bool))| {
+fn number_row(store: &Store, (metric, name): (&Row, &'static str), figures: &[Figures]) -> Html {
+    let cell = |(index, (run_figures, is_best)): (usize, (&Figures, bool))| {
         html! {
-            <td key={place} class={classes!("versus-number", is_best.then_some("versus-best"))}>
-                { figure(store, row_of, of) }
+            <td key={index} class={classes!("versus-number", is_best.then_some("versus-best"))}>
+                { figure(store, metric, run_figures) }
                 if is_best {
                     <span class="versus-star" aria-hidden="true">{ "★" }</span>
                     <span class="sr-only">{ ", " }{ store.word("versus.best") }</span>
@@ -105,12 +105,12 @@ fn numbers(store: &Store, (row_of, name): (&Row, &'static str), figures: &[Figur
             </td>
         }
     };
-    row(store, name, figures.iter().zip(best(row_of, figures)).enumerate().map(cell).collect())
+    row(store, name, figures.iter().zip(best(metric, figures)).enumerate().map(cell).collect())
 }
 
-fn words(store: &Store, name: &'static str, said: Vec<String>) -> Html {
-    let cell = |(place, said): (usize, String)| html! { <td key={place}>{ said }</td> };
-    row(store, name, said.into_iter().enumerate().map(cell).collect())
+fn text_row(store: &Store, name: &'static str, text: Vec<String>) -> Html {
+    let cell = |(index, text): (usize, String)| html! { <td key={index}>{ text }</td> };
+    row(store, name, text.into_iter().enumerate().map(cell).collect())
 }
 
 /// Returns the latest verdicts on each run, which may lag behind its history. Checks one history at a time, each in a task
@@ -128,11 +128,11 @@ fn use_verdicts(store: &Store, histories: Vec<Rc<ClientHistory>>) -> Vec<Option<
     use_effect({
         let (store, mut known) = (store.clone(), known.clone());
         move || {
-            let is_stale = |(index, seen): &(usize, &Rc<ClientHistory>)| {
-                !seen.operations.is_empty() && known[*index].as_ref().is_none_or(|known| known.seen != **seen)
+            let is_stale = |(index, history): &(usize, &Rc<ClientHistory>)| {
+                !history.operations.is_empty() && known[*index].as_ref().is_none_or(|known| known.history != **history)
             };
             let stale = histories.iter().enumerate().cycle().skip(next.get()).take(histories.len()).find(is_stale);
-            let Some((index, seen)) = stale.map(|(index, seen)| (index, seen.clone())) else { return };
+            let Some((index, history)) = stale.map(|(index, history)| (index, history.clone())) else { return };
             if is_checking.replace(true) {
                 return;
             }
@@ -142,7 +142,7 @@ fn use_verdicts(store: &Store, histories: Vec<Rc<ClientHistory>>) -> Vec<Option<
                 is_checking.set(false);
                 // Another comparison may have been opened in the meantime.
                 if store.run_id() == run {
-                    known[index] = Some(CheckedHistory { verdicts: Rc::new(judge_clients(&seen)), seen });
+                    known[index] = Some(CheckedHistory { verdicts: Rc::new(judge_clients(&history)), history });
                 }
                 checked.set((run, known));
             };
@@ -152,17 +152,17 @@ fn use_verdicts(store: &Store, histories: Vec<Rc<ClientHistory>>) -> Vec<Option<
     known
 }
 
-fn strongest(store: &Store, judged: Option<&CheckedHistory>, seen: &ClientHistory) -> String {
-    match judged {
-        _ if seen.operations.is_empty() => store.word("compare.none"),
-        Some(judged) => joined(store, &judged.verdicts.strongest),
+fn strongest(store: &Store, result: Option<&CheckedHistory>, history: &ClientHistory) -> String {
+    match result {
+        _ if history.operations.is_empty() => store.word("compare.none"),
+        Some(result) => join_names(store, &result.verdicts.strongest),
         None => store.word("compare.judging"),
     }
 }
 
 /// Describes which CAP guarantees a run kept during a partition.
-fn divided(store: &Store, judged: Option<&CheckedHistory>) -> String {
-    let cap = judged.and_then(|CheckedHistory { seen, verdicts }| Cap::of(seen, verdicts));
+fn cap_summary(store: &Store, result: Option<&CheckedHistory>) -> String {
+    let cap = result.and_then(|CheckedHistory { history, verdicts }| Cap::of(history, verdicts));
     cap.map_or_else(|| store.word("compare.none"), |cap| store.text(&cap.text()))
 }
 
@@ -173,44 +173,47 @@ pub(super) fn MetricsTable() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED));
     let columns = columns(store);
     let figures: Vec<Figures> = columns.iter().map(|column| column.figures.clone()).collect();
-    let checked = use_verdicts(store, columns.iter().map(|column| column.seen.clone()).collect());
-    let strongest =
-        columns.iter().zip(&checked).map(|(column, judged)| strongest(store, judged.as_ref(), &column.seen)).collect();
-    let divided = checked.iter().map(|judged| divided(store, judged.as_ref())).collect();
-    let measured = columns.iter().zip(&checked).filter_map(|(Column { name, clients, .. }, judged)| {
-        let CheckedHistory { seen, verdicts } = judged.as_ref()?;
-        Some(Measured { name, clients, cap: Cap::of(seen, verdicts)?, sides: Sides::of(seen)? })
+    let checked = use_verdicts(store, columns.iter().map(|column| column.history.clone()).collect());
+    let strongest = columns
+        .iter()
+        .zip(&checked)
+        .map(|(column, result)| strongest(store, result.as_ref(), &column.history))
+        .collect();
+    let cap_summary = checked.iter().map(|result| cap_summary(store, result.as_ref())).collect();
+    let measured = columns.iter().zip(&checked).filter_map(|(Column { name, clients, .. }, result)| {
+        let CheckedHistory { history, verdicts } = result.as_ref()?;
+        Some(CapMeasurement { name, clients, cap: Cap::of(history, verdicts)?, sides: Sides::of(history)? })
     });
     let has_clients = columns.iter().any(|column| !column.clients.is_empty());
-    let violated = figures.iter().map(|of| joined(store, &of.violated)).collect();
-    let given_up = figures.iter().map(|of| joined(store, &of.given_up)).collect();
+    let violated = figures.iter().map(|run_figures| join_names(store, &run_figures.violated)).collect();
+    let given_up = figures.iter().map(|run_figures| join_names(store, &run_figures.given_up)).collect();
     html! {
         <section class="versus-figures">
-            { corners(store, &measured.collect::<Vec<_>>()) }
+            { quadrants(store, &measured.collect::<Vec<_>>()) }
             { subtitle(store, "versus.figures") }
             <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("versus.figures")}>
                 <table class="compare-table versus-table">
                     <thead>
                         <tr>
                             <th scope="col">{ store.word("compare.figure") }</th>
-                            for (place, column) in columns.iter().enumerate() {
-                                <th key={place} scope="col">{ store.text(&column.name) }</th>
+                            for (index, column) in columns.iter().enumerate() {
+                                <th key={index} scope="col">{ store.text(&column.name) }</th>
                             }
                         </tr>
                     </thead>
                     <tbody>
                         for row in own_rows(&figures) {
-                            { words(store, row[0].name, row.iter().map(|figure| store.text(&figure.shown())).collect()) }
+                            { text_row(store, row[0].name, row.iter().map(|figure| store.text(&figure.shown())).collect()) }
                         }
-                        for pair in ROWS.iter().zip(NAMES).filter(|(row, _)| has_clients || ["messages", "bytes"].contains(&row.id)) {
-                            { numbers(store, pair, &figures) }
+                        for pair in ROWS.iter().zip(ROW_LABELS).filter(|(row, _)| has_clients || ["messages", "bytes"].contains(&row.id)) {
+                            { number_row(store, pair, &figures) }
                         }
                         if has_clients {
-                            { words(store, "compare.strongest", strongest) }
-                            { words(store, "versus.divided", divided) }
+                            { text_row(store, "compare.strongest", strongest) }
+                            { text_row(store, "versus.divided", cap_summary) }
                         }
-                        { words(store, "compare.violated", violated) }
-                        { words(store, "versus.given-up", given_up) }
+                        { text_row(store, "compare.violated", violated) }
+                        { text_row(store, "versus.given-up", given_up) }
                     </tbody>
                 </table>
             </div>

@@ -33,15 +33,15 @@ struct EntryInfo {
     left_out: usize,
 }
 
-fn known(store: &Store) -> Vec<EntryInfo> {
+fn entry_infos(store: &Store) -> Vec<EntryInfo> {
     store.read(|session| {
         let Some(contest) = session.as_contest() else { return Vec::new() };
-        let known = contest.entries().iter().map(|entry| EntryInfo {
+        let infos = contest.entries().iter().map(|entry| EntryInfo {
             name: entry.name.clone(),
             session: Rc::clone(&entry.session),
             left_out: entry.left_out,
         });
-        known.collect()
+        infos.collect()
     })
 }
 
@@ -50,7 +50,7 @@ fn known(store: &Store) -> Vec<EntryInfo> {
 pub(crate) fn ComparisonView() -> Html {
     // Opening a run or editing it notifies every topic.
     let store = &use_store(Watch::topics(Topics::DIALS));
-    let entries = known(store);
+    let entries = entry_infos(store);
     let sides = use_memo(store.run_id(), |_| {
         let side =
             |(index, entry): (usize, &EntryInfo)| Side::new(store, index, entry.name.clone(), entry.session.clone());
@@ -127,31 +127,31 @@ fn head(store: &Store) -> Html {
 
 /// Renders the shared script. Clicking a command moves the cursor to its time.
 fn script(store: &Store) -> Html {
-    let acts: Vec<(Time, String)> = store.read(|session| {
+    let commands: Vec<(Time, String)> = store.read(|session| {
         let Some(contest) = session.as_contest() else { return Vec::new() };
         // The narration is already shown above.
-        let done = contest.contest().script.iter().filter(|act| !act.statement.starts_with("say "));
-        done.map(|act| (act.at, act.statement.clone())).collect()
+        let scripted = contest.contest().script.iter().filter(|command| !command.statement.starts_with("say "));
+        scripted.map(|command| (command.at, command.statement.clone())).collect()
     });
     let line = |(at, statement): &(Time, String)| {
-        let words = html! {
+        let content = html! {
             <>
                 <span class="event-time">{ milliseconds(store.language(), *at) }</span>
                 <code class="versus-statement">{ statement.clone() }</code>
             </>
         };
         let go = store.action(Action::Navigate(Command::Seek { to: *at }));
-        line_button("line-button event-button", Some(store.word("feed.go")), None, words, go)
+        line_button("line-button event-button", Some(store.word("feed.go")), None, content, go)
     };
     html! {
         <>
             { subtitle(store, "versus.script") }
             <ol class="events">
-                for (position, act) in acts.iter().enumerate() {
-                    <li key={position} class="event">{ line(act) }</li>
+                for (position, command) in commands.iter().enumerate() {
+                    <li key={position} class="event">{ line(command) }</li>
                 }
             </ol>
-            if acts.is_empty() {
+            if commands.is_empty() {
                 <p class="empty">{ store.word("versus.script-empty") }</p>
             }
         </>

@@ -23,19 +23,19 @@ pub(super) struct Side {
 
 impl Side {
     /// Creates the side for the run at `index` in the comparison. Its store follows `leader`.
-    pub(super) fn new(leader: &Store, place: usize, name: Text, session: Shared) -> Self {
-        let store = Store::following(leader, session, edit_handler(leader, place));
+    pub(super) fn new(leader: &Store, index: usize, name: Text, session: Shared) -> Self {
+        let store = Store::following(leader, session, edit_handler(leader, index));
         let subscriptions = [
             follow_topics(leader, &store),
             follow_settings(leader, &store),
-            pass_dialogs_on(leader, &store),
+            forward_dialogs(leader, &store),
             {
-                let own = store.clone();
-                leader.clock().subscribe_frames(move |now| own.clock().notify_frame(now))
+                let follower = store.clone();
+                leader.clock().subscribe_frames(move |now| follower.clock().notify_frame(now))
             },
             {
-                let own = store.clone();
-                leader.clock().subscribe_ticks(move |now| own.clock().notify_tick(now))
+                let follower = store.clone();
+                leader.clock().subscribe_ticks(move |now| follower.clock().notify_tick(now))
             },
         ];
         Self { name, store, _subscriptions: subscriptions }
@@ -47,19 +47,19 @@ impl Side {
     }
 
     /// Renders the side. `skipped` is the number of scripted commands that the run could not apply.
-    pub(super) fn view(&self, leader: &Store, place: usize, left_out: usize) -> Html {
-        let heading = format!("versus-run-{place}");
-        let missing = Text::key("versus.left-out").with("count", count(left_out));
+    pub(super) fn view(&self, leader: &Store, index: usize, skipped: usize) -> Html {
+        let heading = format!("versus-run-{index}");
+        let missing = Text::key("versus.left-out").with("count", count(skipped));
         html! {
             // A new key remounts the cluster view with the new store.
-            <section key={format!("{}-{place}", leader.run_id())} class="versus-run" aria-labelledby={heading.clone()}>
+            <section key={format!("{}-{index}", leader.run_id())} class="versus-run" aria-labelledby={heading.clone()}>
                 <div class="versus-run-head">
                     <h2 id={heading.clone()} class="versus-run-title">{ leader.text(&self.name) }</h2>
-                    if left_out > 0 {
+                    if skipped > 0 {
                         <span class="versus-left-out">{ leader.text(&missing) }</span>
                     }
                     <ContextProvider<Store> context={self.store.clone()}><SideClock /></ContextProvider<Store>>
-                    { self.alone(leader, &heading) }
+                    { self.standalone_link(leader, &heading) }
                 </div>
                 <div class="versus-stage">
                     <ContextProvider<Store> context={self.store.clone()}>{ self.cluster_view() }</ContextProvider<Store>>
@@ -79,7 +79,7 @@ impl Side {
 
     /// Renders a link that opens this run alone. Its URL is set on click, because keeping it current would encode the
     /// run at every step.
-    fn alone(&self, leader: &Store, heading: &str) -> Html {
+    fn standalone_link(&self, leader: &Store, heading: &str) -> Html {
         let store = self.store.clone();
         let onclick = leader.callback(move |leader, event: MouseEvent| {
             let link = store.read(|session| session.link(ViewState::default(), codec()));
@@ -102,12 +102,12 @@ impl Side {
 }
 
 /// Returns a handler that applies an edit on one side to all runs, using that side's process names.
-fn edit_handler(leader: &Store, place: usize) -> EditHandler {
+fn edit_handler(leader: &Store, index: usize) -> EditHandler {
     let leader = leader.downgrade();
     Rc::new(move |edit: EditCommand| {
         let Some(leader) = leader.upgrade() else { return };
-        let said = leader.read(|session| session.as_contest().map(|contest| contest.statements(place, &edit)));
-        match said {
+        let translated = leader.read(|session| session.as_contest().map(|contest| contest.statements(index, &edit)));
+        match translated {
             Some(Ok(statements)) => {
                 for statement in statements {
                     leader.edit(EditCommand::Statement(statement));
@@ -120,46 +120,48 @@ fn edit_handler(leader: &Store, place: usize) -> EditHandler {
 }
 
 /// Forwards the comparison's topics to the store of one run. If that run has not advanced, forwards only the timeline.
-fn follow_topics(leader: &Store, own: &Store) -> Subscription {
-    let own = own.clone();
-    let seen = Cell::new(own.read(|session| session.step()));
+fn follow_topics(leader: &Store, follower: &Store) -> Subscription {
+    let follower = follower.clone();
+    let last_step = Cell::new(follower.read(|session| session.step()));
     leader.subscribe_topics(move |topics: Topics| {
-        let is_another = topics.has(Topics::DIALS);
-        if is_another {
-            own.clear_caches();
+        let is_new_run = topics.has(Topics::DIALS);
+        if is_new_run {
+            follower.clear_caches();
         }
-        let step = own.read(|session| session.step());
-        let stands = seen.replace(step) == step && !is_another;
-        own.notify_topics(if stands { Topics(topics.0 & Topics::TIMELINE.0) } else { topics });
+        let step = follower.read(|session| session.step());
+        let is_unchanged = last_step.replace(step) == step && !is_new_run;
+        follower.notify_topics(if is_unchanged { Topics(topics.0 & Topics::TIMELINE.0) } else { topics });
     })
 }
 
-fn follow_settings(leader: &Store, own: &Store) -> Subscription {
-    let (own, of) = (own.clone(), leader.downgrade());
+fn follow_settings(leader: &Store, follower: &Store) -> Subscription {
+    let (follower, weak) = (follower.clone(), leader.downgrade());
     leader.subscribe_settings(move || {
-        if let Some(leader) = of.upgrade() {
-            own.adopt_settings(leader.settings());
+        if let Some(leader) = weak.upgrade() {
+            follower.adopt_settings(leader.settings());
         }
     })
 }
 
 /// Opens dialogs that a side requests in the page's store instead, because they apply to all runs.
-fn pass_dialogs_on(leader: &Store, own: &Store) -> Subscription {
-    let (leader, of) = (leader.downgrade(), own.downgrade());
-    own.subscribe_view(move || {
-        let (Some(leader), Some(own)) = (leader.upgrade(), of.upgrade()) else { return };
-        let (dialog, selection) = own.read_view(|view| (view.dialog, view.selection));
+fn forward_dialogs(leader: &Store, follower: &Store) -> Subscription {
+    let (leader, weak) = (leader.downgrade(), follower.downgrade());
+    follower.subscribe_view(move || {
+        let (Some(leader), Some(follower)) = (leader.upgrade(), weak.upgrade()) else { return };
+        let (dialog, selection) = follower.read_view(|view| (view.dialog, view.selection));
         let Some(dialog) = dialog else { return };
-        own.update_view(ViewChange::CloseDialog);
-        leader.update_view(ViewChange::Select(selection.and_then(|selection| same(&own, &leader, selection))));
+        follower.update_view(ViewChange::CloseDialog);
+        leader.update_view(ViewChange::Select(
+            selection.and_then(|selection| same_process(&follower, &leader, selection)),
+        ));
         leader.update_view(ViewChange::Open(dialog));
     })
 }
 
 /// Returns the process with the same name in another run.
-fn same(own: &Store, other: &Store, selection: Selection) -> Option<Selection> {
+fn same_process(follower: &Store, other: &Store, selection: Selection) -> Option<Selection> {
     let Selection::Process(id) = selection else { return None };
-    let name = own.process_name(id);
+    let name = follower.process_name(id);
     let scene = other.read(|session| session.scene());
     let card = scene.cards.iter().find(|card| card.name == name).map(|card| card.id);
     let client = scene.clients.iter().find(|client| client.name == name).map(|client| client.id);

@@ -7,32 +7,32 @@ pub(crate) fn base() -> String {
 }
 
 /// Returns a link with the fragment moved into the query, for chat applications that truncate URLs at `#`.
-pub(crate) fn for_chats(base: &str, fragment: &str) -> String {
+pub(crate) fn chat_link(base: &str, fragment: &str) -> String {
     let payload = fragment.strip_prefix("#/s/").or_else(|| fragment.strip_prefix("#/")).unwrap_or(fragment);
     // A gallery link has its own query, whose delimiters must be escaped.
-    let signs = [("%", "%25"), ("?", "%3F"), ("&", "%26"), ("=", "%3D"), ("#", "%23"), ("+", "%2B")];
-    let payload = signs.iter().fold(payload.to_owned(), |text, (sign, code)| text.replace(sign, code));
+    let escapes = [("%", "%25"), ("?", "%3F"), ("&", "%26"), ("=", "%3D"), ("#", "%23"), ("+", "%2B")];
+    let payload = escapes.iter().fold(payload.to_owned(), |text, (delimiter, code)| text.replace(delimiter, code));
     format!("{base}?s={payload}")
 }
 
 /// Escapes a text for use in a double-quoted HTML attribute.
-pub(crate) fn attribute(text: &str) -> String {
+pub(crate) fn escape_attribute(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{attribute, for_chats};
+    use super::{chat_link, escape_attribute};
 
     #[test]
     fn a_chat_link_has_no_fragment() {
-        assert_eq!(for_chats("https://x.example/c/", "#/s/1abc"), "https://x.example/c/?s=1abc");
-        let seeded = for_chats("https://x.example/", "#/p/raft/split-vote?seed=7");
+        assert_eq!(chat_link("https://x.example/c/", "#/s/1abc"), "https://x.example/c/?s=1abc");
+        let seeded = chat_link("https://x.example/", "#/p/raft/split-vote?seed=7");
         assert_eq!(seeded, "https://x.example/?s=p/raft/split-vote%3Fseed%3D7");
     }
 
     #[test]
-    fn an_attribute_cannot_end_early() {
-        assert_eq!(attribute("a\"b<c&d"), "a&quot;b&lt;c&amp;d");
+    fn escapes_attribute_values() {
+        assert_eq!(escape_attribute("a\"b<c&d"), "a&quot;b&lt;c&amp;d");
     }
 }

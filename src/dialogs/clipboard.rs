@@ -21,7 +21,7 @@ enum Outcome {
 
 impl Outcome {
     /// Returns the key of the status message.
-    fn sentence(self) -> Option<&'static str> {
+    fn message_key(self) -> Option<&'static str> {
         match self {
             Self::None => None,
             Self::Copied => Some("dialog.copied"),
@@ -35,9 +35,9 @@ async fn write(text: String) -> bool {
     let Some(window) = web_sys::window() else { return false };
     let navigator = window.navigator();
     // An insecure context has no clipboard, and calling it would throw.
-    let present =
+    let is_available =
         Reflect::get(&navigator, &JsValue::from_str("clipboard")).is_ok_and(|clipboard| !clipboard.is_undefined());
-    present && JsFuture::from(navigator.clipboard().write_text(&text)).await.is_ok()
+    is_available && JsFuture::from(navigator.clipboard().write_text(&text)).await.is_ok()
 }
 
 /// Selects all text in the field with the given id.
@@ -91,7 +91,7 @@ pub(crate) fn CopyField(props: &CopyFieldProps) -> Html {
         })
     };
     let onfocus = Callback::from(move |_: FocusEvent| select(id));
-    let said = outcome.sentence().map(|key| store.word(key));
+    let status = outcome.message_key().map(|key| store.word(key));
     html! {
         <div class="copy">
             { label(store, "copy-label", id, props.label) }
@@ -107,7 +107,7 @@ pub(crate) fn CopyField(props: &CopyFieldProps) -> Html {
             </div>
             <p class="note">
                 <span>{ note }</span>
-                <span role="status" class="copy-said">{ said }</span>
+                <span role="status" class="copy-said">{ status }</span>
             </p>
         </div>
     }

@@ -7,7 +7,7 @@ use consistory_session::{Command, EditCommand, Problem};
 use yew::prelude::*;
 
 /// The longest option label that fits a narrow field, in characters.
-const SHORT: usize = 14;
+const MAX_NARROW_CHARS: usize = 14;
 
 /// A field of a form.
 pub(super) struct Field {
@@ -32,7 +32,7 @@ impl Field {
 }
 
 /// Builds options from pairs of a scenario keyword and a label key.
-pub(super) fn named(store: &Store, list: &[(&'static str, &'static str)]) -> Vec<Choice> {
+pub(super) fn keyword_options(store: &Store, list: &[(&'static str, &'static str)]) -> Vec<Choice> {
     list.iter().map(|(value, key)| ((*value).to_owned(), store.word(key))).collect()
 }
 
@@ -42,14 +42,14 @@ pub(super) type SubmitButton = (&'static str, fn(&[String]) -> Vec<String>);
 /// The values of a form's fields, and the problem with the last submission.
 pub(super) struct CommandForm {
     values: UseStateHandle<Vec<String>>,
-    refused: UseStateHandle<Option<Problem>>,
+    error: UseStateHandle<Option<Problem>>,
 }
 
 /// Returns the state of a form whose fields start with the given values.
 #[hook]
 pub(super) fn use_command_form(initial: &[&str]) -> CommandForm {
     let values = use_state_eq(|| initial.iter().map(|value| (*value).to_owned()).collect());
-    CommandForm { values, refused: use_state_eq(|| None) }
+    CommandForm { values, error: use_state_eq(|| None) }
 }
 
 impl CommandForm {
@@ -69,7 +69,7 @@ impl CommandForm {
             values.set(changed);
         };
         let value = self.value(position);
-        let is_wide = list.iter().any(|(_, shown)| shown.chars().count() > SHORT);
+        let is_wide = list.iter().any(|(_, text)| text.chars().count() > MAX_NARROW_CHARS);
         let input = if list.is_empty() {
             let oninput = Callback::from(move |event: InputEvent| enter(&event));
             html! { <input {id} class="input input-number" inputmode="decimal" {value} {oninput} /> }
@@ -80,20 +80,27 @@ impl CommandForm {
         html! { <div key={id} {class}>{ label(store, "", id, title) }{ input }</div> }
     }
 
-    fn button(&self, store: &Store, (title, say): SubmitButton, is_main: bool) -> Html {
-        let (values, refused) = (self.values.clone(), self.refused.clone());
+    fn button(&self, store: &Store, (title, build): SubmitButton, is_primary: bool) -> Html {
+        let (values, error) = (self.values.clone(), self.error.clone());
         let onclick = store.callback(move |store, _: MouseEvent| {
-            let said = say(&values).into_iter();
-            let outcome = said.map(EditCommand::Statement).try_for_each(|said| store.try_apply(Command::Edit(said)));
-            refused.set(outcome.err());
+            let statements = build(&values).into_iter();
+            let outcome =
+                statements.map(EditCommand::Statement).try_for_each(|edit| store.try_apply(Command::Edit(edit)));
+            error.set(outcome.err());
         });
-        let class = if is_main { "button button-primary" } else { "button" };
+        let class = if is_primary { "button button-primary" } else { "button" };
         html! { <button key={title} type="button" {class} {onclick}>{ store.word(title) }</button> }
     }
 
     /// Renders the fields, the problem with the last submission, and the buttons.
-    pub(super) fn view(&self, store: &Store, title: &'static str, fields: Vec<Field>, orders: &[SubmitButton]) -> Html {
-        let problem = self.refused.as_ref().map(|problem| store.text(&problem.text));
+    pub(super) fn view(
+        &self,
+        store: &Store,
+        title: &'static str,
+        fields: Vec<Field>,
+        buttons: &[SubmitButton],
+    ) -> Html {
+        let problem = self.error.as_ref().map(|problem| store.text(&problem.text));
         html! {
             <div class="order" role="group" aria-label={store.word(title)}>
                 { subtitle(store, title) }
@@ -102,7 +109,7 @@ impl CommandForm {
                 </div>
                 <p class="field-problem" aria-live="polite">{ problem }</p>
                 <div class="actions">
-                    { for orders.iter().enumerate().map(|(position, order)| self.button(store, *order, position == 0)) }
+                    { for buttons.iter().enumerate().map(|(position, button)| self.button(store, *button, position == 0)) }
                 </div>
             </div>
         }

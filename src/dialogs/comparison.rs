@@ -18,8 +18,8 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// The minimum and maximum number of runs in a comparison.
-const LEAST: usize = 2;
-const MOST: usize = 8;
+const MIN_SIDES: usize = 2;
+const MAX_SIDES: usize = 8;
 
 type Settings = Vec<(String, String)>;
 
@@ -32,7 +32,7 @@ struct Form {
     script: UseStateHandle<String>,
     problem: UseStateHandle<Option<Problem>>,
     field: NodeRef,
-    ready: Rc<Scripts>,
+    presets: Rc<Scripts>,
 }
 
 fn contestant(protocol: &str) -> Contestant {
@@ -40,19 +40,19 @@ fn contestant(protocol: &str) -> Contestant {
 }
 
 /// Pairs `protocol` with another one from a predefined comparison. Returns both, and the id of that comparison.
-fn proposed(protocol: &str) -> (Vec<Contestant>, Option<&'static str>) {
+fn default_sides(protocol: &str) -> (Vec<Contestant>, Option<&'static str>) {
     let item = contests().find(|item| item.protocols.contains(&protocol)).or_else(|| contests().next());
     let other = item.and_then(|item| item.protocols.iter().find(|other| **other != protocol));
     (vec![contestant(protocol), contestant(other.copied().unwrap_or(protocol))], item.map(|item| item.id))
 }
 
 /// Returns the participants and the script of the open comparison, or of a proposal.
-fn initial_comparison(store: &Store, ready: &Scripts) -> (Vec<Contestant>, String) {
+fn initial_comparison(store: &Store, presets: &Scripts) -> (Vec<Contestant>, String) {
     if let Some(contest) = store.read(|session| session.as_contest().map(|run| run.contest().clone())) {
         return (contest.contestants.clone(), script_of(&contest));
     }
-    let (sides, id) = proposed(store.read(|session| session.protocol()));
-    let script = ready.iter().find(|(item, _)| Some(item.id) == id).map(|(_, script)| script.clone());
+    let (sides, id) = default_sides(store.read(|session| session.protocol()));
+    let script = presets.iter().find(|(item, _)| Some(item.id) == id).map(|(_, script)| script.clone());
     (sides, script.unwrap_or_default())
 }
 
@@ -67,37 +67,37 @@ impl Form {
         })
     }
 
-    fn side(&self, store: &Store, place: usize, side: &Contestant, shared: &Settings, is_needed: bool) -> Html {
+    fn side(&self, store: &Store, index: usize, side: &Contestant, shared: &Settings, is_required: bool) -> Html {
         let mut protocols: Vec<_> = gallery().iter().collect();
         protocols.dedup_by_key(|item| item.protocol);
         let option = |title: &Text, id: &str| -> Choice { (id.to_owned(), store.text(title)) };
         let list = protocols.iter().map(|item| option(&item.protocol_title, item.protocol)).collect();
-        let name = store.text(&Text::key("versus.protocol").with("number", count(place + 1)));
-        let onchange = self.change(move |sides, event: Event| sides[place] = contestant(&entered(&event)));
+        let name = store.text(&Text::key("versus.protocol").with("number", count(index + 1)));
+        let onchange = self.change(move |sides, event: Event| sides[index] = contestant(&entered(&event)));
         let remove = self.change(move |sides, _: MouseEvent| {
-            sides.remove(place);
+            sides.remove(index);
         });
-        let of = store.text(&Text::key("versus.parameters").with("count", count(side.settings.len())));
+        let summary = store.text(&Text::key("versus.parameters").with("count", count(side.settings.len())));
         let (sides, shared_by_all) = (self.sides.clone(), shared.clone());
         let on_set = Callback::from(move |(dial, value)| {
             let mut changed = (*sides).clone();
-            let problem = changed.get_mut(place).and_then(|side| set(side, &shared_by_all, &dial, value).err());
+            let problem = changed.get_mut(index).and_then(|side| set(side, &shared_by_all, &dial, value).err());
             sides.set(changed);
             problem
         });
         let all: Settings = shared.iter().chain(&side.settings).cloned().collect();
         let dials = dials_of(&side.protocol, &all).unwrap_or_default();
-        let rows = parameter_rows(&format!("own-{place}").into(), dials, &on_set);
+        let rows = parameter_rows(&format!("own-{index}").into(), dials, &on_set);
         html! {
-            <section key={place} class="own-side" aria-label={name.clone()}>
+            <section key={index} class="own-side" aria-label={name.clone()}>
                 <div class="own-side-head">
                     { choices(None, Some(name), list, &side.protocol, onchange) }
-                    if !is_needed {
+                    if !is_required {
                         { button(store, "button button-small", "versus.remove", remove) }
                     }
                 </div>
                 <details class="own-dials">
-                    <summary>{ of }</summary>
+                    <summary>{ summary }</summary>
                     <div class="dials">{ rows }</div>
                 </details>
             </section>
@@ -106,18 +106,18 @@ impl Form {
 
     /// Renders the selector of predefined scripts, and the script's text area.
     fn script(&self, store: &Store, sides: &[Contestant], text: &str) -> Html {
-        const OWN: &str = "own";
-        let chosen = self.ready.iter().find(|(_, script)| script == text).map_or(OWN, |(item, _)| item.id);
+        const CUSTOM: &str = "own";
+        let chosen = self.presets.iter().find(|(_, script)| script == text).map_or(CUSTOM, |(item, _)| item.id);
         let mut list: Vec<Choice> =
-            self.ready.iter().map(|(item, _)| (item.id.to_owned(), store.word(item.title))).collect();
-        list.push((OWN.to_owned(), store.word("versus.own-text")));
+            self.presets.iter().map(|(item, _)| (item.id.to_owned(), store.word(item.title))).collect();
+        list.push((CUSTOM.to_owned(), store.word("versus.own-text")));
         let onchange = {
             let (script, problem, field) = (self.script.clone(), self.problem.clone(), self.field.clone());
-            let ready = self.ready.clone();
+            let presets = self.presets.clone();
             Callback::from(move |event: Event| {
                 let id = entered(&event);
                 problem.set(None);
-                match ready.iter().find(|(item, _)| item.id == id) {
+                match presets.iter().find(|(item, _)| item.id == id) {
                     Some((_, text)) => script.set(text.clone()),
                     None => select(&field, None),
                 }
@@ -132,8 +132,8 @@ impl Form {
             })
         };
         // Errors that can be found without running are reported as the user types.
-        let mistake = || Contest::parse(&text_of(sides, text)).err().map(in_script);
-        let said = (*self.problem).clone().or_else(mistake).map(|problem| store.problem_text(&problem));
+        let parse_error = || Contest::parse(&text_of(sides, text)).err().map(in_script);
+        let error = (*self.problem).clone().or_else(parse_error).map(|problem| store.problem_text(&problem));
         html! {
             <section class="dialog-section own-text">
                 <h3 class="panel-subtitle">{ store.word("versus.script-title") }</h3>
@@ -147,11 +147,11 @@ impl Form {
                     spellcheck="false"
                     autocapitalize="off"
                     value={text.to_owned()}
-                    aria-invalid={said.is_some().then_some("true")}
+                    aria-invalid={error.is_some().then_some("true")}
                     aria-describedby="own-problem"
                     {oninput}
                 />
-                <p id="own-problem" class="field-problem" role="alert">{ said }</p>
+                <p id="own-problem" class="field-problem" role="alert">{ error }</p>
             </section>
         }
     }
@@ -165,10 +165,10 @@ impl Form {
                 move |store| store.try_scenario(&text),
                 move |store, opened| match opened {
                     Ok(()) => store.update_view(ViewChange::CloseDialog),
-                    Err(found) => {
-                        let found = in_script(found);
-                        select(&field, found.line.zip(found.column));
-                        problem.set(Some(found));
+                    Err(error) => {
+                        let error = in_script(error);
+                        select(&field, error.line.zip(error.column));
+                        problem.set(Some(error));
                     }
                 },
             );
@@ -183,45 +183,45 @@ fn set(side: &mut Contestant, shared: &Settings, dial: &Dial, value: String) -> 
         let dials = dials_of(&side.protocol, settings).unwrap_or_default();
         dials.into_iter().find(|other| other.name == dial.name).map(|dial| dial.value)
     };
-    let mut asked = shared.clone();
-    asked.push((dial.name.to_owned(), value));
-    let (usual, asked) = (value_of(shared), value_of(&asked));
+    let mut requested = shared.clone();
+    requested.push((dial.name.to_owned(), value));
+    let (inherited, requested) = (value_of(shared), value_of(&requested));
     side.settings.retain(|(name, _)| name != dial.name);
-    if let Some(asked) = asked.filter(|asked| Some(asked) != usual.as_ref()) {
-        side.settings.push((dial.name.to_owned(), asked));
+    if let Some(requested) = requested.filter(|requested| Some(requested) != inherited.as_ref()) {
+        side.settings.push((dial.name.to_owned(), requested));
     }
     Ok(())
 }
 
 /// Focuses the text area. Selects from a one-based line and column to the end of that line, or puts the caret at the
 /// start.
-fn select(field: &NodeRef, place: Option<(u32, u32)>) {
+fn select(field: &NodeRef, position: Option<(u32, u32)>) {
     let Some(field) = field.cast::<HtmlTextAreaElement>() else { return };
     // If focusing fails, the focus stays where it is.
     let _ = field.focus();
     let text = field.value();
-    let (line, column) = place.unwrap_or((1, 1));
+    let (line, column) = position.unwrap_or((1, 1));
     let before: usize = text.split('\n').take(line as usize - 1).map(|line| line.encode_utf16().count() + 1).sum();
-    let own = text.split('\n').nth(line as usize - 1).unwrap_or_default();
-    let skipped: usize = own.chars().take(column as usize - 1).map(char::len_utf16).sum();
+    let line_text = text.split('\n').nth(line as usize - 1).unwrap_or_default();
+    let skipped: usize = line_text.chars().take(column as usize - 1).map(char::len_utf16).sum();
     let from = u32::try_from(before + skipped).unwrap_or(0);
-    let end = u32::try_from(before + own.encode_utf16().count()).unwrap_or(from);
+    let end = u32::try_from(before + line_text.encode_utf16().count()).unwrap_or(from);
     // This fails only for input types that have no selection.
-    let _ = field.set_selection_range(from, if place.is_some() { end } else { from });
+    let _ = field.set_selection_range(from, if position.is_some() { end } else { from });
 }
 
 /// Edits a comparison. It starts with the open one, or with a proposal for the current protocol.
 #[component]
 pub(crate) fn ComparisonEditor() -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let ready = use_ref(|| scripts().collect::<Vec<_>>());
-    let initial = use_ref(|| initial_comparison(store, &ready));
+    let presets = use_ref(|| scripts().collect::<Vec<_>>());
+    let initial = use_ref(|| initial_comparison(store, &presets));
     let form = Form {
         sides: use_state_eq(|| initial.0.clone()),
         script: use_state_eq(|| initial.1.clone()),
         problem: use_state_eq(|| None),
         field: use_node_ref(),
-        ready,
+        presets,
     };
 
     // A protocol's parameters appear once it has been loaded. A failed download is reported when the comparison starts.
@@ -249,11 +249,11 @@ pub(crate) fn ComparisonEditor() -> Html {
         <>
             <p>{ store.word("versus.intro") }</p>
             <div class="own-sides">
-                for (place, side) in sides.iter().enumerate() {
-                    { form.side(store, place, side, &shared, sides.len() <= LEAST) }
+                for (index, side) in sides.iter().enumerate() {
+                    { form.side(store, index, side, &shared, sides.len() <= MIN_SIDES) }
                 }
             </div>
-            if sides.len() < MOST {
+            if sides.len() < MAX_SIDES {
                 { button(store, "button", "versus.add", add) }
             }
             { form.script(store, &sides, &script) }

@@ -13,7 +13,7 @@ use yew::prelude::*;
 
 /// An export format.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
+enum Format {
     Jsonl,
     Shiviz,
     Mermaid,
@@ -22,27 +22,27 @@ enum Form {
 }
 
 /// Exports the current branch, or a snapshot of the cluster view, in the user's language and theme.
-fn export(store: &Store, form: Form) -> Option<String> {
-    let wording = Wording { sentence: &|of| store.text(of), name: &|id| store.process_name(id) };
+fn export(store: &Store, format: Format) -> Option<String> {
+    let wording = Wording { sentence: &|text| store.text(text), name: &|id| store.process_name(id) };
     store.read(|session| {
         let scene = session.scene();
         let nodes = scene.cards.iter().map(|card| card.id);
         let processes: Vec<ProcessId> = nodes.chain(scene.clients.iter().map(|client| client.id)).collect();
-        Some(match form {
-            Form::Jsonl => session.trace(),
-            Form::Shiviz => shiviz(&session.happenings(), &wording),
-            Form::Mermaid => mermaid(&session.happenings(), &processes, &wording),
-            Form::Stage => still::stage(&scene, session.now(), &wording, &own_colours()?),
-            Form::Diagram => {
+        Some(match format {
+            Format::Jsonl => session.trace(),
+            Format::Shiviz => shiviz(&session.happenings(), &wording),
+            Format::Mermaid => mermaid(&session.happenings(), &processes, &wording),
+            Format::Stage => still::stage(&scene, session.now(), &wording, &dialog_colours()?),
+            Format::Diagram => {
                 let until = session.timeline().until;
-                still::diagram(&session.happenings(), &processes, until, &wording, &own_colours()?)
+                still::diagram(&session.happenings(), &processes, until, &wording, &dialog_colours()?)
             }
         })
     })
 }
 
 /// Returns the dialog's current colours.
-fn own_colours() -> Option<Colours> {
+fn dialog_colours() -> Option<Colours> {
     colours(&web_sys::window()?.document()?.query_selector(".dialog-body").ok()??.dyn_into().ok()?)
 }
 
@@ -61,7 +61,7 @@ pub(crate) fn colours(probe: &HtmlElement) -> Option<Colours> {
     colours
 }
 
-fn address_of(parts: &JsValue, kind: &str) -> Option<String> {
+fn object_url(parts: &JsValue, kind: &str) -> Option<String> {
     let options = BlobPropertyBag::new();
     options.set_type(kind);
     let blob = Blob::new_with_str_sequence_and_options(&Array::of1(parts), &options).ok()?;
@@ -72,44 +72,44 @@ fn address_of(parts: &JsValue, kind: &str) -> Option<String> {
 /// generated images.
 fn download_png(name: &'static str, svg: &str) -> Option<()> {
     /// Pixels per SVG unit.
-    const DENSITY: u32 = 2;
-    let address = address_of(&JsValue::from_str(svg), "image/svg+xml")?;
+    const SCALE: u32 = 2;
+    let url = object_url(&JsValue::from_str(svg), "image/svg+xml")?;
     let image = HtmlImageElement::new().ok()?;
-    let drawn = {
-        let (image, address) = (image.clone(), address.clone());
+    let rasterise = {
+        let (image, url) = (image.clone(), url.clone());
         move || -> Option<()> {
             let document = web_sys::window()?.document()?;
             let canvas: HtmlCanvasElement = document.create_element("canvas").ok()?.dyn_into().ok()?;
-            let (width, height) = (image.natural_width() * DENSITY, image.natural_height() * DENSITY);
+            let (width, height) = (image.natural_width() * SCALE, image.natural_height() * SCALE);
             canvas.set_width(width);
             canvas.set_height(height);
             let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
             let (width, height) = (f64::from(width), f64::from(height));
             context.draw_image_with_html_image_element_and_dw_and_dh(&image, 0.0, 0.0, width, height).ok()?;
             save(name, &canvas.to_data_url().ok()?)?;
-            Url::revoke_object_url(&address).ok()
+            Url::revoke_object_url(&url).ok()
         }
     };
-    let loaded = Closure::once_into_js(move || {
+    let on_load = Closure::once_into_js(move || {
         // There is no caller to report a failure to.
-        let _ = drawn();
+        let _ = rasterise();
     });
-    image.set_onload(Some(loaded.unchecked_ref()));
+    image.set_onload(Some(on_load.unchecked_ref()));
     let text = svg.to_owned();
-    let refused = Closure::once_into_js(move || {
+    let on_error = Closure::once_into_js(move || {
         // There is no caller to report a failure to.
         let _ = download(&name.replace(".png", ".svg"), &text);
     });
-    image.set_onerror(Some(refused.unchecked_ref()));
-    image.set_src(&address);
+    image.set_onerror(Some(on_error.unchecked_ref()));
+    image.set_src(&url);
     Some(())
 }
 
 /// Downloads a URL as a file.
-fn save(name: &str, address: &str) -> Option<()> {
+fn save(name: &str, url: &str) -> Option<()> {
     let document = web_sys::window()?.document()?;
     let anchor: HtmlElement = document.create_element("a").ok()?.dyn_into().ok()?;
-    anchor.set_attribute("href", address).ok()?;
+    anchor.set_attribute("href", url).ok()?;
     anchor.set_attribute("download", name).ok()?;
     anchor.click();
     Some(())
@@ -117,14 +117,14 @@ fn save(name: &str, address: &str) -> Option<()> {
 
 /// Downloads a text as a file. Does nothing if the browser forbids it, as in some frames.
 fn download(name: &str, text: &str) -> Option<()> {
-    let address = address_of(&JsValue::from_str(text), "text/plain")?;
-    save(name, &address)?;
-    Url::revoke_object_url(&address).ok()
+    let url = object_url(&JsValue::from_str(text), "text/plain")?;
+    save(name, &url)?;
+    Url::revoke_object_url(&url).ok()
 }
 
-fn download_button(store: &Store, word: &'static str, name: &'static str, form: Form, is_png: bool) -> Html {
+fn download_button(store: &Store, word: &'static str, name: &'static str, format: Format, is_png: bool) -> Html {
     let onclick = store.callback(move |store, _| {
-        let Some(text) = export(store, form) else { return };
+        let Some(text) = export(store, format) else { return };
         // A download that the browser refuses is ignored.
         let _ = if is_png { download_png(name, &text) } else { download(name, &text) };
     });
@@ -138,13 +138,13 @@ pub(super) fn downloads(store: &Store) -> Html {
             <h3 id="export-title" class="panel-subtitle">{ store.word("share.export-title") }</h3>
             <p>{ store.word("share.export-why") }</p>
             <div class="actions">
-                { download_button(store, "share.export-stage-svg", "consistory-stage.svg", Form::Stage, false) }
-                { download_button(store, "share.export-stage-png", "consistory-stage.png", Form::Stage, true) }
-                { download_button(store, "share.export-diagram-svg", "consistory-space-time.svg", Form::Diagram, false) }
-                { download_button(store, "share.export-diagram-png", "consistory-space-time.png", Form::Diagram, true) }
-                { download_button(store, "share.export-jsonl", "consistory.jsonl", Form::Jsonl, false) }
-                { download_button(store, "share.export-shiviz", "consistory-shiviz.log", Form::Shiviz, false) }
-                { download_button(store, "share.export-mermaid", "consistory.mmd", Form::Mermaid, false) }
+                { download_button(store, "share.export-stage-svg", "consistory-stage.svg", Format::Stage, false) }
+                { download_button(store, "share.export-stage-png", "consistory-stage.png", Format::Stage, true) }
+                { download_button(store, "share.export-diagram-svg", "consistory-space-time.svg", Format::Diagram, false) }
+                { download_button(store, "share.export-diagram-png", "consistory-space-time.png", Format::Diagram, true) }
+                { download_button(store, "share.export-jsonl", "consistory.jsonl", Format::Jsonl, false) }
+                { download_button(store, "share.export-shiviz", "consistory-shiviz.log", Format::Shiviz, false) }
+                { download_button(store, "share.export-mermaid", "consistory.mmd", Format::Mermaid, false) }
             </div>
         </section>
     }

@@ -1,6 +1,6 @@
 //! HTML snippets that embed the run in another page.
 
-use super::address::{attribute, base};
+use super::address::{base, escape_attribute};
 use super::clipboard::{CopyField, CopyFieldProps};
 use crate::store::Store;
 use crate::ui::form::{choices, entered, is_ticked, label};
@@ -14,20 +14,20 @@ const HEIGHT: u32 = 480;
 fn iframe(source: &str, title: &str) -> String {
     format!(
         "<iframe src=\"{}\" title=\"{}\" width=\"100%\" height=\"{HEIGHT}\" loading=\"lazy\" allow=\"fullscreen; clipboard-write\"></iframe>",
-        attribute(source),
-        attribute(title)
+        escape_attribute(source),
+        escape_attribute(title)
     )
 }
 
-fn element(base: &str, fragment: &str, tag: &str, title: &str, wishes: &EmbedOptions) -> String {
-    let EmbedOptions { story, goal } = wishes;
+fn element(base: &str, fragment: &str, tag: &str, title: &str, options: &EmbedOptions) -> String {
+    let EmbedOptions { story, goal } = options;
     let story = if *story { " story" } else { "" };
-    let goal = if goal.is_empty() { String::new() } else { format!(" goal=\"{}\"", attribute(goal)) };
+    let goal = if goal.is_empty() { String::new() } else { format!(" goal=\"{}\"", escape_attribute(goal)) };
     format!(
         "<script type=\"module\" src=\"{}embed.js\"></script>\n<consistory-run run=\"{}\" lang=\"{tag}\" title=\"{}\"{story}{goal}></consistory-run>",
-        attribute(folder(base)),
-        attribute(fragment),
-        attribute(title)
+        escape_attribute(folder(base)),
+        escape_attribute(fragment),
+        escape_attribute(title)
     )
 }
 
@@ -65,16 +65,16 @@ fn goals(store: &Store) -> Vec<(&'static str, Text)> {
 }
 
 /// Renders the controls for the embed options.
-fn wishes(store: &Store, wishes: &UseStateHandle<EmbedOptions>, goals: &[(&'static str, Text)]) -> Html {
-    let EmbedOptions { story, goal } = (**wishes).clone();
-    let tick = wishes.clone();
+fn options_form(store: &Store, options: &UseStateHandle<EmbedOptions>, goals: &[(&'static str, Text)]) -> Html {
+    let EmbedOptions { story, goal } = (**options).clone();
+    let tick = options.clone();
     let onchange =
         Callback::from(move |event: Event| tick.set(EmbedOptions { story: is_ticked(&event), ..(*tick).clone() }));
-    let choose = wishes.clone();
+    let choose = options.clone();
     let chosen =
         Callback::from(move |event: Event| choose.set(EmbedOptions { goal: entered(&event), ..(*choose).clone() }));
-    let nothing = (String::new(), store.word("embed.no-goal"));
-    let list = std::iter::once(nothing).chain(goals.iter().map(|(id, name)| ((*id).to_owned(), store.text(name))));
+    let no_goal = (String::new(), store.word("embed.no-goal"));
+    let list = std::iter::once(no_goal).chain(goals.iter().map(|(id, name)| ((*id).to_owned(), store.text(name))));
     html! {
         <div class="actions embed-wishes">
             <label class="switch">
@@ -122,7 +122,7 @@ pub(crate) fn Embed() -> Html {
     html! {
         <>
             <p>{ store.word("embed.intro") }</p>
-            { wishes(store, &options, &goals) }
+            { options_form(store, &options, &goals) }
             <CopyField ..frame />
             <CopyField ..element />
         </>
@@ -143,9 +143,9 @@ mod tests {
                 .starts_with("<script type=\"module\" src=\"https://x.example/c/embed.js\">")
         );
         assert_eq!(folder("https://x.example/c/"), "https://x.example/c/");
-        let wishes = EmbedOptions { story: true, goal: "stale-read".to_owned() };
-        assert_eq!(wishes.query(), "&story=1&goal=stale-read");
-        let asked = element("https://x.example/c/", "#/s/1a", "en", "t", &wishes);
-        assert!(asked.contains("title=\"t\" story goal=\"stale-read\">"));
+        let options = EmbedOptions { story: true, goal: "stale-read".to_owned() };
+        assert_eq!(options.query(), "&story=1&goal=stale-read");
+        let with_options = element("https://x.example/c/", "#/s/1a", "en", "t", &options);
+        assert!(with_options.contains("title=\"t\" story goal=\"stale-read\">"));
     }
 }

@@ -29,14 +29,14 @@ type Measured = (usize, Result<Vec<Vec<Outcome>>, Problem>);
 
 fn choice(
     store: &Store,
-    wishes: &UseStateHandle<Wishes>,
+    answers: &UseStateHandle<Wishes>,
     kind: &'static str,
     title: &'static str,
     checked: bool,
-    then: Wishes,
+    next: Wishes,
 ) -> Html {
-    let wishes = wishes.setter();
-    let onchange = Callback::from(move |_: Event| wishes.set(then));
+    let answers = answers.setter();
+    let onchange = Callback::from(move |_: Event| answers.set(next));
     html! { <label key={title}><input type={kind} name={kind} {checked} {onchange} />{ store.word(title) }</label> }
 }
 
@@ -48,20 +48,20 @@ pub(crate) fn Guide() -> Html {
         learn_words(WORDS);
         url::param(QUERY).map_or(LAST.get(), |text| Wishes::parse(&text))
     });
-    let wishes = *state;
+    let answers = *state;
     let measured = use_state(|| None::<Measured>);
 
     // The URL holds the answers while the guide is open.
-    use_effect_with(wishes, |wishes| {
-        LAST.set(*wishes);
-        url::set_param(QUERY, Some(&wishes.text()));
+    use_effect_with(answers, |answers| {
+        LAST.set(*answers);
+        url::set_param(QUERY, Some(&answers.text()));
     });
     use_effect_with((), |()| {
         || {
             url::set_param(QUERY, None);
         }
     });
-    use_effect_with(wishes.topic, {
+    use_effect_with(answers.topic, {
         let (loader, state, measured) = (store.loader(), state.clone(), measured.setter());
         move |&topic| {
             spawn_local(async move {
@@ -78,12 +78,12 @@ pub(crate) fn Guide() -> Html {
         }
     });
 
-    let measured = measured.as_ref().filter(|(topic, _)| *topic == wishes.topic).map(|(_, table)| table);
+    let measured = measured.as_ref().filter(|(topic, _)| *topic == answers.topic).map(|(_, table)| table);
     let table = measured.and_then(|table| table.as_ref().ok());
     let headline = match measured {
         None => store.word("guide.measuring"),
         Some(Err(problem)) => store.problem_text(problem),
-        Some(Ok(table)) => store.text(&headline(wishes, table)),
+        Some(Ok(table)) => store.text(&headline(answers, table)),
     };
     let link = CopyFieldProps {
         id: "guide-link",
@@ -92,7 +92,7 @@ pub(crate) fn Guide() -> Html {
         button: "share.copy-link",
         rows: 1,
         primary: false,
-        value: format!("{}?{QUERY}={}", base(), wishes.text()),
+        value: format!("{}?{QUERY}={}", base(), answers.text()),
     };
     html! {
         <>
@@ -100,38 +100,38 @@ pub(crate) fn Guide() -> Html {
                 <div>
                     <fieldset>
                         <legend class="panel-subtitle">{ store.word("guide.topic") }</legend>
-                        for (topic, one) in TOPICS.iter().enumerate() {
-                            { choice(store, &state, "radio", one.name, topic == wishes.topic, Wishes { topic, needs: 0 }) }
+                        for (topic, item) in TOPICS.iter().enumerate() {
+                            { choice(store, &state, "radio", item.name, topic == answers.topic, Wishes { topic, needs: 0 }) }
                         }
                     </fieldset>
                     <fieldset>
                         <legend class="panel-subtitle">{ store.word("guide.needs") }</legend>
-                        for (place, trial) in TOPICS[wishes.topic].trials.iter().enumerate().skip(1) {
-                            { choice(store, &state, "checkbox", trial.name, wishes.needs >> place & 1 == 1, Wishes { needs: wishes.needs ^ 1 << place, ..wishes }) }
+                        for (index, trial) in TOPICS[answers.topic].trials.iter().enumerate().skip(1) {
+                            { choice(store, &state, "checkbox", trial.name, answers.needs >> index & 1 == 1, Wishes { needs: answers.needs ^ 1 << index, ..answers }) }
                         }
                     </fieldset>
                 </div>
                 <section class="guide-advice" aria-label={store.word("guide.advice")}>
                     <h3 aria-live="polite">{ headline }</h3>
-                    { for table.map(|table| reasons(store, wishes, table)) }
+                    { for table.map(|table| reasons(store, answers, table)) }
                 </section>
             </div>
-            { for table.map(|table| outcomes(store, &TOPICS[wishes.topic], table)) }
+            { for table.map(|table| outcomes(store, &TOPICS[answers.topic], table)) }
             <CopyField ..link />
         </>
     }
 }
 
-fn headline(wishes: Wishes, table: &[Vec<Outcome>]) -> Text {
-    let best = wishes.advice(table);
-    let key = if wishes.needs == 0 {
+fn headline(answers: Wishes, table: &[Vec<Outcome>]) -> Text {
+    let best = answers.advice(table);
+    let key = if answers.needs == 0 {
         "guide.unasked"
-    } else if wishes.unmet(table, best).is_empty() {
+    } else if answers.unmet(table, best).is_empty() {
         "guide.take"
     } else {
         "guide.nearest"
     };
-    Text::key(key).with("name", Arg::Word(TOPICS[wishes.topic].candidates[best].0))
+    Text::key(key).with("name", Arg::Word(TOPICS[answers.topic].candidates[best].0))
 }
 
 /// Renders a button that opens the comparison of a trial.
@@ -148,27 +148,27 @@ fn watch(store: &Store, topic: &'static Topic, trial: usize) -> Html {
     html! { <button type="button" class="button button-small" aria-label={label} {onclick}>{ store.word("guide.watch") }</button> }
 }
 
-fn reasons(store: &Store, wishes: Wishes, table: &[Vec<Outcome>]) -> Html {
-    let (topic, best) = (&TOPICS[wishes.topic], wishes.advice(table));
+fn reasons(store: &Store, answers: Wishes, table: &[Vec<Outcome>]) -> Html {
+    let (topic, best) = (&TOPICS[answers.topic], answers.advice(table));
     let line = |key, trial: usize, candidate: usize| {
         let Outcome { name, shown, .. } = &table[trial][candidate];
-        let said = Text::key(key)
+        let reason = Text::key(key)
             .with("name", Arg::Word(topic.candidates[candidate].0))
             .with("need", Arg::Word(topic.trials[trial].name));
         let figure =
             Text::key("guide.figure").with("what", Arg::Word(name)).with("value", Arg::Text(Box::new(shown.clone())));
-        html! { <li><span>{ store.text(&said) }<span class="guide-small">{ store.text(&figure) }</span></span>{ watch(store, topic, trial) }</li> }
+        html! { <li><span>{ store.text(&reason) }<span class="guide-small">{ store.text(&figure) }</span></span>{ watch(store, topic, trial) }</li> }
     };
     let (all, is_met) = (0..topic.candidates.len(), |trial: &usize| table[*trial][best].is_met);
     let plain = |trial: usize| line(topic.trials[trial].name, trial, best);
     let other = |other| {
-        wishes
+        answers
             .unmet(table, other)
             .first()
             .map_or_else(|| line("guide.dearer", 0, other), |trial| line("guide.falls", *trial, other))
     };
     let lists: [(_, Vec<Html>); 3] = [
-        ("guide.because", wishes.wanted().filter(is_met).map(plain).collect()),
+        ("guide.because", answers.wanted().filter(is_met).map(plain).collect()),
         (
             "guide.costs",
             (1..table.len())
@@ -177,11 +177,11 @@ fn reasons(store: &Store, wishes: Wishes, table: &[Vec<Outcome>]) -> Html {
                 .chain([plain(0)])
                 .collect(),
         ),
-        ("guide.others", all.clone().filter(|one| *one != best).map(other).collect()),
+        ("guide.others", all.clone().filter(|item| *item != best).map(other).collect()),
     ];
     let fit = Text::key("guide.fit")
         .with("total", count(all.len()))
-        .with("count", count(all.filter(|one| wishes.unmet(table, *one).is_empty()).count()))
+        .with("count", count(all.filter(|item| answers.unmet(table, *item).is_empty()).count()))
         .with("price", Arg::Word(table[0][best].name));
     html! {
         <>

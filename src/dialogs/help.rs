@@ -9,44 +9,44 @@ use yew::prelude::*;
 
 /// The label of a key: a literal symbol, or the key of a translated name.
 #[derive(Clone, Copy)]
-enum Cap {
-    Sign(&'static str),
+enum KeyCap {
+    Symbol(&'static str),
     Word(&'static str),
 }
 
 /// The keys of each shortcut, and the key of its description.
-const KEYS: [(&[Cap], &str); 12] = [
-    (&[Cap::Word("help.space")], "help.play"),
-    (&[Cap::Sign("←"), Cap::Sign("→")], "help.step"),
-    (&[Cap::Word("help.shift"), Cap::Sign("←"), Cap::Sign("→")], "help.jump"),
-    (&[Cap::Sign("↑"), Cap::Sign("↓")], "help.lines"),
-    (&[Cap::Sign("["), Cap::Sign("]")], "help.speed"),
-    (&[Cap::Sign("C")], "help.request"),
-    (&[Cap::Sign("R")], "help.restart"),
-    (&[Cap::Sign("T")], "help.spread"),
-    (&[Cap::Sign("A")], "help.align"),
-    (&[Cap::Sign("F")], "help.screen"),
-    (&[Cap::Sign("?")], "help.help"),
-    (&[Cap::Word("help.cards")], "help.cards-does"),
+const KEYS: [(&[KeyCap], &str); 12] = [
+    (&[KeyCap::Word("help.space")], "help.play"),
+    (&[KeyCap::Symbol("←"), KeyCap::Symbol("→")], "help.step"),
+    (&[KeyCap::Word("help.shift"), KeyCap::Symbol("←"), KeyCap::Symbol("→")], "help.jump"),
+    (&[KeyCap::Symbol("↑"), KeyCap::Symbol("↓")], "help.lines"),
+    (&[KeyCap::Symbol("["), KeyCap::Symbol("]")], "help.speed"),
+    (&[KeyCap::Symbol("C")], "help.request"),
+    (&[KeyCap::Symbol("R")], "help.restart"),
+    (&[KeyCap::Symbol("T")], "help.spread"),
+    (&[KeyCap::Symbol("A")], "help.align"),
+    (&[KeyCap::Symbol("F")], "help.screen"),
+    (&[KeyCap::Symbol("?")], "help.help"),
+    (&[KeyCap::Word("help.cards")], "help.cards-does"),
 ];
 
 /// The keys of the descriptions of pointer and touch gestures.
-const GRABS: [&str; 6] =
+const GESTURES: [&str; 6] =
     ["help.grab-card", "help.grab-link", "help.grab-wall", "help.grab-message", "help.grab-timeline", "help.grab-twin"];
 
-fn cap(store: &Store, cap: Cap) -> Html {
-    let shown = match cap {
-        Cap::Sign(sign) => sign.to_owned(),
-        Cap::Word(key) => store.word(key),
+fn cap(store: &Store, cap: KeyCap) -> Html {
+    let text = match cap {
+        KeyCap::Symbol(symbol) => symbol.to_owned(),
+        KeyCap::Word(key) => store.word(key),
     };
-    html! { <kbd>{ shown }</kbd> }
+    html! { <kbd>{ text }</kbd> }
 }
 
 /// Renders a switch for a boolean setting. `id` is the element id of its description.
 fn switch(
     store: &Store,
     id: &'static str,
-    (title, why): (&'static str, &'static str),
+    (title, explanation): (&'static str, &'static str),
     on: bool,
     change: fn(bool) -> SettingChange,
 ) -> Html {
@@ -57,7 +57,7 @@ fn switch(
                 <input type="checkbox" role="switch" checked={on} aria-describedby={id} {onchange} />
                 <span>{ store.word(title) }</span>
             </label>
-            <p {id} class="note">{ store.word(why) }</p>
+            <p {id} class="note">{ store.word(explanation) }</p>
         </div>
     }
 }
@@ -70,7 +70,7 @@ pub(crate) fn Help() -> Html {
     let single_keys = ("help.single-keys", "help.single-keys-why");
     let motion = ("help.motion", "help.motion-why");
     // The welcome banner appears only above a single, non-embedded run.
-    let is_whole = !settings.embedded && store.read(|session| session.as_contest().is_none());
+    let has_welcome = !settings.embedded && store.read(|session| session.as_contest().is_none());
     let start = store.callback(move |store, _: MouseEvent| {
         store.update_settings(SettingChange::Welcome(Welcome::Start));
         store.update_view(ViewChange::CloseDialog);
@@ -80,7 +80,7 @@ pub(crate) fn Help() -> Html {
             <p>{ store.word("help.intro") }</p>
             <div class="actions">
                 { button(store, "button", "help.legend", store.action(ViewChange::Open(Dialog::Legend))) }
-                if is_whole {
+                if has_welcome {
                     { button(store, "button", "help.start", start) }
                 }
             </div>
@@ -90,10 +90,10 @@ pub(crate) fn Help() -> Html {
                     <tr><th scope="col">{ store.word("help.key") }</th><th scope="col">{ store.word("help.does") }</th></tr>
                 </thead>
                 <tbody>
-                    for (caps, does) in KEYS {
-                        <tr key={does}>
-                            <td class="key-caps">for one in caps { { cap(store, *one) }{ " " } }</td>
-                            <td>{ store.word(does) }</td>
+                    for (caps, description) in KEYS {
+                        <tr key={description}>
+                            <td class="key-caps">for key_cap in caps { { cap(store, *key_cap) }{ " " } }</td>
+                            <td>{ store.word(description) }</td>
                         </tr>
                     }
                 </tbody>
@@ -102,7 +102,7 @@ pub(crate) fn Help() -> Html {
             { switch(store, "motion-why", motion, settings.reduced_motion, SettingChange::ReducedMotion) }
             <h3 class="panel-subtitle">{ store.word("help.grab") }</h3>
             <ul class="plain-list">
-                for key in GRABS {
+                for key in GESTURES {
                     <li {key}>{ store.word(key) }</li>
                 }
             </ul>

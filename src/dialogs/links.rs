@@ -10,7 +10,7 @@ use consistory_session::{EditCommand, Topics};
 use yew::prelude::*;
 
 /// Renders the checkbox for one direction of a link.
-fn link_box(store: &Store, from: ProcessId, to: ProcessId, cut: bool) -> Html {
+fn link_checkbox(store: &Store, from: ProcessId, to: ProcessId, cut: bool) -> Html {
     let onchange = store.callback(move |store, event: Event| {
         store.edit(if is_ticked(&event) { EditCommand::Cut(from, to) } else { EditCommand::Mend(from, to) });
     });
@@ -55,7 +55,7 @@ pub(crate) fn Links() -> Html {
                                 for (to, _) in &processes {
                                     <td key={to.0}>
                                         if from != to {
-                                            { link_box(store, *from, *to, is_cut(*from, *to)) }
+                                            { link_checkbox(store, *from, *to, is_cut(*from, *to)) }
                                         }
                                     </td>
                                 }
@@ -64,13 +64,13 @@ pub(crate) fn Links() -> Html {
                     </tbody>
                 </table>
             </div>
-            { heal(store) }
+            { heal_button(store) }
         </>
     }
 }
 
 /// Renders a button that restores all links, or a note if none is cut. The calling component must watch the scene.
-pub(crate) fn heal(store: &Store) -> Html {
+pub(crate) fn heal_button(store: &Store) -> Html {
     let scene = store.read(|session| session.scene());
     if scene.cuts.is_empty() && scene.groups.is_empty() {
         return html! { <p class="note">{ store.word("faults.healed") }</p> };

@@ -24,7 +24,7 @@ pub(crate) use address::base;
 pub(crate) use download::colours;
 pub(crate) use guide::Guide;
 
-use crate::panels::widgets::exhibit;
+use crate::panels::widgets::widget;
 use crate::store::{Dialog, Store, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
 use crate::ui::lazy::{LazyId, lazy};
@@ -89,8 +89,8 @@ fn without_clients(store: &Store) -> Html {
     html! {
         <>
             <p>{ store.word("request.clientless") }</p>
-            for offers in exhibits.iter().filter(|one| matches!(one, Exhibit::Offers(_))) {
-                <div onclick={store.action(ViewChange::CloseDialog)}>{ exhibit(store, offers) }</div>
+            for offers in exhibits.iter().filter(|exhibit| matches!(exhibit, Exhibit::Offers(_))) {
+                <div onclick={store.action(ViewChange::CloseDialog)}>{ widget(store, offers) }</div>
             }
         </>
     }

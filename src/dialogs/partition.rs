@@ -1,6 +1,6 @@
 //! A form that partitions the network by assigning each process to a group.
 
-use super::links::heal;
+use super::links::heal_button;
 use crate::store::Store;
 use crate::ui::form::{Choice, choices, entered, main_button};
 use crate::ui::hooks::{Watch, use_store};
@@ -10,49 +10,49 @@ use consistory_session::{EditCommand, Topics};
 use yew::prelude::*;
 
 /// The number of groups on offer, unless the current partition has more.
-const GROUPS_MAX: usize = 4;
+const MAX_GROUPS: usize = 4;
 /// The group number of a client that reaches all nodes.
-const EVERYONE: usize = 0;
+const UNASSIGNED: usize = 0;
 
 /// The group of each process, numbered from 1.
-type Picks = Vec<(ProcessId, usize)>;
+type Assignments = Vec<(ProcessId, usize)>;
 
 /// Returns the assignments of the current partition.
-fn present(scene: &Scene) -> Picks {
+fn current_assignments(scene: &Scene) -> Assignments {
     let group = |id: ProcessId| scene.groups.iter().position(|group| group.contains(&id)).map(|group| group + 1);
     // Nodes that are in no group form an additional one.
     let rest = if scene.groups.is_empty() { 1 } else { scene.groups.len() + 1 };
     let nodes = scene.cards.iter().map(|card| (card.id, group(card.id).unwrap_or(rest)));
-    let clients = scene.clients.iter().map(|client| (client.id, group(client.id).unwrap_or(EVERYONE)));
+    let clients = scene.clients.iter().map(|client| (client.id, group(client.id).unwrap_or(UNASSIGNED)));
     nodes.chain(clients).collect()
 }
 
 /// Returns the members of each non-empty group.
-fn picked(picks: &[(ProcessId, usize)]) -> Vec<Vec<ProcessId>> {
-    let last = picks.iter().map(|(_, group)| *group).max().unwrap_or(EVERYONE);
-    let members = |wanted: usize| picks.iter().filter(|(_, group)| *group == wanted).map(|(id, _)| *id).collect();
+fn to_groups(assignments: &[(ProcessId, usize)]) -> Vec<Vec<ProcessId>> {
+    let last = assignments.iter().map(|(_, group)| *group).max().unwrap_or(UNASSIGNED);
+    let members = |wanted: usize| assignments.iter().filter(|(_, group)| *group == wanted).map(|(id, _)| *id).collect();
     let groups: Vec<Vec<ProcessId>> = (1..=last).map(members).collect();
     groups.into_iter().filter(|group| !group.is_empty()).collect()
 }
 
 /// Renders the group selector of a process.
-fn pick(
+fn group_selector(
     store: &Store,
-    picks: &UseStateHandle<Picks>,
+    assignments: &UseStateHandle<Assignments>,
     (id, group): (ProcessId, usize),
     groups: usize,
     is_client: bool,
 ) -> Html {
-    let picks = picks.clone();
+    let assignments = assignments.clone();
     let onchange = Callback::from(move |event: Event| {
         let Ok(group) = entered(&event).parse() else { return };
-        let mut changed = picks.to_vec();
-        for (_, old) in changed.iter_mut().filter(|(known, _)| *known == id) {
+        let mut changed = assignments.to_vec();
+        for (_, old) in changed.iter_mut().filter(|(other, _)| *other == id) {
             *old = group;
         }
-        picks.set(changed);
+        assignments.set(changed);
     });
-    let everyone = is_client.then(|| (EVERYONE.to_string(), store.word("faults.everyone")));
+    let everyone = is_client.then(|| (UNASSIGNED.to_string(), store.word("faults.everyone")));
     let numbered = (1..=groups).map(|group| {
         let number = Arg::Number(i64::try_from(group).unwrap_or(i64::MAX));
         (group.to_string(), store.text(&Text::key("faults.group").with("number", number)))
@@ -67,40 +67,40 @@ fn pick(
 pub(crate) fn Partition() -> Html {
     let store = &use_store(Watch::topics(Topics::SCENE));
     let scene = store.read(|session| session.scene());
-    let state = use_state_eq(|| present(&scene));
+    let state = use_state_eq(|| current_assignments(&scene));
 
     // A partition that was made elsewhere replaces the picks.
     use_effect_with(scene.groups.clone(), {
         let (state, scene) = (state.setter(), scene.clone());
-        move |_| state.set(present(&scene))
+        move |_| state.set(current_assignments(&scene))
     });
 
     if scene.cards.len() < 2 {
         return html! { <p class="empty">{ store.word("faults.only-one") }</p> };
     }
-    let picks = state.to_vec();
+    let assignments = state.to_vec();
     let is_client = |id: ProcessId| scene.card(id).is_none();
-    let highest = picks.iter().map(|(_, group)| *group).max().unwrap_or(1);
-    let groups = scene.cards.len().min(GROUPS_MAX).max(highest);
-    let divides = picked(&picks).len() > 1;
-    let divide = store.action(EditCommand::Partition(picked(&picks)));
+    let highest = assignments.iter().map(|(_, group)| *group).max().unwrap_or(1);
+    let groups = scene.cards.len().min(MAX_GROUPS).max(highest);
+    let is_partition = to_groups(&assignments).len() > 1;
+    let apply = store.action(EditCommand::Partition(to_groups(&assignments)));
     let name = |id: ProcessId| store.text(&Text::key("faults.process").with("process", Arg::Process(id)));
     html! {
         <>
             <p class="note">{ store.word("faults.partition-why") }</p>
             <ul class="group-picks">
-                for (id, group) in picks {
+                for (id, group) in assignments {
                     <li key={id.0} class="group-pick">
                         <strong class="fault-name">{ name(id) }</strong>
-                        { pick(store, &state, (id, group), groups, is_client(id)) }
+                        { group_selector(store, &state, (id, group), groups, is_client(id)) }
                     </li>
                 }
             </ul>
             <div class="actions">
-                { main_button(store, "faults.divide", divides, Some("divide-needs"), divide) }
-                { heal(store) }
+                { main_button(store, "faults.divide", is_partition, Some("divide-needs"), apply) }
+                { heal_button(store) }
             </div>
-            if !divides {
+            if !is_partition {
                 <p id="divide-needs" class="note">{ store.word("faults.divide-needs") }</p>
             }
         </>
@@ -109,18 +109,18 @@ pub(crate) fn Partition() -> Html {
 
 #[cfg(test)]
 mod tests {
-    use super::{picked, present};
+    use super::{current_assignments, to_groups};
     use consistory_kernel::ProcessId;
     use consistory_scene::{Client, Scene};
 
     #[test]
-    fn picked_groups_leave_out_the_empty_and_those_that_reach_everyone() {
-        let picks = [(ProcessId(0), 1), (ProcessId(1), 3), (ProcessId(2), 1), (ProcessId(3), 0)];
-        assert_eq!(picked(&picks), vec![vec![ProcessId(0), ProcessId(2)], vec![ProcessId(1)]]);
+    fn groups_omit_empty_groups_and_unassigned_clients() {
+        let assignments = [(ProcessId(0), 1), (ProcessId(1), 3), (ProcessId(2), 1), (ProcessId(3), 0)];
+        assert_eq!(to_groups(&assignments), vec![vec![ProcessId(0), ProcessId(2)], vec![ProcessId(1)]]);
     }
 
     #[test]
-    fn an_unnamed_client_reaches_everyone() {
+    fn a_client_in_no_group_is_unassigned() {
         let client = Client {
             id: ProcessId(4),
             name: "c1".to_owned(),
@@ -129,6 +129,6 @@ mod tests {
             operations: Vec::new(),
         };
         let scene = Scene { clients: vec![client], ..Scene::default() };
-        assert_eq!(present(&scene), vec![(ProcessId(4), 0)]);
+        assert_eq!(current_assignments(&scene), vec![(ProcessId(4), 0)]);
     }
 }

@@ -50,7 +50,7 @@ fn choice(id: ProcessId, name: &str) -> Choice {
 struct Form {
     /// `None` if the run has no clients.
     draft: UseStateHandle<Option<Draft>>,
-    refused: UseStateHandle<Option<Problem>>,
+    error: UseStateHandle<Option<Problem>>,
 }
 
 impl Form {
@@ -82,18 +82,18 @@ impl Form {
 
     /// Returns a function that sets the draft's operation.
     fn write(&self) -> Rc<dyn Fn(String)> {
-        let (draft, refused) = (self.draft.clone(), self.refused.clone());
+        let (draft, error) = (self.draft.clone(), self.error.clone());
         Rc::new(move |operation| {
-            refused.set(None);
-            draft.set((*draft).clone().map(|present| Draft { operation, ..present }));
+            error.set(None);
+            draft.set((*draft).clone().map(|current| Draft { operation, ..current }));
         })
     }
 
     /// Returns a function that sends the request.
     fn send(&self, store: &Store) -> Rc<dyn Fn()> {
-        let (store, draft, refused) = (store.clone(), self.draft.clone(), self.refused.clone());
+        let (store, draft, error) = (store.clone(), self.draft.clone(), self.error.clone());
         Rc::new(move || match (*draft).clone().map(|draft| draft.send(&store)) {
-            Some(Err(problem)) => refused.set(Some(problem)),
+            Some(Err(problem)) => error.set(Some(problem)),
             Some(Ok(())) => store.update_view(ViewChange::CloseDialog),
             None => {}
         })
@@ -148,20 +148,20 @@ pub(crate) fn Request() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let form = Form {
         draft: use_state_eq(|| Draft::new(store, &store.read(|session| session.scene()))),
-        refused: use_state_eq(|| None),
+        error: use_state_eq(|| None),
     };
     let Some(Draft { client, operation, target }) = (*form.draft).clone() else {
         return html! { <p class="empty">{ store.word("request.no-clients") }</p> };
     };
     let (scene, protocol) = store.read(|session| (session.scene(), session.protocol()));
-    let wrong = (*form.refused).clone().or_else(|| check_operation(protocol, operation.trim()).err());
-    let said = wrong.map(|problem| store.text(&problem.text));
+    let invalid = (*form.error).clone().or_else(|| check_operation(protocol, operation.trim()).err());
+    let message = invalid.map(|problem| store.text(&problem.text));
     let clients = scene.clients.iter().map(|client| choice(client.id, &client.name)).collect();
     let any = (String::new(), store.word("request.any"));
     let nodes = scene.cards.iter().map(|card| choice(card.id, &card.name));
     let nodes = std::iter::once(any).chain(nodes).collect();
     let send = form.send(store);
-    let sends = said.is_none();
+    let can_send = message.is_none();
     let onclick = {
         let send = send.clone();
         Callback::from(move |_| send())
@@ -172,11 +172,11 @@ pub(crate) fn Request() -> Html {
                 draft.client = id.unwrap_or(draft.client);
             }) }
             { label(store, "", "request-operation", "request.operation") }
-            { form.operation(store, operation, said, send) }
+            { form.operation(store, operation, message, send) }
             { form.processes(store, ("request-target", "request.target"), (nodes, target), |draft, id| {
                 draft.target = id;
             }) }
-            <div class="form-foot">{ main_button(store, "request.send", sends, None, onclick) }</div>
+            <div class="form-foot">{ main_button(store, "request.send", can_send, None, onclick) }</div>
         </div>
     }
 }

@@ -1,6 +1,6 @@
 //! Named partitions: topologies of partial connectivity that are known to trouble protocols.
 
-use super::command_form::{Field, named, use_command_form};
+use super::command_form::{Field, keyword_options, use_command_form};
 use crate::store::Store;
 use crate::ui::hooks::{Watch, use_store};
 use consistory_session::Topics;
@@ -21,37 +21,37 @@ const SHAPES: [(&str, &str); 5] = [
 fn groups(shape: &str, nodes: &[&str], clients: &[&str], hub: usize) -> Vec<Vec<String>> {
     let owned = |list: &[&str]| list.iter().map(|name| (*name).to_owned()).collect::<Vec<_>>();
     // Put the hub first.
-    let mut around = nodes.to_vec();
-    let by = hub.min(around.len());
-    around.rotate_left(by);
-    let middle = around.len() / 2;
+    let mut rotated = nodes.to_vec();
+    let by = hub.min(rotated.len());
+    rotated.rotate_left(by);
+    let middle = rotated.len() / 2;
     match shape {
         "halves" => {
-            let (majority, rest) = around.split_at((middle + 1).min(around.len()));
+            let (majority, rest) = rotated.split_at((middle + 1).min(rotated.len()));
             // With two nodes or fewer, the minority is empty.
-            let with = if rest.is_empty() { &[] } else { clients };
-            let turn = |first: usize| with.iter().copied().skip(first).step_by(2).collect::<Vec<_>>();
-            vec![owned(&[majority, &turn(0)].concat()), owned(&[rest, &turn(1)].concat())]
+            let assigned = if rest.is_empty() { &[] } else { clients };
+            let alternate = |first: usize| assigned.iter().copied().skip(first).step_by(2).collect::<Vec<_>>();
+            vec![owned(&[majority, &alternate(0)].concat()), owned(&[rest, &alternate(1)].concat())]
         }
-        "alone" => vec![owned(&around[..1]), owned(&[&around[1..], clients].concat())],
+        "alone" => vec![owned(&rotated[..1]), owned(&[&rotated[1..], clients].concat())],
         "bridge" => {
-            let (left, right) = around[1..].split_at(around.len() / 2);
-            vec![owned(&[&around[..1], left].concat()), owned(&[&around[..1], right].concat())]
+            let (left, right) = rotated[1..].split_at(rotated.len() / 2);
+            vec![owned(&[&rotated[..1], left].concat()), owned(&[&rotated[..1], right].concat())]
         }
-        "star" => around[1..].iter().map(|other| owned(&[around[0], other])).collect(),
-        _ => around.windows(2).map(owned).collect(),
+        "star" => rotated[1..].iter().map(|other| owned(&[rotated[0], other])).collect(),
+        _ => rotated.windows(2).map(owned).collect(),
     }
 }
 
-fn divide(values: &[String]) -> Vec<String> {
+fn partition_statements(values: &[String]) -> Vec<String> {
     let [shape, choice] = values else { return Vec::new() };
     // The value has the form `hub:nodes;clients`.
     let Some((hub, all)) = choice.split_once(':') else { return Vec::new() };
     let (nodes, clients) = all.split_once(';').unwrap_or((all, ""));
     let nodes: Vec<&str> = nodes.split(',').collect();
     let clients: Vec<&str> = clients.split(',').filter(|name| !name.is_empty()).collect();
-    let place = nodes.iter().position(|node| *node == hub).unwrap_or(0);
-    let groups = groups(shape, &nodes, &clients, place).into_iter().filter(|group| !group.is_empty());
+    let index = nodes.iter().position(|node| *node == hub).unwrap_or(0);
+    let groups = groups(shape, &nodes, &clients, index).into_iter().filter(|group| !group.is_empty());
     let groups: Vec<String> = groups.map(|group| format!("{{{}}}", group.join(" "))).collect();
     vec![format!("partition {}", groups.join(" "))]
 }
@@ -75,19 +75,19 @@ pub(super) fn Shapes() -> Html {
         return Html::default();
     }
     let fields = vec![
-        Field::list("shape-kind", "shape.kind", named(store, &SHAPES)),
+        Field::list("shape-kind", "shape.kind", keyword_options(store, &SHAPES)),
         Field::list("shape-node", "shape.node", nodes),
     ];
-    form.view(store, "shape.title", fields, &[("faults.divide", divide)])
+    form.view(store, "shape.title", fields, &[("faults.divide", partition_statements)])
 }
 
 #[cfg(test)]
 mod tests {
-    use super::divide;
+    use super::partition_statements;
 
     #[test]
     fn shapes_are_partitions() {
-        let shape = |shape: &str| divide(&[shape.to_owned(), "n3:n1,n2,n3,n4,n5".to_owned()]).join("; ");
+        let shape = |shape: &str| partition_statements(&[shape.to_owned(), "n3:n1,n2,n3,n4,n5".to_owned()]).join("; ");
         assert_eq!(shape("halves"), "partition {n3 n4 n5} {n1 n2}");
         assert_eq!(shape("alone"), "partition {n3} {n4 n5 n1 n2}");
         assert_eq!(shape("bridge"), "partition {n3 n4 n5} {n3 n1 n2}");
@@ -96,8 +96,9 @@ mod tests {
     }
 
     #[test]
-    fn clients_stand_on_a_side_where_there_are_two() {
-        let shape = |shape: &str| divide(&[shape.to_owned(), "n3:n1,n2,n3,n4,n5;c1,c2,c3".to_owned()]).join("; ");
+    fn clients_join_a_side_of_two_sided_shapes() {
+        let shape =
+            |shape: &str| partition_statements(&[shape.to_owned(), "n3:n1,n2,n3,n4,n5;c1,c2,c3".to_owned()]).join("; ");
         assert_eq!(shape("halves"), "partition {n3 n4 n5 c1 c3} {n1 n2 c2}");
         assert_eq!(shape("alone"), "partition {n3} {n4 n5 n1 n2 c1 c2 c3}");
         assert_eq!(shape("star"), "partition {n3 n4} {n3 n5} {n3 n1} {n3 n2}");
@@ -105,7 +106,7 @@ mod tests {
 
     #[test]
     fn two_nodes_have_shapes() {
-        let shape = |shape: &str| divide(&[shape.to_owned(), "n1:n1,n2".to_owned()]).join("; ");
+        let shape = |shape: &str| partition_statements(&[shape.to_owned(), "n1:n1,n2".to_owned()]).join("; ");
         assert_eq!(shape("alone"), "partition {n1} {n2}");
         assert_eq!(shape("halves"), "partition {n1 n2}");
         assert_eq!(shape("chain"), "partition {n1 n2}");

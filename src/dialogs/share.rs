@@ -1,6 +1,6 @@
 //! Shares the run as a link or as scenario text, and opens a shared one.
 
-use super::address::{base, for_chats};
+use super::address::{base, chat_link};
 use super::clipboard::{CopyField, CopyFieldProps};
 use super::download::downloads;
 use crate::i18n::count;
@@ -53,12 +53,12 @@ fn OpenForm() -> Html {
                 move |store| open(store, &text),
                 move |store, opened| match opened {
                     Ok(()) => store.update_view(ViewChange::CloseDialog),
-                    Err(found) => problem.set(Some(found)),
+                    Err(error) => problem.set(Some(error)),
                 },
             );
         })
     };
-    let said = problem.as_ref().map(|problem| store.problem_text(problem));
+    let error = problem.as_ref().map(|problem| store.problem_text(problem));
     html! {
         <section class="dialog-section" aria-labelledby="open-title">
             <h3 id="open-title" class="panel-subtitle">{ store.word("share.open-title") }</h3>
@@ -71,12 +71,12 @@ fn OpenForm() -> Html {
                     rows="4"
                     spellcheck="false"
                     autocapitalize="off"
-                    aria-invalid={said.is_some().then_some("true")}
+                    aria-invalid={error.is_some().then_some("true")}
                     aria-describedby="open-problem"
                 />
                 { button(store, "button", "share.open", onclick) }
             </div>
-            <p id="open-problem" class="field-problem" role="alert">{ said }</p>
+            <p id="open-problem" class="field-problem" role="alert">{ error }</p>
         </section>
     }
 }
@@ -90,7 +90,7 @@ pub(crate) fn Share() -> Html {
     let scenario = use_memo((), |()| store.read(|session| session.scenario_text()));
     let base = base();
     let link = format!("{base}{fragment}");
-    let chat = for_chats(&base, &fragment);
+    let chat = chat_link(&base, &fragment);
     let link = CopyFieldProps {
         id: "share-link",
         label: "share.link",

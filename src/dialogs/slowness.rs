@@ -1,6 +1,6 @@
 //! Forms for degrading a node or a link: slow nodes and disks, torn writes, clock jumps, latency and flapping.
 
-use super::command_form::{Field, named, use_command_form};
+use super::command_form::{Field, keyword_options, use_command_form};
 use crate::store::Store;
 use crate::ui::form::Choice;
 use crate::ui::hooks::{Watch, use_store};
@@ -17,7 +17,7 @@ const EFFECTS: [(&str, &str); 5] = [
 ];
 
 /// Builds the statement that injects a fault into a node.
-fn node_order(values: &[String]) -> Vec<String> {
+fn node_statements(values: &[String]) -> Vec<String> {
     let [node, effect, amount] = values else { return Vec::new() };
     let amount = amount.trim();
     vec![match effect.split_once(' ') {
@@ -43,37 +43,37 @@ pub(super) fn NodeForm() -> Html {
     let amount = if form.value(1) == "tear-disk" { "effect.writes" } else { "effect.amount" };
     let fields = vec![
         Field::list("effect-node", "effect.node", processes(store, false)),
-        Field::list("effect-kind", "effect.kind", named(store, &EFFECTS)),
+        Field::list("effect-kind", "effect.kind", keyword_options(store, &EFFECTS)),
         Field::number("effect-amount", amount),
     ];
-    form.view(store, "effect.title", fields, &[("effect.apply", node_order)])
+    form.view(store, "effect.title", fields, &[("effect.apply", node_statements)])
 }
 
-const WAYS: [(&str, &str); 2] = [("--", "link.both"), ("->", "link.one")];
+const DIRECTIONS: [(&str, &str); 2] = [("--", "link.both"), ("->", "link.one")];
 
-fn latency_order(values: &[String]) -> Vec<String> {
-    let [from, to, way, time, _] = values else { return Vec::new() };
+fn latency_statements(values: &[String]) -> Vec<String> {
+    let [from, to, direction, time, _] = values else { return Vec::new() };
     let time = time.trim();
-    let there = format!("latency {from} -> {to} {time}ms");
-    if way == "--" { vec![there, format!("latency {to} -> {from} {time}ms")] } else { vec![there] }
+    let forward = format!("latency {from} -> {to} {time}ms");
+    if direction == "--" { vec![forward, format!("latency {to} -> {from} {time}ms")] } else { vec![forward] }
 }
 
-fn flap_order(values: &[String]) -> Vec<String> {
-    let [from, to, way, up, down] = values else { return Vec::new() };
-    vec![format!("flap {from} {way} {to} up {}ms down {}ms", up.trim(), down.trim())]
+fn flap_statements(values: &[String]) -> Vec<String> {
+    let [from, to, direction, up, down] = values else { return Vec::new() };
+    vec![format!("flap {from} {direction} {to} up {}ms down {}ms", up.trim(), down.trim())]
 }
 
 /// Forms that set the latency of a link or make it flap.
 #[component]
 pub(super) fn LinkForm() -> Html {
     let store = &use_store(Watch::topics(Topics::DIALS));
-    let latency_form = use_command_form(&["n1", "n2", WAYS[0].0, "100", ""]);
-    let flap_form = use_command_form(&["n1", "n2", WAYS[0].0, "200", "200"]);
+    let latency_form = use_command_form(&["n1", "n2", DIRECTIONS[0].0, "100", ""]);
+    let flap_form = use_command_form(&["n1", "n2", DIRECTIONS[0].0, "200", "200"]);
     let ends = |ids: [&'static str; 3]| {
         vec![
             Field::list(ids[0], "link.from", processes(store, true)),
             Field::list(ids[1], "link.to", processes(store, true)),
-            Field::list(ids[2], "link.way", named(store, &WAYS)),
+            Field::list(ids[2], "link.way", keyword_options(store, &DIRECTIONS)),
         ]
     };
     let mut latency = ends(["latency-from", "latency-to", "latency-way"]);
@@ -82,30 +82,30 @@ pub(super) fn LinkForm() -> Html {
     flap.extend([Field::number("flap-up", "link.up"), Field::number("flap-down", "link.down")]);
     html! {
         <>
-            { latency_form.view(store, "link.latency", latency, &[("effect.apply", latency_order)]) }
-            { flap_form.view(store, "link.flap", flap, &[("link.flaps", flap_order)]) }
+            { latency_form.view(store, "link.latency", latency, &[("effect.apply", latency_statements)]) }
+            { flap_form.view(store, "link.flap", flap, &[("link.flaps", flap_statements)]) }
         </>
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{EFFECTS, flap_order, latency_order, node_order};
+    use super::{EFFECTS, flap_statements, latency_statements, node_statements};
 
     fn values(list: &[&str]) -> Vec<String> {
         list.iter().map(|value| (*value).to_owned()).collect()
     }
 
     #[test]
-    fn forms_say_statements() {
-        let node = |effect: usize| node_order(&values(&["n2", EFFECTS[effect].0, " 20 "])).join("; ");
+    fn forms_build_statements() {
+        let node = |effect: usize| node_statements(&values(&["n2", EFFECTS[effect].0, " 20 "])).join("; ");
         assert_eq!(node(0), "slow n2 20ms");
         assert_eq!(node(1), "slow-disk n2 20ms");
         assert_eq!(node(2), "jump n2 +20ms");
         assert_eq!(node(3), "jump n2 -20ms");
         assert_eq!(node(4), "crash n2 tear-disk 20");
         let link = values(&["n1", "n2", "--", "200", "100"]);
-        assert_eq!(latency_order(&link), ["latency n1 -> n2 200ms", "latency n2 -> n1 200ms"]);
-        assert_eq!(flap_order(&link), ["flap n1 -- n2 up 200ms down 100ms"]);
+        assert_eq!(latency_statements(&link), ["latency n1 -> n2 200ms", "latency n2 -> n1 200ms"]);
+        assert_eq!(flap_statements(&link), ["flap n1 -- n2 up 200ms down 100ms"]);
     }
 }

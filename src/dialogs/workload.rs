@@ -1,6 +1,6 @@
 //! Forms for client workloads: the operation mix, the rate, the target node and the timeouts.
 
-use super::command_form::{Field, named, use_command_form};
+use super::command_form::{Field, keyword_options, use_command_form};
 use crate::store::Store;
 use crate::ui::form::Choice;
 use crate::ui::hooks::{Watch, use_store};
@@ -14,24 +14,24 @@ fn clients(choice: &str) -> impl Iterator<Item = &str> {
     choice.split(',')
 }
 
-fn start(values: &[String]) -> Vec<String> {
-    let [client, read, write, cas, append, keys, pace, time, ask] = values else { return Vec::new() };
+fn start_statements(values: &[String]) -> Vec<String> {
+    let [client, read, write, cas, append, keys, pace, time, target] = values else { return Vec::new() };
     let weights = [("read", read), ("write", write), ("cas", cas), ("append", append)];
     let weight = |(name, weight): (&str, &String)| match weight.trim() {
         "" | "0" => String::new(),
         weight => format!(" {name}={weight}"),
     };
     let mix: String = weights.into_iter().map(weight).collect();
-    let rest = format!("keys={} {pace}={}ms ask={ask}", keys.trim(), time.trim());
+    let rest = format!("keys={} {pace}={}ms ask={target}", keys.trim(), time.trim());
     clients(client).map(|client| format!("workload {client}{mix} {rest}")).collect()
 }
 
-fn stop(values: &[String]) -> Vec<String> {
+fn stop_statements(values: &[String]) -> Vec<String> {
     let Some(client) = values.first() else { return Vec::new() };
     clients(client).map(|client| format!("workload {client} off")).collect()
 }
 
-fn wait(values: &[String]) -> Vec<String> {
+fn timeout_statements(values: &[String]) -> Vec<String> {
     let [client, retry, give_up] = values else { return Vec::new() };
     let time = |value: &String| match value.trim() {
         "" => "never".to_owned(),
@@ -41,7 +41,7 @@ fn wait(values: &[String]) -> Vec<String> {
     clients(client).map(|client| format!("patience {client} retry={retry} give_up={give_up}")).collect()
 }
 
-fn everybody(store: &Store) -> String {
+fn all_client_names(store: &Store) -> String {
     let scene = store.read(|session| session.scene());
     scene.clients.iter().map(|client| client.name.clone()).collect::<Vec<_>>().join(",")
 }
@@ -50,7 +50,7 @@ fn everybody(store: &Store) -> String {
 #[component]
 pub(super) fn WorkloadForm() -> Html {
     let store = &use_store(Watch::SETTINGS);
-    let all_clients = everybody(store);
+    let all_clients = all_client_names(store);
     let workload_form = use_command_form(&[&all_clients, "60", "40", "0", "0", "2", PACES[0].0, "100", "last"]);
     let timeout_form = use_command_form(&[&all_clients, "250", "2000"]);
     // Whether the protocol supports compare-and-set, and append.
@@ -66,8 +66,8 @@ pub(super) fn WorkloadForm() -> Html {
     let one_each = scene.clients.iter().map(|client| same(&client.name));
     let list: Vec<Choice> =
         if scene.clients.len() > 1 { std::iter::once(everyone).chain(one_each).collect() } else { one_each.collect() };
-    let whom = named(store, &[("last", "workload.last"), ("any", "workload.any")]);
-    let whom = whom.into_iter().chain(scene.cards.iter().map(|card| same(&card.name))).collect();
+    let targets = keyword_options(store, &[("last", "workload.last"), ("any", "workload.any")]);
+    let targets = targets.into_iter().chain(scene.cards.iter().map(|card| same(&card.name))).collect();
     let mut fields = vec![
         Field::list("workload-client", "request.client", list.clone()),
         Field::number("workload-read", "workload.read"),
@@ -75,16 +75,16 @@ pub(super) fn WorkloadForm() -> Html {
         Field::number("workload-cas", "workload.cas"),
         Field::number("workload-append", "workload.append"),
         Field::number("workload-keys", "workload.keys"),
-        Field::list("workload-pace", "workload.pace", named(store, &PACES)),
+        Field::list("workload-pace", "workload.pace", keyword_options(store, &PACES)),
         Field::number("workload-time", "workload.time"),
-        Field::list("workload-ask", "request.target", whom),
+        Field::list("workload-ask", "request.target", targets),
     ];
-    for (field, can) in fields[3..5].iter_mut().zip(supported) {
-        if !can {
-            field.list = named(store, &[("0", "workload.cannot")]);
+    for (field, is_supported) in fields[3..5].iter_mut().zip(supported) {
+        if !is_supported {
+            field.list = keyword_options(store, &[("0", "workload.cannot")]);
         }
     }
-    let patience = vec![
+    let timeout_fields = vec![
         Field::list("patience-client", "request.client", list),
         Field::number("patience-retry", "workload.retry"),
         Field::number("patience-give-up", "workload.give-up"),
@@ -92,31 +92,31 @@ pub(super) fn WorkloadForm() -> Html {
     html! {
         <>
             <p class="note">{ store.word("workload.why") }</p>
-            { workload_form.view(store, "workload.title", fields, &[("workload.start", start), ("workload.stop", stop)]) }
-            { timeout_form.view(store, "workload.patience", patience, &[("effect.apply", wait)]) }
+            { workload_form.view(store, "workload.title", fields, &[("workload.start", start_statements), ("workload.stop", stop_statements)]) }
+            { timeout_form.view(store, "workload.patience", timeout_fields, &[("effect.apply", timeout_statements)]) }
         </>
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{start, stop, wait};
+    use super::{start_statements, stop_statements, timeout_statements};
 
     fn values(list: &[&str]) -> Vec<String> {
         list.iter().map(|value| (*value).to_owned()).collect()
     }
 
     #[test]
-    fn forms_say_statements() {
-        let said = start(&values(&["c1,c2", "60", "40", "0", "", "2", "think", "100", "any"]));
+    fn forms_build_statements() {
+        let statements = start_statements(&values(&["c1,c2", "60", "40", "0", "", "2", "think", "100", "any"]));
         assert_eq!(
-            said,
+            statements,
             [
                 "workload c1 read=60 write=40 keys=2 think=100ms ask=any",
                 "workload c2 read=60 write=40 keys=2 think=100ms ask=any"
             ]
         );
-        assert_eq!(stop(&values(&["c2"])), ["workload c2 off"]);
-        assert_eq!(wait(&values(&["c1", "250", ""])), ["patience c1 retry=250ms give_up=never"]);
+        assert_eq!(stop_statements(&values(&["c2"])), ["workload c2 off"]);
+        assert_eq!(timeout_statements(&values(&["c1", "250", ""])), ["patience c1 retry=250ms give_up=never"]);
     }
 }

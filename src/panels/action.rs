@@ -88,13 +88,13 @@ fn rate_text(ppm: i32) -> Text {
 
 /// Renders the selector of a node's clock rate, or nothing for a client, whose clock is never read. `id_prefix` makes
 /// the element id unique.
-pub(crate) fn clock_rate(store: &Store, id: ProcessId, list: &'static str) -> Html {
-    let Some(present) = store.read(|session| session.scene().card(id).map(|card| card.health.skew_ppm)) else {
+pub(crate) fn clock_rate(store: &Store, id: ProcessId, id_prefix: &'static str) -> Html {
+    let Some(current) = store.read(|session| session.scene().card(id).map(|card| card.health.skew_ppm)) else {
         return Html::default();
     };
     let mut rates = RATES_PPM.to_vec();
-    if !rates.contains(&present) {
-        rates.push(present);
+    if !rates.contains(&current) {
+        rates.push(current);
         rates.sort_unstable();
     }
     let onchange = store.callback(move |store, event: Event| {
@@ -102,13 +102,13 @@ pub(crate) fn clock_rate(store: &Store, id: ProcessId, list: &'static str) -> Ht
             store.edit(EditCommand::Skew(id, ppm));
         }
     });
-    let field = format!("{list}-clock-{}", id.0);
+    let field = format!("{id_prefix}-clock-{}", id.0);
     let label = store.text(&Text::key("faults.clock-of").with("node", Arg::Process(id)));
     let list = rates.into_iter().map(|ppm| (ppm.to_string(), store.text(&rate_text(ppm)))).collect();
     html! {
         <span class="clock-rate">
             <label for={field.clone()} title={label.clone()}>{ store.word("faults.clock") }</label>
-            { choices(Some(field), Some(label), list, &present.to_string(), onchange) }
+            { choices(Some(field), Some(label), list, &current.to_string(), onchange) }
         </span>
     }
 }

@@ -1,6 +1,6 @@
 //! A protocol's board: a table of the data that each process holds.
 
-use super::widgets::exhibit;
+use super::widgets::widget;
 use crate::cluster::cell;
 use crate::i18n::count;
 use crate::store::Store;
@@ -9,11 +9,11 @@ use yew::prelude::*;
 
 /// Renders the widgets, the table and a note that explains the table and counts the omitted rows and columns.
 pub(super) fn board(store: &Store, board: &Board) -> Html {
-    let left_out = ["board.more-rows", "board.more-columns"].into_iter().zip(board.left_out);
+    let omitted = ["board.more-rows", "board.more-columns"].into_iter().zip(board.left_out);
     html! {
         <>
-            for (place, one) in board.exhibits.iter().enumerate() {
-                <div key={place}>{ exhibit(store, one) }</div>
+            for (index, exhibit) in board.exhibits.iter().enumerate() {
+                <div key={index}>{ widget(store, exhibit) }</div>
             }
             if board.columns.is_empty() {
                 if !board.rows.is_empty() { <p class="empty">{ store.word("board.empty") }</p> }
@@ -24,7 +24,7 @@ pub(super) fn board(store: &Store, board: &Board) -> Html {
             }
             <p class="note">
                 { store.word(board.says) }
-                for (key, more) in left_out.filter(|(_, more)| *more > 0) {
+                for (key, more) in omitted.filter(|(_, more)| *more > 0) {
                     { " " }{ store.text(&Text::key(key).with("count", count(more))) }
                 }
             </p>
@@ -63,8 +63,8 @@ fn cells(store: &Store, strip: &Strip) -> Html {
             if strip.hidden > 0 {
                 <span class="cells-hidden">{ format!("+{}", strip.hidden) }</span>
             }
-            for one in &strip.cells {
-                { cell(store, one) }
+            for item in &strip.cells {
+                { cell(store, item) }
             }
             if strip.cells.is_empty() {
                 <span class="strip-empty">{ "–" }</span>

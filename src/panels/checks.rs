@@ -10,7 +10,7 @@ use consistory_session::Topics;
 use yew::prelude::*;
 
 /// Returns the CSS class, the symbol and the label key of a check's state, so that it is never shown by colour alone.
-fn state(check: &Check) -> (&'static str, &'static str, &'static str) {
+fn state_style(check: &Check) -> (&'static str, &'static str, &'static str) {
     match &check.state {
         CheckState::Violated { .. } if check.beyond.is_some() => ("state-expected", "!", "safety.by-design"),
         CheckState::Holds => ("state-good", "✓", "safety.holds"),
@@ -26,7 +26,7 @@ fn state(check: &Check) -> (&'static str, &'static str, &'static str) {
 }
 
 /// Renders which nodes violated a property and when, with a button that goes to that step.
-fn broken(store: &Store, state: &CheckState) -> Html {
+fn violation(store: &Store, state: &CheckState) -> Html {
     let CheckState::Violated { step, time, nodes } = state else { return Html::default() };
     let names: Vec<String> = nodes.iter().map(|id| store.process_name(*id)).collect();
     let sentence = if names.is_empty() {
@@ -43,11 +43,11 @@ fn broken(store: &Store, state: &CheckState) -> Html {
 }
 
 /// The longest source shown in the summary line, in characters. Longer ones appear only in the explanation.
-const SOURCE_SHORT: usize = 12;
+const MAX_INLINE_SOURCE_CHARS: usize = 12;
 
 /// Renders one property, which expands to its explanation.
 fn check_line(store: &Store, check: &Check) -> Html {
-    let (class_name, symbol, name) = state(check);
+    let (class_name, symbol, name) = state_style(check);
     let source = Text::key("safety.source").with("source", Arg::Plain(check.source.to_owned()));
     html! {
         <details key={check.id} class={classes!("check", class_name)}>
@@ -60,7 +60,7 @@ fn check_line(store: &Store, check: &Check) -> Html {
                     }
                 </span>
                 <span class="check-state">{ store.word(name) }</span>
-                if check.source.chars().count() <= SOURCE_SHORT {
+                if check.source.chars().count() <= MAX_INLINE_SOURCE_CHARS {
                     <span class="check-source">{ check.source }</span>
                 }
             </summary>
@@ -75,7 +75,7 @@ fn check_line(store: &Store, check: &Check) -> Html {
                 if let Some(beyond) = &check.beyond {
                     <p class="check-beyond">{ store.text(beyond) }</p>
                 }
-                { broken(store, &check.state) }
+                { violation(store, &check.state) }
             </div>
         </details>
     }

@@ -10,7 +10,7 @@ use consistory_session::{Command, Selection, Topics};
 use yew::prelude::*;
 
 /// The number of lines shown initially, and added by "Show earlier events".
-const PAGE: usize = 60;
+const PAGE_SIZE: usize = 60;
 
 /// Yields each line with a key that is stable as newer lines arrive, and with whether it is the last line of its step.
 /// A step may have several lines.
@@ -29,14 +29,15 @@ pub(crate) fn event_line(
     key: String,
     line: &FeedLine,
     selected: bool,
-    offers_go: bool,
-    is_stop: bool,
+    has_go_button: bool,
+    is_tab_stop: bool,
 ) -> Html {
     let step = line.step;
-    let lit = store.step_highlight(step);
-    let class = classes!("event", line.notable.then_some("event-notable"), selected.then_some("event-selected"), lit);
+    let highlight = store.step_highlight(step);
+    let class =
+        classes!("event", line.notable.then_some("event-notable"), selected.then_some("event-selected"), highlight);
     let point = |to| store.action(ViewChange::Point(to));
-    let words = html! {
+    let content = html! {
         <>
             <span class="event-time">{ milliseconds(store.language(), line.time) }</span>
             <span class="event-text">
@@ -50,8 +51,8 @@ pub(crate) fn event_line(
     let select = store.action(ViewChange::Select((!selected).then_some(Selection::Step(step))));
     html! {
         <li {key} {class} onmouseenter={point(Some(Selection::Step(step)))} onmouseleave={point(None)}>
-            { listed_button("line-button event-button", None, Some(selected), is_stop || selected, words, select) }
-            if selected && offers_go {
+            { listed_button("line-button event-button", None, Some(selected), is_tab_stop || selected, content, select) }
+            if selected && has_go_button {
                 { button(store, "button button-small event-go", "feed.go", store.action(Command::SeekStep { step })) }
             }
         </li>
@@ -59,24 +60,24 @@ pub(crate) fn event_line(
 }
 
 /// Lines are fetched until they form this many groups, or number [`MAX_FETCH_FACTOR`] times the limit.
-const SCREEN: usize = 20;
-const MOST: usize = 16;
+const MIN_GROUPS: usize = 20;
+const MAX_FETCH_FACTOR: usize = 16;
 
 /// Returns the latest lines, their indices grouped by repetition, and whether there are earlier lines.
 fn read(store: &Store, limit: usize, details: bool) -> (Vec<FeedLine>, Vec<Vec<usize>>, bool) {
-    let mut asked = limit;
+    let mut requested = limit;
     loop {
         // The extra line shows whether there are earlier ones.
-        let mut lines = store.read(|session| session.feed(asked + 1, details));
-        let earlier = lines.len() > asked;
-        lines.truncate(asked);
+        let mut lines = store.read(|session| session.feed(requested + 1, details));
+        let earlier = lines.len() > requested;
+        lines.truncate(requested);
         let mut groups = gather(&lines);
-        if !earlier || groups.len() >= SCREEN.min(limit) || asked >= limit * MOST {
+        if !earlier || groups.len() >= MIN_GROUPS.min(limit) || requested >= limit * MAX_FETCH_FACTOR {
             let has_more = earlier || groups.len() > limit;
             groups.truncate(limit);
             return (lines, groups, has_more);
         }
-        asked *= 4;
+        requested *= 4;
     }
 }
 
@@ -86,21 +87,21 @@ fn repeats(
     key: String,
     lines: &[(&FeedLine, String, bool)],
     open: &UseStateHandle<Option<String>>,
-    is_stop: bool,
+    is_tab_stop: bool,
 ) -> Html {
     let newest = lines[0].0;
     let is_open = open.as_ref() == Some(&key);
     let is_same = lines.iter().all(|(line, ..)| line.text == newest.text);
     let text = if is_same || !is_loss(newest) { store.text(&newest.text) } else { store.word("feed.lost") };
-    let many = store.text(&Text::key("feed.times").with("count", count(lines.len())));
-    let (state, wanted) = (open.clone(), (!is_open).then(|| key.clone()));
-    let toggle = Callback::from(move |_: MouseEvent| state.set(wanted.clone()));
+    let times = store.text(&Text::key("feed.times").with("count", count(lines.len())));
+    let (state, toggled) = (open.clone(), (!is_open).then(|| key.clone()));
+    let toggle = Callback::from(move |_: MouseEvent| state.set(toggled.clone()));
     let selection = store.read_view(|view| view.selection);
     html! {
         <li {key} class="event">
-            <button type="button" class="line-button event-button" tabindex={(!is_stop).then_some("-1")} aria-expanded={aria_bool(is_open)} onclick={toggle}>
+            <button type="button" class="line-button event-button" tabindex={(!is_tab_stop).then_some("-1")} aria-expanded={aria_bool(is_open)} onclick={toggle}>
                 <span class="event-time">{ milliseconds(store.language(), newest.time) }</span>
-                <span class="event-text">{ text }{ " " }<span class="event-times">{ many }</span></span>
+                <span class="event-text">{ text }{ " " }<span class="event-times">{ times }</span></span>
             </button>
             if is_open {
                 <ol class="events">
@@ -118,17 +119,17 @@ fn repeats(
 pub(crate) fn Feed() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED).and_view());
     let shows_details = use_state_eq(|| false);
-    let line_limit = use_state_eq(|| PAGE);
+    let line_limit = use_state_eq(|| PAGE_SIZE);
     // The key of the group of repeated events that is expanded.
     let expanded = use_state_eq(|| None);
     let (details, limit) = (*shows_details, *line_limit);
     let selection = store.read_view(|view| view.selection);
     let (lines, groups, earlier) = read(store, limit, details);
-    let known: Vec<_> = keyed(&lines).map(|(key, is_last, line)| (line, key, is_last)).collect();
+    let keyed_lines: Vec<_> = keyed(&lines).map(|(key, is_last, line)| (line, key, is_last)).collect();
     let toggle = Callback::from(move |_: Event| shows_details.set(!details));
-    let more = Callback::from(move |_: MouseEvent| line_limit.set(limit + PAGE));
+    let more = Callback::from(move |_: MouseEvent| line_limit.set(limit + PAGE_SIZE));
     let is_selected = |line: &FeedLine| selection == Some(Selection::Step(line.step));
-    let why_empty = if details { "feed.empty-start" } else { "feed.empty-notable" };
+    let empty_key = if details { "feed.empty-start" } else { "feed.empty-notable" };
     html! {
         <section class="feed" aria-labelledby="feed-title">
             <div class="panel-head">
@@ -139,22 +140,22 @@ pub(crate) fn Feed() -> Html {
                 </label>
             </div>
             if lines.is_empty() {
-                { empty(store, why_empty) }
+                { empty(store, empty_key) }
             }
             <ol class={if details { "events events-all" } else { "events" }}>
                 for (position, group) in groups.iter().enumerate() {
                     { match group.as_slice() {
                         [only] => {
-                            let (line, key, is_last) = &known[*only];
+                            let (line, key, is_last) = &keyed_lines[*only];
                             event_line(store, key.clone(), line, is_selected(line), *is_last, position == 0)
                         }
-                        several => {
-                            let several: Vec<_> = several.iter().map(|place| known[*place].clone()).collect();
+                        repeated => {
+                            let repeated: Vec<_> = repeated.iter().map(|index| keyed_lines[*index].clone()).collect();
                             // The key is the number of newer groups of this kind, so it is stable as the group grows.
-                            let kind = |place: usize| lines[place].text.key;
+                            let kind = |index: usize| lines[index].text.key;
                             let newer = groups[..position].iter().filter(|other| other.len() > 1);
                             let newer = newer.filter(|other| kind(other[0]) == kind(group[0])).count();
-                            repeats(store, format!("{}-{newer}", kind(group[0])), &several, &expanded, position == 0)
+                            repeats(store, format!("{}-{newer}", kind(group[0])), &repeated, &expanded, position == 0)
                         }
                     } }
                 }

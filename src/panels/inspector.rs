@@ -20,7 +20,7 @@ fn actions(store: &Store, selection: Selection) -> Html {
     }
 }
 
-fn gone(selection: Selection) -> &'static str {
+fn missing_key(selection: Selection) -> &'static str {
     match selection {
         Selection::Process(_) => "inspector.gone-process",
         Selection::Message(_) => "inspector.gone-message",
@@ -76,21 +76,22 @@ fn title_html(title: String) -> Html {
 }
 
 fn selected(store: &Store, selection: Selection) -> Html {
-    let found = store.read(|session| session.inspect(selection));
-    let title = found.as_ref().map_or_else(|| store.word("inspector.title"), |found| store.text(&found.title));
+    let inspected = store.read(|session| session.inspect(selection));
+    let title =
+        inspected.as_ref().map_or_else(|| store.word("inspector.title"), |inspected| store.text(&inspected.title));
     html! {
         <>
             <div class="panel-head">
                 { title_html(title) }
                 { icon_button(store, Icon::Close, "inspector.clear", store.action(ViewChange::Select(None))) }
             </div>
-            if let Some(inspection) = &found {
+            if let Some(inspection) = &inspected {
                 { fields(store, &inspection.fields) }
                 <div class="actions" role="group" aria-label={store.word("inspector.actions")}>{ actions(store, selection) }</div>
                 { why(selection) }
                 { causes(store, inspection, selection) }
             } else {
-                { empty(store, gone(selection)) }
+                { empty(store, missing_key(selection)) }
             }
         </>
     }

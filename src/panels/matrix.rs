@@ -11,26 +11,26 @@ use yew::prelude::*;
 
 /// Returns the description of a cell. `commit` is the commit time, and whether the cell's node knows of the commit.
 fn cell_title(store: &Store, kind: LogKind, cell: &Cell, commit: Option<(Time, bool)>) -> String {
-    let (place, committed, uncommitted) = match kind {
+    let (location, committed, uncommitted) = match kind {
         LogKind::Entries => ("matrix.cell", "matrix.committed", "matrix.uncommitted"),
         LogKind::Records => ("matrix.record", "matrix.stable", "matrix.volatile"),
     };
-    let place = Text::key(place)
+    let location = Text::key(location)
         .with("index", Arg::Number(i64::from(cell.index)))
         .with("term", Arg::Plain(cell.label.clone()))
         .with("title", Arg::Plain(store.text(&cell.title)));
-    let mut title = store.text(&place);
-    let mut say = |text: Text| {
+    let mut title = store.text(&location);
+    let mut append = |text: Text| {
         title.push_str(", ");
         title.push_str(&store.text(&text));
     };
-    say(match commit {
+    append(match commit {
         Some((time, true)) => Text::key("matrix.committed-at").with("time", Arg::Time(time)),
         Some((time, false)) => Text::key("matrix.committed-elsewhere").with("time", Arg::Time(time)),
         None => Text::key(if cell.committed { committed } else { uncommitted }),
     });
     if cell.applied {
-        say(Text::key("matrix.applied"));
+        append(Text::key("matrix.applied"));
     }
     title
 }
@@ -61,12 +61,12 @@ fn entry(store: &Store, matrix: &Matrix, row: &MatrixRow, index: u32) -> Html {
     let Some(cell) = row.cells.iter().find(|cell| cell.index == index) else {
         return cell_html(store, kind, None, None);
     };
-    let ask = store.action(ViewChange::Select(Some(Selection::Entry(row.id, index))));
+    let select = store.action(ViewChange::Select(Some(Selection::Entry(row.id, index))));
     let point = |to| store.action(ViewChange::Point(to));
     let here = Some(Selection::Entry(row.id, index));
     html! {
         <span onmouseenter={point(here)} onmouseleave={point(None)}>
-            { line_button("cell-button", None, None, cell_html(store, kind, Some(cell), matrix.commit_of(cell)), ask) }
+            { line_button("cell-button", None, None, cell_html(store, kind, Some(cell), matrix.commit_of(cell)), select) }
         </span>
     }
 }
@@ -127,11 +127,15 @@ pub(crate) fn legend(kind: LogKind) -> &'static [(&'static str, &'static str)] {
 #[component]
 pub(crate) fn LogMatrix() -> Html {
     let store = &use_store(Watch::topics(Topics::SCENE).and_view());
-    let (matrix, held) = store.read(|session| (session.matrix(), session.board()));
-    if matrix.is_none() && held.is_none() {
+    let (matrix, board_data) = store.read(|session| (session.matrix(), session.board()));
+    if matrix.is_none() && board_data.is_none() {
         return empty(store, "matrix.none");
     }
-    matrix.iter().map(|matrix| logs(store, matrix)).chain(held.iter().map(|held| board(store, held))).collect()
+    matrix
+        .iter()
+        .map(|matrix| logs(store, matrix))
+        .chain(board_data.iter().map(|board_data| board(store, board_data)))
+        .collect()
 }
 
 fn logs(store: &Store, matrix: &Matrix) -> Html {

@@ -35,15 +35,15 @@ pub(crate) fn works(store: &Store) -> Html {
 /// Renders a source as a link to its work. A bare section number is prefixed with the name of the work.
 pub(crate) fn citation(store: &Store, source: &'static str) -> Html {
     let Some(work) = cited(store.read(|session| session.protocol()), source) else { return source.into() };
-    let shown = if is_place(source) { [&work.name, ", ", source].concat() } else { source.to_owned() };
-    link(&work, shown)
+    let text = if is_place(source) { [&work.name, ", ", source].concat() } else { source.to_owned() };
+    link(&work, text)
 }
 
-fn link(work: &Work, shown: String) -> Html {
+fn link(work: &Work, text: String) -> Html {
     match work.address {
         Some(address) => {
-            html! { <a href={address} target="_blank" rel="noopener" title={work.citation.clone()}>{ shown }</a> }
+            html! { <a href={address} target="_blank" rel="noopener" title={work.citation.clone()}>{ text }</a> }
         }
-        None => html! { <span title={work.citation.clone()}>{ shown }</span> },
+        None => html! { <span title={work.citation.clone()}>{ text }</span> },
     }
 }

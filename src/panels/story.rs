@@ -3,7 +3,7 @@
 use crate::i18n::milliseconds;
 use crate::store::settings::SettingChange;
 use crate::store::{Layout, Store};
-use crate::timeline::narration::go_on;
+use crate::timeline::narration::continue_button;
 use crate::ui::elements::{empty, listed_button, sentence_button};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
@@ -12,39 +12,39 @@ use consistory_session::{Command, StoryLine, Topics};
 use web_sys::Element;
 use yew::prelude::*;
 
-fn at(store: &Store, key: &'static str, time: Time) -> String {
+fn with_time(store: &Store, key: &'static str, time: Time) -> String {
     store.text(&Text::key(key).with("time", Arg::Time(time)))
 }
 
 /// Renders one line of narration. Clicking it moves the cursor to its time.
 fn line_html(store: &Store, position: usize, line: &StoryLine, current: bool) -> Html {
     let time = line.time;
-    let words = html! {
+    let content = html! {
         <span>
             <span class="story-text">{ store.text(&line.text) }</span>
             <span class="story-time">{ milliseconds(store.language(), time) }</span>
         </span>
     };
-    let go = Some(at(store, "story.go", time));
+    let go = Some(with_time(store, "story.go", time));
     html! {
         <li
             key={position}
             class={classes!("story-line", current.then_some("story-current"))}
             aria-current={current.then_some("step")}
         >
-            { listed_button("line-button", go, None, current, words, store.action(Command::Seek { to: time })) }
+            { listed_button("line-button", go, None, current, content, store.action(Command::Seek { to: time })) }
         </li>
     }
 }
 
 /// Renders a button that moves the cursor to the next line of narration.
-fn next_part(store: &Store, time: Time) -> Html {
-    let sentence = at(store, "story.next", time);
+fn next_line_button(store: &Store, time: Time) -> Html {
+    let sentence = with_time(store, "story.next", time);
     sentence_button("button button-small story-next", "next", sentence, store.action(Command::Seek { to: time }))
 }
 
 /// Renders the switch that pauses playback at each line.
-fn stops(store: &Store) -> Html {
+fn pause_switch(store: &Store) -> Html {
     let on = store.settings().stops;
     let toggle = store.callback(move |store, _: Event| store.update_settings(SettingChange::Stops(!on)));
     html! {
@@ -71,21 +71,21 @@ pub(crate) fn Story() -> Html {
     let node = use_node_ref();
     let (story, now) = store.read(|session| (session.story(), session.now()));
     let lines = story.told();
-    let told = lines.iter().take_while(|line| line.time <= now).count();
+    let reached = lines.iter().take_while(|line| line.time <= now).count();
 
     // A closed drawer cannot scroll, so opening it scrolls again.
-    use_effect_with((told, store.read_view(|view| view.drawer)), {
+    use_effect_with((reached, store.read_view(|view| view.drawer)), {
         let node = node.clone();
-        move |(told, _)| {
-            if *told > 0 {
+        move |(reached, _)| {
+            if *reached > 0 {
                 scroll_to_end(&node);
             }
         }
     });
 
-    let next = lines.get(told).map(|line| line.time);
+    let next = lines.get(reached).map(|line| line.time);
     let title = story.title.as_ref().map_or_else(|| store.word("story.untitled"), |title| store.text(title));
-    let silent = story.summary.is_none() && story.hint.is_none() && lines.is_empty();
+    let is_empty = story.summary.is_none() && story.hint.is_none() && lines.is_empty();
     html! {
         <section class="story" aria-labelledby="story-title" ref={node}>
             <h1 id="story-title" class="story-title">{ title }</h1>
@@ -98,25 +98,25 @@ pub(crate) fn Story() -> Html {
                     <p>{ store.text(hint) }</p>
                 </div>
             }
-            if silent {
+            if is_empty {
                 { empty(store, "story.empty") }
             }
-            if told > 0 {
+            if reached > 0 {
                 <ol class="story-lines" aria-label={store.word("story.lines")}>
-                    for (position, line) in lines.iter().take(told).enumerate() {
-                        { line_html(store, position, line, position + 1 == told) }
+                    for (position, line) in lines.iter().take(reached).enumerate() {
+                        { line_html(store, position, line, position + 1 == reached) }
                     }
                 </ol>
             }
             // The other layouts have this button above the timeline.
             if story.is_narrated && store.settings().stops && store.read_view(|view| view.layout == Layout::Phone) {
-                { go_on(store) }
+                { continue_button(store) }
             }
             if let Some(next) = next {
-                { next_part(store, next) }
+                { next_line_button(store, next) }
             }
             if story.is_narrated {
-                { stops(store) }
+                { pause_switch(store) }
             }
         </section>
     }

@@ -19,48 +19,48 @@ pub(crate) fn Explanations() -> Html {
     // event has happened at the cursor.
     let event =
         step.map(|step| store.read(|session| (step, store.run_id(), session.here().branch, step < session.step())));
-    let of_event = use_memo(event, |event| {
+    let event_explanations = use_memo(event, |event| {
         event.map(|(step, ..)| store.read(|session| why_step(session, step))).unwrap_or_default()
     });
-    let now = |subject| store.read(|session| session.why(subject));
-    let answers = match selection {
+    let explain = |subject| store.read(|session| session.why(subject));
+    let explanations = match selection {
         Some(Selection::Process(id)) => {
             let is_node = store.read(|session| session.scene().card(id).is_some());
-            now(if is_node { Subject::Node(id) } else { Subject::Operation(id) })
+            explain(if is_node { Subject::Node(id) } else { Subject::Operation(id) })
         }
-        Some(Selection::Entry(id, index)) => now(Subject::Entry(id, u64::from(index))),
-        Some(Selection::Step(_)) => of_event.to_vec(),
+        Some(Selection::Entry(id, index)) => explain(Subject::Entry(id, u64::from(index))),
+        Some(Selection::Step(_)) => event_explanations.to_vec(),
         Some(Selection::Message(_)) | None => Vec::new(),
     };
-    answers_html(store, &answers)
+    explanations_html(store, &explanations)
 }
 
 /// Renders the explanations, or nothing if there are none.
-fn answers_html(store: &Store, answers: &[Why]) -> Html {
-    if answers.is_empty() {
+fn explanations_html(store: &Store, explanations: &[Why]) -> Html {
+    if explanations.is_empty() {
         return Html::default();
     }
     html! {
         <div class="answers">
             { subtitle(store, "inspector.why-so") }
-            for (position, answer) in answers.iter().enumerate() {
-                { answer_html(store, position, answer) }
+            for (position, explanation) in explanations.iter().enumerate() {
+                { explanation_html(store, position, explanation) }
             }
         </div>
     }
 }
 
-fn answer_html(store: &Store, position: usize, answer: &Why) -> Html {
+fn explanation_html(store: &Store, position: usize, explanation: &Why) -> Html {
     html! {
         <details key={position} class="answer" open={position == 0}>
-            <summary>{ store.text(&answer.claim) }</summary>
+            <summary>{ store.text(&explanation.claim) }</summary>
             <ul class="answer-facts">
-                for (place, fact) in answer.facts.iter().enumerate() {
-                    <li key={place}>{ store.text(fact) }</li>
+                for (index, fact) in explanation.facts.iter().enumerate() {
+                    <li key={index}>{ store.text(fact) }</li>
                 }
             </ul>
-            <p class="note answer-rule">{ store.text(&answer.rule) }{ " " }<span class="answer-source">{ citation(store, answer.source) }</span></p>
-            if let Some(step) = answer.since {
+            <p class="note answer-rule">{ store.text(&explanation.rule) }{ " " }<span class="answer-source">{ citation(store, explanation.source) }</span></p>
+            if let Some(step) = explanation.since {
                 { button(store, "button button-small", "inspector.since", store.action(ViewChange::Select(Some(Selection::Step(step))))) }
             }
         </details>

@@ -16,19 +16,19 @@ use yew::prelude::*;
 pub(crate) fn Playback() -> Html {
     let store = &use_store(Watch::VIEW);
     let (playing, speed) = store.read_view(|view| (view.playing, view.speed));
-    let (shown, title) = if playing { (Icon::Pause, "timeline.pause") } else { (Icon::Play, "timeline.play") };
+    let (symbol, title) = if playing { (Icon::Pause, "timeline.pause") } else { (Icon::Play, "timeline.play") };
     let toggle = store.action(ViewChange::Play(!playing));
-    let travel = |shown, title, command| icon_button(store, shown, title, store.action(Action::Navigate(command)));
+    let navigate = |symbol, title, command| icon_button(store, symbol, title, store.action(Action::Navigate(command)));
     html! {
         <>
             <div class="playback">
-                { travel(Icon::JumpBack, "timeline.jump-back", Command::Jump(Direction::Back)) }
-                { travel(Icon::StepBack, "timeline.step-back", Command::Step(Direction::Back)) }
-                { symbol_button(store, "button button-icon button-primary play", title, None, icon(shown), toggle) }
-                { travel(Icon::StepForward, "timeline.step-forward", Command::Step(Direction::Forward)) }
-                { travel(Icon::JumpForward, "timeline.jump-forward", Command::Jump(Direction::Forward)) }
+                { navigate(Icon::JumpBack, "timeline.jump-back", Command::Jump(Direction::Back)) }
+                { navigate(Icon::StepBack, "timeline.step-back", Command::Step(Direction::Back)) }
+                { symbol_button(store, "button button-icon button-primary play", title, None, icon(symbol), toggle) }
+                { navigate(Icon::StepForward, "timeline.step-forward", Command::Step(Direction::Forward)) }
+                { navigate(Icon::JumpForward, "timeline.jump-forward", Command::Jump(Direction::Forward)) }
             </div>
-            { speed_chooser(store, speed) }
+            { speed_selector(store, speed) }
         </>
     }
 }
@@ -42,14 +42,14 @@ fn speed_text((numerator, denominator): (u32, u32)) -> Text {
 }
 
 /// Renders the selector of the ratio of virtual time to real time.
-fn speed_chooser(store: &Store, speed: usize) -> Html {
+fn speed_selector(store: &Store, speed: usize) -> Html {
     let onchange = store.callback(move |store, event: Event| {
         if let Ok(speed) = entered(&event).parse() {
             store.update_view(ViewChange::Speed(speed));
         }
     });
-    let paces = SPEEDS.iter().enumerate();
-    let list = paces.map(|(position, pace)| (position.to_string(), store.text(&speed_text(*pace)))).collect();
+    let ratios = SPEEDS.iter().enumerate();
+    let list = ratios.map(|(position, ratio)| (position.to_string(), store.text(&speed_text(*ratio)))).collect();
     choices(None, Some(store.word("timeline.speed")), list, &speed.to_string(), onchange)
 }
 

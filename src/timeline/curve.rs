@@ -1,7 +1,7 @@
 //! The protocol's progress as a curve above the timeline. The solid line is measured, and the dashed line is the
 //! theory.
 
-use super::{cursor, share, span};
+use super::{cursor, scaled_position, span};
 use crate::ui::hooks::{Watch, use_store};
 use consistory_kernel::Time;
 use consistory_scene::{Arg, Curve, Text};
@@ -20,12 +20,12 @@ pub(crate) fn ProgressCurve() -> Html {
     let Some(curve) = curve else { return Html::default() };
     let span = span(until);
     let (class, style) = cursor(store, "curve-cursor", span);
-    let said = store.text(&counted(&curve, now));
+    let text = store.text(&counted(&curve, now));
     let theory = curve.theory.iter().copied().take_while(|(time, _)| *time <= span);
     html! {
         <figure class="curve">
             <figcaption class="curve-says">
-                { said }
+                { text }
                 if !curve.theory.is_empty() {
                     <span class="curve-theory-says">{ store.word("crowd.theory") }</span>
                 }
@@ -42,10 +42,10 @@ pub(crate) fn ProgressCurve() -> Html {
 /// Describes the progress at time `now`.
 pub(crate) fn counted(curve: &Curve, now: Time) -> Text {
     let reached = curve.measured.iter().take_while(|(time, _)| *time <= now).last().map_or(0, |(_, count)| *count);
-    let count = |of: u32| Arg::Number(i64::from(of));
-    let said = Text::key(if curve.of.is_some() { "crowd.curve" } else { "crowd.curve-open" })
+    let count = |value: u32| Arg::Number(i64::from(value));
+    let text = Text::key(if curve.of.is_some() { "crowd.curve" } else { "crowd.curve-open" })
         .with("what", Arg::Text(Box::new(curve.says.clone())));
-    said.with("count", count(reached)).with("total", count(top(curve)))
+    text.with("count", count(reached)).with("total", count(top(curve)))
 }
 
 /// Returns the value at the top of the chart.
@@ -62,7 +62,7 @@ fn last(curve: &Curve, until: Time) -> (Time, u32) {
 fn path(curve: &Curve, points: impl Iterator<Item = (Time, u32)>, span: Time, is_measured: bool) -> String {
     let (mut path, top) = (String::new(), u64::from(top(curve).max(1)));
     for (time, count) in points {
-        let x = share(time, span);
+        let x = scaled_position(time, span);
         let y = HEIGHT - HEIGHT * u64::from(count) / top;
         // Writing to a string cannot fail.
         let _ = match (path.is_empty(), is_measured) {
@@ -80,7 +80,7 @@ mod tests {
     use consistory_scene::{Curve, Text};
 
     #[test]
-    fn what_was_measured_goes_in_steps() {
+    fn measured_values_are_drawn_as_steps() {
         let curve = Curve { says: Text::key("x"), of: Some(4), measured: Vec::new(), theory: Vec::new() };
         let points = [(0, 0), (50, 1), (100, 4)];
         assert_eq!(path(&curve, points.into_iter(), 100, true), "M0 1000H50000V750H100000V0");

@@ -21,17 +21,17 @@ const TICK_GAP_PX: u32 = 84;
 ///
 /// It grows in steps, so that the track does not creep during playback.
 pub(crate) fn span(until: Time) -> Time {
-    let wanted = (until + until / 16).max(SPAN_MIN);
-    round_up(wanted, &[10, 15, 20, 25, 30, 40, 50, 60, 80])
+    let minimum = (until + until / 16).max(SPAN_MIN);
+    round_up(minimum, &[10, 15, 20, 25, 30, 40, 50, 60, 80])
 }
 
 /// Returns the smallest of `steps` × a power of ten that is at least `minimum`. The steps are between 10 and 99.
-fn round_up(wanted: Time, steps: &[Time]) -> Time {
+fn round_up(minimum: Time, steps: &[Time]) -> Time {
     let mut scale: Time = 1;
     loop {
         for step in steps {
             let candidate = step.saturating_mul(scale);
-            if candidate >= wanted {
+            if candidate >= minimum {
                 return candidate;
             }
         }
@@ -41,25 +41,25 @@ fn round_up(wanted: Time, steps: &[Time]) -> Time {
 
 /// Returns round times for the axis labels, far enough apart for a track of `width` pixels.
 pub(crate) fn ticks(span: Time, width: u32) -> Vec<Time> {
-    let most = Time::from((width / TICK_GAP_PX).max(2));
-    let every = round_up((span / most).max(1), &[10, 20, 25, 50]);
-    (0..=span / every).map(|number| number * every).collect()
+    let max_ticks = Time::from((width / TICK_GAP_PX).max(2));
+    let interval = round_up((span / max_ticks).max(1), &[10, 20, 25, 50]);
+    (0..=span / interval).map(|number| number * interval).collect()
 }
 
 /// Returns the position of a time on a track of `width` pixels.
-pub(crate) fn place(time: Time, span: Time, width: u32) -> u32 {
+pub(crate) fn x_of(time: Time, span: Time, width: u32) -> u32 {
     let offset = time.min(span).saturating_mul(Time::from(width)) / span.max(1);
     u32::try_from(offset).unwrap_or(width)
 }
 
 /// Returns the position of a time on the track, in thousandths of a percent.
-pub(crate) fn share(time: Time, span: Time) -> u32 {
-    place(time, span, 100_000)
+pub(crate) fn scaled_position(time: Time, span: Time) -> u32 {
+    x_of(time, span, 100_000)
 }
 
 /// Formats thousandths of a percent as a CSS percentage.
-pub(crate) fn percent(share: u32) -> String {
-    format!("{:.3}%", f64::from(share) / 1_000.0)
+pub(crate) fn percent(scaled_position: u32) -> String {
+    format!("{:.3}%", f64::from(scaled_position) / 1_000.0)
 }
 
 /// Returns the time at a fraction (0 to 1) of the track.
@@ -87,7 +87,7 @@ pub(crate) struct Cluster {
 
 impl Cluster {
     /// Returns the number of marks hidden behind the lead.
-    pub(crate) fn behind(&self) -> usize {
+    pub(crate) fn hidden_count(&self) -> usize {
         self.others.len() + self.others.iter().chain([&self.lead]).map(|mark| mark.more as usize).sum::<usize>()
     }
 }
@@ -123,8 +123,8 @@ pub(crate) fn cluster(
     order.sort_by_key(|mark| (rank(mark.kind), mark.time, mark.step));
     let mut clusters: Vec<Cluster> = Vec::new();
     for mark in order {
-        let here = place(mark.time, span, width);
-        let distance = |cluster: &Cluster| place(cluster.lead.time, span, width).abs_diff(here);
+        let here = x_of(mark.time, span, width);
+        let distance = |cluster: &Cluster| x_of(cluster.lead.time, span, width).abs_diff(here);
         match clusters
             .iter_mut()
             .filter(|cluster| distance(cluster) < MARK_GAP_PX)
@@ -139,10 +139,10 @@ pub(crate) fn cluster(
         cluster.others.sort_by_key(|mark| (mark.time, mark.step));
     }
     for index in 0..clusters.len() {
-        let here = place(clusters[index].lead.time, span, width);
-        let next = clusters.get(index + 1).map_or(width, |next| place(next.lead.time, span, width) - MARK_GAP_PX / 2);
+        let here = x_of(clusters[index].lead.time, span, width);
+        let next = clusters.get(index + 1).map_or(width, |next| x_of(next.lead.time, span, width) - MARK_GAP_PX / 2);
         let cluster = &mut clusters[index];
-        let more = if cluster.behind() == 0 { 0 } else { 3 * NARROW_PX };
+        let more = if cluster.hidden_count() == 0 { 0 } else { 3 * NARROW_PX };
         cluster.labelled = here + LABEL_OFFSET_PX + label_width(&label(&cluster.lead)) + more <= next;
     }
     clusters
@@ -150,7 +150,7 @@ pub(crate) fn cluster(
 
 #[cfg(test)]
 mod tests {
-    use super::{cluster, percent, place, share, span, ticks, time_at};
+    use super::{cluster, percent, scaled_position, span, ticks, time_at, x_of};
     use consistory_kernel::{MS, StepId, Time};
     use consistory_scene::{MarkKind, Text, TimelineMark};
 
@@ -173,23 +173,23 @@ mod tests {
     }
 
     #[test]
-    fn a_place_and_its_time_agree() {
-        assert_eq!(place(250, 1_000, 400), 100);
+    fn position_and_time_are_inverse() {
+        assert_eq!(x_of(250, 1_000, 400), 100);
         assert_eq!(time_at(0.25, 1_000), 250);
         assert_eq!(time_at(7.0, 1_000), 1_000);
     }
 
     #[test]
-    fn a_share_is_written_in_percent() {
-        assert_eq!(percent(share(0, 1_000)), "0.000%");
-        assert_eq!(percent(share(1, 3_000)), "0.033%");
-        assert_eq!(percent(share(123_456, 1_000_000)), "12.345%");
-        assert_eq!(percent(share(2_000, 1_000)), "100.000%");
-        assert_eq!(percent(share(7, 0)), "0.000%");
+    fn positions_are_formatted_as_percentages() {
+        assert_eq!(percent(scaled_position(0, 1_000)), "0.000%");
+        assert_eq!(percent(scaled_position(1, 3_000)), "0.033%");
+        assert_eq!(percent(scaled_position(123_456, 1_000_000)), "12.345%");
+        assert_eq!(percent(scaled_position(2_000, 1_000)), "100.000%");
+        assert_eq!(percent(scaled_position(7, 0)), "0.000%");
     }
 
     #[test]
-    fn close_marks_share_a_place_led_by_the_most_important() {
+    fn close_marks_cluster_behind_the_most_important() {
         let marks = [mark(1, 100, MarkKind::Client), mark(2, 104, MarkKind::Finding), mark(3, 500, MarkKind::Leader)];
         let clusters = cluster(&marks, 1_000, 1_000, |_| "n1".to_owned());
         assert_eq!(clusters.len(), 2);
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn a_label_without_room_is_left_out() {
+    fn a_label_without_room_is_omitted() {
         let marks = [mark(1, 100, MarkKind::Fault), mark(2, 140, MarkKind::Leader)];
         let clusters = cluster(&marks, 1_000, 1_000, |_| "a long label".to_owned());
         assert!(!clusters[0].labelled);

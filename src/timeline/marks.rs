@@ -1,6 +1,6 @@
 //! The marks above the track. Each is a button that goes to a notable event.
 
-use super::layout::{Cluster, percent, share};
+use super::layout::{Cluster, percent, scaled_position};
 use crate::i18n::count;
 use crate::store::{Store, ViewChange};
 use crate::ui::icons::shape;
@@ -12,10 +12,10 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 /// The number of hidden marks that a tooltip lists. The rest are only counted.
-const NAMED_MAX: usize = 6;
+const MAX_LISTED: usize = 6;
 
 /// Returns the CSS class, the SVG path and the label key of a kind of mark, so that it is never shown by colour alone.
-pub(crate) fn kind_look(kind: MarkKind) -> (&'static str, &'static str, &'static str) {
+pub(crate) fn mark_style(kind: MarkKind) -> (&'static str, &'static str, &'static str) {
     match kind {
         MarkKind::Leader => {
             ("mark-leader", "M8 2l1.8 4 4.2.4-3.1 2.9.9 4.2L8 11.3l-3.8 2.2.9-4.2L2 6.4 6.2 6z", "timeline.leader")
@@ -35,7 +35,7 @@ pub(crate) fn kind_look(kind: MarkKind) -> (&'static str, &'static str, &'static
 }
 
 fn sentence(store: &Store, mark: &TimelineMark) -> String {
-    let (_, _, kind) = kind_look(mark.kind);
+    let (_, _, kind) = mark_style(mark.kind);
     let sentence = Text::key("timeline.mark")
         .with("kind", Arg::Word(kind))
         .with("label", Arg::Plain(store.text(&mark.says)))
@@ -46,11 +46,11 @@ fn sentence(store: &Store, mark: &TimelineMark) -> String {
 /// Returns the tooltip of a cluster, with one line per mark.
 fn title(store: &Store, cluster: &Cluster) -> String {
     let mut lines = sentence(store, &cluster.lead);
-    for mark in cluster.others.iter().take(NAMED_MAX) {
+    for mark in cluster.others.iter().take(MAX_LISTED) {
         lines.push('\n');
         lines.push_str(&sentence(store, mark));
     }
-    let rest = cluster.behind() - cluster.others.len().min(NAMED_MAX);
+    let rest = cluster.hidden_count() - cluster.others.len().min(MAX_LISTED);
     if rest > 0 {
         lines.push('\n');
         lines.push_str(&store.text(&Text::key("timeline.mark-more").with("count", count(rest))));
@@ -64,20 +64,20 @@ fn go(store: &Store, step: StepId) {
 }
 
 /// Renders one mark. Only one mark is a tab stop, and the arrow keys reach the others.
-fn mark(store: &Store, cluster: &Cluster, span: Time, stop: bool) -> Html {
+fn mark(store: &Store, cluster: &Cluster, span: Time, is_tab_stop: bool) -> Html {
     let lead = &cluster.lead;
     let at = lead.step;
-    let (kind, outline, _) = kind_look(lead.kind);
+    let (kind, outline, _) = mark_style(lead.kind);
     let title = title(store, cluster);
-    let others = cluster.behind();
+    let others = cluster.hidden_count();
     let more = (others > 0).then(|| store.text(&Text::key("timeline.plus").with("count", count(others))));
     html! {
         <button
             key={at.0}
             type="button"
             class={classes!("mark", kind, store.step_highlight(at))}
-            ~style={format!("left: {};", percent(share(lead.time, span)))}
-            tabindex={if stop { "0" } else { "-1" }}
+            ~style={format!("left: {};", percent(scaled_position(lead.time, span)))}
+            tabindex={if is_tab_stop { "0" } else { "-1" }}
             aria-label={title.clone()}
             {title}
             onclick={store.callback(move |store, _: MouseEvent| go(store, at))}

@@ -9,7 +9,7 @@ pub(crate) mod narration;
 mod scrubber;
 mod track;
 
-pub(crate) use layout::{share, span};
+pub(crate) use layout::{scaled_position, span};
 pub(crate) use track::cursor;
 
 use crate::store::Store;
@@ -32,14 +32,14 @@ pub(crate) fn timeline_bar(store: &Store) -> Html {
                 <Readout />
             </div>
             <Track />
-            <div class="timeline-facts"><Facts /></div>
+            <div class="timeline-facts"><RunInfo /></div>
         </footer>
     }
 }
 
 /// The branch menu, the number of events and the seed.
 #[component]
-fn Facts() -> Html {
+fn RunInfo() -> Html {
     let store = &use_store(Watch::topics(Topics::TIMELINE.and(Topics::DIALS)));
     let (timeline, seed) = store.read(|session| (session.timeline(), session.seed()));
     let events = Text::key("timeline.events").with("count", Arg::Number(i64::from(timeline.steps)));

@@ -8,7 +8,7 @@ use consistory_session::Topics;
 use yew::prelude::*;
 
 /// Renders the continue or pause button. It is a single element, so that it keeps the focus.
-pub(crate) fn go_on(store: &Store) -> Html {
+pub(crate) fn continue_button(store: &Store) -> Html {
     let playing = store.read_view(|view| view.playing);
     let word = store.word(if playing { "story.stop" } else { "story.go-on" });
     sentence_button("button button-primary go-on", "go-on", word, store.action(ViewChange::Play(!playing)))
@@ -19,24 +19,24 @@ pub(crate) fn go_on(store: &Store) -> Html {
 pub(crate) fn Narration() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED.and(Topics::TIMELINE)).and_view());
     // The sheet already shows the narration below the cluster view.
-    let is_told = store.read_view(|view| view.drawer == Some(Drawer::Sheet) && view.panel == Panel::Story);
+    let is_in_sheet = store.read_view(|view| view.drawer == Some(Drawer::Sheet) && view.panel == Panel::Story);
     // An embedded run has its own caption, if its URL asks for one.
-    if is_told || store.settings().embedded || !stops(store) {
+    if is_in_sheet || store.settings().embedded || !stops(store) {
         return Html::default();
     }
     let (story, now) = store.read(|session| (session.story(), session.now()));
     if !story.is_narrated {
         return Html::default();
     }
-    let told = story.until(now).last().map(|line| &line.text);
+    let current = story.until(now).last().map(|line| &line.text);
     html! {
         <div class="telling">
-            if let Some(text) = told.or(story.summary.as_ref()) {
+            if let Some(text) = current.or(story.summary.as_ref()) {
                 <p class="telling-text" role="status">{ store.text(text) }</p>
             } else {
                 { empty(store, "story.empty") }
             }
-            { go_on(store) }
+            { continue_button(store) }
         </div>
     }
 }

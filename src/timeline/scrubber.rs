@@ -22,27 +22,27 @@ pub(crate) struct Drag {
     /// Whether to resume playback when the drag ends.
     resume: Cell<bool>,
     /// The time under the pointer. The next frame seeks there, so that there is at most one seek per frame.
-    wanted: Cell<Option<Time>>,
+    target: Cell<Option<Time>>,
 }
 
 impl Drag {
     /// Creates an idle drag.
     pub(crate) fn new(store: &Store, span: UseStateHandle<Option<Time>>) -> Self {
-        Self { store: store.clone(), span, resume: Cell::default(), wanted: Cell::default() }
+        Self { store: store.clone(), span, resume: Cell::default(), target: Cell::default() }
     }
 
     /// Seeks to the pointer's last position, if it has moved.
     pub(crate) fn seek(&self) {
-        if let Some(to) = self.wanted.take() {
+        if let Some(to) = self.target.take() {
             self.store.apply(Command::Seek { to });
         }
     }
 
-    fn want(&self, event: &PointerEvent) {
+    fn track_pointer(&self, event: &PointerEvent) {
         let (Some(span), Some(element)) = (*self.span, event.target_dyn_into::<Element>()) else { return };
         let area = element.get_bounding_client_rect();
         let fraction = (f64::from(event.client_x()) - area.left()) / area.width().max(1.0);
-        self.wanted.set(Some(time_at(fraction, span)));
+        self.target.set(Some(time_at(fraction, span)));
         self.store.request_frame();
     }
 
@@ -57,7 +57,7 @@ impl Drag {
         self.span.set(Some(span));
         self.resume.set(self.store.read_view(|view| view.playing));
         self.store.update_view(ViewChange::Play(false));
-        self.want(event);
+        self.track_pointer(event);
     }
 
     fn release(&self) {
@@ -83,10 +83,10 @@ fn value_text(store: &Store, now: Time, bands: &[Band]) -> String {
 
 /// Returns the command for a key pressed on the slider.
 fn key_command(event: &KeyboardEvent, now: Time, span: Time, until: Time) -> Option<Command> {
-    let travel = |direction| if event.shift_key() { Command::Jump(direction) } else { Command::Step(direction) };
+    let step_or_jump = |direction| if event.shift_key() { Command::Jump(direction) } else { Command::Step(direction) };
     match event.key().as_str() {
-        "ArrowRight" | "ArrowUp" => Some(travel(Direction::Forward)),
-        "ArrowLeft" | "ArrowDown" => Some(travel(Direction::Back)),
+        "ArrowRight" | "ArrowUp" => Some(step_or_jump(Direction::Forward)),
+        "ArrowLeft" | "ArrowDown" => Some(step_or_jump(Direction::Back)),
         "Home" => Some(Command::Seek { to: 0 }),
         "End" => Some(Command::Seek { to: until }),
         "PageUp" => Some(Command::Seek { to: (now + span / PAGES).min(span) }),
@@ -121,7 +121,7 @@ pub(crate) fn scrubber(store: &Store, drag: &Rc<Drag>, span: Time, timeline: &Ti
             aria-valuenow={(now / MS).to_string()}
             aria-valuetext={value_text(store, now, &timeline.bands)}
             onpointerdown={Callback::from(move |event: PointerEvent| pressed.press(&event, span))}
-            onpointermove={Callback::from(move |event: PointerEvent| moved.want(&event))}
+            onpointermove={Callback::from(move |event: PointerEvent| moved.track_pointer(&event))}
             onpointerup={release.clone()}
             onpointercancel={release}
             {onkeydown}

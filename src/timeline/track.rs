@@ -1,6 +1,6 @@
 //! The track: the term bands, the axis, the marks and the playhead.
 
-use super::layout::{cluster, percent, place, share, span, ticks};
+use super::layout::{cluster, percent, scaled_position, span, ticks, x_of};
 use super::marks::marks;
 use super::scrubber::{Drag, scrubber};
 use crate::i18n::{letters, number};
@@ -70,7 +70,8 @@ pub(crate) fn Track() -> Html {
 /// During playback the line is positioned ten times a second, and the compositor animates it in between. Setting a
 /// style in every frame would take a quarter of the frame's time.
 pub(crate) fn cursor(store: &Store, name: &'static str, span: Time) -> (Classes, String) {
-    let style = format!("transform:translateX({})", percent(share(store.read(|session| session.now()), span)));
+    let style =
+        format!("transform:translateX({})", percent(scaled_position(store.read(|session| session.now()), span)));
     (classes!(name, store.read_view(|view| view.playing).then_some("playhead-glides")), style)
 }
 
@@ -94,7 +95,7 @@ struct LayerBuilder<'a> {
 }
 
 /// The layout of a band, which extends from `left` to `right` in thousandths of a percent.
-struct Stretch {
+struct BandLayout {
     tone: &'static str,
     left: u32,
     right: u32,
@@ -106,56 +107,56 @@ struct Stretch {
 impl LayerBuilder<'_> {
     fn render(&self) -> Layers {
         let clusters = cluster(&self.timeline.marks, self.span, self.width, |mark| self.store.text(&mark.label));
-        let stretches = self.stretches();
+        let band_layouts = self.band_layouts();
         let bands = html! {
-            for (position, stretch) in &stretches {
-                <g key={*position} class={classes!("band", stretch.tone)}>
-                    <title>{ stretch.label.clone() }</title>
-                    <rect x={percent(stretch.left)} y="0" width={percent(stretch.right - stretch.left)} height="100%" />
+            for (position, layout) in &band_layouts {
+                <g key={*position} class={classes!("band", layout.tone)}>
+                    <title>{ layout.label.clone() }</title>
+                    <rect x={percent(layout.left)} y="0" width={percent(layout.right - layout.left)} height="100%" />
                 </g>
             }
         };
         let labels = html! {
-            for (position, stretch) in stretches.iter().filter(|(_, stretch)| stretch.is_labelled) {
-                <text key={*position} class={stretch.tone} x={percent(stretch.left.midpoint(stretch.right))} y="50%">
-                    { stretch.label.clone() }
+            for (position, layout) in band_layouts.iter().filter(|(_, layout)| layout.is_labelled) {
+                <text key={*position} class={layout.tone} x={percent(layout.left.midpoint(layout.right))} y="50%">
+                    { layout.label.clone() }
                 </text>
             }
         };
         let below = html! {
             <>
                 { marks(self.store, &clusters, self.span) }
-                { drawing("bands", bands) }
-                { drawing("axis", self.ticks()) }
+                { svg_layer("bands", bands) }
+                { svg_layer("axis", self.ticks()) }
             </>
         };
-        Layers { below, labels: drawing("band-labels", labels) }
+        Layers { below, labels: svg_layer("band-labels", labels) }
     }
 
     /// Returns the bands that are wide enough to be visible, with their indices.
-    fn stretches(&self) -> Vec<(usize, Stretch)> {
+    fn band_layouts(&self) -> Vec<(usize, BandLayout)> {
         let TimelineView { bands, until, .. } = self.timeline;
-        let place = |time| place(time, self.span, self.width);
-        let mut stretches = Vec::new();
+        let x_of = |time| x_of(time, self.span, self.width);
+        let mut band_layouts = Vec::new();
         for (position, band) in bands.iter().enumerate() {
             // A band ends where the next begins, or at the end of the simulated time.
             let end = bands.get(position + 1).map_or(*until, |next| next.from);
-            let pixels = place(end).saturating_sub(place(band.from));
+            let pixels = x_of(end).saturating_sub(x_of(band.from));
             if pixels < BAND_MIN_PX {
                 continue;
             }
             let label = band.label.as_ref().map(|label| self.store.text(label)).unwrap_or_default();
             let length = letters(&label);
-            let stretch = Stretch {
+            let layout = BandLayout {
                 tone: tone_class(band.tone),
-                left: share(band.from, self.span),
-                right: share(end, self.span),
+                left: scaled_position(band.from, self.span),
+                right: scaled_position(end, self.span),
                 label,
                 is_labelled: pixels > length * CHARACTER_PX + CHARACTER_PX,
             };
-            stretches.push((position, stretch));
+            band_layouts.push((position, layout));
         }
-        stretches
+        band_layouts
     }
 
     fn ticks(&self) -> Html {
@@ -168,7 +169,7 @@ impl LayerBuilder<'_> {
 }
 
 fn tick(store: &Store, time: Time, span: Time) -> Html {
-    let x = percent(share(time, span));
+    let x = percent(scaled_position(time, span));
     let class = match time {
         0 => "tick-first",
         _ if time == span => "tick-last",
@@ -188,6 +189,6 @@ fn tick(store: &Store, time: Time, span: Time) -> Html {
 }
 
 /// Renders an SVG layer that spans the track and is hidden from assistive technology.
-fn drawing(class: &'static str, content: Html) -> Html {
+fn svg_layer(class: &'static str, content: Html) -> Html {
     html! { <svg {class} aria-hidden="true" focusable="false">{ content }</svg> }
 }

@@ -22,17 +22,17 @@ pub(super) enum Rendering {
 
 /// A symbol and its meaning.
 pub(super) struct Entry {
-    pub(super) drawn: Rendering,
+    pub(super) rendering: Rendering,
     /// The symbol's name, if it has one.
     pub(super) name: Option<String>,
-    pub(super) says: String,
-    pub(super) is_here: bool,
+    pub(super) description: String,
+    pub(super) is_visible: bool,
 }
 
 /// Renders either the symbols that are currently visible or the remaining ones.
-fn section(store: &Store, groups: &[Group], is_here: bool) -> Html {
+fn section(store: &Store, groups: &[Group], is_visible: bool) -> Html {
     let lists = groups.iter().map(|group| {
-        let entries: Vec<&Entry> = group.entries.iter().filter(|entry| entry.is_here == is_here).collect();
+        let entries: Vec<&Entry> = group.entries.iter().filter(|entry| entry.is_visible == is_visible).collect();
         if entries.is_empty() {
             return Html::default();
         }
@@ -51,18 +51,18 @@ fn section(store: &Store, groups: &[Group], is_here: bool) -> Html {
 }
 
 fn line(entry: &Entry) -> Html {
-    let sign = match &entry.drawn {
+    let symbol = match &entry.rendering {
         Rendering::Canvas(_) => html! { <canvas class="canvas legend-canvas"></canvas> },
         Rendering::Elements(elements) => elements.clone(),
     };
     html! {
         <li>
-            <span class="legend-sign" aria-hidden="true">{ sign }</span>
+            <span class="legend-sign" aria-hidden="true">{ symbol }</span>
             <span>
                 if let Some(name) = &entry.name {
                     <strong>{ name.clone() }</strong>{ " " }
                 }
-                { entry.says.clone() }
+                { entry.description.clone() }
             </span>
         </li>
     }
@@ -96,9 +96,9 @@ fn paint_samples(node: &NodeRef, groups: &[Group]) {
     let (Some(window), Some(node)) = (web_sys::window(), node.cast::<Element>()) else { return };
     let canvases = node.query_selector_all(".legend-canvas").ok();
     let canvases = canvases.iter().flat_map(|list| (0..list.length()).filter_map(|index| list.item(index)));
-    let samples = [true, false].into_iter().flat_map(|is_here| {
+    let samples = [true, false].into_iter().flat_map(|is_visible| {
         let entries = groups.iter().flat_map(|group| &group.entries);
-        entries.filter(move |entry| entry.is_here == is_here).filter_map(|entry| match &entry.drawn {
+        entries.filter(move |entry| entry.is_visible == is_visible).filter_map(|entry| match &entry.rendering {
             Rendering::Canvas(sample) => Some(sample),
             Rendering::Elements(_) => None,
         })

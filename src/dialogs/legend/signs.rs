@@ -4,7 +4,7 @@ use super::{Entry, Rendering};
 use crate::cluster::{Sample, cell, gauge, mark, quorum, signs, state_class};
 use crate::panels::matrix::legend;
 use crate::store::Store;
-use crate::timeline::marks::kind_look;
+use crate::timeline::marks::mark_style;
 use crate::ui::elements::tone_class;
 use crate::ui::icons;
 use consistory_kernel::{MessageId, ProcessId, StepId, Time};
@@ -23,11 +23,11 @@ pub(super) struct Group {
 }
 
 /// The time that a sample message is in flight.
-const JOURNEY: Time = 1_000;
+const FLIGHT_TIME: Time = 1_000;
 
 /// SVG paths for a link segment, and for the cross on a cut link.
-const WAY: &str = "M4 10H40";
-const CROSS: &str = "M17 5L27 15M27 5L17 15";
+const LINK_PATH: &str = "M4 10H40";
+const CROSS_PATH: &str = "M17 5L27 15M27 5L17 15";
 
 /// A snapshot of the run, or of all runs in a comparison.
 struct Observed {
@@ -38,15 +38,17 @@ struct Observed {
 }
 
 impl Observed {
-    fn look(store: &Store) -> Self {
+    fn capture(store: &Store) -> Self {
         store.read(|session| {
-            let mut seen =
+            let mut observed =
                 Self { scenes: Vec::new(), signs: Vec::new(), marks: session.timeline().marks, kind: LogKind::Entries };
             match session.as_contest() {
-                Some(contest) => contest.entries().iter().for_each(|entry| seen.add(entry.session.borrow().as_ref())),
-                None => seen.add(session),
+                Some(contest) => {
+                    contest.entries().iter().for_each(|entry| observed.add(entry.session.borrow().as_ref()));
+                }
+                None => observed.add(session),
             }
-            seen
+            observed
         })
     }
 
@@ -75,20 +77,20 @@ impl Observed {
 
 /// Returns all symbols of the run, grouped by subject.
 pub(super) fn groups(store: &Store) -> Vec<Group> {
-    let seen = Observed::look(store);
+    let observed = Observed::capture(store);
     let group = |title, entries| Group { title, entries };
     vec![
-        group("panel.messages", of_messages(store, &seen)),
-        group("stage.nodes", of_nodes(store, &seen)),
-        group("panel.log", of_logs(store, &seen)),
-        group("timeline.network", of_network(store, &seen)),
-        group("diagram.clients", of_clients(store, &seen)),
-        group("timeline.label", of_timeline(store, &seen)),
+        group("panel.messages", message_entries(store, &observed)),
+        group("stage.nodes", node_entries(store, &observed)),
+        group("panel.log", log_entries(store, &observed)),
+        group("timeline.network", network_entries(store, &observed)),
+        group("diagram.clients", client_entries(store, &observed)),
+        group("timeline.label", timeline_entries(store, &observed)),
     ]
 }
 
-fn entry(drawn: Rendering, says: String, is_here: bool) -> Entry {
-    Entry { drawn, name: None, says, is_here }
+fn entry(rendering: Rendering, description: String, is_visible: bool) -> Entry {
+    Entry { rendering, name: None, description, is_visible }
 }
 
 /// Returns a sample message with the given appearance.
@@ -99,7 +101,7 @@ fn flight(sign: &MessageSign, fate: Fate) -> Flight {
         to: ProcessId(0),
         cause: StepId::NONE,
         sent_at: 0,
-        arrives_at: JOURNEY,
+        arrives_at: FLIGHT_TIME,
         fate,
         letter: sign.letter,
         shape: sign.shape,
@@ -110,27 +112,38 @@ fn flight(sign: &MessageSign, fate: Fate) -> Flight {
     }
 }
 
-fn of_messages(store: &Store, seen: &Observed) -> Vec<Entry> {
+fn message_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let explain = |sign: &MessageSign| {
-        let looks =
+        let matches_sign =
             |flight: &&Flight| (flight.letter, flight.shape, flight.filled) == (sign.letter, sign.shape, sign.filled);
-        let there = seen.flights().find(looks);
-        let shown = there
-            .map_or_else(|| flight(sign, Fate::Travelling), |there| Flight { fate: Fate::Travelling, ..there.clone() });
-        let drawn = Rendering::Canvas(Sample::Message(shown, 0));
-        Entry { drawn, name: Some(store.text(&sign.name)), says: store.text(&sign.says), is_here: there.is_some() }
+        let in_flight = observed.flights().find(matches_sign);
+        let shown = in_flight.map_or_else(
+            || flight(sign, Fate::Travelling),
+            |in_flight| Flight { fate: Fate::Travelling, ..in_flight.clone() },
+        );
+        let rendering = Rendering::Canvas(Sample::Message(shown, 0));
+        Entry {
+            rendering,
+            name: Some(store.text(&sign.name)),
+            description: store.text(&sign.says),
+            is_visible: in_flight.is_some(),
+        }
     };
-    let mut entries: Vec<Entry> = seen.signs.iter().map(explain).collect();
-    let Some(first) = seen.signs.first() else { return entries };
-    let is_held = seen.flights().any(|flight| matches!(flight.fate, Fate::Held { .. }));
-    let is_doomed = seen.flights().any(|flight| matches!(flight.fate, Fate::Doomed { .. }));
+    let mut entries: Vec<Entry> = observed.signs.iter().map(explain).collect();
+    let Some(first) = observed.signs.first() else { return entries };
+    let is_held = observed.flights().any(|flight| matches!(flight.fate, Fate::Held { .. }));
+    let is_doomed = observed.flights().any(|flight| matches!(flight.fate, Fate::Doomed { .. }));
     let fates = [
         ("legend.held", Fate::Held { since: 0 }, 0, is_held),
-        ("legend.doomed", Fate::Doomed { at: JOURNEY }, JOURNEY * 3 / 4, is_doomed),
-        ("legend.lost", Fate::Doomed { at: JOURNEY }, JOURNEY - JOURNEY / 20, is_doomed),
+        ("legend.doomed", Fate::Doomed { at: FLIGHT_TIME }, FLIGHT_TIME * 3 / 4, is_doomed),
+        ("legend.lost", Fate::Doomed { at: FLIGHT_TIME }, FLIGHT_TIME - FLIGHT_TIME / 20, is_doomed),
     ];
-    for (word, fate, time, is_here) in fates {
-        entries.push(entry(Rendering::Canvas(Sample::Message(flight(first, fate), time)), store.word(word), is_here));
+    for (word, fate, time, is_visible) in fates {
+        entries.push(entry(
+            Rendering::Canvas(Sample::Message(flight(first, fate), time)),
+            store.word(word),
+            is_visible,
+        ));
     }
     entries
 }
@@ -147,59 +160,60 @@ fn card(class_names: &'static str) -> Html {
 }
 
 /// Joins the distinct, non-empty texts with commas.
-fn listed(store: &Store, texts: impl Iterator<Item = Text>) -> String {
-    let mut listed: Vec<String> = Vec::new();
+fn join_distinct(store: &Store, texts: impl Iterator<Item = Text>) -> String {
+    let mut distinct: Vec<String> = Vec::new();
     for text in texts.map(|text| store.text(&text)).filter(|text| !text.is_empty()) {
-        if !listed.contains(&text) {
-            listed.push(text);
+        if !distinct.contains(&text) {
+            distinct.push(text);
         }
     }
-    listed.join(", ")
+    distinct.join(", ")
 }
 
-fn of_nodes(store: &Store, seen: &Observed) -> Vec<Entry> {
+fn node_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let borders = [
         (Emphasis::Plain, "card-plain tone-neutral", "legend.border-plain", "legend.role-plain"),
         (Emphasis::Tentative, "card-tentative tone-neutral", "legend.border-tentative", "legend.role-tentative"),
         (Emphasis::Strong, "card-strong tone-neutral", "legend.border-strong", "legend.role-strong"),
     ];
     // Use the names on the current cards, or a protocol-independent term if there are none.
-    let filled = |key, hole, now: String, otherwise| {
-        let shown = if now.is_empty() { store.word(otherwise) } else { now.clone() };
-        (store.text(&Text::key(key).with(hole, Arg::Plain(shown))), !now.is_empty())
+    let filled = |key, placeholder, now: String, fallback| {
+        let shown = if now.is_empty() { store.word(fallback) } else { now.clone() };
+        (store.text(&Text::key(key).with(placeholder, Arg::Plain(shown))), !now.is_empty())
     };
     let mut entries = Vec::new();
-    for (emphasis, class_names, key, otherwise) in borders {
-        let of_role = seen.cards().filter(|card| card.emphasis == emphasis && card.status == Status::Up);
-        let (says, is_here) = filled(key, "roles", listed(store, of_role.map(|card| card.role.clone())), otherwise);
-        entries.push(entry(Rendering::Elements(card(class_names)), says, is_here));
+    for (emphasis, class_names, key, fallback) in borders {
+        let with_role = observed.cards().filter(|card| card.emphasis == emphasis && card.status == Status::Up);
+        let (description, is_visible) =
+            filled(key, "roles", join_distinct(store, with_role.map(|card| card.role.clone())), fallback);
+        entries.push(entry(Rendering::Elements(card(class_names)), description, is_visible));
     }
-    let tinted = seen.cards().find(|card| !store.text(&card.badge).is_empty());
+    let tinted = observed.cards().find(|card| !store.text(&card.badge).is_empty());
     let (badge, tone) = tinted.map_or((String::new(), Tone::Epoch(1)), |card| (store.text(&card.badge), card.tone));
     let shown = if badge.is_empty() { "1".to_owned() } else { badge.clone() };
     let badge_html = html! { <span class={classes!("badge", tone_class(tone))}>{ shown }</span> };
     entries.push(entry(Rendering::Elements(badge_html), store.word("legend.tint"), !badge.is_empty()));
-    let timers = seen.cards().filter_map(|card| card.timer.as_ref()).map(|timer| timer.name.clone());
-    let (says, is_here) = filled("legend.timer", "timers", listed(store, timers), "legend.timer-any");
-    entries.push(entry(Rendering::Canvas(Sample::Timer(tone)), says, is_here));
+    let timers = observed.cards().filter_map(|card| card.timer.as_ref()).map(|timer| timer.name.clone());
+    let (description, is_visible) = filled("legend.timer", "timers", join_distinct(store, timers), "legend.timer-any");
+    entries.push(entry(Rendering::Canvas(Sample::Timer(tone)), description, is_visible));
     let dots = html! { <span class="tone-neutral">{ quorum(store, Dots { have: 2, quorum: 3, total: 5 }) }</span> };
     entries.push(entry(
         Rendering::Elements(dots),
         store.word("legend.dots"),
-        seen.cards().any(|card| card.dots.is_some()),
+        observed.cards().any(|card| card.dots.is_some()),
     ));
-    entries.extend(of_few(store, seen));
+    entries.extend(optional_entries(store, observed));
     for (status, class_names, word) in [
         (Status::Crashed, "card-crashed tone-muted", "legend.crashed"),
         (Status::Paused, "card-paused tone-neutral", "legend.paused"),
         (Status::Absent, "card-absent tone-muted", "legend.absent"),
     ] {
-        let is_here = seen.cards().any(|card| card.status == status);
+        let is_visible = observed.cards().any(|card| card.status == status);
         // Only protocols with dynamic membership have absent nodes.
-        if status == Status::Absent && !seen.is_open() {
+        if status == Status::Absent && !observed.is_open() {
             continue;
         }
-        entries.push(entry(Rendering::Elements(card(class_names)), store.word(word), is_here));
+        entries.push(entry(Rendering::Elements(card(class_names)), store.word(word), is_visible));
     }
     let selection = store.read_view(|view| view.selection).is_some();
     for (class_names, word) in
@@ -207,78 +221,86 @@ fn of_nodes(store: &Store, seen: &Observed) -> Vec<Entry> {
     {
         entries.push(entry(Rendering::Elements(card(class_names)), store.word(word), selection));
     }
-    let ill = Health { skew_ppm: 100_000, jumped: 10_000, slow: 10_000, slow_disk: 10_000 };
-    for (key, title, shown) in signs(store, ill) {
+    let degraded = Health { skew_ppm: 100_000, jumped: 10_000, slow: 10_000, slow_disk: 10_000 };
+    for (key, title, shown) in signs(store, degraded) {
         let has = |card: &Card| signs(store, card.health).iter().any(|(other, ..)| *other == key);
         let sign = html! { <span class="card-skew">{ shown }</span> };
-        entries.push(entry(Rendering::Elements(sign), store.word(title), seen.cards().any(has)));
+        entries.push(entry(Rendering::Elements(sign), store.word(title), observed.cards().any(has)));
     }
     entries
 }
 
 /// Returns the symbols that few protocols use, but only if they are currently visible.
-fn of_few(store: &Store, seen: &Observed) -> Vec<Entry> {
-    let bar = seen.cards().find_map(|card| card.gauge.as_ref()).map(|bar| {
-        let says = Text::key("legend.gauge").with("says", Arg::Text(Box::new(bar.says.clone())));
-        (gauge(store, bar, Some("tone-neutral")), store.text(&says))
+fn optional_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
+    let bar = observed.cards().find_map(|card| card.gauge.as_ref()).map(|bar| {
+        let description = Text::key("legend.gauge").with("says", Arg::Text(Box::new(bar.says.clone())));
+        (gauge(store, bar, Some("tone-neutral")), store.text(&description))
     });
-    let mut strips = seen.cards().filter_map(|card| card.strip.as_ref());
+    let mut strips = observed.cards().filter_map(|card| card.strip.as_ref());
     let cells = strips.find_map(|strip| Some((cell(store, strip.cells.first()?), store.word(strip.holds.says()?))));
-    let ring = seen.scenes.iter().any(|scene| scene.key_ring.is_some()).then(|| {
+    let ring = observed.scenes.iter().any(|scene| scene.key_ring.is_some()).then(|| {
         let sign = html! {
             <svg class="legend-line" viewBox="0 0 44 20">
-                <path class="links" d={WAY} />
+                <path class="links" d={LINK_PATH} />
                 <circle class="ring-key" cx="14" cy="10" r="3" />
                 <circle class="ring-node" cx="30" cy="10" r="4" />
             </svg>
         };
         (sign, store.word("legend.key-ring"))
     });
-    [bar, cells, ring].into_iter().flatten().map(|(sign, says)| entry(Rendering::Elements(sign), says, true)).collect()
+    [bar, cells, ring]
+        .into_iter()
+        .flatten()
+        .map(|(sign, description)| entry(Rendering::Elements(sign), description, true))
+        .collect()
 }
 
-fn of_logs(store: &Store, seen: &Observed) -> Vec<Entry> {
-    let cells = || seen.cards().filter_map(Card::log).flat_map(|strip| &strip.cells);
+fn log_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
+    let cells = || observed.cards().filter_map(Card::log).flat_map(|strip| &strip.cells);
     let explain = |(class_names, word): &(&'static str, &'static str)| {
-        let is_here = cells().any(|cell| {
+        let is_visible = cells().any(|cell| {
             let is_open = class_names.contains("cell-open");
             is_open != cell.committed && class_names.contains("cell-applied") == cell.applied
         });
-        entry(Rendering::Elements(html! { <span class={*class_names}></span> }), store.word(word), is_here)
+        entry(Rendering::Elements(html! { <span class={*class_names}></span> }), store.word(word), is_visible)
     };
-    legend(seen.kind).iter().map(explain).collect()
+    legend(observed.kind).iter().map(explain).collect()
 }
 
-fn of_network(store: &Store, seen: &Observed) -> Vec<Entry> {
-    let any = |is_so: fn(&Scene) -> bool| seen.scenes.iter().any(|scene| is_so(scene));
+fn network_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
+    let any = |predicate: fn(&Scene) -> bool| observed.scenes.iter().any(|scene| predicate(scene));
     let line = |group: &'static str, paths: &[(&'static str, &'static str)]| {
-        let paths = paths.iter().map(|(class, way)| html! { <path class={*class} d={*way} /> });
+        let paths = paths.iter().map(|(class, path)| html! { <path class={*class} d={*path} /> });
         Rendering::Elements(
             html! { <svg class="legend-line" viewBox="0 0 44 20"><g class={group}>{ for paths }</g></svg> },
         )
     };
     // Most protocols define no neighbour links.
     let links = any(|scene| !scene.links.is_empty())
-        .then(|| entry(line("", &[("links", WAY)]), store.word("legend.links"), true));
+        .then(|| entry(line("", &[("links", LINK_PATH)]), store.word("legend.links"), true));
     let faults = [
         entry(
-            line("wall", &[("wall-band", WAY), ("wall-line", WAY)]),
+            line("wall", &[("wall-band", LINK_PATH), ("wall-line", LINK_PATH)]),
             store.word("legend.wall"),
             any(|scene| !scene.groups.is_empty()),
         ),
         entry(
-            line("cut", &[("cut-line", WAY), ("cut-cross", CROSS)]),
+            line("cut", &[("cut-line", LINK_PATH), ("cut-cross", CROSS_PATH)]),
             store.word("legend.cut"),
             any(|scene| !scene.cuts.is_empty()),
         ),
-        entry(line("", &[("flap-line", WAY)]), store.word("legend.flapping"), any(|scene| !scene.flapping.is_empty())),
-        entry(line("cut", &[("late-line", WAY)]), store.word("legend.late"), any(|scene| !scene.late.is_empty())),
+        entry(
+            line("", &[("flap-line", LINK_PATH)]),
+            store.word("legend.flapping"),
+            any(|scene| !scene.flapping.is_empty()),
+        ),
+        entry(line("cut", &[("late-line", LINK_PATH)]), store.word("legend.late"), any(|scene| !scene.late.is_empty())),
     ];
     links.into_iter().chain(faults).collect()
 }
 
-fn of_clients(store: &Store, seen: &Observed) -> Vec<Entry> {
-    let operations = || seen.scenes.iter().flat_map(|scene| &scene.clients).flat_map(|client| &client.operations);
+fn client_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
+    let operations = || observed.scenes.iter().flat_map(|scene| &scene.clients).flat_map(|client| &client.operations);
     let states = [
         (OperationState::Pending, "legend.pending"),
         (OperationState::Ok, "legend.ok"),
@@ -292,7 +314,7 @@ fn of_clients(store: &Store, seen: &Observed) -> Vec<Entry> {
     states.into_iter().map(explain).collect()
 }
 
-fn of_timeline(store: &Store, seen: &Observed) -> Vec<Entry> {
+fn timeline_entries(store: &Store, observed: &Observed) -> Vec<Entry> {
     let kinds = [
         MarkKind::Leader,
         MarkKind::Commit,
@@ -304,9 +326,9 @@ fn of_timeline(store: &Store, seen: &Observed) -> Vec<Entry> {
         MarkKind::Milestone,
     ];
     let explain = |kind: MarkKind| {
-        let (class_names, outline, word) = kind_look(kind);
+        let (class_names, outline, word) = mark_style(kind);
         let sign = html! { <span class={classes!("mark", "legend-mark", class_names)}>{ icons::shape("mark-shape", outline) }</span> };
-        entry(Rendering::Elements(sign), store.word(word), seen.marks.iter().any(|mark| mark.kind == kind))
+        entry(Rendering::Elements(sign), store.word(word), observed.marks.iter().any(|mark| mark.kind == kind))
     };
     kinds.into_iter().map(explain).collect()
 }

@@ -17,10 +17,10 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The number of histories whose verdicts are cached: those of both branches, before and after the last change.
-const KEPT: usize = 4;
+const CACHE_SIZE: usize = 4;
 
 /// The label keys of the metrics, in row order.
-const FIGURES: [&str; 11] = [
+const METRICS: [&str; 11] = [
     "compare.ok",
     "compare.failed",
     "compare.unknown",
@@ -34,13 +34,13 @@ const FIGURES: [&str; 11] = [
     "compare.unavailable",
 ];
 
-/// A branch's value for each of [`FIGURES`].
-type Column = [String; FIGURES.len()];
+/// A branch's value for each of [`METRICS`].
+type Column = [String; METRICS.len()];
 
 /// A client history and the checker's verdicts on it.
 #[derive(Clone, PartialEq)]
 struct CheckedHistory {
-    seen: Rc<ClientHistory>,
+    client_history: Rc<ClientHistory>,
     verdicts: Rc<Verdicts>,
 }
 
@@ -50,13 +50,13 @@ fn branch_name(store: &Store, branch: u32) -> String {
 }
 
 /// Returns the first branch and the current one, or the first and the newest if the cursor is on the first.
-fn proposal(branches: &[BranchLine]) -> [u32; 2] {
-    let present = branches.iter().find(|branch| branch.current && branch.id > 0);
-    [0, present.or(branches.last()).map_or(0, |branch| branch.id)]
+fn default_sides(branches: &[BranchLine]) -> [u32; 2] {
+    let current = branches.iter().find(|branch| branch.current && branch.id > 0);
+    [0, current.or(branches.last()).map_or(0, |branch| branch.id)]
 }
 
 /// Joins names with the language's separator.
-fn joined(store: &Store, names: &[Text]) -> String {
+fn join_names(store: &Store, names: &[Text]) -> String {
     if names.is_empty() {
         return store.word("compare.none");
     }
@@ -64,31 +64,31 @@ fn joined(store: &Store, names: &[Text]) -> String {
     names.join(&store.word("verdict.and"))
 }
 
-fn column(store: &Store, future: &Future, seen: &ClientHistory, verdicts: Option<&Verdicts>) -> Column {
-    let figure = |value: u64| number(i64::try_from(value).unwrap_or(i64::MAX));
+fn column(store: &Store, future: &Future, client_history: &ClientHistory, verdicts: Option<&Verdicts>) -> Column {
+    let format_count = |value: u64| number(i64::try_from(value).unwrap_or(i64::MAX));
     let models = |names: Option<&[Text]>| match names {
-        Some(names) => joined(store, names),
-        None if seen.operations.is_empty() => store.word("compare.none"),
+        Some(names) => join_names(store, names),
+        None if client_history.operations.is_empty() => store.word("compare.none"),
         None => store.word("compare.judging"),
     };
     let Operations { ok, failed, unknown, pending } = future.operations();
     let unavailable = future.unavailable();
     [
-        figure(ok),
-        figure(failed),
-        figure(unknown),
-        figure(pending),
+        format_count(ok),
+        format_count(failed),
+        format_count(unknown),
+        format_count(pending),
         models(verdicts.map(|verdicts| verdicts.strongest.as_slice())),
         models(verdicts.map(|verdicts| verdicts.weakest.as_slice())),
-        joined(store, &future.findings),
-        figure(future.counters.messages),
-        figure(future.counters.bytes),
-        figure(future.counters.forced_writes),
+        join_names(store, &future.findings),
+        format_count(future.counters.messages),
+        format_count(future.counters.bytes),
+        format_count(future.counters.forced_writes),
         unavailable.map_or_else(|| store.word("compare.none"), |time| milliseconds(store.language(), time)),
     ]
 }
 
-fn figures(store: &Store, headings: [String; 2], [one, other]: &[Column; 2]) -> Html {
+fn metrics_table(store: &Store, headings: [String; 2], [one, other]: &[Column; 2]) -> Html {
     html! {
         <div class="scroll-x" tabindex="0" role="region" aria-label={store.word("compare.figures")}>
             <table class="compare-table">
@@ -101,7 +101,7 @@ fn figures(store: &Store, headings: [String; 2], [one, other]: &[Column; 2]) -> 
                     </tr>
                 </thead>
                 <tbody>
-                    for ((name, one), other) in FIGURES.into_iter().zip(one).zip(other) {
+                    for ((name, one), other) in METRICS.into_iter().zip(one).zip(other) {
                         <tr key={name} class={(one != other).then_some("compare-differs")}>
                             <th scope="row">{ store.word(name) }</th>
                             <td>{ one.clone() }</td>
@@ -122,16 +122,16 @@ fn event(store: &Store, branch: u32, line: &FeedLine) -> Html {
         store.apply(Command::SeekStep { step });
         store.update_view(ViewChange::Select(Some(Selection::Step(step))));
     });
-    let words = html! {
+    let content = html! {
         <>
             <span class="event-time">{ milliseconds(store.language(), line.time) }</span>
             <span class="event-text">{ branch_name(store, branch) }{ ": " }{ store.text(&line.text) }</span>
         </>
     };
-    line_button("line-button event-button", Some(store.word("feed.go")), None, words, go)
+    line_button("line-button event-button", Some(store.word("feed.go")), None, content, go)
 }
 
-fn parting(store: &Store, comparison: &Comparison) -> Html {
+fn divergence(store: &Store, comparison: &Comparison) -> Html {
     let Some(time) = comparison.parts_at else { return empty(store, "compare.same") };
     html! {
         <>
@@ -150,31 +150,34 @@ fn parting(store: &Store, comparison: &Comparison) -> Html {
 }
 
 /// Renders the branch selector of one side.
-fn chooser(
+fn branch_selector(
     store: &Store,
     chosen: &UseStateHandle<(u32, [u32; 2])>,
     branches: &[BranchLine],
     sides: [u32; 2],
-    (place, title): (usize, &'static str),
+    (index, title): (usize, &'static str),
 ) -> Html {
     let (chosen, run) = (chosen.setter(), store.run_id());
     let onchange = Callback::from(move |event: Event| {
         let mut changed = sides;
-        if let (Some(side), Ok(branch)) = (changed.get_mut(place), entered(&event).parse::<u32>()) {
+        if let (Some(side), Ok(branch)) = (changed.get_mut(index), entered(&event).parse::<u32>()) {
             *side = branch;
         }
         chosen.set((run, changed));
     });
     let choice = |branch: &BranchLine| -> Choice {
-        let shown = format!("{}. {}", i64::from(branch.id) + 1, store.text(&branch.label));
-        (branch.id.to_string(), shown)
+        let label = format!("{}. {}", i64::from(branch.id) + 1, store.text(&branch.label));
+        (branch.id.to_string(), label)
     };
-    let value = sides.get(place).map(u32::to_string).unwrap_or_default();
+    let value = sides.get(index).map(u32::to_string).unwrap_or_default();
     choices(None, Some(store.word(title)), branches.iter().map(choice).collect(), &value, onchange)
 }
 
-fn verdicts_of<'a>(checked: &'a [CheckedHistory], seen: &ClientHistory) -> Option<&'a Verdicts> {
-    checked.iter().find(|checked| checked.seen.history == seen.history).map(|checked| &*checked.verdicts)
+fn verdicts_of<'a>(checked: &'a [CheckedHistory], client_history: &ClientHistory) -> Option<&'a Verdicts> {
+    checked
+        .iter()
+        .find(|checked| checked.client_history.history == client_history.history)
+        .map(|checked| &*checked.verdicts)
 }
 
 /// Returns the most recently checked histories. Checks those of `histories` that are missing, each in a task of its own so
@@ -186,21 +189,22 @@ fn use_verdicts(histories: Vec<Rc<ClientHistory>>) -> UseStateHandle<Vec<Checked
     use_effect({
         let checked = checked.clone();
         move || {
-            let is_unchecked =
-                |seen: &Rc<ClientHistory>| !seen.operations.is_empty() && verdicts_of(&checked, seen).is_none();
-            let Some(seen) = histories.into_iter().find(is_unchecked) else { return };
+            let is_unchecked = |client_history: &Rc<ClientHistory>| {
+                !client_history.operations.is_empty() && verdicts_of(&checked, client_history).is_none()
+            };
+            let Some(client_history) = histories.into_iter().find(is_unchecked) else { return };
             if is_checking.replace(true) {
                 return;
             }
             let check = move || {
-                let verdicts = Rc::new(judge_clients(&seen));
+                let verdicts = Rc::new(judge_clients(&client_history));
                 is_checking.set(false);
-                let mut known = checked.to_vec();
-                if known.len() >= KEPT {
-                    known.remove(0);
+                let mut cache = checked.to_vec();
+                if cache.len() >= CACHE_SIZE {
+                    cache.remove(0);
                 }
-                known.push(CheckedHistory { seen, verdicts });
-                checked.set(known);
+                cache.push(CheckedHistory { client_history, verdicts });
+                checked.set(cache);
             };
             Timeout::new(0, check).forget();
         }
@@ -215,8 +219,8 @@ pub(super) fn Branches() -> Html {
     let store = &use_store(Watch::topics(Topics::TIMELINE));
     let branches = store.read(|session| session.timeline().branches);
     // A choice applies only to the run in which it was made.
-    let chosen = use_state_eq(|| (store.run_id(), proposal(&branches)));
-    let sides = if chosen.0 == store.run_id() { chosen.1 } else { proposal(&branches) };
+    let chosen = use_state_eq(|| (store.run_id(), default_sides(&branches)));
+    let sides = if chosen.0 == store.run_id() { chosen.1 } else { default_sides(&branches) };
     let found = store.read(|session| {
         let comparison = session.compare(sides[0], sides[1])?;
         let nodes = diff(&session.states(comparison.one.end)?, &session.states(comparison.other.end)?);
@@ -228,25 +232,25 @@ pub(super) fn Branches() -> Html {
     });
     let checked = use_verdicts(histories.iter().flatten().cloned().collect());
 
-    let (Some((comparison, nodes)), Some([seen_one, seen_other])) = (found, histories) else {
+    let (Some((comparison, nodes)), Some([left_history, right_history])) = (found, histories) else {
         return empty(store, "compare.one-branch");
     };
     let Comparison { one, other, .. } = &comparison;
-    let columns = [(one, seen_one), (other, seen_other)]
-        .map(|(future, seen)| column(store, future, &seen, verdicts_of(&checked, &seen)));
+    let columns = [(one, left_history), (other, right_history)]
+        .map(|(future, client_history)| column(store, future, &client_history, verdicts_of(&checked, &client_history)));
     let headings = || sides.map(|branch| branch_name(store, branch));
     let until = Text::key("compare.until").with("time", Arg::Time(one.end.moment.time));
     html! {
         <>
             <div class="compare-sides">
-                { chooser(store, &chosen, &branches, sides, (0, "compare.one")) }
-                { chooser(store, &chosen, &branches, sides, (1, "compare.other")) }
+                { branch_selector(store, &chosen, &branches, sides, (0, "compare.one")) }
+                { branch_selector(store, &chosen, &branches, sides, (1, "compare.other")) }
             </div>
             { subtitle(store, "compare.parting") }
-            { parting(store, &comparison) }
+            { divergence(store, &comparison) }
             { subtitle(store, "compare.figures") }
             <p class="note">{ store.text(&until) }</p>
-            { figures(store, headings(), &columns) }
+            { metrics_table(store, headings(), &columns) }
             { subtitle(store, "compare.states") }
             { differences(store, &nodes, headings()) }
         </>

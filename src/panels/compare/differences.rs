@@ -19,19 +19,19 @@ fn status_text(status: Status) -> Text {
     })
 }
 
-fn words(store: &Store, value: Option<&Text>) -> Html {
-    let said = value.map_or_else(|| store.word("compare.none"), |text| store.text(text));
-    html! { { said } }
+fn text_cell(store: &Store, value: Option<&Text>) -> Html {
+    let content = value.map_or_else(|| store.word("compare.none"), |text| store.text(text));
+    html! { { content } }
 }
 
-fn row_of_words(store: &Store, name: String, change: &Change<Text>) -> Row {
-    (name, words(store, change.one.as_ref()), words(store, change.other.as_ref()))
+fn text_row(store: &Store, name: String, change: &Change<Text>) -> Row {
+    (name, text_cell(store, change.one.as_ref()), text_cell(store, change.other.as_ref()))
 }
 
 /// Renders log cells, each preceded by its index.
 fn cells(store: &Store, kind: LogKind, cells: &[&Cell]) -> Html {
     if cells.is_empty() {
-        return words(store, None);
+        return text_cell(store, None);
     }
     html! {
         for cell in cells.iter().copied() {
@@ -47,10 +47,10 @@ fn rows(store: &Store, node: &NodeDiff) -> Vec<Row> {
     let mut rows = Vec::new();
     if let Some(Change { one, other }) = &node.status {
         let change = Change { one: one.map(status_text), other: other.map(status_text) };
-        rows.push(row_of_words(store, store.word("compare.status"), &change));
+        rows.push(text_row(store, store.word("compare.status"), &change));
     }
     for (name, change) in [("compare.role", &node.role), ("compare.badge", &node.badge)] {
-        rows.extend(change.as_ref().map(|change| row_of_words(store, store.word(name), change)));
+        rows.extend(change.as_ref().map(|change| text_row(store, store.word(name), change)));
     }
     if !node.log.is_empty() {
         let one: Vec<&Cell> = node.log.iter().filter_map(|change| change.one.as_ref()).collect();
@@ -58,7 +58,7 @@ fn rows(store: &Store, node: &NodeDiff) -> Vec<Row> {
         let kind = store.read(|session| session.matrix()).map(|matrix| matrix.kind).unwrap_or_default();
         rows.push((store.word("compare.log"), cells(store, kind, &one), cells(store, kind, &other)));
     }
-    rows.extend(node.fields.iter().map(|(name, change)| row_of_words(store, store.text(name), change)));
+    rows.extend(node.fields.iter().map(|(name, change)| text_row(store, store.text(name), change)));
     rows
 }
 

@@ -10,7 +10,7 @@ use consistory_session::compare::{Instant, diff};
 use yew::prelude::*;
 
 /// Renders the button that pins the current instant.
-fn pin(store: &Store) -> Html {
+fn pin_button(store: &Store) -> Html {
     let onclick = store.callback(move |store, _: MouseEvent| {
         let here = store.read(|session| session.here());
         store.update_view(ViewChange::Pin(Some(here)));
@@ -19,7 +19,7 @@ fn pin(store: &Store) -> Html {
 }
 
 /// Describes the pinned instant, and names its branch if that is not `branch`.
-fn sentence(store: &Store, pinned: Instant, branch: u32) -> String {
+fn describe_pin(store: &Store, pinned: Instant, branch: u32) -> String {
     let key = if pinned.branch == branch { "compare.pinned-at" } else { "compare.pinned-on" };
     let number = Arg::Number(i64::from(pinned.branch) + 1);
     store.text(&Text::key(key).with("time", Arg::Time(pinned.moment.time)).with("number", number))
@@ -37,7 +37,7 @@ pub(super) fn Instants() -> Html {
         return html! {
             <>
                 { empty(store, "compare.unpinned") }
-                <div class="actions">{ pin(store) }</div>
+                <div class="actions">{ pin_button(store) }</div>
             </>
         };
     };
@@ -54,8 +54,8 @@ pub(super) fn Instants() -> Html {
     let unpin = button(store, "button button-small", "compare.unpin", store.action(ViewChange::Pin(None)));
     html! {
         <>
-            <p class="note">{ sentence(store, at, here.branch) }</p>
-            <div class="actions">{ pin(store) }{ unpin }</div>
+            <p class="note">{ describe_pin(store, at, here.branch) }</p>
+            <div class="actions">{ pin_button(store) }{ unpin }</div>
             { content }
         </>
     }

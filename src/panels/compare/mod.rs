@@ -14,14 +14,14 @@ use yew::prelude::*;
 
 /// What the panel compares.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Sides {
+enum Mode {
     /// A pinned instant and the current one.
     Instants,
     /// Two branches.
     Branches,
 }
 
-impl Sides {
+impl Mode {
     const ALL: [Self; 2] = [Self::Instants, Self::Branches];
 
     /// Returns the key of the label, which is also the value of the `<option>`.
@@ -33,15 +33,15 @@ impl Sides {
     }
 }
 
-fn chooser(store: &Store, sides: UseStateSetter<Sides>, chosen: Sides) -> Html {
+fn mode_selector(store: &Store, setter: UseStateSetter<Mode>, chosen: Mode) -> Html {
     let onchange = Callback::from(move |event: Event| {
         let value = entered(&event);
-        if let Some(chosen) = Sides::ALL.into_iter().find(|candidate| candidate.word() == value) {
-            sides.set(chosen);
+        if let Some(chosen) = Mode::ALL.into_iter().find(|candidate| candidate.word() == value) {
+            setter.set(chosen);
         }
     });
-    let choice = |sides: Sides| (sides.word().to_owned(), store.word(sides.word()));
-    let list = Sides::ALL.into_iter().map(choice).collect();
+    let choice = |mode: Mode| (mode.word().to_owned(), store.word(mode.word()));
+    let list = Mode::ALL.into_iter().map(choice).collect();
     choices(None, Some(store.word("compare.sides")), list, chosen.word(), onchange)
 }
 
@@ -49,17 +49,17 @@ fn chooser(store: &Store, sides: UseStateSetter<Sides>, chosen: Sides) -> Html {
 #[component]
 pub(crate) fn Compare() -> Html {
     let store = &use_store(Watch::topics(Topics::TIMELINE));
-    let chosen = use_state_eq(|| Sides::Instants);
+    let chosen = use_state_eq(|| Mode::Instants);
     let has_branches = store.read(|session| session.timeline().branches.len() > 1);
-    let sides = if has_branches { *chosen } else { Sides::Instants };
-    let content = match sides {
-        Sides::Instants => html! { <Instants /> },
-        Sides::Branches => html! { <Branches /> },
+    let mode = if has_branches { *chosen } else { Mode::Instants };
+    let content = match mode {
+        Mode::Instants => html! { <Instants /> },
+        Mode::Branches => html! { <Branches /> },
     };
     html! {
         <div class="comparison">
             if has_branches {
-                { chooser(store, chosen.setter(), sides) }
+                { mode_selector(store, chosen.setter(), mode) }
             }
             { content }
             if !has_branches {

@@ -25,7 +25,7 @@ use web_sys::{HtmlCanvasElement, HtmlElement, WheelEvent};
 use yew::prelude::*;
 
 /// The maximum distance at which the pointer hits an event, in CSS pixels.
-const REACH: f64 = 14.0;
+const HIT_RADIUS: f64 = 14.0;
 /// The distance that Page Up and Page Down scroll, in CSS pixels.
 const PAGE_PX: f64 = 240.0;
 
@@ -35,7 +35,7 @@ struct Surface {
     painter: RefCell<Option<Painter>>,
     names: RefCell<Vec<String>>,
     /// The run id, the branch and the number of events that the plot holds.
-    taken: Cell<(u32, u32, usize)>,
+    synced: Cell<(u32, u32, usize)>,
     /// During a drag, the pointer's last y coordinate and the total distance moved.
     drag: Cell<Option<(f64, f64)>>,
 }
@@ -46,7 +46,7 @@ impl Surface {
             plot: RefCell::new(Plot::new()),
             painter: RefCell::default(),
             names: RefCell::default(),
-            taken: Cell::new((u32::MAX, 0, 0)),
+            synced: Cell::new((u32::MAX, 0, 0)),
             drag: Cell::new(None),
         }
     }
@@ -54,30 +54,30 @@ impl Surface {
     fn paint(&self, store: &Store) {
         let painter = self.painter.borrow();
         let Some(painter) = &*painter else { return };
-        let density = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
+        let pixel_ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
         let cone = store.cone();
         let (steps, now) = store.read(|session| (session.step(), session.now()));
         let language = store.settings().language;
         let time = move |time: Time| milliseconds(language, time);
         let names = self.names.borrow();
-        let lights = Overlay { cone: cone.as_deref(), steps, now, time: &time, names: &names };
-        painter.paint(&self.plot.borrow(), &lights, density);
+        let overlay = Overlay { cone: cone.as_deref(), steps, now, time: &time, names: &names };
+        painter.paint(&self.plot.borrow(), &overlay, pixel_ratio);
     }
 
     /// Adds new events to the plot, or replaces all of them if the run or the branch has changed.
     fn refresh(&self, store: &Store) {
         let processes = processes(store);
         store.with_spots(|spots| {
-            let (run, branch, known) = self.taken.get();
-            let same = (run, branch) == (store.run_id(), spots.branch) && known <= spots.list.len();
-            let from = if same { known } else { 0 };
-            self.plot.borrow_mut().take(from, &spots.list[from..], &processes);
-            self.taken.set((store.run_id(), spots.branch, spots.list.len()));
+            let (run, branch, synced_len) = self.synced.get();
+            let same = (run, branch) == (store.run_id(), spots.branch) && synced_len <= spots.list.len();
+            let from = if same { synced_len } else { 0 };
+            self.plot.borrow_mut().replace_from(from, &spots.list[from..], &processes);
+            self.synced.set((store.run_id(), spots.branch, spots.list.len()));
         });
     }
 
     fn near(&self, event: &PointerEvent) -> Option<StepId> {
-        self.plot.borrow().near(f64::from(event.offset_x()), f64::from(event.offset_y()), REACH)
+        self.plot.borrow().near(f64::from(event.offset_x()), f64::from(event.offset_y()), HIT_RADIUS)
     }
 }
 
@@ -99,13 +99,13 @@ fn processes(store: &Store) -> Vec<ProcessId> {
 }
 
 /// In a large cluster, renders a note on how many nodes are shown.
-fn left_out(store: &Store) -> Html {
+fn sampling_note(store: &Store) -> Html {
     let Some(nodes) = store.read(|session| Some(session.scene().crowd.as_ref()?.nodes.len())) else {
         return Html::default();
     };
     let shown = processes(store).into_iter().filter(|id| id.index() < nodes).count();
-    let says = Text::key("crowd.sampled").with("shown", count(shown)).with("total", count(nodes));
-    html! { <p class="note">{ store.text(&says) }</p> }
+    let text = Text::key("crowd.sampled").with("shown", count(shown)).with("total", count(nodes));
+    html! { <p class="note">{ store.text(&text) }</p> }
 }
 
 /// Renders the axis, filter and zoom buttons.
@@ -127,25 +127,25 @@ fn controls(
         }
     };
     let axis = **axis_state;
-    let turn = {
+    let toggle_axis = {
         let state = axis_state.setter();
         let next = if axis == Axis::Order { Axis::Time } else { Axis::Order };
         Callback::from(move |_: MouseEvent| state.set(next))
     };
-    let zoom = |by: f64| {
+    let zoom = |amount: f64| {
         let surface = surface.clone();
         store.callback(move |store, _: MouseEvent| {
             let middle = surface.plot.borrow().size.1 / 2.0;
-            surface.plot.borrow_mut().zoom(by, middle);
+            surface.plot.borrow_mut().zoom(amount, middle);
             surface.paint(store);
         })
     };
-    let symbol = |title, symbol: &'static str, does| {
-        symbol_button(store, "button button-small", title, None, html! { { symbol } }, does)
+    let symbol = |title, symbol: &'static str, onclick| {
+        symbol_button(store, "button button-small", title, None, html! { { symbol } }, onclick)
     };
     let mut buttons = vec![
         html! {
-            <button key="axis" type="button" class="button button-small" aria-pressed={aria_bool(axis == Axis::Time)} onclick={turn}>
+            <button key="axis" type="button" class="button button-small" aria-pressed={aria_bool(axis == Axis::Time)} onclick={toggle_axis}>
                 { store.word("diagram.true-time") }
             </button>
         },
@@ -181,41 +181,41 @@ fn columns(store: &Store, filter_state: &UseStateHandle<Filter>) -> Html {
     };
     html! {
         <div class="actions diagram-controls" role="group" aria-label={store.word("diagram.columns")}>
-            { for processes(store).into_iter().filter(|id| id.0 < Filter::HIDDEN).map(toggle) }
+            { for processes(store).into_iter().filter(|id| id.0 < Filter::MAX_HIDEABLE).map(toggle) }
         </div>
     }
 }
 
-fn pointer(store: &Store, surface: &Rc<Surface>) -> [Callback<PointerEvent>; 4] {
-    let made = |act: fn(&Surface, &Store, &PointerEvent)| {
+fn pointer_handlers(store: &Store, surface: &Rc<Surface>) -> [Callback<PointerEvent>; 4] {
+    let handler = |handle: fn(&Surface, &Store, &PointerEvent)| {
         let surface = surface.clone();
-        store.callback(move |store, event: PointerEvent| act(&surface, store, &event))
+        store.callback(move |store, event: PointerEvent| handle(&surface, store, &event))
     };
     [
-        made(|surface, _, event| {
+        handler(|surface, _, event| {
             surface.drag.set(Some((f64::from(event.client_y()), 0.0)));
             if let Some(canvas) = event.target_dyn_into::<HtmlElement>() {
                 // Without pointer capture, the drag merely ends at the edge of the canvas.
                 let _ = canvas.set_pointer_capture(event.pointer_id());
             }
         }),
-        made(|surface, store, event| {
-            if let Some((last, far)) = surface.drag.get() {
+        handler(|surface, store, event| {
+            if let Some((last, distance)) = surface.drag.get() {
                 let y = f64::from(event.client_y());
-                surface.drag.set(Some((y, far + (y - last).abs())));
+                surface.drag.set(Some((y, distance + (y - last).abs())));
                 surface.plot.borrow_mut().pan(last - y);
                 surface.paint(store);
             } else {
                 store.update_view(ViewChange::Point(surface.near(event).map(Selection::Step)));
             }
         }),
-        made(|surface, store, event| {
-            let dragged = surface.drag.take().is_some_and(|(_, far)| far > 4.0);
+        handler(|surface, store, event| {
+            let dragged = surface.drag.take().is_some_and(|(_, distance)| distance > 4.0);
             if !dragged {
                 store.update_view(ViewChange::Select(surface.near(event).map(Selection::Step)));
             }
         }),
-        made(|surface, store, _| {
+        handler(|surface, store, _| {
             surface.drag.set(None);
             store.update_view(ViewChange::Point(None));
         }),
@@ -227,8 +227,8 @@ fn on_key(store: &Store, surface: &Rc<Surface>) -> Callback<KeyboardEvent> {
     let surface = surface.clone();
     store.callback(move |store, event: KeyboardEvent| {
         let selected = selected_step(store);
-        let go = |by: isize| {
-            let next = surface.plot.borrow().neighbour(selected, by);
+        let go = |amount: isize| {
+            let next = surface.plot.borrow().neighbour(selected, amount);
             if let Some(step) = next {
                 store.update_view(ViewChange::Select(Some(Selection::Step(step))));
             }
@@ -254,15 +254,15 @@ fn on_key(store: &Store, surface: &Rc<Surface>) -> Callback<KeyboardEvent> {
 }
 
 /// Describes the hovered or selected event.
-fn told(store: &Store) -> String {
+fn describe_event(store: &Store) -> String {
     let step = store.read_view(|view| view.pointed.or(view.selection));
     let step = step.and_then(|selection| store.read(|session| session.step_of(selection)));
-    let told = step.and_then(|step| store.read(|session| session.inspect(Selection::Step(step))));
-    let Some(told) = told else { return store.word("diagram.hint") };
+    let inspection = step.and_then(|step| store.read(|session| session.inspect(Selection::Step(step))));
+    let Some(inspection) = inspection else { return store.word("diagram.hint") };
     // The first field is the event's time.
-    match told.fields.into_iter().next() {
-        Some(time) => [store.text(&told.title), store.text(&time.value)].join(", "),
-        None => store.text(&told.title),
+    match inspection.fields.into_iter().next() {
+        Some(time) => [store.text(&inspection.title), store.text(&time.value)].join(", "),
+        None => store.text(&inspection.title),
     }
 }
 
@@ -282,16 +282,16 @@ fn attach(store: &Store, surface: &Rc<Surface>, canvas: &HtmlCanvasElement) -> (
             let Some(event) = event.dyn_ref::<WheelEvent>() else { return };
             event.prevent_default();
             if event.ctrl_key() || event.meta_key() {
-                let by = (-event.delta_y() / 240.0).exp();
-                surface.plot.borrow_mut().zoom(by, f64::from(event.offset_y()));
+                let amount = (-event.delta_y() / 240.0).exp();
+                surface.plot.borrow_mut().zoom(amount, f64::from(event.offset_y()));
             } else {
                 surface.plot.borrow_mut().pan(event.delta_y());
             }
             surface.paint(&store);
         })
     };
-    let (surface, painted) = (surface.clone(), store.clone());
-    (wheel, store.clock().subscribe_ticks(move |_| surface.paint(&painted)))
+    let (surface, tick_store) = (surface.clone(), store.clone());
+    (wheel, store.clock().subscribe_ticks(move |_| surface.paint(&tick_store)))
 }
 
 /// Keeps the plot up to date, and paints it after every render and every tick of the clock.
@@ -313,7 +313,7 @@ fn use_painting(store: &Store, surface: &Rc<Surface>, canvas: &NodeRef, filter: 
         move |(_, canvas)| {
             let (Some(window), Some(probe)) = (web_sys::window(), canvas.cast::<HtmlElement>()) else { return };
             if let Some(painter) = &mut *surface.painter.borrow_mut() {
-                painter.recolour(Palette::read(&window, &probe));
+                painter.set_palette(Palette::read(&window, &probe));
             }
         }
     });
@@ -368,7 +368,7 @@ pub(crate) fn Diagram(&DiagramProps { is_large }: &DiagramProps) -> Html {
     let canvas = use_node_ref();
     use_painting(store, &surface, &canvas, *filter, *axis);
 
-    let [down, hover, up, leave] = pointer(store, &surface);
+    let [down, hover, up, leave] = pointer_handlers(store, &surface);
     html! {
         <div class={if is_large { "diagram diagram-large" } else { "diagram" }}>
             { controls(store, &surface, &filter, &axis, is_large) }
@@ -385,9 +385,9 @@ pub(crate) fn Diagram(&DiagramProps { is_large }: &DiagramProps) -> Html {
                     onpointercancel={leave}
                 ></canvas>
             </div>
-            <p id="diagram-told" class="note diagram-told" aria-live="polite">{ told(store) }</p>
+            <p id="diagram-told" class="note diagram-told" aria-live="polite">{ describe_event(store) }</p>
             <Timestamps />
-            { left_out(store) }
+            { sampling_note(store) }
         </div>
     }
 }

@@ -1,6 +1,6 @@
 //! Paints the space-time diagram on a canvas. Skips marks that are outside the viewport or coincide with another.
 
-use super::plot::{GUTTER, HEAD, Mark, Plot};
+use super::plot::{GUTTER_WIDTH, HEADER_HEIGHT, Mark, Plot};
 use crate::cluster::canvas::magnify;
 use crate::cluster::palette::Palette;
 use consistory_kernel::{StepId, Time};
@@ -11,8 +11,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 /// The radii of ordinary and notable events, in CSS pixels.
-const DOT: f64 = 2.6;
-const TURNING: f64 = 4.2;
+const EVENT_RADIUS: f64 = 2.6;
+const NOTABLE_RADIUS: f64 = 4.2;
 
 /// Everything that is painted besides the events.
 pub(super) struct Overlay<'l> {
@@ -54,35 +54,39 @@ impl Painter {
         Some(Self { canvas, context, palette: Palette::default(), dash, no_dash })
     }
 
-    pub(super) fn recolour(&mut self, palette: Palette) {
+    pub(super) fn set_palette(&mut self, palette: Palette) {
         self.palette = palette;
     }
 
-    pub(super) fn paint(&self, plot: &Plot, lights: &Overlay<'_>, density: f64) {
+    pub(super) fn paint(&self, plot: &Plot, overlay: &Overlay<'_>, pixel_ratio: f64) {
         let (width, height) = plot.size;
-        #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a canvas size is small and positive")]
-        let pixels = |length: f64| (length * density).round().max(1.0) as u32;
+        #[expect(
+            clippy::cast_possible_truncation,
+            clippy::cast_sign_loss,
+            reason = "a canvas size is small and positive"
+        )]
+        let pixels = |length: f64| (length * pixel_ratio).round().max(1.0) as u32;
         if self.canvas.width() != pixels(width) || self.canvas.height() != pixels(height) {
             self.canvas.set_width(pixels(width));
             self.canvas.set_height(pixels(height));
         }
-        magnify(&self.context, density);
+        magnify(&self.context, pixel_ratio);
         self.fill(&self.palette.paper);
         self.context.fill_rect(0.0, 0.0, width, height);
         self.context.set_font(&format!("11px {}", self.palette.font));
         self.context.set_text_baseline("middle");
         self.paint_columns(plot);
         let marks: Vec<(Mark, Highlight)> =
-            plot.visible().map(|mark| (mark, light(plot, &mark, lights.cone))).collect();
-        for light in [Highlight::Faint, Highlight::Plain, Highlight::Before, Highlight::After, Highlight::Same] {
-            self.paint_messages(plot, &marks, light);
+            plot.visible().map(|mark| (mark, highlight_of(plot, &mark, overlay.cone))).collect();
+        for highlight in [Highlight::Faint, Highlight::Plain, Highlight::Before, Highlight::After, Highlight::Same] {
+            self.paint_messages(plot, &marks, highlight);
         }
-        for light in [Highlight::Faint, Highlight::Plain, Highlight::Before, Highlight::After, Highlight::Same] {
-            self.paint_events(plot, &marks, light);
+        for highlight in [Highlight::Faint, Highlight::Plain, Highlight::Before, Highlight::After, Highlight::Same] {
+            self.paint_events(plot, &marks, highlight);
         }
         self.context.set_global_alpha(1.0);
-        self.paint_cursor(plot, lights);
-        self.paint_head(plot, lights);
+        self.paint_cursor(plot, overlay);
+        self.paint_labels(plot, overlay);
     }
 
     fn fill(&self, colour: &JsValue) {
@@ -102,15 +106,15 @@ impl Painter {
         self.context.set_line_width(1.0);
         self.context.begin_path();
         for x in plot.columns.iter().filter_map(|id| plot.x(*id)) {
-            self.context.move_to(x, HEAD);
+            self.context.move_to(x, HEADER_HEIGHT);
             self.context.line_to(x, plot.size.1);
         }
         self.context.stroke();
     }
 
     /// Returns the colour, line width and opacity of a highlight. Past and future also differ in their dash pattern.
-    fn pen(&self, light: Highlight) -> (&JsValue, f64, f64) {
-        match light {
+    fn pen(&self, highlight: Highlight) -> (&JsValue, f64, f64) {
+        match highlight {
             Highlight::Plain => (self.tone(Tone::Neutral), 1.0, 0.75),
             Highlight::Faint => (self.tone(Tone::Muted), 1.0, 0.35),
             Highlight::Before => (self.tone(Tone::Client), 2.0, 1.0),
@@ -119,16 +123,16 @@ impl Painter {
         }
     }
 
-    fn paint_messages(&self, plot: &Plot, marks: &[(Mark, Highlight)], light: Highlight) {
-        let (colour, width, strength) = self.pen(light);
+    fn paint_messages(&self, plot: &Plot, marks: &[(Mark, Highlight)], highlight: Highlight) {
+        let (colour, width, opacity) = self.pen(highlight);
         self.stroke(colour);
         self.context.set_line_width(width);
-        self.context.set_global_alpha(strength);
+        self.context.set_global_alpha(opacity);
         // This cannot fail, because both dash patterns are valid.
-        let _ = self.context.set_line_dash(if light == Highlight::After { &self.dash } else { &self.no_dash });
+        let _ = self.context.set_line_dash(if highlight == Highlight::After { &self.dash } else { &self.no_dash });
         self.context.begin_path();
         let mut last = (f64::NAN, f64::NAN, f64::NAN);
-        for (mark, _) in marks.iter().filter(|(_, of)| *of == light) {
+        for (mark, _) in marks.iter().filter(|(_, other)| *other == highlight) {
             let Some((x, y)) = mark.sent else { continue };
             let here = (x, mark.x, (mark.y * 2.0).round());
             // Thousands of messages may coincide, and one is enough.
@@ -136,7 +140,7 @@ impl Painter {
                 continue;
             }
             last = here;
-            let is_lost = plot.spots[mark.place].kind == SpotKind::Lost;
+            let is_lost = plot.spots[mark.index].kind == SpotKind::Lost;
             let end = if is_lost { (x + (mark.x - x) * 0.55, y + (mark.y - y) * 0.55) } else { (mark.x, mark.y) };
             self.context.move_to(x, y);
             self.context.line_to(end.0, end.1);
@@ -163,22 +167,22 @@ impl Painter {
         }
     }
 
-    fn paint_events(&self, plot: &Plot, marks: &[(Mark, Highlight)], light: Highlight) {
-        let (colour, _, strength) = self.pen(light);
+    fn paint_events(&self, plot: &Plot, marks: &[(Mark, Highlight)], highlight: Highlight) {
+        let (colour, _, opacity) = self.pen(highlight);
         self.fill(colour);
         self.stroke(colour);
-        self.context.set_global_alpha(strength.max(0.5));
+        self.context.set_global_alpha(opacity.max(0.5));
         self.context.set_line_width(2.0);
         self.context.begin_path();
         let mut last = (f64::NAN, f64::NAN);
-        for (mark, _) in marks.iter().filter(|(_, of)| *of == light) {
+        for (mark, _) in marks.iter().filter(|(_, other)| *other == highlight) {
             let here = (mark.x, mark.y.round());
             if here == last {
                 continue;
             }
             last = here;
-            let spot = &plot.spots[mark.place];
-            let radius = if spot.is_notable { TURNING } else { DOT };
+            let spot = &plot.spots[mark.index];
+            let radius = if spot.is_notable { NOTABLE_RADIUS } else { EVENT_RADIUS };
             if spot.kind == SpotKind::Fault {
                 self.context.rect(mark.x - radius, mark.y - radius, 2.0 * radius, 2.0 * radius);
             } else if spot.kind != SpotKind::Lost {
@@ -188,9 +192,9 @@ impl Painter {
             }
         }
         self.context.fill();
-        if light == Highlight::Same {
+        if highlight == Highlight::Same {
             self.context.begin_path();
-            for (mark, _) in marks.iter().filter(|(_, of)| *of == light) {
+            for (mark, _) in marks.iter().filter(|(_, other)| *other == highlight) {
                 self.context.move_to(mark.x + 8.0, mark.y);
                 let _ = self.context.arc(mark.x, mark.y, 8.0, 0.0, TAU);
             }
@@ -198,9 +202,9 @@ impl Painter {
         }
     }
 
-    fn paint_cursor(&self, plot: &Plot, lights: &Overlay<'_>) {
-        let y = plot.cursor(lights.steps, lights.now);
-        if (HEAD..plot.size.1).contains(&y) {
+    fn paint_cursor(&self, plot: &Plot, overlay: &Overlay<'_>) {
+        let y = plot.cursor(overlay.steps, overlay.now);
+        if (HEADER_HEIGHT..plot.size.1).contains(&y) {
             self.stroke(&self.palette.focus);
             self.context.set_line_width(1.5);
             self.context.begin_path();
@@ -211,26 +215,31 @@ impl Painter {
     }
 
     /// Paints the column names and the time labels on top of the events.
-    fn paint_head(&self, plot: &Plot, lights: &Overlay<'_>) {
+    fn paint_labels(&self, plot: &Plot, overlay: &Overlay<'_>) {
         self.fill(&self.palette.paper);
-        self.context.fill_rect(0.0, 0.0, plot.size.0, HEAD);
+        self.context.fill_rect(0.0, 0.0, plot.size.0, HEADER_HEIGHT);
         self.fill(self.tone(Tone::Neutral));
         self.context.set_text_align("center");
-        for (x, name) in plot.columns.iter().filter_map(|id| plot.x(*id)).zip(lights.names) {
+        for (x, name) in plot.columns.iter().filter_map(|id| plot.x(*id)).zip(overlay.names) {
             // A label that cannot be drawn is omitted.
-            let _ = self.context.fill_text(name, x, HEAD / 2.0);
+            let _ = self.context.fill_text(name, x, HEADER_HEIGHT / 2.0);
         }
         self.context.set_text_align("right");
         for (y, time) in plot.ticks() {
-            if y > HEAD + 6.0 {
-                let _ = self.context.fill_text_with_max_width(&(lights.time)(time), GUTTER - 8.0, y, GUTTER - 9.0);
+            if y > HEADER_HEIGHT + 6.0 {
+                let _ = self.context.fill_text_with_max_width(
+                    &(overlay.time)(time),
+                    GUTTER_WIDTH - 8.0,
+                    y,
+                    GUTTER_WIDTH - 9.0,
+                );
             }
         }
     }
 }
 
-fn light(plot: &Plot, mark: &Mark, cone: Option<&Cone>) -> Highlight {
-    let spot = &plot.spots[mark.place];
+fn highlight_of(plot: &Plot, mark: &Mark, cone: Option<&Cone>) -> Highlight {
+    let spot = &plot.spots[mark.index];
     match cone.map(|cone| cone.relation(spot.step, spot.process)) {
         None => Highlight::Plain,
         Some(Relation::Same) => Highlight::Same,

@@ -4,15 +4,15 @@ use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_session::spacetime::{Spot, SpotKind};
 
 /// The width of the time labels on the left, in CSS pixels.
-pub(super) const GUTTER: f64 = 68.0;
+pub(super) const GUTTER_WIDTH: f64 = 68.0;
 /// The height of the column names at the top, in CSS pixels.
-pub(super) const HEAD: f64 = 22.0;
+pub(super) const HEADER_HEIGHT: f64 = 22.0;
 /// The default row height on [`Axis::Order`], in CSS pixels.
-const ROW: f64 = 18.0;
+const ROW_HEIGHT: f64 = 18.0;
 /// The approximate maximum number of events drawn at once.
-const DRAWN_MAX: usize = 3_000;
+const MAX_DRAWN: usize = 3_000;
 /// The minimum and maximum scale, in pixels per row or per millisecond.
-const SCALES: (f64, f64) = (0.002, 60.0);
+const SCALE_RANGE: (f64, f64) = (0.002, 60.0);
 
 /// The meaning of the vertical axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -38,13 +38,13 @@ pub(super) struct Filter {
 
 impl Filter {
     /// Only processes with an id below this can be hidden.
-    pub(super) const HIDDEN: u16 = 128;
+    pub(super) const MAX_HIDEABLE: u16 = 128;
     /// Shows everything.
     pub(super) const ALL: Self = Self { local: true, messages: true, clients: true, hidden: 0 };
 
     /// Returns whether a process has a column.
     pub(super) fn has(self, process: ProcessId) -> bool {
-        process.0 >= Self::HIDDEN || self.hidden >> process.0 & 1 == 0
+        process.0 >= Self::MAX_HIDEABLE || self.hidden >> process.0 & 1 == 0
     }
 
     fn shows(self, spot: &Spot) -> bool {
@@ -67,7 +67,7 @@ pub(super) struct Plot {
     /// The indices into `spots` of the events that pass the filter.
     shown: Vec<u32>,
     /// For each index into `shown`, the earliest row at which a message was sent that ends at that index or later.
-    begins: Vec<f64>,
+    earliest_send: Vec<f64>,
     filter: Filter,
     axis: Axis,
     /// The row at the top of the viewport.
@@ -82,7 +82,7 @@ pub(super) struct Plot {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Mark {
     /// The index into [`Plot::spots`].
-    pub(super) place: usize,
+    pub(super) index: usize,
     /// The horizontal position, in CSS pixels.
     pub(super) x: f64,
     pub(super) y: f64,
@@ -96,25 +96,25 @@ impl Plot {
             spots: Vec::new(),
             columns: Vec::new(),
             shown: Vec::new(),
-            begins: Vec::new(),
+            earliest_send: Vec::new(),
             filter: Filter::ALL,
             axis: Axis::Order,
             top: 0.0,
-            scale: ROW,
+            scale: ROW_HEIGHT,
             size: (0.0, 0.0),
         }
     }
 
     /// Replaces the events from index `from` onward with `new`.
-    pub(super) fn take(&mut self, from: usize, new: &[Spot], processes: &[ProcessId]) {
-        let is_longer = from == self.spots.len();
+    pub(super) fn replace_from(&mut self, from: usize, new: &[Spot], processes: &[ProcessId]) {
+        let is_append = from == self.spots.len();
         self.spots.truncate(from);
         self.spots.extend_from_slice(new);
-        if !is_longer {
-            self.begins.clear();
+        if !is_append {
+            self.earliest_send.clear();
         }
         let columns: Vec<_> = processes.iter().copied().filter(|id| self.filter.has(*id)).collect();
-        if is_longer && columns == self.columns {
+        if is_append && columns == self.columns {
             self.show_from(from);
         } else {
             self.columns = columns;
@@ -132,7 +132,7 @@ impl Plot {
         if axis != self.axis {
             // These scales fit about the same number of events into the viewport.
             self.scale = match axis {
-                Axis::Order => ROW,
+                Axis::Order => ROW_HEIGHT,
                 Axis::Time => 4.0,
             };
         }
@@ -140,45 +140,45 @@ impl Plot {
         self.columns = processes.iter().copied().filter(|id| filter.has(*id)).collect();
         self.shown.clear();
         self.show_from(0);
-        if let Some(place) = at_top {
-            self.top = self.row_of(place as usize);
+        if let Some(index) = at_top {
+            self.top = self.row_of(index as usize);
         }
-        self.keep_inside();
+        self.clamp_scroll();
     }
 
     fn show_from(&mut self, from: usize) {
         let first = self.shown.len();
-        for (place, spot) in self.spots.iter().enumerate().skip(from) {
+        for (index, spot) in self.spots.iter().enumerate().skip(from) {
             if self.filter.shows(spot) && self.columns.binary_search(&spot.process).is_ok() {
-                self.shown.push(u32::try_from(place).unwrap_or(u32::MAX));
+                self.shown.push(u32::try_from(index).unwrap_or(u32::MAX));
             }
         }
-        self.begins.truncate(first);
-        self.begins.resize(self.shown.len(), f64::INFINITY);
-        let mut least = f64::INFINITY;
-        for place in (0..self.shown.len()).rev() {
-            let spot = &self.spots[self.shown[place] as usize];
-            if place >= first {
+        self.earliest_send.truncate(first);
+        self.earliest_send.resize(self.shown.len(), f64::INFINITY);
+        let mut earliest = f64::INFINITY;
+        for index in (0..self.shown.len()).rev() {
+            let spot = &self.spots[self.shown[index] as usize];
+            if index >= first {
                 if spot.ends_message() {
-                    least = least.min(self.row_of_step(spot.cause));
+                    earliest = earliest.min(self.row_of_step(spot.cause));
                 }
-            } else if self.begins[place] <= least {
+            } else if self.earliest_send[index] <= earliest {
                 break;
             }
-            self.begins[place] = least;
+            self.earliest_send[index] = earliest;
         }
     }
 
     fn row_of_step(&self, step: StepId) -> f64 {
-        let place = self.spots.partition_point(|spot| spot.step < step);
-        self.row_of(place.min(self.spots.len().saturating_sub(1)))
+        let index = self.spots.partition_point(|spot| spot.step < step);
+        self.row_of(index.min(self.spots.len().saturating_sub(1)))
     }
 
     /// Returns the row of an event, or the row that it would have if it is filtered out.
-    fn row_of(&self, place: usize) -> f64 {
+    fn row_of(&self, index: usize) -> f64 {
         match self.axis {
-            Axis::Time => self.spots.get(place).map_or(0.0, |spot| milliseconds(spot.time)),
-            Axis::Order => count(self.shown.partition_point(|shown| (*shown as usize) < place)),
+            Axis::Time => self.spots.get(index).map_or(0.0, |spot| milliseconds(spot.time)),
+            Axis::Order => count(self.shown.partition_point(|shown| (*shown as usize) < index)),
         }
     }
 
@@ -200,33 +200,33 @@ impl Plot {
     /// Returns the index into `shown` of the first event at or below `row`.
     fn first_below(&self, row: f64) -> usize {
         match self.axis {
-            Axis::Time => self.shown.partition_point(|place| milliseconds(self.spots[*place as usize].time) < row),
-            Axis::Order => whole(row.ceil()).min(self.shown.len()),
+            Axis::Time => self.shown.partition_point(|index| milliseconds(self.spots[*index as usize].time) < row),
+            Axis::Order => to_index(row.ceil()).min(self.shown.len()),
         }
     }
 
     fn rows(&self) -> f64 {
-        (self.size.1 - HEAD).max(1.0) / self.scale
+        (self.size.1 - HEADER_HEIGHT).max(1.0) / self.scale
     }
 
-    fn keep_inside(&mut self) {
+    fn clamp_scroll(&mut self) {
         // Allow half a viewport below the last event, so that it can be centred.
-        let most = (self.end() - self.rows() / 2.0).max(0.0);
-        self.top = self.top.clamp(0.0, most);
+        let max_top = (self.end() - self.rows() / 2.0).max(0.0);
+        self.top = self.top.clamp(0.0, max_top);
     }
 
     /// Scrolls down by `down` pixels.
     pub(super) fn pan(&mut self, down: f64) {
         self.top += down / self.scale;
-        self.keep_inside();
+        self.clamp_scroll();
     }
 
     /// Zooms by `factor`, keeping the y coordinate `anchor_y` fixed.
-    pub(super) fn zoom(&mut self, by: f64, around: f64) {
-        let fixed = self.top + (around - HEAD) / self.scale;
-        self.scale = (self.scale * by).clamp(SCALES.0, SCALES.1);
-        self.top = fixed - (around - HEAD) / self.scale;
-        self.keep_inside();
+    pub(super) fn zoom(&mut self, factor: f64, anchor_y: f64) {
+        let fixed = self.top + (anchor_y - HEADER_HEIGHT) / self.scale;
+        self.scale = (self.scale * factor).clamp(SCALE_RANGE.0, SCALE_RANGE.1);
+        self.top = fixed - (anchor_y - HEADER_HEIGHT) / self.scale;
+        self.clamp_scroll();
     }
 
     /// Scrolls an event into view.
@@ -238,19 +238,19 @@ impl Plot {
         } else if row > self.top + self.rows() - margin {
             self.top = row - self.rows() + margin;
         }
-        self.keep_inside();
+        self.clamp_scroll();
     }
 
     /// Returns the y coordinate of a row.
     fn y(&self, row: f64) -> f64 {
-        HEAD + (row - self.top) * self.scale + if self.axis == Axis::Order { self.scale / 2.0 } else { 4.0 }
+        HEADER_HEIGHT + (row - self.top) * self.scale + if self.axis == Axis::Order { self.scale / 2.0 } else { 4.0 }
     }
 
     /// Returns the x coordinate of the centre of a process's column, if it has one.
     pub(super) fn x(&self, process: ProcessId) -> Option<f64> {
-        let column = self.columns.iter().position(|known| *known == process)?;
-        let width = (self.size.0 - GUTTER).max(1.0) / count(self.columns.len().max(1));
-        Some(GUTTER + width * (count(column) + 0.5))
+        let column = self.columns.iter().position(|other| *other == process)?;
+        let width = (self.size.0 - GUTTER_WIDTH).max(1.0) / count(self.columns.len().max(1));
+        Some(GUTTER_WIDTH + width * (count(column) + 0.5))
     }
 
     /// Returns the y coordinate of the cursor after `steps` steps, at time `now`.
@@ -258,29 +258,29 @@ impl Plot {
         match self.axis {
             Axis::Time => self.y(milliseconds(now)),
             Axis::Order => {
-                let place = self.spots.partition_point(|spot| spot.step < steps);
-                HEAD + (self.row_of(place) - self.top) * self.scale
+                let index = self.spots.partition_point(|spot| spot.step < steps);
+                HEADER_HEIGHT + (self.row_of(index) - self.top) * self.scale
             }
         }
     }
 
-    /// Returns the events and messages that are at least partly in the viewport. Beyond [`DRAWN_MAX`], where they could
+    /// Returns the events and messages that are at least partly in the viewport. Beyond [`MAX_DRAWN`], where they could
     /// not be distinguished anyway, returns an even sample.
     pub(super) fn visible(&self) -> impl Iterator<Item = Mark> + '_ {
         let bottom = self.top + self.rows();
         let first = self.first_below(self.top - 1.0);
-        let every = (self.first_below(bottom).saturating_sub(first) / DRAWN_MAX).max(1);
-        let in_sight = (first..self.shown.len()).step_by(every);
-        in_sight.take_while(move |place| self.row(*place) <= bottom || self.begins[*place] <= bottom).filter_map(
-            move |shown| {
-                let place = self.shown[shown] as usize;
-                let spot = &self.spots[place];
+        let stride = (self.first_below(bottom).saturating_sub(first) / MAX_DRAWN).max(1);
+        let candidates = (first..self.shown.len()).step_by(stride);
+        candidates
+            .take_while(move |index| self.row(*index) <= bottom || self.earliest_send[*index] <= bottom)
+            .filter_map(move |shown| {
+                let index = self.shown[shown] as usize;
+                let spot = &self.spots[index];
                 let sent = spot.ends_message().then(|| self.sent(spot)).flatten();
                 let row = self.row(shown);
                 let is_in = row <= bottom || sent.is_some_and(|(_, y)| y <= self.size.1);
-                is_in.then(|| Some(Mark { place, x: self.x(spot.process)?, y: self.y(row), sent })).flatten()
-            },
-        )
+                is_in.then(|| Some(Mark { index, x: self.x(spot.process)?, y: self.y(row), sent })).flatten()
+            })
     }
 
     fn sent(&self, spot: &Spot) -> Option<(f64, f64)> {
@@ -289,35 +289,35 @@ impl Plot {
     }
 
     /// Returns the event nearest to a point, if one is within `radius`.
-    pub(super) fn near(&self, x: f64, y: f64, reach: f64) -> Option<StepId> {
-        let away = |mark: &Mark| (mark.x - x).hypot(mark.y - y);
-        let near = self.visible().filter(|mark| away(mark) <= reach);
-        near.min_by(|one, other| away(one).total_cmp(&away(other))).map(|mark| self.spots[mark.place].step)
+    pub(super) fn near(&self, x: f64, y: f64, radius: f64) -> Option<StepId> {
+        let distance = |mark: &Mark| (mark.x - x).hypot(mark.y - y);
+        let near = self.visible().filter(|mark| distance(mark) <= radius);
+        near.min_by(|one, other| distance(one).total_cmp(&distance(other))).map(|mark| self.spots[mark.index].step)
     }
 
     /// Returns the shown event `offset` positions after `from`, or the first in the viewport if `from` is `None`.
-    pub(super) fn neighbour(&self, of: Option<StepId>, by: isize) -> Option<StepId> {
-        let place = match of {
+    pub(super) fn neighbour(&self, from: Option<StepId>, offset: isize) -> Option<StepId> {
+        let index = match from {
             Some(step) => {
-                let at = self.shown.partition_point(|place| self.spots[*place as usize].step < step);
-                at.saturating_add_signed(by).min(self.shown.len().saturating_sub(1))
+                let at = self.shown.partition_point(|index| self.spots[*index as usize].step < step);
+                at.saturating_add_signed(offset).min(self.shown.len().saturating_sub(1))
             }
             None => self.first_below(self.top),
         };
-        self.shown.get(place).map(|place| self.spots[*place as usize].step)
+        self.shown.get(index).map(|index| self.spots[*index as usize].step)
     }
 
     /// Returns the y coordinate and time of each axis label: round times on [`Axis::Time`], and the times of evenly
     /// spaced rows on [`Axis::Order`].
     pub(super) fn ticks(&self) -> Vec<(f64, Time)> {
         /// The minimum distance between labels, in CSS pixels.
-        const APART: f64 = 44.0;
+        const MIN_GAP: f64 = 44.0;
         let bottom = self.top + self.rows();
         match self.axis {
             Axis::Time => {
                 let mut step = 1.0;
                 for factor in [2.0, 2.5, 2.0].iter().cycle().take(30) {
-                    if step * self.scale >= APART {
+                    if step * self.scale >= MIN_GAP {
                         break;
                     }
                     step *= factor;
@@ -327,10 +327,10 @@ impl Plot {
                 ticks.take_while(|row| *row <= bottom).map(|row| (self.y(row), microseconds(row))).collect()
             }
             Axis::Order => {
-                let every = whole((APART / self.scale).ceil()).max(1);
-                let first = self.first_below(self.top).next_multiple_of(every);
-                let places = (first..self.shown.len()).step_by(every).take(200);
-                let ticks = places.map(|shown| (self.row(shown), self.spots[self.shown[shown] as usize].time));
+                let stride = to_index((MIN_GAP / self.scale).ceil()).max(1);
+                let first = self.first_below(self.top).next_multiple_of(stride);
+                let indices = (first..self.shown.len()).step_by(stride).take(200);
+                let ticks = indices.map(|shown| (self.row(shown), self.spots[self.shown[shown] as usize].time));
                 ticks.take_while(|(row, _)| *row <= bottom).map(|(row, time)| (self.y(row), time)).collect()
             }
         }
@@ -348,7 +348,7 @@ fn count(number: usize) -> f64 {
 }
 
 #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "negative numbers become 0")]
-fn whole(number: f64) -> usize {
+fn to_index(number: f64) -> usize {
     number as usize
 }
 
@@ -359,7 +359,7 @@ fn microseconds(milliseconds: f64) -> Time {
 
 #[cfg(test)]
 mod tests {
-    use super::{Axis, Filter, GUTTER, HEAD, Plot};
+    use super::{Axis, Filter, GUTTER_WIDTH, HEADER_HEIGHT, Plot};
     use consistory_kernel::{ProcessId, StepId};
     use consistory_session::spacetime::{Spot, SpotKind};
 
@@ -381,49 +381,49 @@ mod tests {
             })
             .collect();
         let mut plot = Plot::new();
-        plot.size = (GUTTER + 200.0, HEAD + 180.0);
-        plot.take(0, &spots, &[ProcessId(0), ProcessId(1)]);
+        plot.size = (GUTTER_WIDTH + 200.0, HEADER_HEIGHT + 180.0);
+        plot.replace_from(0, &spots, &[ProcessId(0), ProcessId(1)]);
         plot
     }
 
     fn steps(plot: &Plot) -> Vec<u32> {
-        plot.visible().map(|mark| plot.spots[mark.place].step.0).collect()
+        plot.visible().map(|mark| plot.spots[mark.index].step.0).collect()
     }
 
     #[test]
-    fn what_is_in_the_picture_is_drawn_and_nothing_else() {
+    fn draws_only_events_in_the_viewport() {
         let mut plot = plot(1_000);
         // 180 pixels are ten rows. Half a row above and below may be visible.
         assert_eq!(steps(&plot), (0..=10).collect::<Vec<_>>());
         plot.pan(18.0 * 500.0);
         assert_eq!(steps(&plot), (499..=510).collect::<Vec<_>>());
         let mark = plot.visible().next().expect("there are events");
-        assert_eq!((mark.x, mark.sent.map(|(x, _)| x)), (GUTTER + 150.0, Some(GUTTER + 50.0)));
+        assert_eq!((mark.x, mark.sent.map(|(x, _)| x)), (GUTTER_WIDTH + 150.0, Some(GUTTER_WIDTH + 50.0)));
         plot.pan(1e9);
         assert_eq!(steps(&plot).last(), Some(&999), "scrolling stops at the last event");
     }
 
     #[test]
-    fn of_too_many_events_a_sample_is_drawn() {
+    fn samples_when_too_many_events_are_visible() {
         let mut plot = plot(60_000);
-        plot.zoom(0.000_1, HEAD);
+        plot.zoom(0.000_1, HEADER_HEIGHT);
         let drawn = steps(&plot);
         assert!((2_000..6_000).contains(&drawn.len()), "{}", drawn.len());
         assert!(drawn.last() > Some(&59_000));
     }
 
     #[test]
-    fn a_message_that_ends_below_the_picture_is_drawn() {
+    fn draws_a_message_that_ends_below_the_viewport() {
         let mut plot = plot(100);
         plot.spots[60].cause = StepId(2);
         plot.spots[60].kind = SpotKind::Received;
         let spots = plot.spots.clone();
-        plot.take(0, &spots, &[ProcessId(0), ProcessId(1)]);
+        plot.replace_from(0, &spots, &[ProcessId(0), ProcessId(1)]);
         assert_eq!(steps(&plot).last(), Some(&60));
     }
 
     #[test]
-    fn filters_leave_out_what_is_no_turning_point() {
+    fn filters_keep_notable_events() {
         let mut plot = plot(20);
         plot.set(Filter { local: false, ..Filter::ALL }, Axis::Order, &[ProcessId(0), ProcessId(1)]);
         assert_eq!(steps(&plot), [1, 3, 4, 5, 7, 9, 11, 13, 15, 17, 19]);
@@ -433,7 +433,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_axis_has_durations_as_distances() {
+    fn time_axis_is_proportional_to_duration() {
         let mut plot = plot(100);
         plot.set(Filter::ALL, Axis::Time, &[ProcessId(0), ProcessId(1)]);
         let heights: Vec<f64> = plot.visible().map(|mark| mark.y).collect();
@@ -442,12 +442,12 @@ mod tests {
     }
 
     #[test]
-    fn zooming_keeps_what_is_under_the_pointer() {
+    fn zoom_keeps_the_event_under_the_pointer() {
         let mut plot = plot(1_000);
         plot.pan(18.0 * 300.0);
-        let under = plot.near(GUTTER + 50.0, HEAD + 90.0, 40.0);
-        plot.zoom(2.0, HEAD + 90.0);
-        assert_eq!(plot.near(GUTTER + 50.0, HEAD + 90.0, 40.0), under);
+        let under = plot.near(GUTTER_WIDTH + 50.0, HEADER_HEIGHT + 90.0, 40.0);
+        plot.zoom(2.0, HEADER_HEIGHT + 90.0);
+        assert_eq!(plot.near(GUTTER_WIDTH + 50.0, HEADER_HEIGHT + 90.0, 40.0), under);
         assert!(under.is_some());
     }
 

@@ -41,7 +41,7 @@ pub(super) fn Timestamps() -> Html {
         let all = store.read(|session| Stamps::up_to(session, *steps.iter().max()?)).unwrap_or_default();
         steps.iter().filter_map(|step| all.get(step.0 as usize).cloned()).collect()
     });
-    let says = match &pair[..] {
+    let relation_key = match &pair[..] {
         [one, other] => one.says(other),
         [] if !steps.is_empty() => "stamps.too-long",
         _ => "stamps.choose",
@@ -51,15 +51,15 @@ pub(super) fn Timestamps() -> Html {
             if !pair.is_empty() {
                 { table(store, &pair) }
             }
-            <p class="note" aria-live="polite">{ store.word(says) }</p>
+            <p class="note" aria-live="polite">{ store.word(relation_key) }</p>
         </div>
     }
 }
 
 fn table(store: &Store, pair: &[Stamps]) -> Html {
     let processes = u16::try_from(super::processes(store).len()).unwrap_or(0);
-    let row = |name: &'static str, shown: &dyn Fn(&Stamps) -> String| {
-        html! { <tr><th scope="row">{ store.word(name) }</th>for one in pair { <td>{ shown(one) }</td> }</tr> }
+    let row = |name: &'static str, cell_text: &dyn Fn(&Stamps) -> String| {
+        html! { <tr><th scope="row">{ store.word(name) }</th>for one in pair { <td>{ cell_text(one) }</td> }</tr> }
     };
     html! {
         <table class="compare-table">

@@ -1,8 +1,8 @@
 //! The map of consistency models, in which each model is above those that it implies. Clicking a model or an arrow
 //! shows example histories, which are checked on the spot.
 
-use super::verdicts::{self, Played};
-use super::{Marked, bars};
+use super::verdicts::{self, PlaybackPosition};
+use super::{Highlights, bars};
 use crate::store::Store;
 use crate::ui::elements::{aria_bool, subtitle};
 use crate::ui::hooks::{Watch, use_store};
@@ -13,17 +13,17 @@ use consistory_session::verdicts::{WitnessOrder, judge_clients, words};
 use yew::prelude::*;
 
 /// A selected model. If an arrow is selected, the second element is the stronger model at its other end.
-type Choice = (Model, Option<Model>);
+type MapSelection = (Model, Option<Model>);
 
 /// The state that the parts of the map share.
 struct ModelMap {
-    chosen: UseStateHandle<Choice>,
-    played: UseStateHandle<Played>,
-    told: NodeRef,
+    chosen: UseStateHandle<MapSelection>,
+    playback: UseStateHandle<PlaybackPosition>,
+    details: NodeRef,
 }
 
 /// Returns the CSS class and the label key of an availability class.
-fn look(availability: Availability) -> (&'static str, &'static str) {
+fn availability_style(availability: Availability) -> (&'static str, &'static str) {
     match availability {
         Availability::Total => ("atlas-total", "atlas.total"),
         Availability::Sticky => ("atlas-sticky", "atlas.sticky"),
@@ -31,7 +31,7 @@ fn look(availability: Availability) -> (&'static str, &'static str) {
     }
 }
 
-fn title(store: &Store, (model, above): Choice) -> String {
+fn title(store: &Store, (model, above): MapSelection) -> String {
     let between = |above| {
         Text::key("atlas.between").with("strong", Arg::Word(words(above).0)).with("weak", Arg::Word(words(model).0))
     };
@@ -39,31 +39,31 @@ fn title(store: &Store, (model, above): Choice) -> String {
 }
 
 /// Returns the number of leaves in the tree below a model, or 1 if it is a leaf.
-fn breadth(model: Model) -> usize {
-    model.implies().iter().copied().map(breadth).sum::<usize>().max(1)
+fn leaf_count(model: Model) -> usize {
+    model.implies().iter().copied().map(leaf_count).sum::<usize>().max(1)
 }
 
 impl ModelMap {
-    fn button(&self, store: &Store, choice: Choice) -> Html {
-        let (chosen, played, told) = (self.chosen.clone(), self.played.clone(), self.told.clone());
+    fn button(&self, store: &Store, choice: MapSelection) -> Html {
+        let (chosen, playback, details) = (self.chosen.clone(), self.playback.clone(), self.details.clone());
         let onclick = Callback::from(move |_: MouseEvent| {
-            played.set(None);
+            playback.set(None);
             chosen.set(choice);
             // On a phone, the details are below the map.
-            if let Some(told) = told.cast::<web_sys::Element>() {
-                told.scroll_into_view();
+            if let Some(details) = details.cast::<web_sys::Element>() {
+                details.scroll_into_view();
             }
         });
-        let (class, shown) = match choice {
-            (model, None) => (classes!("atlas-model", look(entry(model).0).0), title(store, choice)),
+        let (class, label) = match choice {
+            (model, None) => (classes!("atlas-model", availability_style(entry(model).0).0), title(store, choice)),
             (_, Some(_)) => (classes!("atlas-arrow"), "↓".to_owned()),
         };
-        html! { <button type="button" {class} aria-label={title(store, choice)} aria-pressed={aria_bool(*self.chosen == choice)} {onclick}>{ shown }</button> }
+        html! { <button type="button" {class} aria-label={title(store, choice)} aria-pressed={aria_bool(*self.chosen == choice)} {onclick}>{ label }</button> }
     }
 
     fn branch(&self, store: &Store, model: Model, above: Option<Model>) -> Html {
         html! {
-            <div class="atlas-branch" ~style={format!("flex-grow:{}", breadth(model))}>
+            <div class="atlas-branch" ~style={format!("flex-grow:{}", leaf_count(model))}>
                 if above.is_some() {
                     { self.button(store, (model, above)) }
                 }
@@ -76,24 +76,25 @@ impl ModelMap {
     /// Renders an example history with a model's verdict. It plays in the witness order if one covers all clients, and
     /// otherwise in time order.
     fn example(&self, store: &Store, number: usize, example: Example, model: Model) -> Html {
-        let seen = example.seen(model);
-        let Some(verdict) = judge_clients(&seen).models.into_iter().find(|one| one.id == model.id()) else {
+        let history = example.seen(model);
+        let Some(verdict) = judge_clients(&history).models.into_iter().find(|item| item.id == model.id()) else {
             return Html::default();
         };
         let (heading, order) = match verdict.witnesses.iter().find(|witness| witness.client.is_none()) {
             Some(WitnessOrder { order, .. }) => ("verdict.witness", order.clone()),
-            None => ("atlas.in-time", (0..seen.operations.len()).collect()),
+            None => ("atlas.in-time", (0..history.operations.len()).collect()),
         };
-        let played =
-            (*self.played).filter(|(known, _)| *known == number).and_then(|(_, place)| order.get(place).copied());
+        let playback = (*self.playback)
+            .filter(|(other, _)| *other == number)
+            .and_then(|(_, position)| order.get(position).copied());
         let name = |client: ProcessId| format!("c{}", client.0);
-        let clients = seen.operations.iter().map(|one| one.client.0).max().unwrap_or(0);
-        let drawing = bars::Drawing {
+        let clients = history.operations.iter().map(|item| item.client.0).max().unwrap_or(0);
+        let chart = bars::Chart {
             lanes: (1..=clients).map(ProcessId).map(|client| (client, name(client))).collect(),
             bands: Vec::new(),
-            operations: seen.operations.iter().enumerate().collect(),
+            operations: history.operations.iter().enumerate().collect(),
             now: None,
-            press: &|_| None,
+            on_click: &|_| None,
             time: &|_| String::new(),
         };
         let (state, symbol, word) = verdicts::state(&verdict);
@@ -103,8 +104,8 @@ impl ModelMap {
                     <span aria-hidden="true">{ symbol }{ " " }</span>{ store.text(&verdict.name) }{ ": " }{ store.word(word) }
                 </p>
                 <p>{ store.word(example.1) }</p>
-                { bars::draw(store, &drawing, &Marked { conflict: verdict.conflict.clone(), played }) }
-                { verdicts::order(store, (number, &Text::key(heading)), &order, &seen, &self.played, &|client| Arg::Plain(name(client))) }
+                { bars::draw(store, &chart, &Highlights { conflict: verdict.conflict.clone(), playback }) }
+                { verdicts::order(store, (number, &Text::key(heading)), &order, &history, &self.playback, &|client| Arg::Plain(name(client))) }
             </div>
         }
     }
@@ -115,7 +116,7 @@ impl ModelMap {
 pub(crate) fn Atlas() -> Html {
     let store = &use_store(Watch::SETTINGS);
     let map =
-        ModelMap { chosen: use_state_eq(|| (TOPS[0], None)), played: use_state_eq(|| None), told: use_node_ref() };
+        ModelMap { chosen: use_state_eq(|| (TOPS[0], None)), playback: use_state_eq(|| None), details: use_node_ref() };
     let choice @ (model, above) = *map.chosen;
     let (availability, permitted, forbidden) = entry(model);
     html! {
@@ -127,17 +128,17 @@ pub(crate) fn Atlas() -> Html {
                         <div>{ subtitle(store, name) }{ map.branch(store, top, None) }</div>
                     }
                 </div>
-                for (kind, says) in [Availability::Unavailable, Availability::Sticky, Availability::Total].map(look) {
-                    <p class="note"><span class={classes!("atlas-key", kind)}></span>{ store.word(says) }</p>
+                for (kind, description) in [Availability::Unavailable, Availability::Sticky, Availability::Total].map(availability_style) {
+                    <p class="note"><span class={classes!("atlas-key", kind)}></span>{ store.word(description) }</p>
                 }
             </div>
-            <div ref={&map.told}>
+            <div ref={&map.details}>
                 <div aria-live="polite">
                     <h3>{ title(store, choice) }</h3>
-                    for (name, says) in [model].into_iter().chain(above).map(words) {
-                        <p>if above.is_some() { <strong>{ store.word(name) }{ ": " }</strong> }{ store.word(says) }</p>
+                    for (name, description) in [model].into_iter().chain(above).map(words) {
+                        <p>if above.is_some() { <strong>{ store.word(name) }{ ": " }</strong> }{ store.word(description) }</p>
                     }
-                    <p class="note">{ store.word(if above.is_some() { "atlas.separates" } else { look(availability).1 }) }</p>
+                    <p class="note">{ store.word(if above.is_some() { "atlas.separates" } else { availability_style(availability).1 }) }</p>
                 </div>
                 { map.example(store, 0, permitted, model) }
                 { map.example(store, 1, above.map_or(forbidden, |_| permitted), above.unwrap_or(model)) }

@@ -1,7 +1,7 @@
 //! Draws operations as bars on a time axis, with a lane for each client and faults as bands behind them. The table of
 //! operations is the text equivalent.
 
-use super::{Marked, shown_step, state};
+use super::{Highlights, representative_step, state};
 use crate::i18n::milliseconds;
 use crate::store::Store;
 use crate::store::action::Action;
@@ -12,11 +12,11 @@ use yew::prelude::*;
 
 /// The maximum number of bars, which show the newest or the marked operations. More would be too narrow to read. The
 /// table lists the others.
-pub(super) const NEWEST: usize = 24;
+pub(super) const MAX_BARS: usize = 24;
 
 /// The widths of a lane in the narrowest layout and of a character, in CSS pixels.
 const LANE_PX: u64 = 260;
-const LETTER_PX: u64 = 6;
+const CHAR_PX: u64 = 6;
 
 /// The time interval that the chart covers.
 #[derive(Clone, Copy)]
@@ -38,28 +38,29 @@ impl Span {
     }
 
     /// Returns a duration as a fraction of the span, in hundredths of a percent.
-    fn part(self, of: Time) -> u64 {
-        let whole = self.until - self.from;
+    fn fraction(self, duration: Time) -> u64 {
+        let total = self.until - self.from;
         // An imported history may be so long that the multiplication would overflow.
-        let (of, unit) = if whole > Time::MAX / 10_000 { (of / 10_000, whole / 10_000) } else { (of, whole) };
-        of.min(unit) * 10_000 / unit
+        let (duration, unit) =
+            if total > Time::MAX / 10_000 { (duration / 10_000, total / 10_000) } else { (duration, total) };
+        duration.min(unit) * 10_000 / unit
     }
 
     /// Returns whether a label of `chars` characters fits into an interval in the narrowest layout.
-    fn has_room(self, from: Time, until: Time, letters: usize) -> bool {
-        let pixels = self.part(until.saturating_sub(from)) * LANE_PX / 10_000;
-        pixels >= letters as u64 * LETTER_PX + LETTER_PX
+    fn has_room(self, from: Time, until: Time, chars: usize) -> bool {
+        let pixels = self.fraction(until.saturating_sub(from)) * LANE_PX / 10_000;
+        pixels >= chars as u64 * CHAR_PX + CHAR_PX
     }
 
     /// Returns the position of a time as an SVG percentage.
     fn at(self, time: Time) -> String {
-        percent(self.part(time.saturating_sub(self.from)))
+        percent(self.fraction(time.saturating_sub(self.from)))
     }
 
     /// Returns the width of an interval as an SVG percentage, with a minimum that keeps it visible.
     fn width(self, from: Time, until: Time) -> String {
         let from = from.max(self.from);
-        percent(self.part(until.saturating_sub(from)).max(60))
+        percent(self.fraction(until.saturating_sub(from)).max(60))
     }
 }
 
@@ -87,7 +88,7 @@ pub(super) struct Band {
 }
 
 /// The contents of a chart: a lane for each client, and the fault bands behind them.
-pub(super) struct Drawing<'s> {
+pub(super) struct Chart<'s> {
     /// The clients, with their names.
     pub(super) lanes: Vec<(ProcessId, String)>,
     pub(super) bands: Vec<Band>,
@@ -96,12 +97,12 @@ pub(super) struct Drawing<'s> {
     /// The cursor's time, or `None` if the history is not part of a run.
     pub(super) now: Option<Time>,
     /// Returns the click handler of an operation.
-    pub(super) press: &'s dyn Fn(&SeenOperation) -> Option<Callback<MouseEvent>>,
+    pub(super) on_click: &'s dyn Fn(&SeenOperation) -> Option<Callback<MouseEvent>>,
     /// Formats a time for the axis.
     pub(super) time: &'s dyn Fn(Time) -> String,
 }
 
-impl Drawing<'_> {
+impl Chart<'_> {
     fn span(&self) -> Span {
         Span::of(self.operations.iter().map(|(_, operation)| *operation), self.now)
     }
@@ -117,13 +118,13 @@ impl Drawing<'_> {
 
 impl Band {
     /// Creates a band from the name of a fault in an imported history.
-    pub(super) fn named(what: &str, from: Time, until: Option<Time>) -> Self {
-        let class = match what {
+    pub(super) fn named(name: &str, from: Time, until: Option<Time>) -> Self {
+        let class = match name {
             "kill" => fault_class(FaultKind::Crash).0,
             "partition" => fault_class(FaultKind::Partition).0,
             _ => fault_class(FaultKind::Pause).0,
         };
-        Self { class, title: what.to_owned(), from, until }
+        Self { class, title: name.to_owned(), from, until }
     }
 
     fn draw(&self, number: usize, span: Span) -> Html {
@@ -150,11 +151,11 @@ fn fault_text(store: &Store, kind: FaultKind, process: Option<ProcessId>) -> Str
     })
 }
 
-fn bar(store: &Store, operation: &SeenOperation, span: Span, marked: &'static str, drawing: &Drawing<'_>) -> Html {
+fn bar(store: &Store, operation: &SeenOperation, span: Span, highlights: &'static str, chart: &Chart<'_>) -> Html {
     let (class_name, _, name) = state(operation.state);
     let is_open = matches!(operation.state, OperationState::Pending | OperationState::Unknown);
     let until = if is_open { span.until } else { operation.ended_at.unwrap_or(span.until) };
-    let class = classes!("bar", class_name, is_open.then_some("bar-open"), marked);
+    let class = classes!("bar", class_name, is_open.then_some("bar-open"), highlights);
     let label = store.text(&operation.label);
     let title = format!("{label} ({})", store.word(name));
     html! {
@@ -164,7 +165,7 @@ fn bar(store: &Store, operation: &SeenOperation, span: Span, marked: &'static st
             width={span.width(operation.invoked_at, until)}
             y="3"
             height="18"
-            onclick={(drawing.press)(operation)}
+            onclick={(chart.on_click)(operation)}
         >
             <title>{ title }</title>
             <rect width="100%" height="100%" rx="3" />
@@ -177,66 +178,72 @@ fn bar(store: &Store, operation: &SeenOperation, span: Span, marked: &'static st
 
 /// Returns the indices of the operations to draw. The window follows the playback of a witness order, or else includes
 /// the conflicting operations however far apart they are.
-pub(super) fn in_view(marked: &Marked, first: usize, count: usize) -> Vec<usize> {
-    let around = |from: usize, until: usize| from.saturating_sub((NEWEST - 1 - (until - from)) / 2);
-    let first = match (marked.played, marked.conflict.iter().min(), marked.conflict.iter().max()) {
-        (Some(played), _, _) => around(played, played),
-        (None, Some(from), Some(until)) if until - from < NEWEST => around(*from, *until),
-        (None, Some(_), Some(_)) => return marked.conflict.iter().copied().take(NEWEST).collect(),
+pub(super) fn in_view(highlights: &Highlights, first: usize, count: usize) -> Vec<usize> {
+    let around = |from: usize, until: usize| from.saturating_sub((MAX_BARS - 1 - (until - from)) / 2);
+    let first = match (highlights.playback, highlights.conflict.iter().min(), highlights.conflict.iter().max()) {
+        (Some(playback), _, _) => around(playback, playback),
+        (None, Some(from), Some(until)) if until - from < MAX_BARS => around(*from, *until),
+        (None, Some(_), Some(_)) => return highlights.conflict.iter().copied().take(MAX_BARS).collect(),
         (None, _, _) => first,
     };
-    let first = first.min(count.saturating_sub(NEWEST));
-    (first..count).take(NEWEST).collect()
+    let first = first.min(count.saturating_sub(MAX_BARS));
+    (first..count).take(MAX_BARS).collect()
 }
 
 /// Renders the chart of a run's history. Bars are clickable, and the table offers the same by keyboard.
-pub(super) fn bars(store: &Store, clients: &[Client], seen: &ClientHistory, now: Time, marked: &Marked) -> Html {
-    let in_view = in_view(marked, usize::MAX, seen.operations.len());
-    let bands = seen.faults.iter().map(|fault| Band {
+pub(super) fn bars(
+    store: &Store,
+    clients: &[Client],
+    history: &ClientHistory,
+    now: Time,
+    highlights: &Highlights,
+) -> Html {
+    let in_view = in_view(highlights, usize::MAX, history.operations.len());
+    let bands = history.faults.iter().map(|fault| Band {
         class: fault_class(fault.kind).0,
         title: fault_text(store, fault.kind, fault.process),
         from: fault.from,
         until: fault.until,
     });
-    let drawing = Drawing {
+    let chart = Chart {
         lanes: clients.iter().map(|client| (client.id, client.name.clone())).collect(),
         bands: bands.collect(),
-        operations: in_view.iter().filter_map(|place| Some((*place, seen.operations.get(*place)?))).collect(),
+        operations: in_view.iter().filter_map(|index| Some((*index, history.operations.get(*index)?))).collect(),
         now: Some(now),
-        press: &|operation| Some(store.action(Action::Show(shown_step(operation)))),
+        on_click: &|operation| Some(store.action(Action::Show(representative_step(operation)))),
         time: &|time| milliseconds(store.language(), time),
     };
-    draw(store, &drawing, marked)
+    draw(store, &chart, highlights)
 }
 
 /// Renders a chart.
-pub(super) fn draw(store: &Store, drawing: &Drawing<'_>, marked: &Marked) -> Html {
-    let span = drawing.span();
-    let of_client = |client: ProcessId| {
-        let bars = drawing.operations.iter().filter(|(_, operation)| operation.client == client);
+pub(super) fn draw(store: &Store, chart: &Chart<'_>, highlights: &Highlights) -> Html {
+    let span = chart.span();
+    let client_bars = |client: ProcessId| {
+        let bars = chart.operations.iter().filter(|(_, operation)| operation.client == client);
         let bars = bars.map(|(position, operation)| {
-            html! { <g key={*position}>{ bar(store, operation, span, marked.class(*position), drawing) }</g> }
+            html! { <g key={*position}>{ bar(store, operation, span, highlights.class(*position), chart) }</g> }
         });
         bars.collect::<Html>()
     };
     html! {
         <div class="bars" aria-hidden="true">
-            for (client, name) in &drawing.lanes {
+            for (client, name) in &chart.lanes {
                 <span key={format!("{}-name", client.0)} class="bars-name">{ name.clone() }</span>
                 <svg key={client.0} class="bars-lane">
-                    for (number, band) in drawing.bands_in_view().enumerate() {
+                    for (number, band) in chart.bands_in_view().enumerate() {
                         { band.draw(number, span) }
                     }
-                    { of_client(*client) }
-                    if let Some(now) = drawing.now {
+                    { client_bars(*client) }
+                    if let Some(now) = chart.now {
                         <line class="bars-now" x1={span.at(now)} x2={span.at(now)} y1="0" y2="100%" />
                     }
                 </svg>
             }
             <span></span>
             <span class="bars-axis">
-                <span>{ (drawing.time)(span.from) }</span>
-                <span>{ (drawing.time)(span.until) }</span>
+                <span>{ (chart.time)(span.from) }</span>
+                <span>{ (chart.time)(span.until) }</span>
             </span>
         </div>
     }

@@ -23,7 +23,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 /// The number of most recent operations in the table. Marked operations are always listed.
-const ROWS: usize = 100;
+const MAX_ROWS: usize = 100;
 
 /// Returns the CSS class, the symbol and the label key of an operation's state, so that it is never shown by colour
 /// alone.
@@ -45,25 +45,26 @@ fn interval(operation: &SeenOperation) -> Text {
 }
 
 /// The highlighted operations: those that conflict, and the current one in the playback of a witness order.
-struct Marked {
+struct Highlights {
     conflict: Vec<usize>,
-    played: Option<usize>,
+    playback: Option<usize>,
 }
 
-impl Marked {
+impl Highlights {
     /// Returns the operations to highlight for the selected model.
     fn of(
         verdicts: Option<&Verdicts>,
         chosen: &UseStateHandle<Option<usize>>,
-        played: &UseStateHandle<verdicts::Played>,
+        playback: &UseStateHandle<verdicts::PlaybackPosition>,
     ) -> Self {
         let model = verdicts.zip(**chosen).and_then(|(verdicts, chosen)| verdicts.models.get(chosen));
-        let played = played.and_then(|(number, place)| model?.witnesses.get(number)?.order.get(place).copied());
-        Self { conflict: model.map_or_else(Vec::new, |model| model.conflict.clone()), played }
+        let playback =
+            playback.and_then(|(number, position)| model?.witnesses.get(number)?.order.get(position).copied());
+        Self { conflict: model.map_or_else(Vec::new, |model| model.conflict.clone()), playback }
     }
 
     fn class(&self, position: usize) -> &'static str {
-        if self.played == Some(position) {
+        if self.playback == Some(position) {
             "history-played"
         } else if self.conflict.contains(&position) {
             "history-conflict"
@@ -76,15 +77,15 @@ impl Marked {
 /// A client history and the checker's verdicts on it.
 #[derive(Clone, PartialEq)]
 struct CheckedHistory {
-    seen: Rc<ClientHistory>,
+    client_history: Rc<ClientHistory>,
     verdicts: Rc<Verdicts>,
 }
 
-fn table(store: &Store, seen: &ClientHistory, marked: &Marked) -> Html {
-    let newest = seen.operations.len().saturating_sub(ROWS);
-    let rows = seen.operations.iter().enumerate().rev();
-    let rows = rows.filter(|(position, _)| *position >= newest || !marked.class(*position).is_empty());
-    let rows = rows.map(|(position, operation)| row(store, position, operation, marked.class(position)));
+fn table(store: &Store, client_history: &ClientHistory, highlights: &Highlights) -> Html {
+    let newest = client_history.operations.len().saturating_sub(MAX_ROWS);
+    let rows = client_history.operations.iter().enumerate().rev();
+    let rows = rows.filter(|(position, _)| *position >= newest || !highlights.class(*position).is_empty());
+    let rows = rows.map(|(position, operation)| row(store, position, operation, highlights.class(position)));
     operations_table(store, rows.collect())
 }
 
@@ -107,8 +108,8 @@ fn operations_table(store: &Store, rows: Html) -> Html {
 }
 
 /// Renders the cells of an operation's row.
-fn cells(store: &Store, client: String, label: Html, time: String, of: OperationState) -> Html {
-    let (class_name, symbol, name) = state(of);
+fn cells(store: &Store, client: String, label: Html, time: String, operation_state: OperationState) -> Html {
+    let (class_name, symbol, name) = state(operation_state);
     html! {
         <>
             <td class="history-client">{ client }</td>
@@ -120,20 +121,20 @@ fn cells(store: &Store, client: String, label: Html, time: String, of: Operation
 }
 
 /// Returns the step that represents an operation: its completion, or else its invocation.
-fn shown_step(operation: &SeenOperation) -> StepId {
+fn representative_step(operation: &SeenOperation) -> StepId {
     operation.last_step.unwrap_or(operation.step)
 }
 
-fn row(store: &Store, position: usize, operation: &SeenOperation, marked: &'static str) -> Html {
+fn row(store: &Store, position: usize, operation: &SeenOperation, highlights: &'static str) -> Html {
     let label = html! { { store.text(&operation.label) } };
-    let step = shown_step(operation);
+    let step = representative_step(operation);
     let go = store.action(Action::Show(step));
     let point = |to| store.action(ViewChange::Point(to));
     let here = Some(Selection::Step(step));
     let label = line_button("line-button", Some(store.word("history.go")), None, label, go);
     let (client, time) = (store.process_name(operation.client), store.text(&interval(operation)));
     html! {
-        <tr key={position} class={classes!(marked, store.step_highlight(step))} onmouseenter={point(here)} onmouseleave={point(None)}>
+        <tr key={position} class={classes!(highlights, store.step_highlight(step))} onmouseenter={point(here)} onmouseleave={point(None)}>
             { cells(store, client, label, time, operation.state) }
         </tr>
     }
@@ -141,22 +142,25 @@ fn row(store: &Store, position: usize, operation: &SeenOperation, marked: &'stat
 
 /// Returns the verdicts on `seen` once they are known. The check runs in a task of its own, so that no frame waits.
 #[hook]
-fn use_verdicts(seen: Option<Rc<ClientHistory>>) -> Option<Rc<Verdicts>> {
+fn use_verdicts(client_history: Option<Rc<ClientHistory>>) -> Option<Rc<Verdicts>> {
     let checked = use_state(|| None::<CheckedHistory>);
     let is_checking = use_ref(|| Cell::new(false));
     // Pending operations are not part of `history`, so they do not invalidate the verdicts.
-    let current = checked.as_ref().zip(seen.as_ref()).filter(|(checked, seen)| checked.seen.history == seen.history);
+    let current = checked
+        .as_ref()
+        .zip(client_history.as_ref())
+        .filter(|(checked, client_history)| checked.client_history.history == client_history.history);
     let verdicts = current.map(|(checked, _)| checked.verdicts.clone());
-    let unchecked = seen.filter(|seen| verdicts.is_none() && !seen.operations.is_empty());
+    let unchecked = client_history.filter(|client_history| verdicts.is_none() && !client_history.operations.is_empty());
     use_effect(move || {
-        let Some(seen) = unchecked else { return };
+        let Some(client_history) = unchecked else { return };
         if is_checking.replace(true) {
             return;
         }
         let check = move || {
-            let verdicts = Rc::new(judge_clients(&seen));
+            let verdicts = Rc::new(judge_clients(&client_history));
             is_checking.set(false);
-            checked.set(Some(CheckedHistory { seen, verdicts }));
+            checked.set(Some(CheckedHistory { client_history, verdicts }));
         };
         Timeout::new(0, check).forget();
     });
@@ -169,27 +173,27 @@ pub(crate) fn History() -> Html {
     let store = &use_store(Watch::topics(Topics::SCENE).and_view());
     // The index of the model that is explained, and the position in its witness order.
     let chosen = use_state_eq(|| None);
-    let played = use_state_eq(|| None);
-    let import = use_import(chosen.clone(), played.clone());
+    let playback = use_state_eq(|| None);
+    let import = use_import(chosen.clone(), playback.clone());
     let imported = import.view(store);
-    let seen = imported.is_none().then(|| {
+    let client_history = imported.is_none().then(|| {
         Rc::new(store.read(|session| ClientHistory::of(session.turns(), session.object(), &session.fault_turns())))
     });
-    let verdicts = use_verdicts(seen.clone());
+    let verdicts = use_verdicts(client_history.clone());
 
-    let Some(seen) = seen else { return import.drop_zone(store, imported.unwrap_or_default()) };
+    let Some(client_history) = client_history else { return import.drop_zone(store, imported.unwrap_or_default()) };
     let (clients, now) = store.read(|session| (session.scene().clients.clone(), session.now()));
-    if seen.operations.is_empty() {
-        let why = if clients.is_empty() { "history.no-clients" } else { "history.empty" };
-        return import.drop_zone(store, empty(store, why));
+    if client_history.operations.is_empty() {
+        let empty_key = if clients.is_empty() { "history.no-clients" } else { "history.empty" };
+        return import.drop_zone(store, empty(store, empty_key));
     }
 
-    let marked = Marked::of(verdicts.as_deref(), &chosen, &played);
+    let highlights = Highlights::of(verdicts.as_deref(), &chosen, &playback);
     let content = html! {
         <>
-            { verdicts::panel(store, verdicts.as_deref(), &seen, &chosen, &played, &Arg::Process) }
-            { bars::bars(store, &clients, &seen, now, &marked) }
-            { table(store, &seen, &marked) }
+            { verdicts::panel(store, verdicts.as_deref(), &client_history, &chosen, &playback, &Arg::Process) }
+            { bars::bars(store, &clients, &client_history, now, &highlights) }
+            { table(store, &client_history, &highlights) }
         </>
     };
     import.drop_zone(store, content)

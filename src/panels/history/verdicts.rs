@@ -24,14 +24,14 @@ pub(super) fn state(model: &ModelVerdict) -> (&'static str, &'static str, &'stat
 }
 
 /// Joins names with the language's separator.
-fn joined(store: &Store, names: &[Text]) -> Arg {
+fn join_names(store: &Store, names: &[Text]) -> Arg {
     let names: Vec<String> = names.iter().map(|name| store.text(name)).collect();
     Arg::Plain(names.join(&store.word("verdict.and")))
 }
 
 fn summary(store: &Store, verdicts: &Verdicts) -> String {
-    let strongest = || joined(store, &verdicts.strongest);
-    let weakest = || joined(store, &verdicts.weakest);
+    let strongest = || join_names(store, &verdicts.strongest);
+    let weakest = || join_names(store, &verdicts.weakest);
     store.text(&match (verdicts.strongest.is_empty(), verdicts.weakest.is_empty()) {
         (false, true) => Text::key("verdict.summary-all").with("strongest", strongest()),
         (true, true) => Text::key("verdict.summary-open"),
@@ -59,59 +59,61 @@ fn model(store: &Store, position: usize, model: &ModelVerdict, chosen: &UseState
 }
 
 /// How long the playback of a witness order stays at each operation, in milliseconds.
-const PACE_MS: u32 = 700;
+const STEP_INTERVAL_MS: u32 = 700;
 
 /// The index of the witness order that is being played, and the position in it.
-pub(super) type Played = Option<(usize, usize)>;
+pub(super) type PlaybackPosition = Option<(usize, usize)>;
 
 /// Advances through a witness order on a timer, until it ends or something else changes the position.
-fn go_on(played: UseStateHandle<Played>, (number, place): (usize, usize), count: usize) {
+fn schedule_next_step(playback: UseStateHandle<PlaybackPosition>, (number, position): (usize, usize), count: usize) {
     let next = move || {
-        if *played == Some((number, place)) && place + 1 < count {
-            played.set(Some((number, place + 1)));
-            go_on(played, (number, place + 1), count);
+        if *playback == Some((number, position)) && position + 1 < count {
+            playback.set(Some((number, position + 1)));
+            schedule_next_step(playback, (number, position + 1), count);
         }
     };
-    Timeout::new(PACE_MS, next).forget();
+    Timeout::new(STEP_INTERVAL_MS, next).forget();
 }
 
 /// Returns the text argument that names a client.
-pub(super) type Named<'n> = &'n dyn Fn(ProcessId) -> Arg;
+pub(super) type ClientName<'n> = &'n dyn Fn(ProcessId) -> Arg;
 
 /// Renders a witness order, with a play button and a slider.
 pub(super) fn order(
     store: &Store,
     (number, heading): (usize, &Text),
     order: &[usize],
-    seen: &ClientHistory,
-    played: &UseStateHandle<Played>,
-    named: Named<'_>,
+    history: &ClientHistory,
+    playback: &UseStateHandle<PlaybackPosition>,
+    client_name: ClientName<'_>,
 ) -> Html {
     let count = order.len();
     if count == 0 {
         return Html::default();
     }
-    let place = played.filter(|(known, _)| *known == number).map(|(_, place)| place.min(count - 1));
+    let position = playback.filter(|(other, _)| *other == number).map(|(_, position)| position.min(count - 1));
     let play = {
-        let played = played.clone();
+        let playback = playback.clone();
         Callback::from(move |_: MouseEvent| {
-            played.set(Some((number, 0)));
-            go_on(played.clone(), (number, 0), count);
+            playback.set(Some((number, 0)));
+            schedule_next_step(playback.clone(), (number, 0), count);
         })
     };
-    let along = {
-        let played = played.clone();
+    let on_slide = {
+        let playback = playback.clone();
         Callback::from(move |event: InputEvent| {
-            if let Ok(place) = entered(&event).parse::<usize>() {
-                played.set(Some((number, place.saturating_sub(1))));
+            if let Ok(position) = entered(&event).parse::<usize>() {
+                playback.set(Some((number, position.saturating_sub(1))));
             }
         })
     };
-    let here = place.and_then(|place| seen.operations.get(order[place]).map(|operation| (place, operation)));
-    let told = here.map(|(place, operation)| {
-        let text = Text::key("verdict.place").with("place", i18n::count(place + 1)).with("count", i18n::count(count));
+    let here =
+        position.and_then(|position| history.operations.get(order[position]).map(|operation| (position, operation)));
+    let description = here.map(|(position, operation)| {
+        let text =
+            Text::key("verdict.place").with("place", i18n::count(position + 1)).with("count", i18n::count(count));
         let label = Arg::Text(Box::new(operation.label.clone()));
-        store.text(&text.with("client", named(operation.client)).with("operation", label))
+        store.text(&text.with("client", client_name(operation.client)).with("operation", label))
     });
     html! {
         <div key={number} class="witness">
@@ -122,18 +124,18 @@ pub(super) fn order(
                     type="range"
                     min="1"
                     max={count.to_string()}
-                    value={place.map_or(1, |place| place + 1).to_string()}
+                    value={position.map_or(1, |position| position + 1).to_string()}
                     aria-label={store.word("verdict.along")}
-                    oninput={along}
+                    oninput={on_slide}
                 />
             </div>
-            <p class="witness-told" aria-live="polite">{ told }</p>
+            <p class="witness-told" aria-live="polite">{ description }</p>
         </div>
     }
 }
 
 /// Focuses the first conflicting operation, and scrolls its containers to reveal it.
-fn show_marked(event: &MouseEvent) -> Option<()> {
+fn focus_first_conflict(event: &MouseEvent) -> Option<()> {
     let panel = event.target_dyn_into::<Element>()?.closest(".tab-panel").ok()??;
     let row = panel.query_selector("tr.history-conflict").ok()??;
     focus::set(row.query_selector("button").ok().flatten());
@@ -144,31 +146,31 @@ fn show_marked(event: &MouseEvent) -> Option<()> {
 fn explanation(
     store: &Store,
     model: &ModelVerdict,
-    seen: &ClientHistory,
-    played: &UseStateHandle<Played>,
-    named: Named<'_>,
+    history: &ClientHistory,
+    playback: &UseStateHandle<PlaybackPosition>,
+    client_name: ClientName<'_>,
 ) -> Html {
     let (class_name, _, name) = state(model);
     let heading = |witness: &WitnessOrder| match witness.client {
-        Some(client) => Text::key("verdict.witness-of").with("client", named(client)),
+        Some(client) => Text::key("verdict.witness-of").with("client", client_name(client)),
         None => Text::key("verdict.witness"),
     };
     html! {
         <div class="model-says">
             <p><strong>{ store.text(&model.name) }</strong>{ ": " }<span class={classes!("history-state", class_name)}>{ store.word(name) }</span></p>
             <p>{ store.text(&model.says) }</p>
-            if let Some(told) = &model.told {
-                <p class="model-told">{ store.text(told) }</p>
+            if let Some(description) = &model.told {
+                <p class="model-told">{ store.text(description) }</p>
                 <p class="note">{ store.word("verdict.conflict") }</p>
                 { button(store, "button button-small", "verdict.marked", Callback::from(|event| {
-                    show_marked(&event);
+                    focus_first_conflict(&event);
                 })) }
             }
             if let Some(open) = model.open {
                 <p class="model-told">{ store.word(open.because) }</p>
             }
             for (number, witness) in model.witnesses.iter().enumerate() {
-                { order(store, (number, &heading(witness)), &witness.order, seen, played, named) }
+                { order(store, (number, &heading(witness)), &witness.order, history, playback, client_name) }
             }
         </div>
     }
@@ -178,21 +180,21 @@ fn explanation(
 pub(super) fn panel(
     store: &Store,
     verdicts: Option<&Verdicts>,
-    seen: &ClientHistory,
+    history: &ClientHistory,
     chosen: &UseStateHandle<Option<usize>>,
-    played: &UseStateHandle<Played>,
-    named: Named<'_>,
+    playback: &UseStateHandle<PlaybackPosition>,
+    client_name: ClientName<'_>,
 ) -> Html {
     let Some(verdicts) = verdicts else {
         return html! { <p class="empty">{ store.word("verdict.judging") }</p> };
     };
     let deepest = verdicts.models.iter().map(|model| model.depth).max().unwrap_or_default();
     let rows = (0..=deepest).map(|depth| {
-        let of_row = verdicts.models.iter().enumerate().filter(move |(_, model)| model.depth == depth);
+        let row_models = verdicts.models.iter().enumerate().filter(move |(_, model)| model.depth == depth);
         html! {
             <ul key={depth} class="models">
-                for (position, one) in of_row {
-                    { model(store, position, one, chosen) }
+                for (position, verdict) in row_models {
+                    { model(store, position, verdict, chosen) }
                 }
             </ul>
         }
@@ -201,12 +203,12 @@ pub(super) fn panel(
         <section class="verdicts" aria-label={store.word("verdict.title")}>
             { subtitle(store, "verdict.title") }
             <p class="verdict-summary">{ summary(store, verdicts) }</p>
-            if let Some(cap) = Cap::of(seen, verdicts) {
+            if let Some(cap) = Cap::of(history, verdicts) {
                 <p>{ store.word("versus.divided") }{ ": " }{ store.text(&cap.text()) }</p>
             }
             { for rows }
             if let Some(model) = chosen.and_then(|position| verdicts.models.get(position)) {
-                { explanation(store, model, seen, played, named) }
+                { explanation(store, model, history, playback, client_name) }
             }
             { button(store, "button button-small", "atlas.title", store.action(ViewChange::Open(Dialog::Atlas))) }
         </section>

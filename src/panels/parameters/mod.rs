@@ -16,16 +16,16 @@ use yew::prelude::*;
 /// The name of the parameter that has an "another seed" button.
 const SEED: &str = "seed";
 /// The exclusive upper bound of random seeds, which keeps them short enough to say aloud.
-const SEED_BELOW: f64 = 10_000.0;
+const SEED_LIMIT: f64 = 10_000.0;
 
 /// Sets a parameter, restarting the run if it is fixed at the start. Returns the problem if the value is refused.
-fn set_parameter(store: &Store, dial: &Dial, value: String) -> Option<Problem> {
-    if dial.live {
-        let name = dial.name.to_owned();
+fn set_parameter(store: &Store, parameter: &Dial, value: String) -> Option<Problem> {
+    if parameter.live {
+        let name = parameter.name.to_owned();
         store.try_apply(Command::Edit(EditCommand::Set { name, value })).err()
     } else {
         let panel = store.read_view(|view| view.panel);
-        let problem = restart(store, dial.name, &value).err();
+        let problem = restart(store, parameter.name, &value).err();
         // Opening a run selects its default panel, but the user is still working in this one.
         store.update_view(ViewChange::Panel(panel));
         problem
@@ -33,13 +33,13 @@ fn set_parameter(store: &Store, dial: &Dial, value: String) -> Option<Problem> {
 }
 
 /// Returns a random seed.
-fn another_seed() -> String {
+fn random_seed() -> String {
     #[expect(
         clippy::cast_possible_truncation,
         clippy::cast_sign_loss,
         reason = "the value is between 0 and SEED_LIMIT, and truncation is intended"
     )]
-    let seed = (js_sys::Math::random() * SEED_BELOW) as u32;
+    let seed = (js_sys::Math::random() * SEED_LIMIT) as u32;
     seed.to_string()
 }
 
@@ -81,7 +81,7 @@ pub(crate) type OnSet = Callback<(Dial, String), Option<Problem>>;
 
 /// A parameter and the user's input. A refused value stays in its fields, with the reason below it.
 struct Row {
-    dial: Dial,
+    parameter: Dial,
     on_set: OnSet,
     /// The contents of the fields. Typing needs no render, because the fields already show it.
     texts: Rc<RefCell<Vec<String>>>,
@@ -89,38 +89,38 @@ struct Row {
 }
 
 impl Row {
-    fn keep(&self, position: usize, event: &Event) {
+    fn store_input(&self, position: usize, event: &Event) {
         if let Some(text) = self.texts.borrow_mut().get_mut(position) {
             *text = entered(event);
         }
     }
 
     fn submit(&self, value: String) {
-        self.problem.set(self.on_set.emit((self.dial.clone(), value)));
+        self.problem.set(self.on_set.emit((self.parameter.clone(), value)));
     }
 }
 
 /// Renders the input fields of a parameter, with their unit.
 fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option<&str>) -> Html {
-    let kind = &row.dial.kind;
+    let kind = &row.parameter.kind;
     if let DialKind::Choice { choices } = kind {
-        return list(store, row, id, choices, described);
+        return selector(store, row, id, choices, described);
     }
     let texts = row.texts.borrow().clone();
     let count = texts.len();
-    let bad = row.problem.is_some();
+    let is_invalid = row.problem.is_some();
     let (min, max) = value::limits(kind).unzip();
     let field = |position: usize, text: String| {
         // Store every keystroke, so that an unrelated render does not discard partial input.
         let oninput = {
             let row = row.clone();
-            Callback::from(move |event: InputEvent| row.keep(position, &event))
+            Callback::from(move |event: InputEvent| row.store_input(position, &event))
         };
         let onchange = {
             let row = row.clone();
             Callback::from(move |event: Event| {
-                row.keep(position, &event);
-                let value = value::value(&row.dial.kind, &row.texts.borrow());
+                row.store_input(position, &event);
+                let value = value::value(&row.parameter.kind, &row.texts.borrow());
                 row.submit(value);
             })
         };
@@ -140,7 +140,7 @@ fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option
                     spellcheck="false"
                     autocomplete="off"
                     aria-label={field_label(store, label, position, count)}
-                    aria-invalid={bad.then_some("true")}
+                    aria-invalid={is_invalid.then_some("true")}
                     aria-describedby={described.map(str::to_owned)}
                     {oninput}
                     {onchange}
@@ -161,12 +161,12 @@ fn fields(store: &Store, row: &Rc<Row>, id: &str, label: &str, described: Option
 }
 
 /// Renders the selector of a parameter whose values have names.
-fn list(store: &Store, row: &Rc<Row>, id: &str, choices: &'static [Choice], described: Option<&str>) -> Html {
+fn selector(store: &Store, row: &Rc<Row>, id: &str, choices: &'static [Choice], described: Option<&str>) -> Html {
     let chosen = row.texts.borrow().first().cloned().unwrap_or_default();
     let onchange = {
         let row = row.clone();
         Callback::from(move |event: Event| {
-            row.keep(0, &event);
+            row.store_input(0, &event);
             let value = row.texts.borrow().concat();
             row.submit(value);
         })
@@ -189,69 +189,72 @@ fn list(store: &Store, row: &Rc<Row>, id: &str, choices: &'static [Choice], desc
 #[derive(PartialEq, Properties)]
 struct ParameterRowProps {
     list: AttrValue,
-    dial: Dial,
+    parameter: Dial,
     on_set: OnSet,
 }
 
 /// One parameter: its label, its fields, and a hint or problem below them.
 #[component]
-fn ParameterRow(ParameterRowProps { list, dial, on_set }: &ParameterRowProps) -> Html {
+fn ParameterRow(ParameterRowProps { list, parameter, on_set }: &ParameterRowProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
     // The input and its problem are discarded when the parameter changes. The elements stay, and so does the focus.
-    let texts = use_memo(dial.clone(), |dial| RefCell::new(value::fields(&dial.kind, &dial.value)));
+    let texts = use_memo(parameter.clone(), |parameter| RefCell::new(value::fields(&parameter.kind, &parameter.value)));
     let problem = use_state_eq(|| None);
-    use_effect_with(dial.clone(), {
+    use_effect_with(parameter.clone(), {
         let problem = problem.setter();
         move |_| problem.set(None)
     });
 
-    let row = &Rc::new(Row { dial: dial.clone(), on_set: on_set.clone(), texts, problem });
-    let Dial { name, label, kind, .. } = &row.dial;
+    let row = &Rc::new(Row { parameter: parameter.clone(), on_set: on_set.clone(), texts, problem });
+    let Dial { name, label, kind, .. } = &row.parameter;
     let label = store.text(label);
     let id = format!("{list}-{name}");
-    let below = format!("{id}-note");
-    let sentence = row.problem.as_ref().map(|problem| store.text(&problem.text));
+    let note_id = format!("{id}-note");
+    let error = row.problem.as_ref().map(|problem| store.text(&problem.text));
     let hint = hint(store, kind);
-    let described = (sentence.is_some() || hint.is_some()).then_some(below.as_str());
-    let another = (*name == SEED).then(|| {
+    let described = (error.is_some() || hint.is_some()).then_some(note_id.as_str());
+    let seed_button = (*name == SEED).then(|| {
         let row = row.clone();
-        let onclick = Callback::from(move |_| row.submit(another_seed()));
+        let onclick = Callback::from(move |_| row.submit(random_seed()));
         button(store, "button button-small", "dials.new-seed", onclick)
     });
     // Changing a parameter during a run drops the rest of the scenario. This button replays all of it with the new
     // value.
-    let is_turned = row.dial.value != row.dial.at_start && store.read(|session| session.as_contest().is_none());
-    let anew = is_turned.then(|| {
-let (row, fixed) = (row.clone(), Dial { live: false, ..row.dial.clone() });
-let onclick = Callback::from(move |_| row.problem.set(row.on_set.emit((fixed.clone(), fixed.value.clone()))));
-let words = store.word("rules.from-start");
-let name = [words.as_str(), &label].join(": ");
-html! { <button type="button" class="button button-small dial-anew" aria-label={name} {onclick}>{ words }</button> }
-});
+    let is_changed =
+        row.parameter.value != row.parameter.at_start && store.read(|session| session.as_contest().is_none());
+    let restart_button = is_changed.then(|| {
+        let (row, fixed) = (row.clone(), Dial { live: false, ..row.parameter.clone() });
+        let onclick = Callback::from(move |_| row.problem.set(row.on_set.emit((fixed.clone(), fixed.value.clone()))));
+        let caption = store.word("rules.from-start");
+        let name = [caption.as_str(), &label].join(": ");
+        html! {
+            <button type="button" class="button button-small dial-anew" aria-label={name} {onclick}>{ caption }</button>
+        }
+    });
     html! {
         <div class="dial">
             <label class="dial-label" for={format!("{id}-0")}>{ &label }</label>
             <span class="dial-fields">
                 { fields(store, row, &id, &label, described) }
-                { another }
+                { seed_button }
             </span>
-            { anew }
-            if let Some(sentence) = sentence {
-                <p class="dial-note field-problem" id={below} role="alert">{ sentence }</p>
+            { restart_button }
+            if let Some(error) = error {
+                <p class="dial-note field-problem" id={note_id} role="alert">{ error }</p>
             } else if let Some(hint) = hint {
-                <p class="dial-note" id={below}>{ hint }</p>
+                <p class="dial-note" id={note_id}>{ hint }</p>
             }
         </div>
     }
 }
 
 /// Renders a row for each parameter. `list` prefixes the ids of the fields.
-pub(crate) fn parameter_rows(list: &AttrValue, dials: Vec<Dial>, on_set: &OnSet) -> Html {
-    let row = |dial: Dial| {
-        let key = dial.name;
-        html! { <ParameterRow {key} {list} {dial} {on_set} /> }
+pub(crate) fn parameter_rows(list: &AttrValue, parameters: Vec<Dial>, on_set: &OnSet) -> Html {
+    let row = |parameter: Dial| {
+        let key = parameter.name;
+        html! { <ParameterRow {key} {list} {parameter} {on_set} /> }
     };
-    dials.into_iter().map(row).collect()
+    parameters.into_iter().map(row).collect()
 }
 
 /// The properties of [`ParameterList`].
@@ -269,14 +272,14 @@ pub(crate) struct ParameterListProps {
 #[component]
 pub(crate) fn ParameterList(props: &ParameterListProps) -> Html {
     let store = &use_store(Watch::topics(Topics::DIALS));
-    let mut dials = store.read(|session| session.dials());
-    dials.retain(|dial| dial.live == props.live);
-    if dials.is_empty() {
+    let mut parameters = store.read(|session| session.dials());
+    parameters.retain(|parameter| parameter.live == props.live);
+    if parameters.is_empty() {
         return empty(store, props.empty);
     }
     let store = store.clone();
-    let on_set = Callback::from(move |(dial, value)| set_parameter(&store, &dial, value));
-    parameter_rows(&props.id, dials, &on_set)
+    let on_set = Callback::from(move |(parameter, value)| set_parameter(&store, &parameter, value));
+    parameter_rows(&props.id, parameters, &on_set)
 }
 
 /// All parameters, starting with those that can change during a run.

@@ -63,7 +63,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_survives_its_fields() {
+    fn values_round_trip_through_fields() {
         check(&DialKind::Number { min: 1, max: 9 }, "5", &["5"]);
         check(&DialKind::Ratio { max: 1_000_000 }, "2.5%", &["2.5"]);
         check(&DialKind::Duration { min: 0, max: 1_000_000 }, "50ms", &["50"]);
@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_of_another_form_is_shown_as_it_is() {
+    fn unparsable_values_are_shown_unchanged() {
         assert_eq!(fields(&DialKind::Duration { min: 0, max: 1 }, "soon"), ["soon"]);
         assert_eq!(fields(&DialKind::Range { min: 0, max: 1 }, "5ms"), ["5", "5"]);
     }

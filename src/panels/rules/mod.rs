@@ -2,7 +2,7 @@
 
 mod search;
 
-use super::restart::{of_rule, restart};
+use super::restart::{restart, rule_setting};
 use super::sources::works;
 use crate::store::{Panel, Store, ViewChange};
 use crate::ui::elements::{button, subtitle};
@@ -23,7 +23,7 @@ pub(crate) fn Rules() -> Html {
             <p class="note">{ store.word("rules.intro") }</p>
             <ul class="rule-list">
                 for rule in &rules {
-                    { line(store, rule) }
+                    { rule_row(store, rule) }
                 }
             </ul>
             { subtitle(store, "rules.hunt") }
@@ -34,8 +34,8 @@ pub(crate) fn Rules() -> Html {
 }
 
 /// Renders a rule: a switch that disables it, and the property that is then violated.
-fn line(store: &Store, rule: &Rule) -> Html {
-    let below = format!("rule-{}", rule.id);
+fn rule_row(store: &Store, rule: &Rule) -> Html {
+    let note_id = format!("rule-{}", rule.id);
     let is_off = rule.now == RuleState::Off;
     let mutant = rule.id;
     let onchange = store.callback(move |store, event: Event| {
@@ -50,22 +50,22 @@ fn line(store: &Store, rule: &Rule) -> Html {
         RuleState::On => (RuleState::Off, "rules.from-start"),
         RuleState::Off => (RuleState::On, "rules.from-start-on"),
     };
-    let anew = store.callback(move |store, _: MouseEvent| begin_anew(store, mutant, other));
+    let on_restart = store.callback(move |store, _: MouseEvent| restart_with_rule(store, mutant, other));
     html! {
         <li key={rule.id} class={classes!("rule", is_off.then_some("rule-off"))}>
             <label class="switch">
-                <input type="checkbox" role="switch" checked={is_off} aria-describedby={below.clone()} {onchange} />
+                <input type="checkbox" role="switch" checked={is_off} aria-describedby={note_id.clone()} {onchange} />
                 <span>{ store.text(&rule.says) }</span>
             </label>
-            <p class="note rule-more" id={below}>{ breaks }</p>
-            { button(store, "button button-small rule-more", title, anew) }
+            <p class="note rule-more" id={note_id}>{ breaks }</p>
+            { button(store, "button button-small rule-more", title, on_restart) }
         </li>
     }
 }
 
 /// Restarts the run with a rule enabled or disabled.
-fn begin_anew(store: &Store, id: &str, state: RuleState) {
-    let (name, value) = of_rule(id, state);
+fn restart_with_rule(store: &Store, id: &str, state: RuleState) {
+    let (name, value) = rule_setting(id, state);
     if let Err(problem) = restart(store, name, &value) {
         store.show_problem(problem);
     }

@@ -17,7 +17,7 @@ const SLICE_MS: f64 = 6.0;
 /// The pause between time slices, in milliseconds.
 const PAUSE_MS: u32 = 4;
 /// The number of runs after which the search gives up.
-const RUNS: u64 = 3_000;
+const MAX_RUNS: u64 = 3_000;
 
 /// The status of the search.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,9 +25,9 @@ enum Status {
     /// No search is running.
     Idle,
     /// A search is running.
-    On(Progress),
+    Running(Progress),
     /// The search gave up after this many runs.
-    Nothing(u64),
+    NotFound(u64),
 }
 
 #[derive(PartialEq, Properties)]
@@ -44,29 +44,29 @@ pub(super) fn Search(&SearchProps { protocol, has_rules_off }: &SearchProps) -> 
     // The number of the current search. Incrementing it cancels the previous one.
     let current = use_ref(|| Cell::new(0_u32));
 
-    let told = |key, count: u64| {
+    let with_count = |key, count: u64| {
         let count = Arg::Number(i64::try_from(count).unwrap_or(i64::MAX));
         store.text(&Text::key(key).with("count", count))
     };
 
     let sentence = match &*status {
-        Status::Idle | Status::On(Progress::Caught(_)) => String::new(),
-        Status::On(Progress::Searching(runs)) => told("rules.searching", *runs),
-        Status::On(Progress::Shrinking(edits)) => told("rules.shrinking", *edits as u64),
-        Status::Nothing(runs) => told("rules.nothing", *runs),
+        Status::Idle | Status::Running(Progress::Caught(_)) => String::new(),
+        Status::Running(Progress::Searching(runs)) => with_count("rules.searching", *runs),
+        Status::Running(Progress::Shrinking(edits)) => with_count("rules.shrinking", *edits as u64),
+        Status::NotFound(runs) => with_count("rules.nothing", *runs),
     };
-    let is_on = matches!(*status, Status::On(_));
+    let is_running = matches!(*status, Status::Running(_));
     let about = if has_rules_off { "rules.hunt-off" } else { "rules.hunt-all" };
-    let press = store.callback(move |store, _: MouseEvent| {
+    let onclick = store.callback(move |store, _: MouseEvent| {
         let number = current.get() + 1;
         current.set(number);
         // Read the current state, because the last change may not have been rendered yet.
-        let is_on = matches!(*status, Status::On(_));
+        let is_running = matches!(*status, Status::Running(_));
         let rules = store.read(|session| session.rules());
-        match learned(protocol).ok().filter(|_| !is_on).map(|spec| Hunter::new(spec, &off(&rules))) {
+        match learned(protocol).ok().filter(|_| !is_running).map(|spec| Hunter::new(spec, &disabled_rules(&rules))) {
             Some(hunter) => {
-                status.set(Status::On(Progress::Searching(0)));
-                go_on(store.clone(), status.setter(), (Rc::downgrade(&current), number), hunter);
+                status.set(Status::Running(Progress::Searching(0)));
+                schedule_slice(store.clone(), status.setter(), (Rc::downgrade(&current), number), hunter);
             }
             None => status.set(Status::Idle),
         }
@@ -74,22 +74,27 @@ pub(super) fn Search(&SearchProps { protocol, has_rules_off }: &SearchProps) -> 
     html! {
         <>
             <p class="note">{ store.word(about) }</p>
-            { button(store, "button", if is_on { "rules.cancel" } else { "rules.find" }, press) }
+            { button(store, "button", if is_running { "rules.cancel" } else { "rules.find" }, onclick) }
             // A live region with a constantly changing count would monopolise a screen reader.
-            <p role={(!is_on).then_some("status")}>{ sentence }</p>
+            <p role={(!is_running).then_some("status")}>{ sentence }</p>
         </>
     }
 }
 
 /// Returns the ids of the disabled rules.
-fn off(rules: &[Rule]) -> Vec<&'static str> {
+fn disabled_rules(rules: &[Rule]) -> Vec<&'static str> {
     rules.iter().filter(|rule| rule.now == RuleState::Off).map(|rule| rule.id).collect()
 }
 
 /// Schedules the next time slice, which does nothing if the search has been cancelled by then.
-fn go_on(store: Store, status: UseStateSetter<Status>, (present, number): (Weak<Cell<u32>>, u32), mut hunter: Hunter) {
+fn schedule_slice(
+    store: Store,
+    status: UseStateSetter<Status>,
+    (current, number): (Weak<Cell<u32>>, u32),
+    mut hunter: Hunter,
+) {
     let slice = move || {
-        if present.upgrade().is_none_or(|present| present.get() != number) {
+        if current.upgrade().is_none_or(|current| current.get() != number) {
             return;
         }
         let end = Date::now() + SLICE_MS;
@@ -102,12 +107,12 @@ fn go_on(store: Store, status: UseStateSetter<Status>, (present, number): (Weak<
         match progress {
             Progress::Caught(text) => {
                 status.set(Status::Idle);
-                show(&store, &text);
+                open_counterexample(&store, &text);
             }
-            Progress::Searching(runs) if runs >= RUNS => status.set(Status::Nothing(runs)),
+            Progress::Searching(runs) if runs >= MAX_RUNS => status.set(Status::NotFound(runs)),
             Progress::Searching(_) | Progress::Shrinking(_) => {
-                status.set(Status::On(progress));
-                go_on(store, status, (present, number), hunter);
+                status.set(Status::Running(progress));
+                schedule_slice(store, status, (current, number), hunter);
             }
         }
     };
@@ -115,7 +120,7 @@ fn go_on(store: Store, status: UseStateSetter<Status>, (present, number): (Weak<
 }
 
 /// Opens a counterexample just before the violating event, and names the property in a notice.
-fn show(store: &Store, text: &str) {
+fn open_counterexample(store: &Store, text: &str) {
     if let Err(problem) = store.try_scenario(text) {
         store.show_problem(problem);
         return;

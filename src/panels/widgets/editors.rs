@@ -16,7 +16,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(Default)]
-struct Line {
+struct EditorField {
     input: NodeRef,
     /// The text that was last written into the field.
     shown: RefCell<String>,
@@ -28,14 +28,14 @@ fn editors(store: &Store) -> Vec<Editor> {
     let exhibits = store.read(|session| session.board()).map(|board| board.exhibits).unwrap_or_default();
     exhibits
         .into_iter()
-        .find_map(|one| if let Exhibit::Editors(all) = one { Some(all) } else { None })
+        .find_map(|exhibit| if let Exhibit::Editors(all) = exhibit { Some(all) } else { None })
         .unwrap_or_default()
 }
 
-impl Line {
+impl EditorField {
     /// Applies the user's edit to the run, and starts playback so that it is replicated.
-    fn tell(&self, store: &Store, place: usize) -> Option<()> {
-        let (editor, value) = (editors(store).into_iter().nth(place)?, self.input.cast::<HtmlInputElement>()?.value());
+    fn apply_edit(&self, store: &Store, index: usize) -> Option<()> {
+        let (editor, value) = (editors(store).into_iter().nth(index)?, self.input.cast::<HtmlInputElement>()?.value());
         let shown = self.shown.borrow().clone();
         let changes = Change::between(&shown, &value).after(&Change::between(&shown, &editor.text()));
         let [client, node] = [editor.client, editor.node].map(|id| store.process_name(id));
@@ -46,7 +46,7 @@ impl Line {
         }
         self.is_busy.set(false);
         store.update_view(ViewChange::Play(true));
-        self.show(editors(store).get(place)?.text())
+        self.show(editors(store).get(index)?.text())
     }
 
     /// Writes a text into the field, keeping the caret after the same character.
@@ -85,9 +85,9 @@ impl Line {
                 <input {id} ref={&self.input} class="input" readonly={!editor.is_ready && !self.is_busy.get()} spellcheck="false" autocomplete="off" autocapitalize="off" />
                 <p class="editor-kept">
                     if editor.is_ready {
-                        for (letters, tone, is_removed) in &editor.stretches {
+                        for (run, tone, is_removed) in &editor.stretches {
                             <span class={classes!("editor-letters", tone_class(*tone))}>
-                                if *is_removed { <del>{ letters.clone() }</del> } else { { letters.clone() } }
+                                if *is_removed { <del>{ run.clone() }</del> } else { { run.clone() } }
                             </span>
                         }
                     } else {
@@ -100,15 +100,15 @@ impl Line {
 }
 
 /// Sends what is typed into a field to the run, except while an input method is composing.
-fn listen(store: &Store, line: &Rc<Line>, index: usize) -> Option<[EventListener; 3]> {
-    let input = line.input.get()?;
+fn listen(store: &Store, field: &Rc<EditorField>, index: usize) -> Option<[EventListener; 3]> {
+    let input = field.input.get()?;
     let events = [("compositionstart", Some(true)), ("compositionend", Some(false)), ("input", None)];
     Some(events.map(|(name, is_composing)| {
-        let (line, store) = (line.clone(), store.clone());
+        let (field, store) = (field.clone(), store.clone());
         EventListener::new(&input, name, move |_| {
-            line.is_busy.set(is_composing.unwrap_or(line.is_busy.get()));
-            if !line.is_busy.get() {
-                line.tell(&store, index);
+            field.is_busy.set(is_composing.unwrap_or(field.is_busy.get()));
+            if !field.is_busy.get() {
+                field.apply_edit(&store, index);
             }
         })
     }))
@@ -120,23 +120,25 @@ pub(super) fn Editors() -> Html {
     let store = &use_store(Watch::topics(Topics::SCENE));
     let replicas = editors(store);
     let nodes: Vec<_> = replicas.iter().map(|editor| editor.node).collect();
-    let lines = use_memo(nodes.clone(), |nodes| nodes.iter().map(|_| Rc::<Line>::default()).collect::<Vec<_>>());
+    let fields =
+        use_memo(nodes.clone(), |nodes| nodes.iter().map(|_| Rc::<EditorField>::default()).collect::<Vec<_>>());
 
     use_effect_with(nodes, {
-        let (store, lines) = (store.clone(), lines.clone());
+        let (store, fields) = (store.clone(), fields.clone());
         move |_| {
-            let listeners: Vec<_> = lines.iter().enumerate().map(|(index, line)| listen(&store, line, index)).collect();
+            let listeners: Vec<_> =
+                fields.iter().enumerate().map(|(index, field)| listen(&store, field, index)).collect();
             move || drop(listeners)
         }
     });
     use_effect({
-        let (store, lines) = (store.clone(), lines.clone());
+        let (store, fields) = (store.clone(), fields.clone());
         move || {
-            for (line, editor) in lines.iter().zip(editors(&store)) {
-                line.show(editor.text());
+            for (field, editor) in fields.iter().zip(editors(&store)) {
+                field.show(editor.text());
             }
         }
     });
 
-    lines.iter().zip(&replicas).map(|(line, editor)| line.view(store, editor)).collect()
+    fields.iter().zip(&replicas).map(|(field, editor)| field.view(store, editor)).collect()
 }

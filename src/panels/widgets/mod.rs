@@ -13,18 +13,18 @@ use std::fmt::Write;
 use yew::prelude::*;
 
 /// Renders a widget.
-pub(crate) fn exhibit(store: &Store, exhibit: &Exhibit) -> Html {
+pub(crate) fn widget(store: &Store, exhibit: &Exhibit) -> Html {
     match exhibit {
-        Exhibit::Plot(drawn) => plot(store, drawn),
+        Exhibit::Plot(data) => plot(store, data),
         Exhibit::Join(parts) => join(store, parts),
         Exhibit::Figures(figures) => html! { <div class="figures">{ fields(store, figures) }</div> },
         Exhibit::Editors(_) => html! { <Editors /> },
-        Exhibit::Table(shown) => table(store, shown),
+        Exhibit::Table(data) => table(store, data),
         Exhibit::Paste { says, keyword, most } => paste::field(store, says, keyword, *most),
         Exhibit::Offers(offers) => html! {
             <div class="actions">
                 for (name, statement) in offers {
-                    { button(store, "button button-small", name, offer(store, statement.clone())) }
+                    { button(store, "button button-small", name, apply_and_play(store, statement.clone())) }
                 }
             </div>
         },
@@ -32,7 +32,7 @@ pub(crate) fn exhibit(store: &Store, exhibit: &Exhibit) -> Html {
 }
 
 /// Returns a callback that applies a statement and starts playback, because its effects take time.
-fn offer(store: &Store, statement: String) -> Callback<MouseEvent> {
+fn apply_and_play(store: &Store, statement: String) -> Callback<MouseEvent> {
     store.callback(move |store, _| {
         store.edit(EditCommand::Statement(statement.clone()));
         store.update_view(ViewChange::Play(true));
@@ -45,8 +45,8 @@ fn table(store: &Store, table: &Table) -> Html {
             <caption class="note">{ store.text(&table.says) }</caption>
             <thead><tr>for heading in table.columns { <th scope="col">{ store.word(heading) }</th> }</tr></thead>
             <tbody>
-                for (place, row) in table.rows.iter().enumerate() {
-                    <tr aria-current={(table.present == Some(place)).then_some("true")}>
+                for (index, row) in table.rows.iter().enumerate() {
+                    <tr aria-current={(table.present == Some(index)).then_some("true")}>
                         <th scope="row">{ store.text(&row[0]) }</th>
                         for text in &row[1..] { <td>{ store.text(text) }</td> }
                     </tr>
@@ -72,7 +72,7 @@ fn plot(store: &Store, plot: &Plot) -> Html {
     // Merge lines into one path per pen and tone, because a tree has two thousand of them.
     let mut paths: Vec<(Pen, Tone, String)> = Vec::new();
     for (pen, tone, points) in &plot.lines {
-        let place = paths.iter().position(|known| (known.0, known.1) == (*pen, *tone)).unwrap_or_else(|| {
+        let index = paths.iter().position(|path| (path.0, path.1) == (*pen, *tone)).unwrap_or_else(|| {
             paths.push((*pen, *tone, String::new()));
             paths.len() - 1
         });
@@ -80,7 +80,7 @@ fn plot(store: &Store, plot: &Plot) -> Html {
             let (before, after) =
                 if *pen == Pen::Dots { ('M', "h.1") } else { (if number == 0 { 'M' } else { 'L' }, "") };
             // Writing to a string cannot fail.
-            let _ = write!(paths[place].2, "{before}{x} {y}{after}");
+            let _ = write!(paths[index].2, "{before}{x} {y}{after}");
         }
     }
     let pen_class = |pen| match pen {

@@ -1,6 +1,6 @@
 //! A field whose text becomes the argument of a scenario statement.
 
-use super::offer;
+use super::apply_and_play;
 use crate::i18n::count;
 use crate::store::Store;
 use crate::ui::elements::button;
@@ -11,18 +11,18 @@ use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
 /// Renders the field and its button. The field is uncontrolled, so that the run can play while the user types.
-pub(super) fn field(store: &Store, says: &'static str, keyword: &'static str, most: usize) -> Html {
+pub(super) fn field(store: &Store, label_key: &'static str, keyword: &'static str, max_chars: usize) -> Html {
     let node = NodeRef::default();
     let onclick = {
         let node = node.clone();
         store.callback(move |store, event| {
             let text = node.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
-            if text.chars().nth(most).is_some() {
-                store.show_problem(Problem::new(Text::key("board.paste-long").with("count", count(most))));
+            if text.chars().nth(max_chars).is_some() {
+                store.show_problem(Problem::new(Text::key("board.paste-long").with("count", count(max_chars))));
             } else if text.trim().is_empty() {
                 store.show_problem(Problem::new(Text::key("board.paste-empty")));
             } else {
-                offer(store, format!("{keyword} {}", one_line(&text))).emit(event);
+                apply_and_play(store, format!("{keyword} {}", one_line(&text))).emit(event);
             }
         })
     };
@@ -30,7 +30,7 @@ pub(super) fn field(store: &Store, says: &'static str, keyword: &'static str, mo
         <div class="paste">
             <label for="paste">{ store.word("board.paste") }</label>
             <textarea id="paste" ref={node} class="input" rows="2" />
-            { button(store, "button button-small", says, onclick) }
+            { button(store, "button button-small", label_key, onclick) }
         </div>
     }
 }

@@ -12,6 +12,7 @@ use consistory_session::contest::{
     shared_settings, text_of,
 };
 use consistory_session::{Dial, Problem, gallery, learned};
+use std::collections::BTreeSet;
 use std::rc::Rc;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
@@ -229,11 +230,17 @@ pub(crate) fn ComparisonEditor() -> Html {
     let missing: Vec<_> =
         form.sides.iter().map(|side| side.protocol.clone()).filter(|id| learned(id).is_err()).collect();
     let loader = store.loader();
+    let loading = use_mut_ref(BTreeSet::new);
     use_effect(move || {
         for id in missing {
-            let update = update.clone();
+            if !loading.borrow_mut().insert(id.clone()) {
+                continue;
+            }
+            let (update, loading) = (update.clone(), loading.clone());
             spawn_local(async move {
-                if loader.with_protocols(|| learned(&id)).await.is_ok() {
+                let is_loaded = loader.with_protocols(|| learned(&id)).await.is_ok();
+                loading.borrow_mut().remove(&id);
+                if is_loaded {
                     update.force_update();
                 }
             });

@@ -44,7 +44,9 @@ impl Observed {
                 Self { scenes: Vec::new(), signs: Vec::new(), marks: session.timeline().marks, kind: LogKind::Entries };
             match session.as_contest() {
                 Some(contest) => {
-                    contest.entries().iter().for_each(|entry| observed.add(entry.session.borrow().as_ref()));
+                    for entry in contest.entries() {
+                        observed.add(entry.session.borrow().as_ref());
+                    }
                 }
                 None => observed.add(session),
             }

@@ -122,7 +122,7 @@ impl Import {
             if let Some(text) = element(PASTE_ID).and_then(|field| field.dyn_into::<HtmlTextAreaElement>().ok()) {
                 this.import_new(InputFile {
                     bytes: text.value().into_bytes().into(),
-                    ..InputFile::client_name(String::new())
+                    ..InputFile::named(String::new())
                 });
             }
         });
@@ -262,7 +262,7 @@ impl Import {
             reason = "a file size is a whole number of bytes"
         )]
         let size = file.size() as u64;
-        let input_file = InputFile::client_name(file.name());
+        let input_file = InputFile::named(file.name());
         if let Err(problem) = refuse_too_large(size) {
             this.show_error(input_file, problem);
             return;
@@ -368,7 +368,7 @@ async fn read(input_file: &InputFile, is_current: impl Fn() -> bool) -> Option<R
 }
 
 impl InputFile {
-    fn client_name(name: String) -> Self {
+    fn named(name: String) -> Self {
         Self { name, bytes: [].into(), subject: String::new(), initial: String::new() }
     }
 }
@@ -403,7 +403,7 @@ fn operations(store: &Store, recorded: &OwnHistory, in_view: &[usize], highlight
     };
     let chart = Chart {
         lanes: clients.into_iter().map(|client| (client, recorded.client(client).to_owned())).collect(),
-        bands: recorded.bands.iter().map(|band| Band::client_name(&band.what, band.from, band.until)).collect(),
+        bands: recorded.bands.iter().map(|band| Band::named(&band.what, band.from, band.until)).collect(),
         operations,
         now: None,
         on_click: &|_| None,

@@ -4,6 +4,8 @@ use super::elements::empty;
 use super::hooks::{Watch, use_store};
 use crate::store::loader::{Download, download_failed};
 use crate::store::{Store, ViewChange};
+use consistory_session::Topics;
+use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -71,6 +73,10 @@ impl LazyId {
         self.is_optional() || matches!(self, Self::Inspector | Self::Log | Self::Checks)
     }
 
+    fn is_in_dialog(self) -> bool {
+        matches!(self, Self::Dialogs | Self::Atlas | Self::Guide | Self::LargeDiagram)
+    }
+
     fn has_placeholder(self) -> bool {
         !self.is_optional() && !matches!(self, Self::Dialogs | Self::Inspector | Self::Checks)
     }
@@ -124,18 +130,51 @@ enum Status {
     Idle,
     Loading,
     Loaded(Render),
+    /// The download failed. It is retried when the key changes, the browser goes online or the component is mounted again.
+    Failed(RetryKey),
+}
+
+/// The state whose change justifies another attempt after a failed download.
+#[derive(Clone, Copy, PartialEq, Eq)]
+struct RetryKey {
+    /// Changes when the user opens another run.
+    run_id: u32,
+    /// Changes when the library arrives, which shows that the connection works again.
+    has_library: bool,
+}
+
+impl RetryKey {
+    const WATCH: Watch = Watch::topics(Topics::DIALS).and_view();
+
+    fn read(store: &Store) -> Self {
+        Self { run_id: store.run_id(), has_library: store.has_library() }
+    }
 }
 
 #[component]
 fn Lazy(&LazyProps { id }: &LazyProps) -> Html {
-    let store = &use_store(id.watch());
-    let loader = use_context::<ComponentLoader>().expect("the app provides a component loader");
     let status = use_state(|| Status::Idle);
+    let has_failed = matches!(*status, Status::Failed(_));
+    let store = &use_store(if has_failed { RetryKey::WATCH } else { id.watch() });
+    let loader = use_context::<ComponentLoader>().expect("the app provides a component loader");
 
+    use_effect_with(has_failed, {
+        let status = status.setter();
+        move |has_failed| {
+            let window = web_sys::window().filter(|_| *has_failed);
+            let online = window.map(|window| EventListener::new(&window, "online", move |_| status.set(Status::Idle)));
+            move || drop(online)
+        }
+    });
     use_effect({
         let (store, status) = (store.clone(), status.clone());
         move || {
-            if !matches!(*status, Status::Idle) || !id.is_needed(&store) {
+            let may_load = match *status {
+                Status::Idle => true,
+                Status::Failed(key) => key != RetryKey::read(&store),
+                Status::Loading | Status::Loaded(_) => false,
+            };
+            if !may_load || !id.is_needed(&store) {
                 return;
             }
             status.set(Status::Loading);
@@ -151,22 +190,25 @@ fn Lazy(&LazyProps { id }: &LazyProps) -> Html {
 
     match *status {
         Status::Loaded(render) => render(),
-        Status::Idle | Status::Loading if id.has_placeholder() => empty(store, "app.loading"),
-        Status::Idle | Status::Loading => Html::default(),
+        _ if !id.has_placeholder() => Html::default(),
+        Status::Idle | Status::Loading => empty(store, "app.loading"),
+        Status::Failed(_) => empty(store, download_failed().text.key),
     }
 }
 
-/// Downloads a component. On failure, shows a notice and returns to [`Status::Idle`], from which the download is retried.
+/// Downloads a component. If that fails and the component is required, shows a notice.
 async fn load(store: Store, loader: ComponentLoader, id: LazyId, status: UseStateSetter<Status>) {
     // Lazily loaded components rely on the library's strings and style sheets.
     let has_library = store.load_library().await;
-    match loader.0(id).await.filter(|_| has_library) {
-        Some(render) => status.set(Status::Loaded(render)),
-        None if id.is_optional() => {}
-        None => {
-            store.update_view(ViewChange::CloseDialog);
-            store.show_problem(download_failed());
-            status.set(Status::Idle);
-        }
+    if let Some(render) = loader.0(id).await.filter(|_| has_library) {
+        return status.set(Status::Loaded(render));
     }
+    if id.is_in_dialog() {
+        store.update_view(ViewChange::CloseDialog);
+    }
+    if !id.is_optional() {
+        store.show_problem(download_failed());
+    }
+    // The dialogs are no longer needed once closed, so they load again when the user next opens one.
+    status.set(if id.is_needed(&store) { Status::Failed(RetryKey::read(&store)) } else { Status::Idle });
 }

@@ -1,4 +1,4 @@
-//! The Consistory page: opens the run that the address names and shows it.
+//! The Consistory page: opens the run that the URL names and shows it.
 
 mod app;
 mod browser;
@@ -25,7 +25,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Window;
 
 fn main() {
-    // Yew would put its own hook in the place of the standard one.
+    // Yew would otherwise replace a hook set through `std::panic` with its own.
     yew::set_custom_panic_hook(Box::new(|info| report(&info.to_string())));
     let Some(window) = web_sys::window() else {
         return;
@@ -43,7 +43,7 @@ fn main() {
     });
 }
 
-/// Opens the run that the address names, and shows it.
+/// Opens the run that the URL names, and mounts the application.
 async fn start(window: &Window, library: Option<Library>, settings: Settings) {
     let fragment = url::fragment();
     let (opened, problem) = match open_or_default(&fragment, library).await {
@@ -71,7 +71,7 @@ async fn start(window: &Window, library: Option<Library>, settings: Settings) {
     split_points::preload_tools(store);
 }
 
-/// The run of the address; where that cannot be opened the default one, with the reason.
+/// Opens the run of the URL. If that fails, returns the default run and the error.
 async fn open_or_default(fragment: &str, library: Option<Library>) -> Result<(Opened, Option<Problem>), Problem> {
     match LOADER.with_protocols(|| restore_fragment(fragment, library)).await {
         Ok(opened) => Ok((opened, None)),
@@ -81,7 +81,7 @@ async fn open_or_default(fragment: &str, library: Option<Library>) -> Result<(Op
     }
 }
 
-/// Hands what went wrong to `boot.js`, which shows it with the run's link: after a panic nothing here may be trusted.
+/// Passes a fatal error to `boot.js`, which shows it with the run's link. After a panic, no Rust state can be trusted.
 fn report(message: &str) {
     let Some(window) = web_sys::window() else {
         return;
@@ -92,7 +92,7 @@ fn report(message: &str) {
         let _ = root.set_attribute("data-failure", message);
     }
     if let Ok(event) = web_sys::Event::new("consistory-failure") {
-        // The listener of boot.js does not cancel it; there is nobody else to tell.
+        // If this fails, there is no other way to report the error.
         let _ = window.dispatch_event(&event);
     }
 }

@@ -1,4 +1,4 @@
-//! A frame allocates nothing: what paints it, inside a browser and with an allocator that counts.
+//! Checks in a browser, with a counting allocator, that painting a frame does not allocate.
 #![cfg(target_family = "wasm")]
 
 use cluster::geometry::Plan;
@@ -14,7 +14,7 @@ use web_sys::{HtmlCanvasElement, HtmlElement};
 
 wasm_bindgen_test_configure!(run_in_browser);
 
-// The page is a program and no library, so what paints is compiled here once more.
+// The page is a binary crate, so the painting modules are compiled into this test directly.
 
 #[path = "../src/cluster"]
 #[expect(dead_code, reason = "the page uses more of these files than a frame does")]
@@ -28,7 +28,7 @@ mod cluster {
 }
 
 const NODES: u16 = 5;
-/// How long messages travel, in virtual microseconds.
+/// The flight time of a message, in virtual microseconds.
 const TRAVEL: Time = 100_000;
 const FRAMES: Time = 100;
 
@@ -96,7 +96,7 @@ fn painter() -> Painter {
     painter
 }
 
-/// Paints the life of all messages twice; the second time everything is known.
+/// Paints the flight of all messages twice, and checks that the second pass, with warm caches, does not allocate.
 fn check(flights: u16, reduced_motion: bool) {
     let scene = scene(flights);
     let plan = Plan::new(&scene, 832.0, 697.0, 1.0);
@@ -125,7 +125,7 @@ fn a_frame_of_a_crowd_allocates_nothing() {
     check(1_000, true);
 }
 
-/// What the tests above rely on.
+/// Guards the other tests against an allocator that counts nothing.
 #[wasm_bindgen_test]
 fn the_allocator_counts() {
     let counted = allocation_counter::measure(|| drop(std::hint::black_box(vec![1_u8])));

@@ -1,6 +1,7 @@
-//! Says to screen readers how things stand: who leads, what was committed, what broke, how many have heard. At most once every
-//! two seconds, the latest, and nothing while somebody moves through the run. Whoever listens needs a focus, too, which is kept
-//! from here.
+//! Announces the state of the run to screen readers: leaders, commits, violations and progress counts.
+//!
+//! Only the latest state is announced, at most once every two seconds, and never while the user is scrubbing. This
+//! component also installs the focus keeper, on which screen reader users depend.
 
 use crate::browser::focus;
 use crate::store::Store;
@@ -13,7 +14,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Least real time between two announcements, in milliseconds.
+/// The minimum real time between two announcements, in milliseconds.
 const PAUSE_MS: u32 = 2_000;
 
 /// A live region. It stays silent until the first pause has passed.
@@ -40,7 +41,7 @@ pub(crate) fn Announcer() -> Html {
 struct Throttle {
     store: Store,
     announcement: UseStateSetter<String>,
-    /// How things stood when something was said last.
+    /// The status sentences at the time of the last announcement.
     known: RefCell<Vec<String>>,
     timer: RefCell<Option<Timeout>>,
 }
@@ -49,11 +50,12 @@ impl Throttle {
     fn wait(self: &Rc<Self>) {
         let is_playing = self.store.read_view(|view| view.playing);
         let mut timer = self.timer.borrow_mut();
-        // While time runs something is said in between; who moves through the run by hand hears where that ends.
+        // Throttle during playback. While the user moves the cursor, debounce, so that only the final state is
+        // announced.
         if timer.is_some() && is_playing {
             return;
         }
-        // The timer ends with the announcer, which it does not keep.
+        // A weak reference lets the timer be dropped with the announcer.
         let throttle = Rc::downgrade(self);
         *timer = Some(Timeout::new(PAUSE_MS, move || {
             if let Some(throttle) = throttle.upgrade() {
@@ -73,7 +75,7 @@ impl Throttle {
     }
 }
 
-/// How things stand: a sentence for each thing that matters.
+/// Returns one sentence for each notable fact about the current state.
 fn news(store: &Store) -> Vec<String> {
     let (scene, checks, matrix) = store.read(|session| (session.scene(), session.checks(), session.matrix()));
     let broken = checks.iter().filter(|check| matches!(check.state, CheckState::Violated { .. }));
@@ -86,7 +88,7 @@ fn news(store: &Store) -> Vec<String> {
         let sentence = sentence.with("node", Arg::Process(card.id)).with("badge", Arg::Plain(badge));
         sentence.with("role", Arg::Text(Box::new(card.role.clone())))
     });
-    // Records are no entries: that one is on a disk says little.
+    // Only replicated entries count: that a local record is on disk is not worth announcing.
     let logs = matrix.filter(|matrix| matrix.kind == LogKind::Entries);
     let cells = logs.iter().flat_map(|matrix| &matrix.rows).flat_map(|row| &row.cells).filter(|cell| cell.committed);
     let committed = cells.max_by_key(|cell| cell.index).map(|cell| {

@@ -1,4 +1,5 @@
-//! The address follows the run, and the device keeps what no link carries: the other branches, and very long runs.
+//! Keeps the URL in sync with the run, and saves to local storage what a link cannot carry: other branches and very
+//! long runs.
 
 use crate::browser::{storage, url};
 use crate::i18n::count;
@@ -12,26 +13,27 @@ use std::cell::{Cell, RefCell};
 use std::hash::Hasher;
 use std::rc::Rc;
 
-/// Least time between two writes, in milliseconds: Safari refuses more than 100 in 30 s, and opening runs needs some too.
+/// The minimum time between two writes, in milliseconds. Safari allows 100 history calls in 30 s, and opening runs uses
+/// some of them.
 const PAUSE_MS: u32 = 600;
-/// While time runs the address follows it that often.
+/// The interval between URL updates during playback, in milliseconds.
 const PLAYING_MS: u32 = 5_000;
-/// Longer addresses are cut by what they are pasted into.
+/// The maximum length of a link in the URL. Longer ones get truncated when pasted into other applications.
 const LINK_MAX: usize = 8_000;
 
-/// Where the device keeps runs: a line for each, its key and its text, the newest first.
+/// The storage key of the saved runs. The value has one line per run, newest first, holding its key and its text.
 const KEY: &str = "consistory.runs";
-/// At most so many runs are kept, and so many characters: a small part of what browsers permit.
+/// Limits on the number and total length of saved runs, well below the browsers' quota.
 const RUNS_MAX: usize = 24;
 const CHARACTERS_MAX: usize = 600_000;
 
-/// Opens what a fragment names, with all branches where this device keeps them.
+/// Opens the run that a URL fragment names, with all its branches if it is in local storage.
 pub(crate) fn restore(fragment: &str) -> Result<Opened, Problem> {
-    // A link of a run that somebody changed leads to it also from a bookmark.
+    // A bookmark has no history state, so an edited run is also looked up by its link.
     let key = url::history_key().or_else(|| fragment.starts_with("#/s/").then(|| key_of(fragment)));
     match key.and_then(|key| find(&key)) {
         Some(link) if link.starts_with('#') => open(&link),
-        // A newer page may replay it otherwise; then the link says so.
+        // A newer version of the page may replay the run differently. Opening the link then reports that.
         Some(text) => open_whole(&text).or_else(|_| open(fragment)),
         None => open(fragment),
     }
@@ -51,7 +53,7 @@ fn find(key: &str) -> Option<String> {
     kept().lines().find_map(|line| Some(line.strip_prefix(key)?.strip_prefix(' ')?.to_owned()))
 }
 
-/// Keeps a run in the place of what was kept of it before; false where the device does not permit it.
+/// Saves a run, replacing the version stored under `previous_key`. Returns false if storage is unavailable.
 fn keep_run(key: &str, text: &str, before: Option<&str>) -> bool {
     let Some(window) = web_sys::window() else { return false };
     let known = kept();
@@ -59,7 +61,7 @@ fn keep_run(key: &str, text: &str, before: Option<&str>) -> bool {
     storage::set(&window, KEY, &with_newest(&known, &newest, before)) || storage::set(&window, KEY, &newest)
 }
 
-/// The lines with another one in front, without those that it replaces and the oldest.
+/// Prepends `newest` to the saved runs, and drops the entries that it replaces and the oldest ones beyond the limits.
 fn with_newest(known: &str, newest: &str, before: Option<&str>) -> String {
     let key_in = |line: &str| line.split(' ').next().map(str::to_owned);
     let key = key_in(newest);
@@ -75,10 +77,10 @@ fn with_newest(known: &str, newest: &str, before: Option<&str>) -> String {
     lines
 }
 
-/// Has the address follow the run; gives what writes it down at once, and lasts as long as the page needs it.
+/// Starts to keep the URL in sync with the run. Returns a function that saves immediately and owns the subscriptions.
 pub(crate) fn start(store: &Store) -> Rc<dyn Fn()> {
     let (link, shown) = (store.link().unwrap_or_default(), url::hash());
-    // What was done before is not in the address. A run that only began to play needs no address of that moment.
+    // Edits made before now are missing from the URL. A run that has only been playing needs no update yet.
     let is_behind =
         link != shown && url::is_shared(&link) && (link.starts_with("#/s/") || !store.read_view(|view| view.playing));
     let keeper = Rc::new(Autosave {
@@ -110,7 +112,7 @@ pub(crate) fn start(store: &Store) -> Rc<dyn Fn()> {
         }),
     ];
     let document = web_sys::window().and_then(|window| window.document());
-    // A phone may end a page that nobody sees.
+    // A phone may kill a hidden page without warning.
     let hidden = document.map(|document| {
         EventListener::new(&document.clone(), "visibilitychange", move |_| {
             if document.hidden() {
@@ -126,20 +128,20 @@ pub(crate) fn start(store: &Store) -> Rc<dyn Fn()> {
 
 struct Autosave {
     store: WeakStore,
-    /// Which opened run the rest is about.
+    /// The id of the run that the other fields describe.
     run: Cell<u32>,
-    /// The run's link as it was written last, and what the address bar showed then.
+    /// The link that was last written, and the URL fragment right after that.
     link: RefCell<String>,
     shown: RefCell<String>,
-    /// Under which key this page has kept the run.
+    /// The key under which this page last saved the run.
     key: RefCell<Option<String>>,
-    /// The run whose length was told of.
+    /// The id of the run for which the "link too long" notice was shown.
     was_told: Cell<Option<u32>>,
-    /// Whether it looks again soon.
+    /// Whether the throttle timer is running.
     is_due: Cell<bool>,
-    /// Whether it looks, in a while, how far time has run.
+    /// Whether the periodic save during playback is scheduled.
     is_followed: Cell<bool>,
-    /// Whether a change is not written yet.
+    /// Whether there is an unsaved change.
     is_waiting: Cell<bool>,
 }
 
@@ -148,7 +150,7 @@ impl Autosave {
         self.store.upgrade().is_some_and(|store| store.read_view(|view| view.playing))
     }
 
-    /// Writes it down soon: the first of many changes at once, the others after a while.
+    /// Schedules a save: immediately for the first change of a burst, throttled for the rest.
     fn changed(self: Rc<Self>) {
         self.is_waiting.set(true);
         if !self.is_due.replace(true) {
@@ -156,7 +158,7 @@ impl Autosave {
         }
     }
 
-    /// Writes down in a while how far time has run, if it still does.
+    /// Schedules a save after [`PLAYING_MS`], if the run is still playing by then.
     fn played(self: Rc<Self>) {
         if self.is_followed.replace(true) {
             return;
@@ -182,12 +184,12 @@ impl Autosave {
         Timeout::new(time, look).forget();
     }
 
-    /// Writes the run's link into the address, and keeps what the link does not carry.
+    /// Writes the run's link to the URL, and saves to local storage what the link does not carry.
     fn write(&self) {
         let Some(store) = self.store.upgrade() else { return };
         let Some(link) = store.link() else { return };
         if self.run.replace(store.run_id()) != store.run_id() {
-            // What was kept belongs to the entry of the history that leads back to the run before.
+            // The saved entry belongs to the previous run's history entry and must not be replaced.
             self.key.replace(None);
         }
         if *self.link.borrow() == link && *self.shown.borrow() == url::hash() {
@@ -212,12 +214,12 @@ impl Autosave {
         }
         self.key.replace(key);
         self.link.replace(link);
-        // As the browser writes it.
+        // Read it back, because the browser may normalise it.
         self.shown.replace(url::hash());
     }
 }
 
-/// The address of what the run began as.
+/// Returns the URL fragment of the scenario or protocol that the run started from.
 fn beginning(store: &Store) -> String {
     store.read(|session| match (session.scenario(), session.as_contest()) {
         (Some(contest), Some(_)) => format!("#/vs/{contest}"),

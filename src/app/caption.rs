@@ -1,4 +1,4 @@
-//! Under the stage of an embedded run, where its address asks for it: the present sentence of the story, and a goal.
+//! The caption below an embedded run: the current line of the walkthrough and a goal, if the URL asks for them.
 
 use crate::browser::url::param;
 use crate::store::Store;
@@ -7,16 +7,16 @@ use consistory_scene::{Arg, Check, CheckState, Expectation, Text};
 use consistory_session::Topics;
 use yew::prelude::*;
 
-/// A property that is to come true, or to be broken.
+/// A property that the user should reach or violate.
 pub(crate) struct Goal(String);
 
 impl Goal {
-    /// The goal that the address names: `stale-read`, or as `expect` has it, `stale-read reached`.
+    /// Reads the goal from the URL: `stale-read`, or `stale-read reached` as in an `expect` statement.
     pub(crate) fn from_url() -> Option<Self> {
         param("goal").map(|goal| Self(goal.trim().to_owned()))
     }
 
-    /// Whether it is this property.
+    /// Returns whether the goal refers to this check.
     pub(crate) fn is(&self, check: &Check) -> bool {
         let end = if check.expectation == Expectation::Always { "violated" } else { "reached" };
         let rest = self.0.strip_prefix(check.id).map(str::trim_start);
@@ -24,7 +24,7 @@ impl Goal {
     }
 }
 
-/// Whether a goal has been reached: a property that always holds is one to break.
+/// Returns whether a goal has been reached. For a safety property, the goal is to violate it.
 pub(crate) fn is_reached(check: &Check) -> bool {
     matches!(check.state, CheckState::Reached | CheckState::Violated { .. })
 }
@@ -47,13 +47,13 @@ pub(crate) fn Caption() -> Html {
     }
 }
 
-/// The sentence that was told last, with its place in the story; before the first one, what the story is called.
+/// Renders the latest narration line with its position, or the walkthrough's title before the first line.
 fn story_line(store: &Store) -> Html {
     let (narration, now) = store.read(|session| (session.story(), session.now()));
     let told = narration.until(now);
     let present = told.last().map(|line| &line.text);
     let sentence = present.or(narration.title.as_ref()).map(|text| store.text(text));
-    // Whoever cannot see a long one whole scrolls it, also by key.
+    // The tab stop lets keyboard users scroll a long line.
     html! {
         <p key="story" class="caption-story" role="status" tabindex="0">
             if !told.is_empty() {
@@ -66,7 +66,7 @@ fn story_line(store: &Store) -> Html {
 
 fn goal_line(store: &Store, goal: &Goal) -> Html {
     let checks = store.read(|session| session.checks());
-    // Of a contest, the goal may be reached in any of the runs.
+    // In a comparison, the goal may be reached in any of the runs.
     let meant = || checks.iter().filter(|check| goal.is(check));
     let Some(check) = meant().find(|check| is_reached(check)).or_else(|| meant().next()) else {
         let mut known: Vec<&str> = checks.iter().map(|check| check.id).collect();

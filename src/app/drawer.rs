@@ -1,4 +1,4 @@
-//! The columns beside the stage, which become drawers where there is no room for them.
+//! The columns beside the cluster view, which become drawers in narrow layouts.
 
 use super::side::{Details, panel_content, side_panel};
 use crate::browser::focus;

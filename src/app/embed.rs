@@ -1,7 +1,8 @@
-//! The embedding interface: messages from and to the page that shows a run in an iframe.
+//! The embedding API: messages to and from the host page that shows a run in an iframe.
 //!
-//! In: `{context: "consistory", version: 1, method, value, listener}`. Out: `{context, version, event, value, listener}`;
-//! the answer to a method has its name as `event` and goes to the asker's origin only.
+//! Requests are `{context: "consistory", version: 1, method, value, listener}`. Events and responses are `{context,
+//! version, event, value, listener}`. A response has the method's name as `event` and is sent only to the requester's
+//! origin.
 
 use super::caption::{Goal, is_reached};
 use super::shortcuts;
@@ -21,16 +22,16 @@ use web_sys::{KeyboardEvent, MessageEvent, Window};
 
 const CONTEXT: &str = "consistory";
 const VERSION: u32 = 1;
-/// Longest text that is even looked at; links are limited to 16 KiB by themselves.
+/// The maximum length of a text value, in bytes. Links have their own limit of 16 KiB.
 const TEXT_MAX: usize = 20_000;
 
-/// What listens while the page is embedded.
+/// Owns the listeners that connect an embedded page to its host.
 pub(crate) struct HostConnection {
     _listeners: [EventListener; 3],
     _subscriptions: [Subscription; 2],
 }
 
-/// Starts to listen and announces that the run is ready; `None` where no page is around this one.
+/// Starts to listen and sends the `ready` event. Returns `None` if the page is not embedded.
 pub(crate) fn listen(store: &Store) -> Option<HostConnection> {
     let window = web_sys::window()?;
     let parent = window.parent().ok().flatten()?;
@@ -71,10 +72,10 @@ pub(crate) fn listen(store: &Store) -> Option<HostConnection> {
     Some(HostConnection { _listeners: [asked, resized, pressed], _subscriptions: [readings, judged] })
 }
 
-/// Hears what the host says, in its order: what it says while a run is on its way is meant for that run.
+/// Handles the host's requests in order. Requests that arrive while a run is loading apply to that run.
 struct Inbox {
     store: Store,
-    /// What came meanwhile, as long as a run is on its way.
+    /// The queued requests. `Some` while a run is loading.
     waiting: RefCell<Option<Vec<MessageEvent>>>,
 }
 
@@ -116,7 +117,7 @@ impl Inbox {
 /// Opens a run.
 type Open = Box<dyn Fn(&Store) -> Result<(), Problem>>;
 
-/// What opens the run that a message names, if it names one.
+/// Returns the function that opens the requested run, if the method opens one.
 fn opening(method: &str, value: &JsValue) -> Option<Open> {
     let text = value.as_string().filter(|text| text.len() <= TEXT_MAX)?;
     match method {
@@ -139,11 +140,11 @@ fn answer(store: &Store, event: &MessageEvent, method: &str, obeyed: Result<JsVa
     reply(event, method, &answer, &field(&event.data(), "listener"));
 }
 
-/// Why a message was not obeyed.
+/// The reason why a request was rejected.
 enum Rejection {
-    /// It is not of this interface.
+    /// The method or its value is not part of the API.
     Unknown,
-    /// The run refuses it.
+    /// The session returned an error.
     Problem(Problem),
 }
 
@@ -173,7 +174,7 @@ fn obey(store: &Store, method: &str, value: &JsValue) -> Result<JsValue, Rejecti
     Ok(state(store))
 }
 
-/// Takes the language and the colours of the host, which are nobody's choice that should be kept.
+/// Applies the host's language and theme without storing them, since the user did not choose them.
 fn dress(store: &Store, value: &JsValue) {
     let theme = field(value, "theme").as_string().and_then(|tag| Theme::from_tag(&tag));
     if let Some(theme) = theme {
@@ -197,9 +198,9 @@ fn get(store: &Store, value: &JsValue) -> Result<JsValue, Rejection> {
     }
 }
 
-/// A time in milliseconds, as numbers of the interface are, in microseconds.
+/// Converts a time from the API's milliseconds to microseconds. Returns `None` if it is invalid.
 fn time(value: &JsValue) -> Option<Time> {
-    /// A day: beyond it no run goes, and every number is exact.
+    /// One day. No run is longer, and every value up to it converts exactly.
     const MAX_MS: f64 = 86_400_000.0;
     let value = value.as_f64().filter(|value| (0.0..=MAX_MS).contains(value))?;
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "checked to lie between 0 and a day")]
@@ -228,15 +229,15 @@ fn milliseconds(time: Time) -> JsValue {
     JsValue::from_f64(value)
 }
 
-/// What the host was told of already.
+/// The properties that have already been reported to the host.
 #[derive(Default)]
 struct Reported {
     run: u32,
     ids: Vec<&'static str>,
 }
 
-/// Tells of properties that were violated (`finding`) or reached (`checkpoint`) since the last time, and that one of them
-/// was the goal.
+/// Sends an event for each newly violated (`finding`) or reached (`checkpoint`) property, and `goal` if it was the
+/// goal.
 fn tell_news(store: &Store, parent: &Window, known: &RefCell<Reported>) {
     let checks = store.read(|session| session.checks());
     let mut known = known.borrow_mut();
@@ -260,7 +261,7 @@ fn tell_news(store: &Store, parent: &Window, known: &RefCell<Reported>) {
     }
 }
 
-/// Tells of a key that nothing here uses: the host may turn its page, or the next slide.
+/// Forwards an unhandled key press, so that the host can use it, for example to advance a slide.
 fn tell_key(store: &Store, parent: &Window, event: &KeyboardEvent) {
     let key = event.key();
     if event.default_prevented() || key == "Tab" || !shortcuts::is_free(store, event) {
@@ -269,7 +270,7 @@ fn tell_key(store: &Store, parent: &Window, event: &KeyboardEvent) {
     say(parent, "key", &object(&[("key", JsValue::from_str(&key)), ("shift", JsValue::from(event.shift_key()))]));
 }
 
-/// The height that suits the width; it depends on nothing else, so host and run cannot chase each other.
+/// Sends the preferred height. It depends only on the width, which prevents a resize loop with the host.
 fn tell_size(parent: &Window, window: &Window) {
     const LEAST: f64 = 400.0;
     const GREATEST: f64 = 720.0;
@@ -282,19 +283,19 @@ fn tell_size(parent: &Window, window: &Window) {
     say(parent, "resize", &object(&[("height", JsValue::from_f64(height))]));
 }
 
-/// An event for whoever embeds this page; it says nothing that the link of the iframe does not.
+/// Sends an event to the host, whatever its origin. Events reveal nothing that the iframe's URL does not.
 fn say(parent: &Window, event: &str, value: &JsValue) {
-    // A parent that is gone has nobody to tell.
+    // If the parent is gone, there is nothing to do.
     let _ = parent.post_message(&message(event, value, &JsValue::UNDEFINED), "*");
 }
 
 fn reply(to: &MessageEvent, event: &str, value: &JsValue, listener: &JsValue) {
     let Some(source) = to.source() else { return };
-    // A sandboxed page has no origin that could be named.
+    // A sandboxed page has an opaque origin, which cannot be targeted.
     let origin = if to.origin() == "null" { "*".to_owned() } else { to.origin() };
     let post = Reflect::get(&source, &JsValue::from_str("postMessage"));
     if let Some(post) = post.ok().and_then(|post| post.dyn_into::<Function>().ok()) {
-        // An asker that is gone needs no answer.
+        // If the requester is gone, it needs no response.
         let _ = post.call2(&source, &message(event, value, listener), &JsValue::from_str(&origin));
     }
 }
@@ -319,6 +320,6 @@ fn object(fields: &[(&str, JsValue)]) -> JsValue {
 }
 
 fn field(object: &JsValue, name: &str) -> JsValue {
-    // Whatever is no object has no field.
+    // `Reflect::get` fails for values that are not objects.
     Reflect::get(object, &JsValue::from_str(name)).unwrap_or(JsValue::UNDEFINED)
 }

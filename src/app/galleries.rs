@@ -1,4 +1,4 @@
-//! What the menus of the header hold: every protocol, and the scenarios and contests.
+//! The contents of the header's menus: protocols, scenarios and comparisons.
 
 use crate::browser::menus::show_if_open;
 use crate::store::action::Action;

@@ -1,4 +1,4 @@
-//! The header: where the reader is, where else to go, and what concerns the whole page.
+//! The header: the current protocol and scenario, navigation menus and page-wide commands.
 
 use crate::store::settings::{SettingChange, Theme};
 use crate::store::{Dialog, Drawer, Layout, Store, ViewChange};
@@ -12,12 +12,12 @@ use consistory_session::words::Language;
 use consistory_session::{GalleryItem, Topics, gallery};
 use yew::prelude::*;
 
-/// The gallery, and what of it is open now.
+/// The gallery and the current position in it.
 struct Location {
     items: &'static [GalleryItem],
     protocol: &'static str,
     scenario: Option<&'static str>,
-    /// Whether several runs are open, side by side.
+    /// Whether a comparison is open.
     is_contest: bool,
 }
 
@@ -31,13 +31,13 @@ impl Location {
         })
     }
 
-    /// The gallery's item that the run started from.
+    /// Returns the gallery item that the run started from.
     fn current(&self) -> Option<&'static GalleryItem> {
         self.items.iter().find(|item| Some(item.id) == self.scenario)
     }
 }
 
-/// What the reader sees: the protocol, and the scenario or contest.
+/// Returns the display names of the protocol and of the scenario or comparison.
 fn names(store: &Store, place: &Location) -> [String; 2] {
     let protocol = place.items.iter().find(|item| item.protocol == place.protocol);
     let protocol = match protocol {
@@ -52,7 +52,7 @@ fn names(store: &Store, place: &Location) -> [String; 2] {
     [protocol, title.map_or_else(|| store.word("header.own-run"), |title| store.text(&title))]
 }
 
-/// What the browser calls the page: in its tab, its history and its bookmarks.
+/// Returns the document title.
 pub(crate) fn title(store: &Store) -> String {
     let [protocol, scenario] = names(store, &Location::read(store));
     [scenario.as_str(), protocol.as_str(), "Consistory"].join(" – ")
@@ -69,7 +69,7 @@ fn breadcrumb(store: &Store, [protocol, scenario]: [String; 2]) -> Html {
     }
 }
 
-/// A menu of the gallery, which is loaded later. Its button says what is open where nothing else does.
+/// Renders a gallery menu with lazily loaded items. In layouts without a breadcrumb, its button shows `name`.
 fn gallery_menu(store: &Store, piece: LazyId, name: Option<String>) -> Html {
     let (id, title, label, class) = match piece {
         LazyId::ProtocolMenu => ("protocol-menu", "header.protocol", "header.choose-protocol", "button-name"),
@@ -86,7 +86,7 @@ fn gallery_menu(store: &Store, piece: LazyId, name: Option<String>) -> Html {
     menu_with(of, Some(store.callback(|store, _| store.request_library(true))), lazy(piece))
 }
 
-/// What the header offers to do: to open a dialog, or to speak the other language.
+/// A header command, which opens a dialog or switches the language.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Entry {
     Faults,
@@ -163,7 +163,7 @@ fn help_button(store: &Store) -> Html {
     symbol_button(store, "button button-icon", title, None, symbol, does)
 }
 
-/// The icon of the present theme, what it is called, and the theme that comes after it.
+/// Returns the current theme's icon and title key, and the next theme in the cycle.
 fn theme(store: &Store) -> (Icon, &'static str, Theme) {
     match store.settings().theme {
         Theme::Auto => (Icon::Auto, "header.theme-auto", Theme::Light),
@@ -172,13 +172,13 @@ fn theme(store: &Store) -> (Icon, &'static str, Theme) {
     }
 }
 
-/// The buttons for what concerns the page itself.
+/// Renders the theme and help buttons.
 fn page_buttons(store: &Store) -> Html {
     let (shown, title, next) = theme(store);
     row(vec![icon_button(store, shown, title, store.action(SettingChange::Theme(next))), help_button(store)])
 }
 
-/// Commands that concern the run or the page: a row of buttons, or a menu where there is no room for them.
+/// Renders the commands as buttons, with an overflow menu for those that do not fit.
 fn commands(store: &Store, layout: Layout, is_contest: bool) -> Html {
     use Entry::{Embed, Faults, Help, Language, Request, Share};
     let (front, back): (&[Entry], &[Entry]) = match layout {
@@ -186,7 +186,7 @@ fn commands(store: &Store, layout: Layout, is_contest: bool) -> Html {
         Layout::Medium => (&[Faults, Request, Share], &[Embed, Help, Language]),
         Layout::Phone => (&[], &[Share, Faults, Request, Embed, Help, Language]),
     };
-    // What can be broken in all runs stands beside them.
+    // A comparison has its own fault controls next to the runs.
     let is_offered = |entry: &&Entry| !is_contest || **entry != Faults;
     let back: Vec<Entry> = back.iter().filter(is_offered).copied().collect();
     html! {
@@ -199,7 +199,7 @@ fn commands(store: &Store, layout: Layout, is_contest: bool) -> Html {
     }
 }
 
-/// Opens and closes a drawer.
+/// Renders the button that toggles a drawer.
 fn drawer_button(store: &Store, drawer: Drawer, shown: Icon, title: &'static str) -> Html {
     let is_open = store.read_view(|view| view.drawer == Some(drawer));
     let toggle = store.action(ViewChange::Drawer((!is_open).then_some(drawer)));
@@ -209,7 +209,7 @@ fn drawer_button(store: &Store, drawer: Drawer, shown: Icon, title: &'static str
 /// The page header.
 #[component]
 pub(crate) fn Header() -> Html {
-    // Another run tells every topic; what the header shows changes only then.
+    // The header depends only on which run is open, and opening a run notifies every topic.
     let store = &use_store(Watch::topics(Topics::DIALS).and_view());
     let layout = store.read_view(|view| view.layout);
     let place = Location::read(store);
@@ -220,7 +220,7 @@ pub(crate) fn Header() -> Html {
     let names = names(store, &place);
     let (whole, [protocol, scenario]) =
         if layout == Layout::Wide { (Some(names), [None, None]) } else { (None, names.map(Some)) };
-    // Beside several runs there are no panels that could be drawers.
+    // A comparison has no side panels.
     let has_drawers = layout == Layout::Medium && !place.is_contest;
     html! {
         <header class="header">

@@ -36,7 +36,7 @@ use sheet::BottomSheet;
 use web_sys::Window;
 use yew::prelude::*;
 
-/// How the window is divided now: by how many of the reader's letters have room in it.
+/// Returns the layout for the window's current width, which is measured relative to the user's font size.
 pub(crate) fn layout_of(window: &Window) -> Layout {
     if matches_media(window, "(max-width: 40em)") {
         Layout::Phone
@@ -147,7 +147,7 @@ fn embedded_layout(store: &Store, is_filled: bool, is_comparison: bool) -> Html 
     }
 }
 
-/// Several runs: they take the place of the stage and of what explains a single one.
+/// Renders the layout of a comparison, whose runs replace the cluster view and the side panels.
 fn comparison_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
     let class = if layout == Layout::Phone { "app app-phone app-versus" } else { "app app-medium app-versus" };
     html! {
@@ -208,14 +208,14 @@ fn full_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
     }
 }
 
-/// What the page is, above the stage, for those who do not know it yet.
+/// Renders the introduction for new users above the cluster view.
 fn welcome(store: &Store) -> Html {
     let class = match store.settings().welcome {
         Welcome::Over => return Html::default(),
         Welcome::Line => "welcome",
         Welcome::Start => "welcome welcome-start",
     };
-    // The stage needs the room while the sheet is up.
+    // The cluster view needs the space while the bottom sheet is expanded.
     let is_away = store.read_view(|view| view.layout == Layout::Phone && view.drawer == Some(Drawer::Sheet));
     html! {
         <div key="welcome" {class} hidden={is_away}>
@@ -247,12 +247,12 @@ fn fullscreen_button(store: &Store) -> Html {
     icon_button(store, Icon::Screen, "app.screen", toggle)
 }
 
-/// The link from an embedded run to the whole page, with the run as it is now.
+/// Renders the link from an embedded run to the full page, which opens the run in its current state.
 fn full_page(store: &Store) -> Html {
-    // The link is written when it is followed: keeping it up to date would encode the run at every step.
+    // The URL is set on click: keeping it up to date would encode the run at every step.
     let onclick = store.callback(move |store, event: MouseEvent| {
         if let Some(anchor) = event.target_dyn_into::<web_sys::Element>() {
-            // An anchor takes any text as its address.
+            // Cannot fail: `href` accepts any string.
             let _ = anchor.set_attribute("href", &full_address(&store.link().unwrap_or_default()));
         }
     });
@@ -278,7 +278,7 @@ fn full_address(fragment: &str) -> String {
     }
 }
 
-/// The hash names a run, so the skip link moves the focus itself.
+/// Returns the click handler of the skip link. It moves the focus itself, because the URL fragment identifies the run.
 fn skip() -> Callback<MouseEvent> {
     Callback::from(|event: MouseEvent| {
         event.prevent_default();
@@ -307,8 +307,8 @@ fn listen_to_size(store: &Store) -> Option<EventListener> {
     }))
 }
 
-/// Keeps on the root element where the run stands while it rests, and that the page is ready: for scripts and tests.
-/// While time runs these are absent, because they would be out of date.
+/// Publishes the page's readiness and the paused run's time, step and digest as attributes of the root element, for
+/// scripts and tests. The run's attributes are removed during playback, when they would be stale.
 fn publish_state(store: &Store) -> Option<Subscription> {
     let root = web_sys::window()?.document()?.document_element()?;
     let mark = {
@@ -319,10 +319,9 @@ fn publish_state(store: &Store) -> Option<Subscription> {
                 store.read(|session| (session.now(), session.step().0, format!("{:016x}", session.digest())));
             let facts = [("data-time", time.to_string()), ("data-steps", steps.to_string()), ("data-digest", digest)];
             for (name, value) in facts {
-                // Both fail only for an invalid name.
+                // Both calls fail only for an invalid attribute name.
                 let _ = if playing { root.remove_attribute(name) } else { root.set_attribute(name, &value) };
             }
-            // As above.
             let _ = root.set_attribute("data-ready", "true");
         }
     };

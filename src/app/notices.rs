@@ -1,4 +1,4 @@
-//! Notices: what could not be done, and what is worth knowing, until the reader dismisses it.
+//! Error and information notices, which stay until the user dismisses them.
 
 use crate::store::{Notice, NoticeKind, Store, ViewChange};
 use crate::ui::hooks::{Watch, use_store};

@@ -1,4 +1,4 @@
-//! The run on paper: the still picture of its stage, what is being told, and the link that opens it.
+//! The print layout: an SVG snapshot of the cluster, the current narration line and the run's link.
 
 use crate::dialogs::{base, colours};
 use crate::i18n::{Names, milliseconds, text};
@@ -12,25 +12,25 @@ use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement};
 
-/// The sheet's id; the style sheet shows it on paper only.
+/// The id of the print sheet, which the style sheet shows only in print.
 const SHEET: &str = "still";
-/// On the root element while there is a sheet: then nothing else is printed.
+/// Set on the root element while the sheet exists, so that nothing else is printed.
 const MARK: &str = "data-still";
 
-/// Lays the sheet out whenever somebody is about to print, as long as the page lasts.
+/// Builds the print sheet before every print, for the lifetime of the page.
 pub(crate) fn listen(store: &Store) {
     let Some(window) = web_sys::window() else { return };
     let prepare = {
         let store = store.clone();
         move || {
-            // Without it, the page is printed as it is.
+            // If this fails, the page is printed as it is.
             let _ = lay_out(&store);
         }
     };
     let before = prepare.clone();
     EventListener::new(&window, "beforeprint", move |_| before()).forget();
     EventListener::new(&window, "afterprint", |_| take_away()).forget();
-    // Some frames are told only so that their page is printed.
+    // Some iframes learn that their page is being printed only through this media query.
     if let Ok(Some(paper)) = window.match_media("print") {
         let media = paper.clone();
         EventListener::new(&paper, "change", move |_| if media.matches() { prepare() } else { take_away() }).forget();
@@ -47,7 +47,7 @@ fn take_away() {
         sheet.remove();
     }
     if let Some(root) = document.document_element() {
-        // Removing an attribute fails for no name.
+        // Removing an attribute cannot fail.
         let _ = root.remove_attribute(MARK);
     }
 }
@@ -58,7 +58,7 @@ fn lay_out(store: &Store) -> Option<()> {
     let sheet: HtmlElement = document.create_element("section").ok()?.unchecked_into();
     sheet.set_id(SHEET);
     document.body()?.append_child(&sheet).ok()?;
-    // Paper is light, whatever the screen is; nobody sees the change.
+    // Print with the light theme's colours. The theme is restored before the next paint.
     let root = document.document_element()?;
     root.set_attribute("data-theme", Theme::Light.tag()).ok()?;
     let colours = colours(&sheet);
@@ -98,7 +98,7 @@ fn lay_out(store: &Store) -> Option<()> {
     root.set_attribute(MARK, "").ok()
 }
 
-/// The stage of a run as it is now.
+/// Renders the current scene of a run as SVG.
 fn still(store: &Store, session: &dyn Session, colours: &Colours) -> String {
     let scene = session.scene();
     let cards = scene.cards.iter().map(|card| (card.id, card.name.clone()));

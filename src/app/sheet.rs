@@ -1,4 +1,4 @@
-//! The phone's bottom sheet: every panel behind a tab, pulled up over the stage.
+//! The phone's bottom sheet, which has a tab for every panel and slides over the cluster view.
 
 use super::side::panel_tabs;
 use crate::store::{Drawer, Panel, ViewChange};
@@ -8,7 +8,7 @@ use crate::ui::icons::{Icon, icon};
 use consistory_session::Topics;
 use yew::prelude::*;
 
-/// The tabs, in the order of first need.
+/// The tabs, in the order in which a new user needs them.
 const TABS: [Panel; 11] = [
     Panel::Story,
     Panel::Feed,
@@ -26,7 +26,7 @@ const TABS: [Panel; 11] = [
 /// The phone's bottom sheet. Collapsed, it shows the tabs and the first lines; expanded, it covers half of the cluster view.
 #[component]
 pub(crate) fn BottomSheet() -> Html {
-    // The first tab has its name from the protocol.
+    // The name of the log tab depends on the protocol.
     let store = &use_store(Watch::topics(Topics::DIALS).and_view());
     let is_open = store.read_view(|view| view.drawer == Some(Drawer::Sheet));
     let toggle = store.action(ViewChange::Drawer((!is_open).then_some(Drawer::Sheet)));

@@ -1,4 +1,4 @@
-//! The keyboard commands that work anywhere on the page, except while somebody types.
+//! Global keyboard shortcuts, which are disabled while the user is typing.
 
 use crate::browser::{focus, fullscreen};
 use crate::store::{Dialog, SPEEDS, Store, ViewChange};
@@ -8,7 +8,7 @@ use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 
-/// Listens to the keyboard until dropped.
+/// Handles shortcuts until the returned listener is dropped.
 pub(crate) fn listen(store: &Store) -> Option<EventListener> {
     let document = web_sys::window()?.document()?;
     let store = store.clone();
@@ -27,7 +27,8 @@ pub(crate) fn listen(store: &Store) -> Option<EventListener> {
     Some(listener)
 }
 
-/// Whether a key is ours: not the browser's, not a text field's, not a dialog's, and not an arrow of a control.
+/// Returns whether a key press may be a shortcut, that is, not meant for the browser, a text field, a dialog or a
+/// control.
 pub(crate) fn is_free(store: &Store, event: &KeyboardEvent) -> bool {
     if event.ctrl_key() || event.meta_key() || event.alt_key() || event.is_composing() {
         return false;
@@ -50,7 +51,7 @@ pub(crate) fn is_free(store: &Store, event: &KeyboardEvent) -> bool {
     }
 }
 
-/// Does what a key stands for; false where it stands for nothing.
+/// Runs the shortcut for a key. Returns false if there is none.
 fn press(store: &Store, event: &KeyboardEvent) -> bool {
     let shift = event.shift_key();
     match event.key().as_str() {
@@ -60,7 +61,7 @@ fn press(store: &Store, event: &KeyboardEvent) -> bool {
         }
         "ArrowLeft" => travel(store, Direction::Back, shift),
         "ArrowRight" => travel(store, Direction::Forward, shift),
-        // Most browsers do that themselves.
+        // Most browsers leave full screen on Escape by themselves.
         "Escape" if fullscreen::leave().is_some() => {}
         "Escape" => store.update_view(ViewChange::Select(None)),
         "ArrowUp" | "ArrowDown" | "Home" | "End" => return walk(event).is_some(),
@@ -69,7 +70,7 @@ fn press(store: &Store, event: &KeyboardEvent) -> bool {
     true
 }
 
-/// Moves the focus to another line of the same list: a long one has one stop of the Tab key.
+/// Moves the focus to another row of the same list, since a long list has a single tab stop.
 fn walk(event: &KeyboardEvent) -> Option<()> {
     let line = event.target()?.dyn_into::<Element>().ok()?.closest("ol > li").ok()??;
     let other = match event.key().as_str() {
@@ -102,7 +103,7 @@ fn letter_command(store: &Store, letter: &str) -> bool {
     true
 }
 
-/// Crashes and boots the node that leads: the quickest way to another election.
+/// Crashes and restarts the leader, which is the quickest way to trigger an election.
 fn restart_leader(store: &Store) {
     let scene = store.read(|session| session.scene());
     let leader = scene.cards.iter().find(|card| card.emphasis == Emphasis::Strong);

@@ -1,4 +1,4 @@
-//! The panels: what each is called and holds, and the tabs that choose among them.
+//! The side panels: their titles, their contents and the tabs that switch between them.
 
 use crate::panels::feed::Feed;
 use crate::panels::story::Story;
@@ -8,11 +8,11 @@ use crate::ui::tabs::{TabRow, tabs};
 use consistory_session::Selection;
 use yew::prelude::*;
 
-/// The views that the tabs of the side panel choose among.
+/// The tabs of the side panel.
 const VIEWS: [Panel; 7] =
     [Panel::Log, Panel::Diagram, Panel::Messages, Panel::History, Panel::Rules, Panel::Compare, Panel::Parameters];
 
-/// The visible name of a panel.
+/// Returns the key of a panel's title.
 fn panel_word(store: &Store, panel: Panel) -> &'static str {
     match panel {
         Panel::Story => "panel.story",
@@ -29,7 +29,7 @@ fn panel_word(store: &Store, panel: Panel) -> &'static str {
     }
 }
 
-/// A panel's content.
+/// Renders a panel's content.
 pub(crate) fn panel_content(panel: Panel) -> Html {
     match panel {
         Panel::Story => html! { <Story /> },
@@ -46,7 +46,8 @@ pub(crate) fn panel_content(panel: Panel) -> Html {
     }
 }
 
-/// Tabs that choose among panels, and open that drawer if there is one. Who draws them reads the view.
+/// Renders tabs that switch between `panels`. Selecting a tab also opens `drawer`, if given. The caller must watch the
+/// view.
 pub(crate) fn panel_tabs(
     store: &Store,
     id: &'static str,
@@ -55,7 +56,7 @@ pub(crate) fn panel_tabs(
     opened: Option<Drawer>,
 ) -> Html {
     let panel = store.read_view(|view| view.panel);
-    // Panels that have a place of their own leave the tabs as they were at first.
+    // If the current panel is shown elsewhere, select the first tab.
     let selected = panels.iter().position(|tab| *tab == panel).unwrap_or(0);
     let titles = panels.iter().map(|tab| store.word(panel_word(store, *tab))).collect();
     let on_select = store.callback(move |store, position: usize| {
@@ -70,23 +71,23 @@ pub(crate) fn panel_tabs(
     tabs(&row, &on_select, panel_content(panels[selected]))
 }
 
-/// What the tabs of the side panel are called in ids.
+/// The prefix of the element ids of the side panel's tabs.
 const VIEWS_ID: &str = "views";
 
-/// Where the side panel says what is selected.
+/// Where the side panel shows the inspector.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Details {
-    /// Nothing is.
+    /// Nothing is selected.
     #[default]
     Nowhere,
-    /// At the top, where they are seen.
+    /// At the top, where it is most visible.
     Above,
-    /// Below the view in which it was selected: what somebody presses stays where it is.
+    /// Below the tab panel in which the selection was made, so that the clicked element does not move.
     Below,
 }
 
 impl Details {
-    /// Of a selection that has just been made.
+    /// Returns the position for a selection that has just been made.
     pub(crate) fn of(selection: Option<Selection>) -> Self {
         let focused =
             || web_sys::window()?.document()?.active_element()?.closest(&format!("#{VIEWS_ID}-panel")).ok()?;
@@ -98,7 +99,7 @@ impl Details {
     }
 }
 
-/// What is selected, one of the views, and the checks.
+/// Renders the inspector, the tabbed panels and the checks.
 pub(crate) fn side_panel(store: &Store, details: Details) -> Html {
     let inspector_at = |here: Details| if here == details { panel_content(Panel::Inspector) } else { Html::default() };
     html! {

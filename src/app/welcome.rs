@@ -1,4 +1,4 @@
-//! The first visit: three things to do, each ticked once it is so, whatever the run is about.
+//! Onboarding: three things to try, each ticked once it has happened, in any run.
 
 use crate::browser::url::{fragment, is_shared};
 use crate::store::Store;
@@ -20,7 +20,7 @@ struct Progress {
 }
 
 impl Progress {
-    /// Ticks what has happened.
+    /// Marks the steps that have happened in this scene.
     fn update(&mut self, scene: &Scene, are_equals: bool) {
         let leads = scene.cards.iter().find(|card| card.emphasis == Emphasis::Strong && card.status == Status::Up);
         self.leader = leads.map(|card| card.id).or(self.leader);
@@ -55,7 +55,7 @@ pub(crate) fn WelcomeSteps() -> Html {
     if store.settings().welcome != Welcome::Start || is_another && is_shared(&fragment()) {
         return icon_button(store, Icon::Close, "start.hide", close);
     }
-    // Where nodes keep no log, mostly nobody leads.
+    // Protocols without a log usually have no leader.
     let are_equals = store.read(|session| session.held().is_some());
     let mut progress = progress.borrow_mut();
     progress.update(&store.read(|session| session.scene()), are_equals);
@@ -75,7 +75,7 @@ pub(crate) fn WelcomeSteps() -> Html {
     }
 }
 
-/// One of them: its number, or a tick; its sentence shows while it is the next.
+/// Renders a step as its number or a tick. Only the next step shows its sentence.
 fn step(store: &Store, place: usize, sentence: &Text, is_done: bool, is_next: bool) -> Html {
     html! {
         <li key={place} class={classes!("welcome-step", is_next.then_some("welcome-now"))} aria-current={is_next.then_some("step")}>

@@ -1,5 +1,7 @@
-//! The focus never falls to the page's body: where the element that has it goes away, its neighbour gets it, or what had
-//! it before, or the stage. So does whatever closes a dialog, a drawer or a notice, or lets a message arrive.
+//! Keeps the keyboard focus from falling back to the document body.
+//!
+//! When the focused element is removed, for example because a dialog closes or a message arrives, the focus moves to
+//! its neighbour, to a previously focused element or to the main region.
 
 use gloo::events::EventListener;
 use std::cell::RefCell;
@@ -8,10 +10,10 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Document, Element, HtmlElement, MutationObserver, MutationObserverInit};
 
-/// How many elements are remembered that had the focus.
+/// The maximum length of the focus history.
 const TRAIL_MAX: usize = 8;
 
-/// What the Tab key stops at.
+/// Selects the elements in the tab order.
 const STOPS: &str = "a[href], button:not([tabindex='-1']), input, select, textarea, summary, [tabindex='0']";
 
 /// An element that had the focus.
@@ -23,7 +25,7 @@ struct FocusRecord {
 }
 
 thread_local! {
-    /// Who had the focus, the last one last; empty after somebody has let go of it.
+    /// The recently focused elements, newest last. Cleared when the user deliberately blurs the focused element.
     static TRAIL: RefCell<Vec<FocusRecord>> = const { RefCell::new(Vec::new()) };
 }
 
@@ -40,10 +42,10 @@ impl Drop for FocusKeeper {
     }
 }
 
-/// Remembers who has the focus, and watches what is taken away.
+/// Starts to record the focus history and to watch for removed elements.
 pub(crate) fn listen() -> Option<FocusKeeper> {
     let document = web_sys::window()?.document()?;
-    // Before the next frame is shown: what draws the page may go on for longer.
+    // Restore the focus before the next paint, because rendering may go on for longer.
     let seen = Closure::<dyn Fn()>::new(keep);
     let watch = MutationObserver::new(seen.as_ref().unchecked_ref()).ok()?;
     let of = MutationObserverInit::new();
@@ -58,7 +60,7 @@ pub(crate) fn listen() -> Option<FocusKeeper> {
         remember(element);
     });
     let lost = EventListener::new(&document, "focusout", |_| {
-        // Some browsers tell it of an element that is just being taken away. That is over before this goes on.
+        // Some browsers fire this event while an element is being removed. The removal completes before this task runs.
         spawn_local(async {
             let is_let_go = TRAIL.with_borrow(|trail| trail.last().is_some_and(|place| place.element.is_connected()));
             if is_let_go && web_sys::window().and_then(|window| window.document()).is_some_and(|page| is_nowhere(&page))
@@ -85,7 +87,7 @@ fn remember(element: Element) {
     });
 }
 
-/// Gives the focus to somebody, if the element that had it is gone.
+/// Moves the focus to a fallback element if the focused one has been removed.
 fn keep() {
     if TRAIL.with_borrow(|trail| trail.last().is_none_or(|place| place.element.is_connected())) {
         return;
@@ -103,20 +105,20 @@ fn keep() {
             return;
         }
     }
-    // No button: the key that closed a dialog would press it.
+    // Do not fall back to a button: the key that closed a dialog would activate it.
     if let Some(stage) = document.query_selector("main").ok().flatten() {
-        // Where that fails, the focus stays where it fell.
+        // If this fails, the focus stays on the body.
         let _ = stage.set_attribute("tabindex", "-1");
         set(Some(stage));
     }
 }
 
-/// Whether nothing has the focus.
+/// Returns whether no element has the focus.
 fn is_nowhere(document: &Document) -> bool {
     document.active_element().is_none_or(|element| element.dyn_ref::<HtmlElement>() == document.body().as_ref())
 }
 
-/// What stands where an element was, or before it.
+/// Returns the tab stop that now occupies a removed element's position, or the one before it.
 fn neighbour(place: &FocusRecord) -> Option<Element> {
     let children = place.parent.as_ref().filter(|parent| parent.is_connected())?.children();
     let near = [Some(place.position), place.position.checked_sub(1)];
@@ -125,10 +127,10 @@ fn neighbour(place: &FocusRecord) -> Option<Element> {
     })
 }
 
-/// Moves the focus to an element, if it can have it.
+/// Focuses an element, if it is focusable.
 pub(crate) fn set(element: Option<Element>) {
     if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
-        // An element that cannot have the focus leaves it where it is.
+        // If the element is not focusable, the focus does not move.
         let _ = element.focus();
     }
 }

@@ -1,16 +1,16 @@
-//! The whole screen for the run: stage and controls alone, as on a slide.
+//! Full-screen mode, which shows only the cluster view and its controls.
 
 use js_sys::{Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::Document;
 
-/// The document, where it may have the whole screen: not on an iPhone, nor in a frame that its host does not allow it.
+/// Returns the document if it may enter full screen. It may not on an iPhone, or in an iframe without permission.
 fn document() -> Option<Document> {
     web_sys::window()?.document().filter(Document::fullscreen_enabled)
 }
 
-/// Gives the whole screen back; `None` where the page does not have it.
+/// Exits full screen. Returns `None` if the page is not in full screen.
 pub(crate) fn leave() -> Option<()> {
     let document = document()?;
     document.fullscreen_element()?;
@@ -18,7 +18,7 @@ pub(crate) fn leave() -> Option<()> {
     Some(())
 }
 
-/// Takes the whole screen, or gives it back; `None` where that cannot be.
+/// Enters or exits full screen. Returns `None` if full screen is unavailable.
 pub(crate) fn toggle() -> Option<()> {
     leave().or_else(take)
 }
@@ -28,7 +28,7 @@ fn take() -> Option<()> {
     let ask: Function = Reflect::get(&root, &JsValue::from_str("requestFullscreen")).ok()?.dyn_into().ok()?;
     let asked = Promise::resolve(&ask.call0(&root).ok()?);
     spawn_local(async move {
-        // Where the browser refuses, the page stays as it is.
+        // If the browser refuses, nothing changes.
         let _ = JsFuture::from(asked).await;
     });
     Some(())

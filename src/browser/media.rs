@@ -41,7 +41,7 @@ pub(crate) fn font_scale() -> f64 {
     size.map_or(1.0, |size| (size.floor() / USUAL).clamp(0.75, 3.0))
 }
 
-/// Whether a media query matches now.
+/// Returns whether a media query currently matches.
 pub(crate) fn matches_media(window: &Window, media: &str) -> bool {
     let list = window.match_media(media).ok().flatten();
     list.is_some_and(|list| list.matches())

@@ -1,4 +1,4 @@
-//! How every menu behaves: it opens at the present item where it was left, keys move in it, and the focus goes back.
+//! Behaviour shared by all menus: scroll restoration, keyboard navigation and returning the focus on close.
 
 use super::focus;
 use gloo::events::{EventListener, EventListenerOptions};
@@ -7,24 +7,24 @@ use std::cell::RefCell;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, Event, HtmlElement, KeyboardEvent};
 
-/// Letters belong together that are typed within this time, in milliseconds.
+/// The maximum pause between the keystrokes of one type-ahead search, in milliseconds.
 const TYPING_MS: f64 = 700.0;
 
-/// What was typed to find an item, and when.
+/// The type-ahead search: the typed prefix and the time of the last keystroke.
 #[derive(Default)]
 struct Typed {
     letters: String,
     at: f64,
 }
 
-/// Listens to the menus that are there and to come, as long as the page lasts.
+/// Handles the events of all current and future menus, for the lifetime of the page.
 pub(crate) fn listen() {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
-    // Menus tell of these to themselves only; on the way down they pass the document.
+    // Toggle events do not bubble, so they are captured.
     let options = EventListenerOptions::run_in_capture_phase();
     let left = EventListener::new_with_options(&document, "beforetoggle", options, |event| {
         if let Some(menu) = menu_of(event).filter(|_| !is_opening(event)) {
-            // Hidden, it forgets.
+            // A hidden element loses its scroll position, so save it.
             let _ = Reflect::set(&menu, &JsValue::from_str("left"), &JsValue::from(menu.scroll_top()));
         }
     });
@@ -53,7 +53,7 @@ fn menu_of(event: &Event) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok().filter(|menu| menu.class_list().contains("menu"))
 }
 
-/// Whether a popover tells that it opens, not that it closes.
+/// Returns whether a toggle event opens the popover.
 pub(crate) fn is_opening(event: &Event) -> bool {
     let state = Reflect::get(event, &JsValue::from_str("newState")).ok();
     state.and_then(|state| state.as_string()).is_some_and(|state| state == "open")
@@ -64,27 +64,27 @@ fn items(menu: &Element) -> Vec<HtmlElement> {
     (0..found.length()).filter_map(|place| found.get(place)?.dyn_into().ok()).collect()
 }
 
-/// Brings a menu to where it was left, and the present item into view.
+/// Restores a menu's scroll position and focuses its current item.
 pub(crate) fn show(menu: &Element) {
     let left = Reflect::get(menu, &JsValue::from_str("left")).ok().and_then(|left| left.as_f64());
     #[expect(clippy::cast_possible_truncation, reason = "it was a whole number")]
     menu.set_scroll_top(left.unwrap_or(0.0) as i32);
     let current = menu.query_selector("[aria-current]").ok().flatten();
-    // Focusing scrolls as little as it takes.
+    // Focusing scrolls the item into view by the shortest distance.
     focus::set(current.or_else(|| items(menu).into_iter().next().map(Into::into)));
 }
 
-/// The same of one whose items came after it was opened.
+/// Calls [`show`] if the menu is open. For menus whose items arrive after they were opened.
 pub(crate) fn show_if_open(id: &str) {
     let menu =
         web_sys::window().and_then(|window| window.document()).and_then(|document| document.get_element_by_id(id));
-    // A closed one has no size.
+    // A closed menu has no height.
     if let Some(menu) = menu.filter(|menu| menu.client_height() > 0) {
         show(&menu);
     }
 }
 
-/// Gives the focus to the button of a menu, unless it went elsewhere.
+/// Returns the focus to a menu's button, unless it has moved elsewhere.
 fn give_back(document: &Document, menu: &Element) {
     let active = document.active_element();
     let is_lost = active.is_none_or(|active| active.tag_name() == "BODY" || menu.contains(Some(&active)));
@@ -94,7 +94,7 @@ fn give_back(document: &Document, menu: &Element) {
     }
 }
 
-/// Moves the focus to another item of the menu that a key was pressed in.
+/// Moves the focus within a menu in response to a key. Returns `None` if the key is not handled.
 fn press(event: &KeyboardEvent, typed: &mut Typed) -> Option<()> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let menu = target.closest(".menu[popover]").ok()??;
@@ -123,7 +123,7 @@ fn press(event: &KeyboardEvent, typed: &mut Typed) -> Option<()> {
 }
 
 impl Typed {
-    /// The next item that begins with what was typed.
+    /// Appends a key to the prefix, and returns the index of the next item that starts with it.
     fn find(&mut self, key: &str, items: &[HtmlElement], here: usize) -> Option<usize> {
         let now = Date::now();
         if now - self.at > TYPING_MS {
@@ -135,7 +135,7 @@ impl Typed {
             let text = items.get(*place).and_then(|item| item.text_content()).unwrap_or_default();
             text.trim().to_lowercase().starts_with(&self.letters)
         };
-        // The first letter leads on, the others may mean the same item.
+        // The first letter searches from the next item; further letters may still match the current one.
         let first = here + usize::from(self.letters == key.to_lowercase());
         (first..items.len()).chain(0..first).find(begins)
     }

@@ -1,9 +1,9 @@
-//! The styles of what is loaded later, which come with it.
+//! The style sheets of lazily loaded components, which are downloaded with their code.
 
 use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// Each is as if it stood behind the page's own.
+/// These apply after the page's own style sheet.
 const SHEETS: [&str; 4] = [
     include_str!("../../styles/later.css"),
     include_str!("../../styles/versus.css"),
@@ -11,13 +11,13 @@ const SHEETS: [&str; 4] = [
     include_str!("../../styles/print.css"),
 ];
 
-/// Puts them on the page. As elements a strict content security policy would forbid them.
+/// Installs the sheets as adopted style sheets, because a strict content security policy forbids `<style>` elements.
 pub(crate) fn install() -> Option<()> {
     let window = web_sys::window()?;
     let document = window.document()?;
     let make: Function = Reflect::get(&window, &JsValue::from_str("CSSStyleSheet")).ok()?.dyn_into().ok()?;
     let worn: Array = Reflect::get(&document, &JsValue::from_str("adoptedStyleSheets")).ok()?.unchecked_into();
-    // In some browsers the menus have brought a sheet of their own.
+    // In some browsers the popover polyfill has already adopted a sheet.
     if worn.length() as usize >= SHEETS.len() {
         return Some(());
     }

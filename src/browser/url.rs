@@ -1,10 +1,10 @@
-//! The address: which run it names, and the browser's history.
+//! The page's URL and the browser history.
 
 use std::cell::RefCell;
 use wasm_bindgen::JsValue;
 use web_sys::{UrlSearchParams, Window};
 
-/// The run that the address names: its hash, or the value of `?s=` where a chat application cut the hash off.
+/// Returns the fragment that names the run, or the value of `?s=` for chat applications that strip fragments.
 pub(crate) fn fragment() -> String {
     let Some(window) = web_sys::window() else {
         return String::new();
@@ -16,24 +16,24 @@ pub(crate) fn fragment() -> String {
     query(&window).and_then(|query| query.get("s")).unwrap_or_default()
 }
 
-/// Whether the address names a moment that somebody shared, rather than a fresh run.
+/// Returns whether a fragment names a shared moment of a run rather than a fresh run.
 pub(crate) fn is_shared(fragment: &str) -> bool {
     let is_gallery = fragment.starts_with("#/p/") || fragment.starts_with("#/vs/");
     let names_a_time = fragment.contains("?t=") || fragment.contains("&t=");
     !fragment.is_empty() && (!is_gallery || names_a_time)
 }
 
-/// Whether the address asks that nothing plays by itself.
+/// Returns whether the URL disables autoplay.
 pub(crate) fn is_autoplay_off() -> bool {
     value("autoplay").is_some_and(|value| is_no(&value))
 }
 
-/// What the address asks for under that name; nothing where it says no.
+/// Returns a query parameter, or `None` if it is absent, `0` or `false`.
 pub(crate) fn param(name: &str) -> Option<String> {
     value(name).filter(|value| !is_no(value))
 }
 
-/// Has the address ask for something from now on, or no longer; `None` where nothing was written.
+/// Sets or removes a query parameter. Returns `None` if the URL was not changed.
 pub(crate) fn set_param(name: &str, wanted: Option<&str>) -> Option<()> {
     let window = web_sys::window().filter(|_| value(name).as_deref() != wanted)?;
     let (url, history) = (web_sys::Url::new(&window.location().href().ok()?).ok()?, window.history().ok()?);
@@ -52,41 +52,43 @@ fn is_no(value: &str) -> bool {
     value == "0" || value == "false"
 }
 
-/// Whether the address asks that a run goes on by itself where its story stops it: nobody is there to press anything.
+/// Returns whether the URL asks for unattended playback, which resumes by itself after each narration line.
 pub(crate) fn is_autoplay_on() -> bool {
     param("autoplay").is_some()
 }
 
-/// What this page has written into the present entry of the history: the key of a run that the device keeps.
+/// Returns the state of the current history entry, which is the key of a run in local storage.
 pub(crate) fn history_key() -> Option<String> {
     web_sys::window()?.history().ok()?.state().ok()?.as_string()
 }
 
-/// The part of the address that names a run.
+/// Returns the URL's hash, including the `#`.
 pub(crate) fn hash() -> String {
     web_sys::window().and_then(|window| window.location().hash().ok()).unwrap_or_default()
 }
 
-/// The address bar, as far as the page has written or read it.
+/// The address bar, with the fragment that the page last wrote or read.
 pub(crate) struct AddressBar {
     known: RefCell<String>,
-    /// Inside another page the history is that page's.
+    /// False in an iframe, whose history belongs to the host page.
     is_free: bool,
 }
 
 impl AddressBar {
-    /// The address that the page was opened with.
+    /// Starts from the current URL.
     pub(crate) fn new(is_free: bool) -> Self {
         Self { known: RefCell::new(hash()), is_free }
     }
 
-    /// Whether the page may write there at all.
+    /// Returns whether the page may change the URL.
     pub(crate) fn is_free(&self) -> bool {
         self.is_free
     }
 
-    /// Puts a fragment into the address bar, with a new entry in the history if it is another run's. False where that
-    /// cannot be, or somebody has just gone elsewhere: what is there will be opened.
+    /// Writes a fragment to the URL, in a new history entry if `is_new_run`.
+    ///
+    /// Returns false if that is not possible, or if the user has just navigated to another fragment, which is about to
+    /// be opened.
     pub(crate) fn write(&self, fragment: &str, key: Option<&str>, is_another: bool) -> bool {
         let before = hash();
         if !self.is_free || *self.known.borrow() != before {
@@ -97,7 +99,7 @@ impl AddressBar {
         };
         let key = key.map_or(JsValue::NULL, JsValue::from_str);
         let url = Some(if fragment.starts_with('#') { fragment } else { "#" });
-        // A sandbox may forbid it; then the address stays as it was, and the run is open all the same.
+        // A sandbox may forbid this. The URL then stays unchanged, but the run is still open.
         let written = if is_another && before != fragment {
             history.push_state_with_url(&key, "", url)
         } else {
@@ -107,13 +109,13 @@ impl AddressBar {
         written.is_ok()
     }
 
-    /// Takes what the address bar shows as known.
+    /// Accepts the current fragment as known, which allows writes again after a navigation.
     pub(crate) fn read(&self) {
         self.known.replace(hash());
     }
 }
 
-/// The query of the address.
+/// Returns the URL's query parameters.
 pub(crate) fn query(window: &Window) -> Option<UrlSearchParams> {
     let search = window.location().search().ok()?;
     UrlSearchParams::new_with_str(&search).ok()

@@ -1,5 +1,5 @@
-//! The few canvas calls that are made for every message of every frame, with texts and colours that cross into
-//! JavaScript once instead of each time.
+//! Canvas calls that are made for every message in every frame. Strings and colours are passed as JavaScript values, so
+//! they are converted only once.
 
 use consistory_scene::Shape;
 use core::f64::consts::{FRAC_PI_2, TAU};
@@ -8,25 +8,25 @@ use web_sys::CanvasRenderingContext2d;
 
 #[wasm_bindgen]
 extern "C" {
-    /// A canvas context whose styles and texts are values that JavaScript already has.
+    /// A 2D canvas context whose methods take JavaScript values instead of Rust strings.
     pub(crate) type Ink;
 
-    /// The colour of what is filled.
+    /// Sets the fill colour.
     #[wasm_bindgen(method, setter, structural, js_name = fillStyle)]
     pub(crate) fn set_fill(this: &Ink, colour: &JsValue);
 
-    /// The colour of what is stroked.
+    /// Sets the stroke colour.
     #[wasm_bindgen(method, setter, structural, js_name = strokeStyle)]
     pub(crate) fn set_stroke(this: &Ink, colour: &JsValue);
 
-    /// Writes a text.
+    /// Draws text.
     #[wasm_bindgen(method, structural, js_name = fillText)]
     pub(crate) fn write(this: &Ink, text: &JsValue, x: f64, y: f64);
 }
 
-/// Makes what follows be measured in CSS pixels, whatever was set before.
+/// Resets the transform so that one unit is one CSS pixel.
 pub(crate) fn magnify(context: &CanvasRenderingContext2d, density: f64) {
-    // They fail only for numbers that are none.
+    // These calls fail only for invalid numbers.
     let _ = context.reset_transform();
     let _ = context.scale(density, density);
 }
@@ -42,15 +42,15 @@ pub(crate) fn outline(context: &CanvasRenderingContext2d, shape: Shape, x: f64, 
 /// Adds a circle to the path.
 pub(crate) fn circle(context: &CanvasRenderingContext2d, x: f64, y: f64, radius: f64) {
     context.move_to(x + radius, y);
-    // It fails only for a negative radius.
+    // Fails only for a negative radius.
     let _ = context.arc(x, y, radius.max(0.0), 0.0, TAU);
 }
 
-/// Adds the part of a circle that is left, clockwise from 12 o'clock.
+/// Adds an arc that covers `fraction` of a circle, clockwise from 12 o'clock.
 pub(crate) fn sector(context: &CanvasRenderingContext2d, x: f64, y: f64, radius: f64, part: f64) {
     let start = -FRAC_PI_2;
     context.move_to(x, y - radius);
-    // It fails only for a negative radius.
+    // Fails only for a negative radius.
     let _ = context.arc(x, y, radius.max(0.0), start, start + TAU * part);
 }
 

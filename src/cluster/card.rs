@@ -12,26 +12,26 @@ use consistory_session::{Disk, EditCommand};
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Opens the menu of a node at the button that was pressed.
+/// Opens a node's menu next to the clicked button.
 type OnMore = Callback<(ProcessId, Element)>;
 
-/// How a card stands on the stage.
+/// The position and interaction state of a card.
 pub(crate) struct CardState {
-    /// Where it stands.
+    /// The bounding box.
     pub(crate) rect: Rect,
-    /// How much of it shows.
+    /// The level of detail.
     pub(crate) variant: Variant,
     /// Whether it is selected.
     pub(crate) selected: bool,
     /// Whether it is being dragged.
     pub(crate) dragged: bool,
-    /// Whether the Tab key stops at it.
+    /// Whether it is in the tab order.
     pub(crate) reachable: bool,
-    /// The width of the stage.
+    /// The width of the cluster view, in CSS pixels.
     pub(crate) room: f64,
 }
 
-/// A node as a card, with its buttons, the last of which opens the menu of everything else that can be done to it.
+/// Renders a node's card with its action buttons. The last button opens the menu of further actions.
 pub(crate) fn node_card(store: &Store, card: &Card, shown: &CardState, on_more: &OnMore) -> Html {
     let CardState { rect, variant, .. } = shown;
     let (look, face) = face(store, card, *variant);
@@ -59,16 +59,16 @@ pub(crate) fn node_card(store: &Store, card: &Card, shown: &CardState, on_more: 
     }
 }
 
-/// A card that is only looked at, as in the lens of a crowd.
+/// Renders a non-interactive card, as in the zoomed view of a large cluster.
 pub(crate) fn sketch(store: &Store, card: &Card, shown: (Rect, Variant), more: Option<&'static str>) -> Html {
     let (look, face) = face(store, card, shown.1);
     html! { <div key={card.id.0} class={classes!(look, more)} ~style={style_of(shown.0)}>{ face }</div> }
 }
 
-/// The classes of a card, and what is on it.
+/// Returns a card's classes and content.
 fn face(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
     let (role, badge) = (role(store, card), store.text(&card.badge));
-    // Strong roles are written in bold letters.
+    // Strong roles are bold, and so wider.
     let length = [&card.name, &role, &badge].into_iter().map(|words| letters(words)).sum::<u32>();
     let length = length + u32::from(card.emphasis == Emphasis::Strong);
     let class = classes!(
@@ -116,19 +116,20 @@ fn face(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
     (class, face)
 }
 
-/// How many letters of a node's name, role and badge have room beside each other; with more, the role has a line of its own.
+/// The maximum combined length of name, role and badge on one line. Beyond it, the role gets its own line.
 const BESIDE_MAX: u32 = 17;
 
-/// On the smallest cards a badge of more letters changes places with the role.
+/// On the smallest cards, a longer badge swaps places with the role.
 const BADGE_MAX: u32 = 8;
 
-/// There a role of more letters may take two lines, and with them the room of the log.
+/// On the smallest cards, a longer role may wrap into the space of the log.
 const LINE_MAX: u32 = 9;
 
-/// Half of the width that the buttons of a card may take.
+/// Half the maximum width of a card's buttons, in CSS pixels.
 const ACTIONS_HALF: f64 = 116.0;
 
-/// The classes of a card's buttons: below it at the top of the stage, and from edge to edge with it at the sides.
+/// Returns the classes that keep a card's buttons in view: below the card near the top, and flush with it near the
+/// sides.
 fn class_of_actions(rect: Rect, room: f64) -> Classes {
     let side = if rect.centre.x < ACTIONS_HALF {
         "card-actions-start"
@@ -140,7 +141,7 @@ fn class_of_actions(rect: Rect, room: f64) -> Classes {
     classes!("card-actions", (rect.top() < 60.0).then_some("card-actions-below"), side)
 }
 
-/// Edits, and gives the focus to the card: the button may be another one, or gone, after the edit.
+/// Returns a click handler that applies an edit. It focuses the card first, because the edit may replace the button.
 fn act(store: &Store, edit: EditCommand) -> Callback<MouseEvent> {
     store.callback(move |store, event: MouseEvent| {
         let button = event.target_dyn_into::<Element>();
@@ -149,7 +150,7 @@ fn act(store: &Store, edit: EditCommand) -> Callback<MouseEvent> {
     })
 }
 
-/// The buttons of a card.
+/// Renders a card's buttons.
 fn actions(store: &Store, id: ProcessId, status: Status, on_more: &OnMore) -> Html {
     let edits: &[(&'static str, EditCommand)] = match status {
         Status::Up => &[
@@ -200,7 +201,7 @@ fn summary(store: &Store, card: &Card) -> String {
     summary
 }
 
-/// The role, or why there is none at the moment.
+/// Returns the node's role, or its status if it is crashed or paused.
 fn role(store: &Store, card: &Card) -> String {
     match card.status {
         Status::Up | Status::Absent => store.text(&card.role),
@@ -248,7 +249,7 @@ fn strip(store: &Store, strip: &Strip, variant: Variant) -> Html {
     }
 }
 
-/// The same where there is no room for labels: a stripe a cell, along the card's lower edge.
+/// Renders a strip without labels, as one stripe per cell along the card's bottom edge.
 fn ribbon(strip: &Strip) -> Html {
     html! {
         <div class="card-ribbon">
@@ -259,7 +260,7 @@ fn ribbon(strip: &Strip) -> Html {
     }
 }
 
-/// How many of the last cells have room beside the number of those that have none.
+/// Returns how many trailing cells fit next to the count of hidden ones.
 fn last_that_fit(strip: &Strip, before: usize, variant: Variant) -> usize {
     let Cells { room, least, letter, around, gap } = variant.cells();
     let width = |label: &str| least.max(around + letter * letters(label)) + gap;
@@ -282,7 +283,7 @@ fn count(number: usize) -> Arg {
     Arg::Number(i64::try_from(number).unwrap_or(i64::MAX))
 }
 
-/// A cell, with what it holds as its title.
+/// Renders a cell, with its content as the tooltip.
 pub(crate) fn cell(store: &Store, cell: &Cell) -> Html {
     let class = classes!(
         "cell",
@@ -314,7 +315,7 @@ fn foot(store: &Store, card: &Card) -> Html {
     }
 }
 
-/// What is wrong with the node's clock, processor and disk: its class, what it means, and how it is written.
+/// Returns the node's clock, processor and disk faults, each as an element key, the key of its explanation and a label.
 pub(crate) fn signs(store: &Store, health: Health) -> Vec<(&'static str, &'static str, String)> {
     let Health { skew_ppm, jumped, slow, slow_disk } = health;
     let set = if jumped < 0 { "stage.set-back" } else { "stage.set-forward" };
@@ -343,23 +344,23 @@ fn health(store: &Store, health: Health) -> Html {
 }
 
 fn skew(ppm: i32) -> String {
-    // Whole percents but for links and scenarios that say otherwise.
+    // Only links and scenarios can set a fractional percentage.
     let (sign, ppm) = (if ppm < 0 { '-' } else { '+' }, ppm.unsigned_abs());
     let (percent, rest) = (ppm / 10_000, ppm % 10_000);
     if rest == 0 { format!("{sign}{percent}%") } else { format!("{sign}{percent}.{rest:04}%") }
 }
 
-/// A bar with a tick at its limit, in the tone of that class or of what is around it.
+/// Renders a bar with a tick at its limit. Without a `tone` class, it inherits its colour.
 pub(crate) fn gauge(store: &Store, gauge: &Gauge, tone: Option<&'static str>) -> Html {
     let ([filled, tick], title) = (gauge.percents(), store.text(&gauge.says));
     let style = format!("--filled:{filled}%;--tick:{tick}%");
     html! { <span class={classes!("gauge", tone)} ~style={style} role="img" aria-label={title.clone()} {title}></span> }
 }
 
-/// More dots than these are a gauge.
+/// The maximum number of dots. Larger totals are shown as a gauge.
 const DOTS_MAX: u16 = 9;
 
-/// Dots that fill toward the mark after the quorum.
+/// Renders progress towards a quorum as dots, with a mark after the quorum size.
 pub(crate) fn quorum(store: &Store, dots: Dots) -> Html {
     let title = Text::key("stage.dots")
         .with("have", Arg::Number(i64::from(dots.have)))

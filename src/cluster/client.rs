@@ -1,4 +1,4 @@
-//! A client outside the ring, with its last operations.
+//! The chip that shows a client and its latest operations.
 
 use super::geometry::{Plan, style_of};
 use super::variant::Variant;
@@ -9,16 +9,17 @@ use consistory_scene::{Arg, Client, ClientOperation, OperationState, Rect, Text}
 use consistory_session::{EditCommand, Selection};
 use yew::prelude::*;
 
-/// A chip lower than that shows the name and how its last operation stands, in CSS pixels of usual letters.
+/// A chip below this height shows only the name and the state of the last operation. In unscaled CSS pixels.
 const SMALL: f64 = 50.0;
 
-/// A chip narrower than that has less of a margin, in the same unit.
+/// A chip below this width has less padding. In unscaled CSS pixels.
 const NARROW: f64 = 130.0;
-/// In the same unit: the width of a letter, and what is around an operation, with its mark, on narrow chips and on others.
+/// The width of a character, and the space that padding and the state symbol take on narrow and on regular chips. In
+/// unscaled CSS pixels.
 const LETTER: f64 = 6.2;
 const AROUND: (f64, f64) = (24.0, 32.0);
 
-/// A client, what it waits for and whom it asks, and who has answered.
+/// Renders a client with its latest operations and the servers that handle them.
 pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, plan: &Plan, selected: bool) -> Html {
     let (variant, now) = (plan.variant, store.read(|session| session.now()));
     let small = rect.height < SMALL * plan.scale;
@@ -70,7 +71,7 @@ pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, plan: &Pla
     }
 }
 
-/// The client with its last operation, and whom it asks or who has answered.
+/// Returns the accessible name: the client, its last operation and that operation's state.
 fn summary(store: &Store, client: &Client) -> String {
     if client.is_absent {
         return [client.name.as_str(), &store.word("kernel.status.absent")].join(", ");
@@ -83,7 +84,7 @@ fn summary(store: &Store, client: &Client) -> String {
     store.text(&summary)
 }
 
-/// How an operation stands, in words.
+/// Describes the state of an operation.
 fn standing(store: &Store, operation: &ClientOperation) -> String {
     let with = |key| {
         let server = operation.server.map(|server| Arg::Plain(store.process_name(server)));
@@ -106,7 +107,7 @@ fn line(store: &Store, operation: &ClientOperation, now: Time, variant: Variant,
         let waited = milliseconds(store.language(), now.saturating_sub(operation.invoked_at));
         store.text(&Text::key("stage.waiting").with("asks", Arg::Plain(said.clone())).with("time", Arg::Plain(waited)))
     };
-    // What stands beside it: as much as leaves room for the operation itself.
+    // Show the longest detail that leaves room for the operation's label.
     let beside = match operation.state {
         OperationState::Pending => [is_roomy.then(waited), Some(said.clone())],
         OperationState::Unknown | OperationState::Failed => [is_roomy.then(|| said.clone()), server],
@@ -125,7 +126,7 @@ fn line(store: &Store, operation: &ClientOperation, now: Time, variant: Variant,
     }
 }
 
-/// A list that has no room for all of its letters ends with its last part that has.
+/// Truncates a comma-separated label after the last item that fits into `max_width` characters.
 fn whole_parts(label: &str, room: f64) -> String {
     let fits = |part: &str| f64::from(letters(part) + 1) <= room;
     if f64::from(letters(label)) <= room {
@@ -136,7 +137,7 @@ fn whole_parts(label: &str, room: f64) -> String {
     part.map_or_else(|| label.to_owned(), |part| [part, "…"].concat())
 }
 
-/// The sign of how an operation stands.
+/// Returns the symbol for an operation's state.
 pub(crate) fn mark(state: OperationState) -> &'static str {
     match state {
         OperationState::Pending => "…",
@@ -146,7 +147,7 @@ pub(crate) fn mark(state: OperationState) -> &'static str {
     }
 }
 
-/// The class that gives that sign its colour.
+/// Returns the CSS class for an operation's state.
 pub(crate) fn state_class(state: OperationState) -> &'static str {
     match state {
         OperationState::Pending => "operation-pending",

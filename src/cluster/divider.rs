@@ -1,4 +1,4 @@
-//! The button with which a finger, which otherwise scrolls the page, draws the next line.
+//! The button that makes the next touch drag draw a partition line instead of scrolling the page.
 
 use super::geometry::Plan;
 use super::gesture::Gesture;
@@ -12,7 +12,7 @@ use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
-/// The height of the button, and its width with the long word and with the short one, in CSS pixels of usual letters.
+/// The button's height, and its width with the long and the short label, in unscaled CSS pixels.
 const HEIGHT: f64 = 32.0;
 const WIDTHS: [(f64, &str); 2] = [(136.0, "stage.divide"), (64.0, "stage.divide-short")];
 
@@ -53,7 +53,7 @@ pub(crate) fn PartitionButton(PartitionButtonProps { plan, is_drawing }: &Partit
     let Some(word) = word.filter(|_| plan.cards.len() > 1) else { return Html::default() };
     let on = is_drawing.setter();
     let onclick = store.callback(move |store, event: MouseEvent| {
-        // Who presses it without a pointer divides by lists.
+        // Keyboard users cannot draw a line, so they get the faults dialog.
         if event.detail() == 0 && !is_on {
             store.update_view(ViewChange::Open(Dialog::Faults));
         } else {
@@ -64,7 +64,7 @@ pub(crate) fn PartitionButton(PartitionButtonProps { plan, is_drawing }: &Partit
     html! { <button type="button" class="button stage-divide" aria-label={name} {onclick}>{ store.word(word) }</button> }
 }
 
-/// A ring around a finger that rests: it closes while the finger waits, and stays as long as something is held.
+/// Renders the long-press ring around a finger. It closes during the press and stays while something is held.
 pub(crate) fn fingertip(gesture: Gesture) -> Html {
     let Gesture::Finger { start, holds, .. } = gesture else { return Html::default() };
     let class = if holds { "fingertip fingertip-holds" } else { "fingertip" };

@@ -1,4 +1,4 @@
-//! What lies under the messages: the ring, cut links, walls, and the line that somebody draws.
+//! The SVG layer below the messages: the ring, links, partitions and the line that the user is drawing.
 
 use super::divider::fingertip;
 use super::geometry::{MARGIN_TOP, Plan};
@@ -10,7 +10,7 @@ use consistory_scene::{Route, Scene};
 use consistory_session::Selection;
 use yew::prelude::*;
 
-/// The lowest layer of the stage: links that are cut one way or both, walls, and what a pointer draws.
+/// Renders the bottom layer of the cluster view.
 pub(crate) fn edges(
     plan: &Plan,
     scene: &Scene,
@@ -68,7 +68,7 @@ pub(crate) fn edges(
     }
 }
 
-/// The ring of hashes: a mark for each node with a line to its card, and the keys.
+/// Renders the hash ring: its keys, and a mark for each node with a line to its card.
 fn keys(plan: &Plan, scene: &Scene) -> Option<Html> {
     let figure = scene.key_ring.as_ref().filter(|_| plan.is_ring)?.figure(plan.ring, plan.cards.first()?.1)?;
     let number = |value: f64| format!("{value:.1}");
@@ -93,14 +93,15 @@ fn keys(plan: &Plan, scene: &Scene) -> Option<Html> {
     })
 }
 
-/// From each node to its neighbours, where not everybody is everybody's.
+/// Returns the path of the links between neighbours, for topologies that are not fully connected.
 fn links(plan: &Plan, pairs: &[(ProcessId, ProcessId)]) -> String {
     let middle = |id: ProcessId| plan.rect(id).map(|rect| at(rect.centre));
     let line = |(one, other): &(ProcessId, ProcessId)| Some(format!("M{}L{}", middle(*one)?, middle(*other)?));
     pairs.iter().filter_map(line).collect()
 }
 
-/// What waits at each node, all to one scale: the highest pile ends below the next row of cards.
+/// Returns the path of the work queued at each node, on a common scale at which no queue reaches the row of cards
+/// above.
 fn piles(plan: &Plan, scene: &Scene) -> String {
     let piled = || scene.cards.iter().zip(&plan.cards).filter(|(card, _)| !card.pile.is_empty());
     let mut unit = plan.scale;
@@ -123,7 +124,7 @@ fn piles(plan: &Plan, scene: &Scene) -> String {
     path
 }
 
-/// A link with a latency of its own, which stands beside it, nearer to the receiver: the other direction has its own.
+/// Renders a link with its own latency. The label is nearer the receiver, since the reverse link may have another.
 fn late(route: &Route, from: ProcessId, to: ProcessId, latency: &str) -> Html {
     let place = route.at(0.62);
     html! {
@@ -134,7 +135,7 @@ fn late(route: &Route, from: ProcessId, to: ProcessId, latency: &str) -> Html {
     }
 }
 
-/// A cut link: greyed, crossed in the middle, and with an arrow where the other direction still works.
+/// Renders a cut link with a cross in the middle, and with an arrow if the reverse direction still works.
 fn cut(route: &Route, from: ProcessId, to: ProcessId, one_way: bool) -> Html {
     let (middle, end) = (route.at(0.5), route.at(1.0));
     html! {
@@ -148,7 +149,7 @@ fn cut(route: &Route, from: ProcessId, to: ProcessId, one_way: bool) -> Html {
     }
 }
 
-/// The whole way of a link.
+/// Returns the SVG path of a route.
 pub(crate) fn path(route: &Route) -> String {
     format!("M{}Q{} {}", at(route.at(0.0)), at(route.control_between(0.0, 1.0)), at(route.at(1.0)))
 }
@@ -160,7 +161,7 @@ fn cross(at: Point) -> String {
     format!("M{}L{}M{}L{}", corner(left, top), corner(right, bottom), corner(right, top), corner(left, bottom))
 }
 
-/// The head of an arrow.
+/// Returns the SVG path of an arrowhead.
 pub(crate) fn arrow(before: Point, tip: Point) -> String {
     const LENGTH: f64 = 9.0;
     const HALF: f64 = 4.5;
@@ -173,7 +174,7 @@ pub(crate) fn arrow(before: Point, tip: Point) -> String {
     format!("M{}L{}L{}", at(left), at(tip), at(right))
 }
 
-/// A point of a path.
+/// Formats a point for an SVG path.
 fn at(point: Point) -> String {
     format!("{:.1} {:.1}", point.x, point.y)
 }

@@ -1,4 +1,4 @@
-//! Where cards and clients stand for a size of the stage, so that none overlap and none leave it.
+//! Lays out cards and clients so that they neither overlap nor leave the view.
 
 use super::placement::{Area, clients, grid, mini_width, rows, tiny_width};
 use super::variant::Variant;
@@ -7,79 +7,79 @@ use consistory_scene::layout::{self, Point};
 use consistory_scene::{Rect, Route, Scene};
 use std::cell::OnceCell;
 
-/// The style that puts an element there.
+/// Returns the inline style that positions an element at `rect`.
 pub(crate) fn style_of(rect: Rect) -> String {
     let (left, top, width, height) = (rect.left(), rect.top(), rect.width, rect.height);
-    // Not by a transform: what stands out of the element may then lie above the canvas, which lies above the element.
+    // A transform would create a stacking context, and the element's overflowing children could not rise above the
+    // canvas.
     format!("left:{left:.1}px;top:{top:.1}px;width:{width:.1}px;height:{height:.1}px")
 }
 
-/// Room at the stage's edge.
+/// The margin at the edges of the view.
 pub(crate) const MARGIN: f64 = 18.0;
-/// Room at the top, where the hint line is.
+/// The top margin, which holds the hint line.
 pub(crate) const MARGIN_TOP: f64 = 34.0;
-/// A stage lower than this has no hint line.
+/// The minimum height of a view with a hint line.
 pub(crate) const LOW: f64 = 420.0;
-/// A ring much wider than high no longer reads as one.
+/// The maximum aspect ratio of the ring. A flatter one no longer looks like a ring.
 const STRETCH_MAX: f64 = 1.6;
-/// But on a low stage it shows more than rows would.
+/// The maximum aspect ratio of the ring in a short view, where it still shows more than rows would.
 const STRETCH_LOW: f64 = 3.2;
-/// Clients stand beside the nodes where the stage is so many times as wide as high.
+/// The aspect ratio of the view above which clients are placed beside the nodes.
 const COLUMN_FROM: f64 = 1.35;
-/// Rows may be wider, and on a low stage much wider.
+/// The maximum aspect ratio of rows of cards. A short view may exceed it.
 const ROWS_STRETCH_MAX: f64 = 2.6;
-/// Roles are legible on cards of that part of the size of the smallest.
+/// The smallest scale of a [`Variant::Mini`] card at which its role is legible.
 const MINI_LEAST: f64 = 0.96;
-/// Room at the edge of a stage that is too small for a ring.
+/// The margin of a view that is too small for a ring.
 const MARGIN_SMALL: f64 = 6.0;
 
-/// Room for the button in the corner beside cards that fill such a stage.
+/// The width reserved for the corner button in a view that is too small for a ring.
 const CORNER: f64 = 32.0;
 
-/// Who stands where.
+/// The bounding boxes of processes.
 type Places = Vec<(ProcessId, Rect)>;
-/// Cards in a grid, as that part of the size of the smallest usual ones, and clients.
+/// A grid layout: the cards' scale relative to [`Variant::Mini`], their boxes and the clients' boxes.
 type GridLayout = (f64, Vec<Rect>, Places);
 
-/// Where everything that does not move stands.
+/// The layout of everything that does not move.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Plan {
-    /// The stage's width in CSS pixels.
+    /// The view's width in CSS pixels.
     pub(crate) width: f64,
-    /// The stage's height in CSS pixels.
+    /// The view's height in CSS pixels.
     pub(crate) height: f64,
-    /// How much larger than usual the reader has letters; everything on the stage grows with them.
+    /// The user's font size relative to the default. All lengths scale with it.
     pub(crate) scale: f64,
-    /// How much the cards show.
+    /// The cards' level of detail.
     pub(crate) variant: Variant,
-    /// The ring on which the cards stand, or the box of their rows.
+    /// The bounding box of the ring or of the rows of cards.
     pub(crate) ring: Rect,
-    /// Whether they stand on a ring.
+    /// Whether the cards are on a ring.
     pub(crate) is_ring: bool,
     /// Node cards in ring order.
     pub(crate) cards: Vec<(ProcessId, Rect)>,
     /// Clients.
     pub(crate) clients: Vec<(ProcessId, Rect)>,
-    /// Ways of messages from each process to each.
+    /// The message routes between all pairs of processes.
     routes: Routes,
     /// Nodes, then clients.
     ids: Vec<ProcessId>,
 }
 
-/// Ways by the positions of sender and receiver in `ids`, each laid when it is first asked for.
+/// Lazily computed routes, indexed by the positions of sender and receiver in `ids`.
 #[derive(Clone, Debug, Default)]
 struct Routes(Vec<OnceCell<Option<Route>>>);
 
 impl PartialEq for Routes {
-    /// They follow from the rest of a plan.
+    /// Routes are derived from the rest of the layout, so they never affect equality.
     fn eq(&self, _: &Self) -> bool {
         true
     }
 }
 
 impl Plan {
-    /// The plan for a stage of that size, with letters so many times as large as usual; the first variant of the cards that
-    /// fits.
+    /// Lays out a scene for a view size and font scale, with the largest card variant that fits.
     pub(crate) fn new(scene: &Scene, width: f64, height: f64, scale: f64) -> Self {
         let (inner_width, inner_height) = (width / scale, height / scale);
         let usual = inner_width > inner_height * COLUMN_FROM;
@@ -89,7 +89,7 @@ impl Plan {
             let mut plans = shapes.map(|shape| Self::with(scene, inner_width, inner_height, shape));
             plans.find(Self::fits)
         };
-        // A grid with roles says more than a ring without.
+        // A grid that shows roles is more useful than a ring that does not.
         let crowded = || Self::crowded(scene, inner_width, inner_height);
         let mut plan = fitting(&mut usually.chain(low(Variant::Mini)))
             .or_else(|| Some(crowded()).filter(|plan| plan.variant == Variant::Mini))
@@ -100,10 +100,11 @@ impl Plan {
         plan
     }
 
-    /// The plan with cards of a variant, on a ring so many times as wide as high or less, and the clients beside or below it.
+    /// Lays out cards of one variant on a ring with an aspect ratio of at most `stretch`, with the clients beside or
+    /// below it.
     fn with(scene: &Scene, width: f64, height: f64, (variant, stretch, beside): (Variant, f64, bool)) -> Self {
         let (card_width, card_height) = variant.card_size();
-        // In rows, cards may stand in the corners, where the buttons are.
+        // Rows can reach into the corners, where the buttons are.
         let is_ring = scene.is_ring();
         let top = if height < LOW && is_ring { MARGIN } else { MARGIN_TOP };
         let mut area = Area { left: MARGIN, top, right: width - MARGIN, bottom: height - MARGIN };
@@ -138,11 +139,11 @@ impl Plan {
         Self::of((width, height), variant, (ring, is_ring), cards, clients)
     }
 
-    /// Where nothing fits: small cards in a grid, and small clients below or beside them, whichever leaves more to the cards.
+    /// The fallback layout: small cards in a grid, with the clients below or beside it, whichever leaves larger cards.
     fn crowded(scene: &Scene, width: f64, height: f64) -> Self {
         let (most_x, most_y) = Variant::Mini.card_size();
         let edge = MARGIN_SMALL;
-        // Below the stage's buttons, or beside the one in the corner.
+        // Keep clear of the buttons, either below them or beside the one in the corner.
         let corners = [(MARGIN_TOP, edge), (edge, CORNER)];
         let seats = |((top, right), beside): ((f64, f64), bool)| {
             let mut area = Area { left: edge, top, right: width - right, bottom: height - edge };
@@ -198,24 +199,25 @@ impl Plan {
         })
     }
 
-    /// The radius of a message's glyph.
+    /// Returns the radius of a message glyph.
     pub(crate) fn glyph(&self) -> f64 {
         self.variant.glyph() * self.scale
     }
 
-    /// The centre of the timer's arc from a card's left top corner, and its radius; 0 where there is none.
+    /// Returns the centre of the timer arc relative to a card's top left corner, and its radius, which is 0 if there is
+    /// no arc.
     pub(crate) fn arc(&self) -> (Point, f64) {
         let (centre, radius) = self.variant.arc();
         (Point { x: centre.x * self.scale, y: centre.y * self.scale }, radius * self.scale)
     }
 
-    /// The box of a node or a client.
+    /// Returns the bounding box of a node or a client.
     pub(crate) fn rect(&self, id: ProcessId) -> Option<Rect> {
         let mut all = self.cards.iter().chain(&self.clients);
         all.find(|(other, _)| *other == id).map(|(_, rect)| *rect)
     }
 
-    /// The way of messages between two processes.
+    /// Returns the route of messages between two processes.
     pub(crate) fn route(&self, from: ProcessId, to: ProcessId) -> Option<&Route> {
         let position = |id: ProcessId| self.ids.iter().position(|other| *other == id);
         let known = self.routes.0.get(position(from)? * self.ids.len() + position(to)?)?;
@@ -225,12 +227,12 @@ impl Plan {
             .as_ref()
     }
 
-    /// Cards and clients.
+    /// Returns the bounding boxes of all cards and clients.
     pub(crate) fn boxes(&self) -> impl Iterator<Item = &(ProcessId, Rect)> {
         self.cards.iter().chain(&self.clients)
     }
 
-    /// The node whose card is under a point.
+    /// Returns the node whose card contains a point.
     pub(crate) fn card_at(&self, point: Point) -> Option<ProcessId> {
         self.cards.iter().find(|(_, rect)| rect.contains(point)).map(|(id, _)| *id)
     }

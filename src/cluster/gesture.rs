@@ -1,4 +1,4 @@
-//! What dragging means: a card onto another, across a wall or out of the ring, and a line over the empty stage.
+//! Interprets drags: a card onto another card, across a partition or out of the ring, and a line over the background.
 
 use super::geometry::Plan;
 use consistory_kernel::ProcessId;
@@ -9,64 +9,63 @@ use consistory_session::Selection;
 /// Groups of processes.
 pub(crate) type Groups = Vec<Vec<ProcessId>>;
 
-/// How far a pointer moves before it drags, in CSS pixels.
+/// The distance after which a press becomes a drag, in CSS pixels.
 const THRESHOLD: f64 = 7.0;
-/// The shortest line that draws a wall, in CSS pixels.
+/// The minimum length of a line that creates a partition, in CSS pixels.
 const LINE_MIN: f64 = 60.0;
-/// How far from its place a card is dropped to leave its group, in CSS pixels.
+/// How far from its position a card must be dropped to leave its group, in CSS pixels.
 const LEAVE_MIN: f64 = 40.0;
 
-/// What a pointer holds.
+/// The gesture in progress.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(crate) enum Gesture {
-    /// Nothing.
+    /// No pointer is down.
     #[default]
     None,
-    /// A finger rests on something, or on the empty stage. If it moves soon, it scrolls the page; once it has rested long
-    /// enough, it holds what is there.
+    /// A finger is down. Moving it early scrolls the page; after a long press it grabs what is under it.
     Finger {
-        /// What is there.
+        /// The card or message under the finger.
         on: Option<Selection>,
-        /// Where it is.
+        /// Where the finger went down.
         start: Point,
-        /// Whether it has rested long enough.
+        /// Whether the press has become a long press.
         holds: bool,
     },
-    /// A card.
+    /// A card is pressed or dragged.
     Card {
-        /// Whose.
+        /// The card's node.
         id: ProcessId,
         /// Where the pointer went down.
         start: Point,
-        /// Where it is.
+        /// The pointer's current position.
         now: Point,
     },
-    /// A line over the empty stage.
+    /// A line is drawn over the background.
     Line {
         /// Where the pointer went down.
         start: Point,
-        /// Where it is.
+        /// The pointer's current position.
         now: Point,
     },
 }
 
-/// What letting go does.
+/// The effect of releasing the pointer.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Outcome {
-    /// Nothing: it goes back.
+    /// The gesture is cancelled.
     Nothing,
-    /// The pointer did not move: the card is selected.
+    /// A card was clicked, which selects it.
     Click(ProcessId),
-    /// That is selected, which is no card.
+    /// A message or the background was clicked.
     Select(Option<Selection>),
-    /// One card was dropped on another: what shall become of their link?
+    /// One card was dropped on another, which opens the menu of their link.
     Link(ProcessId, ProcessId),
-    /// The network divides into these groups; one group means that it heals.
+    /// Partitions the network into these groups. A single group heals it.
     Divide(Groups),
 }
 
 impl Gesture {
-    /// The same gesture with the pointer elsewhere.
+    /// Returns the gesture after the pointer has moved.
     #[must_use]
     pub(crate) fn moved(self, to: Point) -> Self {
         match self {
@@ -79,7 +78,7 @@ impl Gesture {
         }
     }
 
-    /// The same gesture after the finger has rested long enough to hold what is under it.
+    /// Returns the gesture after the long-press delay.
     #[must_use]
     pub(crate) fn rested(self) -> Self {
         match self {
@@ -88,12 +87,12 @@ impl Gesture {
         }
     }
 
-    /// Whether something is held, so that the page must not scroll.
+    /// Returns whether something is held, in which case the page must not scroll.
     pub(crate) fn holds(self) -> bool {
         !matches!(self, Self::None | Self::Finger { holds: false, .. })
     }
 
-    /// Whether the pointer moved far enough to mean it.
+    /// Returns whether the pointer has moved far enough to count as a drag.
     pub(crate) fn is_drag(self) -> bool {
         match self {
             Self::None | Self::Finger { .. } => false,
@@ -101,7 +100,7 @@ impl Gesture {
         }
     }
 
-    /// The card that is being dragged, and how far.
+    /// Returns the dragged card and its offset.
     pub(crate) fn dragged(self) -> Option<(ProcessId, Point)> {
         match self {
             Self::Card { id, start, now } if self.is_drag() => {
@@ -112,7 +111,7 @@ impl Gesture {
         }
     }
 
-    /// What letting go would do now.
+    /// Returns the effect of releasing the pointer now.
     pub(crate) fn outcome(self, plan: &Plan, scene: &Scene) -> Outcome {
         match self {
             Self::None => Outcome::Nothing,
@@ -157,7 +156,7 @@ fn drop_card(plan: &Plan, scene: &Scene, id: ProcessId, now: Point) -> Outcome {
     }
     let without = |group: &[ProcessId]| group.iter().copied().filter(|other| *other != id).collect::<Vec<_>>();
     let is_node = |id: &ProcessId| plan.cards.iter().any(|(card, _)| card == id);
-    // The group ends with its last node; its clients go along.
+    // When its last node leaves, a group dissolves and its clients follow the node.
     let ends = |group: &&Vec<ProcessId>| group.contains(&id) && !without(group).iter().any(is_node);
     let mut joined = [target.clone(), vec![id]].concat();
     joined.extend(groups.iter().filter(ends).flat_map(|group| without(group)));
@@ -176,7 +175,7 @@ fn isolate(plan: &Plan, id: ProcessId) -> Outcome {
     if plan.cards.len() < 2 {
         return Outcome::Nothing;
     }
-    // Alone means alone: the clients stay with the others.
+    // The node is fully isolated: the clients stay with the other nodes.
     let others: Vec<_> = plan.boxes().map(|(other, _)| *other).filter(|other| *other != id).collect();
     Outcome::Divide(vec![vec![id], others])
 }
@@ -196,7 +195,7 @@ fn draw_line(plan: &Plan, start: Point, end: Point) -> Outcome {
         return Outcome::Nothing;
     }
     let side = |point: Point| (end.x - start.x) * (point.y - start.y) - (end.y - start.y) * (point.x - start.x);
-    // A client stands where its box is.
+    // Clients are assigned by the position of their boxes too.
     let ids = |is_left: bool| {
         let boxes = plan.boxes().filter(move |(_, rect)| (side(rect.centre) < 0.0) == is_left);
         boxes.map(|(id, _)| *id).collect::<Vec<_>>()

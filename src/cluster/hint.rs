@@ -1,5 +1,4 @@
-//! The one line that says what can be grabbed, and while something is held what letting go will do; and the badge of a
-//! run whose nodes break a rule.
+//! The hint line that explains the drag gestures, and the badge that warns of disabled protocol rules.
 
 use super::geometry::{LOW, Plan, style_of};
 use super::gesture::Gesture;
@@ -10,12 +9,12 @@ use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Rect, Text};
 use yew::prelude::*;
 
-/// Between the badge and the stage's edge, or a card.
+/// The gap between the badge and a card or the edge of the view.
 const EDGE: f64 = 6.0;
-/// The height of the line above it, and of the buttons there.
+/// The height of the top bar with the hint line and the buttons.
 const BAR: f64 = 28.0;
 
-/// The hint line. A low stage has no room for it.
+/// Renders the hint line, unless the view is too short for it.
 pub(crate) fn hint(store: &Store, plan: &Plan, gesture: Gesture) -> Html {
     if plan.height < LOW * plan.scale {
         return Html::default();
@@ -32,7 +31,7 @@ pub(crate) fn hint(store: &Store, plan: &Plan, gesture: Gesture) -> Html {
     html! { <p key="hint" class="stage-hint">{ hint }</p> }
 }
 
-/// What is said where rules of the protocol are off: the longest wording for which a corner is free.
+/// Renders the disabled-rules badge, with the longest wording that fits into a free corner.
 pub(crate) fn rules_off(store: &Store, plan: &Plan, count: usize, taken: Option<Rect>) -> Html {
     if count == 0 {
         return Html::default();
@@ -46,7 +45,7 @@ pub(crate) fn rules_off(store: &Store, plan: &Plan, count: usize, taken: Option<
     })
 }
 
-/// The first corner of the stage, below its buttons, with room for something so wide and high.
+/// Returns a box of the given size in the first free corner below the top bar.
 fn free_corner(plan: &Plan, taken: Option<Rect>, (width, height): (f64, f64)) -> Option<Rect> {
     let (left, top) = (EDGE + width / 2.0, EDGE + height / 2.0);
     let (right, bottom) = (plan.width - left, plan.height - top);

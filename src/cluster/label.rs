@@ -1,4 +1,5 @@
-//! The label of a partition: who is with whom, at the wall where there is room, and never on a card or a client.
+//! Places the label that lists a partition's groups: on the partition line if possible, and never over a card or a
+//! client.
 
 use super::geometry::{MARGIN_TOP, Plan};
 use super::partition::PartitionLine;
@@ -7,18 +8,19 @@ use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Rect, Scene, Text};
 
-/// Height of a line and width of a letter, and the room around them, in CSS pixels of usual letters.
+/// The line height, character width and padding of the label, in unscaled CSS pixels.
 const LINE: f64 = 17.0;
 const LETTER: f64 = 7.0;
 const AROUND: (f64, f64) = (26.0, 8.0);
-/// Room that a label keeps from everything else.
+/// The minimum gap between the label and anything else.
 const CLEAR: f64 = 4.0;
-/// The distances between the places that are tried away from the wall.
+/// The grid spacing of the candidate positions away from the partition line.
 const STEP: (f64, f64) = (20.0, 5.0);
-/// A label goes that far along to have one way of messages less run through it.
+/// The cost of covering one message route, as a distance from the partition line.
 const CROSSING: f64 = 12.0;
 
-/// Who is with whom, from the longest wording to the shortest. Clients of no group reach everybody, which is said.
+/// Returns the label's wordings, longest first. The longest also lists the clients in no group, which can reach every
+/// node.
 pub(crate) fn wordings(store: &Store, scene: &Scene) -> Vec<String> {
     let names = |ids: &mut dyn Iterator<Item = ProcessId>| {
         let names: Vec<String> = ids.map(|id| store.process_name(id)).collect();
@@ -38,7 +40,7 @@ pub(crate) fn wordings(store: &Store, scene: &Scene) -> Vec<String> {
     wordings
 }
 
-/// The first of the wordings for which there is room, with its place. A wording may have several lines.
+/// Returns the index of the first wording that fits, and its position. A wording may have several lines.
 pub(crate) fn place(plan: &Plan, walls: &[PartitionLine], wordings: &[String]) -> Option<(usize, Point)> {
     let along: Vec<Point> = walls.iter().flat_map(|wall| wall.points.iter().copied()).step_by(3).collect();
     let tried = wordings.iter().enumerate();
@@ -50,7 +52,7 @@ pub(crate) fn place(plan: &Plan, walls: &[PartitionLine], wordings: &[String]) -
     })
 }
 
-/// Width and height of a label.
+/// Estimates the width and height of a label.
 pub(crate) fn size(words: &str, plan: &Plan) -> (f64, f64) {
     let width = |line: &str| line.chars().map(|letter| if letter.is_ascii() { LETTER } else { 2.0 * LETTER }).sum();
     let widest = words.lines().map(width).fold(0.0, f64::max);
@@ -72,9 +74,9 @@ fn everywhere(plan: &Plan) -> Vec<Point> {
     points
 }
 
-/// The best free place: near the wall, and away from where messages fly.
+/// Returns the best free position: near a partition line and away from message routes.
 fn best(plan: &Plan, walls: &[Point], places: &[Point], (width, height): (f64, f64)) -> Option<Point> {
-    // The line that says what can be grabbed has the top, and so have buttons.
+    // The top is reserved for the hint line and the buttons.
     let top = MARGIN_TOP * plan.scale;
     let inside = |point: &Point| {
         let x = (width / 2.0 + CLEAR, plan.width - width / 2.0 - CLEAR);
@@ -91,7 +93,7 @@ fn best(plan: &Plan, walls: &[Point], places: &[Point], (width, height): (f64, f
     with_cost.min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, centre)| centre)
 }
 
-/// How many ways of messages run through a box.
+/// Counts the message routes that cross a box.
 fn crossings(plan: &Plan, label: Rect) -> f64 {
     let ids = || plan.cards.iter().map(|(id, _)| *id);
     let pairs = ids().flat_map(|from| ids().filter(move |to| *to != from).map(move |to| (from, to)));

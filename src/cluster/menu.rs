@@ -1,4 +1,4 @@
-//! The menu of a node, and of the link between two nodes: a native popover near what it is about.
+//! The context menu of a node or a link, as a native popover.
 
 use crate::browser::focus;
 use crate::browser::menus::is_opening;
@@ -13,20 +13,20 @@ use std::cell::Cell;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// What a menu is about, and where it opens in the window.
+/// The subject and position of a menu.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct MenuTarget {
     /// The node.
     pub(crate) node: ProcessId,
-    /// The other end, where it is about one link.
+    /// The other end, if the menu is for a link.
     pub(crate) other: Option<ProcessId>,
-    /// The corner at which it opens, in the window's pixels.
+    /// The menu's top left corner, in viewport pixels.
     pub(crate) place: Point,
 }
 
-/// Clock rates that the menu offers, as parts per million of difference from real time.
+/// The clock skews that the menu offers, in parts per million.
 const SKEWS: [i32; 3] = [-100_000, 0, 100_000];
-/// Room that is kept between the menu and the window's edge, and the menu's greatest size, in CSS pixels.
+/// The minimum gap between the menu and the edge of the window, in CSS pixels.
 const EDGE: f64 = 8.0;
 
 /// The properties of [`NodeMenu`].
@@ -91,7 +91,7 @@ fn title(open: MenuTarget) -> Text {
 
 /// Opens the popover and moves it inside the window.
 fn show(element: &HtmlElement, place: Point) {
-    // It fails where it is open already, which is what is wanted.
+    // Fails only if the popover is already open.
     let _ = element.show_popover();
     let Some(window) = web_sys::window() else { return };
     let length = |value: Result<wasm_bindgen::JsValue, wasm_bindgen::JsValue>| {
@@ -100,7 +100,7 @@ fn show(element: &HtmlElement, place: Point) {
     let inside = |at: f64, own: i32, whole: f64| at.min(whole - f64::from(own) - EDGE).max(EDGE);
     let left = inside(place.x, element.offset_width(), length(window.inner_width()));
     let top = inside(place.y, element.offset_height(), length(window.inner_height()));
-    // Lengths in pixels are valid values.
+    // Pixel lengths are always valid.
     let _ = element.style().set_property("left", &format!("{left:.1}px"));
     let _ = element.style().set_property("top", &format!("{top:.1}px"));
     focus::set(element.query_selector("button").ok().flatten());
@@ -156,7 +156,7 @@ fn skew(store: &Store, now: i32, ppm: i32, id: ProcessId) -> Html {
     button(store, label, Some(now == ppm), EditCommand::Skew(id, ppm), None)
 }
 
-/// Both directions of a link, each of which is pressed while it is cut.
+/// Renders a toggle button for each direction of a link, which is pressed while that direction is cut.
 fn link_row(store: &Store, scene: &Scene, a: ProcessId, b: ProcessId) -> Html {
     let one = |from: ProcessId, to: ProcessId| {
         let is_cut = scene.cuts.contains(&(from, to));

@@ -1,4 +1,4 @@
-//! The messages in flight as a list with buttons: what the canvas shows, said.
+//! The messages in flight as a list, which is the accessible counterpart of the canvas.
 
 use super::toolbar::{message_edits, message_title};
 use crate::i18n::{count, number};
@@ -9,7 +9,7 @@ use consistory_scene::{Arg, Fate, Flight, Shape, Sign, Text};
 use consistory_session::{Selection, Topics};
 use yew::prelude::*;
 
-/// How many messages are listed; the rest are counted.
+/// The maximum number of listed messages. The rest are only counted.
 const ROWS_MAX: usize = 100;
 
 /// The messages in flight, in order of arrival.
@@ -88,7 +88,7 @@ fn sign(sign: Sign) -> &'static str {
     }
 }
 
-/// The message as it looks on the stage.
+/// Renders a message's glyph as it appears on the canvas.
 fn glyph(flight: &Flight) -> Html {
     html! {
         <svg

@@ -1,7 +1,8 @@
-//! The stage: cards on a ring, messages between them, walls, clients, and what can be grabbed.
+//! The cluster view: node cards on a ring, the messages between them, partitions, clients and drag gestures.
 //!
-//! Three layers: SVG by Yew for what changes with the topology, HTML by Yew for cards and clients, and one canvas above
-//! them for all that moves. [`geometry`], [`partition`] and [`gesture`] decide; the components draw and forward.
+//! There are three layers: SVG for what changes with the topology, HTML for cards and clients, and a canvas on top for
+//! everything that moves. Yew renders the first two. The logic is in [`geometry`], [`partition`] and [`gesture`]; the
+//! components only render and forward events.
 
 pub(crate) mod canvas;
 mod card;

@@ -1,5 +1,7 @@
-//! Paints everything that moves: messages with their trails, and timers. A pure function of the scene, the plan and
-//! virtual time; it allocates nothing once its lists have grown.
+//! Paints everything that moves: messages, their trails and timers.
+//!
+//! A frame is a pure function of the scene, the layout and virtual time. It allocates nothing once the buffers have
+//! grown.
 
 pub(crate) mod sample;
 mod sprites;
@@ -16,15 +18,15 @@ use sprites::{Kind, SpriteLayer};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-/// Above so many messages there are no trails and no letters, and glyphs are copied instead of painted.
+/// With more messages than this, trails and letters are omitted and glyphs are drawn as sprites.
 const DETAILS_MAX: usize = 300;
-/// Width of a glyph's line, in CSS pixels.
+/// The stroke width of a glyph, in CSS pixels.
 const LINE: f64 = 2.0;
-/// The last part of a doomed message's way, on which it is red.
+/// The final fraction of a lost message's flight during which it is red.
 const REDDENS: f64 = 0.3;
-/// The last part of it, on which it bursts.
+/// The final fraction of a lost message's flight during which it bursts.
 const BURSTS: f64 = 0.12;
-/// The rays of a burst, as directions.
+/// The unit vectors of a burst's rays.
 const RAYS: [(f64, f64); 8] = [
     (1.0, 0.0),
     (FRAC_1_SQRT_2, FRAC_1_SQRT_2),
@@ -36,20 +38,20 @@ const RAYS: [(f64, f64); 8] = [
     (FRAC_1_SQRT_2, -FRAC_1_SQRT_2),
 ];
 
-/// What is painted besides the scene.
+/// The interaction state that affects painting.
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Highlights<'c> {
     /// The selected message.
     pub(crate) message: Option<MessageId>,
-    /// The card that is being dragged, and how far.
+    /// The dragged card and its offset.
     pub(crate) dragged: Option<(ProcessId, Point)>,
     /// Whether messages jump instead of moving.
     pub(crate) reduced_motion: bool,
-    /// What is lit because of what is pointed at or selected.
+    /// The causal cone of the hovered or selected event.
     pub(crate) cone: Option<&'c Cone>,
 }
 
-/// A message's place in the last frame.
+/// A message as positioned in the latest frame.
 #[derive(Clone, Copy, Debug)]
 struct PlacedMessage {
     id: MessageId,
@@ -60,15 +62,15 @@ struct PlacedMessage {
     shape: Shape,
     filled: bool,
     held: bool,
-    /// Its place in the cone that is lit, as a tone.
+    /// The tone that highlights the message if it is in the causal cone.
     lit: Option<Tone>,
-    /// From 0 to 1 while it bursts.
+    /// The progress of the burst animation, from 0 to 1.
     burst: f64,
     text: usize,
 }
 
 impl PlacedMessage {
-    /// Whether it does not burst.
+    /// Returns whether the message is not bursting.
     fn is_whole(&self) -> bool {
         self.burst <= 0.0
     }
@@ -91,7 +93,7 @@ pub(crate) struct Painter {
 }
 
 impl Painter {
-    /// A painter of a canvas; `None` where the browser gives no context.
+    /// Creates a painter. Returns `None` if the canvas has no 2D context.
     pub(crate) fn new(canvas: HtmlCanvasElement) -> Option<Self> {
         let context = canvas.get_context("2d").ok().flatten()?;
         let context: CanvasRenderingContext2d = context.dyn_into().ok()?;
@@ -112,26 +114,26 @@ impl Painter {
         })
     }
 
-    /// Takes other colours.
+    /// Replaces the palette.
     pub(crate) fn recolour(&mut self, palette: Palette) {
         self.palette = palette;
         self.sprites.clear();
         self.font.clear();
     }
 
-    /// The message under a point in the last frame, within that distance.
+    /// Returns the message nearest to a point in the latest frame, if it is within `reach`.
     pub(crate) fn hit(&self, point: Point, reach: f64) -> Option<MessageId> {
         let away = |spot: &PlacedMessage| (spot.place.x - point.x).hypot(spot.place.y - point.y);
         let near = self.spots.iter().filter(|spot| away(spot) <= reach.max(self.glyph + 2.0));
         near.min_by(|a, b| away(a).total_cmp(&away(b))).map(|spot| spot.id)
     }
 
-    /// The place of a message in the last frame.
+    /// Returns the position of a message in the latest frame.
     pub(crate) fn place(&self, id: MessageId) -> Option<Point> {
         self.spots.iter().find(|spot| spot.id == id).map(|spot| spot.place)
     }
 
-    /// Paints the scene at a time.
+    /// Paints the scene at a virtual time.
     pub(crate) fn paint(&mut self, scene: &Scene, plan: &Plan, time: Time, highlights: Highlights<'_>, density: f64) {
         self.fit(plan, density);
         self.place_flights(scene, plan, time, highlights);
@@ -157,7 +159,7 @@ impl Painter {
         if self.canvas.width() != width || self.canvas.height() != height {
             self.canvas.set_width(width);
             self.canvas.set_height(height);
-            // A canvas that changed its size forgot its font.
+            // Resizing a canvas resets its font.
             self.font.clear();
         }
         magnify(&self.context, density);
@@ -205,7 +207,7 @@ impl Painter {
         }
     }
 
-    /// The position of a glyph's text in the cache.
+    /// Returns the index of a glyph's text in the cache, and adds it if necessary.
     fn text(&mut self, letter: char, sign: Sign) -> usize {
         let known = self.texts.iter().position(|(other, of, _)| *other == letter && *of == sign);
         known.unwrap_or_else(|| {
@@ -250,7 +252,7 @@ impl Painter {
         }
     }
 
-    /// Shows the glyphs that are whole, in the order in which the others are painted.
+    /// Draws the intact glyphs as sprites, in the same order as `paint_glyphs`.
     fn show_sprites(&mut self) {
         self.sprites.begin(self.canvas.width(), self.canvas.height());
         for tone in (0..TONES).filter(|tone| self.tones[*tone] > 0) {
@@ -264,7 +266,7 @@ impl Painter {
         self.sprites.show(&self.context);
     }
 
-    /// Paints the glyphs of a tone: all, or those that burst.
+    /// Paints the glyphs of one tone: all of them, or only the bursting ones.
     fn paint_outlines(&self, tone: usize, filled: bool, all: bool) {
         let colour = if filled { self.palette.fill.get(tone) } else { Some(&self.palette.paper) };
         if let Some(colour) = colour {
@@ -326,7 +328,7 @@ impl Painter {
         self.context.set_line_width(1.5);
         for spot in self.spots.iter().filter(|spot| spot.held) {
             self.stroke_with(spot.tone);
-            // The list of dashes is a constant of ours.
+            // The dash pattern is a valid constant.
             let _ = self.context.set_line_dash(&self.dash);
             self.ring(spot.place, self.glyph + 3.5);
             let _ = self.context.set_line_dash(&self.no_dash);
@@ -392,7 +394,7 @@ impl Painter {
     }
 }
 
-/// The tone of a message that was sent before or because of what is pointed at.
+/// Returns the highlight tone of a message in the causal past or future of the cone's event.
 fn lit(cone: &Cone, flight: &Flight) -> Option<Tone> {
     match cone.relation(flight.cause, flight.from) {
         Relation::Before => Some(Tone::Client),
@@ -401,7 +403,7 @@ fn lit(cone: &Cone, flight: &Flight) -> Option<Tone> {
     }
 }
 
-/// The part of its life that a doomed message has left, from 1 down to 0; 1 for all others.
+/// Returns the remaining fraction of a lost message's flight, from 1 down to 0. Returns 1 for other messages.
 fn doom(flight: &Flight, time: Time) -> f64 {
     match flight.fate {
         Fate::Doomed { at } => {

@@ -4,33 +4,34 @@ use consistory_scene::Tone;
 use wasm_bindgen::JsValue;
 use web_sys::{HtmlElement, Window};
 
-/// How many tones there are.
+/// The number of tones.
 pub(crate) const TONES: usize = Tone::NAMES.len();
 
-/// Colours as the canvas takes them.
+/// Resolved colours, as JavaScript strings.
 #[derive(Default)]
 pub(crate) struct Palette {
-    /// Fill of each tone.
+    /// The fill colour of each tone.
     pub(crate) fill: Vec<JsValue>,
-    /// Text upon that fill.
+    /// The text colour on each fill.
     pub(crate) upon: Vec<JsValue>,
-    /// The stage behind everything.
+    /// The background.
     pub(crate) paper: JsValue,
-    /// Letters on the paper.
+    /// Text on the background.
     pub(crate) ink: JsValue,
     /// Faint lines.
     pub(crate) line: JsValue,
-    /// The ring of the selection.
+    /// The selection ring.
     pub(crate) focus: JsValue,
-    /// The font of letters, without a size.
+    /// The font family.
     pub(crate) font: String,
 }
 
 impl Palette {
-    /// Reads the colours as they are for an element: mixed ones are resolved only in a property that takes a colour.
+    /// Reads the colours that apply to `probe`. Each is assigned to its `color`, because only a colour property
+    /// resolves mixed colours.
     pub(crate) fn read(window: &Window, probe: &HtmlElement) -> Self {
         let resolve = |name: &str| {
-            // A custom property that is missing leaves the inherited colour, which is visible too.
+            // A missing custom property leaves the inherited colour, which is still visible.
             let _ = probe.style().set_property("color", &format!("var(--{name})"));
             let style = window.get_computed_style(probe).ok().flatten();
             let colour = style.and_then(|style| style.get_property_value("color").ok());

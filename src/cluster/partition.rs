@@ -1,4 +1,4 @@
-//! The wall of a partition: smooth curves that keep the same distance from the cards of the groups they divide.
+//! Computes partition lines: smooth curves that are equidistant from the groups that they separate.
 
 use super::geometry::Plan;
 use super::gesture::Groups;
@@ -9,33 +9,35 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::rc::Rc;
 
-/// The distance between the points at which the stage is measured, in CSS pixels.
+/// The spacing of the sampling grid, in CSS pixels.
 const GRID: f64 = 12.0;
-/// Every so many points of a contour are kept before it is smoothed.
+/// Only every nth point of a contour is kept for smoothing.
 const KEEP: usize = 4;
 
-/// One stretch of wall.
+/// One connected piece of a partition's boundary.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct PartitionLine {
-    /// Points along it.
+    /// The points of the polyline.
     pub(crate) points: Vec<Point>,
 }
 
 impl PartitionLine {
-    /// The path's description for SVG.
+    /// Returns the SVG path.
     pub(crate) fn path(&self) -> String {
         let mut path = String::new();
         for (index, point) in self.points.iter().enumerate() {
             let verb = if index == 0 { 'M' } else { 'L' };
-            // Writing to a text never fails.
+            // Writing to a `String` cannot fail.
             let _ = write!(path, "{verb}{:.1} {:.1}", point.x, point.y);
         }
         path
     }
 }
 
-/// The walls between groups of cards and clients. Nodes of no group stand alone; where a client of no group is nearest,
-/// which everybody reaches, there is no wall.
+/// Returns the lines between groups of cards and clients.
+///
+/// A node in no group forms its own. A client in no group can reach every node, so no line is drawn where such a client
+/// is nearest.
 pub(crate) fn walls(plan: &Plan, groups: &[Vec<ProcessId>]) -> Vec<PartitionLine> {
     let open = |(id, _): &&(ProcessId, Rect)| !groups.iter().any(|group| group.contains(id));
     let open: Vec<Rect> = plan.clients.iter().filter(open).map(|(_, rect)| *rect).collect();
@@ -67,7 +69,8 @@ fn distance(group: &[Rect], point: Point) -> f64 {
     group.iter().map(|rect| rect.distance(point)).fold(f64::INFINITY, f64::min)
 }
 
-/// Marching squares over "how much nearer is the first group than the second", where no third one is nearer.
+/// Traces the boundary between two groups by marching squares over the difference of their distances, wherever no third
+/// group is nearer.
 fn between(plan: &Plan, groups: &[Vec<Rect>], open: &[Rect], first: usize, second: usize) -> Vec<PartitionLine> {
     let field = Field::new(plan, &groups[first], &groups[second]);
     let is_theirs = |point: Point| {
@@ -95,7 +98,7 @@ fn between(plan: &Plan, groups: &[Vec<Rect>], open: &[Rect], first: usize, secon
     chains(&mut crossings).into_iter().map(|points| PartitionLine { points: smooth(&points) }).collect()
 }
 
-/// An edge of the grid: column and row of its left or upper end, and whether it runs down.
+/// A grid edge: the column and row of its top left end, and whether it is vertical.
 type Edge = (usize, usize, bool);
 
 struct Field {
@@ -138,7 +141,7 @@ impl Field {
         self.values.get(row * self.columns + column).copied().unwrap_or(0.0)
     }
 
-    /// The edges of a cell on which the field changes its sign, with the places where it does.
+    /// Returns the edges of a cell on which the field changes sign, with the crossing points.
     fn cut_edges(&self, column: usize, row: usize) -> Vec<(Edge, Point)> {
         let edges = [(column, row, false), (column, row, true), (column, row + 1, false), (column + 1, row, true)];
         edges.into_iter().filter_map(|edge| Some((edge, self.cut(edge)?))).collect()
@@ -161,7 +164,7 @@ fn as_float(number: usize) -> f64 {
     float
 }
 
-/// Follows the crossings from edge to edge; open lines first, from their ends, then closed ones.
+/// Joins the crossings into polylines: open ones first, starting at their ends, then closed ones.
 fn chains(crossings: &mut BTreeMap<Edge, (Point, Vec<Edge>)>) -> Vec<Vec<Point>> {
     let mut chains = Vec::new();
     loop {
@@ -187,7 +190,7 @@ fn chains(crossings: &mut BTreeMap<Edge, (Point, Vec<Edge>)>) -> Vec<Vec<Point>>
     }
 }
 
-/// Thins a contour out and rounds its corners (Chaikin, three times).
+/// Downsamples a contour and rounds its corners with three iterations of Chaikin's algorithm.
 fn smooth(points: &[Point]) -> Vec<Point> {
     let last = points.len().saturating_sub(1);
     let is_kept = |(index, _): &(usize, &Point)| index % KEEP == 0 || *index == last;
@@ -207,11 +210,11 @@ fn smooth(points: &[Point]) -> Vec<Point> {
     line
 }
 
-/// The walls of the partition in force, or of the one that letting go would make.
+/// The current partition, or a preview of the one that the gesture would create.
 pub(crate) struct PartitionOverlay {
-    /// The walls.
+    /// The lines between the groups.
     pub(crate) walls: Rc<Vec<PartitionLine>>,
     pub(crate) groups: Groups,
-    /// Whether they are only what letting go would make.
+    /// Whether this is only a preview.
     pub(crate) preview: bool,
 }

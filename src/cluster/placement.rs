@@ -1,4 +1,4 @@
-//! Who takes how much of the stage: the clients' rows or columns, and the cards of a stage that is too small for a ring.
+//! Divides the view's space between the clients and the cards, and arranges cards in rows or a grid.
 
 use super::geometry::MARGIN;
 use super::variant::{CLIENT_LEAST, Variant};
@@ -6,21 +6,21 @@ use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, Scene};
 
-/// Room between two clients.
+/// The gap between two clients.
 const CLIENT_GAP: f64 = 12.0;
-/// The clients take no more than that part of a small stage.
+/// The maximum fraction of the view that the clients may take.
 const CLIENTS_PART: f64 = 0.4;
-/// A narrower card has no room for a name.
+/// The minimum width of a card that fits a name.
 const NAME_LEAST: f64 = 46.0;
-/// Room between cards that stand in a grid, for the messages.
+/// The gaps between cards in a grid, which leave room for messages.
 const GRID_GAP: (f64, f64) = (16.0, 10.0);
 
-/// How many cards stand in each row, from the top: a row that is wider than the stage goes on in the next. None on a ring.
+/// Returns the number of cards in each row from the top, wrapping rows that are too wide. Empty for a ring.
 pub(crate) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
     if scene.is_ring() {
         return Vec::new();
     }
-    // Smaller cards come before shorter rows, and neighbours stay beside each other.
+    // Prefer smaller cards to wrapping, and never wrap a topology with links, so that neighbours stay adjacent.
     let (width, gap) = (variant.card_size().0, variant.gap());
     let most = match variant {
         _ if !scene.links.is_empty() => usize::MAX,
@@ -35,8 +35,7 @@ pub(crate) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
     scene.rows.iter().flat_map(parts).filter_map(|count| u16::try_from(count).ok()).collect()
 }
 
-/// The width of the smallest cards: where they stand in rows, what the row has to spare is theirs, so that roles can be
-/// read.
+/// Returns the width of a [`Variant::Mini`] card. In rows, cards grow into the spare space so that roles are legible.
 pub(crate) fn mini_width(rows: &[u16], area: &Area) -> f64 {
     let usual = Variant::Mini.card_size().0;
     let Some(longest) = rows.iter().copied().max().map(f64::from) else { return usual };
@@ -44,7 +43,7 @@ pub(crate) fn mini_width(rows: &[u16], area: &Area) -> f64 {
     (room / longest).clamp(usual, Variant::Compact.card_size().0)
 }
 
-/// The width of cards with a name in one line: where neighbours stand in rows, the cards of a row share the room.
+/// Returns the width of a [`Variant::Tiny`] card. In a topology with links, the cards of a row share its width.
 pub(crate) fn tiny_width(scene: &Scene, rows: &[u16], area: &Area) -> f64 {
     let usual = Variant::Tiny.card_size().0;
     let longest = rows.iter().copied().max().filter(|_| !scene.links.is_empty()).map_or(1.0, f64::from);
@@ -52,7 +51,7 @@ pub(crate) fn tiny_width(scene: &Scene, rows: &[u16], area: &Area) -> f64 {
     (room / longest).clamp(NAME_LEAST, usual)
 }
 
-/// What is left of the stage.
+/// The remaining free area of the view.
 pub(crate) struct Area {
     pub(crate) left: f64,
     pub(crate) top: f64,
@@ -60,8 +59,10 @@ pub(crate) struct Area {
     pub(crate) bottom: f64,
 }
 
-/// The clients' boxes in rows below the ring, or in columns beside it where that is wished and rows of nodes leave the room;
-/// takes their room away. There is one row or column as long as they fit, and then as many as are needed.
+/// Places the clients and removes their space from `area`.
+///
+/// They go in columns beside the nodes if `beside` is set and the rows of nodes leave room, and otherwise in rows
+/// below. They wrap into as many rows or columns as needed.
 pub(crate) fn clients(scene: &Scene, variant: Variant, beside: bool, area: &mut Area) -> Vec<(ProcessId, Rect)> {
     let count = scene.clients.len();
     if count == 0 {
@@ -69,11 +70,11 @@ pub(crate) fn clients(scene: &Scene, variant: Variant, beside: bool, area: &mut 
     }
     let (width, height) = variant.client_size();
     let (space_x, space_y) = (area.right - area.left, area.bottom - area.top);
-    // A row of nodes needs its room first.
+    // Rows of nodes take priority.
     let longest = scene.rows.iter().copied().max().map_or(0.0, f64::from);
     let nodes = if scene.is_ring() { 0.0 } else { longest * (variant.card_size().0 + variant.gap()) };
     let as_column = beside && space_x - width - 2.0 * MARGIN >= nodes;
-    // Along the lines and across them.
+    // Lengths along the main axis.
     let (space, size, least) =
         if as_column { (space_y, height, CLIENT_LEAST.1) } else { (space_x, width, CLIENT_LEAST.0) };
     let most = whole((space + CLIENT_GAP) / (least + CLIENT_GAP)).max(1);
@@ -125,7 +126,7 @@ fn whole(number: f64) -> usize {
     number.max(0.0) as usize
 }
 
-/// The boxes of so many cards in a grid that fills what is left of the stage; none of them covers another.
+/// Returns `count` non-overlapping boxes in a grid that fills `area`.
 pub(crate) fn grid(count: usize, area: &Area) -> Vec<Rect> {
     let (space_x, space_y) = (area.right - area.left, area.bottom - area.top);
     let (most_x, most_y) = Variant::Mini.card_size();
@@ -134,7 +135,7 @@ pub(crate) fn grid(count: usize, area: &Area) -> Vec<Rect> {
         let (width, height) = (cell(space_x, GRID_GAP.0, columns), cell(space_y, GRID_GAP.1, count.div_ceil(columns)));
         (width.min(most_x), height.min(most_y))
     };
-    // The columns with which the cards are largest, by the side that is shorter than it should be.
+    // Choose the number of columns that gives the largest cards, measured by the more constrained side.
     let worth = |columns: &usize| {
         let (width, height) = size(*columns);
         (width / most_x).min(height / most_y)

@@ -1,4 +1,4 @@
-//! Mouse, pen and finger on the stage.
+//! Handles mouse, pen and touch input in the cluster view.
 
 use super::geometry::Plan;
 use super::gesture::{Gesture, Outcome};
@@ -17,33 +17,33 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, PointerEvent};
 use yew::prelude::*;
 
-/// What the handlers need.
+/// The state that the pointer event handlers share.
 pub(crate) struct Pointer {
-    /// Where edits and selections go.
+    /// Receives edits and selections.
     pub(crate) store: Store,
-    /// Finds messages.
+    /// Hit-tests messages.
     pub(crate) renderer: Renderer,
-    /// Finds cards.
+    /// Hit-tests cards.
     pub(crate) plan: Rc<Plan>,
-    /// The stage.
+    /// The view's root element.
     pub(crate) root: NodeRef,
-    /// What the pointer holds.
+    /// The gesture in progress.
     pub(crate) gesture: UseStateHandle<Gesture>,
-    /// Whether any pointer draws a line, because somebody has pressed the button for that.
+    /// Whether the partition button is on, so that any drag draws a line.
     pub(crate) divides: UseStateHandle<bool>,
-    /// Waits until a finger has rested long enough.
+    /// The pending long-press timer.
     pub(crate) rest: Rc<RefCell<Option<Timeout>>>,
-    /// Opens the menu of a link.
+    /// The target of the context menu.
     pub(crate) menu: UseStateHandle<Option<MenuTarget>>,
 }
 
-/// How long a finger rests before it holds what is under it, in milliseconds.
+/// The duration of a long press, in milliseconds.
 const REST_MS: u32 = 400;
 
-/// What a pointer event calls.
+/// A pointer event handler.
 type OnPointer = Callback<PointerEvent>;
 
-/// The answers to a pointer that goes down, moves, goes up, and is taken away by the browser.
+/// Returns the handlers for `pointerdown`, `pointermove`, `pointerup` and `pointercancel`.
 pub(crate) fn callbacks(pointer: &Rc<Pointer>) -> (OnPointer, OnPointer, OnPointer, OnPointer) {
     let answer = |how: fn(&Pointer, &PointerEvent)| {
         let pointer = pointer.clone();
@@ -54,10 +54,10 @@ pub(crate) fn callbacks(pointer: &Rc<Pointer>) -> (OnPointer, OnPointer, OnPoint
 }
 
 impl Pointer {
-    /// A pointer goes down: it selects a message, or takes hold of a card or of the empty stage.
+    /// Selects a message, or starts a gesture on a card or on the background.
     fn down(&self, event: &PointerEvent) {
         if !event.is_primary() {
-            // Two fingers zoom.
+            // A second finger starts a pinch zoom.
             self.gesture.set(Gesture::None);
             return;
         }
@@ -87,11 +87,11 @@ impl Pointer {
             Some(id) => Gesture::Card { id, start: point, now: point },
             None => Gesture::Line { start: point, now: point },
         });
-        // Without the capture a drag ends at the stage's edge, which is no harm.
+        // Without pointer capture, a drag just ends at the edge of the view.
         let _ = stage.set_pointer_capture(event.pointer_id());
     }
 
-    /// A pointer moves: with something in hand it drags, otherwise the cursor shows what it would take.
+    /// Continues the gesture, or updates the hover state if there is none.
     fn hover(&self, event: &PointerEvent) {
         let Some(stage) = self.root.cast::<HtmlElement>() else {
             return;
@@ -102,19 +102,19 @@ impl Pointer {
             let card = self.plan.card_at(point);
             let message = if card.is_none() { self.renderer.hit(point, reach(event)) } else { None };
             let cursor = if message.is_some() { "pointer" } else { "" };
-            // A finger points at nothing that it does not press.
+            // Only a mouse can hover.
             if event.pointer_type() == "mouse" {
                 let pointed = card.map(Selection::Process).or(message.map(Selection::Message));
                 self.store.update_view(ViewChange::Point(pointed));
             }
-            // An empty value takes the property away.
+            // An empty value removes the property.
             let _ = stage.style().set_property("cursor", cursor);
         } else {
             self.gesture.set(held.moved(point));
         }
     }
 
-    /// A pointer goes up: what it holds is let go.
+    /// Ends the gesture and applies its outcome.
     fn up(&self, event: &PointerEvent) {
         let held = *self.gesture;
         self.gesture.set(Gesture::None);
@@ -124,7 +124,7 @@ impl Pointer {
         let scene = self.store.read(|session| session.scene());
         let outcome = held.moved(mouse_place(&stage, event)).outcome(&self.plan, &scene);
         let place = Point { x: f64::from(event.client_x()), y: f64::from(event.client_y()) };
-        // A line that was too short can be drawn again.
+        // Drawing mode stays on after a line that was too short.
         if matches!(outcome, Outcome::Divide(_)) {
             self.divides.set(false);
         }
@@ -150,10 +150,10 @@ impl Pointer {
     }
 }
 
-/// Keeps the page where it is while a finger holds something. The browser decides at the first move whether it scrolls, so
-/// this must have been listening when the finger came down.
+/// Prevents scrolling while a finger holds something. The browser decides whether to scroll at the first move, so the
+/// listeners must exist before the touch starts.
 pub(crate) fn hold_page(stage: &Element, gesture: &UseStateHandle<Gesture>) -> [EventListener; 2] {
-    // A long press also opens the browser's menu.
+    // A long press would also open the browser's context menu.
     ["touchmove", "contextmenu"].map(|name| {
         let gesture = gesture.clone();
         EventListener::new_with_options(stage, name, EventListenerOptions::enable_prevent_default(), move |event| {
@@ -165,7 +165,7 @@ pub(crate) fn hold_page(stage: &Element, gesture: &UseStateHandle<Gesture>) -> [
     })
 }
 
-/// What takes care of pointers itself.
+/// Selects the elements that handle pointer events themselves.
 const CONTROLS: &str = "button, a, input, select, .client, .message-toolbar, .stage-menu, .card-actions";
 
 fn is_on(event: &PointerEvent, controls: &str) -> bool {

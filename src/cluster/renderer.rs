@@ -1,4 +1,5 @@
-//! What the stage's components share below Yew: the plan, the painter and what is being dragged.
+//! The painting state that the cluster view's components share outside Yew: the layout, the painter and the dragged
+//! card.
 
 use super::geometry::Plan;
 use super::painter::{Highlights, Painter};
@@ -11,7 +12,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use web_sys::{HtmlCanvasElement, HtmlElement, MouseEvent, PointerEvent};
 
-/// A handle; clones are the same board.
+/// A shared handle to the painting state.
 #[derive(Clone, Default)]
 pub(crate) struct Renderer(Rc<RefCell<Inner>>);
 
@@ -29,12 +30,12 @@ impl PartialEq for Renderer {
 }
 
 impl Renderer {
-    /// Starts to paint on a canvas.
+    /// Attaches the canvas to paint on.
     pub(crate) fn mount(&self, canvas: HtmlCanvasElement) {
         self.0.borrow_mut().painter = Painter::new(canvas);
     }
 
-    /// Reads the colours again, as they are for that element.
+    /// Reads the colours that apply to `probe`.
     pub(crate) fn recolour(&self, probe: &HtmlElement) {
         let Some(window) = web_sys::window() else { return };
         let palette = Palette::read(&window, probe);
@@ -43,7 +44,7 @@ impl Renderer {
         }
     }
 
-    /// Takes another plan, and where a dragged card is now.
+    /// Updates the layout and the offset of the dragged card.
     pub(crate) fn arrange(&self, plan: Rc<Plan>, dragged: Option<(ProcessId, Point)>) {
         let mut inner = self.0.borrow_mut();
         inner.plan = Some(plan);
@@ -73,12 +74,12 @@ impl Renderer {
         painter.paint(&scene, plan, time, highlights, density);
     }
 
-    /// The message under a point, within that distance.
+    /// Returns the message nearest to a point, if it is within `reach`.
     pub(crate) fn hit(&self, point: Point, reach: f64) -> Option<MessageId> {
         self.0.borrow().painter.as_ref()?.hit(point, reach)
     }
 
-    /// The place of a message in the last frame, and the stage's size.
+    /// Returns the position of a message in the latest frame, and the view's width and height.
     pub(crate) fn place(&self, id: MessageId) -> Option<(Point, f64, f64)> {
         let inner = self.0.borrow();
         let plan = inner.plan.as_ref()?;
@@ -86,7 +87,7 @@ impl Renderer {
     }
 }
 
-/// The place of a pointer on the stage, in the stage's own pixels even where a host page scales it.
+/// Returns the pointer's position in the element's own pixels, even if a host page scales it.
 pub(crate) fn mouse_place(stage: &HtmlElement, event: &MouseEvent) -> Point {
     let shown = stage.get_bounding_client_rect();
     let scale = |length: f64, own: i32| if length > 0.0 { f64::from(own) / length } else { 1.0 };
@@ -96,7 +97,7 @@ pub(crate) fn mouse_place(stage: &HtmlElement, event: &MouseEvent) -> Point {
     }
 }
 
-/// How near a pointer must come to a message: a fingertip covers more than the tip of an arrow.
+/// Returns the hit radius for messages in CSS pixels, which is larger for a finger or pen than for a mouse.
 pub(crate) fn reach(event: &PointerEvent) -> f64 {
     const ARROW: f64 = 12.0;
     const FINGER: f64 = 24.0;

@@ -1,4 +1,5 @@
-//! The keyboard on the cards: one of them is in the Tab order, arrows go from card to card, Enter goes to its buttons.
+//! Keyboard navigation of the cards with a roving tabindex: arrow keys move between cards, and Enter moves to a card's
+//! buttons.
 
 use super::geometry::Plan;
 use crate::browser::focus;
@@ -10,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event};
 use yew::prelude::*;
 
-/// Answers keys that are pressed while a card, or a button on one, has the focus.
+/// Returns the key handler for the cards and their buttons.
 pub(crate) fn on_key(store: &Store, plan: &Rc<Plan>, root: &NodeRef) -> Callback<KeyboardEvent> {
     let (store, plan, root) = (store.clone(), plan.clone(), root.clone());
     Callback::from(move |event: KeyboardEvent| {
@@ -47,7 +48,7 @@ pub(crate) fn on_key(store: &Store, plan: &Rc<Plan>, root: &NodeRef) -> Callback
     })
 }
 
-/// The card that has the focus is the one that Tab comes back to.
+/// Returns the focus handler that makes the focused card the tab stop.
 pub(crate) fn on_focus(reachable: UseStateSetter<Option<ProcessId>>) -> Callback<FocusEvent> {
     Callback::from(move |event: FocusEvent| {
         if let Some(id) = card_of(&event).and_then(|card| process_of(&card)) {

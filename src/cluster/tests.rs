@@ -1,4 +1,4 @@
-//! Tests of what the stage decides below Yew: places, ways, walls, and what dragging means.
+//! Tests of the cluster view's logic: layout, routes, partition lines and gestures.
 
 use super::geometry::Plan;
 use super::gesture::{Gesture, Outcome};
@@ -10,7 +10,7 @@ use consistory_scene::layout::Point;
 use consistory_scene::{Card, Client, Emphasis, Health, Rect, Scene, Status, Text, Tone};
 use consistory_session::Selection;
 
-/// The sizes that the stage has in the layouts that are promised, and those of low, narrow and magnified windows.
+/// The view's sizes in the supported layouts, and in short, narrow and zoomed windows.
 const SIZES: [(f64, f64); 11] = [
     (832.0, 740.0),
     (528.0, 608.0),

@@ -1,4 +1,4 @@
-//! The toolbar of the selected message; it follows the message.
+//! The toolbar that follows the selected message.
 
 use super::renderer::Renderer;
 use crate::store::Store;
@@ -9,13 +9,13 @@ use consistory_session::{EditCommand, Topics};
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-/// How much later "delay" makes a message arrive.
+/// The time that the "delay" button adds to a message's flight.
 const DELAY: Time = 10 * MS;
-/// Room between the message and its toolbar, and between the toolbar and the stage's edge, in CSS pixels.
+/// The toolbar's distance from the message and from the edge of the view, in CSS pixels.
 const AWAY: f64 = 20.0;
 const EDGE: f64 = 6.0;
 
-/// What can be done to a message on its way, as word keys and edits.
+/// Returns the edits that apply to a message in flight, with the keys of their labels.
 pub(crate) fn message_edits(flight: &Flight) -> [(&'static str, EditCommand); 5] {
     let id = flight.id;
     let hold = match flight.fate {
@@ -70,7 +70,7 @@ pub(crate) fn MessageToolbar(props: &MessageToolbarProps) -> Html {
     }
 }
 
-/// What a message is called: its kind, and from whom to whom.
+/// Returns a message's title: its type, sender and receiver.
 pub(crate) fn message_title(store: &Store, flight: &Flight) -> Text {
     Text::key("stage.message")
         .with("name", Arg::Plain(store.text(&flight.name)))
@@ -78,15 +78,15 @@ pub(crate) fn message_title(store: &Store, flight: &Flight) -> Text {
         .with("to", Arg::Process(flight.to))
 }
 
-/// Puts the toolbar below the message, or above it near the stage's foot, and always inside the stage.
+/// Positions the toolbar below the message, or above it near the bottom edge, and always inside the view.
 fn place(element: &HtmlElement, renderer: &Renderer, id: MessageId) {
-    // Once the message has arrived the buttons stay where they are until they are gone: hidden, they would lose the focus.
+    // After the message arrives, the toolbar stays put until it is removed. Hiding it would drop the focus.
     let Some((point, width, height)) = renderer.place(id) else { return };
     let (own_width, own_height) = (f64::from(element.offset_width()), f64::from(element.offset_height()));
     let left = (point.x - own_width / 2.0).min(width - own_width - EDGE).max(EDGE);
     let below = point.y + AWAY;
     let top = if below + own_height + EDGE > height { point.y - AWAY - own_height } else { below };
-    // Lengths and keywords of ours are valid values.
+    // These values are always valid.
     let _ = element.style().set_property("transform", &format!("translate({left:.1}px,{top:.1}px)"));
     let _ = element.style().set_property("visibility", "visible");
 }

@@ -1,27 +1,27 @@
-//! The sizes of cards and clients: how much they show depends on the room that there is.
+//! The size variants of cards and clients, which show more or less detail depending on the available space.
 
 use consistory_scene::layout::Point;
 
-/// How much of a node its card shows.
+/// The level of detail of a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Variant {
-    /// Everything, at ease.
+    /// Everything, with generous spacing.
     Full,
-    /// Everything, closer together.
+    /// Everything, with tighter spacing.
     Medium,
     /// Name, role, badge and the end of the log.
     Compact,
-    /// The same in small letters.
+    /// Name, role, badge and the end of the log, in a small font.
     Mini,
-    /// Name and badge in one line; the border says the role.
+    /// Name and badge on one line. The border indicates the role.
     Tiny,
 }
 
 impl Variant {
-    /// Every variant that stands at ease on a ring, the largest first.
+    /// The regular variants, largest first. [`Self::Tiny`] is only a last resort.
     pub(crate) const ALL: [Self; 4] = [Self::Full, Self::Medium, Self::Compact, Self::Mini];
 
-    /// The class of cards of this variant.
+    /// Returns the card's CSS class.
     pub(crate) fn class(self) -> &'static str {
         match self {
             Self::Full => "card-full",
@@ -32,7 +32,7 @@ impl Variant {
         }
     }
 
-    /// Width and height of a card. The style sheet fills exactly this box.
+    /// Returns the width and height of a card. The style sheet fills exactly this box.
     pub(crate) fn card_size(self) -> (f64, f64) {
         match self {
             Self::Full => (208.0, 100.0),
@@ -43,7 +43,7 @@ impl Variant {
         }
     }
 
-    /// Width and height of a client.
+    /// Returns the width and height of a client.
     pub(crate) fn client_size(self) -> (f64, f64) {
         match self {
             Self::Full | Self::Medium => (190.0, 68.0),
@@ -52,7 +52,8 @@ impl Variant {
         }
     }
 
-    /// The centre of the timer's arc from the card's left top corner, and its radius; 0 where there is none.
+    /// Returns the centre of the timer arc relative to the card's top left corner, and its radius, which is 0 if there
+    /// is no arc.
     pub(crate) fn arc(self) -> (Point, f64) {
         match self {
             Self::Full => (Point { x: 18.0, y: 21.0 }, 7.0),
@@ -63,7 +64,7 @@ impl Variant {
         }
     }
 
-    /// The radius of a message's glyph.
+    /// Returns the radius of a message glyph.
     pub(crate) fn glyph(self) -> f64 {
         match self {
             Self::Full | Self::Medium => 11.0,
@@ -72,7 +73,7 @@ impl Variant {
         }
     }
 
-    /// How the cells of the log are laid out.
+    /// Returns the dimensions of the log's cells.
     pub(crate) fn cells(self) -> Cells {
         let usual = Cells { room: 184, least: 20, letter: 8, around: 8, gap: 3 };
         match self {
@@ -83,7 +84,7 @@ impl Variant {
         }
     }
 
-    /// The least room between two cards that leaves messages visible.
+    /// Returns the minimum gap between two cards that keeps messages visible.
     pub(crate) fn gap(self) -> f64 {
         match self {
             Self::Full | Self::Medium => 40.0,
@@ -93,19 +94,19 @@ impl Variant {
     }
 }
 
-/// Widths in a row of cells, in CSS pixels of usual letters.
+/// The widths in a row of log cells, in unscaled CSS pixels.
 pub(crate) struct Cells {
-    /// Of the row.
+    /// The width of the row.
     pub(crate) room: u32,
-    /// Of the narrowest cell.
+    /// The minimum width of a cell.
     pub(crate) least: u32,
-    /// Of a letter.
+    /// The width of a character.
     pub(crate) letter: u32,
-    /// Of what is around the letters of a cell.
+    /// The horizontal padding of a cell.
     pub(crate) around: u32,
-    /// Between two cells.
+    /// The gap between two cells.
     pub(crate) gap: u32,
 }
 
-/// A client is no smaller than that where there are many.
+/// The minimum size of a client, used when there are many.
 pub(crate) const CLIENT_LEAST: (f64, f64) = (96.0, 34.0);

@@ -1,4 +1,4 @@
-//! The page's words in the reader's language, and its numbers.
+//! Looks up translated strings, and formats numbers and times.
 
 use consistory_kernel::{ProcessId, Time};
 use consistory_scene::{Arg, Text};
@@ -6,11 +6,12 @@ use consistory_session::words::{self, Language, Table};
 use std::cell::{Cell, RefCell};
 
 thread_local! {
-    /// The English words of what is loaded later, once that was.
+    /// The English strings of lazily loaded code. Empty until it is loaded.
     static LAZY_ENGLISH: Cell<LazyTables> = const { Cell::new([Table(""); 5]) };
-    /// The Chinese words, once they were loaded.
+    /// The Chinese strings, once loaded.
     static CHINESE: Cell<Option<Tables>> = const { Cell::new(None) };
-    /// Templates that were looked up, by where their keys lie: the same few hundred are asked for all the time.
+    /// A direct-mapped cache of templates, indexed by the key's address. The same few hundred keys are looked up
+    /// constantly.
     static FOUND: RefCell<[Option<CacheEntry>; 256]> = const { RefCell::new([None; 256]) };
 }
 
@@ -20,7 +21,7 @@ type CacheEntry = (Language, &'static str, &'static str);
 /// The names of a run's processes.
 pub(crate) type Names = [(ProcessId, String)];
 
-/// The sentence of a text: a page word, or a word of the core. As long as the words of a language are not there, English.
+/// Formats a text of the page or of the simulator. Falls back to English until the language has been loaded.
 pub(crate) fn text(language: Language, names: &Names, text: &Text) -> String {
     let Some(template) = template(language, text.key) else { return text.key.to_owned() };
     words::fill(template, |hole| {
@@ -29,35 +30,35 @@ pub(crate) fn text(language: Language, names: &Names, text: &Text) -> String {
     })
 }
 
-/// A page word without arguments.
+/// Returns the string of a key that takes no arguments.
 pub(crate) fn word(language: Language, key: &'static str) -> String {
     text(language, &[], &Text::key(key))
 }
 
-/// A virtual time or duration: "734.2 ms".
+/// Formats a virtual time or duration, for example "734.2 ms".
 pub(crate) fn milliseconds(language: Language, time: Time) -> String {
     let tenths = time.saturating_add(50) / 100;
     let figure = format!("{}.{}", grouped(tenths / 10), tenths % 10);
     text(language, &[], &Text::key("app.milliseconds").with("figure", Arg::Plain(figure)))
 }
 
-/// A whole number with separators, which are the same in both languages.
+/// Formats an integer with thousands separators, which are the same in both languages.
 pub(crate) fn number(value: i64) -> String {
     let sign = if value < 0 { "-" } else { "" };
     format!("{sign}{}", grouped(value.unsigned_abs()))
 }
 
-/// Not by `Intl`: its first use keeps a phone busy for a tenth of a second, while the page starts.
+/// Inserts thousands separators. `Intl` is avoided because its first use blocks a phone for 100 ms during startup.
 fn grouped(value: u64) -> String {
     if value < 1_000 { value.to_string() } else { format!("{},{:03}", grouped(value / 1_000), value % 1_000) }
 }
 
-/// A count, for a sentence.
+/// Converts a count to a text argument.
 pub(crate) fn count(of: usize) -> Arg {
     Arg::Number(i64::try_from(of).unwrap_or(i64::MAX))
 }
 
-/// The name of a node that has no card, because there are too many.
+/// Returns the name of a node that has no card, as in a large cluster.
 pub(crate) fn in_crowd(id: ProcessId) -> String {
     format!("n{}", u32::from(id.0) + 1)
 }
@@ -69,13 +70,13 @@ fn name_of(names: &Names, id: ProcessId) -> String {
 
 const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));
 
-/// The words of what is loaded later.
+/// The strings of lazily loaded components.
 const LAZY_WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/lazy_words.rs"));
 
-/// Every table of a language: the page's own, those of the core, and those of what is loaded later.
+/// All tables of a language: the page's, the simulator's and those of lazily loaded code.
 pub(crate) type Tables = [Table; 8];
 
-/// The tables that are loaded later.
+/// The tables of lazily loaded code.
 pub(crate) type LazyTables = [Table; 5];
 
 fn english() -> Tables {
@@ -84,31 +85,31 @@ fn english() -> Tables {
     [WORDS.en, session, protocols, page, more_session, explaining, gallery, histories]
 }
 
-/// The English words of what is loaded later; only that may call this.
+/// Returns the English strings of lazily loaded code. Only that code may call this, or they end up in the main bundle.
 pub(crate) fn lazy_english() -> LazyTables {
     let [session, explaining, gallery, histories] = words::english_later();
     [LAZY_WORDS.en, session, explaining, gallery, histories]
 }
 
-/// Learns the English words of what is loaded later.
+/// Registers the English strings of lazily loaded code.
 pub(crate) fn register_lazy_english(tables: LazyTables) {
     LAZY_ENGLISH.with(|known| known.set(tables));
 }
 
-/// The Chinese words; only what is loaded later may call this.
+/// Returns the Chinese strings. Only lazily loaded code may call this, or they end up in the main bundle.
 pub(crate) fn chinese() -> Tables {
     let [session, protocols, more_session, explaining, gallery, histories] = words::chinese();
     [WORDS.zh, session, protocols, LAZY_WORDS.zh, more_session, explaining, gallery, histories]
 }
 
-/// Learns the Chinese words.
+/// Registers the Chinese strings.
 pub(crate) fn register_chinese(tables: Tables) {
     CHINESE.with(|known| known.set(Some(tables)));
-    // So far, English took its place.
+    // The cache may hold English fallbacks.
     FOUND.with(|found| found.replace([None; 256]));
 }
 
-/// Whether the words of a language are there.
+/// Returns whether the strings of a language have been loaded.
 pub(crate) fn is_loaded(language: Language) -> bool {
     language == Language::English || CHINESE.with(Cell::get).is_some()
 }
@@ -130,7 +131,7 @@ fn look_up(language: Language, key: &str) -> Option<&'static str> {
     let chinese = if language == Language::Chinese { CHINESE.with(Cell::get) } else { None };
     let language = if chinese.is_some() { language } else { Language::English };
     let found = chinese.unwrap_or_else(english).iter().find_map(|table| table.template(key));
-    // What a protocol says of itself came with it.
+    // A protocol's own strings are registered when it is loaded.
     found.or_else(|| words::learned(language, key))
 }
 
@@ -145,7 +146,7 @@ fn argument(language: Language, names: &Names, arg: &Arg) -> String {
     }
 }
 
-/// How wide a text is, in Latin letters: Chinese ones take the room of two.
+/// Estimates the width of a text in Latin characters. A non-ASCII character counts as two.
 pub(crate) fn letters(text: &str) -> u32 {
     text.chars().map(|letter| if letter.is_ascii() { 1 } else { 2 }).sum()
 }

@@ -1,37 +1,38 @@
-//! Where the nodes of a crowd stand: row by row in a square, in tens with a gap between them, as much of it as is in view.
+//! The geometry of a large cluster: a square grid in blocks of ten rows and columns, and its visible part.
 
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, crowd_row};
 
-/// So many columns stand together.
+/// The number of rows or columns in a block.
 const TEN: u32 = 10;
-/// The gap after ten, as a part of a cell.
+/// The gap between blocks, as a fraction of a cell.
 const GAP: f64 = 0.6;
-/// At least so many nodes in a row are in view; in a small square fewer, so that each has the pixels of a card.
+/// The limit of zooming in, as the number of visible cells per row. A small view may show fewer, so that a cell fits a
+/// card.
 const LEAST: f64 = 3.2;
 const CARD: f64 = 124.0;
 
-/// The part of the crowd that is in view, in cells: its left top corner, and how many there are in a row.
+/// The visible part of the grid: its top left corner and its width, in cells.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Lens {
     pub(crate) corner: Point,
     pub(crate) across: f64,
 }
 
-/// The square with its cells.
+/// The grid of nodes as shown on screen.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Lattice {
     nodes: u32,
-    /// Nodes in a row.
+    /// The number of nodes per row.
     side: u32,
-    /// The length of the square's side in pixels.
+    /// The side length of the view, in pixels.
     pub(crate) length: f64,
     lens: Lens,
 }
 
 impl Lattice {
-    /// A square of that length for so many nodes, of which the lens shows a part; `None` shows all.
+    /// Creates a grid of `nodes` cells in a view of side `length`. Without a `region`, the whole grid is visible.
     pub(crate) fn new(nodes: usize, length: f64, lens: Option<Lens>) -> Self {
         let nodes = u16::try_from(nodes).unwrap_or(u16::MAX);
         let side = u32::from(crowd_row(nodes));
@@ -39,57 +40,57 @@ impl Lattice {
         Self { nodes: u32::from(nodes), side, length, lens: lens.unwrap_or(whole) }
     }
 
-    /// How many nodes there are.
+    /// Returns the number of nodes.
     pub(crate) fn nodes(&self) -> usize {
         self.nodes as usize
     }
 
-    /// How many nodes stand in a row.
+    /// Returns the number of nodes per row.
     pub(crate) fn row(&self) -> u32 {
         self.side
     }
 
-    /// The middle of what is in view, in pixels.
+    /// Returns the centre of the view, in pixels.
     pub(crate) fn middle(&self) -> Point {
         Point { x: self.length / 2.0, y: self.length / 2.0 }
     }
 
-    /// Whether everybody is in view.
+    /// Returns whether the whole grid is visible.
     pub(crate) fn is_whole(&self) -> bool {
         self.lens.across >= extent(self.side)
     }
 
-    /// The length of a cell in pixels.
+    /// Returns the side length of a cell, in pixels.
     pub(crate) fn cell(&self) -> f64 {
         self.length / self.lens.across
     }
 
-    /// The left top corner of a node's cell in pixels; it may be out of view.
+    /// Returns the top left corner of a node's cell, in pixels. It may be outside the view.
     pub(crate) fn place(&self, node: ProcessId) -> Point {
         let node = u32::from(node.0);
         let at = |number: u32, from: f64| (offset(number) - from) * self.cell();
         Point { x: at(node % self.side, self.lens.corner.x), y: at(node / self.side, self.lens.corner.y) }
     }
 
-    /// The middle of that cell.
+    /// Returns the centre of a node's cell, in pixels.
     pub(crate) fn middle_of(&self, node: ProcessId) -> Point {
         let Point { x, y } = self.place(node);
         Point { x: x + self.cell() / 2.0, y: y + self.cell() / 2.0 }
     }
 
-    /// So many times as near: to a node that is in view, which then stays where it is, else to the middle.
+    /// Zooms by `factor` around `node` if it is visible, and otherwise around the centre.
     pub(crate) fn zoomed_to(&self, factor: f64, node: Option<ProcessId>) -> Option<Lens> {
         let is_in_view = |at: &Point| [at.x, at.y].iter().all(|at| (0.0..self.length).contains(at));
         self.zoomed(factor, node.map(|node| self.middle_of(node)).filter(is_in_view).unwrap_or_else(|| self.middle()))
     }
 
-    /// The square of everybody in pixels; from near most of it is out of view.
+    /// Returns the bounds of the whole grid in pixels, which exceed the view when zoomed in.
     pub(crate) fn whole(&self) -> Rect {
         let (Point { x, y }, side) = (self.place(ProcessId(0)), extent(self.side) * self.cell());
         Rect::of(x, y, side, side)
     }
 
-    /// The nodes of which something is in view.
+    /// Returns the nodes that are at least partly visible.
     pub(crate) fn in_view(&self) -> impl Iterator<Item = ProcessId> {
         let stretch = |from: f64| {
             number_at(from).unwrap_or(0)..=number_at(from + self.lens.across).unwrap_or(0).min(self.side - 1)
@@ -99,7 +100,7 @@ impl Lattice {
         nodes.filter_map(|node| u16::try_from(node).ok().map(ProcessId))
     }
 
-    /// The node at a place in pixels.
+    /// Returns the node at a position in pixels.
     pub(crate) fn node_at(&self, place: Point) -> Option<ProcessId> {
         if place.x.max(place.y) >= self.length {
             return None;
@@ -111,7 +112,7 @@ impl Lattice {
         u16::try_from(node).ok().map(ProcessId)
     }
 
-    /// The lens after it has come nearer by a factor, or farther, with what is at a place staying there.
+    /// Returns the visible region after zooming by `factor` around a fixed point, or `None` if that is the whole grid.
     pub(crate) fn zoomed(&self, factor: f64, at: Point) -> Option<Lens> {
         let across = (self.lens.across / factor).max(LEAST.min(self.length / CARD));
         if across >= extent(self.side) {
@@ -124,13 +125,13 @@ impl Lattice {
         }))
     }
 
-    /// The lens after it was moved by so many pixels.
+    /// Returns the visible region after panning by an offset in pixels.
     pub(crate) fn moved(&self, by: Point) -> Option<Lens> {
         let corner = Point { x: self.lens.corner.x - by.x / self.cell(), y: self.lens.corner.y - by.y / self.cell() };
         (!self.is_whole()).then(|| self.kept(Lens { corner, ..self.lens }))
     }
 
-    /// The lens moved as little as is needed to have a node in view.
+    /// Returns the visible region after the smallest pan that reveals a node.
     pub(crate) fn showing(&self, node: ProcessId) -> Option<Lens> {
         let (place, cell) = (self.place(node), self.cell());
         let beyond = |at: f64| if at < 0.0 { -at } else { (self.length - cell - at).min(0.0) };
@@ -144,17 +145,17 @@ impl Lattice {
     }
 }
 
-/// Where the cell of a number begins, in cells.
+/// Returns the start of a row or column, in cells.
 fn offset(number: u32) -> f64 {
     f64::from(number) + f64::from(number / TEN) * GAP
 }
 
-/// Where the last of so many cells ends.
+/// Returns the length of `count` rows or columns with their gaps, in cells.
 fn extent(count: u32) -> f64 {
     offset(count.saturating_sub(1)) + 1.0
 }
 
-/// The number of the cell at an offset, in a gap the one before it; `None` before the first.
+/// Returns the row or column at an offset. A gap belongs to the preceding one, and a negative offset gives `None`.
 fn number_at(offset: f64) -> Option<u32> {
     if offset < 0.0 {
         return None;
@@ -204,7 +205,7 @@ mod tests {
         for outside in [(-1.0, 5.0), (561.0, 5.0), (5.0, 561.0)] {
             assert_eq!(lattice.node_at(Point { x: outside.0, y: outside.1 }), None);
         }
-        // The last row of 65 nodes has two.
+        // With 65 nodes, the last row has two.
         let few = Lattice::new(65, 90.0, None);
         let Point { x, y } = few.place(ProcessId(64));
         assert_eq!(few.node_at(Point { x: x + few.cell() * 1.5, y: y + 1.0 }), None);

@@ -1,4 +1,4 @@
-//! What lies on the signs of a crowd: cards from very near, the flows of its messages, and the frame of the overview.
+//! The overlays of a large cluster: cards when zoomed in, message flows and the overview's frame.
 
 use super::lattice::Lattice;
 use super::selected;
@@ -9,14 +9,14 @@ use consistory_kernel::ProcessId;
 use consistory_scene::{Arg, Rect, Route, Text, Traffic};
 use yew::prelude::*;
 
-/// Room between two cards, in pixels of usual letters.
+/// The gap between two cards, in unscaled CSS pixels.
 const CARD_GAP: f64 = 6.0;
-/// Half the room of the number in the middle of a region.
+/// The radius of the counter in the centre of a region.
 const HUB: f64 = 17.0;
-/// The width of the largest flow.
+/// The stroke width of the largest flow.
 const WIDEST: f64 = 3.0;
 
-/// The cards of the nodes in view, with letters so many times as large as usual; none where cells are too small for them.
+/// Renders the cards of the visible nodes at a font scale. Returns `None` if the cells are too small for cards.
 pub(super) fn cards(store: &Store, lattice: &Lattice, scale: f64) -> Option<Html> {
     let variant =
         Variant::ALL.into_iter().find(|variant| (variant.card_size().0 + CARD_GAP) * scale <= lattice.cell())?;
@@ -29,7 +29,7 @@ pub(super) fn cards(store: &Store, lattice: &Lattice, scale: f64) -> Option<Html
     Some(lattice.in_view().filter_map(card).collect())
 }
 
-/// The flows from one region to another: from which, to which, and how many.
+/// Returns the source, destination and message count of each flow between different regions.
 fn between(traffic: &Traffic) -> impl Iterator<Item = (u16, u16, u32)> {
     let all = (0..).zip(traffic.flows).flat_map(|(from, row)| (0..).zip(row).map(move |(to, many)| (from, to, many)));
     all.filter(|(from, to, many)| from != to && *many > 0)
@@ -39,7 +39,8 @@ fn most(traffic: &Traffic) -> u32 {
     between(traffic).map(|(.., many)| many).max().unwrap_or(0)
 }
 
-/// An arrow for each flow, as wide as it has messages, and in each region the number of those that stay there.
+/// Renders an arrow per flow, with a width proportional to its message count, and each region's count of internal
+/// messages.
 pub(super) fn flows(traffic: &Traffic, lattice: &Lattice) -> Html {
     let (whole, most) = (lattice.whole(), f64::from(most(traffic)));
     let hub = |region: u16| {
@@ -67,13 +68,13 @@ pub(super) fn flows(traffic: &Traffic, lattice: &Lattice) -> Html {
     }
 }
 
-/// How to read them.
+/// Returns the caption of the flows.
 pub(super) fn flows_say(traffic: &Traffic) -> Text {
     let [count, most] = [traffic.total(), most(traffic)].map(|many| Arg::Number(i64::from(many)));
     Text::key("crowd.flows-say").with("count", count).with("most", most)
 }
 
-/// The style of a frame around what is in view, on a picture of everybody.
+/// Returns the style of the frame that marks the visible region in the overview.
 pub(super) fn frame(lattice: &Lattice) -> String {
     let whole = lattice.whole();
     let [left, top, side] = [-whole.left(), -whole.top(), lattice.length].map(|part| 100.0 * part / whole.width);

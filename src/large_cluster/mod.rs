@@ -1,5 +1,5 @@
-//! The stage of a crowd: thousands of nodes as signs, how many there are of each, and the way on which something has come to
-//! one of them.
+//! The view of a large cluster: thousands of nodes as symbols, the count of each state, and the path by which a message
+//! reached the selected node.
 
 mod lattice;
 mod layers;
@@ -26,15 +26,15 @@ use std::rc::Rc;
 use web_sys::{HtmlCanvasElement, HtmlElement, WheelEvent};
 use yew::prelude::*;
 
-/// How much nearer one turn of the wheel or one press of a key brings what is in view.
+/// The zoom factor of one wheel step or key press.
 const NEARER: f64 = 1.5;
-/// The same of the button.
+/// The zoom factor of the zoom button.
 const MUCH_NEARER: f64 = 4.0;
-/// A pointer that has moved so many pixels drags.
+/// The distance after which a press becomes a drag, in CSS pixels.
 const DRAGS: f64 = 5.0;
-/// The side on which the overview is painted, in pixels; it is shown smaller.
+/// The side length at which the overview is painted, in pixels. It is displayed smaller.
 const OVERVIEW: f64 = 320.0;
-/// Of a long way so many stations are drawn.
+/// The maximum number of hops that are drawn of a path.
 const STATIONS: usize = 40;
 
 /// Zooms, pans and selects in the grid.
@@ -48,10 +48,10 @@ struct Viewport {
     fingers: Rc<RefCell<Vec<ActivePointer>>>,
 }
 
-/// What the signs tell of the nodes: how they stand, or an aspect that the reader has chosen.
+/// What the symbols show: the nodes' states, or an aspect that the user has chosen.
 #[derive(Clone)]
 struct Colouring {
-    /// The place of the aspect, from 1; 0 for how they stand.
+    /// The index of the aspect plus one, or 0 for the nodes' states.
     aspect: UseStateHandle<usize>,
     cache: Rc<RefCell<Option<CachedAspect>>>,
 }
@@ -64,7 +64,7 @@ struct CachedAspect {
 }
 
 impl Colouring {
-    /// Does something with the crowd as it is shown now.
+    /// Calls `read` with the cluster in the current colouring.
     fn with<T>(&self, store: &Store, then: impl FnOnce(&Crowd) -> T) -> Option<T> {
         let Some(aspect) = self.aspect.checked_sub(1) else {
             let scene = store.read(|session| session.scene());
@@ -79,7 +79,7 @@ impl Colouring {
     }
 }
 
-/// A pointer that is down: where it went down, and where it was last.
+/// A pointer that is down, with its first and latest positions.
 struct ActivePointer {
     pointer: i32,
     start: Point,
@@ -87,7 +87,7 @@ struct ActivePointer {
 }
 
 impl Viewport {
-    /// A press selects a node. When only a part is in view, a pointer that drags moves it; two fingers bring it nearer.
+    /// Returns the pointer handlers: a click selects a node, a drag pans and a pinch zooms.
     fn on_pointer(&self, store: &Store) -> [Callback<PointerEvent>; 4] {
         let place = {
             let square = self.square.clone();
@@ -165,7 +165,7 @@ impl Viewport {
         Callback::from(move |_| lens.set(None))
     }
 
-    /// Arrows walk from node to node; plus and minus come nearer and go farther.
+    /// Returns the key handler: arrow keys move the selection, and plus and minus zoom.
     fn on_key(&self, store: &Store, nodes: usize) -> Callback<KeyboardEvent> {
         let (lattice, lens) = (self.lattice.clone(), self.lens.clone());
         store.callback(move |store, event: KeyboardEvent| {
@@ -195,7 +195,7 @@ impl Viewport {
     }
 }
 
-/// A large cluster as a grid of signs that can be zoomed and panned.
+/// A large cluster as a grid of symbols that can be zoomed and panned.
 #[component]
 pub(crate) fn LargeClusterView() -> Html {
     let store = &use_store(Watch::topics(Topics::SCENE).and_view());
@@ -356,7 +356,7 @@ fn use_painting(store: &Store, shown: &Colouring, lattice: &Rc<Cell<Option<Latti
     canvases.each_ref().map(|layer| layer.canvas.clone())
 }
 
-/// A canvas, and its painter once it is there.
+/// A canvas and its painter, which is created once the canvas is mounted.
 #[derive(Default)]
 struct CanvasLayer {
     canvas: NodeRef,
@@ -364,7 +364,7 @@ struct CanvasLayer {
 }
 
 impl CanvasLayer {
-    /// Gives the painter the colours of the page as it is now; at first there is none.
+    /// Gives the painter the current colours, and creates it if necessary.
     fn recolour(&self) {
         if let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>()
             && let Some(window) = web_sys::window()
@@ -399,7 +399,7 @@ fn select(store: &Store, id: Option<ProcessId>) {
     store.update_view(ViewChange::Select(id.map(Selection::Process)));
 }
 
-/// What is said of the node that is selected.
+/// Describes the selected node for screen readers.
 fn describe(store: &Store, crowd: &Crowd, id: Option<ProcessId>) -> String {
     let look = |id: ProcessId| crowd.looks.get(usize::from(*crowd.nodes.get(id.index())?));
     let said = id.and_then(|id| Some((id, look(id)?)));
@@ -416,7 +416,7 @@ fn station_mark(id: ProcessId, Point { x, y }: Point) -> Html {
     html! { <circle key={id.0} class="crowd-station" cx={format!("{x:.1}")} cy={format!("{y:.1}")} r="3.5" /> }
 }
 
-/// The way on which something has come to the node that is selected, and a frame around that node.
+/// Renders a ring around the selected node, and the path by which a message reached it.
 fn marks(store: &Store, lattice: &Lattice) -> Html {
     let Some(id) = selected(store) else { return Html::default() };
     let half = lattice.cell() / 2.0;

@@ -1,4 +1,5 @@
-//! Paints a crowd: the sign of each look once by the browser, and then copies of its pixels, only where a node has changed.
+//! Paints a large cluster. The browser rasterises each symbol once, and its pixels are copied to the nodes that
+//! changed.
 
 use super::lattice::Lattice;
 use crate::cluster::canvas::Ink;
@@ -10,12 +11,12 @@ use consistory_scene::{Crowd, NodeLook, NodeSign};
 use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
-/// From that length of a cell on, in pixels of the page, names stand below the signs.
+/// The cell size from which names are drawn below the symbols, in CSS pixels.
 const NAMED: f64 = 27.0;
-/// The part of such a cell that its sign has.
+/// The fraction of a cell that the symbol takes when a name is drawn.
 const ABOVE: f64 = 0.6;
 
-/// Red, green, blue, and how opaque.
+/// Red, green, blue and alpha.
 type Pixel = [u8; 4];
 
 /// Paints one canvas.
@@ -23,11 +24,11 @@ pub(crate) struct Painter {
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
     palette: Palette,
-    /// What was painted last, and how.
+    /// The nodes' looks in the last painted frame.
     shown: Vec<u8>,
     of: Option<(Lattice, f64)>,
     looks: Vec<NodeLook>,
-    /// The signs, each a square of `side` pixels.
+    /// The sprite of each look, a square of `side` pixels.
     signs: Vec<Vec<Pixel>>,
     side: usize,
     width: usize,
@@ -35,7 +36,7 @@ pub(crate) struct Painter {
 }
 
 impl Painter {
-    /// A painter of a canvas; `None` where the browser gives no context.
+    /// Creates a painter. Returns `None` if the canvas has no 2D context.
     pub(crate) fn new(canvas: HtmlCanvasElement, palette: Palette) -> Option<Self> {
         let context = canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?;
         Some(Self {
@@ -52,13 +53,13 @@ impl Painter {
         })
     }
 
-    /// Takes other colours.
+    /// Replaces the palette.
     pub(crate) fn recolour(&mut self, palette: Palette) {
         self.palette = palette;
         self.of = None;
     }
 
-    /// Paints the crowd, with so many pixels of the canvas to one of the page.
+    /// Paints the cluster at a device pixel ratio.
     pub(crate) fn paint(&mut self, crowd: &Crowd, lattice: &Lattice, density: f64) {
         let is_new =
             self.of != Some((*lattice, density)) || self.looks != crowd.looks || self.shown.len() != crowd.nodes.len();
@@ -78,7 +79,7 @@ impl Painter {
         }
         self.shown.clone_from(&crowd.nodes);
         let width = u32::try_from(self.width).unwrap_or(0);
-        // Both fail only where a picture has no pixels.
+        // Both calls fail only for an empty image.
         let picture = ImageData::new_with_u8_clamped_array(Clamped(self.picture.as_flattened()), width);
         if let Ok(picture) = picture {
             let _ = self.context.put_image_data(&picture, 0.0, 0.0);
@@ -120,7 +121,7 @@ impl Painter {
         self.signs = signs.collect();
     }
 
-    /// Copies the sign of a look to a cell, as far as that is in view.
+    /// Copies the sprite of a look to a cell, clipped to the view.
     fn copy(&mut self, look: usize, place: Point, density: f64) {
         let Some(sign) = self.signs.get(look).filter(|sign| !sign.is_empty()) else { return };
         #[expect(clippy::cast_possible_truncation, reason = "a place on the stage is a few thousand pixels away")]
@@ -149,7 +150,7 @@ fn pixels(length: f64) -> usize {
     length
 }
 
-/// The pixels of a look's sign; `None` where the browser gives none.
+/// Rasterises the symbol of a look. Returns `None` if the browser provides no pixel data.
 fn sign(palette: &Palette, look: NodeLook, side: usize, is_named: bool) -> Option<Vec<Pixel>> {
     let element = web_sys::window()?.document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = element.dyn_into().ok()?;
@@ -158,7 +159,7 @@ fn sign(palette: &Palette, look: NodeLook, side: usize, is_named: bool) -> Optio
     canvas.set_height(whole);
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
     if is_named {
-        // It fails only for numbers that are none.
+        // Fails only for invalid numbers.
         let _ = context.translate((f64::from(whole) * (0.92 - ABOVE) / 2.0).round(), 0.0);
     }
     draw_sign(palette, &context, look, (f64::from(whole) * if is_named { ABOVE } else { 1.0 }).round());
@@ -166,7 +167,7 @@ fn sign(palette: &Palette, look: NodeLook, side: usize, is_named: bool) -> Optio
     Some(painted.data().0.chunks_exact(4).map(|pixel| [pixel[0], pixel[1], pixel[2], pixel[3]]).collect())
 }
 
-/// Draws the sign of a look into a square of that side, with whole pixels, so that thousands of them look alike.
+/// Draws the symbol of a look into a square, aligned to whole pixels so that all copies look the same.
 fn draw_sign(palette: &Palette, context: &CanvasRenderingContext2d, look: NodeLook, side: f64) {
     let ink: &Ink = context.unchecked_ref();
     let Some(colour) = palette.fill.get(look.tone.place()) else { return };

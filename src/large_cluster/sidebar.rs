@@ -1,4 +1,4 @@
-//! What stands beside a crowd: what its signs mean and how many there are of each, a field that finds a node, the clients.
+//! The sidebar of a large cluster: the legend with counts, the node search and the clients.
 
 use super::{select, selected};
 use crate::cluster::mark;
@@ -10,11 +10,11 @@ use consistory_kernel::ProcessId;
 use consistory_scene::{Crowd, NodeLook, NodeSign, Scene};
 use yew::prelude::*;
 
-/// How many there are of each look, with its sign.
+/// Renders the symbol and node count of each look.
 pub(super) fn legend(store: &Store, crowd: &Crowd) -> Html {
     let counts = crowd.counts();
     let rows = crowd.looks.iter().zip(&counts);
-    // Who is down or has left is told of once somebody is.
+    // Crashed and departed nodes are listed only if there are any.
     let rows = rows.filter(|(look, count)| **count > 0 || !matches!(look.sign, NodeSign::Cross | NodeSign::Gap));
     html! {
         <dl class="crowd-legend">
@@ -28,7 +28,7 @@ pub(super) fn legend(store: &Store, crowd: &Crowd) -> Html {
     }
 }
 
-/// What the signs tell, where there is something to choose.
+/// Renders the selector for what the symbols show, if the protocol offers a choice.
 pub(super) fn aspects(store: &Store, chosen: &UseStateHandle<usize>) -> Html {
     let aspects = store.read(|session| session.aspects());
     if aspects.is_empty() {
@@ -49,7 +49,7 @@ pub(super) fn aspects(store: &Store, chosen: &UseStateHandle<usize>) -> Html {
     }
 }
 
-/// A field that finds a node by its name.
+/// Renders the field that selects a node by name.
 pub(super) fn find(store: &Store, nodes: usize) -> Html {
     let onchange = store.callback(move |store, event: Event| {
         let name = entered(&event);
@@ -67,7 +67,7 @@ pub(super) fn find(store: &Store, nodes: usize) -> Html {
     }
 }
 
-/// The last operation of each client.
+/// Renders the last operation of each client.
 pub(super) fn clients(store: &Store, scene: &Scene) -> Html {
     let last = scene.clients.iter().filter_map(|client| Some((client, client.operations.last()?)));
     html! {
@@ -81,7 +81,7 @@ pub(super) fn clients(store: &Store, scene: &Scene) -> Html {
     }
 }
 
-/// The sign of a look, as the crowd has it.
+/// Renders the symbol of a look as it appears in the grid.
 fn sign(look: NodeLook) -> Html {
     let shape = match look.sign {
         NodeSign::Gap => "",

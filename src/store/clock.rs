@@ -1,6 +1,7 @@
-//! The page's only owner of an animation frame: it moves virtual time while playing, and has the stage painted.
+//! The page's only animation loop, which advances virtual time during playback and triggers painting.
 //!
-//! A frame is asked for while time runs and once after each change; at rest, paused or in a hidden tab there is none.
+//! Frames are requested during playback and once after each change. There are none while the run is idle or paused, or
+//! the tab is hidden.
 
 use super::listeners::{Listeners, Subscription};
 use super::pace::Pace;
@@ -12,69 +13,71 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
 use web_sys::Window;
 
-/// Longest real time that one frame makes up for, in milliseconds: a tab that was hidden does not race.
+/// The maximum real time that one frame catches up on, in milliseconds, so that a run does not jump after its tab was
+/// hidden.
 const FRAME_MAX_MS: f64 = 100.0;
-/// What the simulation may take of a frame, in milliseconds; virtual time lags rather than the page.
+/// The simulation's time budget per frame, in milliseconds. Beyond it, virtual time lags and the page stays responsive.
 const BUDGET_MS: f64 = 4.0;
-/// Events between two looks at the clock: some tenths of a millisecond.
+/// The number of events between two checks of the budget. They take a few tenths of a millisecond.
 const SLICE: u32 = 100;
-/// Least real time between two renderings of the stage's cards, in milliseconds.
+/// The minimum real time between two renders of the cards, in milliseconds.
 const SCENE_MS: f64 = 30.0;
-/// Least real time between two renderings of panels and readouts, in milliseconds.
+/// The minimum real time between two renders of the panels and readouts, in milliseconds.
 const PANELS_MS: f64 = 100.0;
 
-/// What the browser calls with a frame's real time in milliseconds.
+/// The animation frame callback, which receives the real time in milliseconds.
 type FrameCallback = Closure<dyn FnMut(f64)>;
 
 /// Virtual time, driven by the browser's frames.
 #[derive(Default)]
 pub(crate) struct Clock {
-    /// Made at the first frame and used for all: a closure of its own for each would be garbage.
+    /// Created once and reused, so that frames produce no garbage.
     callback: RefCell<Option<FrameCallback>>,
-    /// The number of the frame that was asked for.
+    /// The id of the pending frame request.
     frame_id: Cell<Option<i32>>,
-    /// When the previous frame of the present stretch of playing came.
+    /// The real time of the previous frame, during continuous playback.
     last: Cell<Option<f64>>,
-    /// The part of a microsecond that the last frame left.
+    /// The fraction of a microsecond left over from the previous frame.
     carry: Cell<f64>,
-    /// Topics that changed and were not told yet.
+    /// The changed topics whose subscribers have not been notified yet.
     pending: Cell<Topics>,
     scene_notified_at: Cell<f64>,
     panels_notified_at: Cell<f64>,
     frames: Listeners<Time>,
     ticks: Listeners<Time>,
     pace: Pace,
-    /// The store whose clock moves this one as well: it asks for the frames of both.
+    /// The store whose clock drives this one and requests frames for both.
     leader: RefCell<Option<WeakStore>>,
 }
 
 impl Clock {
-    /// Lets another store's clock ask for frames from now on. Whoever shows both passes on what it tells.
+    /// Delegates frame requests to another store's clock. The caller must forward that clock's frames and ticks.
     pub(crate) fn follow(&self, leader: &Store) {
         self.leader.replace(Some(leader.downgrade()));
     }
 
-    /// How the run is played.
+    /// Returns the playback pacing.
     pub(crate) fn pace(&self) -> &Pace {
         &self.pace
     }
 
-    /// Tells of a frame of the leader.
+    /// Forwards a frame of the leader's clock.
     pub(crate) fn notify_frame(&self, now: Time) {
         self.frames.notify(now);
     }
 
-    /// Tells of a reading of the leader.
+    /// Forwards a tick of the leader's clock.
     pub(crate) fn notify_tick(&self, now: Time) {
         self.ticks.notify(now);
     }
 
-    /// Calls back at every frame with the cursor's time.
+    /// Calls `listener` with the cursor's time in every frame.
     pub(crate) fn subscribe_frames(&self, listener: impl Fn(Time) + 'static) -> Subscription {
         self.frames.subscribe(listener)
     }
 
-    /// Calls back with the cursor's time at most ten times a second while playing, and after each change when paused.
+    /// Calls `listener` with the cursor's time at most ten times a second during playback, and after each change while
+    /// paused.
     pub(crate) fn subscribe_ticks(&self, listener: impl Fn(Time) + 'static) -> Subscription {
         self.ticks.subscribe(listener)
     }
@@ -184,13 +187,13 @@ impl Clock {
 impl Drop for Clock {
     fn drop(&mut self) {
         if let (Some(frame_id), Some(window)) = (self.frame_id.get(), web_sys::window()) {
-            // A frame that is gone already needs no cancelling.
+            // Cancelling a frame that has already run is harmless.
             let _ = window.cancel_animation_frame(frame_id);
         }
     }
 }
 
-/// Advances by a few events at a time, as far as the budget allows, and gathers what changed.
+/// Advances towards `target` in batches of events until the frame budget is spent. Returns the changed topics.
 fn advance(
     store: &Store,
     target: Time,

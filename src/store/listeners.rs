@@ -1,4 +1,4 @@
-//! Who wants to be told: a list of callbacks from which each is removed when its owner is dropped.
+//! Lists of callbacks that unsubscribe on drop.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -6,13 +6,13 @@ use std::rc::{Rc, Weak};
 type Listener<T> = Rc<dyn Fn(T)>;
 type List<T> = RefCell<Vec<(u32, Listener<T>)>>;
 
-/// Callbacks that take a `T`. Telling them holds no borrow, so that a listener may change the list.
+/// Callbacks that take a `T`. No borrow is held during a call, so a listener may change the list.
 pub(crate) struct Listeners<T> {
     list: Rc<List<T>>,
     next: Cell<u32>,
 }
 
-/// Keeps a listener listening; dropping it ends that.
+/// Unsubscribes a listener when dropped.
 #[must_use]
 pub(crate) struct Subscription {
     end: Option<Box<dyn FnOnce()>>,
@@ -51,7 +51,7 @@ impl<T: Copy + 'static> Listeners<T> {
         Subscription { end: Some(Box::new(end)) }
     }
 
-    /// Tells every listener. Allocates nothing: it is called once a frame.
+    /// Calls every listener. Does not allocate, because it runs in every frame.
     pub(crate) fn notify(&self, value: T) {
         let mut position = 0;
         loop {

@@ -76,7 +76,7 @@ impl PartialEq for Store {
 pub(crate) struct WeakStore(Weak<Inner>);
 
 impl WeakStore {
-    /// The store, if it still lives.
+    /// Returns the store, unless it has been dropped.
     pub(crate) fn upgrade(&self) -> Option<Store> {
         self.0.upgrade().map(Store)
     }
@@ -101,7 +101,7 @@ impl Store {
     /// Creates the store of one run in a comparison. It shares the settings and the clock of `leader`, and passes edits to
     /// `edit_handler`.
     pub(crate) fn following(leader: &Self, session: Shared, edit_handler: EditHandler) -> Self {
-        // The address is that of all runs.
+        // The URL describes the whole comparison, so only the leader writes it.
         let address = AddressBar::new(false);
         let store = Self::with_session(
             session,
@@ -181,7 +181,7 @@ impl Store {
         self.0.clock.pace().reset();
         if is_edit {
             self.publish_link();
-            // A run that somebody changed is worth a link.
+            // An edited run needs a link, which the library encodes.
             self.request_library(false);
         }
         self.notify_topics(topics);
@@ -227,7 +227,7 @@ impl Store {
     /// Returns the causal past and future of the hovered or selected event.
     pub(crate) fn cone(&self) -> Option<Rc<Cone>> {
         let selection = self.read_view(|view| view.pointed.or(view.selection))?;
-        // Of a crowd there are too many events to look at, and its stage shows the way to a node itself.
+        // A large cluster has too many events to scan, and its view draws the path to a node itself.
         if self.read(|session| session.scene().crowd.is_some()) {
             return None;
         }
@@ -265,7 +265,7 @@ impl Store {
 
     /// Returns the CSS class that highlights a process, which is that of the process's last step.
     pub(crate) fn process_highlight(&self, id: ProcessId) -> &'static str {
-        // The stage asks while time runs, when there is no time to look at every event again.
+        // The cluster view calls this during playback, when there is no time to scan all events again.
         let Some(cone) = self.cached_cone() else { return "" };
         let step = self.read(|session| session.step_of(Selection::Process(id)));
         step.map_or("", |step| lit_class(cone.relation(step, id)))
@@ -440,12 +440,12 @@ impl Store {
     fn init_view(&self, view: ViewState, notice: Option<Problem>, haste_before: u8) {
         self.cache_names();
         self.publish_link();
-        // 0 is the log, and also what an address says that names no panel: where there is room for one panel only, the
-        // first is the one that says what this is about.
+        // Panel 0 is the log, and also the default when a URL names no panel. A phone shows only one panel, so it
+        // starts with the walkthrough.
         let is_phone = self.read_view(|known| known.layout) == Layout::Phone;
         let panel = if is_phone && view.panel == 0 { Panel::Story } else { Panel::from_number(view.panel) };
         self.update_view(ViewChange::Panel(panel));
-        // A speed that the reader has chosen stays, among runs of a kind.
+        // The user's chosen speed carries over to runs with the same time scale.
         let haste = self.read(|session| session.haste());
         if haste != haste_before {
             self.update_view(ViewChange::Speed(crate::store::view::SPEED_DEFAULT + usize::from(haste)));
@@ -466,7 +466,7 @@ impl Store {
     }
 }
 
-/// The class of what stands so to the event whose causes and effects are lit.
+/// Returns the CSS class for an event's causal relation to the highlighted event.
 fn lit_class(relation: Relation) -> &'static str {
     match relation {
         Relation::Before => "lit-before",

@@ -8,7 +8,7 @@ use consistory_session::{Opened, Problem, ViewState, learned, needs_more, open_t
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
-/// Who waits longer for a run is told that it is loaded, in milliseconds.
+/// The delay before the loading notice appears, in milliseconds.
 const SLOW_MS: u32 = 400;
 
 impl Store {
@@ -102,7 +102,7 @@ impl Store {
             if url::fragment() != fragment {
                 return;
             }
-            // Not before: the run that is still shown would write itself over the address.
+            // Any earlier, and autosave would overwrite the URL with the run that is still shown.
             store.0.address.read();
             store.open_guide_if_requested();
             match opened {
@@ -176,7 +176,7 @@ impl Store {
         if self.library().is_some() {
             return true;
         }
-        // What is loaded with it asks more of the run than it takes to show it.
+        // Lazily loaded components query more of the protocol than the cluster view does.
         self.loader().prefetch(&[self.read(|session| session.protocol())]);
         let library = self.loader().load_library().await;
         let is_known = self.loader().with_protocols(|| learned(self.read(|session| session.protocol()))).await.is_ok();
@@ -211,7 +211,7 @@ impl Store {
 
     /// Returns the part of the view that a link carries.
     fn view_state(&self) -> ViewState {
-        // 0 is left for links that say nothing of the speed.
+        // 0 is reserved for links that specify no speed.
         self.read_view(|view| ViewState {
             panel: view.panel.number(),
             speed: u8::try_from(view.speed + 1).unwrap_or(0),
@@ -223,7 +223,7 @@ impl Store {
         if self.library().is_none() {
             let store = self.clone();
             spawn_local(async move {
-                // Without a connection there is none yet; the next edit asks again.
+                // After a failure, the next edit tries again.
                 if !store.load_library().await && is_awaited {
                     store.show_problem(download_failed());
                 }

@@ -1,5 +1,5 @@
-//! The pace of a run that is played: it stops where its story tells something, and hurries where there is nothing to see.
-//! Only the clock is led; the run stays what it is.
+//! Playback pacing: pauses at narration lines and fast-forwards through idle time. This affects only the clock, never
+//! the run.
 
 use super::{Store, ViewChange};
 use crate::browser::url::{is_autoplay_on, param};
@@ -9,34 +9,35 @@ use consistory_session::Session;
 use gloo::timers::callback::Timeout;
 use std::cell::Cell;
 
-/// Nobody looks at nothing for longer, in milliseconds of real time.
+/// The longest idle period that is played at normal speed, in milliseconds of real time.
 const PATIENCE_MS: f64 = 1_200.0;
-/// So long the cursor takes over a wait that is skipped, in milliseconds: one sees it run.
+/// The real duration of a fast-forward, in milliseconds. It is long enough to see the cursor move.
 const HURRY_MS: f64 = 700.0;
-/// So long before the next event the run goes on at its own speed, in milliseconds.
+/// How long before the next event normal speed resumes, in milliseconds of real time.
 const LEAD_MS: f64 = 200.0;
 
-/// The time of what does not come.
+/// Stands for the absence of a next pause.
 const NEVER: Time = Time::MAX;
 
-/// Where the clock stops, and how it hurries.
+/// The next pause and the current fast-forward.
 #[derive(Default)]
 pub(crate) struct Pace {
-    /// The next line of the story, or [`NEVER`]; nothing where nobody has looked since the run was changed.
+    /// The cached time of the next narration line, or [`NEVER`]. `None` if it must be recomputed.
     stop: Cell<Option<Time>>,
     hurry: Cell<Option<FastForward>>,
 }
 
-/// A stretch of time without events, which is gone through quickly.
+/// A period without events that is played at a higher speed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct FastForward {
     until: Time,
-    /// Virtual microseconds in a real millisecond.
+    /// Virtual microseconds per real millisecond.
     speed: f64,
 }
 
 impl FastForward {
-    /// What to do until the next event, which is so far away, at a speed in virtual microseconds a real millisecond.
+    /// Returns the fast-forward from `now` to shortly before `next`, if the wait is too long at `speed` virtual
+    /// microseconds per real millisecond.
     fn of(now: Time, next: Time, speed: f64) -> Option<Self> {
         #[expect(clippy::cast_precision_loss, reason = "a run is far shorter than 2^52 microseconds")]
         let wait = next.saturating_sub(now) as f64;
@@ -55,18 +56,18 @@ impl FastForward {
 }
 
 impl Pace {
-    /// The run, its cursor or its speed is another one.
+    /// Clears the cached state. Call this when the run, its cursor or its speed changes.
     pub(crate) fn reset(&self) {
         self.stop.set(None);
         self.hurry.set(None);
     }
 
-    /// Whether a wait is being skipped.
+    /// Returns whether idle time is being skipped.
     pub(crate) fn hurries(&self) -> bool {
         self.hurry.get().is_some()
     }
 
-    /// The time of the next line of the story at which to stop.
+    /// Returns the time of the next narration line at which playback pauses.
     pub(crate) fn stop(&self, store: &Store) -> Option<Time> {
         let stop = self.stop.get().unwrap_or_else(|| {
             let stop = if stops(store) { store.read(next_line) } else { None };
@@ -76,7 +77,8 @@ impl Pace {
         Some(stop).filter(|stop| *stop != NEVER)
     }
 
-    /// The speed now, in virtual microseconds a real millisecond, where `speed` was chosen; and up to when at most.
+    /// Returns the effective speed for the chosen `speed`, in virtual microseconds per real millisecond, and the time
+    /// until which it applies.
     pub(crate) fn speed(&self, store: &Store, speed: f64) -> (f64, Time) {
         let stop = self.stop(store);
         let now = store.read(|session| session.now());
@@ -88,7 +90,7 @@ impl Pace {
         hurry.map_or((speed, stop.unwrap_or(NEVER)), |hurry| (hurry.speed, hurry.until))
     }
 
-    /// Stops at a line of the story. Where nobody is there to go on, the run does so by itself when the line can be read.
+    /// Pauses at a narration line. In unattended playback, resumes after the time that it takes to read the line.
     pub(crate) fn pause(&self, store: &Store) {
         self.reset();
         store.update_view(ViewChange::Play(false));
@@ -111,20 +113,20 @@ impl Pace {
     }
 }
 
-/// Whether runs stop at the lines of their story: in a frame only where these are shown.
+/// Returns whether playback pauses at narration lines. An embedded run does so only if the lines are shown.
 pub(crate) fn stops(store: &Store) -> bool {
     let settings = store.settings();
     settings.stops && (!settings.embedded || param("story").is_some())
 }
 
-/// When the narration goes on after the cursor.
+/// Returns the time of the first narration line after the cursor.
 fn next_line(session: &dyn Session) -> Option<Time> {
     let (story, now) = (session.story(), session.now());
     let mut lines = story.lines.iter().filter(|_| story.is_narrated).map(|line| line.time);
     lines.find(|time| *time > now)
 }
 
-/// Whether nothing moves on any stage until the next event.
+/// Returns whether no message is moving in any of the runs.
 fn is_quiet(session: &dyn Session) -> bool {
     let rests = |scene: &Scene| scene.flights.iter().all(|flight| matches!(flight.fate, Fate::Held { .. }));
     match session.as_contest() {
@@ -133,7 +135,7 @@ fn is_quiet(session: &dyn Session) -> bool {
     }
 }
 
-/// How long it takes to read a line, in milliseconds: a Chinese character takes as long as four letters.
+/// Estimates the time to read a line, in milliseconds. A Chinese character counts as four letters.
 fn reading_ms(line: &str) -> u32 {
     line.chars().fold(1_500, |time, letter| time + if letter.is_ascii() { 50 } else { 200 })
 }
@@ -144,7 +146,7 @@ mod tests {
 
     #[test]
     fn only_long_waits_are_skipped() {
-        // 1/100: ten microseconds a millisecond.
+        // Speed 1/100 is ten microseconds per millisecond.
         assert_eq!(FastForward::of(0, 12_000, 10.0), None);
         let hurry = FastForward::of(1_000, 51_000, 10.0).expect("five seconds of nothing");
         assert_eq!(hurry.until, 49_000);

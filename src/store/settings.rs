@@ -1,4 +1,4 @@
-//! The reader's settings: language, theme, motion, keys. Kept in local storage where the browser permits it.
+//! The user's settings, which are saved in local storage if it is available.
 
 use crate::browser::media::matches_media;
 use crate::browser::storage;
@@ -6,51 +6,51 @@ use crate::browser::url::{fragment, is_shared, query};
 use consistory_session::words::Language;
 use web_sys::Window;
 
-/// What the reader prefers.
+/// The user's preferences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a switch of its own")]
 pub(crate) struct Settings {
-    /// The language of every visible word.
+    /// The language of the interface.
     pub(crate) language: Language,
-    /// Paper or slate.
+    /// The colour theme.
     pub(crate) theme: Theme,
-    /// Whether things jump instead of moving.
+    /// Whether animations are replaced by jumps.
     pub(crate) reduced_motion: bool,
-    /// Whether single letters are commands.
+    /// Whether single-letter shortcuts are enabled.
     pub(crate) single_keys: bool,
-    /// Whether a run that is played stops at each line of its story.
+    /// Whether playback pauses at each narration line.
     pub(crate) stops: bool,
-    /// Whether the page is shown inside another one.
+    /// Whether the page is embedded in another.
     pub(crate) embedded: bool,
-    /// How much the page says of itself.
+    /// How much of the introduction is shown.
     pub(crate) welcome: Welcome,
 }
 
-/// What the page says of itself above the stage.
+/// The introduction above the cluster view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Welcome {
-    /// What it is, and three things to begin with.
+    /// A one-line description and three first steps.
     Start,
-    /// What it is: who follows a link wants to see what was shared.
+    /// Only the description, because a user who follows a link wants to see the shared run.
     Line,
-    /// Nothing: the reader knows it, or another page is around it.
+    /// Nothing, because the user has dismissed it or the page is embedded.
     Over,
 }
 
-/// Paper or slate.
+/// The colour theme.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Theme {
-    /// As the device prefers.
+    /// Follows the system preference.
     #[default]
     Auto,
-    /// Ink on paper.
+    /// Dark text on a light background.
     Light,
-    /// Chalk on slate.
+    /// Light text on a dark background.
     Dark,
 }
 
 impl Theme {
-    /// The value of the `data-theme` attribute and of the stored setting.
+    /// Returns the value of the `data-theme` attribute and of the stored setting.
     pub(crate) fn tag(self) -> &'static str {
         match self {
             Self::Auto => "auto",
@@ -59,26 +59,26 @@ impl Theme {
         }
     }
 
-    /// The theme with that tag.
+    /// Parses a tag that [`Self::tag`] returns.
     pub(crate) fn from_tag(tag: &str) -> Option<Self> {
         [Self::Auto, Self::Light, Self::Dark].into_iter().find(|theme| theme.tag() == tag)
     }
 }
 
-/// A change of the [`Settings`].
+/// A change to the [`Settings`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SettingChange {
-    /// Another language.
+    /// Sets the language.
     Language(Language),
-    /// Another theme.
+    /// Sets the theme.
     Theme(Theme),
-    /// Jump instead of moving, or move.
+    /// Turns reduced motion on or off.
     ReducedMotion(bool),
-    /// Single letters are commands, or not.
+    /// Turns single-letter shortcuts on or off.
     SingleKeys(bool),
-    /// The page says that of itself.
+    /// Sets how much of the introduction is shown.
     Welcome(Welcome),
-    /// Runs stop at each line of their story, or not.
+    /// Turns pausing at narration lines on or off.
     Stops(bool),
 }
 
@@ -90,7 +90,8 @@ const KEY_KNOWN: &str = "consistory.known";
 const KEY_STOPS: &str = "consistory.stop-at-steps";
 
 impl Settings {
-    /// The settings of the address, then the stored ones, then the browser's.
+    /// Loads the settings. The URL takes precedence over local storage, and local storage over the browser's
+    /// preferences.
     pub(crate) fn load(window: &Window) -> Self {
         let query = query(window);
         let asked = |name: &str| query.as_ref().and_then(|query| query.get(name));
@@ -117,7 +118,7 @@ impl Settings {
         }
     }
 
-    /// The settings after a change, which is stored too.
+    /// Stores a change and returns the updated settings.
     pub(crate) fn changed(mut self, change: SettingChange, window: &Window) -> Self {
         match change {
             SettingChange::Language(language) => {
@@ -148,7 +149,7 @@ impl Settings {
         self
     }
 
-    /// Writes what style sheets and assistive technology need to know to the root element.
+    /// Writes the settings that style sheets and assistive technology need to the root element.
     pub(crate) fn apply(self, window: &Window) {
         let Some(root) = window.document().and_then(|document| document.document_element()) else {
             return;
@@ -166,7 +167,7 @@ impl Settings {
     }
 }
 
-/// The language that the page has for a tag such as `zh-TW`.
+/// Returns the supported language for a language tag such as `zh-TW`.
 pub(crate) fn language_of(tag: &str) -> Language {
     if tag.to_ascii_lowercase().starts_with("zh") { Language::Chinese } else { Language::English }
 }

@@ -1,4 +1,4 @@
-//! What the reader looks at: selection, playback, open panels, dialogs and notices. No part of the run.
+//! The view state, which is not part of the run: selection, playback, open panels, dialogs and notices.
 
 use consistory_session::compare::Instant;
 use consistory_session::{Problem, Selection};
@@ -10,44 +10,45 @@ pub(crate) const SPEEDS: [(u32, u32); 9] =
 /// The index of 1/100 in [`SPEEDS`].
 pub(crate) const SPEED_DEFAULT: usize = 3;
 
-/// The index of 1/10: contests and crowds take seconds, a story about a few nodes some hundred milliseconds.
+/// The index of 1/10, for comparisons and large clusters. They last seconds, while a small scenario lasts a few hundred
+/// milliseconds.
 pub(crate) const SPEED_LONG: usize = 6;
 
-/// The view at one moment.
+/// The state of the view.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct View {
-    /// What the inspector shows and the stage rings.
+    /// The item that the inspector shows and the cluster view highlights.
     pub(crate) selection: Option<Selection>,
-    /// The instant that the present one is compared with.
+    /// The instant that the current one is compared with.
     pub(crate) pinned: Option<Instant>,
-    /// What the pointer rests on; its causes and effects are lit instead of the selection's.
+    /// The hovered item. Its causal cone is highlighted instead of the selection's.
     pub(crate) pointed: Option<Selection>,
-    /// Whether virtual time runs.
+    /// Whether the run is playing.
     pub(crate) playing: bool,
     /// An index into [`SPEEDS`].
     pub(crate) speed: usize,
-    /// The panel in front, beside the stage or in the phone's sheet.
+    /// The active panel in the side column or the bottom sheet.
     pub(crate) panel: Panel,
-    /// The drawer that is open, where panels are drawers.
+    /// The open drawer, in layouts that have drawers.
     pub(crate) drawer: Option<Drawer>,
-    /// The dialog that is open. Time stands still meanwhile.
+    /// The open dialog. Playback is suspended while there is one.
     pub(crate) dialog: Option<Dialog>,
-    /// Whether time runs again once the dialog is closed.
+    /// Whether playback resumes when the dialog closes.
     pub(crate) resumes: bool,
     /// Notices, oldest first.
     pub(crate) notices: Vec<Notice>,
-    /// How the window is divided.
+    /// The page layout.
     pub(crate) layout: Layout,
 }
 
-/// A panel that can be brought to the front.
+/// A panel that can be made active.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Panel {
-    /// Narration and what to try.
+    /// The walkthrough and its suggestions.
     Story,
     /// The event feed.
     Feed,
-    /// The selection, explained.
+    /// The details of the selection.
     Inspector,
     /// The log matrix.
     Log,
@@ -55,20 +56,20 @@ pub(crate) enum Panel {
     Diagram,
     /// Messages in flight.
     Messages,
-    /// Operations of the clients.
+    /// The client history.
     History,
-    /// What differs between instants, or between branches.
+    /// The differences between two instants or branches.
     Compare,
-    /// The named properties.
+    /// The checked properties.
     Safety,
     /// The parameters.
     Parameters,
-    /// The rules of the protocol, and what goes wrong without them.
+    /// The protocol's rules, and what goes wrong without them.
     Rules,
 }
 
 impl Panel {
-    /// Every panel; the position is the number that travels in a link.
+    /// All panels. Links store the index, so the order must not change.
     pub(crate) const ALL: [Self; 11] = [
         Self::Log,
         Self::Messages,
@@ -83,100 +84,100 @@ impl Panel {
         Self::Rules,
     ];
 
-    /// The panel with that number in a link; the first where a later page has more.
+    /// Returns the panel with this number in a link. An unknown number, as from a newer version, gives the log.
     pub(crate) fn from_number(number: u8) -> Self {
         Self::ALL.get(usize::from(number)).copied().unwrap_or(Self::Log)
     }
 
-    /// The number that travels in a link.
+    /// Returns the panel's number in a link.
     pub(crate) fn number(self) -> u8 {
         let position = Self::ALL.iter().position(|panel| *panel == self);
         position.and_then(|position| u8::try_from(position).ok()).unwrap_or(0)
     }
 }
 
-/// A container that slides over the stage where there is no room beside it.
+/// A container that slides over the cluster view in narrow layouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Drawer {
-    /// Story and feed, from the left.
+    /// The walkthrough and the event feed, from the left.
     Story,
-    /// Inspector, views and checks, from the right.
+    /// The inspector, the tabbed panels and the checks, from the right.
     Side,
-    /// The phone's sheet, pulled up.
+    /// The phone's bottom sheet, expanded.
     Sheet,
 }
 
 /// A dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Dialog {
-    /// Link, scenario text, opening a link or a text.
+    /// Shares or opens a link or scenario text.
     Share,
-    /// Snippets for other pages.
+    /// Embedding snippets.
     Embed,
-    /// Keys and what can be grabbed.
+    /// Keyboard shortcuts and gestures.
     Help,
-    /// Everything that can be broken.
+    /// Fault injection.
     Faults,
-    /// A client's request.
+    /// Sends a client request.
     Request,
-    /// The space-time diagram, large.
+    /// The enlarged space-time diagram.
     Diagram,
-    /// Protocols to put side by side.
+    /// Sets up a comparison of protocols.
     Comparison,
     /// The map of consistency models.
     Atlas,
-    /// Which protocol to choose.
+    /// The guide to choosing a protocol.
     Guide,
-    /// What every sign on the stage means.
+    /// The legend of the cluster view's symbols.
     Legend,
 }
 
-/// How the window is divided.
+/// The page layout, which depends on the window's width.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Layout {
-    /// Panels on both sides of the stage.
+    /// Panels on both sides of the cluster view.
     #[default]
     Wide,
     /// The panels are drawers.
     Medium,
-    /// Stage, timeline and a bottom sheet.
+    /// The cluster view, the timeline and a bottom sheet.
     Phone,
 }
 
-/// Something to tell the reader.
+/// A message to the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Notice {
-    /// Its number, to dismiss it by.
+    /// Identifies the notice when it is dismissed.
     pub(crate) id: u32,
-    /// How it is meant.
+    /// The severity.
     pub(crate) kind: NoticeKind,
-    /// The sentence, with its place in a text if it has one.
+    /// The message, with a source position if it has one.
     pub(crate) problem: Problem,
 }
 
-/// How a notice is meant.
+/// The severity of a notice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NoticeKind {
-    /// Something was done or is worth knowing.
+    /// Information.
     Info,
-    /// Something could not be done.
+    /// An operation failed.
     Problem,
 }
 
-/// A change of the [`View`].
+/// A change to the [`View`].
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum ViewChange {
-    /// Selects, or deselects.
+    /// Sets or clears the selection.
     Select(Option<Selection>),
-    /// Pins an instant to compare others with, or lets it go.
+    /// Pins an instant for comparison, or unpins it.
     Pin(Option<Instant>),
-    /// Points at something, or at nothing any more.
+    /// Sets or clears the hovered item.
     Point(Option<Selection>),
-    /// Plays, or pauses.
+    /// Plays or pauses.
     Play(bool),
-    /// Changes the speed to that index of [`SPEEDS`].
+    /// Sets the speed to this index into [`SPEEDS`].
     Speed(usize),
-    /// Brings a panel to the front.
+    /// Makes a panel active.
     Panel(Panel),
     /// Opens one drawer and closes the others, or closes all.
     Drawer(Option<Drawer>),
@@ -184,19 +185,19 @@ pub(crate) enum ViewChange {
     Open(Dialog),
     /// Closes the dialog.
     CloseDialog,
-    /// Tells the reader something.
+    /// Shows a notice.
     Notice(NoticeKind, Problem),
-    /// Takes a notice away.
+    /// Dismisses a notice.
     DismissNotice(u32),
-    /// The window is divided in another way.
+    /// Switches the layout.
     Layout(Layout),
 }
 
-/// How many notices are kept; older ones make room.
+/// The maximum number of notices. The oldest is dropped first.
 const NOTICES_MAX: usize = 3;
 
 impl View {
-    /// The view of a page that has just opened.
+    /// Returns the initial view.
     pub(crate) fn new(layout: Layout) -> Self {
         Self {
             selection: None,
@@ -213,7 +214,7 @@ impl View {
         }
     }
 
-    /// The view after a change.
+    /// Returns the view after a change.
     pub(crate) fn changed(&self, change: ViewChange) -> Self {
         let mut view = self.clone();
         match change {
@@ -274,10 +275,10 @@ mod tests {
         assert_eq!(after(&[play.clone(), open.clone()]), (false, true));
         assert_eq!(after(&[play.clone(), open.clone(), close.clone()]), (true, false));
         assert_eq!(after(&[open.clone(), close.clone()]), (false, false));
-        // Another run that is opened from there begins when it can be seen.
+        // A run that is opened from a dialog starts when the dialog closes.
         assert_eq!(after(&[open.clone(), play.clone()]), (false, true));
         assert_eq!(after(&[open.clone(), play.clone(), close.clone()]), (true, false));
-        // Who goes elsewhere from there stays there.
+        // Pausing from within a dialog, as moving the cursor does, cancels the resume.
         assert_eq!(after(&[play, open, ViewChange::Play(false), close]), (false, false));
     }
 }

@@ -5,12 +5,12 @@ use consistory_scene::Tone;
 use yew::prelude::*;
 use yew::virtual_dom::VList;
 
-/// A button that shows a word, whose key tells it from its neighbours.
+/// Renders a button labelled with the string of `title`, which is also its element key.
 pub(crate) fn button(store: &Store, class: &'static str, title: &'static str, onclick: Callback<MouseEvent>) -> Html {
     sentence_button(class, title, store.word(title), onclick)
 }
 
-/// A button that shows a sentence.
+/// Renders a button with an already formatted label.
 pub(crate) fn sentence_button(
     class: &'static str,
     key: &'static str,
@@ -20,8 +20,8 @@ pub(crate) fn sentence_button(
     html! { <button {key} type="button" {class} {onclick}>{ sentence }</button> }
 }
 
-/// A button that shows only a symbol; its word is said, and shown where the pointer rests. It may open and close
-/// something, and then says whether that is open.
+/// Renders a button that shows only a symbol, with `title` as its accessible name and tooltip. `expanded` is set if it
+/// toggles a container.
 pub(crate) fn symbol_button(
     store: &Store,
     class: &'static str,
@@ -31,7 +31,7 @@ pub(crate) fn symbol_button(
     onclick: Callback<MouseEvent>,
 ) -> Html {
     let title = store.word(title);
-    // No key: its word may change with what it does, and it keeps the focus then.
+    // No key: the title may change with the state, and the button must keep the focus.
     html! {
         <button
             type="button"
@@ -46,7 +46,7 @@ pub(crate) fn symbol_button(
     }
 }
 
-/// A line of a list that is a button: pressed or not where it selects, with a title where it does something else.
+/// Renders a list row as a button. A row that selects has `pressed`; a row that does something else has a `title`.
 pub(crate) fn line_button(
     class: &'static str,
     title: Option<String>,
@@ -57,7 +57,8 @@ pub(crate) fn line_button(
     listed_button(class, title, pressed, true, content, onclick)
 }
 
-/// The same in a list that grows with the run: Tab reaches one line, and the arrow keys the others (see `app::shortcuts`).
+/// Renders a row of a long list as a button. Only rows with `is_tab_stop` are in the tab order; `app::shortcuts`
+/// handles the arrow keys.
 pub(crate) fn listed_button(
     class: &'static str,
     title: Option<String>,
@@ -72,22 +73,22 @@ pub(crate) fn listed_button(
     }
 }
 
-/// Says why there is nothing.
+/// Renders an empty-state message.
 pub(crate) fn empty(store: &Store, why: &'static str) -> Html {
     html! { <p class="empty">{ store.word(why) }</p> }
 }
 
-/// A heading inside a panel.
+/// Renders a heading inside a panel.
 pub(crate) fn subtitle(store: &Store, title: &'static str) -> Html {
     html! { <h3 class="panel-subtitle">{ store.word(title) }</h3> }
 }
 
-/// Pieces one after the other; those that come and go have keys.
+/// Concatenates nodes into a fragment. Nodes that come and go need keys.
 pub(crate) fn row(pieces: Vec<Html>) -> Html {
     VList::from(pieces).into()
 }
 
-/// The class that gives an element the colours of a tone: `--tone`, `--tone-ink` and `--tone-wash`.
+/// Returns the class that sets a tone's colours: `--tone`, `--tone-ink` and `--tone-wash`.
 pub(crate) fn tone_class(tone: Tone) -> &'static str {
     match tone {
         Tone::Neutral => "tone-neutral",

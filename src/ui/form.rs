@@ -5,8 +5,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// The button that a form is for, and the id of a sentence that says what it needs, if there is one. While it can do
-/// nothing it keeps the focus all the same.
+/// Renders a form's primary button, which stays focusable while disabled. `described_by` is the id of a text that
+/// explains what it requires.
 pub(crate) fn main_button(
     store: &Store,
     title: &'static str,
@@ -23,15 +23,15 @@ pub(crate) fn main_button(
     }
 }
 
-/// The label of the field with that id; the class may be empty.
+/// Renders the label of the field with the id `field`. The class may be empty.
 pub(crate) fn label(store: &Store, class: &'static str, field: &'static str, title: &'static str) -> Html {
     html! { <label {class} for={field}>{ store.word(title) }</label> }
 }
 
-/// A value that can be chosen, and its visible name.
+/// An option's value and its display name.
 pub(crate) type Choice = (String, String);
 
-/// A list to choose from. It has an id where a label names it, and otherwise an accessible name of its own.
+/// Renders a `<select>`. Pass `id` if a label refers to it, and otherwise `name` as its accessible name.
 pub(crate) fn choices(
     id: Option<String>,
     name: Option<String>,
@@ -43,7 +43,7 @@ pub(crate) fn choices(
         let selected = value == chosen;
         html! { <option key={value.as_str()} {value} {selected}>{ shown }</option> }
     };
-    // The attribute of an option counts only until the reader has chosen; after that it is the list's own property.
+    // An option's `selected` attribute is ignored once the user has made a choice, so the `value` property is set too.
     html! {
         <select {id} class="select" aria-label={name.clone()} title={name} ~value={chosen.to_owned()} {onchange}>
             { for list.into_iter().map(option) }
@@ -51,7 +51,7 @@ pub(crate) fn choices(
     }
 }
 
-/// What the field that an event comes from holds now.
+/// Returns the value of the input or select that fired an event.
 pub(crate) fn entered(event: &Event) -> String {
     let Some(field) = event.target() else { return String::new() };
     if let Some(input) = field.dyn_ref::<HtmlInputElement>() {
@@ -60,7 +60,7 @@ pub(crate) fn entered(event: &Event) -> String {
     field.dyn_ref::<HtmlSelectElement>().map(HtmlSelectElement::value).unwrap_or_default()
 }
 
-/// Whether the box that an event comes from is ticked now.
+/// Returns whether the checkbox that fired an event is checked.
 pub(crate) fn is_ticked(event: &Event) -> bool {
     event.target_dyn_into::<HtmlInputElement>().is_some_and(|input| input.checked())
 }

@@ -1,10 +1,10 @@
-//! Line icons, drawn for this page on a grid of 16 with strokes of 1.5.
+//! Line icons, drawn for this page on a 16 × 16 grid with a stroke width of 1.5.
 
 use super::elements::symbol_button;
 use crate::store::Store;
 use yew::prelude::*;
 
-/// What an icon shows.
+/// An icon.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Icon {
     /// A triangle: playback starts.
@@ -23,9 +23,9 @@ pub(crate) enum Icon {
     Branch,
     /// Closes or dismisses.
     Close,
-    /// Opens a list below.
+    /// A chevron: opens a list.
     Down,
-    /// A page of text: the story.
+    /// A page of text: the walkthrough.
     Story,
     /// A pane at the right: the details.
     Details,
@@ -35,14 +35,14 @@ pub(crate) enum Icon {
     Dark,
     /// A disc, half filled: the system's theme.
     Auto,
-    /// Three dots: more.
+    /// Three dots: the overflow menu.
     More,
-    /// Four corners: the whole screen.
+    /// Four corners: full screen.
     Screen,
 }
 
 impl Icon {
-    /// The outline, and whether it is filled.
+    /// Returns the SVG path and whether it is filled.
     fn path(self) -> (&'static str, bool) {
         match self {
             Self::Play => ("M5 3v10l8-5z", true),
@@ -68,20 +68,20 @@ impl Icon {
     }
 }
 
-/// Draws an icon; it says nothing to assistive technology, its button does.
+/// Renders an icon, hidden from assistive technology. Its button provides the name.
 pub(crate) fn icon(icon: Icon) -> Html {
     let (path, filled) = icon.path();
     shape(if filled { "icon icon-filled" } else { "icon" }, path)
 }
 
-/// Draws an outline on a grid of 16; it says nothing to assistive technology.
+/// Renders a path on a 16 × 16 grid, hidden from assistive technology.
 pub(crate) fn shape(class: &'static str, path: &'static str) -> Html {
     html! {
         <svg {class} viewBox="0 0 16 16" aria-hidden="true" focusable="false"><path d={path} /></svg>
     }
 }
 
-/// A button that shows only an icon; its word is said, and shown where the pointer rests.
+/// Renders a button that shows only an icon, with `title` as its accessible name and tooltip.
 pub(crate) fn icon_button(store: &Store, shown: Icon, title: &'static str, onclick: Callback<MouseEvent>) -> Html {
     symbol_button(store, "button button-icon", title, None, icon(shown), onclick)
 }

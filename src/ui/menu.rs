@@ -1,29 +1,29 @@
-//! A button that opens a popover below it: the browser places, closes and stacks it.
+//! Dropdown menus as native popovers, which the browser positions, stacks and dismisses.
 
 use super::icons::{Icon, icon};
 use crate::store::Store;
 use yew::prelude::*;
 
-/// A button with a popover.
+/// The button of a menu.
 pub(crate) struct MenuButton {
-    /// The popover's id; buttons inside name it to close it.
+    /// The popover's id, which its items use to close it.
     pub(crate) id: &'static str,
-    /// The visible word of the button.
+    /// The button's visible text.
     pub(crate) title: Option<String>,
-    /// The icon before the word.
+    /// The icon before the text.
     pub(crate) icon: Option<Icon>,
-    /// What the button and the popover are called, where that differs from the word.
+    /// The accessible name of the button and the popover.
     pub(crate) label: String,
-    /// One more class of the button, if not empty.
+    /// An extra class for the button. May be empty.
     pub(crate) class: &'static str,
 }
 
-/// A button with a popover, and what that holds.
+/// Renders a button and its popover.
 pub(crate) fn menu(of: MenuButton, content: Html) -> Html {
     menu_with(of, None, content)
 }
 
-/// The same, which does something besides when the button is pressed.
+/// Renders a button and its popover, with an optional click handler for the button.
 pub(crate) fn menu_with(of: MenuButton, onclick: Option<Callback<MouseEvent>>, content: Html) -> Html {
     let MenuButton { id, title, label, .. } = of;
     let only_icon = title.is_none();
@@ -50,8 +50,8 @@ pub(crate) fn menu_with(of: MenuButton, onclick: Option<Callback<MouseEvent>>, c
     }
 }
 
-/// A line of a menu, which closes the popover `menu`; `current` if it is what the page shows now. What it takes to open
-/// `protocols` is fetched as soon as somebody points at it.
+/// Renders an item that closes the popover `menu` when clicked. `current` marks what the page is showing. Hovering or
+/// focusing the item prefetches `protocols`.
 pub(crate) fn menu_item(
     store: &Store,
     menu: &'static str,
@@ -81,13 +81,13 @@ pub(crate) fn menu_item(
     }
 }
 
-/// The heading of lines that belong together.
+/// Renders the heading of a group of items.
 pub(crate) fn menu_group(store: &Store, key: &'static str) -> Html {
     let title = store.word(key);
     html! { <p {key} class="menu-group">{ title }</p> }
 }
 
-/// The words of a menu's line: a title, and a sentence below it.
+/// Renders an item's content: a title, and an optional summary below it.
 pub(crate) fn item_words(title: Html, summary: Option<String>) -> Html {
     html! {
         <>

@@ -1,23 +1,23 @@
-//! A row of tabs and the panel of the selected one, with the keys of the ARIA pattern.
+//! Tabs with the keyboard behaviour of the ARIA tabs pattern.
 
 use super::elements::aria_bool;
 use crate::browser::focus;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// Tabs, and which of them is selected.
+/// A tab list and its selection.
 pub(crate) struct TabRow {
-    /// Distinguishes the ids of these tabs from those of others.
+    /// The prefix of the element ids.
     pub(crate) id: &'static str,
-    /// What the tabs choose among.
+    /// The accessible name of the tab list.
     pub(crate) label: String,
-    /// The tabs, in order.
+    /// The titles of the tabs.
     pub(crate) titles: Vec<String>,
-    /// The position of the selected one.
+    /// The index of the selected tab.
     pub(crate) selected: usize,
 }
 
-/// The position that a key leads to from `selected`, of `count`.
+/// Returns the index of the tab that a key selects.
 fn moved(key: &str, selected: usize, count: usize) -> Option<usize> {
     match key {
         "ArrowRight" => Some((selected + 1) % count),
@@ -28,7 +28,7 @@ fn moved(key: &str, selected: usize, count: usize) -> Option<usize> {
     }
 }
 
-/// The tab at a position of the row that has the focus.
+/// Returns the tab at `position` in the tab list that received the event.
 fn neighbour(event: &KeyboardEvent, position: usize) -> Option<Element> {
     let list = event.target_dyn_into::<Element>()?.closest("[role=tablist]").ok()??;
     list.children().item(u32::try_from(position).ok()?)
@@ -39,15 +39,15 @@ fn select_by_key(row: &TabRow, on_select: &Callback<usize>) -> Callback<Keyboard
     Callback::from(move |event: KeyboardEvent| {
         let Some(next) = moved(&event.key(), selected, count) else { return };
         event.prevent_default();
-        // The page's own arrow keys step through events; here they only move between tabs.
+        // Keep the global shortcuts from also stepping through events.
         event.stop_propagation();
         on_select.emit(next);
         focus::set(neighbour(&event, next));
     })
 }
 
-/// Tabs above the panel of the selected one: arrow keys, Home and End move; Tab goes on to the panel. `on_select` is
-/// told the position of the tab that the reader selects.
+/// Renders the tabs and the selected panel. Arrow keys, Home and End select a tab, and Tab moves to the panel.
+/// `on_select` receives the new index.
 pub(crate) fn tabs(row: &TabRow, on_select: &Callback<usize>, panel: Html) -> Html {
     let panel_id = format!("{}-panel", row.id);
     let tab_id = |position: usize| format!("{}-tab-{position}", row.id);
@@ -70,7 +70,7 @@ pub(crate) fn tabs(row: &TabRow, on_select: &Callback<usize>, panel: Html) -> Ht
                     </button>
                 }
             </div>
-            // Another panel is another element, which begins at its top.
+            // The key recreates the element for each panel, which resets its scroll position.
             <div key={row.selected} class="tab-panel" role="tabpanel" id={panel_id.clone()} aria-labelledby={tab_id(row.selected)} tabindex="0">
                 { panel }
             </div>

@@ -1,4 +1,4 @@
-//! One sign of the canvas alone, painted by what paints the stage: for the legend.
+//! Paints a single symbol for the legend, with the cluster view's painter.
 
 use super::{BURSTS, LINE, Painter, PlacedMessage, doom};
 use crate::cluster::canvas::magnify;
@@ -8,24 +8,24 @@ use consistory_scene::layout::Point;
 use consistory_scene::{Fate, Flight, Tone};
 use web_sys::{HtmlCanvasElement, Window};
 
-/// The side of a sample, in CSS pixels.
+/// The side length of a sample, in CSS pixels.
 const SIDE: f64 = 36.0;
-/// The radius of a message's glyph, as on a stage with room.
+/// The radius of a message glyph, as in a large view.
 const GLYPH: f64 = 11.0;
-/// The radius of a timer, and what is left of it.
+/// The radius of a timer, and its remaining fraction.
 const TIMER: (f64, f64) = (7.0, 0.7);
 
-/// What stands on the canvas of the stage.
+/// A symbol that appears on the canvas.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Sample {
-    /// A message, as it looks at that time.
+    /// A message at the given time.
     Message(Flight, Time),
-    /// A timer that has run for a while.
+    /// A partly elapsed timer.
     Timer(Tone),
 }
 
 impl Sample {
-    /// Paints it in the middle of a canvas; not where the browser gives no context.
+    /// Paints the sample in the centre of a canvas. Does nothing if the canvas has no 2D context.
     pub(crate) fn paint(&self, window: &Window, canvas: HtmlCanvasElement) {
         let palette = Palette::read(window, &canvas);
         let Some(mut painter) = Painter::new(canvas) else { return };

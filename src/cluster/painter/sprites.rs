@@ -1,5 +1,7 @@
-//! A crowd of glyphs: each kind is painted once by the browser, and its pixels are then copied into a picture of the
-//! whole stage. Without a graphics card a thousand calls that paint or copy one glyph each take several times as long.
+//! Draws many glyphs as sprites: the browser paints each kind once, and its pixels are copied into one image of the
+//! view.
+//!
+//! Without a GPU, a thousand canvas calls that each paint or copy one glyph take several times as long.
 
 use super::LINE;
 use crate::cluster::canvas::{Ink, outline};
@@ -10,15 +12,15 @@ use wasm_bindgen::{Clamped, JsCast};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
 const SHAPES: usize = 5;
-/// Places inside of a pixel, along each axis, for which there is a sprite: at whole pixels slow messages would jerk.
+/// The number of subpixel positions per axis. Slow messages would jitter if snapped to whole pixels.
 const PLACES: u8 = 2;
-/// How far corners and lines reach beyond a glyph's radius: a part of it, and CSS pixels.
+/// The extent of a glyph with its corners and stroke: a factor of its radius, plus CSS pixels.
 const BEYOND: (f64, f64) = (1.3, 3.0);
-/// Red, green, blue, and how opaque.
+/// Red, green, blue and alpha.
 type Pixel = [u8; 4];
 const CLEAR: Pixel = [0; 4];
 
-/// A glyph that looks like no other.
+/// The properties that determine a glyph's appearance.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Kind {
     pub(super) tone: usize,
@@ -32,10 +34,10 @@ struct Sprite {
     pixels: Vec<Pixel>,
 }
 
-/// The glyphs that were seen since colours or sizes changed, and the picture that they are copied into.
+/// The sprite cache and the image that the sprites are copied into.
 #[derive(Default)]
 pub(super) struct SpriteLayer {
-    /// By kind and place; `None` before one is first seen.
+    /// Indexed by kind and subpixel position. `None` until first used.
     sprites: Vec<Option<Sprite>>,
     radius: f64,
     density: f64,
@@ -44,12 +46,12 @@ pub(super) struct SpriteLayer {
 }
 
 impl SpriteLayer {
-    /// Forgets all glyphs: the colours are others.
+    /// Clears the cache, for example after a change of colours.
     pub(super) fn clear(&mut self) {
         self.sprites.clear();
     }
 
-    /// Takes the radius of a glyph, and how many pixels of the canvas a CSS pixel has.
+    /// Sets the glyph radius and the device pixel ratio, and clears the cache if either changed.
     pub(super) fn fit(&mut self, radius: f64, density: f64) {
         if (self.radius, self.density) != (radius, density) {
             self.clear();
@@ -57,14 +59,14 @@ impl SpriteLayer {
         }
     }
 
-    /// Begins a picture of so many pixels.
+    /// Starts an empty image of the given size in device pixels.
     pub(super) fn begin(&mut self, width: u32, height: u32) {
         self.width = width as usize;
         self.picture.clear();
         self.picture.resize(width as usize * height as usize, CLEAR);
     }
 
-    /// Copies a glyph to a place, in CSS pixels.
+    /// Copies a glyph to a position in CSS pixels.
     pub(super) fn stamp(&mut self, palette: &Palette, kind: Kind, place: Point) {
         let half = ((self.radius * BEYOND.0 + BEYOND.1) * self.density).ceil();
         let (x, right) = split(place.x * self.density);
@@ -89,10 +91,10 @@ impl SpriteLayer {
         }
     }
 
-    /// Puts the picture in the place of what the canvas shows.
+    /// Replaces the canvas's content with the image.
     pub(super) fn show(&self, context: &CanvasRenderingContext2d) {
         let width = u32::try_from(self.width).unwrap_or(0);
-        // Both fail only where a picture has no pixels.
+        // Both calls fail only for an empty image.
         let picture = ImageData::new_with_u8_clamped_array(Clamped(self.picture.as_flattened()), width);
         if let Ok(picture) = picture {
             let _ = context.put_image_data(&picture, 0.0, 0.0);
@@ -100,7 +102,7 @@ impl SpriteLayer {
     }
 }
 
-/// The whole pixel before a place, and which of the places inside of it is nearest.
+/// Splits a coordinate into a whole pixel and the nearest subpixel position.
 fn split(length: f64) -> (f64, u8) {
     let nearest = (length * f64::from(PLACES)).round();
     let whole = (nearest / f64::from(PLACES)).floor();
@@ -113,9 +115,9 @@ fn part(place: u8) -> f64 {
     f64::from(place) / f64::from(PLACES)
 }
 
-/// Copies a sprite into a picture, as far as it is inside.
+/// Copies a sprite into an image, clipped to its bounds.
 fn copy(sprite: &Sprite, (left, top): (i32, i32), picture: &mut [Pixel], width: usize) {
-    // Columns and rows of the sprite that lie before the picture.
+    // The number of columns or rows that lie left of or above the image.
     let skipped = |corner: i32| usize::try_from(-corner).unwrap_or(0);
     let first = |corner: i32| usize::try_from(corner).unwrap_or(0);
     let length = (sprite.side.saturating_sub(skipped(left))).min(width.saturating_sub(first(left)));
@@ -131,13 +133,13 @@ fn copy(sprite: &Sprite, (left, top): (i32, i32), picture: &mut [Pixel], width: 
     }
 }
 
-/// Lays a pixel over another.
+/// Alpha-blends one pixel over another.
 fn lay(upper: Pixel, lower: &mut Pixel) {
     if upper[3] == u8::MAX || lower[3] == 0 && upper[3] > 0 {
         *lower = upper;
     } else if upper[3] > 0 {
         let opaque = u16::from(upper[3]);
-        // At most 255 × 255, and so it fits; of the two opacities the greater is near enough at an edge.
+        // The sum is at most 255 × 255 and fits. The larger of the two alphas is a close enough result at an edge.
         for channel in 0..3 {
             let sum = u16::from(upper[channel]) * opaque + u16::from(lower[channel]) * (255 - opaque);
             lower[channel] = u8::try_from(sum / 255).unwrap_or(u8::MAX);
@@ -146,17 +148,17 @@ fn lay(upper: Pixel, lower: &mut Pixel) {
     }
 }
 
-/// The pixels of one glyph; `None` where the browser gives none.
+/// Rasterises one glyph. Returns `None` if the browser provides no pixel data.
 fn paint(palette: &Palette, kind: Kind, radius: f64, density: f64, half: f64, middle: Point) -> Option<Sprite> {
     let element = web_sys::window()?.document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = element.dyn_into().ok()?;
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a glyph has few pixels")]
-    // One more, because the middle is beside a whole pixel.
+    // One extra pixel allows for the subpixel offset.
     let side = (2.0 * half) as u32 + 1;
     canvas.set_width(side);
     canvas.set_height(side);
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-    // They fail only for numbers that are none. The canvas is new, so nothing is to be forgotten.
+    // These calls fail only for invalid numbers. The canvas is new, so there is no transform to reset.
     let _ = context.translate(middle.x, middle.y);
     let _ = context.scale(density, density);
     let ink: &Ink = context.unchecked_ref();

@@ -53,7 +53,7 @@ async fn start(window: &Window, library: Option<Library>, settings: Settings) {
             return;
         }
     };
-    let store = Store::new(opened, library, settings, app::layout_of(window), LOADER);
+    let store = Store::new(opened, library, settings, app::current_layout(window), LOADER);
     match problem {
         Some(problem) => store.show_problem(problem),
         None => store.update_view(store::ViewChange::Play(store.should_autoplay(&fragment))),

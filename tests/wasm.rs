@@ -1,7 +1,7 @@
 //! Checks in a browser, with a counting allocator, that painting a frame does not allocate.
 #![cfg(target_family = "wasm")]
 
-use cluster::geometry::Plan;
+use cluster::geometry::ClusterLayout;
 use cluster::painter::{Highlights, Painter};
 use cluster::palette::Palette;
 use consistory_kernel::{MessageId, ProcessId, StepId, Time};
@@ -29,11 +29,11 @@ mod cluster {
 
 const NODES: u16 = 5;
 /// The flight time of a message, in virtual microseconds.
-const TRAVEL: Time = 100_000;
+const LATENCY: Time = 100_000;
 const FRAMES: Time = 100;
 
 fn card(number: u16) -> Card {
-    let timer = TimerArc { name: Text::plain("election"), armed_at: 0, fires_at: 2 * TRAVEL };
+    let timer = TimerArc { name: Text::plain("election"), armed_at: 0, fires_at: 2 * LATENCY };
     Card {
         pile: Vec::new(),
         ties: Vec::new(),
@@ -57,7 +57,7 @@ fn flight(number: u16) -> Flight {
     let shapes = [Shape::Circle, Shape::Square, Shape::Diamond, Shape::Triangle, Shape::Hexagon];
     let kind = usize::from(number) % shapes.len();
     let from = number % NODES;
-    let arrives_at = TRAVEL - Time::from(number % 7);
+    let arrives_at = LATENCY - Time::from(number % 7);
     Flight {
         id: MessageId(u32::from(number)),
         from: ProcessId(from),
@@ -88,7 +88,7 @@ fn painter() -> Painter {
     let document = window.document().expect("a document");
     let canvas: HtmlCanvasElement =
         document.create_element("canvas").expect("an element").dyn_into().expect("a canvas");
-    document.body().expect("a body").append_child(&canvas).expect("room in the document");
+    document.body().expect("a body").append_child(&canvas).expect("the canvas is appended");
     let probe: HtmlElement = canvas.clone().into();
     let palette = Palette::read(&window, &probe);
     let mut painter = Painter::new(canvas).expect("a canvas that can be painted");
@@ -99,18 +99,18 @@ fn painter() -> Painter {
 /// Paints the flight of all messages twice, and checks that the second pass, with warm caches, does not allocate.
 fn check(flights: u16, reduced_motion: bool) {
     let scene = scene(flights);
-    let plan = Plan::new(&scene, 832.0, 697.0, 1.0);
+    let layout = ClusterLayout::new(&scene, 832.0, 697.0, 1.0);
     let mut painter = painter();
     let dragged = Some((ProcessId(1), Point { x: 5.0, y: 5.0 }));
     let highlights = Highlights { message: Some(MessageId(2)), dragged, reduced_motion, cone: None };
     let mut paint_all = || {
         for frame in 0..=FRAMES {
-            painter.paint(&scene, &plan, frame * TRAVEL / FRAMES, highlights, 1.5);
+            painter.paint(&scene, &layout, frame * LATENCY / FRAMES, highlights, 1.5);
         }
     };
     paint_all();
     let counted = allocation_counter::measure(paint_all);
-    assert_eq!(counted.count_total, 0, "{flights} messages, less motion: {reduced_motion}: {counted:?}");
+    assert_eq!(counted.count_total, 0, "{flights} messages, reduced motion: {reduced_motion}: {counted:?}");
 }
 
 #[wasm_bindgen_test]
@@ -120,7 +120,7 @@ fn a_frame_of_a_few_messages_allocates_nothing() {
 }
 
 #[wasm_bindgen_test]
-fn a_frame_of_a_crowd_allocates_nothing() {
+fn a_frame_of_many_messages_allocates_nothing() {
     check(1_000, false);
     check(1_000, true);
 }

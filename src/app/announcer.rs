@@ -26,10 +26,11 @@ pub(crate) fn Announcer() -> Html {
     use_effect_with(store, {
         let announcement = announcement.setter();
         move |store| {
-            let known = RefCell::new(news(store));
-            let throttle = Rc::new(Throttle { store: store.clone(), announcement, known, timer: RefCell::default() });
-            throttle.wait();
-            let listeners = (store.subscribe_to(Topics::FEED, move || throttle.wait()), focus::listen());
+            let announced = RefCell::new(status_sentences(store));
+            let throttle =
+                Rc::new(Throttle { store: store.clone(), announcement, announced, timer: RefCell::default() });
+            throttle.schedule();
+            let listeners = (store.subscribe_to(Topics::FEED, move || throttle.schedule()), focus::listen());
             move || drop(listeners)
         }
     });
@@ -42,12 +43,12 @@ struct Throttle {
     store: Store,
     announcement: UseStateSetter<String>,
     /// The status sentences at the time of the last announcement.
-    known: RefCell<Vec<String>>,
+    announced: RefCell<Vec<String>>,
     timer: RefCell<Option<Timeout>>,
 }
 
 impl Throttle {
-    fn wait(self: &Rc<Self>) {
+    fn schedule(self: &Rc<Self>) {
         let is_playing = self.store.read_view(|view| view.playing);
         let mut timer = self.timer.borrow_mut();
         // Throttle during playback. While the user moves the cursor, debounce, so that only the final state is
@@ -59,16 +60,16 @@ impl Throttle {
         let throttle = Rc::downgrade(self);
         *timer = Some(Timeout::new(PAUSE_MS, move || {
             if let Some(throttle) = throttle.upgrade() {
-                throttle.say();
+                throttle.announce();
             }
         }));
     }
 
-    fn say(&self) {
+    fn announce(&self) {
         self.timer.replace(None);
-        let news = news(&self.store);
-        let known = self.known.replace(news.clone());
-        let new: Vec<String> = news.into_iter().filter(|one| !known.contains(one)).collect();
+        let current = status_sentences(&self.store);
+        let previous = self.announced.replace(current.clone());
+        let new: Vec<String> = current.into_iter().filter(|sentence| !previous.contains(sentence)).collect();
         if !new.is_empty() {
             self.announcement.set(new.join(" "));
         }
@@ -76,13 +77,13 @@ impl Throttle {
 }
 
 /// Returns one sentence for each notable fact about the current state.
-fn news(store: &Store) -> Vec<String> {
+fn status_sentences(store: &Store) -> Vec<String> {
     let (scene, checks, matrix) = store.read(|session| (session.scene(), session.checks(), session.matrix()));
-    let broken = checks.iter().filter(|check| matches!(check.state, CheckState::Violated { .. }));
-    let broken =
-        broken.map(|check| Text::key("announce.broken").with("property", Arg::Text(Box::new(check.name.clone()))));
-    let leads = scene.cards.iter().filter(|card| card.emphasis == Emphasis::Strong && card.status == Status::Up);
-    let leads = leads.map(|card| {
+    let violations = checks.iter().filter(|check| matches!(check.state, CheckState::Violated { .. }));
+    let violations =
+        violations.map(|check| Text::key("announce.broken").with("property", Arg::Text(Box::new(check.name.clone()))));
+    let leaders = scene.cards.iter().filter(|card| card.emphasis == Emphasis::Strong && card.status == Status::Up);
+    let leaders = leaders.map(|card| {
         let badge = store.text(&card.badge);
         let sentence = Text::key(if badge.is_empty() { "announce.acts" } else { "announce.leads" });
         let sentence = sentence.with("node", Arg::Process(card.id)).with("badge", Arg::Plain(badge));
@@ -96,5 +97,5 @@ fn news(store: &Store) -> Vec<String> {
         sentence.with("what", Arg::Text(Box::new(cell.title.clone())))
     });
     let counts = store.read(|session| Some(counted(&session.curve()?, session.now())));
-    broken.chain(leads).chain(committed).chain(counts).map(|sentence| store.text(&sentence)).collect()
+    violations.chain(leaders).chain(committed).chain(counts).map(|sentence| store.text(&sentence)).collect()
 }

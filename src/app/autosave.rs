@@ -15,14 +15,14 @@ use std::rc::Rc;
 
 /// The minimum time between two writes, in milliseconds. Safari allows 100 history calls in 30 s, and opening runs uses
 /// some of them.
-const PAUSE_MS: u32 = 600;
+const THROTTLE_MS: u32 = 600;
 /// The interval between URL updates during playback, in milliseconds.
-const PLAYING_MS: u32 = 5_000;
+const PLAYBACK_INTERVAL_MS: u32 = 5_000;
 /// The maximum length of a link in the URL. Longer ones get truncated when pasted into other applications.
 const LINK_MAX: usize = 8_000;
 
 /// The storage key of the saved runs. The value has one line per run, newest first, holding its key and its text.
-const KEY: &str = "consistory.runs";
+const STORAGE_KEY: &str = "consistory.runs";
 /// Limits on the number and total length of saved runs, well below the browsers' quota.
 const RUNS_MAX: usize = 24;
 const CHARACTERS_MAX: usize = 600_000;
@@ -30,7 +30,7 @@ const CHARACTERS_MAX: usize = 600_000;
 /// Opens the run that a URL fragment names, with all its branches if it is in local storage.
 pub(crate) fn restore(fragment: &str) -> Result<Opened, Problem> {
     // A bookmark has no history state, so an edited run is also looked up by its link.
-    let key = url::history_key().or_else(|| fragment.starts_with("#/s/").then(|| key_of(fragment)));
+    let key = url::history_key().or_else(|| fragment.starts_with("#/s/").then(|| storage_key(fragment)));
     match key.and_then(|key| find(&key)) {
         Some(link) if link.starts_with('#') => open(&link),
         // A newer version of the page may replay the run differently. Opening the link then reports that.
@@ -39,33 +39,34 @@ pub(crate) fn restore(fragment: &str) -> Result<Opened, Problem> {
     }
 }
 
-fn key_of(link: &str) -> String {
+fn storage_key(link: &str) -> String {
     let mut digest = Digest::default();
     digest.write(link.as_bytes());
     format!("{:016x}", digest.value())
 }
 
-fn kept() -> String {
-    web_sys::window().and_then(|window| storage::get(&window, KEY)).unwrap_or_default()
+fn saved_runs() -> String {
+    web_sys::window().and_then(|window| storage::get(&window, STORAGE_KEY)).unwrap_or_default()
 }
 
 fn find(key: &str) -> Option<String> {
-    kept().lines().find_map(|line| Some(line.strip_prefix(key)?.strip_prefix(' ')?.to_owned()))
+    saved_runs().lines().find_map(|line| Some(line.strip_prefix(key)?.strip_prefix(' ')?.to_owned()))
 }
 
 /// Saves a run, replacing the version stored under `previous_key`. Returns false if storage is unavailable.
-fn keep_run(key: &str, text: &str, before: Option<&str>) -> bool {
+fn save_run(key: &str, text: &str, previous_key: Option<&str>) -> bool {
     let Some(window) = web_sys::window() else { return false };
-    let known = kept();
+    let saved = saved_runs();
     let newest = [key, " ", text].concat();
-    storage::set(&window, KEY, &with_newest(&known, &newest, before)) || storage::set(&window, KEY, &newest)
+    storage::set(&window, STORAGE_KEY, &prepend_run(&saved, &newest, previous_key))
+        || storage::set(&window, STORAGE_KEY, &newest)
 }
 
 /// Prepends `newest` to the saved runs, and drops the entries that it replaces and the oldest ones beyond the limits.
-fn with_newest(known: &str, newest: &str, before: Option<&str>) -> String {
+fn prepend_run(saved: &str, newest: &str, previous_key: Option<&str>) -> String {
     let key_in = |line: &str| line.split(' ').next().map(str::to_owned);
     let key = key_in(newest);
-    let others = known.lines().filter(|line| key_in(line) != key && key_in(line).as_deref() != before);
+    let others = saved.lines().filter(|line| key_in(line) != key && key_in(line).as_deref() != previous_key);
     let mut lines = newest.to_owned();
     for line in others.take(RUNS_MAX - 1) {
         if lines.len() + line.len() > CHARACTERS_MAX {
@@ -79,35 +80,36 @@ fn with_newest(known: &str, newest: &str, before: Option<&str>) -> String {
 
 /// Starts to keep the URL in sync with the run. Returns a function that saves immediately and owns the subscriptions.
 pub(crate) fn start(store: &Store) -> Rc<dyn Fn()> {
-    let (link, shown) = (store.link().unwrap_or_default(), url::hash());
+    let (link, fragment) = (store.link().unwrap_or_default(), url::hash());
     // Edits made before now are missing from the URL. A run that has only been playing needs no update yet.
-    let is_behind =
-        link != shown && url::is_shared(&link) && (link.starts_with("#/s/") || !store.read_view(|view| view.playing));
-    let keeper = Rc::new(Autosave {
+    let is_stale = link != fragment
+        && url::is_shared(&link)
+        && (link.starts_with("#/s/") || !store.read_view(|view| view.playing));
+    let autosave = Rc::new(Autosave {
         store: store.downgrade(),
         run: Cell::new(store.run_id()),
-        link: RefCell::new(if is_behind { String::new() } else { link }),
-        shown: RefCell::new(shown),
+        link: RefCell::new(if is_stale { String::new() } else { link }),
+        fragment: RefCell::new(fragment),
         key: RefCell::default(),
-        was_told: Cell::default(),
-        is_due: Cell::default(),
-        is_followed: Cell::default(),
-        is_waiting: Cell::default(),
+        warned_run: Cell::default(),
+        is_throttled: Cell::default(),
+        is_polling: Cell::default(),
+        is_dirty: Cell::default(),
     });
-    let of = || keeper.clone();
-    if is_behind {
-        of().changed();
+    let handle = || autosave.clone();
+    if is_stale {
+        handle().schedule_save();
     }
-    let (on_view, on_topics, on_reading, on_hidden) = (of(), of(), of(), of());
-    let told = [
-        store.subscribe_view(move || on_view.clone().changed()),
+    let (on_view, on_topics, on_tick, on_hidden) = (handle(), handle(), handle(), handle());
+    let subscriptions = [
+        store.subscribe_view(move || on_view.clone().schedule_save()),
         // Every user action notifies all topics; the passing of time never notifies this one.
-        store.subscribe_to(Topics::DIALS, move || on_topics.clone().changed()),
+        store.subscribe_to(Topics::DIALS, move || on_topics.clone().schedule_save()),
         store.clock().subscribe_ticks(move |_| {
-            if on_reading.plays() {
-                on_reading.clone().played();
+            if on_tick.is_playing() {
+                on_tick.clone().schedule_playback_save();
             } else {
-                on_reading.clone().changed();
+                on_tick.clone().schedule_save();
             }
         }),
     ];
@@ -121,8 +123,8 @@ pub(crate) fn start(store: &Store) -> Rc<dyn Fn()> {
         })
     });
     Rc::new(move || {
-        let _lasting = (&told, &hidden);
-        keeper.write();
+        let _owned = (&subscriptions, &hidden);
+        autosave.write();
     })
 }
 
@@ -132,56 +134,56 @@ struct Autosave {
     run: Cell<u32>,
     /// The link that was last written, and the URL fragment right after that.
     link: RefCell<String>,
-    shown: RefCell<String>,
+    fragment: RefCell<String>,
     /// The key under which this page last saved the run.
     key: RefCell<Option<String>>,
     /// The id of the run for which the "link too long" notice was shown.
-    was_told: Cell<Option<u32>>,
+    warned_run: Cell<Option<u32>>,
     /// Whether the throttle timer is running.
-    is_due: Cell<bool>,
+    is_throttled: Cell<bool>,
     /// Whether the periodic save during playback is scheduled.
-    is_followed: Cell<bool>,
+    is_polling: Cell<bool>,
     /// Whether there is an unsaved change.
-    is_waiting: Cell<bool>,
+    is_dirty: Cell<bool>,
 }
 
 impl Autosave {
-    fn plays(&self) -> bool {
+    fn is_playing(&self) -> bool {
         self.store.upgrade().is_some_and(|store| store.read_view(|view| view.playing))
     }
 
     /// Schedules a save: immediately for the first change of a burst, throttled for the rest.
-    fn changed(self: Rc<Self>) {
-        self.is_waiting.set(true);
-        if !self.is_due.replace(true) {
-            self.wait(0);
+    fn schedule_save(self: Rc<Self>) {
+        self.is_dirty.set(true);
+        if !self.is_throttled.replace(true) {
+            self.flush_after(0);
         }
     }
 
-    /// Schedules a save after [`PLAYING_MS`], if the run is still playing by then.
-    fn played(self: Rc<Self>) {
-        if self.is_followed.replace(true) {
+    /// Schedules a save after [`PLAYBACK_INTERVAL_MS`], if the run is still playing by then.
+    fn schedule_playback_save(self: Rc<Self>) {
+        if self.is_polling.replace(true) {
             return;
         }
-        let look = move || {
-            self.is_followed.set(false);
-            if self.plays() {
-                self.changed();
+        let on_timeout = move || {
+            self.is_polling.set(false);
+            if self.is_playing() {
+                self.schedule_save();
             }
         };
-        Timeout::new(PLAYING_MS, look).forget();
+        Timeout::new(PLAYBACK_INTERVAL_MS, on_timeout).forget();
     }
 
-    fn wait(self: Rc<Self>, time: u32) {
-        let look = move || {
-            if self.is_waiting.replace(false) {
+    fn flush_after(self: Rc<Self>, delay_ms: u32) {
+        let on_timeout = move || {
+            if self.is_dirty.replace(false) {
                 self.write();
-                self.wait(PAUSE_MS);
+                self.flush_after(THROTTLE_MS);
             } else {
-                self.is_due.set(false);
+                self.is_throttled.set(false);
             }
         };
-        Timeout::new(time, look).forget();
+        Timeout::new(delay_ms, on_timeout).forget();
     }
 
     /// Writes the run's link to the URL, and saves to local storage what the link does not carry.
@@ -192,35 +194,35 @@ impl Autosave {
             // The saved entry belongs to the previous run's history entry and must not be replaced.
             self.key.replace(None);
         }
-        if *self.link.borrow() == link && *self.shown.borrow() == url::hash() {
+        if *self.link.borrow() == link && *self.fragment.borrow() == url::hash() {
             return;
         }
         let is_long = link.len() > LINK_MAX;
         let has_branches = store.read(|session| session.timeline().branches.len() > 1);
-        let key = (is_long || has_branches || link.starts_with("#/s/")).then(|| key_of(&link));
+        let key = (is_long || has_branches || link.starts_with("#/s/")).then(|| storage_key(&link));
         let text = key.as_ref().map(|_| store.snapshot().unwrap_or_else(|| link.clone()));
         let key = key.zip(text).and_then(|(key, text)| {
-            let before = self.key.borrow().clone();
-            keep_run(&key, &text, before.as_deref()).then_some(key)
+            let previous_key = self.key.borrow().clone();
+            save_run(&key, &text, previous_key.as_deref()).then_some(key)
         });
-        let shown = if is_long { beginning(&store) } else { link.clone() };
-        if !store.address().write(&shown, key.as_deref(), false) {
+        let fragment = if is_long { origin_fragment(&store) } else { link.clone() };
+        if !store.address().write(&fragment, key.as_deref(), false) {
             return;
         }
-        if is_long && self.was_told.replace(Some(store.run_id())) != Some(store.run_id()) {
-            let sentence = if key.is_some() { "kept.long" } else { "kept.long-lost" };
-            let problem = Problem::new(Text::key(sentence).with("count", count(link.len())));
+        if is_long && self.warned_run.replace(Some(store.run_id())) != Some(store.run_id()) {
+            let message_key = if key.is_some() { "kept.long" } else { "kept.long-lost" };
+            let problem = Problem::new(Text::key(message_key).with("count", count(link.len())));
             store.update_view(ViewChange::Notice(NoticeKind::Info, problem));
         }
         self.key.replace(key);
         self.link.replace(link);
         // Read it back, because the browser may normalise it.
-        self.shown.replace(url::hash());
+        self.fragment.replace(url::hash());
     }
 }
 
 /// Returns the URL fragment of the scenario or protocol that the run started from.
-fn beginning(store: &Store) -> String {
+fn origin_fragment(store: &Store) -> String {
     store.read(|session| match (session.scenario(), session.as_contest()) {
         (Some(contest), Some(_)) => format!("#/vs/{contest}"),
         (Some(scenario), None) => format!("#/p/{scenario}"),
@@ -231,22 +233,22 @@ fn beginning(store: &Store) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::{CHARACTERS_MAX, RUNS_MAX, with_newest};
+    use super::{CHARACTERS_MAX, RUNS_MAX, prepend_run};
 
     #[test]
-    fn the_newest_run_takes_the_place_of_what_it_was() {
-        assert_eq!(with_newest("", "a 1", None), "a 1");
-        assert_eq!(with_newest("a 1\nb 2", "c 3", Some("a")), "c 3\nb 2");
-        assert_eq!(with_newest("a 1\nb 2", "b 3", None), "b 3\na 1");
+    fn a_run_replaces_its_previous_version() {
+        assert_eq!(prepend_run("", "a 1", None), "a 1");
+        assert_eq!(prepend_run("a 1\nb 2", "c 3", Some("a")), "c 3\nb 2");
+        assert_eq!(prepend_run("a 1\nb 2", "b 3", None), "b 3\na 1");
     }
 
     #[test]
-    fn the_oldest_are_thrown_away() {
-        let many = (0..100).fold(String::new(), |lines, key| with_newest(&lines, &format!("{key} x"), None));
+    fn the_oldest_runs_are_evicted() {
+        let many = (0..100).fold(String::new(), |lines, key| prepend_run(&lines, &format!("{key} x"), None));
         assert_eq!(many.lines().count(), RUNS_MAX);
         assert!(many.starts_with("99 x\n98 x"));
         let long = "y".repeat(CHARACTERS_MAX / 2);
-        let few = (0..9).fold(String::new(), |lines, key| with_newest(&lines, &format!("{key} {long}"), None));
+        let few = (0..9).fold(String::new(), |lines, key| prepend_run(&lines, &format!("{key} {long}"), None));
         assert_eq!(few.lines().count(), 1);
     }
 }

@@ -17,10 +17,10 @@ impl Goal {
     }
 
     /// Returns whether the goal refers to this check.
-    pub(crate) fn is(&self, check: &Check) -> bool {
-        let end = if check.expectation == Expectation::Always { "violated" } else { "reached" };
+    pub(crate) fn matches(&self, check: &Check) -> bool {
+        let suffix = if check.expectation == Expectation::Always { "violated" } else { "reached" };
         let rest = self.0.strip_prefix(check.id).map(str::trim_start);
-        rest.is_some_and(|rest| rest.is_empty() || rest == end && self.0.len() > check.id.len() + end.len())
+        rest.is_some_and(|rest| rest.is_empty() || rest == suffix && self.0.len() > check.id.len() + suffix.len())
     }
 }
 
@@ -50,14 +50,14 @@ pub(crate) fn Caption() -> Html {
 /// Renders the latest narration line with its position, or the walkthrough's title before the first line.
 fn story_line(store: &Store) -> Html {
     let (narration, now) = store.read(|session| (session.story(), session.now()));
-    let told = narration.until(now);
-    let present = told.last().map(|line| &line.text);
-    let sentence = present.or(narration.title.as_ref()).map(|text| store.text(text));
+    let past_lines = narration.until(now);
+    let current = past_lines.last().map(|line| &line.text);
+    let sentence = current.or(narration.title.as_ref()).map(|text| store.text(text));
     // The tab stop lets keyboard users scroll a long line.
     html! {
         <p key="story" class="caption-story" role="status" tabindex="0">
-            if !told.is_empty() {
-                <span class="caption-step">{ told.len() }{ "/" }{ narration.lines.len() }</span>{ " " }
+            if !past_lines.is_empty() {
+                <span class="caption-step">{ past_lines.len() }{ "/" }{ narration.lines.len() }</span>{ " " }
             }
             { sentence }
         </p>
@@ -67,8 +67,8 @@ fn story_line(store: &Store) -> Html {
 fn goal_line(store: &Store, goal: &Goal) -> Html {
     let checks = store.read(|session| session.checks());
     // In a comparison, the goal may be reached in any of the runs.
-    let meant = || checks.iter().filter(|check| goal.is(check));
-    let Some(check) = meant().find(|check| is_reached(check)).or_else(|| meant().next()) else {
+    let candidates = || checks.iter().filter(|check| goal.matches(check));
+    let Some(check) = candidates().find(|check| is_reached(check)).or_else(|| candidates().next()) else {
         let mut known: Vec<&str> = checks.iter().map(|check| check.id).collect();
         known.sort_unstable();
         known.dedup();

@@ -1,6 +1,6 @@
 //! The columns beside the cluster view, which become drawers in narrow layouts.
 
-use super::side::{Details, panel_content, side_panel};
+use super::side::{InspectorPosition, panel_content, side_panel};
 use crate::browser::focus;
 use crate::store::{Drawer, Layout, Panel, Store, ViewChange};
 use crate::ui::elements::symbol_button;
@@ -87,8 +87,9 @@ pub(crate) fn LeftPanel() -> Html {
 pub(crate) fn RightPanel() -> Html {
     // The name of the first tab depends on the protocol.
     let store = &use_store(Watch::topics(Topics::DIALS).and_view());
-    let details = *use_memo(store.read_view(|view| view.selection), |selection| Details::of(*selection));
+    let inspector =
+        *use_memo(store.read_view(|view| view.selection), |selection| InspectorPosition::for_selection(*selection));
     html! {
-        <Column drawer={Drawer::Side} class="column-right" label="panel.right">{ side_panel(store, details) }</Column>
+        <Column drawer={Drawer::Side} class="column-right" label="panel.right">{ side_panel(store, inspector) }</Column>
     }
 }

@@ -38,51 +38,51 @@ pub(crate) fn listen(store: &Store) -> Option<HostConnection> {
     if !store.settings().embedded || Object::is(&parent, &window) {
         return None;
     }
-    let asked = {
-        let ear = Rc::new(Inbox { store: store.clone(), waiting: RefCell::default() });
+    let messages = {
+        let inbox = Rc::new(Inbox { store: store.clone(), queue: RefCell::default() });
         EventListener::new(&window, "message", move |event| {
             if let Some(event) = event.dyn_ref::<MessageEvent>() {
-                ear.clone().hear(event);
+                inbox.clone().receive(event);
             }
         })
     };
     let resized = {
-        let (parent, measured) = (parent.clone(), window.clone());
-        EventListener::new(&window, "resize", move |_| tell_size(&parent, &measured))
+        let (parent, frame) = (parent.clone(), window.clone());
+        EventListener::new(&window, "resize", move |_| send_size(&parent, &frame))
     };
-    let pressed = {
+    let keys = {
         let (store, parent) = (store.clone(), parent.clone());
         EventListener::new(&window, "keydown", move |event| {
             if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
-                tell_key(&store, &parent, event);
+                forward_key(&store, &parent, event);
             }
         })
     };
-    let readings = {
+    let ticks = {
         let (store, parent) = (store.clone(), parent.clone());
         let clock = store.clone();
-        clock.clock().subscribe_ticks(move |_| say(&parent, "state", &state(&store)))
+        clock.clock().subscribe_ticks(move |_| emit(&parent, "state", &state(&store)))
     };
-    let judged = {
-        let (of, parent, known) = (store.clone(), parent.clone(), RefCell::new(Reported::default()));
-        store.subscribe_to(Topics::FEED, move || tell_news(&of, &parent, &known))
+    let properties = {
+        let (source, parent, reported) = (store.clone(), parent.clone(), RefCell::new(Reported::default()));
+        store.subscribe_to(Topics::FEED, move || report_properties(&source, &parent, &reported))
     };
-    say(&parent, "ready", &state(store));
-    tell_size(&parent, &window);
-    Some(HostConnection { _listeners: [asked, resized, pressed], _subscriptions: [readings, judged] })
+    emit(&parent, "ready", &state(store));
+    send_size(&parent, &window);
+    Some(HostConnection { _listeners: [messages, resized, keys], _subscriptions: [ticks, properties] })
 }
 
 /// Handles the host's requests in order. Requests that arrive while a run is loading apply to that run.
 struct Inbox {
     store: Store,
     /// The queued requests. `Some` while a run is loading.
-    waiting: RefCell<Option<Vec<MessageEvent>>>,
+    queue: RefCell<Option<Vec<MessageEvent>>>,
 }
 
 impl Inbox {
-    fn hear(self: Rc<Self>, event: &MessageEvent) {
-        if let Some(waiting) = self.waiting.borrow_mut().as_mut() {
-            waiting.push(event.clone());
+    fn receive(self: Rc<Self>, event: &MessageEvent) {
+        if let Some(queue) = self.queue.borrow_mut().as_mut() {
+            queue.push(event.clone());
             return;
         }
         let data = event.data();
@@ -95,30 +95,30 @@ impl Inbox {
             return;
         };
         let value = field(&data, "value");
-        match opening(&method, &value) {
+        match opener(&method, &value) {
             Some(open) => self.open(event, &method, open),
-            None => answer(&self.store, event, &method, obey(&self.store, &method, &value)),
+            None => respond(&self.store, event, &method, execute(&self.store, &method, &value)),
         }
     }
 
-    fn open(self: Rc<Self>, event: &MessageEvent, method: &str, open: Open) {
-        self.waiting.replace(Some(Vec::new()));
+    fn open(self: Rc<Self>, event: &MessageEvent, method: &str, open: Opener) {
+        self.queue.replace(Some(Vec::new()));
         let (store, event, method) = (self.store.clone(), event.clone(), method.to_owned());
         store.open_when_loaded(open, move |store, opened| {
-            answer(store, &event, &method, opened.map(|()| state(store)).map_err(Rejection::Problem));
-            let waiting = self.waiting.take().unwrap_or_default();
-            for event in &waiting {
-                self.clone().hear(event);
+            respond(store, &event, &method, opened.map(|()| state(store)).map_err(Rejection::Problem));
+            let queue = self.queue.take().unwrap_or_default();
+            for event in &queue {
+                self.clone().receive(event);
             }
         });
     }
 }
 
 /// Opens a run.
-type Open = Box<dyn Fn(&Store) -> Result<(), Problem>>;
+type Opener = Box<dyn Fn(&Store) -> Result<(), Problem>>;
 
 /// Returns the function that opens the requested run, if the method opens one.
-fn opening(method: &str, value: &JsValue) -> Option<Open> {
+fn opener(method: &str, value: &JsValue) -> Option<Opener> {
     let text = value.as_string().filter(|text| text.len() <= TEXT_MAX)?;
     match method {
         "load" => Some(Box::new(move |store| store.try_open(&text))),
@@ -131,13 +131,13 @@ fn opening(method: &str, value: &JsValue) -> Option<Open> {
     }
 }
 
-fn answer(store: &Store, event: &MessageEvent, method: &str, obeyed: Result<JsValue, Rejection>) {
-    let answer = match obeyed {
-        Ok(answer) => answer,
+fn respond(store: &Store, event: &MessageEvent, method: &str, result: Result<JsValue, Rejection>) {
+    let response = match result {
+        Ok(response) => response,
         Err(Rejection::Unknown) => object(&[("problem", JsValue::from_str("unknown method or value"))]),
         Err(Rejection::Problem(problem)) => object(&[("problem", JsValue::from_str(&store.problem_text(&problem)))]),
     };
-    reply(event, method, &answer, &field(&event.data(), "listener"));
+    reply(event, method, &response, &field(&event.data(), "listener"));
 }
 
 /// The reason why a request was rejected.
@@ -154,7 +154,7 @@ impl From<Problem> for Rejection {
     }
 }
 
-fn obey(store: &Store, method: &str, value: &JsValue) -> Result<JsValue, Rejection> {
+fn execute(store: &Store, method: &str, value: &JsValue) -> Result<JsValue, Rejection> {
     match method {
         "play" => store.update_view(ViewChange::Play(true)),
         "pause" => store.update_view(ViewChange::Play(false)),
@@ -164,10 +164,10 @@ fn obey(store: &Store, method: &str, value: &JsValue) -> Result<JsValue, Rejecti
             store.try_apply(Command::Step(if back { Direction::Back } else { Direction::Forward }))?;
         }
         "seek" => {
-            let to = time(value).ok_or(Rejection::Unknown)?;
+            let to = parse_time(value).ok_or(Rejection::Unknown)?;
             store.try_apply(Command::Seek { to })?;
         }
-        "set" => dress(store, value),
+        "set" => apply_appearance(store, value),
         "get" => return get(store, value),
         _ => return Err(Rejection::Unknown),
     }
@@ -175,7 +175,7 @@ fn obey(store: &Store, method: &str, value: &JsValue) -> Result<JsValue, Rejecti
 }
 
 /// Applies the host's language and theme without storing them, since the user did not choose them.
-fn dress(store: &Store, value: &JsValue) {
+fn apply_appearance(store: &Store, value: &JsValue) {
     let theme = field(value, "theme").as_string().and_then(|tag| Theme::from_tag(&tag));
     if let Some(theme) = theme {
         store.override_settings(Settings { theme, ..store.settings() });
@@ -199,13 +199,13 @@ fn get(store: &Store, value: &JsValue) -> Result<JsValue, Rejection> {
 }
 
 /// Converts a time from the API's milliseconds to microseconds. Returns `None` if it is invalid.
-fn time(value: &JsValue) -> Option<Time> {
+fn parse_time(value: &JsValue) -> Option<Time> {
     /// One day. No run is longer, and every value up to it converts exactly.
     const MAX_MS: f64 = 86_400_000.0;
     let value = value.as_f64().filter(|value| (0.0..=MAX_MS).contains(value))?;
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "checked to lie between 0 and a day")]
-    let whole = (value * 1000.0).round() as Time;
-    Some(whole)
+    let micros = (value * 1000.0).round() as Time;
+    Some(micros)
 }
 
 fn state(store: &Store) -> JsValue {
@@ -238,11 +238,11 @@ struct Reported {
 
 /// Sends an event for each newly violated (`finding`) or reached (`checkpoint`) property, and `goal` if it was the
 /// goal.
-fn tell_news(store: &Store, parent: &Window, known: &RefCell<Reported>) {
+fn report_properties(store: &Store, parent: &Window, reported: &RefCell<Reported>) {
     let checks = store.read(|session| session.checks());
-    let mut known = known.borrow_mut();
-    if known.run != store.run_id() {
-        *known = Reported { run: store.run_id(), ids: Vec::new() };
+    let mut reported = reported.borrow_mut();
+    if reported.run != store.run_id() {
+        *reported = Reported { run: store.run_id(), ids: Vec::new() };
     }
     for check in checks {
         let id = ("id", JsValue::from_str(check.id));
@@ -251,40 +251,40 @@ fn tell_news(store: &Store, parent: &Window, known: &RefCell<Reported>) {
             CheckState::Reached => ("checkpoint", object(&[id])),
             CheckState::Holds | CheckState::NotYet => continue,
         };
-        if !known.ids.contains(&check.id) {
-            known.ids.push(check.id);
-            say(parent, event, &value);
-            if is_reached(&check) && Goal::from_url().is_some_and(|goal| goal.is(&check)) {
-                say(parent, "goal", &object(&[("id", JsValue::from_str(check.id))]));
+        if !reported.ids.contains(&check.id) {
+            reported.ids.push(check.id);
+            emit(parent, event, &value);
+            if is_reached(&check) && Goal::from_url().is_some_and(|goal| goal.matches(&check)) {
+                emit(parent, "goal", &object(&[("id", JsValue::from_str(check.id))]));
             }
         }
     }
 }
 
 /// Forwards an unhandled key press, so that the host can use it, for example to advance a slide.
-fn tell_key(store: &Store, parent: &Window, event: &KeyboardEvent) {
+fn forward_key(store: &Store, parent: &Window, event: &KeyboardEvent) {
     let key = event.key();
-    if event.default_prevented() || key == "Tab" || !shortcuts::is_free(store, event) {
+    if event.default_prevented() || key == "Tab" || !shortcuts::is_shortcut_candidate(store, event) {
         return;
     }
-    say(parent, "key", &object(&[("key", JsValue::from_str(&key)), ("shift", JsValue::from(event.shift_key()))]));
+    emit(parent, "key", &object(&[("key", JsValue::from_str(&key)), ("shift", JsValue::from(event.shift_key()))]));
 }
 
 /// Sends the preferred height. It depends only on the width, which prevents a resize loop with the host.
-fn tell_size(parent: &Window, window: &Window) {
-    const LEAST: f64 = 400.0;
-    const GREATEST: f64 = 720.0;
+fn send_size(parent: &Window, window: &Window) {
+    const HEIGHT_MIN: f64 = 400.0;
+    const HEIGHT_MAX: f64 = 720.0;
     const NARROW: f64 = 600.0;
-    const TALL: f64 = 1.4;
-    const FLAT: f64 = 0.625;
-    let width = window.inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(LEAST);
-    let ratio = if width < NARROW { TALL } else { FLAT };
-    let height = (width * ratio).clamp(LEAST, GREATEST).round();
-    say(parent, "resize", &object(&[("height", JsValue::from_f64(height))]));
+    const NARROW_RATIO: f64 = 1.4;
+    const WIDE_RATIO: f64 = 0.625;
+    let width = window.inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(HEIGHT_MIN);
+    let ratio = if width < NARROW { NARROW_RATIO } else { WIDE_RATIO };
+    let height = (width * ratio).clamp(HEIGHT_MIN, HEIGHT_MAX).round();
+    emit(parent, "resize", &object(&[("height", JsValue::from_f64(height))]));
 }
 
 /// Sends an event to the host, whatever its origin. Events reveal nothing that the iframe's URL does not.
-fn say(parent: &Window, event: &str, value: &JsValue) {
+fn emit(parent: &Window, event: &str, value: &JsValue) {
     // If the parent is gone, there is nothing to do.
     let _ = parent.post_message(&message(event, value, &JsValue::UNDEFINED), "*");
 }

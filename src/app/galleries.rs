@@ -22,35 +22,35 @@ pub(crate) fn ProtocolMenu() -> Html {
     let id = "protocol-menu";
     // The menu may have been opened before its items were loaded.
     use_effect_with(id, |id| show_if_open(id));
-    let (protocol, is_contest) = store.read(|session| (session.protocol(), session.as_contest().is_some()));
-    let mut first: Vec<&'static GalleryItem> = gallery().iter().collect();
-    first.dedup_by_key(|item| item.protocol);
-    let line = |item: &'static GalleryItem| {
+    let (protocol, is_comparison) = store.read(|session| (session.protocol(), session.as_contest().is_some()));
+    let mut protocols: Vec<&'static GalleryItem> = gallery().iter().collect();
+    protocols.dedup_by_key(|item| item.protocol);
+    let render_item = |item: &'static GalleryItem| {
         let summary = summary_of(item.protocol).map(|summary| store.text(&summary));
-        let words = item_words(store.text(&item.protocol_title).into(), summary);
+        let content = item_words(store.text(&item.protocol_title).into(), summary);
         menu_item(
             store,
             id,
             item.protocol,
-            !is_contest && item.protocol == protocol,
+            !is_comparison && item.protocol == protocol,
             open_item(store, item),
-            words,
+            content,
             from_ref(&item.protocol),
         )
     };
-    let mut lines = Vec::new();
-    let words = item_words(store.word("header.guide").into(), Some(store.word("header.guide-says")));
-    lines.push(menu_item(store, id, "guide", false, store.action(ViewChange::Open(Dialog::Guide)), words, &[]));
-    for item in first {
-        lines.extend(family_of(item.protocol).map(|family| menu_group(store, family)));
-        lines.push(line(item));
+    let mut items = Vec::new();
+    let content = item_words(store.word("header.guide").into(), Some(store.word("header.guide-says")));
+    items.push(menu_item(store, id, "guide", false, store.action(ViewChange::Open(Dialog::Guide)), content, &[]));
+    for item in protocols {
+        items.extend(family_of(item.protocol).map(|family| menu_group(store, family)));
+        items.push(render_item(item));
     }
-    lines.push(menu_group(store, "header.side-by-side"));
-    let words = item_words(store.word("atlas.title").into(), Some(store.word("atlas.summary")));
-    lines.push(menu_item(store, id, "atlas", false, store.action(ViewChange::Open(Dialog::Atlas)), words, &[]));
-    let words = item_words(store.word("versus.open").into(), Some(store.word("versus.intro")));
-    lines.push(menu_item(store, id, "own", false, store.action(ViewChange::Open(Dialog::Comparison)), words, &[]));
-    row(lines)
+    items.push(menu_group(store, "header.side-by-side"));
+    let content = item_words(store.word("atlas.title").into(), Some(store.word("atlas.summary")));
+    items.push(menu_item(store, id, "atlas", false, store.action(ViewChange::Open(Dialog::Atlas)), content, &[]));
+    let content = item_words(store.word("versus.open").into(), Some(store.word("versus.intro")));
+    items.push(menu_item(store, id, "own", false, store.action(ViewChange::Open(Dialog::Comparison)), content, &[]));
+    row(items)
 }
 
 /// Menu items for the scenarios of the current protocol, and for the comparisons.
@@ -60,27 +60,27 @@ pub(crate) fn ScenarioMenu() -> Html {
     let id = "scenario-menu";
     // The menu may have been opened before its items were loaded.
     use_effect_with(id, |id| show_if_open(id));
-    let (protocol, scenario, is_contest) =
+    let (protocol, scenario, is_comparison) =
         store.read(|session| (session.protocol(), session.scenario(), session.as_contest().is_some()));
-    let line = |item: &'static GalleryItem| {
-        let words = item_words(store.text(&item.title).into(), Some(store.text(&item.summary)));
+    let render_item = |item: &'static GalleryItem| {
+        let content = item_words(store.text(&item.title).into(), Some(store.text(&item.summary)));
         menu_item(
             store,
             id,
             item.id,
             Some(item.id) == scenario,
             open_item(store, item),
-            words,
+            content,
             from_ref(&item.protocol),
         )
     };
-    let of_protocol = gallery().iter().filter(|item| !is_contest && item.protocol == protocol);
-    let mut lines: Vec<Html> = of_protocol.map(line).collect();
-    lines.push(menu_group(store, "header.side-by-side"));
-    lines.extend(contests().map(|item| {
-        let words = item_words(store.word(item.title).into(), Some(store.word(item.summary)));
+    let scenarios = gallery().iter().filter(|item| !is_comparison && item.protocol == protocol);
+    let mut items: Vec<Html> = scenarios.map(render_item).collect();
+    items.push(menu_group(store, "header.side-by-side"));
+    items.extend(contests().map(|item| {
+        let content = item_words(store.word(item.title).into(), Some(store.word(item.summary)));
         let open = store.action(Action::Open(["#/vs/", item.id].concat()));
-        menu_item(store, id, item.id, is_contest && Some(item.id) == scenario, open, words, item.protocols)
+        menu_item(store, id, item.id, is_comparison && Some(item.id) == scenario, open, content, item.protocols)
     }));
-    if lines.len() == 1 { empty(store, "header.scenarios-empty") } else { row(lines) }
+    if items.len() == 1 { empty(store, "header.scenarios-empty") } else { row(items) }
 }

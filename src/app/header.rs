@@ -18,7 +18,7 @@ struct Location {
     protocol: &'static str,
     scenario: Option<&'static str>,
     /// Whether a comparison is open.
-    is_contest: bool,
+    is_comparison: bool,
 }
 
 impl Location {
@@ -27,7 +27,7 @@ impl Location {
             items: gallery(),
             protocol: session.protocol(),
             scenario: session.scenario(),
-            is_contest: session.as_contest().is_some(),
+            is_comparison: session.as_contest().is_some(),
         })
     }
 
@@ -38,16 +38,16 @@ impl Location {
 }
 
 /// Returns the display names of the protocol and of the scenario or comparison.
-fn names(store: &Store, place: &Location) -> [String; 2] {
-    let protocol = place.items.iter().find(|item| item.protocol == place.protocol);
+fn names(store: &Store, location: &Location) -> [String; 2] {
+    let protocol = location.items.iter().find(|item| item.protocol == location.protocol);
     let protocol = match protocol {
-        _ if place.is_contest => store.word("header.side-by-side"),
+        _ if location.is_comparison => store.word("header.side-by-side"),
         Some(item) => store.text(&item.protocol_title),
-        None => place.protocol.to_owned(),
+        None => location.protocol.to_owned(),
     };
-    let title = match place.current() {
+    let title = match location.current() {
         Some(item) => Some(item.title.clone()),
-        None => store.read(|session| session.story().title).filter(|title| place.is_contest || Own::is(title)),
+        None => store.read(|session| session.story().title).filter(|title| location.is_comparison || Own::is(title)),
     };
     [protocol, title.map_or_else(|| store.word("header.own-run"), |title| store.text(&title))]
 }
@@ -70,20 +70,20 @@ fn breadcrumb(store: &Store, [protocol, scenario]: [String; 2]) -> Html {
 }
 
 /// Renders a gallery menu with lazily loaded items. In layouts without a breadcrumb, its button shows `name`.
-fn gallery_menu(store: &Store, piece: LazyId, name: Option<String>) -> Html {
-    let (id, title, label, class) = match piece {
+fn gallery_menu(store: &Store, lazy_id: LazyId, name: Option<String>) -> Html {
+    let (id, title, label, class) = match lazy_id {
         LazyId::ProtocolMenu => ("protocol-menu", "header.protocol", "header.choose-protocol", "button-name"),
         _ => ("scenario-menu", "header.scenario", "header.choose-scenario", "button-name button-sentence"),
     };
     let label = store.word(label);
-    let of = match name {
+    let button = match name {
         Some(name) => {
             let label = [name.as_str(), label.as_str()].join(": ");
             MenuButton { id, title: Some(name), icon: None, label, class }
         }
         None => MenuButton { id, title: Some(store.word(title)), icon: None, label, class: "" },
     };
-    menu_with(of, Some(store.callback(|store, _| store.request_library(true))), lazy(piece))
+    menu_with(button, Some(store.callback(|store, _| store.request_library(true))), lazy(lazy_id))
 }
 
 /// A header command, which opens a dialog or switches the language.
@@ -109,7 +109,7 @@ impl Entry {
         }
     }
 
-    fn does(self, store: &Store) -> Callback<MouseEvent> {
+    fn onclick(self, store: &Store) -> Callback<MouseEvent> {
         let dialog = match self {
             Self::Faults => Dialog::Faults,
             Self::Request => Dialog::Request,
@@ -129,7 +129,7 @@ impl Entry {
 }
 
 fn entry_button(store: &Store, entry: Entry) -> Html {
-    let (title, onclick) = (entry.title(), entry.does(store));
+    let (title, onclick) = (entry.title(), entry.onclick(store));
     if entry == Entry::Language {
         return html! {
             <button
@@ -150,17 +150,18 @@ fn entry_button(store: &Store, entry: Entry) -> Html {
 
 fn more_menu(store: &Store, entries: &[Entry]) -> Html {
     let id = "more-menu";
-    let of = MenuButton { id, title: None, icon: Some(Icon::More), label: store.word("header.more"), class: "" };
-    let line = |title, does| menu_item(store, id, title, false, does, item_words(store.word(title).into(), None), &[]);
+    let button = MenuButton { id, title: None, icon: Some(Icon::More), label: store.word("header.more"), class: "" };
+    let item =
+        |title, onclick| menu_item(store, id, title, false, onclick, item_words(store.word(title).into(), None), &[]);
     let (_, theme, next) = theme(store);
-    let theme = line(theme, store.action(SettingChange::Theme(next)));
-    menu(of, row(entries.iter().map(|entry| line(entry.title(), entry.does(store))).chain([theme]).collect()))
+    let theme = item(theme, store.action(SettingChange::Theme(next)));
+    menu(button, row(entries.iter().map(|entry| item(entry.title(), entry.onclick(store))).chain([theme]).collect()))
 }
 
 fn help_button(store: &Store) -> Html {
-    let (title, does) = (Entry::Help.title(), Entry::Help.does(store));
+    let (title, onclick) = (Entry::Help.title(), Entry::Help.onclick(store));
     let symbol = html! { <span aria-hidden="true">{ "?" }</span> };
-    symbol_button(store, "button button-icon", title, None, symbol, does)
+    symbol_button(store, "button button-icon", title, None, symbol, onclick)
 }
 
 /// Returns the current theme's icon and title key, and the next theme in the cycle.
@@ -174,36 +175,36 @@ fn theme(store: &Store) -> (Icon, &'static str, Theme) {
 
 /// Renders the theme and help buttons.
 fn page_buttons(store: &Store) -> Html {
-    let (shown, title, next) = theme(store);
-    row(vec![icon_button(store, shown, title, store.action(SettingChange::Theme(next))), help_button(store)])
+    let (symbol, title, next) = theme(store);
+    row(vec![icon_button(store, symbol, title, store.action(SettingChange::Theme(next))), help_button(store)])
 }
 
 /// Renders the commands as buttons, with an overflow menu for those that do not fit.
-fn commands(store: &Store, layout: Layout, is_contest: bool) -> Html {
+fn commands(store: &Store, layout: Layout, is_comparison: bool) -> Html {
     use Entry::{Embed, Faults, Help, Language, Request, Share};
-    let (front, back): (&[Entry], &[Entry]) = match layout {
+    let (buttons, overflow): (&[Entry], &[Entry]) = match layout {
         Layout::Wide => (&[Faults, Request, Embed, Share, Language], &[]),
         Layout::Medium => (&[Faults, Request, Share], &[Embed, Help, Language]),
         Layout::Phone => (&[], &[Share, Faults, Request, Embed, Help, Language]),
     };
     // A comparison has its own fault controls next to the runs.
-    let is_offered = |entry: &&Entry| !is_contest || **entry != Faults;
-    let back: Vec<Entry> = back.iter().filter(is_offered).copied().collect();
+    let is_offered = |entry: &&Entry| !is_comparison || **entry != Faults;
+    let overflow: Vec<Entry> = overflow.iter().filter(is_offered).copied().collect();
     html! {
         <>
-            for entry in front.iter().filter(is_offered) {
+            for entry in buttons.iter().filter(is_offered) {
                 { entry_button(store, *entry) }
             }
-            { if back.is_empty() { page_buttons(store) } else { more_menu(store, &back) } }
+            { if overflow.is_empty() { page_buttons(store) } else { more_menu(store, &overflow) } }
         </>
     }
 }
 
 /// Renders the button that toggles a drawer.
-fn drawer_button(store: &Store, drawer: Drawer, shown: Icon, title: &'static str) -> Html {
+fn drawer_button(store: &Store, drawer: Drawer, symbol: Icon, title: &'static str) -> Html {
     let is_open = store.read_view(|view| view.drawer == Some(drawer));
     let toggle = store.action(ViewChange::Drawer((!is_open).then_some(drawer)));
-    symbol_button(store, "button button-icon", title, Some(is_open), icon(shown), toggle)
+    symbol_button(store, "button button-icon", title, Some(is_open), icon(symbol), toggle)
 }
 
 /// The page header.
@@ -212,29 +213,29 @@ pub(crate) fn Header() -> Html {
     // The header depends only on which run is open, and opening a run notifies every topic.
     let store = &use_store(Watch::topics(Topics::DIALS).and_view());
     let layout = store.read_view(|view| view.layout);
-    let place = Location::read(store);
+    let location = Location::read(store);
     let home = store.callback(move |store, event: MouseEvent| {
         event.prevent_default();
         store.open("");
     });
-    let names = names(store, &place);
-    let (whole, [protocol, scenario]) =
+    let names = names(store, &location);
+    let (breadcrumb_names, [protocol, scenario]) =
         if layout == Layout::Wide { (Some(names), [None, None]) } else { (None, names.map(Some)) };
     // A comparison has no side panels.
-    let has_drawers = layout == Layout::Medium && !place.is_contest;
+    let has_drawers = layout == Layout::Medium && !location.is_comparison;
     html! {
         <header class="header">
             if has_drawers {
                 { drawer_button(store, Drawer::Story, Icon::Story, "header.story") }
             }
             <a class="brand" href="./" aria-label={store.word("header.home")} onclick={home}>{ "Consistory" }</a>
-            if let Some(names) = whole {
+            if let Some(names) = breadcrumb_names {
                 { breadcrumb(store, names) }
             }
             { gallery_menu(store, LazyId::ProtocolMenu, protocol) }
             { gallery_menu(store, LazyId::ScenarioMenu, scenario) }
             <span class="header-space"></span>
-            { commands(store, layout, place.is_contest) }
+            { commands(store, layout, location.is_comparison) }
             if has_drawers {
                 { drawer_button(store, Drawer::Side, Icon::Details, "header.details") }
             }

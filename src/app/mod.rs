@@ -37,7 +37,7 @@ use web_sys::Window;
 use yew::prelude::*;
 
 /// Returns the layout for the window's current width, which is measured relative to the user's font size.
-pub(crate) fn layout_of(window: &Window) -> Layout {
+pub(crate) fn current_layout(window: &Window) -> Layout {
     if matches_media(window, "(max-width: 40em)") {
         Layout::Phone
     } else if matches_media(window, "(max-width: 62.4em)") {
@@ -121,7 +121,7 @@ fn Shell(props: &ShellProps) -> Html {
 }
 
 fn embedded_layout(store: &Store, is_filled: bool, is_comparison: bool) -> Html {
-    let shown = match (is_filled, is_comparison) {
+    let content = match (is_filled, is_comparison) {
         (false, _) => Html::default(),
         (true, true) => lazy(LazyId::Comparison),
         (true, false) => cluster_view(store),
@@ -130,9 +130,9 @@ fn embedded_layout(store: &Store, is_filled: bool, is_comparison: bool) -> Html 
         <div class="app app-embedded">
             <main class="app-stage">
                 <h1 class="sr-only">{ store.word("app.heading") }</h1>
-                { shown }
+                { content }
                 <div class="stage-corner">
-                    { full_page(store) }
+                    { full_page_link(store) }
                     { fullscreen_button(store) }
                 </div>
             </main>
@@ -152,7 +152,7 @@ fn comparison_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
     let class = if layout == Layout::Phone { "app app-phone app-versus" } else { "app app-medium app-versus" };
     html! {
         <div {class}>
-            <a class="skip-link" href="#stage" onclick={skip()}>{ store.word("app.skip") }</a>
+            <a class="skip-link" href="#stage" onclick={skip_to_cluster()}>{ store.word("app.skip") }</a>
             <Header />
             <main class="app-stage" id="stage">
                 if is_filled {
@@ -176,7 +176,7 @@ fn full_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
     };
     html! {
         <div {class}>
-            <a class="skip-link" href="#stage" onclick={skip()}>{ store.word("app.skip") }</a>
+            <a class="skip-link" href="#stage" onclick={skip_to_cluster()}>{ store.word("app.skip") }</a>
             <Header />
             if is_filled {
                 <LeftPanel />
@@ -211,14 +211,14 @@ fn full_layout(store: &Store, layout: Layout, is_filled: bool) -> Html {
 /// Renders the introduction for new users above the cluster view.
 fn welcome(store: &Store) -> Html {
     let class = match store.settings().welcome {
-        Welcome::Over => return Html::default(),
-        Welcome::Line => "welcome",
+        Welcome::Hidden => return Html::default(),
+        Welcome::Summary => "welcome",
         Welcome::Start => "welcome welcome-start",
     };
     // The cluster view needs the space while the bottom sheet is expanded.
-    let is_away = store.read_view(|view| view.layout == Layout::Phone && view.drawer == Some(Drawer::Sheet));
+    let is_hidden = store.read_view(|view| view.layout == Layout::Phone && view.drawer == Some(Drawer::Sheet));
     html! {
-        <div key="welcome" {class} hidden={is_away}>
+        <div key="welcome" {class} hidden={is_hidden}>
             <p>{ store.word("app.what") }</p>
             { lazy(LazyId::Welcome) }
         </div>
@@ -244,34 +244,34 @@ fn fullscreen_button(store: &Store) -> Html {
     let toggle = Callback::from(|_| {
         fullscreen::toggle();
     });
-    icon_button(store, Icon::Screen, "app.screen", toggle)
+    icon_button(store, Icon::Fullscreen, "app.screen", toggle)
 }
 
 /// Renders the link from an embedded run to the full page, which opens the run in its current state.
-fn full_page(store: &Store) -> Html {
+fn full_page_link(store: &Store) -> Html {
     // The URL is set on click: keeping it up to date would encode the run at every step.
     let onclick = store.callback(move |store, event: MouseEvent| {
         if let Some(anchor) = event.target_dyn_into::<web_sys::Element>() {
             // Cannot fail: `href` accepts any string.
-            let _ = anchor.set_attribute("href", &full_address(&store.link().unwrap_or_default()));
+            let _ = anchor.set_attribute("href", &full_page_url(&store.link().unwrap_or_default()));
         }
     });
     html! {
-        <a class="full-page" href={full_address("")} target="_blank" rel="noopener" aria-label={store.word("app.full-page")} {onclick}>
+        <a class="full-page" href={full_page_url("")} target="_blank" rel="noopener" aria-label={store.word("app.full-page")} {onclick}>
             <span class="full-page-word">{ store.word("app.full-page") }</span>
             { " ↗" }
         </a>
     }
 }
 
-fn full_address(fragment: &str) -> String {
+fn full_page_url(fragment: &str) -> String {
     let Some(window) = web_sys::window() else {
         return fragment.to_owned();
     };
     let path = window.location().pathname().unwrap_or_default();
     let lang = query(&window).and_then(|query| query.get("lang"));
     match lang {
-        Some(lang) if lang.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '-') => {
+        Some(lang) if lang.chars().all(|character| character.is_ascii_alphanumeric() || character == '-') => {
             format!("{path}?lang={lang}{fragment}")
         }
         Some(_) | None => format!("{path}{fragment}"),
@@ -279,13 +279,13 @@ fn full_address(fragment: &str) -> String {
 }
 
 /// Returns the click handler of the skip link. It moves the focus itself, because the URL fragment identifies the run.
-fn skip() -> Callback<MouseEvent> {
+fn skip_to_cluster() -> Callback<MouseEvent> {
     Callback::from(|event: MouseEvent| {
         event.prevent_default();
-        let stage = web_sys::window()
+        let card = web_sys::window()
             .and_then(|window| window.document())
             .and_then(|document| document.query_selector("#stage .card").ok().flatten());
-        focus::set(stage);
+        focus::set(card);
     })
 }
 
@@ -298,9 +298,9 @@ fn listen_to_history(store: &Store) -> Option<EventListener> {
 fn listen_to_size(store: &Store) -> Option<EventListener> {
     let window = web_sys::window()?;
     let store = store.clone();
-    let measured = window.clone();
+    let resized = window.clone();
     Some(EventListener::new(&window, "resize", move |_| {
-        let layout = layout_of(&measured);
+        let layout = current_layout(&resized);
         if store.read_view(|view| view.layout) != layout {
             store.update_view(ViewChange::Layout(layout));
         }
@@ -311,20 +311,21 @@ fn listen_to_size(store: &Store) -> Option<EventListener> {
 /// scripts and tests. The run's attributes are removed during playback, when they would be stale.
 fn publish_state(store: &Store) -> Option<Subscription> {
     let root = web_sys::window()?.document()?.document_element()?;
-    let mark = {
+    let publish = {
         let store = store.clone();
         move || {
             let playing = store.read_view(|view| view.playing);
             let (time, steps, digest) =
                 store.read(|session| (session.now(), session.step().0, format!("{:016x}", session.digest())));
-            let facts = [("data-time", time.to_string()), ("data-steps", steps.to_string()), ("data-digest", digest)];
-            for (name, value) in facts {
+            let attributes =
+                [("data-time", time.to_string()), ("data-steps", steps.to_string()), ("data-digest", digest)];
+            for (name, value) in attributes {
                 // Both calls fail only for an invalid attribute name.
                 let _ = if playing { root.remove_attribute(name) } else { root.set_attribute(name, &value) };
             }
             let _ = root.set_attribute("data-ready", "true");
         }
     };
-    mark();
-    Some(store.clock().subscribe_ticks(move |_| mark()))
+    publish();
+    Some(store.clock().subscribe_ticks(move |_| publish()))
 }

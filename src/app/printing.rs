@@ -13,9 +13,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, HtmlElement};
 
 /// The id of the print sheet, which the style sheet shows only in print.
-const SHEET: &str = "still";
+const SHEET_ID: &str = "still";
 /// Set on the root element while the sheet exists, so that nothing else is printed.
-const MARK: &str = "data-still";
+const ROOT_ATTRIBUTE: &str = "data-still";
 
 /// Builds the print sheet before every print, for the lifetime of the page.
 pub(crate) fn listen(store: &Store) {
@@ -24,16 +24,17 @@ pub(crate) fn listen(store: &Store) {
         let store = store.clone();
         move || {
             // If this fails, the page is printed as it is.
-            let _ = lay_out(&store);
+            let _ = build_sheet(&store);
         }
     };
     let before = prepare.clone();
     EventListener::new(&window, "beforeprint", move |_| before()).forget();
-    EventListener::new(&window, "afterprint", |_| take_away()).forget();
+    EventListener::new(&window, "afterprint", |_| remove_sheet()).forget();
     // Some iframes learn that their page is being printed only through this media query.
-    if let Ok(Some(paper)) = window.match_media("print") {
-        let media = paper.clone();
-        EventListener::new(&paper, "change", move |_| if media.matches() { prepare() } else { take_away() }).forget();
+    if let Ok(Some(print_query)) = window.match_media("print") {
+        let media = print_query.clone();
+        EventListener::new(&print_query, "change", move |_| if media.matches() { prepare() } else { remove_sheet() })
+            .forget();
     }
 }
 
@@ -41,22 +42,22 @@ fn document() -> Option<Document> {
     web_sys::window()?.document()
 }
 
-fn take_away() {
+fn remove_sheet() {
     let Some(document) = document() else { return };
-    if let Some(sheet) = document.get_element_by_id(SHEET) {
+    if let Some(sheet) = document.get_element_by_id(SHEET_ID) {
         sheet.remove();
     }
     if let Some(root) = document.document_element() {
         // Removing an attribute cannot fail.
-        let _ = root.remove_attribute(MARK);
+        let _ = root.remove_attribute(ROOT_ATTRIBUTE);
     }
 }
 
-fn lay_out(store: &Store) -> Option<()> {
-    take_away();
+fn build_sheet(store: &Store) -> Option<()> {
+    remove_sheet();
     let document = document()?;
     let sheet: HtmlElement = document.create_element("section").ok()?.unchecked_into();
-    sheet.set_id(SHEET);
+    sheet.set_id(SHEET_ID);
     document.body()?.append_child(&sheet).ok()?;
     // Print with the light theme's colours. The theme is restored before the next paint.
     let root = document.document_element()?;
@@ -65,7 +66,7 @@ fn lay_out(store: &Store) -> Option<()> {
     root.set_attribute("data-theme", store.settings().theme.tag()).ok()?;
     let colours = colours?;
     let language = store.settings().language;
-    let (narrated, now, pictures) = store.read(|session| {
+    let (walkthrough, now, pictures) = store.read(|session| {
         let pictures = match session.as_contest() {
             None => vec![(None, still(store, session, &colours))],
             Some(contest) => {
@@ -75,16 +76,16 @@ fn lay_out(store: &Store) -> Option<()> {
         };
         (session.story(), session.now(), pictures)
     });
-    let add = |name: &str, text: &str, to: &Element| {
+    let add = |name: &str, text: &str, parent: &Element| {
         let element = document.create_element(name).ok()?;
         element.set_text_content(Some(text));
-        to.append_child(&element).ok()?;
+        parent.append_child(&element).ok()?;
         Some(element)
     };
-    add("h1", &narrated.title.as_ref().map(|title| store.text(title)).unwrap_or_default(), &sheet)?;
-    let told = narrated.until(now).last();
-    let told = told.map(|line| store.text(&line.text)).unwrap_or_default();
-    add("p", [milliseconds(language, now), told].join(" · ").trim_end_matches(" · "), &sheet)?;
+    add("h1", &walkthrough.title.as_ref().map(|title| store.text(title)).unwrap_or_default(), &sheet)?;
+    let narration = walkthrough.until(now).last();
+    let narration = narration.map(|line| store.text(&line.text)).unwrap_or_default();
+    add("p", [milliseconds(language, now), narration].join(" · ").trim_end_matches(" · "), &sheet)?;
     let row = add("div", "", &sheet)?;
     for (name, picture) in pictures {
         let figure = add("figure", "", &row)?;
@@ -95,7 +96,7 @@ fn lay_out(store: &Store) -> Option<()> {
     }
     let link = add("p", &[base(), store.link().unwrap_or_default()].concat(), &sheet)?;
     link.set_class_name("still-link");
-    root.set_attribute(MARK, "").ok()
+    root.set_attribute(ROOT_ATTRIBUTE, "").ok()
 }
 
 /// Renders the current scene of a run as SVG.
@@ -106,7 +107,7 @@ fn still(store: &Store, session: &dyn Session, colours: &Colours) -> String {
     let names: Vec<_> = cards.chain(clients).collect();
     let names: &Names = &names;
     let language = store.settings().language;
-    let name = |id| names.iter().find(|(of, _)| *of == id).map(|(_, name)| name.clone()).unwrap_or_default();
-    let wording = Wording { sentence: &|of: &Text| text(language, names, of), name: &name };
+    let name = |id| names.iter().find(|(item, _)| *item == id).map(|(_, name)| name.clone()).unwrap_or_default();
+    let wording = Wording { sentence: &|item: &Text| text(language, names, item), name: &name };
     still::stage(&scene, session.now(), &wording, colours)
 }

@@ -17,10 +17,10 @@ pub(crate) fn listen(store: &Store) -> Option<EventListener> {
         let Some(event) = event.dyn_ref::<KeyboardEvent>() else {
             return;
         };
-        if event.default_prevented() || !is_free(&store, event) {
+        if event.default_prevented() || !is_shortcut_candidate(&store, event) {
             return;
         }
-        if press(&store, event) {
+        if handle_key(&store, event) {
             event.prevent_default();
         }
     });
@@ -29,7 +29,7 @@ pub(crate) fn listen(store: &Store) -> Option<EventListener> {
 
 /// Returns whether a key press may be a shortcut, that is, not meant for the browser, a text field, a dialog or a
 /// control.
-pub(crate) fn is_free(store: &Store, event: &KeyboardEvent) -> bool {
+pub(crate) fn is_shortcut_candidate(store: &Store, event: &KeyboardEvent) -> bool {
     if event.ctrl_key() || event.meta_key() || event.alt_key() || event.is_composing() {
         return false;
     }
@@ -52,38 +52,38 @@ pub(crate) fn is_free(store: &Store, event: &KeyboardEvent) -> bool {
 }
 
 /// Runs the shortcut for a key. Returns false if there is none.
-fn press(store: &Store, event: &KeyboardEvent) -> bool {
+fn handle_key(store: &Store, event: &KeyboardEvent) -> bool {
     let shift = event.shift_key();
     match event.key().as_str() {
         " " => {
             let playing = store.read_view(|view| view.playing);
             store.update_view(ViewChange::Play(!playing));
         }
-        "ArrowLeft" => travel(store, Direction::Back, shift),
-        "ArrowRight" => travel(store, Direction::Forward, shift),
+        "ArrowLeft" => navigate(store, Direction::Back, shift),
+        "ArrowRight" => navigate(store, Direction::Forward, shift),
         // Most browsers leave full screen on Escape by themselves.
-        "Escape" if fullscreen::leave().is_some() => {}
+        "Escape" if fullscreen::exit().is_some() => {}
         "Escape" => store.update_view(ViewChange::Select(None)),
-        "ArrowUp" | "ArrowDown" | "Home" | "End" => return walk(event).is_some(),
+        "ArrowUp" | "ArrowDown" | "Home" | "End" => return move_in_list(event).is_some(),
         letter => return store.settings().single_keys && letter_command(store, letter),
     }
     true
 }
 
 /// Moves the focus to another row of the same list, since a long list has a single tab stop.
-fn walk(event: &KeyboardEvent) -> Option<()> {
-    let line = event.target()?.dyn_into::<Element>().ok()?.closest("ol > li").ok()??;
+fn move_in_list(event: &KeyboardEvent) -> Option<()> {
+    let row = event.target()?.dyn_into::<Element>().ok()?.closest("ol > li").ok()??;
     let other = match event.key().as_str() {
-        "ArrowUp" => line.previous_element_sibling(),
-        "ArrowDown" => line.next_element_sibling(),
-        "Home" => line.parent_element()?.first_element_child(),
-        _ => line.parent_element()?.last_element_child(),
+        "ArrowUp" => row.previous_element_sibling(),
+        "ArrowDown" => row.next_element_sibling(),
+        "Home" => row.parent_element()?.first_element_child(),
+        _ => row.parent_element()?.last_element_child(),
     };
     focus::set(other.and_then(|other| other.query_selector("button").ok().flatten()));
     Some(())
 }
 
-fn travel(store: &Store, direction: Direction, notable: bool) {
+fn navigate(store: &Store, direction: Direction, notable: bool) {
     store.navigate(if notable { Command::Jump(direction) } else { Command::Step(direction) });
 }
 

@@ -13,7 +13,7 @@ const VIEWS: [Panel; 7] =
     [Panel::Log, Panel::Diagram, Panel::Messages, Panel::History, Panel::Rules, Panel::Compare, Panel::Parameters];
 
 /// Returns the key of a panel's title.
-fn panel_word(store: &Store, panel: Panel) -> &'static str {
+fn panel_title(store: &Store, panel: Panel) -> &'static str {
     match panel {
         Panel::Story => "panel.story",
         Panel::Feed => "panel.events",
@@ -53,17 +53,17 @@ pub(crate) fn panel_tabs(
     id: &'static str,
     label: &'static str,
     panels: &'static [Panel],
-    opened: Option<Drawer>,
+    drawer: Option<Drawer>,
 ) -> Html {
     let panel = store.read_view(|view| view.panel);
     // If the current panel is shown elsewhere, select the first tab.
     let selected = panels.iter().position(|tab| *tab == panel).unwrap_or(0);
-    let titles = panels.iter().map(|tab| store.word(panel_word(store, *tab))).collect();
+    let titles = panels.iter().map(|tab| store.word(panel_title(store, *tab))).collect();
     let on_select = store.callback(move |store, position: usize| {
         if let Some(panel) = panels.get(position) {
             store.update_view(ViewChange::Panel(*panel));
-            if opened.is_some() {
-                store.update_view(ViewChange::Drawer(opened));
+            if drawer.is_some() {
+                store.update_view(ViewChange::Drawer(drawer));
             }
         }
     });
@@ -76,23 +76,23 @@ const VIEWS_ID: &str = "views";
 
 /// Where the side panel shows the inspector.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) enum Details {
+pub(crate) enum InspectorPosition {
     /// Nothing is selected.
     #[default]
-    Nowhere,
+    Hidden,
     /// At the top, where it is most visible.
     Above,
     /// Below the tab panel in which the selection was made, so that the clicked element does not move.
     Below,
 }
 
-impl Details {
+impl InspectorPosition {
     /// Returns the position for a selection that has just been made.
-    pub(crate) fn of(selection: Option<Selection>) -> Self {
+    pub(crate) fn for_selection(selection: Option<Selection>) -> Self {
         let focused =
             || web_sys::window()?.document()?.active_element()?.closest(&format!("#{VIEWS_ID}-panel")).ok()?;
         match selection {
-            None => Self::Nowhere,
+            None => Self::Hidden,
             Some(_) if focused().is_some() => Self::Below,
             Some(_) => Self::Above,
         }
@@ -100,13 +100,14 @@ impl Details {
 }
 
 /// Renders the inspector, the tabbed panels and the checks.
-pub(crate) fn side_panel(store: &Store, details: Details) -> Html {
-    let inspector_at = |here: Details| if here == details { panel_content(Panel::Inspector) } else { Html::default() };
+pub(crate) fn side_panel(store: &Store, inspector: InspectorPosition) -> Html {
+    let inspector_at =
+        |slot: InspectorPosition| if slot == inspector { panel_content(Panel::Inspector) } else { Html::default() };
     html! {
         <>
-            { inspector_at(Details::Above) }
+            { inspector_at(InspectorPosition::Above) }
             { panel_tabs(store, VIEWS_ID, "panel.views", &VIEWS, None) }
-            { inspector_at(Details::Below) }
+            { inspector_at(InspectorPosition::Below) }
             { panel_content(Panel::Safety) }
         </>
     }

@@ -21,26 +21,27 @@ struct Progress {
 
 impl Progress {
     /// Marks the steps that have happened in this scene.
-    fn update(&mut self, scene: &Scene, are_equals: bool) {
-        let leads = scene.cards.iter().find(|card| card.emphasis == Emphasis::Strong && card.status == Status::Up);
-        self.leader = leads.map(|card| card.id).or(self.leader);
+    fn update(&mut self, scene: &Scene, is_leaderless: bool) {
+        let leader_card =
+            scene.cards.iter().find(|card| card.emphasis == Emphasis::Strong && card.status == Status::Up);
+        self.leader = leader_card.map(|card| card.id).or(self.leader);
         let is_crashed = scene.cards.iter().any(|card| card.status == Status::Crashed);
-        let is_divided = !scene.groups.is_empty() || !scene.cuts.is_empty();
-        for (done, now) in self.done.iter_mut().zip([
-            leads.is_some() || are_equals && !scene.flights.is_empty(),
+        let is_partitioned = !scene.groups.is_empty() || !scene.cuts.is_empty();
+        for (done, is_met) in self.done.iter_mut().zip([
+            leader_card.is_some() || is_leaderless && !scene.flights.is_empty(),
             is_crashed,
-            is_divided,
+            is_partitioned,
         ]) {
-            *done |= now;
+            *done |= is_met;
         }
     }
 
-    fn sentences(&self, are_equals: bool) -> [Text; 3] {
+    fn sentences(&self, is_leaderless: bool) -> [Text; 3] {
         let crash = match self.leader {
             Some(leader) => Text::key("start.crash").with("node", Arg::Process(leader)),
             None => Text::key("start.crash-any"),
         };
-        [Text::key(if are_equals { "start.follow" } else { "start.watch" }), crash, Text::key("start.divide")]
+        [Text::key(if is_leaderless { "start.follow" } else { "start.watch" }), crash, Text::key("start.divide")]
     }
 }
 
@@ -50,21 +51,21 @@ pub(crate) fn WelcomeSteps() -> Html {
     let store = &use_store(Watch::topics(Topics::FEED));
     let progress = use_mut_ref(Progress::default);
     let first_run = *use_memo((), |()| store.run_id());
-    let close = store.action(SettingChange::Welcome(Welcome::Over));
-    let is_another = first_run != store.run_id();
-    if store.settings().welcome != Welcome::Start || is_another && is_shared(&fragment()) {
+    let close = store.action(SettingChange::Welcome(Welcome::Hidden));
+    let is_other_run = first_run != store.run_id();
+    if store.settings().welcome != Welcome::Start || is_other_run && is_shared(&fragment()) {
         return icon_button(store, Icon::Close, "start.hide", close);
     }
     // Protocols without a log usually have no leader.
-    let are_equals = store.read(|session| session.held().is_some());
+    let is_leaderless = store.read(|session| session.held().is_some());
     let mut progress = progress.borrow_mut();
-    progress.update(&store.read(|session| session.scene()), are_equals);
+    progress.update(&store.read(|session| session.scene()), is_leaderless);
     let next = progress.done.iter().position(|done| !done);
     html! {
         <>
             <ol class="welcome-steps" aria-label={store.word("start.title")}>
-                for (place, sentence) in progress.sentences(are_equals).iter().enumerate() {
-                    { step(store, place, sentence, progress.done[place], next == Some(place)) }
+                for (index, sentence) in progress.sentences(is_leaderless).iter().enumerate() {
+                    { step(store, index, sentence, progress.done[index], next == Some(index)) }
                 }
             </ol>
             if next.is_none() {
@@ -76,10 +77,10 @@ pub(crate) fn WelcomeSteps() -> Html {
 }
 
 /// Renders a step as its number or a tick. Only the next step shows its sentence.
-fn step(store: &Store, place: usize, sentence: &Text, is_done: bool, is_next: bool) -> Html {
+fn step(store: &Store, index: usize, sentence: &Text, is_done: bool, is_next: bool) -> Html {
     html! {
-        <li key={place} class={classes!("welcome-step", is_next.then_some("welcome-now"))} aria-current={is_next.then_some("step")}>
-            <span class="welcome-number" aria-hidden="true">{ if is_done { "✓".to_owned() } else { (place + 1).to_string() } }</span>
+        <li key={index} class={classes!("welcome-step", is_next.then_some("welcome-now"))} aria-current={is_next.then_some("step")}>
+            <span class="welcome-number" aria-hidden="true">{ if is_done { "✓".to_owned() } else { (index + 1).to_string() } }</span>
             <span class={(!is_next).then_some("sr-only")}>{ store.text(sentence) }</span>
             if is_done {
                 <span class="sr-only">{ store.word("start.ticked") }</span>

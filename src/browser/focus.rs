@@ -11,10 +11,10 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Document, Element, HtmlElement, MutationObserver, MutationObserverInit};
 
 /// The maximum length of the focus history.
-const TRAIL_MAX: usize = 8;
+const HISTORY_MAX: usize = 8;
 
 /// Selects the elements in the tab order.
-const STOPS: &str = "a[href], button:not([tabindex='-1']), input, select, textarea, summary, [tabindex='0']";
+const TAB_STOPS: &str = "a[href], button:not([tabindex='-1']), input, select, textarea, summary, [tabindex='0']";
 
 /// An element that had the focus.
 struct FocusRecord {
@@ -26,19 +26,19 @@ struct FocusRecord {
 
 thread_local! {
     /// The recently focused elements, newest last. Cleared when the user deliberately blurs the focused element.
-    static TRAIL: RefCell<Vec<FocusRecord>> = const { RefCell::new(Vec::new()) };
+    static HISTORY: RefCell<Vec<FocusRecord>> = const { RefCell::new(Vec::new()) };
 }
 
 /// Keeps the focus on the page until dropped.
 pub(crate) struct FocusKeeper {
-    _heard: [EventListener; 2],
-    watch: MutationObserver,
-    _seen: Closure<dyn Fn()>,
+    _listeners: [EventListener; 2],
+    observer: MutationObserver,
+    _callback: Closure<dyn Fn()>,
 }
 
 impl Drop for FocusKeeper {
     fn drop(&mut self) {
-        self.watch.disconnect();
+        self.observer.disconnect();
     }
 }
 
@@ -46,13 +46,13 @@ impl Drop for FocusKeeper {
 pub(crate) fn listen() -> Option<FocusKeeper> {
     let document = web_sys::window()?.document()?;
     // Restore the focus before the next paint, because rendering may go on for longer.
-    let seen = Closure::<dyn Fn()>::new(keep);
-    let watch = MutationObserver::new(seen.as_ref().unchecked_ref()).ok()?;
-    let of = MutationObserverInit::new();
-    of.set_child_list(true);
-    of.set_subtree(true);
-    watch.observe_with_options(&document, &of).ok()?;
-    if let Some(element) = document.active_element().filter(|_| !is_nowhere(&document)) {
+    let callback = Closure::<dyn Fn()>::new(restore);
+    let observer = MutationObserver::new(callback.as_ref().unchecked_ref()).ok()?;
+    let options = MutationObserverInit::new();
+    options.set_child_list(true);
+    options.set_subtree(true);
+    observer.observe_with_options(&document, &options).ok()?;
+    if let Some(element) = document.active_element().filter(|_| !is_focus_lost(&document)) {
         remember(element);
     }
     let gained = EventListener::new(&document, "focusin", |event| {
@@ -62,68 +62,76 @@ pub(crate) fn listen() -> Option<FocusKeeper> {
     let lost = EventListener::new(&document, "focusout", |_| {
         // Some browsers fire this event while an element is being removed. The removal completes before this task runs.
         spawn_local(async {
-            let is_let_go = TRAIL.with_borrow(|trail| trail.last().is_some_and(|place| place.element.is_connected()));
-            if is_let_go && web_sys::window().and_then(|window| window.document()).is_some_and(|page| is_nowhere(&page))
+            let was_blurred =
+                HISTORY.with_borrow(|history| history.last().is_some_and(|record| record.element.is_connected()));
+            if was_blurred
+                && web_sys::window()
+                    .and_then(|window| window.document())
+                    .is_some_and(|document| is_focus_lost(&document))
             {
-                TRAIL.with_borrow_mut(Vec::clear);
+                HISTORY.with_borrow_mut(Vec::clear);
             }
         });
     });
-    Some(FocusKeeper { _heard: [gained, lost], watch, _seen: seen })
+    Some(FocusKeeper { _listeners: [gained, lost], observer, _callback: callback })
 }
 
 fn remember(element: Element) {
-    let mut before = element.previous_element_sibling();
+    let mut previous = element.previous_element_sibling();
     let mut position = 0;
-    while let Some(sibling) = before {
-        (position, before) = (position + 1, sibling.previous_element_sibling());
+    while let Some(sibling) = previous {
+        (position, previous) = (position + 1, sibling.previous_element_sibling());
     }
-    TRAIL.with_borrow_mut(|trail| {
-        trail.retain(|place| place.element != element);
-        if trail.len() >= TRAIL_MAX {
-            trail.remove(0);
+    HISTORY.with_borrow_mut(|history| {
+        history.retain(|record| record.element != element);
+        if history.len() >= HISTORY_MAX {
+            history.remove(0);
         }
-        trail.push(FocusRecord { parent: element.parent_element(), position, element });
+        history.push(FocusRecord { parent: element.parent_element(), position, element });
     });
 }
 
 /// Moves the focus to a fallback element if the focused one has been removed.
-fn keep() {
-    if TRAIL.with_borrow(|trail| trail.last().is_none_or(|place| place.element.is_connected())) {
+fn restore() {
+    if HISTORY.with_borrow(|history| history.last().is_none_or(|record| record.element.is_connected())) {
         return;
     }
     let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
-    if !is_nowhere(&document) {
+    if !is_focus_lost(&document) {
         return;
     }
-    let mut trail = TRAIL.take();
-    let neighbour = trail.pop().and_then(|place| neighbour(&place));
-    let before = trail.into_iter().rev().map(|place| place.element).filter(|element| element.is_connected());
-    for element in neighbour.into_iter().chain(before) {
+    let mut history = HISTORY.take();
+    let neighbour = history.pop().and_then(|record| neighbour(&record));
+    let previous = history.into_iter().rev().map(|record| record.element).filter(|element| element.is_connected());
+    for element in neighbour.into_iter().chain(previous) {
         set(Some(element));
-        if !is_nowhere(&document) {
+        if !is_focus_lost(&document) {
             return;
         }
     }
     // Do not fall back to a button: the key that closed a dialog would activate it.
-    if let Some(stage) = document.query_selector("main").ok().flatten() {
+    if let Some(main) = document.query_selector("main").ok().flatten() {
         // If this fails, the focus stays on the body.
-        let _ = stage.set_attribute("tabindex", "-1");
-        set(Some(stage));
+        let _ = main.set_attribute("tabindex", "-1");
+        set(Some(main));
     }
 }
 
 /// Returns whether no element has the focus.
-fn is_nowhere(document: &Document) -> bool {
+fn is_focus_lost(document: &Document) -> bool {
     document.active_element().is_none_or(|element| element.dyn_ref::<HtmlElement>() == document.body().as_ref())
 }
 
 /// Returns the tab stop that now occupies a removed element's position, or the one before it.
-fn neighbour(place: &FocusRecord) -> Option<Element> {
-    let children = place.parent.as_ref().filter(|parent| parent.is_connected())?.children();
-    let near = [Some(place.position), place.position.checked_sub(1)];
+fn neighbour(record: &FocusRecord) -> Option<Element> {
+    let children = record.parent.as_ref().filter(|parent| parent.is_connected())?.children();
+    let near = [Some(record.position), record.position.checked_sub(1)];
     near.into_iter().flatten().filter_map(|position| children.item(position)).find_map(|child| {
-        if child.matches(STOPS).unwrap_or(false) { Some(child) } else { child.query_selector(STOPS).ok().flatten() }
+        if child.matches(TAB_STOPS).unwrap_or(false) {
+            Some(child)
+        } else {
+            child.query_selector(TAB_STOPS).ok().flatten()
+        }
     })
 }
 

@@ -11,7 +11,7 @@ fn document() -> Option<Document> {
 }
 
 /// Exits full screen. Returns `None` if the page is not in full screen.
-pub(crate) fn leave() -> Option<()> {
+pub(crate) fn exit() -> Option<()> {
     let document = document()?;
     document.fullscreen_element()?;
     document.exit_fullscreen();
@@ -20,16 +20,16 @@ pub(crate) fn leave() -> Option<()> {
 
 /// Enters or exits full screen. Returns `None` if full screen is unavailable.
 pub(crate) fn toggle() -> Option<()> {
-    leave().or_else(take)
+    exit().or_else(enter)
 }
 
-fn take() -> Option<()> {
+fn enter() -> Option<()> {
     let root = document()?.document_element()?;
-    let ask: Function = Reflect::get(&root, &JsValue::from_str("requestFullscreen")).ok()?.dyn_into().ok()?;
-    let asked = Promise::resolve(&ask.call0(&root).ok()?);
+    let request: Function = Reflect::get(&root, &JsValue::from_str("requestFullscreen")).ok()?.dyn_into().ok()?;
+    let promise = Promise::resolve(&request.call0(&root).ok()?);
     spawn_local(async move {
         // If the browser refuses, nothing changes.
-        let _ = JsFuture::from(asked).await;
+        let _ = JsFuture::from(promise).await;
     });
     Some(())
 }

@@ -32,13 +32,13 @@ impl Drop for SizeObserver {
 
 /// Returns the user's font size relative to the default of 16 pixels.
 pub(crate) fn font_scale() -> f64 {
-    const USUAL: f64 = 16.0;
+    const DEFAULT_PX: f64 = 16.0;
     let window = web_sys::window();
     let root = window.as_ref().and_then(|window| window.document()?.document_element());
     let style = root.and_then(|root| window?.get_computed_style(&root).ok().flatten());
     let size = style.and_then(|style| style.get_property_value("font-size").ok());
     let size = size.and_then(|size| size.strip_suffix("px")?.parse::<f64>().ok());
-    size.map_or(1.0, |size| (size.floor() / USUAL).clamp(0.75, 3.0))
+    size.map_or(1.0, |size| (size.floor() / DEFAULT_PX).clamp(0.75, 3.0))
 }
 
 /// Returns whether a media query currently matches.

@@ -8,13 +8,13 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Document, Element, Event, HtmlElement, KeyboardEvent};
 
 /// The maximum pause between the keystrokes of one type-ahead search, in milliseconds.
-const TYPING_MS: f64 = 700.0;
+const TYPE_AHEAD_MS: f64 = 700.0;
 
 /// The type-ahead search: the typed prefix and the time of the last keystroke.
 #[derive(Default)]
-struct Typed {
-    letters: String,
-    at: f64,
+struct TypeAhead {
+    prefix: String,
+    typed_at: f64,
 }
 
 /// Handles the events of all current and future menus, for the lifetime of the page.
@@ -22,29 +22,29 @@ pub(crate) fn listen() {
     let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
     // Toggle events do not bubble, so they are captured.
     let options = EventListenerOptions::run_in_capture_phase();
-    let left = EventListener::new_with_options(&document, "beforetoggle", options, |event| {
+    let before_toggle = EventListener::new_with_options(&document, "beforetoggle", options, |event| {
         if let Some(menu) = menu_of(event).filter(|_| !is_opening(event)) {
             // A hidden element loses its scroll position, so save it.
             let _ = Reflect::set(&menu, &JsValue::from_str("left"), &JsValue::from(menu.scroll_top()));
         }
     });
-    let shown = {
+    let toggle = {
         let document = document.clone();
         EventListener::new_with_options(&document.clone(), "toggle", options, move |event| {
             let Some(menu) = menu_of(event) else { return };
-            if is_opening(event) { show(&menu) } else { give_back(&document, &menu) }
+            if is_opening(event) { show(&menu) } else { restore_focus(&document, &menu) }
         })
     };
-    let typed = RefCell::new(Typed::default());
+    let type_ahead = RefCell::new(TypeAhead::default());
     let options = EventListenerOptions::enable_prevent_default();
-    let pressed = EventListener::new_with_options(&document, "keydown", options, move |event| {
+    let keydown = EventListener::new_with_options(&document, "keydown", options, move |event| {
         if let Some(event) = event.dyn_ref::<KeyboardEvent>()
-            && press(event, &mut typed.borrow_mut()).is_some()
+            && handle_key(event, &mut type_ahead.borrow_mut()).is_some()
         {
             event.prevent_default();
         }
     });
-    for listener in [left, shown, pressed] {
+    for listener in [before_toggle, toggle, keydown] {
         listener.forget();
     }
 }
@@ -61,14 +61,14 @@ pub(crate) fn is_opening(event: &Event) -> bool {
 
 fn items(menu: &Element) -> Vec<HtmlElement> {
     let Ok(found) = menu.query_selector_all("button, a, input, select") else { return Vec::new() };
-    (0..found.length()).filter_map(|place| found.get(place)?.dyn_into().ok()).collect()
+    (0..found.length()).filter_map(|index| found.get(index)?.dyn_into().ok()).collect()
 }
 
 /// Restores a menu's scroll position and focuses its current item.
 pub(crate) fn show(menu: &Element) {
-    let left = Reflect::get(menu, &JsValue::from_str("left")).ok().and_then(|left| left.as_f64());
-    #[expect(clippy::cast_possible_truncation, reason = "it was a whole number")]
-    menu.set_scroll_top(left.unwrap_or(0.0) as i32);
+    let scroll_top = Reflect::get(menu, &JsValue::from_str("left")).ok().and_then(|scroll_top| scroll_top.as_f64());
+    #[expect(clippy::cast_possible_truncation, reason = "the saved value is an integer")]
+    menu.set_scroll_top(scroll_top.unwrap_or(0.0) as i32);
     let current = menu.query_selector("[aria-current]").ok().flatten();
     // Focusing scrolls the item into view by the shortest distance.
     focus::set(current.or_else(|| items(menu).into_iter().next().map(Into::into)));
@@ -85,7 +85,7 @@ pub(crate) fn show_if_open(id: &str) {
 }
 
 /// Returns the focus to a menu's button, unless it has moved elsewhere.
-fn give_back(document: &Document, menu: &Element) {
+fn restore_focus(document: &Document, menu: &Element) {
     let active = document.active_element();
     let is_lost = active.is_none_or(|active| active.tag_name() == "BODY" || menu.contains(Some(&active)));
     if is_lost {
@@ -95,48 +95,48 @@ fn give_back(document: &Document, menu: &Element) {
 }
 
 /// Moves the focus within a menu in response to a key. Returns `None` if the key is not handled.
-fn press(event: &KeyboardEvent, typed: &mut Typed) -> Option<()> {
+fn handle_key(event: &KeyboardEvent, type_ahead: &mut TypeAhead) -> Option<()> {
     let target = event.target()?.dyn_into::<Element>().ok()?;
     let menu = target.closest(".menu[popover]").ok()??;
     if event.ctrl_key() || event.meta_key() || event.alt_key() || target.matches("input, select").ok()? {
         return None;
     }
     let items = items(&menu);
-    let here = items.iter().position(|item| item.contains(Some(&target)))?;
+    let current = items.iter().position(|item| item.contains(Some(&target)))?;
     let last = items.len().checked_sub(1)?;
     let to = match event.key().as_str() {
         "ArrowDown" => {
-            if here == last {
+            if current == last {
                 0
             } else {
-                here + 1
+                current + 1
             }
         }
-        "ArrowUp" => here.checked_sub(1).unwrap_or(last),
+        "ArrowUp" => current.checked_sub(1).unwrap_or(last),
         "Home" => 0,
         "End" => last,
-        key if key.chars().count() == 1 && key != " " => typed.find(key, &items, here)?,
+        key if key.chars().count() == 1 && key != " " => type_ahead.find(key, &items, current)?,
         _ => return None,
     };
     focus::set(items.get(to).cloned().map(Into::into));
     Some(())
 }
 
-impl Typed {
+impl TypeAhead {
     /// Appends a key to the prefix, and returns the index of the next item that starts with it.
-    fn find(&mut self, key: &str, items: &[HtmlElement], here: usize) -> Option<usize> {
+    fn find(&mut self, key: &str, items: &[HtmlElement], current: usize) -> Option<usize> {
         let now = Date::now();
-        if now - self.at > TYPING_MS {
-            self.letters.clear();
+        if now - self.typed_at > TYPE_AHEAD_MS {
+            self.prefix.clear();
         }
-        self.at = now;
-        self.letters.push_str(&key.to_lowercase());
-        let begins = |place: &usize| {
-            let text = items.get(*place).and_then(|item| item.text_content()).unwrap_or_default();
-            text.trim().to_lowercase().starts_with(&self.letters)
+        self.typed_at = now;
+        self.prefix.push_str(&key.to_lowercase());
+        let is_match = |index: &usize| {
+            let text = items.get(*index).and_then(|item| item.text_content()).unwrap_or_default();
+            text.trim().to_lowercase().starts_with(&self.prefix)
         };
         // The first letter searches from the next item; further letters may still match the current one.
-        let first = here + usize::from(self.letters == key.to_lowercase());
-        (first..items.len()).chain(0..first).find(begins)
+        let first = current + usize::from(self.prefix == key.to_lowercase());
+        (first..items.len()).chain(0..first).find(is_match)
     }
 }

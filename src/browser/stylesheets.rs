@@ -15,17 +15,17 @@ const SHEETS: [&str; 4] = [
 pub(crate) fn install() -> Option<()> {
     let window = web_sys::window()?;
     let document = window.document()?;
-    let make: Function = Reflect::get(&window, &JsValue::from_str("CSSStyleSheet")).ok()?.dyn_into().ok()?;
-    let worn: Array = Reflect::get(&document, &JsValue::from_str("adoptedStyleSheets")).ok()?.unchecked_into();
+    let constructor: Function = Reflect::get(&window, &JsValue::from_str("CSSStyleSheet")).ok()?.dyn_into().ok()?;
+    let adopted: Array = Reflect::get(&document, &JsValue::from_str("adoptedStyleSheets")).ok()?.unchecked_into();
     // In some browsers the popover polyfill has already adopted a sheet.
-    if worn.length() as usize >= SHEETS.len() {
+    if adopted.length() as usize >= SHEETS.len() {
         return Some(());
     }
     for text in SHEETS {
-        let sheet = Reflect::construct(&make, &Array::new()).ok()?;
-        let fill: Function = Reflect::get(&sheet, &JsValue::from_str("replaceSync")).ok()?.dyn_into().ok()?;
-        fill.call1(&sheet, &JsValue::from_str(text)).ok()?;
-        worn.push(&sheet);
+        let sheet = Reflect::construct(&constructor, &Array::new()).ok()?;
+        let replace_sync: Function = Reflect::get(&sheet, &JsValue::from_str("replaceSync")).ok()?.dyn_into().ok()?;
+        replace_sync.call1(&sheet, &JsValue::from_str(text)).ok()?;
+        adopted.push(&sheet);
     }
     Some(())
 }

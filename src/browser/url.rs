@@ -19,26 +19,26 @@ pub(crate) fn fragment() -> String {
 /// Returns whether a fragment names a shared moment of a run rather than a fresh run.
 pub(crate) fn is_shared(fragment: &str) -> bool {
     let is_gallery = fragment.starts_with("#/p/") || fragment.starts_with("#/vs/");
-    let names_a_time = fragment.contains("?t=") || fragment.contains("&t=");
-    !fragment.is_empty() && (!is_gallery || names_a_time)
+    let has_time = fragment.contains("?t=") || fragment.contains("&t=");
+    !fragment.is_empty() && (!is_gallery || has_time)
 }
 
 /// Returns whether the URL disables autoplay.
 pub(crate) fn is_autoplay_off() -> bool {
-    value("autoplay").is_some_and(|value| is_no(&value))
+    value("autoplay").is_some_and(|value| is_false(&value))
 }
 
 /// Returns a query parameter, or `None` if it is absent, `0` or `false`.
 pub(crate) fn param(name: &str) -> Option<String> {
-    value(name).filter(|value| !is_no(value))
+    value(name).filter(|value| !is_false(value))
 }
 
 /// Sets or removes a query parameter. Returns `None` if the URL was not changed.
-pub(crate) fn set_param(name: &str, wanted: Option<&str>) -> Option<()> {
-    let window = web_sys::window().filter(|_| value(name).as_deref() != wanted)?;
+pub(crate) fn set_param(name: &str, new_value: Option<&str>) -> Option<()> {
+    let window = web_sys::window().filter(|_| value(name).as_deref() != new_value)?;
     let (url, history) = (web_sys::Url::new(&window.location().href().ok()?).ok()?, window.history().ok()?);
-    match wanted {
-        Some(wanted) => url.search_params().set(name, wanted),
+    match new_value {
+        Some(new_value) => url.search_params().set(name, new_value),
         None => url.search_params().delete(name),
     }
     history.replace_state_with_url(&history.state().ok()?, "", Some(&url.href())).ok()
@@ -48,7 +48,7 @@ fn value(name: &str) -> Option<String> {
     query(&web_sys::window()?)?.get(name)
 }
 
-fn is_no(value: &str) -> bool {
+fn is_false(value: &str) -> bool {
     value == "0" || value == "false"
 }
 
@@ -71,27 +71,27 @@ pub(crate) fn hash() -> String {
 pub(crate) struct AddressBar {
     known: RefCell<String>,
     /// False in an iframe, whose history belongs to the host page.
-    is_free: bool,
+    is_writable: bool,
 }
 
 impl AddressBar {
     /// Starts from the current URL.
-    pub(crate) fn new(is_free: bool) -> Self {
-        Self { known: RefCell::new(hash()), is_free }
+    pub(crate) fn new(is_writable: bool) -> Self {
+        Self { known: RefCell::new(hash()), is_writable }
     }
 
     /// Returns whether the page may change the URL.
-    pub(crate) fn is_free(&self) -> bool {
-        self.is_free
+    pub(crate) fn is_writable(&self) -> bool {
+        self.is_writable
     }
 
     /// Writes a fragment to the URL, in a new history entry if `is_new_run`.
     ///
     /// Returns false if that is not possible, or if the user has just navigated to another fragment, which is about to
     /// be opened.
-    pub(crate) fn write(&self, fragment: &str, key: Option<&str>, is_another: bool) -> bool {
+    pub(crate) fn write(&self, fragment: &str, key: Option<&str>, is_new_run: bool) -> bool {
         let before = hash();
-        if !self.is_free || *self.known.borrow() != before {
+        if !self.is_writable || *self.known.borrow() != before {
             return false;
         }
         let Some(history) = web_sys::window().and_then(|window| window.history().ok()) else {
@@ -100,7 +100,7 @@ impl AddressBar {
         let key = key.map_or(JsValue::NULL, JsValue::from_str);
         let url = Some(if fragment.starts_with('#') { fragment } else { "#" });
         // A sandbox may forbid this. The URL then stays unchanged, but the run is still open.
-        let written = if is_another && before != fragment {
+        let written = if is_new_run && before != fragment {
             history.push_state_with_url(&key, "", url)
         } else {
             history.replace_state_with_url(&key, "", url)

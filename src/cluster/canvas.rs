@@ -25,10 +25,10 @@ extern "C" {
 }
 
 /// Resets the transform so that one unit is one CSS pixel.
-pub(crate) fn magnify(context: &CanvasRenderingContext2d, density: f64) {
+pub(crate) fn magnify(context: &CanvasRenderingContext2d, pixel_ratio: f64) {
     // These calls fail only for invalid numbers.
     let _ = context.reset_transform();
-    let _ = context.scale(density, density);
+    let _ = context.scale(pixel_ratio, pixel_ratio);
 }
 
 /// Adds the outline of a glyph to the path.
@@ -47,16 +47,16 @@ pub(crate) fn circle(context: &CanvasRenderingContext2d, x: f64, y: f64, radius:
 }
 
 /// Adds an arc that covers `fraction` of a circle, clockwise from 12 o'clock.
-pub(crate) fn sector(context: &CanvasRenderingContext2d, x: f64, y: f64, radius: f64, part: f64) {
+pub(crate) fn arc_from_top(context: &CanvasRenderingContext2d, x: f64, y: f64, radius: f64, fraction: f64) {
     let start = -FRAC_PI_2;
     context.move_to(x, y - radius);
     // Fails only for a negative radius.
-    let _ = context.arc(x, y, radius.max(0.0), start, start + TAU * part);
+    let _ = context.arc(x, y, radius.max(0.0), start, start + TAU * fraction);
 }
 
-fn polygon(context: &CanvasRenderingContext2d, corners: &[(f64, f64)], x: f64, y: f64, reach: f64) {
+fn polygon(context: &CanvasRenderingContext2d, corners: &[(f64, f64)], x: f64, y: f64, radius: f64) {
     for (index, (right, down)) in corners.iter().enumerate() {
-        let (x, y) = (x + right * reach, y + down * reach);
+        let (x, y) = (x + right * radius, y + down * radius);
         if index == 0 {
             context.move_to(x, y);
         } else {

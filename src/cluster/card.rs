@@ -1,7 +1,7 @@
 //! A node's card.
 
 use super::geometry::style_of;
-use super::variant::{Cells, Variant};
+use super::variant::{CellMetrics, Variant};
 use crate::browser::focus;
 use crate::i18n::letters;
 use crate::store::Store;
@@ -26,33 +26,33 @@ pub(crate) struct CardState {
     /// Whether it is being dragged.
     pub(crate) dragged: bool,
     /// Whether it is in the tab order.
-    pub(crate) reachable: bool,
+    pub(crate) tab_stop: bool,
     /// The width of the cluster view, in CSS pixels.
-    pub(crate) room: f64,
+    pub(crate) view_width: f64,
 }
 
 /// Renders a node's card with its action buttons. The last button opens the menu of further actions.
-pub(crate) fn node_card(store: &Store, card: &Card, shown: &CardState, on_more: &OnMore) -> Html {
-    let CardState { rect, variant, .. } = shown;
-    let (look, face) = face(store, card, *variant);
+pub(crate) fn node_card(store: &Store, card: &Card, state: &CardState, on_more: &OnMore) -> Html {
+    let CardState { rect, variant, .. } = state;
+    let (base_class, content) = content(store, card, *variant);
     let class = classes!(
-        look,
-        shown.selected.then_some("card-selected"),
+        base_class,
+        state.selected.then_some("card-selected"),
         store.process_highlight(card.id),
-        shown.dragged.then_some("card-dragged")
+        state.dragged.then_some("card-dragged")
     );
-    let place = class_of_actions(*rect, shown.room);
+    let buttons_class = actions_class(*rect, state.view_width);
     html! {
         <article
             key={card.id.0}
             {class}
             ~style={style_of(*rect)}
             data-process={card.id.0.to_string()}
-            tabindex={if shown.reachable { "0" } else { "-1" }}
+            tabindex={if state.tab_stop { "0" } else { "-1" }}
             aria-label={summary(store, card)}
         >
-            { face }
-            <div class={place} role="group" aria-label={store.text(&Text::key("stage.actions").with("node", Arg::Process(card.id)))}>
+            { content }
+            <div class={buttons_class} role="group" aria-label={store.text(&Text::key("stage.actions").with("node", Arg::Process(card.id)))}>
                 { actions(store, card.id, card.status, on_more) }
             </div>
         </article>
@@ -60,21 +60,26 @@ pub(crate) fn node_card(store: &Store, card: &Card, shown: &CardState, on_more: 
 }
 
 /// Renders a non-interactive card, as in the zoomed view of a large cluster.
-pub(crate) fn sketch(store: &Store, card: &Card, shown: (Rect, Variant), more: Option<&'static str>) -> Html {
-    let (look, face) = face(store, card, shown.1);
-    html! { <div key={card.id.0} class={classes!(look, more)} ~style={style_of(shown.0)}>{ face }</div> }
+pub(crate) fn static_card(
+    store: &Store,
+    card: &Card,
+    geometry: (Rect, Variant),
+    extra_class: Option<&'static str>,
+) -> Html {
+    let (base_class, content) = content(store, card, geometry.1);
+    html! { <div key={card.id.0} class={classes!(base_class, extra_class)} ~style={style_of(geometry.0)}>{ content }</div> }
 }
 
 /// Returns a card's classes and content.
-fn face(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
+fn content(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
     let (role, badge) = (role(store, card), store.text(&card.badge));
     // Strong roles are bold, and so wider.
-    let length = [&card.name, &role, &badge].into_iter().map(|words| letters(words)).sum::<u32>();
+    let length = [&card.name, &role, &badge].into_iter().map(|text| letters(text)).sum::<u32>();
     let length = length + u32::from(card.emphasis == Emphasis::Strong);
     let class = classes!(
         "card",
-        (length > BESIDE_MAX).then_some("card-wordy"),
-        (letters(&badge) > BADGE_MAX).then_some("card-tagged"),
+        (length > HEAD_LENGTH_MAX).then_some("card-wordy"),
+        (letters(&badge) > BADGE_LENGTH_MAX).then_some("card-tagged"),
         variant.class(),
         tone_class(card.tone),
         emphasis_class(card.emphasis),
@@ -82,10 +87,10 @@ fn face(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
     );
     let has_room = match variant {
         Variant::Full | Variant::Medium | Variant::Compact => true,
-        Variant::Mini => letters(&role) <= LINE_MAX && letters(&badge) <= BADGE_MAX,
+        Variant::Mini => letters(&role) <= ROLE_LENGTH_MAX && letters(&badge) <= BADGE_LENGTH_MAX,
         Variant::Tiny => false,
     };
-    let face = html! {
+    let content = html! {
         <>
             <div class="card-head">
                 <span class={if card.timer.is_some() { "card-arc card-arc-on" } else { "card-arc" }} aria-hidden="true"></span>
@@ -99,7 +104,7 @@ fn face(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
                 { if has_room { strip(store, cells, variant) } else { ribbon(cells) } }
             }
             if matches!(variant, Variant::Full | Variant::Medium) {
-                { foot(store, card) }
+                { footer(store, card) }
             } else if card.health != Health::default() {
                 <div class="card-ill">{ health(store, card.health) }</div>
             }
@@ -113,27 +118,27 @@ fn face(store: &Store, card: &Card, variant: Variant) -> (Classes, Html) {
             }
         </>
     };
-    (class, face)
+    (class, content)
 }
 
 /// The maximum combined length of name, role and badge on one line. Beyond it, the role gets its own line.
-const BESIDE_MAX: u32 = 17;
+const HEAD_LENGTH_MAX: u32 = 17;
 
 /// On the smallest cards, a longer badge swaps places with the role.
-const BADGE_MAX: u32 = 8;
+const BADGE_LENGTH_MAX: u32 = 8;
 
 /// On the smallest cards, a longer role may wrap into the space of the log.
-const LINE_MAX: u32 = 9;
+const ROLE_LENGTH_MAX: u32 = 9;
 
 /// Half the maximum width of a card's buttons, in CSS pixels.
-const ACTIONS_HALF: f64 = 116.0;
+const ACTIONS_HALF_WIDTH: f64 = 116.0;
 
 /// Returns the classes that keep a card's buttons in view: below the card near the top, and flush with it near the
 /// sides.
-fn class_of_actions(rect: Rect, room: f64) -> Classes {
-    let side = if rect.centre.x < ACTIONS_HALF {
+fn actions_class(rect: Rect, view_width: f64) -> Classes {
+    let side = if rect.centre.x < ACTIONS_HALF_WIDTH {
         "card-actions-start"
-    } else if rect.centre.x > room - ACTIONS_HALF {
+    } else if rect.centre.x > view_width - ACTIONS_HALF_WIDTH {
         "card-actions-end"
     } else {
         ""
@@ -142,7 +147,7 @@ fn class_of_actions(rect: Rect, room: f64) -> Classes {
 }
 
 /// Returns a click handler that applies an edit. It focuses the card first, because the edit may replace the button.
-fn act(store: &Store, edit: EditCommand) -> Callback<MouseEvent> {
+fn edit_callback(store: &Store, edit: EditCommand) -> Callback<MouseEvent> {
     store.callback(move |store, event: MouseEvent| {
         let button = event.target_dyn_into::<Element>();
         focus::set(button.and_then(|button| button.closest(".card").ok().flatten()));
@@ -174,7 +179,7 @@ fn actions(store: &Store, id: ProcessId, status: Status, on_more: &OnMore) -> Ht
     html! {
         <>
             for (title, edit) in edits.iter().cloned() {
-                <button key={title} type="button" class="card-button" onclick={act(store, edit)}>
+                <button key={title} type="button" class="card-button" onclick={edit_callback(store, edit)}>
                     { store.word(title) }
                 </button>
             }
@@ -230,7 +235,7 @@ fn status_class(status: Status) -> &'static str {
 fn strip(store: &Store, strip: &Strip, variant: Variant) -> Html {
     let is_empty = strip.holds == Holds::Log && strip.cells.is_empty() && strip.hidden == 0;
     let before = usize::try_from(strip.hidden).unwrap_or(0);
-    let skipped = strip.cells.len() - last_that_fit(strip, before, variant);
+    let skipped = strip.cells.len() - visible_cell_count(strip, before, variant);
     let hidden = before + skipped;
     html! {
         <div class="card-strip">
@@ -261,19 +266,19 @@ fn ribbon(strip: &Strip) -> Html {
 }
 
 /// Returns how many trailing cells fit next to the count of hidden ones.
-fn last_that_fit(strip: &Strip, before: usize, variant: Variant) -> usize {
-    let Cells { room, least, letter, around, gap } = variant.cells();
-    let width = |label: &str| least.max(around + letter * letters(label)) + gap;
-    let whole: u32 = strip.cells.iter().map(|cell| width(&cell.label)).sum();
+fn visible_cell_count(strip: &Strip, before: usize, variant: Variant) -> usize {
+    let CellMetrics { row: width_left, cell_min, character, padding, gap } = variant.cells();
+    let width = |label: &str| cell_min.max(padding + character * letters(label)) + gap;
+    let total: u32 = strip.cells.iter().map(|cell| width(&cell.label)).sum();
     let all = before + strip.cells.len();
-    let mut room = room + gap;
-    if before == 0 && whole <= room {
+    let mut width_left = width_left + gap;
+    if before == 0 && total <= width_left {
         return all;
     }
-    room = room.saturating_sub(letter * letters(&format!("+{all}")) + gap);
+    width_left = width_left.saturating_sub(character * letters(&format!("+{all}")) + gap);
     let fits = |cell: &&Cell| {
-        let left = room.checked_sub(width(&cell.label));
-        room = left.unwrap_or(0);
+        let left = width_left.checked_sub(width(&cell.label));
+        width_left = left.unwrap_or(0);
         left.is_some()
     };
     strip.cells.iter().rev().take_while(fits).count()
@@ -295,7 +300,7 @@ pub(crate) fn cell(store: &Store, cell: &Cell) -> Html {
     html! { <span key={cell.index} {class} {title}>{ cell.label.clone() }</span> }
 }
 
-fn foot(store: &Store, card: &Card) -> Html {
+fn footer(store: &Store, card: &Card) -> Html {
     html! {
         <div class="card-foot">
             <span class="card-fields">
@@ -337,8 +342,8 @@ pub(crate) fn signs(store: &Store, health: Health) -> Vec<(&'static str, &'stati
 }
 
 fn health(store: &Store, health: Health) -> Html {
-    let sign = |(key, title, shown): (&'static str, &'static str, String)| {
-        html! { <span {key} class="card-skew" title={store.word(title)}>{ shown }</span> }
+    let sign = |(key, title, label): (&'static str, &'static str, String)| {
+        html! { <span {key} class="card-skew" title={store.word(title)}>{ label }</span> }
     };
     signs(store, health).into_iter().map(sign).collect()
 }

@@ -1,6 +1,6 @@
 //! The chip that shows a client and its latest operations.
 
-use super::geometry::{Plan, style_of};
+use super::geometry::{ClusterLayout, style_of};
 use super::variant::Variant;
 use crate::i18n::{letters, milliseconds};
 use crate::store::{Dialog, Store, ViewChange};
@@ -10,26 +10,26 @@ use consistory_session::{EditCommand, Selection};
 use yew::prelude::*;
 
 /// A chip below this height shows only the name and the state of the last operation. In unscaled CSS pixels.
-const SMALL: f64 = 50.0;
+const SMALL_HEIGHT: f64 = 50.0;
 
 /// A chip below this width has less padding. In unscaled CSS pixels.
-const NARROW: f64 = 130.0;
+const NARROW_WIDTH: f64 = 130.0;
 /// The width of a character, and the space that padding and the state symbol take on narrow and on regular chips. In
 /// unscaled CSS pixels.
-const LETTER: f64 = 6.2;
-const AROUND: (f64, f64) = (24.0, 32.0);
+const CHARACTER_WIDTH: f64 = 6.2;
+const PADDING: (f64, f64) = (24.0, 32.0);
 
 /// Renders a client with its latest operations and the servers that handle them.
-pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, plan: &Plan, selected: bool) -> Html {
-    let (variant, now) = (plan.variant, store.read(|session| session.now()));
-    let small = rect.height < SMALL * plan.scale;
+pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, layout: &ClusterLayout, selected: bool) -> Html {
+    let (variant, now) = (layout.variant, store.read(|session| session.now()));
+    let small = rect.height < SMALL_HEIGHT * layout.scale;
     let rows = match variant {
         Variant::Full | Variant::Medium => 2,
         Variant::Compact | Variant::Mini | Variant::Tiny => 1,
     };
-    let width = rect.width / plan.scale;
-    let narrow = width < NARROW;
-    let room = (width - if narrow { AROUND.0 } else { AROUND.1 }) / LETTER;
+    let width = rect.width / layout.scale;
+    let narrow = width < NARROW_WIDTH;
+    let max_width = (width - if narrow { PADDING.0 } else { PADDING.1 }) / CHARACTER_WIDTH;
     let id = client.id;
     let select = store.action(ViewChange::Select((!selected).then_some(Selection::Process(id))));
     let request = {
@@ -44,8 +44,8 @@ pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, plan: &Pla
         })
     };
     let skipped = client.operations.len().saturating_sub(rows);
-    let does = if client.is_absent { "stage.client-joins" } else { "stage.request" };
-    let sends = store.text(&Text::key(does).with("client", Arg::Plain(client.name.clone())));
+    let request_key = if client.is_absent { "stage.client-joins" } else { "stage.request" };
+    let request_label = store.text(&Text::key(request_key).with("client", Arg::Plain(client.name.clone())));
     html! {
         <section key={id.0} class={classes!("client", selected.then_some("client-selected"), client.is_absent.then_some("client-absent"), small.then_some("client-small"), narrow.then_some("client-narrow"))} ~style={style_of(rect)} aria-label={summary(store, client)}>
             <div class="client-head">
@@ -55,12 +55,12 @@ pub(crate) fn client_chip(store: &Store, client: &Client, rect: Rect, plan: &Pla
                         <span class={classes!("operation", state_class(last.state))} title={store.text(&last.label)}>{ mark(last.state) }{ " " }{ last.server.map(|server| store.process_name(server)) }</span>
                     }
                 }
-                <button type="button" class="client-request" onclick={request} aria-label={sends.clone()} title={sends}>{ "+" }</button>
+                <button type="button" class="client-request" onclick={request} aria-label={request_label.clone()} title={request_label}>{ "+" }</button>
             </div>
             if !small {
             <ul class="client-operations">
                 for (index, operation) in client.operations.iter().enumerate().skip(skipped) {
-                    <li key={index} class={classes!("operation", state_class(operation.state))}>{ line(store, operation, now, variant, room) }</li>
+                    <li key={index} class={classes!("operation", state_class(operation.state))}>{ line(store, operation, now, variant, max_width) }</li>
                 }
                 if client.operations.is_empty() {
                     <li key="none" class="operation operation-none">{ store.word(if client.is_absent { "kernel.status.absent" } else { "stage.no-operation" }) }</li>
@@ -80,12 +80,12 @@ fn summary(store: &Store, client: &Client) -> String {
     let summary = Text::key("stage.client")
         .with("client", Arg::Plain(client.name.clone()))
         .with("operation", Arg::Text(Box::new(last.label.clone())))
-        .with("state", Arg::Plain(standing(store, last)));
+        .with("state", Arg::Plain(state_text(store, last)));
     store.text(&summary)
 }
 
 /// Describes the state of an operation.
-fn standing(store: &Store, operation: &ClientOperation) -> String {
+fn state_text(store: &Store, operation: &ClientOperation) -> String {
     let with = |key| {
         let server = operation.server.map(|server| Arg::Plain(store.process_name(server)));
         server.map_or_else(String::new, |server| store.text(&Text::key(key).with("server", server)))
@@ -98,38 +98,38 @@ fn standing(store: &Store, operation: &ClientOperation) -> String {
     }
 }
 
-fn line(store: &Store, operation: &ClientOperation, now: Time, variant: Variant, room: f64) -> Html {
-    let (label, said) = (store.text(&operation.label), standing(store, operation));
-    let title = format!("{label} · {said}");
+fn line(store: &Store, operation: &ClientOperation, now: Time, variant: Variant, max_width: f64) -> Html {
+    let (label, state) = (store.text(&operation.label), state_text(store, operation));
+    let title = format!("{label} · {state}");
     let is_roomy = matches!(variant, Variant::Full | Variant::Medium);
     let server = operation.server.map(|server| format!("· {}", store.process_name(server)));
     let waited = || {
         let waited = milliseconds(store.language(), now.saturating_sub(operation.invoked_at));
-        store.text(&Text::key("stage.waiting").with("asks", Arg::Plain(said.clone())).with("time", Arg::Plain(waited)))
+        store.text(&Text::key("stage.waiting").with("asks", Arg::Plain(state.clone())).with("time", Arg::Plain(waited)))
     };
     // Show the longest detail that leaves room for the operation's label.
-    let beside = match operation.state {
-        OperationState::Pending => [is_roomy.then(waited), Some(said.clone())],
-        OperationState::Unknown | OperationState::Failed => [is_roomy.then(|| said.clone()), server],
+    let detail = match operation.state {
+        OperationState::Pending => [is_roomy.then(waited), Some(state.clone())],
+        OperationState::Unknown | OperationState::Failed => [is_roomy.then(|| state.clone()), server],
         OperationState::Ok => [server, None],
     };
-    let fits = |words: &String| f64::from(letters(&label) + letters(words) + 2) <= room;
-    let beside = beside.into_iter().flatten().find(fits);
+    let fits = |text: &String| f64::from(letters(&label) + letters(text) + 2) <= max_width;
+    let detail = detail.into_iter().flatten().find(fits);
     html! {
         <>
             <span class="operation-mark" aria-hidden="true">{ mark(operation.state) }</span>
-            <span class="operation-label" {title}>{ whole_parts(&label, room) }</span>
-            if let Some(beside) = beside {
-                <span class="operation-state">{ beside }</span>
+            <span class="operation-label" {title}>{ truncate_list(&label, max_width) }</span>
+            if let Some(detail) = detail {
+                <span class="operation-state">{ detail }</span>
             }
         </>
     }
 }
 
 /// Truncates a comma-separated label after the last item that fits into `max_width` characters.
-fn whole_parts(label: &str, room: f64) -> String {
-    let fits = |part: &str| f64::from(letters(part) + 1) <= room;
-    if f64::from(letters(label)) <= room {
+fn truncate_list(label: &str, max_width: f64) -> String {
+    let fits = |part: &str| f64::from(letters(part) + 1) <= max_width;
+    if f64::from(letters(label)) <= max_width {
         return label.to_owned();
     }
     let ends = label.match_indices(", ").map(|(end, _)| &label[..end + 2]);
@@ -159,12 +159,12 @@ pub(crate) fn state_class(state: OperationState) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use super::whole_parts;
+    use super::truncate_list;
 
     #[test]
-    fn a_long_list_ends_with_a_whole_part() {
-        assert_eq!(whole_parts("x ← 1, y ← 12", 20.0), "x ← 1, y ← 12");
-        assert_eq!(whole_parts("x ← 1, y ← 12", 12.0), "x ← 1, …");
-        assert_eq!(whole_parts("x ← 1", 2.0), "x ← 1");
+    fn a_long_list_is_truncated_after_an_item() {
+        assert_eq!(truncate_list("x ← 1, y ← 12", 20.0), "x ← 1, y ← 12");
+        assert_eq!(truncate_list("x ← 1, y ← 12", 12.0), "x ← 1, …");
+        assert_eq!(truncate_list("x ← 1", 2.0), "x ← 1");
     }
 }

@@ -1,9 +1,9 @@
 //! The SVG layer below the messages: the ring, links, partitions and the line that the user is drawing.
 
-use super::divider::fingertip;
-use super::geometry::{MARGIN_TOP, Plan};
+use super::geometry::{ClusterLayout, MARGIN_TOP};
 use super::gesture::Gesture;
 use super::partition::PartitionOverlay;
+use super::partition_button::fingertip;
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
 use consistory_scene::{Route, Scene};
@@ -12,9 +12,9 @@ use yew::prelude::*;
 
 /// Renders the bottom layer of the cluster view.
 pub(crate) fn edges(
-    plan: &Plan,
+    layout: &ClusterLayout,
     scene: &Scene,
-    division: &PartitionOverlay,
+    partition: &PartitionOverlay,
     gesture: Gesture,
     selection: Option<Selection>,
 ) -> Html {
@@ -25,39 +25,39 @@ pub(crate) fn edges(
         Gesture::Line { start, now } if gesture.is_drag() => Some((start, now)),
         Gesture::None | Gesture::Finger { .. } | Gesture::Line { .. } | Gesture::Card { .. } => None,
     };
-    let (ring, cuts) = (plan.ring, &scene.cuts);
+    let (ring, cuts) = (layout.ring, &scene.cuts);
     let number = |value: f64| format!("{value:.1}");
-    let keys = keys(plan, scene);
+    let keys = keys(layout, scene);
     html! {
-        <svg class="edges" viewBox={format!("0 0 {:.1} {:.1}", plan.width, plan.height)} aria-hidden="true" focusable="false">
+        <svg class="edges" viewBox={format!("0 0 {:.1} {:.1}", layout.width, layout.height)} aria-hidden="true" focusable="false">
             if let Some(keys) = keys {
                 { keys }
-            } else if plan.cards.len() > 2 && plan.is_ring && scene.links.is_empty() {
+            } else if layout.cards.len() > 2 && layout.is_ring && scene.links.is_empty() {
                 <ellipse key="ring" class="ring" cx={number(ring.centre.x)} cy={number(ring.centre.y)}
                     rx={number(ring.width / 2.0)} ry={number(ring.height / 2.0)} />
             }
-            for (class, d) in [("links", links(plan, &scene.links)), ("links ties", links(plan, &ties)), ("piles", piles(plan, scene))] {
+            for (class, d) in [("links", links(layout, &scene.links)), ("links ties", links(layout, &ties)), ("piles", queues(layout, scene))] {
                 if !d.is_empty() { <path {class} {d} /> }
             }
             for (from, to) in scene.flapping.iter().copied().filter(|link| !cuts.contains(link)) {
-                if let Some(route) = plan.route(from, to) {
+                if let Some(route) = layout.route(from, to) {
                     <path key={format!("flap-{}-{}", from.0, to.0)} class="flap-line" d={path(route)} />
                 }
             }
             for (from, to, latency) in &scene.late {
-                if let Some(route) = plan.route(*from, *to) {
-                    { late(route, *from, *to, latency) }
+                if let Some(route) = layout.route(*from, *to) {
+                    { latency_link(route, *from, *to, latency) }
                 }
             }
             for (from, to) in cuts.iter().copied() {
-                if let Some(route) = plan.route(from, to) {
+                if let Some(route) = layout.route(from, to) {
                     { cut(route, from, to, !cuts.contains(&(to, from))) }
                 }
             }
-            for (index, wall) in division.walls.iter().enumerate() {
-                <g key={format!("wall-{index}")} class={if division.preview { "wall wall-preview" } else { "wall" }}>
-                    <path class="wall-band" d={wall.path()} />
-                    <path class="wall-line" d={wall.path()} />
+            for (index, boundary) in partition.lines.iter().enumerate() {
+                <g key={format!("wall-{index}")} class={if partition.preview { "wall wall-preview" } else { "wall" }}>
+                    <path class="wall-band" d={boundary.path()} />
+                    <path class="wall-line" d={boundary.path()} />
                 </g>
             }
             if let Some((start, end)) = line {
@@ -69,13 +69,13 @@ pub(crate) fn edges(
 }
 
 /// Renders the hash ring: its keys, and a mark for each node with a line to its card.
-fn keys(plan: &Plan, scene: &Scene) -> Option<Html> {
-    let figure = scene.key_ring.as_ref().filter(|_| plan.is_ring)?.figure(plan.ring, plan.cards.first()?.1)?;
+fn keys(layout: &ClusterLayout, scene: &Scene) -> Option<Html> {
+    let figure = scene.key_ring.as_ref().filter(|_| layout.is_ring)?.figure(layout.ring, layout.cards.first()?.1)?;
     let number = |value: f64| format!("{value:.1}");
     let circle = |class: &'static str, Point { x, y }: Point, radius: f64| {
         html! { <circle {class} cx={number(x)} cy={number(y)} r={number(radius)} /> }
     };
-    let spoke = |(id, mark): &(ProcessId, Point)| Some(format!("M{}L{}", at(*mark), at(plan.rect(*id)?.centre)));
+    let spoke = |(id, mark): &(ProcessId, Point)| Some(format!("M{}L{}", at(*mark), at(layout.rect(*id)?.centre)));
     Some(html! {
         <g key="keys">
             <path class="ring" d={figure.nodes.iter().filter_map(spoke).collect::<String>()} />
@@ -94,26 +94,26 @@ fn keys(plan: &Plan, scene: &Scene) -> Option<Html> {
 }
 
 /// Returns the path of the links between neighbours, for topologies that are not fully connected.
-fn links(plan: &Plan, pairs: &[(ProcessId, ProcessId)]) -> String {
-    let middle = |id: ProcessId| plan.rect(id).map(|rect| at(rect.centre));
+fn links(layout: &ClusterLayout, pairs: &[(ProcessId, ProcessId)]) -> String {
+    let middle = |id: ProcessId| layout.rect(id).map(|rect| at(rect.centre));
     let line = |(one, other): &(ProcessId, ProcessId)| Some(format!("M{}L{}", middle(*one)?, middle(*other)?));
     pairs.iter().filter_map(line).collect()
 }
 
 /// Returns the path of the work queued at each node, on a common scale at which no queue reaches the row of cards
 /// above.
-fn piles(plan: &Plan, scene: &Scene) -> String {
-    let piled = || scene.cards.iter().zip(&plan.cards).filter(|(card, _)| !card.pile.is_empty());
-    let mut unit = plan.scale;
-    for (card, (_, rect)) in piled() {
+fn queues(layout: &ClusterLayout, scene: &Scene) -> String {
+    let with_queue = || scene.cards.iter().zip(&layout.cards).filter(|(card, _)| !card.pile.is_empty());
+    let mut unit = layout.scale;
+    for (card, (_, rect)) in with_queue() {
         let above =
-            plan.cards.iter().map(|(_, other)| other.top() + other.height).filter(|bottom| *bottom <= rect.top());
+            layout.cards.iter().map(|(_, other)| other.top() + other.height).filter(|bottom| *bottom <= rect.top());
         unit = unit.min(
             0.9 * (rect.top() - above.fold(MARGIN_TOP, f64::max)).max(0.0) / f64::from(card.pile.iter().sum::<u32>()),
         );
     }
     let mut path = String::new();
-    for (card, (_, rect)) in piled() {
+    for (card, (_, rect)) in with_queue() {
         let mut foot = Point { x: rect.centre.x, y: rect.top() };
         for work in &card.pile {
             let height = unit * f64::from(*work);
@@ -125,7 +125,7 @@ fn piles(plan: &Plan, scene: &Scene) -> String {
 }
 
 /// Renders a link with its own latency. The label is nearer the receiver, since the reverse link may have another.
-fn late(route: &Route, from: ProcessId, to: ProcessId, latency: &str) -> Html {
+fn latency_link(route: &Route, from: ProcessId, to: ProcessId, latency: &str) -> Html {
     let place = route.at(0.62);
     html! {
         <g key={format!("late-{}-{}", from.0, to.0)}>

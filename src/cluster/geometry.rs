@@ -20,31 +20,31 @@ pub(crate) const MARGIN: f64 = 18.0;
 /// The top margin, which holds the hint line.
 pub(crate) const MARGIN_TOP: f64 = 34.0;
 /// The minimum height of a view with a hint line.
-pub(crate) const LOW: f64 = 420.0;
+pub(crate) const HINT_HEIGHT_MIN: f64 = 420.0;
 /// The maximum aspect ratio of the ring. A flatter one no longer looks like a ring.
 const STRETCH_MAX: f64 = 1.6;
 /// The maximum aspect ratio of the ring in a short view, where it still shows more than rows would.
-const STRETCH_LOW: f64 = 3.2;
+const STRETCH_MAX_SHORT: f64 = 3.2;
 /// The aspect ratio of the view above which clients are placed beside the nodes.
-const COLUMN_FROM: f64 = 1.35;
+const CLIENT_COLUMN_RATIO: f64 = 1.35;
 /// The maximum aspect ratio of rows of cards. A short view may exceed it.
 const ROWS_STRETCH_MAX: f64 = 2.6;
 /// The smallest scale of a [`Variant::Mini`] card at which its role is legible.
-const MINI_LEAST: f64 = 0.96;
+const MINI_SCALE_MIN: f64 = 0.96;
 /// The margin of a view that is too small for a ring.
 const MARGIN_SMALL: f64 = 6.0;
 
 /// The width reserved for the corner button in a view that is too small for a ring.
-const CORNER: f64 = 32.0;
+const CORNER_BUTTON_WIDTH: f64 = 32.0;
 
 /// The bounding boxes of processes.
-type Places = Vec<(ProcessId, Rect)>;
+type Boxes = Vec<(ProcessId, Rect)>;
 /// A grid layout: the cards' scale relative to [`Variant::Mini`], their boxes and the clients' boxes.
-type GridLayout = (f64, Vec<Rect>, Places);
+type GridLayout = (f64, Vec<Rect>, Boxes);
 
 /// The layout of everything that does not move.
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Plan {
+pub(crate) struct ClusterLayout {
     /// The view's width in CSS pixels.
     pub(crate) width: f64,
     /// The view's height in CSS pixels.
@@ -78,35 +78,35 @@ impl PartialEq for Routes {
     }
 }
 
-impl Plan {
+impl ClusterLayout {
     /// Lays out a scene for a view size and font scale, with the largest card variant that fits.
     pub(crate) fn new(scene: &Scene, width: f64, height: f64, scale: f64) -> Self {
         let (inner_width, inner_height) = (width / scale, height / scale);
-        let usual = inner_width > inner_height * COLUMN_FROM;
-        let usually = Variant::ALL.into_iter().map(|variant| (variant, STRETCH_MAX, usual));
-        let low = |variant| [(variant, STRETCH_LOW, !usual), (variant, STRETCH_LOW, usual)];
+        let is_wide = inner_width > inner_height * CLIENT_COLUMN_RATIO;
+        let regular = Variant::ALL.into_iter().map(|variant| (variant, STRETCH_MAX, is_wide));
+        let low = |variant| [(variant, STRETCH_MAX_SHORT, !is_wide), (variant, STRETCH_MAX_SHORT, is_wide)];
         let fitting = |shapes: &mut dyn Iterator<Item = _>| {
-            let mut plans = shapes.map(|shape| Self::with(scene, inner_width, inner_height, shape));
-            plans.find(Self::fits)
+            let mut layouts = shapes.map(|shape| Self::with_variant(scene, inner_width, inner_height, shape));
+            layouts.find(Self::fits)
         };
         // A grid that shows roles is more useful than a ring that does not.
-        let crowded = || Self::crowded(scene, inner_width, inner_height);
-        let mut plan = fitting(&mut usually.chain(low(Variant::Mini)))
-            .or_else(|| Some(crowded()).filter(|plan| plan.variant == Variant::Mini))
+        let as_grid = || Self::as_grid(scene, inner_width, inner_height);
+        let mut layout = fitting(&mut regular.chain(low(Variant::Mini)))
+            .or_else(|| Some(as_grid()).filter(|layout| layout.variant == Variant::Mini))
             .or_else(|| fitting(&mut low(Variant::Tiny).into_iter().rev()))
-            .unwrap_or_else(crowded);
-        plan.magnify(scale);
-        plan.routes.0.resize(plan.ids.len().pow(2), OnceCell::new());
-        plan
+            .unwrap_or_else(as_grid);
+        layout.scale_by(scale);
+        layout.routes.0.resize(layout.ids.len().pow(2), OnceCell::new());
+        layout
     }
 
     /// Lays out cards of one variant on a ring with an aspect ratio of at most `stretch`, with the clients beside or
     /// below it.
-    fn with(scene: &Scene, width: f64, height: f64, (variant, stretch, beside): (Variant, f64, bool)) -> Self {
+    fn with_variant(scene: &Scene, width: f64, height: f64, (variant, stretch, beside): (Variant, f64, bool)) -> Self {
         let (card_width, card_height) = variant.card_size();
         // Rows can reach into the corners, where the buttons are.
         let is_ring = scene.is_ring();
-        let top = if height < LOW && is_ring { MARGIN } else { MARGIN_TOP };
+        let top = if height < HINT_HEIGHT_MIN && is_ring { MARGIN } else { MARGIN_TOP };
         let mut area = Area { left: MARGIN, top, right: width - MARGIN, bottom: height - MARGIN };
         let clients = clients(scene, variant, beside, &mut area);
         let rows = rows(scene, variant, &area);
@@ -136,45 +136,45 @@ impl Plan {
         };
         let cards: Vec<_> = points.iter().zip(&scene.cards).map(card).collect();
         let ring = Rect { centre, width: 2.0 * radius_x, height: 2.0 * radius_y };
-        Self::of((width, height), variant, (ring, is_ring), cards, clients)
+        Self::from_boxes((width, height), variant, (ring, is_ring), cards, clients)
     }
 
     /// The fallback layout: small cards in a grid, with the clients below or beside it, whichever leaves larger cards.
-    fn crowded(scene: &Scene, width: f64, height: f64) -> Self {
-        let (most_x, most_y) = Variant::Mini.card_size();
+    fn as_grid(scene: &Scene, width: f64, height: f64) -> Self {
+        let (width_max, height_max) = Variant::Mini.card_size();
         let edge = MARGIN_SMALL;
         // Keep clear of the buttons, either below them or beside the one in the corner.
-        let corners = [(MARGIN_TOP, edge), (edge, CORNER)];
-        let seats = |((top, right), beside): ((f64, f64), bool)| {
+        let corners = [(MARGIN_TOP, edge), (edge, CORNER_BUTTON_WIDTH)];
+        let candidate = |((top, right), beside): ((f64, f64), bool)| {
             let mut area = Area { left: edge, top, right: width - right, bottom: height - edge };
             let clients = clients(scene, Variant::Tiny, beside, &mut area);
             let boxes = grid(scene.cards.len(), &area);
-            let part = boxes.first().map_or(0.0, |rect| (rect.width / most_x).min(rect.height / most_y));
+            let part = boxes.first().map_or(0.0, |rect| (rect.width / width_max).min(rect.height / height_max));
             (part, boxes, clients)
         };
-        let all = corners.into_iter().flat_map(|corner| [(corner, false), (corner, true)]).map(seats);
+        let all = corners.into_iter().flat_map(|corner| [(corner, false), (corner, true)]).map(candidate);
         let better = |one: GridLayout, other: GridLayout| {
-            if one.0.min(MINI_LEAST) >= other.0.min(MINI_LEAST) { one } else { other }
+            if one.0.min(MINI_SCALE_MIN) >= other.0.min(MINI_SCALE_MIN) { one } else { other }
         };
         let (part, boxes, clients) = all.reduce(better).unwrap_or_default();
-        let variant = if part >= MINI_LEAST { Variant::Mini } else { Variant::Tiny };
+        let variant = if part >= MINI_SCALE_MIN { Variant::Mini } else { Variant::Tiny };
         let ring = bounds(&boxes.iter().map(|rect| rect.centre).collect::<Vec<_>>());
         let cards = scene.cards.iter().map(|card| card.id).zip(boxes).collect();
-        Self::of((width, height), variant, (ring, false), cards, clients)
+        Self::from_boxes((width, height), variant, (ring, false), cards, clients)
     }
 
-    fn of(
+    fn from_boxes(
         (width, height): (f64, f64),
         variant: Variant,
         (ring, is_ring): (Rect, bool),
-        cards: Places,
-        clients: Places,
+        cards: Boxes,
+        clients: Boxes,
     ) -> Self {
         let ids = cards.iter().chain(&clients).map(|(id, _)| *id).collect();
         Self { width, height, scale: 1.0, variant, ring, is_ring, cards, clients, routes: Routes::default(), ids }
     }
 
-    fn magnify(&mut self, by: f64) {
+    fn scale_by(&mut self, by: f64) {
         self.scale = by;
         self.width *= by;
         self.height *= by;
@@ -220,10 +220,10 @@ impl Plan {
     /// Returns the route of messages between two processes.
     pub(crate) fn route(&self, from: ProcessId, to: ProcessId) -> Option<&Route> {
         let position = |id: ProcessId| self.ids.iter().position(|other| *other == id);
-        let known = self.routes.0.get(position(from)? * self.ids.len() + position(to)?)?;
-        let stage = Rect::of(0.0, 0.0, self.width, self.height);
-        known
-            .get_or_init(|| Route::between(stage, &self.cards.iter().chain(&self.clients), (from, to), self.glyph()))
+        let cached = self.routes.0.get(position(from)? * self.ids.len() + position(to)?)?;
+        let view = Rect::of(0.0, 0.0, self.width, self.height);
+        cached
+            .get_or_init(|| Route::between(view, &self.cards.iter().chain(&self.clients), (from, to), self.glyph()))
             .as_ref()
     }
 

@@ -1,6 +1,6 @@
 //! Interprets drags: a card onto another card, across a partition or out of the ring, and a line over the background.
 
-use super::geometry::Plan;
+use super::geometry::ClusterLayout;
 use consistory_kernel::ProcessId;
 use consistory_scene::Scene;
 use consistory_scene::layout::Point;
@@ -10,7 +10,7 @@ use consistory_session::Selection;
 pub(crate) type Groups = Vec<Vec<ProcessId>>;
 
 /// The distance after which a press becomes a drag, in CSS pixels.
-const THRESHOLD: f64 = 7.0;
+const DRAG_THRESHOLD: f64 = 7.0;
 /// The minimum length of a line that creates a partition, in CSS pixels.
 const LINE_MIN: f64 = 60.0;
 /// How far from its position a card must be dropped to leave its group, in CSS pixels.
@@ -61,7 +61,7 @@ pub(crate) enum Outcome {
     /// One card was dropped on another, which opens the menu of their link.
     Link(ProcessId, ProcessId),
     /// Partitions the network into these groups. A single group heals it.
-    Divide(Groups),
+    Partition(Groups),
 }
 
 impl Gesture {
@@ -69,7 +69,7 @@ impl Gesture {
     #[must_use]
     pub(crate) fn moved(self, to: Point) -> Self {
         match self {
-            Self::Finger { start, .. } if between(start, to) < THRESHOLD => self,
+            Self::Finger { start, .. } if distance(start, to) < DRAG_THRESHOLD => self,
             Self::Finger { on: Some(Selection::Process(id)), start, holds: true } | Self::Card { id, start, .. } => {
                 Self::Card { id, start, now: to }
             }
@@ -80,7 +80,7 @@ impl Gesture {
 
     /// Returns the gesture after the long-press delay.
     #[must_use]
-    pub(crate) fn rested(self) -> Self {
+    pub(crate) fn long_pressed(self) -> Self {
         match self {
             Self::Finger { on, start, .. } => Self::Finger { on, start, holds: true },
             Self::None | Self::Card { .. } | Self::Line { .. } => self,
@@ -96,7 +96,7 @@ impl Gesture {
     pub(crate) fn is_drag(self) -> bool {
         match self {
             Self::None | Self::Finger { .. } => false,
-            Self::Card { start, now, .. } | Self::Line { start, now } => between(start, now) >= THRESHOLD,
+            Self::Card { start, now, .. } | Self::Line { start, now } => distance(start, now) >= DRAG_THRESHOLD,
         }
     }
 
@@ -112,41 +112,41 @@ impl Gesture {
     }
 
     /// Returns the effect of releasing the pointer now.
-    pub(crate) fn outcome(self, plan: &Plan, scene: &Scene) -> Outcome {
+    pub(crate) fn outcome(self, layout: &ClusterLayout, scene: &Scene) -> Outcome {
         match self {
             Self::None => Outcome::Nothing,
             Self::Finger { on: Some(Selection::Process(id)), .. } => Outcome::Click(id),
             Self::Finger { on, .. } => Outcome::Select(on),
             Self::Card { id, .. } if !self.is_drag() => Outcome::Click(id),
             Self::Line { .. } if !self.is_drag() => Outcome::Select(None),
-            Self::Card { id, now, .. } => drop_card(plan, scene, id, now),
-            Self::Line { start, now } => draw_line(plan, start, now),
+            Self::Card { id, now, .. } => drop_card(layout, scene, id, now),
+            Self::Line { start, now } => draw_line(layout, start, now),
         }
     }
 }
 
-fn between(a: Point, b: Point) -> f64 {
+fn distance(a: Point, b: Point) -> f64 {
     (a.x - b.x).hypot(a.y - b.y)
 }
 
-fn drop_card(plan: &Plan, scene: &Scene, id: ProcessId, now: Point) -> Outcome {
-    if let Some(other) = plan.cards.iter().find(|(other, rect)| *other != id && rect.contains(now)) {
+fn drop_card(layout: &ClusterLayout, scene: &Scene, id: ProcessId, now: Point) -> Outcome {
+    if let Some(other) = layout.cards.iter().find(|(other, rect)| *other != id && rect.contains(now)) {
         return Outcome::Link(id, other.0);
     }
-    let Some(home) = plan.rect(id) else {
+    let Some(home) = layout.rect(id) else {
         return Outcome::Nothing;
     };
-    if home.grown(LEAVE_MIN / 2.0).contains(now) && between(home.centre, now) < home.width / 2.0 {
+    if home.grown(LEAVE_MIN / 2.0).contains(now) && distance(home.centre, now) < home.width / 2.0 {
         return Outcome::Nothing;
     }
     if scene.groups.is_empty() {
-        return if is_outside(plan, now) { isolate(plan, id) } else { Outcome::Nothing };
+        return if is_outside(layout, now) { isolate(layout, id) } else { Outcome::Nothing };
     }
-    let groups = all_groups(plan, scene);
+    let groups = all_groups(layout, scene);
     let nearest = |group: &&Vec<ProcessId>| {
         let others = group.iter().filter(|other| **other != id);
-        let away = others.filter_map(|other| plan.rect(*other)).map(|rect| rect.distance(now));
-        away.fold(f64::INFINITY, f64::min)
+        let distances = others.filter_map(|other| layout.rect(*other)).map(|rect| rect.distance(now));
+        distances.fold(f64::INFINITY, f64::min)
     };
     let Some(target) = groups.iter().min_by(|a, b| nearest(a).total_cmp(&nearest(b))).cloned() else {
         return Outcome::Nothing;
@@ -155,34 +155,34 @@ fn drop_card(plan: &Plan, scene: &Scene, id: ProcessId, now: Point) -> Outcome {
         return Outcome::Nothing;
     }
     let without = |group: &[ProcessId]| group.iter().copied().filter(|other| *other != id).collect::<Vec<_>>();
-    let is_node = |id: &ProcessId| plan.cards.iter().any(|(card, _)| card == id);
+    let is_node = |id: &ProcessId| layout.cards.iter().any(|(card, _)| card == id);
     // When its last node leaves, a group dissolves and its clients follow the node.
     let ends = |group: &&Vec<ProcessId>| group.contains(&id) && !without(group).iter().any(is_node);
     let mut joined = [target.clone(), vec![id]].concat();
     joined.extend(groups.iter().filter(ends).flat_map(|group| without(group)));
     joined.sort_unstable();
     let stays = groups.iter().filter(|group| !ends(group));
-    Outcome::Divide(stays.map(|group| if *group == target { joined.clone() } else { without(group) }).collect())
+    Outcome::Partition(stays.map(|group| if *group == target { joined.clone() } else { without(group) }).collect())
 }
 
-fn is_outside(plan: &Plan, point: Point) -> bool {
-    let x = (point.x - plan.ring.centre.x) / (plan.ring.width / 2.0).max(1.0);
-    let y = (point.y - plan.ring.centre.y) / (plan.ring.height / 2.0).max(1.0);
-    if plan.is_ring { x.hypot(y) > 1.04 } else { x.abs().max(y.abs()) > 1.1 }
+fn is_outside(layout: &ClusterLayout, point: Point) -> bool {
+    let x = (point.x - layout.ring.centre.x) / (layout.ring.width / 2.0).max(1.0);
+    let y = (point.y - layout.ring.centre.y) / (layout.ring.height / 2.0).max(1.0);
+    if layout.is_ring { x.hypot(y) > 1.04 } else { x.abs().max(y.abs()) > 1.1 }
 }
 
-fn isolate(plan: &Plan, id: ProcessId) -> Outcome {
-    if plan.cards.len() < 2 {
+fn isolate(layout: &ClusterLayout, id: ProcessId) -> Outcome {
+    if layout.cards.len() < 2 {
         return Outcome::Nothing;
     }
     // The node is fully isolated: the clients stay with the other nodes.
-    let others: Vec<_> = plan.boxes().map(|(other, _)| *other).filter(|other| *other != id).collect();
-    Outcome::Divide(vec![vec![id], others])
+    let others: Vec<_> = layout.boxes().map(|(other, _)| *other).filter(|other| *other != id).collect();
+    Outcome::Partition(vec![vec![id], others])
 }
 
-fn all_groups(plan: &Plan, scene: &Scene) -> Groups {
+fn all_groups(layout: &ClusterLayout, scene: &Scene) -> Groups {
     let mut groups = scene.groups.clone();
-    for (id, _) in &plan.cards {
+    for (id, _) in &layout.cards {
         if !groups.iter().any(|group| group.contains(id)) {
             groups.push(vec![*id]);
         }
@@ -190,19 +190,19 @@ fn all_groups(plan: &Plan, scene: &Scene) -> Groups {
     groups
 }
 
-fn draw_line(plan: &Plan, start: Point, end: Point) -> Outcome {
-    if between(start, end) < LINE_MIN {
+fn draw_line(layout: &ClusterLayout, start: Point, end: Point) -> Outcome {
+    if distance(start, end) < LINE_MIN {
         return Outcome::Nothing;
     }
     let side = |point: Point| (end.x - start.x) * (point.y - start.y) - (end.y - start.y) * (point.x - start.x);
     // Clients are assigned by the position of their boxes too.
     let ids = |is_left: bool| {
-        let boxes = plan.boxes().filter(move |(_, rect)| (side(rect.centre) < 0.0) == is_left);
+        let boxes = layout.boxes().filter(move |(_, rect)| (side(rect.centre) < 0.0) == is_left);
         boxes.map(|(id, _)| *id).collect::<Vec<_>>()
     };
     let groups = vec![ids(true), ids(false)];
     if groups.iter().any(Vec::is_empty) {
         return Outcome::Nothing;
     }
-    Outcome::Divide(groups)
+    Outcome::Partition(groups)
 }

@@ -1,6 +1,6 @@
 //! The hint line that explains the drag gestures, and the badge that warns of disabled protocol rules.
 
-use super::geometry::{LOW, Plan, style_of};
+use super::geometry::{ClusterLayout, HINT_HEIGHT_MIN, style_of};
 use super::gesture::Gesture;
 use super::label;
 use crate::i18n;
@@ -12,11 +12,11 @@ use yew::prelude::*;
 /// The gap between the badge and a card or the edge of the view.
 const EDGE: f64 = 6.0;
 /// The height of the top bar with the hint line and the buttons.
-const BAR: f64 = 28.0;
+const TOP_BAR_HEIGHT: f64 = 28.0;
 
 /// Renders the hint line, unless the view is too short for it.
-pub(crate) fn hint(store: &Store, plan: &Plan, gesture: Gesture) -> Html {
-    if plan.height < LOW * plan.scale {
+pub(crate) fn hint(store: &Store, layout: &ClusterLayout, gesture: Gesture) -> Html {
+    if layout.height < HINT_HEIGHT_MIN * layout.scale {
         return Html::default();
     }
     let hint = match gesture {
@@ -32,27 +32,27 @@ pub(crate) fn hint(store: &Store, plan: &Plan, gesture: Gesture) -> Html {
 }
 
 /// Renders the disabled-rules badge, with the longest wording that fits into a free corner.
-pub(crate) fn rules_off(store: &Store, plan: &Plan, count: usize, taken: Option<Rect>) -> Html {
+pub(crate) fn rules_off(store: &Store, layout: &ClusterLayout, count: usize, occupied: Option<Rect>) -> Html {
     if count == 0 {
         return Html::default();
     }
-    let wordings = ["stage.rules-off", "stage.rules-off-short"];
-    let wordings = wordings.map(|key| store.text(&Text::key(key).with("count", i18n::count(count))));
+    let labels = ["stage.rules-off", "stage.rules-off-short"];
+    let labels = labels.map(|key| store.text(&Text::key(key).with("count", i18n::count(count))));
     let placed =
-        wordings.into_iter().find_map(|words| Some((free_corner(plan, taken, label::size(&words, plan))?, words)));
-    placed.map_or_else(Html::default, |(rect, words)| {
-        html! { <p key="rules" class="stage-rules" ~style={style_of(rect)}>{ words }</p> }
+        labels.into_iter().find_map(|text| Some((free_corner(layout, occupied, label::size(&text, layout))?, text)));
+    placed.map_or_else(Html::default, |(rect, text)| {
+        html! { <p key="rules" class="stage-rules" ~style={style_of(rect)}>{ text }</p> }
     })
 }
 
 /// Returns a box of the given size in the first free corner below the top bar.
-fn free_corner(plan: &Plan, taken: Option<Rect>, (width, height): (f64, f64)) -> Option<Rect> {
+fn free_corner(layout: &ClusterLayout, occupied: Option<Rect>, (width, height): (f64, f64)) -> Option<Rect> {
     let (left, top) = (EDGE + width / 2.0, EDGE + height / 2.0);
-    let (right, bottom) = (plan.width - left, plan.height - top);
-    let below = BAR * plan.scale + top;
+    let (right, bottom) = (layout.width - left, layout.height - top);
+    let below = TOP_BAR_HEIGHT * layout.scale + top;
     let corners = [(left, below), (left, bottom), (right, below), (right, bottom)];
     let is_free = |rect: &Rect| {
-        plan.boxes().all(|(_, other)| rect.gap(*other) >= EDGE) && taken.is_none_or(|other| rect.gap(other) > 0.0)
+        layout.boxes().all(|(_, other)| rect.gap(*other) >= EDGE) && occupied.is_none_or(|other| rect.gap(other) > 0.0)
     };
     corners.into_iter().map(|(x, y)| Rect { centre: Point { x, y }, width, height }).find(is_free)
 }

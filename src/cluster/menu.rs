@@ -97,7 +97,7 @@ fn show(element: &HtmlElement, place: Point) {
     let length = |value: Result<wasm_bindgen::JsValue, wasm_bindgen::JsValue>| {
         value.ok().and_then(|value| value.as_f64()).unwrap_or(0.0)
     };
-    let inside = |at: f64, own: i32, whole: f64| at.min(whole - f64::from(own) - EDGE).max(EDGE);
+    let inside = |at: f64, size: i32, available: f64| at.min(available - f64::from(size) - EDGE).max(EDGE);
     let left = inside(place.x, element.offset_width(), length(window.inner_width()));
     let top = inside(place.y, element.offset_height(), length(window.inner_height()));
     // Pixel lengths are always valid.
@@ -160,10 +160,10 @@ fn skew(store: &Store, now: i32, ppm: i32, id: ProcessId) -> Html {
 fn link_row(store: &Store, scene: &Scene, a: ProcessId, b: ProcessId) -> Html {
     let one = |from: ProcessId, to: ProcessId| {
         let is_cut = scene.cuts.contains(&(from, to));
-        let what = if is_cut { EditCommand::Mend(from, to) } else { EditCommand::Cut(from, to) };
+        let edit = if is_cut { EditCommand::Mend(from, to) } else { EditCommand::Cut(from, to) };
         let label = Text::key("stage.direction").with("from", Arg::Process(from)).with("to", Arg::Process(to));
         let accessible = Text::key("stage.cut-direction").with("from", Arg::Process(from)).with("to", Arg::Process(to));
-        button(store, store.text(&label), Some(is_cut), what, Some(store.text(&accessible)))
+        button(store, store.text(&label), Some(is_cut), edit, Some(store.text(&accessible)))
     };
     html! {
         <div key={format!("{}-{}", a.0, b.0)} class="stage-menu-row">{ one(a, b) }{ one(b, a) }</div>

@@ -38,8 +38,8 @@ pub(crate) fn MessageList() -> Html {
             if scene.traffic.total() > 0 {
                 <p class="note">{ store.word("crowd.counted") }</p>
                 <dl class="crowd-legend">
-                    for (name, many) in scene.traffic.kinds.iter().filter(|(_, many)| *many > 0) {
-                        <div class="crowd-row"><dt>{ *name }</dt><dd>{ number(i64::from(*many)) }</dd></div>
+                    for (name, messages) in scene.traffic.kinds.iter().filter(|(_, messages)| *messages > 0) {
+                        <div class="crowd-row"><dt>{ *name }</dt><dd>{ number(i64::from(*messages)) }</dd></div>
                     }
                 </dl>
             }

@@ -7,7 +7,6 @@
 pub(crate) mod canvas;
 mod card;
 mod client;
-mod divider;
 mod edges;
 mod geometry;
 mod gesture;
@@ -18,6 +17,7 @@ mod message_list;
 mod painter;
 pub(crate) mod palette;
 mod partition;
+mod partition_button;
 mod placement;
 mod pointer;
 mod renderer;
@@ -27,12 +27,12 @@ mod tests;
 mod toolbar;
 mod variant;
 
-pub(crate) use card::{cell, gauge, quorum, signs, sketch};
+pub(crate) use card::{cell, gauge, quorum, signs, static_card};
 pub(crate) use client::{mark, state_class};
 pub(crate) use edges::{arrow, path};
 pub(crate) use message_list::MessageList;
 pub(crate) use painter::sample::Sample;
-pub(crate) use renderer::mouse_place;
+pub(crate) use renderer::pointer_position;
 pub(crate) use variant::Variant;
 
 use crate::browser::media::on_colour_scheme_change;
@@ -45,12 +45,12 @@ use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, Scene};
 use consistory_session::{Selection, Topics};
-use divider::PartitionButton;
 use edges::edges;
-use geometry::Plan;
+use geometry::ClusterLayout;
 use gesture::{Gesture, Outcome};
 use menu::{MenuTarget, NodeMenu};
-use partition::{PartitionOverlay, walls};
+use partition::{PartitionOverlay, partition_lines};
+use partition_button::PartitionButton;
 use renderer::Renderer;
 use std::rc::Rc;
 use toolbar::MessageToolbar;
@@ -77,46 +77,46 @@ pub(crate) fn ClusterView() -> Html {
     let long_press = use_mut_ref(|| None);
     let is_drawing = use_state_eq(|| false);
     // The card in the tab order.
-    let reachable = use_state_eq(|| None);
+    let tab_stop = use_state_eq(|| None);
     let menu = use_state_eq(|| None);
 
     let scene = store.read(|session| session.scene());
     let selection = store.read_view(|view| view.selection);
     let gesture = *gesture_state;
     let size = use_size(&root);
-    let plan = use_plan(&scene, size);
-    let division = use_partition_overlay(&plan, &scene, gesture);
-    let (label, taken) = use_partition_label(store, &scene, &plan, &division).unzip();
+    let layout = use_layout(&scene, size);
+    let partition = use_partition_overlay(&layout, &scene, gesture);
+    let (label, label_rect) = use_partition_label(store, &scene, &layout, &partition).unzip();
 
-    use_painting(store, &renderer, &canvas, &plan, gesture);
+    use_painting(store, &renderer, &canvas, &layout, gesture);
     use_effect_with(root.clone(), {
         let gesture = gesture_state.clone();
         move |root| {
-            let listeners = root.cast().map(|root| pointer::hold_page(&root, &gesture));
+            let listeners = root.cast().map(|root| pointer::prevent_scrolling(&root, &gesture));
             move || drop(listeners)
         }
     });
 
-    let (down, hover, up, cancel) = pointer::callbacks(&Rc::new(pointer::Pointer {
+    let (down, moved, up, cancel) = pointer::callbacks(&Rc::new(pointer::Pointer {
         store: store.clone(),
         renderer: (*renderer).clone(),
-        plan: plan.clone(),
+        layout: layout.clone(),
         root: root.clone(),
         gesture: gesture_state,
-        divides: is_drawing.clone(),
-        rest: long_press,
+        is_drawing: is_drawing.clone(),
+        long_press,
         menu: menu.clone(),
     }));
     let processes = Processes {
         store,
         scene: &scene,
-        plan: &plan,
+        layout: &layout,
         selection,
         dragged: gesture.dragged(),
-        first: reachable.or_else(|| scene.cards.first().map(|card| card.id)),
+        tab_stop: tab_stop.or_else(|| scene.cards.first().map(|card| card.id)),
     };
     // Nothing is placed until the view has been measured: moving it afterwards would be a layout shift.
-    let is_measured = plan.width > 0.0;
+    let is_measured = layout.width > 0.0;
     let selected_message = match selection {
         Some(Selection::Message(id)) if is_measured && scene.flight(id).is_some() => Some(id),
         _ => None,
@@ -128,13 +128,13 @@ pub(crate) fn ClusterView() -> Html {
             role="region"
             aria-label={store.word("stage.title")}
             onpointerdown={down}
-            onpointermove={hover}
+            onpointermove={moved}
             onpointerup={up}
             onpointercancel={cancel}
-            onkeydown={roving::on_key(store, &plan, &root)}
-            onfocusin={roving::on_focus(reachable.setter())}
+            onkeydown={roving::on_key(store, &layout, &root)}
+            onfocusin={roving::on_focus(tab_stop.setter())}
         >
-            { edges(&plan, &scene, &division, gesture, selection) }
+            { edges(&layout, &scene, &partition, gesture, selection) }
             { label.unwrap_or_default() }
             <div key="clients" class="clients">{ if is_measured { processes.clients() } else { Html::default() } }</div>
             <div key="cards" class="cards" role="group" aria-label={store.word("stage.nodes")}>{ if is_measured { processes.cards(&menu) } else { Html::default() } }</div>
@@ -142,9 +142,9 @@ pub(crate) fn ClusterView() -> Html {
             if let Some(id) = selected_message {
                 <MessageToolbar {id} renderer={(*renderer).clone()} />
             }
-            { hint::hint(store, &plan, gesture) }
-            <PartitionButton plan={plan.clone()} {is_drawing} />
-            { hint::rules_off(store, &plan, scene.rules_off, taken) }
+            { hint::hint(store, &layout, gesture) }
+            <PartitionButton layout={layout.clone()} {is_drawing} />
+            { hint::rules_off(store, &layout, scene.rules_off, label_rect) }
             <NodeMenu target={menu.clone()} />
         </div>
     }
@@ -152,30 +152,28 @@ pub(crate) fn ClusterView() -> Html {
 
 /// Returns the layout, which is recomputed only when the processes, their positions or the size change.
 #[hook]
-fn use_plan(scene: &Scene, size: (i32, i32)) -> Rc<Plan> {
+fn use_layout(scene: &Scene, size: (i32, i32)) -> Rc<ClusterLayout> {
     let scale = use_font_scale(size);
     let cards: Vec<ProcessId> = scene.cards.iter().map(|card| card.id).collect();
     let clients: Vec<ProcessId> = scene.clients.iter().map(|client| client.id).collect();
-    use_memo((cards, clients, scene.places(), size), |_| Plan::new(scene, f64::from(size.0), f64::from(size.1), scale))
+    use_memo((cards, clients, scene.places(), size), |_| {
+        ClusterLayout::new(scene, f64::from(size.0), f64::from(size.1), scale)
+    })
 }
 
 /// Returns the current partition, or a preview of the one that ending the gesture would create.
 #[hook]
-fn use_partition_overlay(plan: &Rc<Plan>, scene: &Scene, gesture: Gesture) -> PartitionOverlay {
-    let intended = match gesture.outcome(plan, scene) {
-        Outcome::Divide(groups) => Some(groups),
+fn use_partition_overlay(layout: &Rc<ClusterLayout>, scene: &Scene, gesture: Gesture) -> PartitionOverlay {
+    let intended = match gesture.outcome(layout, scene) {
+        Outcome::Partition(groups) => Some(groups),
         Outcome::Nothing | Outcome::Click(_) | Outcome::Select(_) | Outcome::Link(..) => None,
     };
     let preview = intended.is_some();
     let groups = intended.unwrap_or_else(|| scene.groups.clone());
-    let walls =
-        use_memo(
-            (plan.clone(), groups.clone()),
-            |(plan, groups)| {
-                if groups.is_empty() { Vec::new() } else { walls(plan, groups) }
-            },
-        );
-    PartitionOverlay { walls, groups, preview }
+    let lines = use_memo((layout.clone(), groups.clone()), |(layout, groups)| {
+        if groups.is_empty() { Vec::new() } else { partition_lines(layout, groups) }
+    });
+    PartitionOverlay { lines, groups, preview }
 }
 
 /// Returns the label of the current partition and its bounding box, if there is room for it.
@@ -183,25 +181,25 @@ fn use_partition_overlay(plan: &Rc<Plan>, scene: &Scene, gesture: Gesture) -> Pa
 fn use_partition_label(
     store: &Store,
     scene: &Scene,
-    plan: &Rc<Plan>,
-    division: &PartitionOverlay,
+    layout: &Rc<ClusterLayout>,
+    partition: &PartitionOverlay,
 ) -> Option<(Html, Rect)> {
-    let wordings = (!division.groups.is_empty() && !division.preview).then(|| label::wordings(store, scene));
-    let placed = use_memo((division.walls.clone(), plan.clone(), wordings), |(walls, plan, wordings)| {
-        let wordings = wordings.as_ref()?;
-        let (index, centre) = label::place(plan, walls, wordings)?;
-        Some((wordings.get(index)?.clone(), centre))
+    let labels = (!partition.groups.is_empty() && !partition.preview).then(|| label::labels(store, scene));
+    let placed = use_memo((partition.lines.clone(), layout.clone(), labels), |(lines, layout, labels)| {
+        let labels = labels.as_ref()?;
+        let (index, centre) = label::place(layout, lines, labels)?;
+        Some((labels.get(index)?.clone(), centre))
     });
-    let (words, centre) = Option::as_ref(&placed)?;
-    let (width, height) = label::size(words, plan);
+    let (text, centre) = Option::as_ref(&placed)?;
+    let (width, height) = label::size(text, layout);
     let style = format!("transform:translate({:.1}px,{:.1}px) translate(-50%,-50%)", centre.x, centre.y);
-    let label = html! { <div key="wall-label" class="wall-label" ~style={style}>{ words }</div> };
+    let label = html! { <div key="wall-label" class="wall-label" ~style={style}>{ text }</div> };
     Some((label, Rect { centre: *centre, width, height }))
 }
 
 /// Paints the canvas in every animation frame, and keeps the painter's colours and layout up to date.
 #[hook]
-fn use_painting(store: &Store, renderer: &Renderer, canvas: &NodeRef, plan: &Rc<Plan>, gesture: Gesture) {
+fn use_painting(store: &Store, renderer: &Renderer, canvas: &NodeRef, layout: &Rc<ClusterLayout>, gesture: Gesture) {
     let handles = || (store.clone(), renderer.clone(), canvas.clone());
     use_effect_with((), {
         let (store, renderer, canvas) = handles();
@@ -221,10 +219,10 @@ fn use_painting(store: &Store, renderer: &Renderer, canvas: &NodeRef, plan: &Rc<
         let (store, renderer, canvas) = handles();
         move |_| recolour(&renderer, &canvas, &store)
     });
-    use_effect_with((plan.clone(), gesture.dragged()), {
+    use_effect_with((layout.clone(), gesture.dragged()), {
         let (store, renderer) = (store.clone(), renderer.clone());
-        move |(plan, dragged)| {
-            renderer.arrange(plan.clone(), *dragged);
+        move |(layout, dragged)| {
+            renderer.set_layout(layout.clone(), *dragged);
             store.request_frame();
         }
     });
@@ -242,11 +240,11 @@ fn recolour(renderer: &Renderer, canvas: &NodeRef, store: &Store) {
 struct Processes<'a> {
     store: &'a Store,
     scene: &'a Scene,
-    plan: &'a Plan,
+    layout: &'a ClusterLayout,
     selection: Option<Selection>,
     dragged: Option<(ProcessId, Point)>,
     /// The card in the Tab order.
-    first: Option<ProcessId>,
+    tab_stop: Option<ProcessId>,
 }
 
 impl Processes<'_> {
@@ -256,8 +254,8 @@ impl Processes<'_> {
 
     fn clients(&self) -> Html {
         html! {
-            for (client, (_, rect)) in self.scene.clients.iter().zip(&self.plan.clients) {
-                { client_chip(self.store, client, *rect, self.plan, self.is_selected(client.id)) }
+            for (client, (_, rect)) in self.scene.clients.iter().zip(&self.layout.clients) {
+                { client_chip(self.store, client, *rect, self.layout, self.is_selected(client.id)) }
             }
         }
     }
@@ -265,20 +263,20 @@ impl Processes<'_> {
     fn cards(&self, menu: &UseStateHandle<Option<MenuTarget>>) -> Html {
         let menu = menu.clone();
         let on_more = Callback::from(move |(node, button): (ProcessId, Element)| {
-            let shown = button.get_bounding_client_rect();
-            let place = Point { x: shown.left(), y: shown.bottom() + 4.0 };
+            let bounds = button.get_bounding_client_rect();
+            let place = Point { x: bounds.left(), y: bounds.bottom() + 4.0 };
             menu.set(Some(MenuTarget { node, other: None, place }));
         });
         let by = |id: ProcessId| self.dragged.filter(|(dragged, _)| *dragged == id).map(|(_, by)| by);
         html! {
-            for (card, (_, rect)) in self.scene.cards.iter().zip(&self.plan.cards) {
+            for (card, (_, rect)) in self.scene.cards.iter().zip(&self.layout.cards) {
                 { node_card(self.store, card, &card::CardState {
                     rect: by(card.id).map_or(*rect, |by| rect.moved(by)),
-                    variant: self.plan.variant,
+                    variant: self.layout.variant,
                     selected: self.is_selected(card.id),
                     dragged: by(card.id).is_some(),
-                    reachable: self.first == Some(card.id),
-                    room: self.plan.width,
+                    tab_stop: self.tab_stop == Some(card.id),
+                    view_width: self.layout.width,
                 }, &on_more) }
             }
         }

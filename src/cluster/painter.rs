@@ -6,8 +6,8 @@
 pub(crate) mod sample;
 mod sprites;
 
-use super::canvas::{Ink, circle, magnify, outline, sector};
-use super::geometry::Plan;
+use super::canvas::{Ink, arc_from_top, circle, magnify, outline};
+use super::geometry::ClusterLayout;
 use super::palette::{Palette, TONES};
 use consistory_kernel::{MessageId, ProcessId, Time};
 use consistory_scene::layout::Point;
@@ -21,11 +21,11 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 /// With more messages than this, trails and letters are omitted and glyphs are drawn as sprites.
 const DETAILS_MAX: usize = 300;
 /// The stroke width of a glyph, in CSS pixels.
-const LINE: f64 = 2.0;
+const STROKE_WIDTH: f64 = 2.0;
 /// The final fraction of a lost message's flight during which it is red.
-const REDDENS: f64 = 0.3;
+const RED_FRACTION: f64 = 0.3;
 /// The final fraction of a lost message's flight during which it bursts.
-const BURSTS: f64 = 0.12;
+const BURST_FRACTION: f64 = 0.12;
 /// The unit vectors of a burst's rays.
 const RAYS: [(f64, f64); 8] = [
     (1.0, 0.0),
@@ -63,7 +63,7 @@ struct PlacedMessage {
     filled: bool,
     held: bool,
     /// The tone that highlights the message if it is in the causal cone.
-    lit: Option<Tone>,
+    highlight: Option<Tone>,
     /// The progress of the burst animation, from 0 to 1.
     burst: f64,
     text: usize,
@@ -71,7 +71,7 @@ struct PlacedMessage {
 
 impl PlacedMessage {
     /// Returns whether the message is not bursting.
-    fn is_whole(&self) -> bool {
+    fn is_intact(&self) -> bool {
         self.burst <= 0.0
     }
 }
@@ -83,7 +83,7 @@ pub(crate) struct Painter {
     ink: Ink,
     palette: Palette,
     sprites: SpriteLayer,
-    spots: Vec<PlacedMessage>,
+    messages: Vec<PlacedMessage>,
     tones: [usize; TONES],
     texts: Vec<(char, Sign, JsValue)>,
     dash: JsValue,
@@ -104,7 +104,7 @@ impl Painter {
             ink,
             palette: Palette::default(),
             sprites: SpriteLayer::default(),
-            spots: Vec::new(),
+            messages: Vec::new(),
             tones: [0; TONES],
             texts: Vec::new(),
             dash: js_sys::Array::of2(&JsValue::from(3), &JsValue::from(3)).into(),
@@ -123,21 +123,28 @@ impl Painter {
 
     /// Returns the message nearest to a point in the latest frame, if it is within `reach`.
     pub(crate) fn hit(&self, point: Point, reach: f64) -> Option<MessageId> {
-        let away = |spot: &PlacedMessage| (spot.place.x - point.x).hypot(spot.place.y - point.y);
-        let near = self.spots.iter().filter(|spot| away(spot) <= reach.max(self.glyph + 2.0));
-        near.min_by(|a, b| away(a).total_cmp(&away(b))).map(|spot| spot.id)
+        let distance = |placed: &PlacedMessage| (placed.place.x - point.x).hypot(placed.place.y - point.y);
+        let near = self.messages.iter().filter(|placed| distance(placed) <= reach.max(self.glyph + 2.0));
+        near.min_by(|a, b| distance(a).total_cmp(&distance(b))).map(|placed| placed.id)
     }
 
     /// Returns the position of a message in the latest frame.
     pub(crate) fn place(&self, id: MessageId) -> Option<Point> {
-        self.spots.iter().find(|spot| spot.id == id).map(|spot| spot.place)
+        self.messages.iter().find(|placed| placed.id == id).map(|placed| placed.place)
     }
 
     /// Paints the scene at a virtual time.
-    pub(crate) fn paint(&mut self, scene: &Scene, plan: &Plan, time: Time, highlights: Highlights<'_>, density: f64) {
-        self.fit(plan, density);
-        self.place_flights(scene, plan, time, highlights);
-        let detailed = self.spots.len() <= DETAILS_MAX;
+    pub(crate) fn paint(
+        &mut self,
+        scene: &Scene,
+        layout: &ClusterLayout,
+        time: Time,
+        highlights: Highlights<'_>,
+        pixel_ratio: f64,
+    ) {
+        self.fit(layout, pixel_ratio);
+        self.place_flights(scene, layout, time, highlights);
+        let detailed = self.messages.len() <= DETAILS_MAX;
         if !detailed {
             self.show_sprites();
         } else if !highlights.reduced_motion {
@@ -149,26 +156,26 @@ impl Painter {
         }
         self.paint_bursts();
         self.paint_rings(highlights.message);
-        self.paint_timers(scene, plan, time, highlights);
+        self.paint_timers(scene, layout, time, highlights);
     }
 
-    fn fit(&mut self, plan: &Plan, density: f64) {
+    fn fit(&mut self, layout: &ClusterLayout, pixel_ratio: f64) {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a canvas has few pixels")]
-        let pixels = |length: f64| (length * density).round().max(1.0) as u32;
-        let (width, height) = (pixels(plan.width), pixels(plan.height));
+        let pixels = |length: f64| (length * pixel_ratio).round().max(1.0) as u32;
+        let (width, height) = (pixels(layout.width), pixels(layout.height));
         if self.canvas.width() != width || self.canvas.height() != height {
             self.canvas.set_width(width);
             self.canvas.set_height(height);
             // Resizing a canvas resets its font.
             self.font.clear();
         }
-        magnify(&self.context, density);
-        self.context.clear_rect(0.0, 0.0, plan.width, plan.height);
-        if self.glyph.to_bits() != plan.glyph().to_bits() {
-            self.glyph = plan.glyph();
+        magnify(&self.context, pixel_ratio);
+        self.context.clear_rect(0.0, 0.0, layout.width, layout.height);
+        if self.glyph.to_bits() != layout.glyph().to_bits() {
+            self.glyph = layout.glyph();
             self.font.clear();
         }
-        self.sprites.fit(self.glyph - LINE / 2.0, density);
+        self.sprites.fit(self.glyph - STROKE_WIDTH / 2.0, pixel_ratio);
         if self.font.is_empty() {
             self.font = format!("600 {:.1}px {}", self.glyph * 1.02, self.palette.font);
             self.context.set_font(&self.font);
@@ -177,21 +184,21 @@ impl Painter {
         }
     }
 
-    fn place_flights(&mut self, scene: &Scene, plan: &Plan, time: Time, highlights: Highlights<'_>) {
+    fn place_flights(&mut self, scene: &Scene, layout: &ClusterLayout, time: Time, highlights: Highlights<'_>) {
         let reduced = highlights.reduced_motion;
-        self.spots.clear();
+        self.messages.clear();
         self.tones = [0; TONES];
         for flight in &scene.flights {
-            let Some(route) = plan.route(flight.from, flight.to) else {
+            let Some(route) = layout.route(flight.from, flight.to) else {
                 continue;
             };
             let exact = flight.progress(time);
             let progress = if reduced { if exact < 0.5 { 0.0 } else { 0.5 } } else { exact };
-            let doom = doom(flight, time);
-            let tone = if doom < REDDENS { Tone::Bad.place() } else { flight.tone.place() };
+            let life_left = life_left(flight, time);
+            let tone = if life_left < RED_FRACTION { Tone::Bad.place() } else { flight.tone.place() };
             let text = self.text(flight.letter, flight.sign);
             self.tones[tone] += 1;
-            self.spots.push(PlacedMessage {
+            self.messages.push(PlacedMessage {
                 id: flight.id,
                 place: route.at(progress),
                 tail: route.at(0.0),
@@ -200,8 +207,8 @@ impl Painter {
                 shape: flight.shape,
                 filled: flight.filled,
                 held: matches!(flight.fate, Fate::Held { .. }),
-                lit: highlights.cone.and_then(|cone| lit(cone, flight)),
-                burst: if doom < BURSTS { 1.0 - doom / BURSTS } else { 0.0 },
+                highlight: highlights.cone.and_then(|cone| highlight(cone, flight)),
+                burst: if life_left < BURST_FRACTION { 1.0 - life_left / BURST_FRACTION } else { 0.0 },
                 text,
             });
         }
@@ -209,8 +216,8 @@ impl Painter {
 
     /// Returns the index of a glyph's text in the cache, and adds it if necessary.
     fn text(&mut self, letter: char, sign: Sign) -> usize {
-        let known = self.texts.iter().position(|(other, of, _)| *other == letter && *of == sign);
-        known.unwrap_or_else(|| {
+        let cached = self.texts.iter().position(|(other, other_sign, _)| *other == letter && *other_sign == sign);
+        cached.unwrap_or_else(|| {
             let mark = match sign {
                 Sign::None => "",
                 Sign::Plus => "+",
@@ -230,9 +237,9 @@ impl Painter {
             }
             self.stroke_with(tone);
             self.context.begin_path();
-            for spot in self.spots.iter().filter(|spot| spot.tone == tone) {
-                self.context.move_to(spot.tail.x, spot.tail.y);
-                self.context.quadratic_curve_to(spot.control.x, spot.control.y, spot.place.x, spot.place.y);
+            for placed in self.messages.iter().filter(|placed| placed.tone == tone) {
+                self.context.move_to(placed.tail.x, placed.tail.y);
+                self.context.quadratic_curve_to(placed.control.x, placed.control.y, placed.place.x, placed.place.y);
             }
             self.context.stroke();
         }
@@ -240,7 +247,7 @@ impl Painter {
     }
 
     fn paint_glyphs(&self, all: bool) {
-        self.context.set_line_width(LINE);
+        self.context.set_line_width(STROKE_WIDTH);
         for tone in 0..TONES {
             if self.tones[tone] == 0 {
                 continue;
@@ -257,9 +264,9 @@ impl Painter {
         self.sprites.begin(self.canvas.width(), self.canvas.height());
         for tone in (0..TONES).filter(|tone| self.tones[*tone] > 0) {
             for filled in [true, false] {
-                let alike = self.spots.iter().filter(|spot| spot.tone == tone && spot.filled == filled);
-                for spot in alike.filter(|spot| spot.is_whole()) {
-                    self.sprites.stamp(&self.palette, Kind { tone, shape: spot.shape, filled }, spot.place);
+                let alike = self.messages.iter().filter(|placed| placed.tone == tone && placed.filled == filled);
+                for placed in alike.filter(|placed| placed.is_intact()) {
+                    self.sprites.stamp(&self.palette, Kind { tone, shape: placed.shape, filled }, placed.place);
                 }
             }
         }
@@ -274,11 +281,11 @@ impl Painter {
         }
         let mut is_any = false;
         self.context.begin_path();
-        for spot in self.spots.iter().filter(|spot| spot.tone == tone && spot.filled == filled) {
-            if all || !spot.is_whole() {
+        for placed in self.messages.iter().filter(|placed| placed.tone == tone && placed.filled == filled) {
+            if all || !placed.is_intact() {
                 is_any = true;
-                let radius = (self.glyph - LINE / 2.0) * (1.0 - spot.burst);
-                outline(&self.context, spot.shape, spot.place.x, spot.place.y, radius);
+                let radius = (self.glyph - STROKE_WIDTH / 2.0) * (1.0 - placed.burst);
+                outline(&self.context, placed.shape, placed.place.x, placed.place.y, radius);
             }
         }
         if is_any {
@@ -293,17 +300,17 @@ impl Painter {
                 continue;
             }
             for filled in [true, false] {
-                let colours = if filled { &self.palette.upon } else { &self.palette.fill };
+                let colours = if filled { &self.palette.text_on_fill } else { &self.palette.fill };
                 if let Some(colour) = colours.get(tone) {
                     self.ink.set_fill(colour);
                 }
-                for spot in self.spots.iter().filter(|spot| spot.tone == tone && spot.filled == filled) {
-                    if !spot.is_whole() {
+                for placed in self.messages.iter().filter(|placed| placed.tone == tone && placed.filled == filled) {
+                    if !placed.is_intact() {
                         continue;
                     }
-                    if let Some((_, _, text)) = self.texts.get(spot.text) {
-                        let lower = if spot.shape == Shape::Triangle { 2.5 } else { 0.5 };
-                        self.ink.write(text, spot.place.x, spot.place.y + lower);
+                    if let Some((_, _, text)) = self.texts.get(placed.text) {
+                        let lower = if placed.shape == Shape::Triangle { 2.5 } else { 0.5 };
+                        self.ink.write(text, placed.place.x, placed.place.y + lower);
                     }
                 }
             }
@@ -313,12 +320,12 @@ impl Painter {
     fn paint_bursts(&self) {
         self.stroke_with(Tone::Bad.place());
         self.context.set_line_width(2.0);
-        for spot in self.spots.iter().filter(|spot| !spot.is_whole()) {
-            let (near, far) = (self.glyph * (0.3 + 0.5 * spot.burst), self.glyph * (0.5 + spot.burst));
+        for placed in self.messages.iter().filter(|placed| !placed.is_intact()) {
+            let (near, far) = (self.glyph * (0.3 + 0.5 * placed.burst), self.glyph * (0.5 + placed.burst));
             self.context.begin_path();
             for (x, y) in RAYS {
-                self.context.move_to(spot.place.x + x * near, spot.place.y + y * near);
-                self.context.line_to(spot.place.x + x * far, spot.place.y + y * far);
+                self.context.move_to(placed.place.x + x * near, placed.place.y + y * near);
+                self.context.line_to(placed.place.x + x * far, placed.place.y + y * far);
             }
             self.context.stroke();
         }
@@ -326,23 +333,23 @@ impl Painter {
 
     fn paint_rings(&self, selected: Option<MessageId>) {
         self.context.set_line_width(1.5);
-        for spot in self.spots.iter().filter(|spot| spot.held) {
-            self.stroke_with(spot.tone);
+        for placed in self.messages.iter().filter(|placed| placed.held) {
+            self.stroke_with(placed.tone);
             // The dash pattern is a valid constant.
             let _ = self.context.set_line_dash(&self.dash);
-            self.ring(spot.place, self.glyph + 3.5);
+            self.ring(placed.place, self.glyph + 3.5);
             let _ = self.context.set_line_dash(&self.no_dash);
         }
-        for spot in &self.spots {
-            if let Some(tone) = spot.lit {
+        for placed in &self.messages {
+            if let Some(tone) = placed.highlight {
                 self.stroke_with(tone.place());
-                self.ring(spot.place, self.glyph + 5.0);
+                self.ring(placed.place, self.glyph + 5.0);
             }
         }
-        if let Some(spot) = self.spots.iter().find(|spot| Some(spot.id) == selected) {
+        if let Some(placed) = self.messages.iter().find(|placed| Some(placed.id) == selected) {
             self.ink.set_stroke(&self.palette.focus);
             self.context.set_line_width(2.5);
-            self.ring(spot.place, self.glyph + 5.0);
+            self.ring(placed.place, self.glyph + 5.0);
         }
     }
 
@@ -352,8 +359,8 @@ impl Painter {
         self.context.stroke();
     }
 
-    fn paint_timers(&self, scene: &Scene, plan: &Plan, time: Time, highlights: Highlights<'_>) {
-        let (offset, radius) = plan.arc();
+    fn paint_timers(&self, scene: &Scene, layout: &ClusterLayout, time: Time, highlights: Highlights<'_>) {
+        let (offset, radius) = layout.arc();
         if radius <= 0.0 {
             return;
         }
@@ -363,7 +370,7 @@ impl Painter {
             Point { x: rect.left() + offset.x, y: rect.top() + offset.y }
         };
         for card in &scene.cards {
-            let (Some(timer), Some(rect)) = (&card.timer, plan.rect(card.id)) else {
+            let (Some(timer), Some(rect)) = (&card.timer, layout.rect(card.id)) else {
                 continue;
             };
             let place = centre(card.id, rect);
@@ -383,7 +390,7 @@ impl Painter {
         self.ring(place, radius);
         self.stroke_with(tone.place());
         self.context.begin_path();
-        sector(&self.context, place.x, place.y, radius, left);
+        arc_from_top(&self.context, place.x, place.y, radius, left);
         self.context.stroke();
     }
 
@@ -395,7 +402,7 @@ impl Painter {
 }
 
 /// Returns the highlight tone of a message in the causal past or future of the cone's event.
-fn lit(cone: &Cone, flight: &Flight) -> Option<Tone> {
+fn highlight(cone: &Cone, flight: &Flight) -> Option<Tone> {
     match cone.relation(flight.cause, flight.from) {
         Relation::Before => Some(Tone::Client),
         Relation::Same | Relation::After => Some(Tone::Warning),
@@ -404,14 +411,14 @@ fn lit(cone: &Cone, flight: &Flight) -> Option<Tone> {
 }
 
 /// Returns the remaining fraction of a lost message's flight, from 1 down to 0. Returns 1 for other messages.
-fn doom(flight: &Flight, time: Time) -> f64 {
+fn life_left(flight: &Flight, time: Time) -> f64 {
     match flight.fate {
         Fate::Doomed { at } => {
             let life = at.saturating_sub(flight.sent_at).max(1);
             let left = at.saturating_sub(time).min(life);
             #[expect(clippy::cast_precision_loss, reason = "durations stay far below 2^52 microseconds")]
-            let part = left as f64 / life as f64;
-            part
+            let fraction = left as f64 / life as f64;
+            fraction
         }
         Fate::Travelling | Fate::Held { .. } => 1.0,
     }

@@ -13,7 +13,7 @@ pub(crate) struct Palette {
     /// The fill colour of each tone.
     pub(crate) fill: Vec<JsValue>,
     /// The text colour on each fill.
-    pub(crate) upon: Vec<JsValue>,
+    pub(crate) text_on_fill: Vec<JsValue>,
     /// The background.
     pub(crate) paper: JsValue,
     /// Text on the background.
@@ -42,7 +42,7 @@ impl Palette {
         let font = style.and_then(|style| style.get_property_value("font-family").ok());
         Self {
             fill: all(""),
-            upon: all("-upon"),
+            text_on_fill: all("-upon"),
             paper: resolve("paper"),
             ink: resolve("ink"),
             line: resolve("line-strong"),

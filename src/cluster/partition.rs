@@ -1,6 +1,6 @@
 //! Computes partition lines: smooth curves that are equidistant from the groups that they separate.
 
-use super::geometry::Plan;
+use super::geometry::ClusterLayout;
 use super::gesture::Groups;
 use consistory_kernel::ProcessId;
 use consistory_scene::Rect;
@@ -12,7 +12,7 @@ use std::rc::Rc;
 /// The spacing of the sampling grid, in CSS pixels.
 const GRID: f64 = 12.0;
 /// Only every nth point of a contour is kept for smoothing.
-const KEEP: usize = 4;
+const SAMPLE_STEP: usize = 4;
 
 /// One connected piece of a partition's boundary.
 #[derive(Clone, Debug, PartialEq)]
@@ -38,25 +38,25 @@ impl PartitionLine {
 ///
 /// A node in no group forms its own. A client in no group can reach every node, so no line is drawn where such a client
 /// is nearest.
-pub(crate) fn walls(plan: &Plan, groups: &[Vec<ProcessId>]) -> Vec<PartitionLine> {
+pub(crate) fn partition_lines(layout: &ClusterLayout, groups: &[Vec<ProcessId>]) -> Vec<PartitionLine> {
     let open = |(id, _): &&(ProcessId, Rect)| !groups.iter().any(|group| group.contains(id));
-    let open: Vec<Rect> = plan.clients.iter().filter(open).map(|(_, rect)| *rect).collect();
-    let groups = boxes(plan, groups);
-    let mut walls = Vec::new();
+    let open: Vec<Rect> = layout.clients.iter().filter(open).map(|(_, rect)| *rect).collect();
+    let groups = boxes(layout, groups);
+    let mut lines = Vec::new();
     for first in 0..groups.len() {
         for second in first + 1..groups.len() {
-            walls.extend(between(plan, &groups, &open, first, second));
+            lines.extend(between(layout, &groups, &open, first, second));
         }
     }
-    walls
+    lines
 }
 
-fn boxes(plan: &Plan, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
+fn boxes(layout: &ClusterLayout, groups: &[Vec<ProcessId>]) -> Vec<Vec<Rect>> {
     let mut boxes: Vec<Vec<Rect>> = Vec::new();
     for group in groups {
-        boxes.push(group.iter().filter_map(|id| plan.rect(*id)).collect());
+        boxes.push(group.iter().filter_map(|id| layout.rect(*id)).collect());
     }
-    for (id, rect) in &plan.cards {
+    for (id, rect) in &layout.cards {
         if !groups.iter().any(|group| group.contains(id)) {
             boxes.push(vec![*rect]);
         }
@@ -71,9 +71,15 @@ fn distance(group: &[Rect], point: Point) -> f64 {
 
 /// Traces the boundary between two groups by marching squares over the difference of their distances, wherever no third
 /// group is nearer.
-fn between(plan: &Plan, groups: &[Vec<Rect>], open: &[Rect], first: usize, second: usize) -> Vec<PartitionLine> {
-    let field = Field::new(plan, &groups[first], &groups[second]);
-    let is_theirs = |point: Point| {
+fn between(
+    layout: &ClusterLayout,
+    groups: &[Vec<Rect>],
+    open: &[Rect],
+    first: usize,
+    second: usize,
+) -> Vec<PartitionLine> {
+    let field = Field::new(layout, &groups[first], &groups[second]);
+    let is_boundary = |point: Point| {
         let nearest = distance(&groups[first], point);
         let is_open = distance(open, point) < nearest;
         !is_open
@@ -87,7 +93,7 @@ fn between(plan: &Plan, groups: &[Vec<Rect>], open: &[Rect], first: usize, secon
         for column in 0..field.columns - 1 {
             let cut: Vec<(Edge, Point)> = field.cut_edges(column, row);
             for pair in cut.chunks_exact(2) {
-                if pair.iter().all(|(_, point)| is_theirs(*point)) {
+                if pair.iter().all(|(_, point)| is_boundary(*point)) {
                     let [(a, at_a), (b, at_b)] = [pair[0], pair[1]];
                     crossings.entry(a).or_insert((at_a, Vec::new())).1.push(b);
                     crossings.entry(b).or_insert((at_b, Vec::new())).1.push(a);
@@ -110,18 +116,22 @@ struct Field {
 }
 
 impl Field {
-    fn new(plan: &Plan, first: &[Rect], second: &[Rect]) -> Self {
+    fn new(layout: &ClusterLayout, first: &[Rect], second: &[Rect]) -> Self {
         let cells = |length: f64| {
-            #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a stage has few grid lines")]
+            #[expect(
+                clippy::cast_possible_truncation,
+                clippy::cast_sign_loss,
+                reason = "clamped to a small positive range"
+            )]
             let cells = (length / GRID).ceil().clamp(1.0, 1000.0) as usize;
             cells
         };
-        let (columns, rows) = (cells(plan.width) + 1, cells(plan.height) + 1);
+        let (columns, rows) = (cells(layout.width) + 1, cells(layout.height) + 1);
         let mut field = Self {
             columns,
             rows,
-            step_x: plan.width / as_float(columns - 1),
-            step_y: plan.height / as_float(rows - 1),
+            step_x: layout.width / as_float(columns - 1),
+            step_y: layout.height / as_float(rows - 1),
             values: Vec::with_capacity(columns * rows),
         };
         for row in 0..rows {
@@ -184,7 +194,7 @@ fn chains(crossings: &mut BTreeMap<Edge, (Point, Vec<Edge>)>) -> Vec<Vec<Point>>
         if is_closed && let Some(first) = chain.first().copied() {
             chain.push(first);
         }
-        if chain.len() > KEEP {
+        if chain.len() > SAMPLE_STEP {
             chains.push(chain);
         }
     }
@@ -193,7 +203,7 @@ fn chains(crossings: &mut BTreeMap<Edge, (Point, Vec<Edge>)>) -> Vec<Vec<Point>>
 /// Downsamples a contour and rounds its corners with three iterations of Chaikin's algorithm.
 fn smooth(points: &[Point]) -> Vec<Point> {
     let last = points.len().saturating_sub(1);
-    let is_kept = |(index, _): &(usize, &Point)| index % KEEP == 0 || *index == last;
+    let is_kept = |(index, _): &(usize, &Point)| index % SAMPLE_STEP == 0 || *index == last;
     let mut line: Vec<Point> = points.iter().enumerate().filter(is_kept).map(|(_, point)| *point).collect();
     for _ in 0..3 {
         let (Some(first), Some(last)) = (line.first().copied(), line.last().copied()) else {
@@ -213,7 +223,7 @@ fn smooth(points: &[Point]) -> Vec<Point> {
 /// The current partition, or a preview of the one that the gesture would create.
 pub(crate) struct PartitionOverlay {
     /// The lines between the groups.
-    pub(crate) walls: Rc<Vec<PartitionLine>>,
+    pub(crate) lines: Rc<Vec<PartitionLine>>,
     pub(crate) groups: Groups,
     /// Whether this is only a preview.
     pub(crate) preview: bool,

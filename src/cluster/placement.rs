@@ -1,7 +1,7 @@
 //! Divides the view's space between the clients and the cards, and arranges cards in rows or a grid.
 
 use super::geometry::MARGIN;
-use super::variant::{CLIENT_LEAST, Variant};
+use super::variant::{CLIENT_SIZE_MIN, Variant};
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
 use consistory_scene::{Rect, Scene};
@@ -9,9 +9,9 @@ use consistory_scene::{Rect, Scene};
 /// The gap between two clients.
 const CLIENT_GAP: f64 = 12.0;
 /// The maximum fraction of the view that the clients may take.
-const CLIENTS_PART: f64 = 0.4;
+const CLIENTS_FRACTION_MAX: f64 = 0.4;
 /// The minimum width of a card that fits a name.
-const NAME_LEAST: f64 = 46.0;
+const NAMED_WIDTH_MIN: f64 = 46.0;
 /// The gaps between cards in a grid, which leave room for messages.
 const GRID_GAP: (f64, f64) = (16.0, 10.0);
 
@@ -22,14 +22,14 @@ pub(crate) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
     }
     // Prefer smaller cards to wrapping, and never wrap a topology with links, so that neighbours stay adjacent.
     let (width, gap) = (variant.card_size().0, variant.gap());
-    let most = match variant {
+    let limit = match variant {
         _ if !scene.links.is_empty() => usize::MAX,
-        Variant::Mini | Variant::Tiny => whole((area.right - area.left + gap) / (width + gap)).max(1),
+        Variant::Mini | Variant::Tiny => floor_to_count((area.right - area.left + gap) / (width + gap)).max(1),
         Variant::Full | Variant::Medium | Variant::Compact => usize::MAX,
     };
     let parts = |count: &u16| {
         let count = usize::from(*count);
-        let lines = count.div_ceil(most).max(1);
+        let lines = count.div_ceil(limit).max(1);
         (0..lines).map(move |line| (count + lines - 1 - line) / lines)
     };
     scene.rows.iter().flat_map(parts).filter_map(|count| u16::try_from(count).ok()).collect()
@@ -37,18 +37,18 @@ pub(crate) fn rows(scene: &Scene, variant: Variant, area: &Area) -> Vec<u16> {
 
 /// Returns the width of a [`Variant::Mini`] card. In rows, cards grow into the spare space so that roles are legible.
 pub(crate) fn mini_width(rows: &[u16], area: &Area) -> f64 {
-    let usual = Variant::Mini.card_size().0;
-    let Some(longest) = rows.iter().copied().max().map(f64::from) else { return usual };
+    let default_width = Variant::Mini.card_size().0;
+    let Some(longest) = rows.iter().copied().max().map(f64::from) else { return default_width };
     let room = area.right - area.left - Variant::Compact.gap() * (longest - 1.0);
-    (room / longest).clamp(usual, Variant::Compact.card_size().0)
+    (room / longest).clamp(default_width, Variant::Compact.card_size().0)
 }
 
 /// Returns the width of a [`Variant::Tiny`] card. In a topology with links, the cards of a row share its width.
 pub(crate) fn tiny_width(scene: &Scene, rows: &[u16], area: &Area) -> f64 {
-    let usual = Variant::Tiny.card_size().0;
+    let default_width = Variant::Tiny.card_size().0;
     let longest = rows.iter().copied().max().filter(|_| !scene.links.is_empty()).map_or(1.0, f64::from);
     let room = area.right - area.left - GRID_GAP.0 * (longest - 1.0);
-    (room / longest).clamp(NAME_LEAST, usual)
+    (room / longest).clamp(NAMED_WIDTH_MIN, default_width)
 }
 
 /// The remaining free area of the view.
@@ -75,26 +75,26 @@ pub(crate) fn clients(scene: &Scene, variant: Variant, beside: bool, area: &mut 
     let nodes = if scene.is_ring() { 0.0 } else { longest * (variant.card_size().0 + variant.gap()) };
     let as_column = beside && space_x - width - 2.0 * MARGIN >= nodes;
     // Lengths along the main axis.
-    let (space, size, least) =
-        if as_column { (space_y, height, CLIENT_LEAST.1) } else { (space_x, width, CLIENT_LEAST.0) };
-    let most = whole((space + CLIENT_GAP) / (least + CLIENT_GAP)).max(1);
-    let lines = count.div_ceil(most);
+    let (space, size, size_min) =
+        if as_column { (space_y, height, CLIENT_SIZE_MIN.1) } else { (space_x, width, CLIENT_SIZE_MIN.0) };
+    let limit = floor_to_count((space + CLIENT_GAP) / (size_min + CLIENT_GAP)).max(1);
+    let lines = count.div_ceil(limit);
     let in_line = count.div_ceil(lines);
     let gap = if lines > 1 { CLIENT_GAP / 2.0 } else { CLIENT_GAP };
-    let size = size.min((space - gap * (number(in_line) - 1.0)) / number(in_line));
+    let size = size.min((space - gap * (as_float(in_line) - 1.0)) / as_float(in_line));
     let across = match (lines, as_column) {
         (1, true) => width,
         (1, false) => height,
-        (_, true) => CLIENT_LEAST.0,
-        (_, false) => CLIENT_LEAST.1,
+        (_, true) => CLIENT_SIZE_MIN.0,
+        (_, false) => CLIENT_SIZE_MIN.1,
     };
-    let most = CLIENTS_PART * if as_column { space_x } else { space_y } - gap * (number(lines) - 1.0);
-    let across = across.min(most.max(1.0) / number(lines));
-    let total = size * number(in_line) + gap * (number(in_line) - 1.0);
-    let deep = across * number(lines) + gap * (number(lines) - 1.0);
+    let limit = CLIENTS_FRACTION_MAX * if as_column { space_x } else { space_y } - gap * (as_float(lines) - 1.0);
+    let across = across.min(limit.max(1.0) / as_float(lines));
+    let total = size * as_float(in_line) + gap * (as_float(in_line) - 1.0);
+    let deep = across * as_float(lines) + gap * (as_float(lines) - 1.0);
     let rect = |index: usize| {
-        let along = size / 2.0 + number(index % in_line) * (size + gap) - total / 2.0;
-        let depth = deep - across / 2.0 - number(index / in_line) * (across + gap);
+        let along = size / 2.0 + as_float(index % in_line) * (size + gap) - total / 2.0;
+        let depth = deep - across / 2.0 - as_float(index / in_line) * (across + gap);
         if as_column {
             let centre = Point { x: area.right - depth, y: f64::midpoint(area.top, area.bottom) + along };
             Rect { centre, width: across, height: size }
@@ -112,38 +112,34 @@ pub(crate) fn clients(scene: &Scene, variant: Variant, beside: bool, area: &mut 
     boxes
 }
 
-#[expect(clippy::cast_precision_loss, reason = "a stage has far fewer than 2^52 of anything")]
-fn number(count: usize) -> f64 {
+#[expect(clippy::cast_precision_loss, reason = "counts are far below 2^52")]
+fn as_float(count: usize) -> f64 {
     count as f64
 }
 
-#[expect(
-    clippy::cast_possible_truncation,
-    clippy::cast_sign_loss,
-    reason = "what fits beside each other is a small number"
-)]
-fn whole(number: f64) -> usize {
+#[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "only a few items fit in a row")]
+fn floor_to_count(number: f64) -> usize {
     number.max(0.0) as usize
 }
 
 /// Returns `count` non-overlapping boxes in a grid that fills `area`.
 pub(crate) fn grid(count: usize, area: &Area) -> Vec<Rect> {
     let (space_x, space_y) = (area.right - area.left, area.bottom - area.top);
-    let (most_x, most_y) = Variant::Mini.card_size();
-    let cell = |space: f64, gap: f64, cells: usize| ((space + gap) / number(cells) - gap).max(1.0);
+    let (width_max, height_max) = Variant::Mini.card_size();
+    let cell = |space: f64, gap: f64, cells: usize| ((space + gap) / as_float(cells) - gap).max(1.0);
     let size = |columns: usize| {
         let (width, height) = (cell(space_x, GRID_GAP.0, columns), cell(space_y, GRID_GAP.1, count.div_ceil(columns)));
-        (width.min(most_x), height.min(most_y))
+        (width.min(width_max), height.min(height_max))
     };
     // Choose the number of columns that gives the largest cards, measured by the more constrained side.
-    let worth = |columns: &usize| {
+    let score = |columns: &usize| {
         let (width, height) = size(*columns);
-        (width / most_x).min(height / most_y)
+        (width / width_max).min(height / height_max)
     };
-    let columns = (1..=count.max(1)).max_by(|a, b| worth(a).total_cmp(&worth(b))).unwrap_or(1);
+    let columns = (1..=count.max(1)).max_by(|a, b| score(a).total_cmp(&score(b))).unwrap_or(1);
     let (width, height) = size(columns);
     let place =
-        |index: usize, cells: usize, from: f64, space: f64| from + space * (number(index) + 0.5) / number(cells);
+        |index: usize, cells: usize, from: f64, space: f64| from + space * (as_float(index) + 0.5) / as_float(cells);
     let rows = count.div_ceil(columns);
     let rect = |index: usize| {
         let row = index / columns;

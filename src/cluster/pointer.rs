@@ -1,9 +1,9 @@
 //! Handles mouse, pen and touch input in the cluster view.
 
-use super::geometry::Plan;
+use super::geometry::ClusterLayout;
 use super::gesture::{Gesture, Outcome};
 use super::menu::MenuTarget;
-use super::renderer::{Renderer, mouse_place, reach};
+use super::renderer::{Renderer, hit_radius, pointer_position};
 use crate::browser::focus;
 use crate::store::{Store, ViewChange};
 use consistory_kernel::ProcessId;
@@ -24,59 +24,59 @@ pub(crate) struct Pointer {
     /// Hit-tests messages.
     pub(crate) renderer: Renderer,
     /// Hit-tests cards.
-    pub(crate) plan: Rc<Plan>,
+    pub(crate) layout: Rc<ClusterLayout>,
     /// The view's root element.
     pub(crate) root: NodeRef,
     /// The gesture in progress.
     pub(crate) gesture: UseStateHandle<Gesture>,
     /// Whether the partition button is on, so that any drag draws a line.
-    pub(crate) divides: UseStateHandle<bool>,
+    pub(crate) is_drawing: UseStateHandle<bool>,
     /// The pending long-press timer.
-    pub(crate) rest: Rc<RefCell<Option<Timeout>>>,
+    pub(crate) long_press: Rc<RefCell<Option<Timeout>>>,
     /// The target of the context menu.
     pub(crate) menu: UseStateHandle<Option<MenuTarget>>,
 }
 
 /// The duration of a long press, in milliseconds.
-const REST_MS: u32 = 400;
+const LONG_PRESS_MS: u32 = 400;
 
 /// A pointer event handler.
 type OnPointer = Callback<PointerEvent>;
 
 /// Returns the handlers for `pointerdown`, `pointermove`, `pointerup` and `pointercancel`.
 pub(crate) fn callbacks(pointer: &Rc<Pointer>) -> (OnPointer, OnPointer, OnPointer, OnPointer) {
-    let answer = |how: fn(&Pointer, &PointerEvent)| {
+    let handler = |handle: fn(&Pointer, &PointerEvent)| {
         let pointer = pointer.clone();
-        Callback::from(move |event: PointerEvent| how(&pointer, &event))
+        Callback::from(move |event: PointerEvent| handle(&pointer, &event))
     };
     let cancel = |pointer: &Pointer, _: &PointerEvent| pointer.gesture.set(Gesture::None);
-    (answer(Pointer::down), answer(Pointer::hover), answer(Pointer::up), answer(cancel))
+    (handler(Pointer::on_down), handler(Pointer::on_move), handler(Pointer::on_up), handler(cancel))
 }
 
 impl Pointer {
     /// Selects a message, or starts a gesture on a card or on the background.
-    fn down(&self, event: &PointerEvent) {
+    fn on_down(&self, event: &PointerEvent) {
         if !event.is_primary() {
             // A second finger starts a pinch zoom.
             self.gesture.set(Gesture::None);
             return;
         }
-        let divides = *self.divides;
-        if event.button() != 0 || is_on(event, if divides { "button" } else { CONTROLS }) {
+        let is_drawing = *self.is_drawing;
+        if event.button() != 0 || is_on(event, if is_drawing { "button" } else { CONTROLS }) {
             return;
         }
-        let Some(stage) = self.root.cast::<HtmlElement>() else {
+        let Some(view) = self.root.cast::<HtmlElement>() else {
             return;
         };
-        let point = mouse_place(&stage, event);
-        let card = self.plan.card_at(point).filter(|_| !divides);
-        let message = if card.is_none() && !divides { self.renderer.hit(point, reach(event)) } else { None };
-        if event.pointer_type() == "touch" && !divides {
+        let point = pointer_position(&view, event);
+        let card = self.layout.card_at(point).filter(|_| !is_drawing);
+        let message = if card.is_none() && !is_drawing { self.renderer.hit(point, hit_radius(event)) } else { None };
+        if event.pointer_type() == "touch" && !is_drawing {
             let on = card.map(Selection::Process).or(message.map(Selection::Message));
             self.gesture.set(Gesture::Finger { on, start: point, holds: false });
             let gesture = self.gesture.clone();
-            let rested = Timeout::new(REST_MS, move || gesture.set(gesture.rested()));
-            self.rest.replace(Some(rested));
+            let long_pressed = Timeout::new(LONG_PRESS_MS, move || gesture.set(gesture.long_pressed()));
+            self.long_press.replace(Some(long_pressed));
             return;
         }
         if let Some(message) = message {
@@ -88,19 +88,19 @@ impl Pointer {
             None => Gesture::Line { start: point, now: point },
         });
         // Without pointer capture, a drag just ends at the edge of the view.
-        let _ = stage.set_pointer_capture(event.pointer_id());
+        let _ = view.set_pointer_capture(event.pointer_id());
     }
 
     /// Continues the gesture, or updates the hover state if there is none.
-    fn hover(&self, event: &PointerEvent) {
-        let Some(stage) = self.root.cast::<HtmlElement>() else {
+    fn on_move(&self, event: &PointerEvent) {
+        let Some(view) = self.root.cast::<HtmlElement>() else {
             return;
         };
-        let point = mouse_place(&stage, event);
-        let held = *self.gesture;
-        if held == Gesture::None {
-            let card = self.plan.card_at(point);
-            let message = if card.is_none() { self.renderer.hit(point, reach(event)) } else { None };
+        let point = pointer_position(&view, event);
+        let gesture = *self.gesture;
+        if gesture == Gesture::None {
+            let card = self.layout.card_at(point);
+            let message = if card.is_none() { self.renderer.hit(point, hit_radius(event)) } else { None };
             let cursor = if message.is_some() { "pointer" } else { "" };
             // Only a mouse can hover.
             if event.pointer_type() == "mouse" {
@@ -108,55 +108,55 @@ impl Pointer {
                 self.store.update_view(ViewChange::Point(pointed));
             }
             // An empty value removes the property.
-            let _ = stage.style().set_property("cursor", cursor);
+            let _ = view.style().set_property("cursor", cursor);
         } else {
-            self.gesture.set(held.moved(point));
+            self.gesture.set(gesture.moved(point));
         }
     }
 
     /// Ends the gesture and applies its outcome.
-    fn up(&self, event: &PointerEvent) {
-        let held = *self.gesture;
+    fn on_up(&self, event: &PointerEvent) {
+        let gesture = *self.gesture;
         self.gesture.set(Gesture::None);
-        let Some(stage) = self.root.cast::<HtmlElement>() else {
+        let Some(view) = self.root.cast::<HtmlElement>() else {
             return;
         };
         let scene = self.store.read(|session| session.scene());
-        let outcome = held.moved(mouse_place(&stage, event)).outcome(&self.plan, &scene);
+        let outcome = gesture.moved(pointer_position(&view, event)).outcome(&self.layout, &scene);
         let place = Point { x: f64::from(event.client_x()), y: f64::from(event.client_y()) };
         // Drawing mode stays on after a line that was too short.
-        if matches!(outcome, Outcome::Divide(_)) {
-            self.divides.set(false);
+        if matches!(outcome, Outcome::Partition(_)) {
+            self.is_drawing.set(false);
         }
-        self.let_go(outcome, place);
+        self.apply(outcome, place);
     }
 
-    fn let_go(&self, outcome: Outcome, place: Point) {
+    fn apply(&self, outcome: Outcome, place: Point) {
         match outcome {
             Outcome::Nothing => {}
             Outcome::Click(id) => self.click(id),
             Outcome::Select(selection) => self.store.update_view(ViewChange::Select(selection)),
             Outcome::Link(a, b) => self.menu.set(Some(MenuTarget { node: a, other: Some(b), place })),
-            Outcome::Divide(groups) if groups.len() < 2 => self.store.edit(EditCommand::Heal),
-            Outcome::Divide(groups) => self.store.edit(EditCommand::Partition(groups)),
+            Outcome::Partition(groups) if groups.len() < 2 => self.store.edit(EditCommand::Heal),
+            Outcome::Partition(groups) => self.store.edit(EditCommand::Partition(groups)),
         }
     }
 
     fn click(&self, id: ProcessId) {
         self.store.update_view(ViewChange::Select(Some(Selection::Process(id))));
-        let stage = self.root.cast::<Element>();
+        let view = self.root.cast::<Element>();
         let selector = format!("[data-process=\"{}\"]", id.0);
-        focus::set(stage.and_then(|stage| stage.query_selector(&selector).ok().flatten()));
+        focus::set(view.and_then(|view| view.query_selector(&selector).ok().flatten()));
     }
 }
 
 /// Prevents scrolling while a finger holds something. The browser decides whether to scroll at the first move, so the
 /// listeners must exist before the touch starts.
-pub(crate) fn hold_page(stage: &Element, gesture: &UseStateHandle<Gesture>) -> [EventListener; 2] {
+pub(crate) fn prevent_scrolling(view: &Element, gesture: &UseStateHandle<Gesture>) -> [EventListener; 2] {
     // A long press would also open the browser's context menu.
     ["touchmove", "contextmenu"].map(|name| {
         let gesture = gesture.clone();
-        EventListener::new_with_options(stage, name, EventListenerOptions::enable_prevent_default(), move |event| {
+        EventListener::new_with_options(view, name, EventListenerOptions::enable_prevent_default(), move |event| {
             // A handle retains every value that is read through it, so this long-lived one is read through a clone.
             if gesture.clone().holds() {
                 event.prevent_default();

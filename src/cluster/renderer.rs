@@ -1,7 +1,7 @@
 //! The painting state that the cluster view's components share outside Yew: the layout, the painter and the dragged
 //! card.
 
-use super::geometry::Plan;
+use super::geometry::ClusterLayout;
 use super::painter::{Highlights, Painter};
 use super::palette::Palette;
 use crate::store::Store;
@@ -18,7 +18,7 @@ pub(crate) struct Renderer(Rc<RefCell<Inner>>);
 
 #[derive(Default)]
 struct Inner {
-    plan: Option<Rc<Plan>>,
+    layout: Option<Rc<ClusterLayout>>,
     painter: Option<Painter>,
     dragged: Option<(ProcessId, Point)>,
 }
@@ -45,21 +45,21 @@ impl Renderer {
     }
 
     /// Updates the layout and the offset of the dragged card.
-    pub(crate) fn arrange(&self, plan: Rc<Plan>, dragged: Option<(ProcessId, Point)>) {
+    pub(crate) fn set_layout(&self, layout: Rc<ClusterLayout>, dragged: Option<(ProcessId, Point)>) {
         let mut inner = self.0.borrow_mut();
-        inner.plan = Some(plan);
+        inner.layout = Some(layout);
         inner.dragged = dragged;
     }
 
     /// Paints a frame.
     pub(crate) fn paint(&self, store: &Store, time: Time) {
-        let density = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
+        let pixel_ratio = web_sys::window().map_or(1.0, |window| window.device_pixel_ratio());
         let scene = store.read(|session| session.scene());
         let selection = store.read_view(|view| view.selection);
         let cone = store.cached_cone();
         let mut inner = self.0.borrow_mut();
         let inner = &mut *inner;
-        let (Some(painter), Some(plan)) = (&mut inner.painter, &inner.plan) else {
+        let (Some(painter), Some(layout)) = (&mut inner.painter, &inner.layout) else {
             return;
         };
         let highlights = Highlights {
@@ -71,7 +71,7 @@ impl Renderer {
             reduced_motion: store.settings().reduced_motion,
             cone: cone.as_deref(),
         };
-        painter.paint(&scene, plan, time, highlights, density);
+        painter.paint(&scene, layout, time, highlights, pixel_ratio);
     }
 
     /// Returns the message nearest to a point, if it is within `reach`.
@@ -82,24 +82,24 @@ impl Renderer {
     /// Returns the position of a message in the latest frame, and the view's width and height.
     pub(crate) fn place(&self, id: MessageId) -> Option<(Point, f64, f64)> {
         let inner = self.0.borrow();
-        let plan = inner.plan.as_ref()?;
-        Some((inner.painter.as_ref()?.place(id)?, plan.width, plan.height))
+        let layout = inner.layout.as_ref()?;
+        Some((inner.painter.as_ref()?.place(id)?, layout.width, layout.height))
     }
 }
 
 /// Returns the pointer's position in the element's own pixels, even if a host page scales it.
-pub(crate) fn mouse_place(stage: &HtmlElement, event: &MouseEvent) -> Point {
-    let shown = stage.get_bounding_client_rect();
-    let scale = |length: f64, own: i32| if length > 0.0 { f64::from(own) / length } else { 1.0 };
+pub(crate) fn pointer_position(view: &HtmlElement, event: &MouseEvent) -> Point {
+    let bounds = view.get_bounding_client_rect();
+    let scale = |length: f64, layout_length: i32| if length > 0.0 { f64::from(layout_length) / length } else { 1.0 };
     Point {
-        x: (f64::from(event.client_x()) - shown.left()) * scale(shown.width(), stage.offset_width()),
-        y: (f64::from(event.client_y()) - shown.top()) * scale(shown.height(), stage.offset_height()),
+        x: (f64::from(event.client_x()) - bounds.left()) * scale(bounds.width(), view.offset_width()),
+        y: (f64::from(event.client_y()) - bounds.top()) * scale(bounds.height(), view.offset_height()),
     }
 }
 
 /// Returns the hit radius for messages in CSS pixels, which is larger for a finger or pen than for a mouse.
-pub(crate) fn reach(event: &PointerEvent) -> f64 {
-    const ARROW: f64 = 12.0;
+pub(crate) fn hit_radius(event: &PointerEvent) -> f64 {
+    const MOUSE: f64 = 12.0;
     const FINGER: f64 = 24.0;
-    if event.pointer_type() == "mouse" { ARROW } else { FINGER }
+    if event.pointer_type() == "mouse" { MOUSE } else { FINGER }
 }

@@ -1,7 +1,7 @@
 //! Keyboard navigation of the cards with a roving tabindex: arrow keys move between cards, and Enter moves to a card's
 //! buttons.
 
-use super::geometry::Plan;
+use super::geometry::ClusterLayout;
 use crate::browser::focus;
 use crate::store::{Store, ViewChange};
 use consistory_kernel::ProcessId;
@@ -12,14 +12,14 @@ use web_sys::{Element, Event};
 use yew::prelude::*;
 
 /// Returns the key handler for the cards and their buttons.
-pub(crate) fn on_key(store: &Store, plan: &Rc<Plan>, root: &NodeRef) -> Callback<KeyboardEvent> {
-    let (store, plan, root) = (store.clone(), plan.clone(), root.clone());
+pub(crate) fn on_key(store: &Store, layout: &Rc<ClusterLayout>, root: &NodeRef) -> Callback<KeyboardEvent> {
+    let (store, layout, root) = (store.clone(), layout.clone(), root.clone());
     Callback::from(move |event: KeyboardEvent| {
         let Some(card) = card_of(&event) else { return };
         let Some(id) = process_of(&card) else { return };
         let is_on_card = event.target_dyn_into::<Element>().as_ref() == Some(&card);
-        let position = plan.cards.iter().position(|(other, _)| *other == id).unwrap_or(0);
-        let count = plan.cards.len().max(1);
+        let position = layout.cards.iter().position(|(other, _)| *other == id).unwrap_or(0);
+        let count = layout.cards.len().max(1);
         let next = match event.key().as_str() {
             "ArrowRight" | "ArrowDown" => (position + 1) % count,
             "ArrowLeft" | "ArrowUp" => (position + count - 1) % count,
@@ -42,17 +42,17 @@ pub(crate) fn on_key(store: &Store, plan: &Rc<Plan>, root: &NodeRef) -> Callback
             return;
         }
         event.prevent_default();
-        let next = plan.cards.get(next).map(|(id, _)| format!("[data-process=\"{}\"]", id.0));
+        let next = layout.cards.get(next).map(|(id, _)| format!("[data-process=\"{}\"]", id.0));
         let root = root.cast::<Element>();
         focus::set(next.and_then(|selector| root?.query_selector(&selector).ok().flatten()));
     })
 }
 
 /// Returns the focus handler that makes the focused card the tab stop.
-pub(crate) fn on_focus(reachable: UseStateSetter<Option<ProcessId>>) -> Callback<FocusEvent> {
+pub(crate) fn on_focus(tab_stop: UseStateSetter<Option<ProcessId>>) -> Callback<FocusEvent> {
     Callback::from(move |event: FocusEvent| {
         if let Some(id) = card_of(&event).and_then(|card| process_of(&card)) {
-            reachable.set(Some(id));
+            tab_stop.set(Some(id));
         }
     })
 }

@@ -1,9 +1,9 @@
 //! Tests of the cluster view's logic: layout, routes, partition lines and gestures.
 
-use super::geometry::Plan;
+use super::geometry::ClusterLayout;
 use super::gesture::{Gesture, Outcome};
 use super::label::{place, size};
-use super::partition::walls;
+use super::partition::partition_lines;
 use super::variant::Variant;
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
@@ -60,23 +60,23 @@ fn ids(numbers: &[u16]) -> Vec<ProcessId> {
     numbers.iter().copied().map(ProcessId).collect()
 }
 
-fn centre(plan: &Plan, number: u16) -> Point {
-    plan.rect(ProcessId(number)).map_or(Point::default(), |rect| rect.centre)
+fn centre(layout: &ClusterLayout, number: u16) -> Point {
+    layout.rect(ProcessId(number)).map_or(Point::default(), |rect| rect.centre)
 }
 
 #[test]
-fn cards_and_clients_neither_overlap_nor_leave_the_stage() {
+fn cards_and_clients_neither_overlap_nor_leave_the_view() {
     for (width, height) in SIZES {
         for nodes in 1..=9 {
             for (clients, scale) in [(0, 1.0), (1, 1.0), (2, 1.0), (5, 1.0), (2, 1.5), (2, 2.0)] {
-                let plan = Plan::new(&scene(nodes, clients), width, height, scale);
-                let boxes: Vec<Rect> = plan.cards.iter().chain(&plan.clients).map(|(_, rect)| *rect).collect();
+                let layout = ClusterLayout::new(&scene(nodes, clients), width, height, scale);
+                let boxes: Vec<Rect> = layout.cards.iter().chain(&layout.clients).map(|(_, rect)| *rect).collect();
                 for (index, rect) in boxes.iter().enumerate() {
                     let (right, bottom) = (rect.left() + rect.width, rect.top() + rect.height);
                     let is_inside = rect.left() >= 0.0 && rect.top() >= 0.0 && right <= width && bottom <= height;
                     assert!(
                         is_inside,
-                        "{nodes} nodes, {clients} clients on {width} × {height}: {rect:?} leaves the stage"
+                        "{nodes} nodes, {clients} clients on {width} × {height}: {rect:?} leaves the view"
                     );
                     for other in &boxes[index + 1..] {
                         assert!(
@@ -91,52 +91,52 @@ fn cards_and_clients_neither_overlap_nor_leave_the_stage() {
 }
 
 #[test]
-fn a_row_that_is_wider_than_the_stage_goes_on_in_the_next() {
+fn wide_rows_wrap() {
     let scene = Scene { rows: vec![1, 5, 2], ..scene(8, 1) };
-    let plan = Plan::new(&scene, 390.0, 420.0, 1.0);
-    let lines = plan.cards.chunk_by(|(_, one), (_, next)| (one.centre.y - next.centre.y).abs() < 1.0);
+    let layout = ClusterLayout::new(&scene, 390.0, 420.0, 1.0);
+    let lines = layout.cards.chunk_by(|(_, one), (_, next)| (one.centre.y - next.centre.y).abs() < 1.0);
     assert_eq!(lines.map(<[_]>::len).collect::<Vec<_>>(), [1, 3, 2, 2]);
-    assert!(plan.cards.iter().all(|(_, rect)| rect.width >= plan.variant.card_size().0), "roles are legible");
+    assert!(layout.cards.iter().all(|(_, rect)| rect.width >= layout.variant.card_size().0), "roles are legible");
 }
 
 #[test]
-fn neighbours_stay_beside_each_other_on_a_phone() {
+fn linked_rows_do_not_wrap_on_a_phone() {
     let scene = Scene { rows: vec![5; 5], links: vec![(ProcessId(0), ProcessId(1))], ..scene(25, 1) };
-    let plan = Plan::new(&scene, 390.0, 460.0, 1.0);
-    let lines = plan.cards.chunk_by(|(_, one), (_, next)| (one.centre.y - next.centre.y).abs() < 1.0);
+    let layout = ClusterLayout::new(&scene, 390.0, 460.0, 1.0);
+    let lines = layout.cards.chunk_by(|(_, one), (_, next)| (one.centre.y - next.centre.y).abs() < 1.0);
     assert_eq!(lines.map(<[_]>::len).collect::<Vec<_>>(), [5; 5]);
 }
 
 #[test]
-fn cards_say_roles_in_a_grid_where_a_ring_has_no_room_for_them() {
-    let plan = Plan::new(&scene(9, 1), 390.0, 260.0, 1.0);
-    assert!(!plan.is_ring && plan.variant == Variant::Mini);
+fn a_grid_replaces_a_ring_that_is_too_small_for_roles() {
+    let layout = ClusterLayout::new(&scene(9, 1), 390.0, 260.0, 1.0);
+    assert!(!layout.is_ring && layout.variant == Variant::Mini);
 }
 
 #[test]
-fn opposite_ways_keep_apart_and_run_from_edge_to_edge() {
-    let plan = Plan::new(&scene(5, 0), 832.0, 740.0, 1.0);
-    let there = plan.route(ProcessId(2), ProcessId(3)).copied().unwrap_or_default();
-    let back = plan.route(ProcessId(3), ProcessId(2)).copied().unwrap_or_default();
+fn opposite_routes_are_separate_and_end_outside_the_cards() {
+    let layout = ClusterLayout::new(&scene(5, 0), 832.0, 740.0, 1.0);
+    let there = layout.route(ProcessId(2), ProcessId(3)).copied().unwrap_or_default();
+    let back = layout.route(ProcessId(3), ProcessId(2)).copied().unwrap_or_default();
     let (a, b) = (there.at(0.5), back.at(0.5));
     assert!((a.x - b.x).hypot(a.y - b.y) > 10.0);
-    for (_, rect) in &plan.cards {
+    for (_, rect) in &layout.cards {
         assert!(rect.distance(there.at(0.0)) > 5.0 && rect.distance(there.at(1.0)) > 5.0);
     }
 }
 
 #[test]
-fn messages_meet_no_card_on_the_widest_stage() {
+fn routes_avoid_cards_in_the_widest_view() {
     for nodes in 2..=5 {
-        let plan = Plan::new(&scene(nodes, 2), 832.0, 740.0, 1.0);
+        let layout = ClusterLayout::new(&scene(nodes, 2), 832.0, 740.0, 1.0);
         let everyone: Vec<ProcessId> = (0..nodes + 2).map(ProcessId).collect();
         for from in &everyone {
             for to in everyone.iter().filter(|to| *to != from) {
-                let route = plan.route(*from, *to).copied().unwrap_or_default();
+                let route = layout.route(*from, *to).copied().unwrap_or_default();
                 for part in 0..=40_u32 {
                     let place = route.at(f64::from(part) / 40.0);
-                    let is_free = plan.cards.iter().all(|(_, rect)| rect.distance(place) > 0.0);
-                    assert!(is_free, "{nodes} nodes: the way {from} → {to} runs over a card");
+                    let is_free = layout.cards.iter().all(|(_, rect)| rect.distance(place) > 0.0);
+                    assert!(is_free, "{nodes} nodes: the route {from} → {to} crosses a card");
                 }
             }
         }
@@ -144,22 +144,22 @@ fn messages_meet_no_card_on_the_widest_stage() {
 }
 
 #[test]
-fn walls_run_between_the_groups_and_avoid_the_cards() {
-    let plan = Plan::new(&scene(5, 0), 832.0, 740.0, 1.0);
-    let walls = walls(&plan, &[ids(&[0, 4]), ids(&[1, 2, 3])]);
-    assert!(!walls.is_empty());
-    for point in walls.iter().flat_map(|wall| &wall.points) {
-        assert!(plan.cards.iter().all(|(_, rect)| rect.distance(*point) > 10.0));
+fn partition_lines_avoid_the_cards() {
+    let layout = ClusterLayout::new(&scene(5, 0), 832.0, 740.0, 1.0);
+    let lines = partition_lines(&layout, &[ids(&[0, 4]), ids(&[1, 2, 3])]);
+    assert!(!lines.is_empty());
+    for point in lines.iter().flat_map(|line| &line.points) {
+        assert!(layout.cards.iter().all(|(_, rect)| rect.distance(*point) > 10.0));
     }
 }
 
 #[test]
-fn a_line_divides_the_cards_by_its_sides() {
-    let plan = Plan::new(&scene(5, 0), 832.0, 740.0, 1.0);
-    let middle = centre(&plan, 0).x;
+fn a_drawn_line_partitions_the_cards() {
+    let layout = ClusterLayout::new(&scene(5, 0), 832.0, 740.0, 1.0);
+    let middle = centre(&layout, 0).x;
     let (start, now) = (Point { x: middle + 90.0, y: 10.0 }, Point { x: middle + 90.0, y: 700.0 });
-    let outcome = Gesture::Line { start, now }.outcome(&plan, &scene(5, 0));
-    let Outcome::Divide(mut groups) = outcome else {
+    let outcome = Gesture::Line { start, now }.outcome(&layout, &scene(5, 0));
+    let Outcome::Partition(mut groups) = outcome else {
         panic!("a line between cards divides them, not {outcome:?}");
     };
     groups.sort();
@@ -167,55 +167,55 @@ fn a_line_divides_the_cards_by_its_sides() {
 }
 
 #[test]
-fn a_wall_divides_clients_by_where_their_boxes_are() {
+fn a_drawn_line_partitions_clients_by_position() {
     let scene = scene(5, 2);
-    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
-    let middle = f64::midpoint(centre(&plan, 5).x, centre(&plan, 6).x);
+    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let middle = f64::midpoint(centre(&layout, 5).x, centre(&layout, 6).x);
     let (start, now) = (Point { x: middle + 110.0, y: 10.0 }, Point { x: middle, y: 700.0 });
-    let outcome = Gesture::Line { start, now }.outcome(&plan, &scene);
-    assert_eq!(outcome, Outcome::Divide(vec![ids(&[1, 2, 6]), ids(&[0, 3, 4, 5])]));
+    let outcome = Gesture::Line { start, now }.outcome(&layout, &scene);
+    assert_eq!(outcome, Outcome::Partition(vec![ids(&[1, 2, 6]), ids(&[0, 3, 4, 5])]));
 }
 
 #[test]
 fn a_line_between_nodes_and_clients_cuts_the_clients_off() {
     let scene = scene(3, 2);
-    let plan = Plan::new(&scene, 390.0, 562.0, 1.0);
-    let y = f64::midpoint(centre(&plan, 1).y, centre(&plan, 3).y);
-    let outcome = Gesture::Line { start: Point { x: 5.0, y }, now: Point { x: 380.0, y } }.outcome(&plan, &scene);
-    assert_eq!(outcome, Outcome::Divide(vec![ids(&[0, 1, 2]), ids(&[3, 4])]));
+    let layout = ClusterLayout::new(&scene, 390.0, 562.0, 1.0);
+    let y = f64::midpoint(centre(&layout, 1).y, centre(&layout, 3).y);
+    let outcome = Gesture::Line { start: Point { x: 5.0, y }, now: Point { x: 380.0, y } }.outcome(&layout, &scene);
+    assert_eq!(outcome, Outcome::Partition(vec![ids(&[0, 1, 2]), ids(&[3, 4])]));
 }
 
 #[test]
-fn a_wall_runs_between_clients_unless_they_reach_both_sides() {
-    let plan = Plan::new(&scene(5, 2), 390.0, 562.0, 1.0);
-    let (left, right) = (plan.rect(ProcessId(5)).unwrap_or_default(), plan.rect(ProcessId(6)).unwrap_or_default());
+fn a_partition_line_separates_clients_unless_they_reach_both_sides() {
+    let layout = ClusterLayout::new(&scene(5, 2), 390.0, 562.0, 1.0);
+    let (left, right) = (layout.rect(ProcessId(5)).unwrap_or_default(), layout.rect(ProcessId(6)).unwrap_or_default());
     let between = Rect { centre: left.centre.toward(right.centre, 0.5), width: 12.0, height: left.height };
     let crosses = |groups: &[Vec<ProcessId>]| {
-        walls(&plan, groups).iter().flat_map(|wall| &wall.points).any(|point| between.contains(*point))
+        partition_lines(&layout, groups).iter().flat_map(|line| &line.points).any(|point| between.contains(*point))
     };
     assert!(crosses(&[ids(&[0, 1, 2, 6]), ids(&[3, 4, 5])]));
-    assert!(!crosses(&[ids(&[0, 1, 2]), ids(&[3, 4])]), "clients of no group reach everybody");
+    assert!(!crosses(&[ids(&[0, 1, 2]), ids(&[3, 4])]), "clients in no group reach every node");
 }
 
 #[test]
-fn labels_of_walls_lie_on_nobody() {
-    let words =
+fn partition_labels_cover_no_process() {
+    let labels_of =
         |groups: [&str; 2]| vec![format!("partition · {}", groups.join(" | ")), groups.join(" | "), groups.join("\n")];
     let mut placed = 0;
     for (width, height) in SIZES {
         for nodes in 2..=9 {
-            let plan = Plan::new(&scene(nodes, 2), width, height, 1.0);
+            let layout = ClusterLayout::new(&scene(nodes, 2), width, height, 1.0);
             for first in 1..nodes {
                 let (one, other) = ((0..first).chain([nodes]), (first..nodes).chain([nodes + 1]));
                 let groups = [one.map(ProcessId).collect::<Vec<_>>(), other.map(ProcessId).collect()];
-                let walls = walls(&plan, &groups);
-                let wordings = words(["{n1 n2 n3 n4 c1}", "{n5 n6 n7 n8 n9 c2}"]);
-                let Some((wording, centre)) = place(&plan, &walls, &wordings) else { continue };
+                let lines = partition_lines(&layout, &groups);
+                let labels = labels_of(["{n1 n2 n3 n4 c1}", "{n5 n6 n7 n8 n9 c2}"]);
+                let Some((label_index, centre)) = place(&layout, &lines, &labels) else { continue };
                 placed += 1;
-                let (width, height) = size(&wordings[wording], &plan);
+                let (width, height) = size(&labels[label_index], &layout);
                 let label = Rect { centre, width, height };
-                assert!(plan.boxes().all(|(_, rect)| label.gap(*rect) > 0.0), "{label:?} on {plan:?}");
-                assert!(label.top() >= 0.0 && label.left() >= 0.0 && label.left() + width <= plan.width);
+                assert!(layout.boxes().all(|(_, rect)| label.gap(*rect) > 0.0), "{label:?} on {layout:?}");
+                assert!(label.top() >= 0.0 && label.left() >= 0.0 && label.left() + width <= layout.width);
             }
         }
     }
@@ -225,63 +225,63 @@ fn labels_of_walls_lie_on_nobody() {
 #[test]
 fn a_finger_that_moves_at_once_scrolls_the_page() {
     let scene = scene(5, 0);
-    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
-    let at = centre(&plan, 1);
+    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let at = centre(&layout, 1);
     for on in [None, Some(Selection::Process(ProcessId(1)))] {
         let finger = Gesture::Finger { on, start: at, holds: false };
         assert_eq!(finger.moved(Point { x: at.x, y: at.y + 30.0 }), Gesture::None);
-        assert!(!finger.holds() && finger.rested().holds());
+        assert!(!finger.holds() && finger.long_pressed().holds());
         let now = Point { x: at.x + 30.0, ..at };
-        assert!(finger.rested().moved(now).is_drag(), "one that has rested holds what is under it");
+        assert!(finger.long_pressed().moved(now).is_drag(), "a long press starts a drag");
     }
     let finger = Gesture::Finger { on: Some(Selection::Process(ProcessId(1))), start: at, holds: false };
-    assert_eq!(finger.outcome(&plan, &scene), Outcome::Click(ProcessId(1)));
+    assert_eq!(finger.outcome(&layout, &scene), Outcome::Click(ProcessId(1)));
 }
 
 #[test]
-fn the_clients_of_a_group_that_ends_go_along() {
+fn clients_follow_the_last_node_of_their_group() {
     let mut scene = scene(5, 2);
     scene.groups = vec![ids(&[0, 5]), ids(&[1, 2]), ids(&[3, 4, 6])];
-    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
-    let (one, other) = (centre(&plan, 1), centre(&plan, 2));
-    let gesture = Gesture::Card { id: ProcessId(0), start: centre(&plan, 0), now: one.toward(other, 0.5) };
-    assert_eq!(gesture.outcome(&plan, &scene), Outcome::Divide(vec![ids(&[0, 1, 2, 5]), ids(&[3, 4, 6])]));
+    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let (one, other) = (centre(&layout, 1), centre(&layout, 2));
+    let gesture = Gesture::Card { id: ProcessId(0), start: centre(&layout, 0), now: one.toward(other, 0.5) };
+    assert_eq!(gesture.outcome(&layout, &scene), Outcome::Partition(vec![ids(&[0, 1, 2, 5]), ids(&[3, 4, 6])]));
 }
 
 #[test]
-fn a_card_dragged_across_the_wall_changes_sides() {
+fn a_card_dragged_across_the_partition_changes_sides() {
     let mut scene = scene(5, 0);
     scene.groups = vec![ids(&[0, 4]), ids(&[1, 2, 3])];
-    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
-    let (start, below) = (centre(&plan, 4), centre(&plan, 3));
+    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let (start, below) = (centre(&layout, 4), centre(&layout, 3));
     let now = Point { x: below.x - 30.0, y: below.y - 60.0 };
     let gesture = Gesture::Card { id: ProcessId(4), start, now };
-    assert_eq!(gesture.outcome(&plan, &scene), Outcome::Divide(vec![ids(&[0]), ids(&[1, 2, 3, 4])]));
+    assert_eq!(gesture.outcome(&layout, &scene), Outcome::Partition(vec![ids(&[0]), ids(&[1, 2, 3, 4])]));
 }
 
 #[test]
-fn the_last_card_of_a_group_that_leaves_it_heals_the_network() {
+fn emptying_one_of_two_groups_heals_the_network() {
     let mut scene = scene(3, 0);
     scene.groups = vec![ids(&[0]), ids(&[1, 2])];
-    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
-    let between = centre(&plan, 1).toward(centre(&plan, 2), 0.5);
-    let gesture = Gesture::Card { id: ProcessId(0), start: centre(&plan, 0), now: between };
-    assert_eq!(gesture.outcome(&plan, &scene), Outcome::Divide(vec![ids(&[0, 1, 2])]));
+    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let between = centre(&layout, 1).toward(centre(&layout, 2), 0.5);
+    let gesture = Gesture::Card { id: ProcessId(0), start: centre(&layout, 0), now: between };
+    assert_eq!(gesture.outcome(&layout, &scene), Outcome::Partition(vec![ids(&[0, 1, 2])]));
 }
 
 #[test]
-fn a_card_dropped_on_another_asks_about_their_link() {
+fn dropping_a_card_on_another_opens_their_link() {
     let scene = scene(5, 0);
-    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
-    let gesture = Gesture::Card { id: ProcessId(0), start: centre(&plan, 0), now: centre(&plan, 2) };
-    assert_eq!(gesture.outcome(&plan, &scene), Outcome::Link(ProcessId(0), ProcessId(2)));
+    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let gesture = Gesture::Card { id: ProcessId(0), start: centre(&layout, 0), now: centre(&layout, 2) };
+    assert_eq!(gesture.outcome(&layout, &scene), Outcome::Link(ProcessId(0), ProcessId(2)));
 }
 
 #[test]
 fn a_pointer_that_does_not_move_clicks() {
     let scene = scene(5, 0);
-    let plan = Plan::new(&scene, 832.0, 740.0, 1.0);
-    let at = centre(&plan, 1);
+    let layout = ClusterLayout::new(&scene, 832.0, 740.0, 1.0);
+    let at = centre(&layout, 1);
     let gesture = Gesture::Card { id: ProcessId(1), start: at, now: Point { x: at.x + 3.0, ..at } };
-    assert_eq!(gesture.outcome(&plan, &scene), Outcome::Click(ProcessId(1)));
+    assert_eq!(gesture.outcome(&layout, &scene), Outcome::Click(ProcessId(1)));
 }

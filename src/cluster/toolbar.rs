@@ -12,7 +12,7 @@ use yew::prelude::*;
 /// The time that the "delay" button adds to a message's flight.
 const DELAY: Time = 10 * MS;
 /// The toolbar's distance from the message and from the edge of the view, in CSS pixels.
-const AWAY: f64 = 20.0;
+const OFFSET: f64 = 20.0;
 const EDGE: f64 = 6.0;
 
 /// Returns the edits that apply to a message in flight, with the keys of their labels.
@@ -84,8 +84,8 @@ fn place(element: &HtmlElement, renderer: &Renderer, id: MessageId) {
     let Some((point, width, height)) = renderer.place(id) else { return };
     let (own_width, own_height) = (f64::from(element.offset_width()), f64::from(element.offset_height()));
     let left = (point.x - own_width / 2.0).min(width - own_width - EDGE).max(EDGE);
-    let below = point.y + AWAY;
-    let top = if below + own_height + EDGE > height { point.y - AWAY - own_height } else { below };
+    let below = point.y + OFFSET;
+    let top = if below + own_height + EDGE > height { point.y - OFFSET - own_height } else { below };
     // These values are always valid.
     let _ = element.style().set_property("transform", &format!("translate({left:.1}px,{top:.1}px)"));
     let _ = element.style().set_property("visibility", "visible");

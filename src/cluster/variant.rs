@@ -48,7 +48,7 @@ impl Variant {
         match self {
             Self::Full | Self::Medium => (190.0, 68.0),
             Self::Compact | Self::Mini => (168.0, 52.0),
-            Self::Tiny => CLIENT_LEAST,
+            Self::Tiny => CLIENT_SIZE_MIN,
         }
     }
 
@@ -74,13 +74,13 @@ impl Variant {
     }
 
     /// Returns the dimensions of the log's cells.
-    pub(crate) fn cells(self) -> Cells {
-        let usual = Cells { room: 184, least: 20, letter: 8, around: 8, gap: 3 };
+    pub(crate) fn cells(self) -> CellMetrics {
+        let usual = CellMetrics { row: 184, cell_min: 20, character: 8, padding: 8, gap: 3 };
         match self {
             Self::Full => usual,
-            Self::Medium => Cells { room: 148, ..usual },
-            Self::Compact => Cells { room: 96, least: 16, ..usual },
-            Self::Mini | Self::Tiny => Cells { room: 76, least: 9, letter: 7, around: 2, gap: 1 },
+            Self::Medium => CellMetrics { row: 148, ..usual },
+            Self::Compact => CellMetrics { row: 96, cell_min: 16, ..usual },
+            Self::Mini | Self::Tiny => CellMetrics { row: 76, cell_min: 9, character: 7, padding: 2, gap: 1 },
         }
     }
 
@@ -95,18 +95,18 @@ impl Variant {
 }
 
 /// The widths in a row of log cells, in unscaled CSS pixels.
-pub(crate) struct Cells {
+pub(crate) struct CellMetrics {
     /// The width of the row.
-    pub(crate) room: u32,
+    pub(crate) row: u32,
     /// The minimum width of a cell.
-    pub(crate) least: u32,
+    pub(crate) cell_min: u32,
     /// The width of a character.
-    pub(crate) letter: u32,
+    pub(crate) character: u32,
     /// The horizontal padding of a cell.
-    pub(crate) around: u32,
+    pub(crate) padding: u32,
     /// The gap between two cells.
     pub(crate) gap: u32,
 }
 
 /// The minimum size of a client, used when there are many.
-pub(crate) const CLIENT_LEAST: (f64, f64) = (96.0, 34.0);
+pub(crate) const CLIENT_SIZE_MIN: (f64, f64) = (96.0, 34.0);

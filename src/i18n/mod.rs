@@ -12,7 +12,7 @@ thread_local! {
     static CHINESE: Cell<Option<Tables>> = const { Cell::new(None) };
     /// A direct-mapped cache of templates, indexed by the key's address. The same few hundred keys are looked up
     /// constantly.
-    static FOUND: RefCell<[Option<CacheEntry>; 256]> = const { RefCell::new([None; 256]) };
+    static CACHE: RefCell<[Option<CacheEntry>; 256]> = const { RefCell::new([None; 256]) };
 }
 
 /// A key with its template in a language.
@@ -24,8 +24,8 @@ pub(crate) type Names = [(ProcessId, String)];
 /// Formats a text of the page or of the simulator. Falls back to English until the language has been loaded.
 pub(crate) fn text(language: Language, names: &Names, text: &Text) -> String {
     let Some(template) = template(language, text.key) else { return text.key.to_owned() };
-    words::fill(template, |hole| {
-        let arg = text.args.iter().find(|(name, _)| *name == hole).map(|(_, arg)| arg)?;
+    words::fill(template, |placeholder| {
+        let arg = text.args.iter().find(|(name, _)| *name == placeholder).map(|(_, arg)| arg)?;
         Some(argument(language, names, arg))
     })
 }
@@ -38,34 +38,34 @@ pub(crate) fn word(language: Language, key: &'static str) -> String {
 /// Formats a virtual time or duration, for example "734.2 ms".
 pub(crate) fn milliseconds(language: Language, time: Time) -> String {
     let tenths = time.saturating_add(50) / 100;
-    let figure = format!("{}.{}", grouped(tenths / 10), tenths % 10);
-    text(language, &[], &Text::key("app.milliseconds").with("figure", Arg::Plain(figure)))
+    let digits = format!("{}.{}", group_thousands(tenths / 10), tenths % 10);
+    text(language, &[], &Text::key("app.milliseconds").with("figure", Arg::Plain(digits)))
 }
 
 /// Formats an integer with thousands separators, which are the same in both languages.
 pub(crate) fn number(value: i64) -> String {
     let sign = if value < 0 { "-" } else { "" };
-    format!("{sign}{}", grouped(value.unsigned_abs()))
+    format!("{sign}{}", group_thousands(value.unsigned_abs()))
 }
 
 /// Inserts thousands separators. `Intl` is avoided because its first use blocks a phone for 100 ms during startup.
-fn grouped(value: u64) -> String {
-    if value < 1_000 { value.to_string() } else { format!("{},{:03}", grouped(value / 1_000), value % 1_000) }
+fn group_thousands(value: u64) -> String {
+    if value < 1_000 { value.to_string() } else { format!("{},{:03}", group_thousands(value / 1_000), value % 1_000) }
 }
 
 /// Converts a count to a text argument.
-pub(crate) fn count(of: usize) -> Arg {
-    Arg::Number(i64::try_from(of).unwrap_or(i64::MAX))
+pub(crate) fn count(value: usize) -> Arg {
+    Arg::Number(i64::try_from(value).unwrap_or(i64::MAX))
 }
 
 /// Returns the name of a node that has no card, as in a large cluster.
-pub(crate) fn in_crowd(id: ProcessId) -> String {
+pub(crate) fn default_node_name(id: ProcessId) -> String {
     format!("n{}", u32::from(id.0) + 1)
 }
 
 fn name_of(names: &Names, id: ProcessId) -> String {
     let found = names.iter().find(|(other, _)| *other == id);
-    found.map_or_else(|| in_crowd(id), |(_, name)| name.clone())
+    found.map_or_else(|| default_node_name(id), |(_, name)| name.clone())
 }
 
 const WORDS: consistory_words::Words = include!(concat!(env!("OUT_DIR"), "/words.rs"));
@@ -106,7 +106,7 @@ pub(crate) fn chinese() -> Tables {
 pub(crate) fn register_chinese(tables: Tables) {
     CHINESE.with(|known| known.set(Some(tables)));
     // The cache may hold English fallbacks.
-    FOUND.with(|found| found.replace([None; 256]));
+    CACHE.with(|found| found.replace([None; 256]));
 }
 
 /// Returns whether the strings of a language have been loaded.
@@ -116,14 +116,15 @@ pub(crate) fn is_loaded(language: Language) -> bool {
 
 fn template(language: Language, key: &'static str) -> Option<&'static str> {
     let address = key.as_ptr().addr();
-    let place = (address ^ (address >> 8)) % 256;
-    let found = FOUND.with_borrow(|found| found[place]);
-    let is_it = |(of, known, _): &CacheEntry| *of == language && std::ptr::eq(*known, key);
-    if let Some((_, _, template)) = found.filter(is_it) {
+    let slot = (address ^ (address >> 8)) % 256;
+    let found = CACHE.with_borrow(|found| found[slot]);
+    let is_hit =
+        |(cached_language, cached_key, _): &CacheEntry| *cached_language == language && std::ptr::eq(*cached_key, key);
+    if let Some((_, _, template)) = found.filter(is_hit) {
         return Some(template);
     }
     let template = look_up(language, key)?;
-    FOUND.with_borrow_mut(|found| found[place] = Some((language, key, template)));
+    CACHE.with_borrow_mut(|found| found[slot] = Some((language, key, template)));
     Some(template)
 }
 
@@ -148,7 +149,7 @@ fn argument(language: Language, names: &Names, arg: &Arg) -> String {
 
 /// Estimates the width of a text in Latin characters. A non-ASCII character counts as two.
 pub(crate) fn letters(text: &str) -> u32 {
-    text.chars().map(|letter| if letter.is_ascii() { 1 } else { 2 }).sum()
+    text.chars().map(|character| if character.is_ascii() { 1 } else { 2 }).sum()
 }
 
 #[cfg(test)]

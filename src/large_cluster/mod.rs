@@ -1,14 +1,14 @@
 //! The view of a large cluster: thousands of nodes as symbols, the count of each state, and the path by which a message
 //! reached the selected node.
 
-mod lattice;
+mod grid;
 mod layers;
 mod paint;
 mod sidebar;
 
 use crate::browser::media::on_colour_scheme_change;
-use crate::cluster::mouse_place;
 use crate::cluster::palette::Palette;
+use crate::cluster::pointer_position;
 use crate::store::view::{SPEED_DEFAULT, SPEED_LONG};
 use crate::store::{Store, ViewChange};
 use crate::ui::elements::{aria_bool, button};
@@ -18,7 +18,7 @@ use consistory_scene::layout::Point;
 use consistory_scene::{Arg, Crowd, Text};
 use consistory_session::compare::Instant;
 use consistory_session::{Selection, Topics};
-use lattice::{Lattice, Lens};
+use grid::{Grid, Region};
 use paint::Painter;
 use sidebar::{aspects, clients, find, legend};
 use std::cell::{Cell, RefCell};
@@ -27,25 +27,25 @@ use web_sys::{HtmlCanvasElement, HtmlElement, WheelEvent};
 use yew::prelude::*;
 
 /// The zoom factor of one wheel step or key press.
-const NEARER: f64 = 1.5;
+const ZOOM_STEP: f64 = 1.5;
 /// The zoom factor of the zoom button.
-const MUCH_NEARER: f64 = 4.0;
+const BUTTON_ZOOM_STEP: f64 = 4.0;
 /// The distance after which a press becomes a drag, in CSS pixels.
-const DRAGS: f64 = 5.0;
+const DRAG_THRESHOLD: f64 = 5.0;
 /// The side length at which the overview is painted, in pixels. It is displayed smaller.
-const OVERVIEW: f64 = 320.0;
+const OVERVIEW_SIZE: f64 = 320.0;
 /// The maximum number of hops that are drawn of a path.
-const STATIONS: usize = 40;
+const HOPS_MAX: usize = 40;
 
 /// Zooms, pans and selects in the grid.
 struct Viewport {
     square: NodeRef,
     /// The visible part of the grid; `None` shows all of it.
-    lens: UseStateHandle<Option<Lens>>,
+    region: UseStateHandle<Option<Region>>,
     /// The geometry of the latest render, for event handlers and frames.
-    lattice: Rc<Cell<Option<Lattice>>>,
+    grid: Rc<Cell<Option<Grid>>>,
     /// The pointers that are down.
-    fingers: Rc<RefCell<Vec<ActivePointer>>>,
+    pointers: Rc<RefCell<Vec<ActivePointer>>>,
 }
 
 /// What the symbols show: the nodes' states, or an aspect that the user has chosen.
@@ -65,17 +65,17 @@ struct CachedAspect {
 
 impl Colouring {
     /// Calls `read` with the cluster in the current colouring.
-    fn with<T>(&self, store: &Store, then: impl FnOnce(&Crowd) -> T) -> Option<T> {
+    fn with<T>(&self, store: &Store, read: impl FnOnce(&Crowd) -> T) -> Option<T> {
         let Some(aspect) = self.aspect.checked_sub(1) else {
             let scene = store.read(|session| session.scene());
-            return scene.crowd.as_ref().map(then);
+            return scene.crowd.as_ref().map(read);
         };
         let key = (store.run_id(), store.read(|session| session.here()), aspect);
         let mut cache = self.cache.borrow_mut();
         cache.take_if(|cached| cached.key != key);
         let cached =
             cache.get_or_insert_with(|| CachedAspect { key, crowd: store.read(|session| session.crowd_by(aspect)) });
-        cached.crowd.as_ref().map(then)
+        cached.crowd.as_ref().map(read)
     }
 }
 
@@ -91,86 +91,86 @@ impl Viewport {
     fn on_pointer(&self, store: &Store) -> [Callback<PointerEvent>; 4] {
         let place = {
             let square = self.square.clone();
-            move |event: &PointerEvent| square.cast::<HtmlElement>().map(|square| mouse_place(&square, event))
+            move |event: &PointerEvent| square.cast::<HtmlElement>().map(|square| pointer_position(&square, event))
         };
         let down = {
-            let (fingers, place) = (self.fingers.clone(), place.clone());
+            let (pointers, place) = (self.pointers.clone(), place.clone());
             Callback::from(move |event: PointerEvent| {
                 if let Some(at) = place(&event) {
                     let pointer = event.pointer_id();
-                    fingers.borrow_mut().push(ActivePointer { pointer, start: at, last: at });
+                    pointers.borrow_mut().push(ActivePointer { pointer, start: at, last: at });
                 }
             })
         };
         let moves = {
-            let (fingers, place) = (self.fingers.clone(), place.clone());
-            let (lattice, lens) = (self.lattice.clone(), self.lens.clone());
+            let (pointers, place) = (self.pointers.clone(), place.clone());
+            let (grid, region) = (self.grid.clone(), self.region.clone());
             Callback::from(move |event: PointerEvent| {
-                let (Some(now), Some(lattice)) = (place(&event), lattice.get()) else { return };
-                let mut fingers = fingers.borrow_mut();
-                let Some(moved) = fingers.iter().position(|finger| finger.pointer == event.pointer_id()) else {
+                let (Some(now), Some(grid)) = (place(&event), grid.get()) else { return };
+                let mut pointers = pointers.borrow_mut();
+                let Some(moved) = pointers.iter().position(|active| active.pointer == event.pointer_id()) else {
                     return;
                 };
-                let (start, last) = (fingers[moved].start, fingers[moved].last);
-                let other = fingers.iter().find(|finger| finger.pointer != event.pointer_id()).map(|other| other.last);
+                let (start, last) = (pointers[moved].start, pointers[moved].last);
+                let other = pointers.iter().find(|active| active.pointer != event.pointer_id()).map(|other| other.last);
                 if let Some(other) = other {
                     let apart = |at: Point| (at.x - other.x).hypot(at.y - other.y).max(1.0);
-                    lens.set(lattice.zoomed(apart(now) / apart(last), other.toward(now, 0.5)));
-                } else if away(start, now) >= DRAGS && !lattice.is_whole() {
-                    lens.set(lattice.moved(Point { x: now.x - last.x, y: now.y - last.y }));
+                    region.set(grid.zoomed(apart(now) / apart(last), other.toward(now, 0.5)));
+                } else if distance(start, now) >= DRAG_THRESHOLD && !grid.shows_all() {
+                    region.set(grid.panned(Point { x: now.x - last.x, y: now.y - last.y }));
                 }
-                fingers[moved].last = now;
+                pointers[moved].last = now;
             })
         };
         let up = {
-            let (fingers, lattice) = (self.fingers.clone(), self.lattice.clone());
+            let (pointers, grid) = (self.pointers.clone(), self.grid.clone());
             store.callback(move |store, event: PointerEvent| {
-                let held = std::mem::take(&mut *fingers.borrow_mut());
-                if let ([finger], Some(now), Some(lattice)) = (&held[..], place(&event), lattice.get())
-                    && away(finger.start, now) < DRAGS
+                let held = std::mem::take(&mut *pointers.borrow_mut());
+                if let ([active], Some(now), Some(grid)) = (&held[..], place(&event), grid.get())
+                    && distance(active.start, now) < DRAG_THRESHOLD
                 {
-                    select(store, lattice.node_at(finger.start));
+                    select(store, grid.node_at(active.start));
                 }
             })
         };
         let cancel = {
-            let fingers = self.fingers.clone();
-            Callback::from(move |_| fingers.borrow_mut().clear())
+            let pointers = self.pointers.clone();
+            Callback::from(move |_| pointers.borrow_mut().clear())
         };
         [down, moves, up, cancel]
     }
 
     fn on_wheel(&self) -> Callback<WheelEvent> {
-        let (lattice, lens, square) = (self.lattice.clone(), self.lens.clone(), self.square.clone());
+        let (grid, region, square) = (self.grid.clone(), self.region.clone(), self.square.clone());
         Callback::from(move |event: WheelEvent| {
-            let (Some(of), Some(square)) = (lattice.get(), square.cast::<HtmlElement>()) else { return };
+            let (Some(current), Some(square)) = (grid.get(), square.cast::<HtmlElement>()) else { return };
             event.prevent_default();
-            let at = mouse_place(&square, &event);
-            let factor = if event.delta_y() < 0.0 { NEARER } else { 1.0 / NEARER };
-            lens.set(of.zoomed(factor, at));
+            let at = pointer_position(&square, &event);
+            let factor = if event.delta_y() < 0.0 { ZOOM_STEP } else { 1.0 / ZOOM_STEP };
+            region.set(current.zoomed(factor, at));
         })
     }
 
-    fn come_nearer(&self, store: &Store) -> Callback<MouseEvent> {
-        let (lattice, lens) = (self.lattice.clone(), self.lens.clone());
+    fn zoom_in(&self, store: &Store) -> Callback<MouseEvent> {
+        let (grid, region) = (self.grid.clone(), self.region.clone());
         store.callback(move |store, _| {
-            if let Some(of) = lattice.get() {
-                lens.set(of.zoomed_to(MUCH_NEARER, selected(store)));
+            if let Some(current) = grid.get() {
+                region.set(current.zoomed_at_node(BUTTON_ZOOM_STEP, selected(store)));
             }
         })
     }
 
     fn show_all(&self) -> Callback<MouseEvent> {
-        let lens = self.lens.clone();
-        Callback::from(move |_| lens.set(None))
+        let region = self.region.clone();
+        Callback::from(move |_| region.set(None))
     }
 
     /// Returns the key handler: arrow keys move the selection, and plus and minus zoom.
     fn on_key(&self, store: &Store, nodes: usize) -> Callback<KeyboardEvent> {
-        let (lattice, lens) = (self.lattice.clone(), self.lens.clone());
+        let (grid, region) = (self.grid.clone(), self.region.clone());
         store.callback(move |store, event: KeyboardEvent| {
-            let Some(of) = lattice.get() else { return };
-            let row = i32::try_from(of.row()).unwrap_or(1);
+            let Some(current) = grid.get() else { return };
+            let row = i32::try_from(current.nodes_per_row()).unwrap_or(1);
             let last = i32::try_from(nodes).unwrap_or(1) - 1;
             let now = selected(store).map(|id| i32::from(id.0));
             let next = match event.key().as_str() {
@@ -181,7 +181,9 @@ impl Viewport {
                 "Home" => 0,
                 "End" => last,
                 key @ ("+" | "=" | "-") => {
-                    lens.set(of.zoomed_to(if key == "-" { 1.0 / NEARER } else { NEARER }, selected(store)));
+                    region.set(
+                        current.zoomed_at_node(if key == "-" { 1.0 / ZOOM_STEP } else { ZOOM_STEP }, selected(store)),
+                    );
                     event.prevent_default();
                     return;
                 }
@@ -199,23 +201,23 @@ impl Viewport {
 #[component]
 pub(crate) fn LargeClusterView() -> Html {
     let store = &use_store(Watch::topics(Topics::SCENE).and_view());
-    let room = use_node_ref();
-    let size = use_size(&room);
+    let container = use_node_ref();
+    let size = use_size(&container);
     let scale = use_font_scale(size);
     let flows = use_state_eq(|| false);
-    let shown = Colouring { aspect: use_state_eq(|| 0), cache: use_mut_ref(|| None) };
+    let colouring = Colouring { aspect: use_state_eq(|| 0), cache: use_mut_ref(|| None) };
     let viewport = Viewport {
         square: use_node_ref(),
-        lens: use_state_eq(|| None),
-        lattice: use_ref(Cell::default),
-        fingers: use_mut_ref(Vec::new),
+        region: use_state_eq(|| None),
+        grid: use_ref(Cell::default),
+        pointers: use_mut_ref(Vec::new),
     };
 
     // Another run starts zoomed out, and at a speed that suits its length.
     use_effect_with(store.run_id(), {
-        let (store, lens, aspect) = (store.clone(), viewport.lens.setter(), shown.aspect.setter());
+        let (store, region, aspect) = (store.clone(), viewport.region.setter(), colouring.aspect.setter());
         move |_| {
-            lens.set(None);
+            region.set(None);
             aspect.set(0);
             if store.read_view(|view| view.speed == SPEED_DEFAULT) {
                 store.update_view(ViewChange::Speed(SPEED_LONG));
@@ -224,40 +226,40 @@ pub(crate) fn LargeClusterView() -> Html {
     });
     // Pan to a newly selected node.
     use_effect_with(selected(store), {
-        let (lens, lattice) = (viewport.lens.clone(), viewport.lattice.clone());
+        let (region, grid) = (viewport.region.clone(), viewport.grid.clone());
         move |selected| {
-            if lens.is_some()
-                && let (Some(id), Some(lattice)) = (*selected, lattice.get())
-                && id.index() < lattice.nodes()
+            if region.is_some()
+                && let (Some(id), Some(grid)) = (*selected, grid.get())
+                && id.index() < grid.nodes()
             {
-                lens.set(lattice.showing(id));
+                region.set(grid.revealing(id));
             }
         }
     });
-    let [signs, overview] = use_painting(store, &shown, &viewport.lattice);
+    let [symbols, overview] = use_painting(store, &colouring, &viewport.grid);
 
     let scene = store.read(|session| session.scene());
     let Some(crowd) = &scene.crowd else { return Html::default() };
-    let room_length = f64::from(size.0.min(size.1));
-    let lattice = (room_length > 0.0).then(|| Lattice::new(crowd.nodes.len(), room_length, *viewport.lens));
-    viewport.lattice.set(lattice);
+    let side_length = f64::from(size.0.min(size.1));
+    let grid = (side_length > 0.0).then(|| Grid::new(crowd.nodes.len(), side_length, *viewport.region));
+    viewport.grid.set(grid);
     let [down, moves, up, cancel] = viewport.on_pointer(store);
-    let length = lattice.map_or(0.0, |lattice| lattice.length);
+    let length = grid.map_or(0.0, |grid| grid.length);
     let side = format!("width:{length:.1}px;height:{length:.1}px");
     let now = selected(store);
     let count = i64::try_from(crowd.nodes.len()).unwrap_or(i64::MAX);
-    let is_near = lattice.is_some_and(|lattice| !lattice.is_whole());
+    let is_zoomed = grid.is_some_and(|grid| !grid.shows_all());
 
-    let cards = lattice.and_then(|lattice| layers::cards(store, &lattice, scale));
+    let cards = grid.and_then(|grid| layers::cards(store, &grid, scale));
     let has_cards = cards.is_some();
     let shows_flows = *flows;
     let switch = Callback::from(move |_| flows.set(!shows_flows));
     html! {
         <div class="crowd">
-            <div class="crowd-room" ref={&room}>
+            <div class="crowd-room" ref={&container}>
                 <div
                     ref={&viewport.square}
-                    class={classes!("crowd-square", is_near.then_some("crowd-near"))}
+                    class={classes!("crowd-square", is_zoomed.then_some("crowd-near"))}
                     ~style={side}
                     role="slider"
                     tabindex="0"
@@ -265,7 +267,7 @@ pub(crate) fn LargeClusterView() -> Html {
                     aria-valuemin="1"
                     aria-valuemax={count.to_string()}
                     aria-valuenow={now.map_or(1, |id| u32::from(id.0) + 1).to_string()}
-                    aria-valuetext={shown.with(store, |crowd| describe(store, crowd, now))}
+                    aria-valuetext={colouring.with(store, |crowd| describe(store, crowd, now))}
                     onpointerdown={down}
                     onpointermove={moves}
                     onpointerup={up}
@@ -273,31 +275,31 @@ pub(crate) fn LargeClusterView() -> Html {
                     onwheel={viewport.on_wheel()}
                     onkeydown={viewport.on_key(store, crowd.nodes.len())}
                 >
-                    <canvas ref={signs} class="crowd-canvas" hidden={has_cards} aria-hidden="true"></canvas>
-                    if let Some(lattice) = &lattice {
+                    <canvas ref={symbols} class="crowd-canvas" hidden={has_cards} aria-hidden="true"></canvas>
+                    if let Some(grid) = &grid {
                         <svg class="crowd-marks" aria-hidden="true" focusable="false">
                             if shows_flows {
-                                { layers::flows(&scene.traffic, lattice) }
+                                { layers::flows(&scene.traffic, grid) }
                             }
                             if !has_cards {
-                                { marks(store, lattice) }
+                                { marks(store, grid) }
                             }
                         </svg>
                     }
                     <div class="crowd-cards" aria-hidden="true">{ cards.unwrap_or_default() }</div>
-                    <div class="crowd-overview" hidden={!is_near} aria-hidden="true">
+                    <div class="crowd-overview" hidden={!is_zoomed} aria-hidden="true">
                         <canvas ref={overview} class="crowd-canvas"></canvas>
-                        <span ~style={lattice.as_ref().map(layers::frame).unwrap_or_default()}></span>
+                        <span ~style={grid.as_ref().map(layers::frame).unwrap_or_default()}></span>
                     </div>
                 </div>
             </div>
             <div class="crowd-side">
-                { aspects(store, &shown.aspect) }
-                { shown.with(store, |crowd| legend(store, crowd)).unwrap_or_default() }
+                { aspects(store, &colouring.aspect) }
+                { colouring.with(store, |crowd| legend(store, crowd)).unwrap_or_default() }
                 { find(store, crowd.nodes.len()) }
                 <div class="crowd-zoom">
-                    { button(store, "button button-small", "crowd.nearer", viewport.come_nearer(store)) }
-                    if is_near {
+                    { button(store, "button button-small", "crowd.nearer", viewport.zoom_in(store)) }
+                    if is_zoomed {
                         { button(store, "button button-small", "crowd.all", viewport.show_all()) }
                     }
                     <button type="button" class="button button-small" aria-pressed={aria_bool(shows_flows)} onclick={switch}>
@@ -305,7 +307,7 @@ pub(crate) fn LargeClusterView() -> Html {
                     </button>
                 </div>
                 if shows_flows {
-                    <p class="note">{ store.text(&layers::flows_say(&scene.traffic)) }</p>
+                    <p class="note">{ store.text(&layers::flows_caption(&scene.traffic)) }</p>
                 }
                 { clients(store, &scene) }
             </div>
@@ -315,10 +317,10 @@ pub(crate) fn LargeClusterView() -> Html {
 
 /// Paints the grid and its overview in every animation frame. Returns the refs for their canvases.
 #[hook]
-fn use_painting(store: &Store, shown: &Colouring, lattice: &Rc<Cell<Option<Lattice>>>) -> [NodeRef; 2] {
+fn use_painting(store: &Store, colouring: &Colouring, grid: &Rc<Cell<Option<Grid>>>) -> [NodeRef; 2] {
     let canvases = use_ref(<[CanvasLayer; 2]>::default);
     use_effect_with(store.clone(), {
-        let (canvases, shown, lattice) = (canvases.clone(), shown.clone(), lattice.clone());
+        let (canvases, colouring, grid) = (canvases.clone(), colouring.clone(), grid.clone());
         move |store| {
             let media = on_colour_scheme_change({
                 let (store, canvases) = (store.clone(), canvases.clone());
@@ -329,11 +331,11 @@ fn use_painting(store: &Store, shown: &Colouring, lattice: &Rc<Cell<Option<Latti
             });
             let painted = store.clone();
             let frames = store.clock().subscribe_frames(move |_| {
-                let (Some(lattice), [signs, overview]) = (lattice.get(), &*canvases) else { return };
-                shown.with(&painted, |crowd| {
-                    signs.paint(crowd, &lattice);
-                    if !lattice.is_whole() {
-                        overview.paint(crowd, &Lattice::new(crowd.nodes.len(), OVERVIEW, None));
+                let (Some(grid), [symbols, overview]) = (grid.get(), &*canvases) else { return };
+                colouring.with(&painted, |crowd| {
+                    symbols.paint(crowd, &grid);
+                    if !grid.shows_all() {
+                        overview.paint(crowd, &Grid::new(crowd.nodes.len(), OVERVIEW_SIZE, None));
                     }
                 });
             });
@@ -377,14 +379,14 @@ impl CanvasLayer {
         }
     }
 
-    fn paint(&self, crowd: &Crowd, lattice: &Lattice) {
+    fn paint(&self, crowd: &Crowd, grid: &Grid) {
         if let Some(painter) = self.painter.borrow_mut().as_mut() {
-            painter.paint(crowd, lattice, web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()));
+            painter.paint(crowd, grid, web_sys::window().map_or(1.0, |window| window.device_pixel_ratio()));
         }
     }
 }
 
-fn away(one: Point, other: Point) -> f64 {
+fn distance(one: Point, other: Point) -> f64 {
     (one.x - other.x).hypot(one.y - other.y)
 }
 
@@ -402,8 +404,8 @@ fn select(store: &Store, id: Option<ProcessId>) {
 /// Describes the selected node for screen readers.
 fn describe(store: &Store, crowd: &Crowd, id: Option<ProcessId>) -> String {
     let look = |id: ProcessId| crowd.looks.get(usize::from(*crowd.nodes.get(id.index())?));
-    let said = id.and_then(|id| Some((id, look(id)?)));
-    said.map_or_else(
+    let found = id.and_then(|id| Some((id, look(id)?)));
+    found.map_or_else(
         || store.word("crowd.nobody"),
         |(id, look)| {
             let text = Text::key("crowd.node").with("node", Arg::Process(id));
@@ -412,18 +414,18 @@ fn describe(store: &Store, crowd: &Crowd, id: Option<ProcessId>) -> String {
     )
 }
 
-fn station_mark(id: ProcessId, Point { x, y }: Point) -> Html {
+fn hop_marker(id: ProcessId, Point { x, y }: Point) -> Html {
     html! { <circle key={id.0} class="crowd-station" cx={format!("{x:.1}")} cy={format!("{y:.1}")} r="3.5" /> }
 }
 
 /// Renders a ring around the selected node, and the path by which a message reached it.
-fn marks(store: &Store, lattice: &Lattice) -> Html {
+fn marks(store: &Store, grid: &Grid) -> Html {
     let Some(id) = selected(store) else { return Html::default() };
-    let half = lattice.cell() / 2.0;
-    let middle = |id| lattice.middle_of(id);
-    let thread = store.read(|session| session.thread(id));
-    let thread = &thread[thread.len().saturating_sub(STATIONS)..];
-    let points: Vec<String> = thread
+    let half = grid.cell() / 2.0;
+    let middle = |id| grid.centre_of(id);
+    let path = store.read(|session| session.thread(id));
+    let path = &path[path.len().saturating_sub(HOPS_MAX)..];
+    let points: Vec<String> = path
         .iter()
         .map(|(id, _)| {
             let Point { x, y } = middle(*id);
@@ -437,8 +439,8 @@ fn marks(store: &Store, lattice: &Lattice) -> Html {
             if points.len() > 1 {
                 <polyline class="crowd-thread" points={points.join(" ")} />
             }
-            for (station, _) in thread {
-                { station_mark(*station, middle(*station)) }
+            for (hop, _) in path {
+                { hop_marker(*hop, middle(*hop)) }
             }
             <circle class="crowd-selected" cx={format!("{x:.1}")} cy={format!("{y:.1}")} r={format!("{radius:.1}")} />
         </>

@@ -1,10 +1,10 @@
 //! Paints a large cluster. The browser rasterises each symbol once, and its pixels are copied to the nodes that
 //! changed.
 
-use super::lattice::Lattice;
+use super::grid::Grid;
 use crate::cluster::canvas::Ink;
 use crate::cluster::palette::Palette;
-use crate::i18n::in_crowd;
+use crate::i18n::default_node_name;
 use consistory_kernel::ProcessId;
 use consistory_scene::layout::Point;
 use consistory_scene::{Crowd, NodeLook, NodeSign};
@@ -12,9 +12,9 @@ use wasm_bindgen::{Clamped, JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
 /// The cell size from which names are drawn below the symbols, in CSS pixels.
-const NAMED: f64 = 27.0;
+const NAMED_CELL_MIN: f64 = 27.0;
 /// The fraction of a cell that the symbol takes when a name is drawn.
-const ABOVE: f64 = 0.6;
+const SYMBOL_FRACTION: f64 = 0.6;
 
 /// Red, green, blue and alpha.
 type Pixel = [u8; 4];
@@ -25,14 +25,14 @@ pub(crate) struct Painter {
     context: CanvasRenderingContext2d,
     palette: Palette,
     /// The nodes' looks in the last painted frame.
-    shown: Vec<u8>,
-    of: Option<(Lattice, f64)>,
+    painted_nodes: Vec<u8>,
+    painted_for: Option<(Grid, f64)>,
     looks: Vec<NodeLook>,
     /// The sprite of each look, a square of `side` pixels.
-    signs: Vec<Vec<Pixel>>,
+    sprites: Vec<Vec<Pixel>>,
     side: usize,
     width: usize,
-    picture: Vec<Pixel>,
+    image: Vec<Pixel>,
 }
 
 impl Painter {
@@ -43,89 +43,90 @@ impl Painter {
             canvas,
             context,
             palette,
-            shown: Vec::new(),
-            of: None,
+            painted_nodes: Vec::new(),
+            painted_for: None,
             looks: Vec::new(),
-            signs: Vec::new(),
+            sprites: Vec::new(),
             side: 0,
             width: 0,
-            picture: Vec::new(),
+            image: Vec::new(),
         })
     }
 
     /// Replaces the palette.
     pub(crate) fn recolour(&mut self, palette: Palette) {
         self.palette = palette;
-        self.of = None;
+        self.painted_for = None;
     }
 
     /// Paints the cluster at a device pixel ratio.
-    pub(crate) fn paint(&mut self, crowd: &Crowd, lattice: &Lattice, density: f64) {
-        let is_new =
-            self.of != Some((*lattice, density)) || self.looks != crowd.looks || self.shown.len() != crowd.nodes.len();
+    pub(crate) fn paint(&mut self, crowd: &Crowd, grid: &Grid, pixel_ratio: f64) {
+        let is_new = self.painted_for != Some((*grid, pixel_ratio))
+            || self.looks != crowd.looks
+            || self.painted_nodes.len() != crowd.nodes.len();
         if is_new {
-            self.prepare(crowd, lattice, density);
+            self.prepare(crowd, grid, pixel_ratio);
         }
         let mut is_changed = is_new;
-        for (place, look) in crowd.nodes.iter().enumerate() {
-            if is_new || self.shown.get(place) != Some(look) {
+        for (index, look) in crowd.nodes.iter().enumerate() {
+            if is_new || self.painted_nodes.get(index) != Some(look) {
                 is_changed = true;
-                let node = ProcessId(u16::try_from(place).unwrap_or(u16::MAX));
-                self.copy(usize::from(*look), lattice.place(node), density);
+                let node = ProcessId(u16::try_from(index).unwrap_or(u16::MAX));
+                self.copy(usize::from(*look), grid.place(node), pixel_ratio);
             }
         }
         if !is_changed {
             return;
         }
-        self.shown.clone_from(&crowd.nodes);
+        self.painted_nodes.clone_from(&crowd.nodes);
         let width = u32::try_from(self.width).unwrap_or(0);
         // Both calls fail only for an empty image.
-        let picture = ImageData::new_with_u8_clamped_array(Clamped(self.picture.as_flattened()), width);
-        if let Ok(picture) = picture {
-            let _ = self.context.put_image_data(&picture, 0.0, 0.0);
+        let image = ImageData::new_with_u8_clamped_array(Clamped(self.image.as_flattened()), width);
+        if let Ok(image) = image {
+            let _ = self.context.put_image_data(&image, 0.0, 0.0);
         }
-        if lattice.cell() >= NAMED {
-            self.write_names(lattice, density);
+        if grid.cell() >= NAMED_CELL_MIN {
+            self.write_names(grid, pixel_ratio);
         }
     }
 
-    fn write_names(&self, lattice: &Lattice, density: f64) {
+    fn write_names(&self, grid: &Grid, pixel_ratio: f64) {
         let ink: &Ink = self.context.unchecked_ref();
-        self.context.set_font(&format!("{}px {}", (density * 10.5).round(), self.palette.font));
+        self.context.set_font(&format!("{}px {}", (pixel_ratio * 10.5).round(), self.palette.font));
         self.context.set_text_align("center");
         self.context.set_text_baseline("middle");
         ink.set_fill(&self.palette.ink);
-        let cell = lattice.cell();
-        for node in lattice.in_view() {
-            let Point { x, y } = lattice.place(node);
-            let name = JsValue::from_str(&in_crowd(node));
-            ink.write(&name, (x + cell * 0.46) * density, (y + cell * (ABOVE + 0.12)) * density);
+        let cell = grid.cell();
+        for node in grid.in_view() {
+            let Point { x, y } = grid.place(node);
+            let name = JsValue::from_str(&default_node_name(node));
+            ink.write(&name, (x + cell * 0.46) * pixel_ratio, (y + cell * (SYMBOL_FRACTION + 0.12)) * pixel_ratio);
         }
     }
 
-    fn prepare(&mut self, crowd: &Crowd, lattice: &Lattice, density: f64) {
-        self.of = Some((*lattice, density));
+    fn prepare(&mut self, crowd: &Crowd, grid: &Grid, pixel_ratio: f64) {
+        self.painted_for = Some((*grid, pixel_ratio));
         self.looks.clone_from(&crowd.looks);
-        self.width = pixels(lattice.length * density).max(1);
-        self.side = pixels(lattice.cell() * density).max(1);
+        self.width = pixels(grid.length * pixel_ratio).max(1);
+        self.side = pixels(grid.cell() * pixel_ratio).max(1);
         let width = u32::try_from(self.width).unwrap_or(1);
         if self.canvas.width() != width {
             self.canvas.set_width(width);
             self.canvas.set_height(width);
         }
-        self.picture.clear();
-        self.picture.resize(self.width * self.width, [0; 4]);
+        self.image.clear();
+        self.image.resize(self.width * self.width, [0; 4]);
         let side = self.side;
-        let is_named = lattice.cell() >= NAMED;
-        let signs = self.looks.iter().map(|look| sign(&self.palette, *look, side, is_named).unwrap_or_default());
-        self.signs = signs.collect();
+        let is_named = grid.cell() >= NAMED_CELL_MIN;
+        let sprites = self.looks.iter().map(|look| rasterise(&self.palette, *look, side, is_named).unwrap_or_default());
+        self.sprites = sprites.collect();
     }
 
     /// Copies the sprite of a look to a cell, clipped to the view.
-    fn copy(&mut self, look: usize, place: Point, density: f64) {
-        let Some(sign) = self.signs.get(look).filter(|sign| !sign.is_empty()) else { return };
-        #[expect(clippy::cast_possible_truncation, reason = "a place on the stage is a few thousand pixels away")]
-        let (left, top) = ((place.x * density).round() as i64, (place.y * density).round() as i64);
+    fn copy(&mut self, look: usize, place: Point, pixel_ratio: f64) {
+        let Some(sprite) = self.sprites.get(look).filter(|sprite| !sprite.is_empty()) else { return };
+        #[expect(clippy::cast_possible_truncation, reason = "coordinates are at most a few thousand pixels")]
+        let (left, top) = ((place.x * pixel_ratio).round() as i64, (place.y * pixel_ratio).round() as i64);
         let (width, side) = (i64::try_from(self.width).unwrap_or(0), i64::try_from(self.side).unwrap_or(0));
         let inside = |from: i64| {
             usize::try_from(from.max(0)).unwrap_or(0)..usize::try_from((from + side).clamp(0, width)).unwrap_or(0)
@@ -139,36 +140,40 @@ impl Painter {
             let line = i64::try_from(row).unwrap_or(0) - top;
             let from = usize::try_from(line).unwrap_or(0) * self.side + skipped;
             let into = row * self.width;
-            self.picture[into + columns.start..into + columns.end].copy_from_slice(&sign[from..from + columns.len()]);
+            self.image[into + columns.start..into + columns.end].copy_from_slice(&sprite[from..from + columns.len()]);
         }
     }
 }
 
 fn pixels(length: f64) -> usize {
-    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a stage has a few thousand pixels")]
+    #[expect(
+        clippy::cast_possible_truncation,
+        clippy::cast_sign_loss,
+        reason = "lengths are at most a few thousand pixels"
+    )]
     let length = length.floor() as usize;
     length
 }
 
 /// Rasterises the symbol of a look. Returns `None` if the browser provides no pixel data.
-fn sign(palette: &Palette, look: NodeLook, side: usize, is_named: bool) -> Option<Vec<Pixel>> {
+fn rasterise(palette: &Palette, look: NodeLook, side: usize, is_named: bool) -> Option<Vec<Pixel>> {
     let element = web_sys::window()?.document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = element.dyn_into().ok()?;
-    let whole = u32::try_from(side).ok()?;
-    canvas.set_width(whole);
-    canvas.set_height(whole);
+    let length = u32::try_from(side).ok()?;
+    canvas.set_width(length);
+    canvas.set_height(length);
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
     if is_named {
         // Fails only for invalid numbers.
-        let _ = context.translate((f64::from(whole) * (0.92 - ABOVE) / 2.0).round(), 0.0);
+        let _ = context.translate((f64::from(length) * (0.92 - SYMBOL_FRACTION) / 2.0).round(), 0.0);
     }
-    draw_sign(palette, &context, look, (f64::from(whole) * if is_named { ABOVE } else { 1.0 }).round());
-    let painted = context.get_image_data(0.0, 0.0, f64::from(whole), f64::from(whole)).ok()?;
+    draw_symbol(palette, &context, look, (f64::from(length) * if is_named { SYMBOL_FRACTION } else { 1.0 }).round());
+    let painted = context.get_image_data(0.0, 0.0, f64::from(length), f64::from(length)).ok()?;
     Some(painted.data().0.chunks_exact(4).map(|pixel| [pixel[0], pixel[1], pixel[2], pixel[3]]).collect())
 }
 
 /// Draws the symbol of a look into a square, aligned to whole pixels so that all copies look the same.
-fn draw_sign(palette: &Palette, context: &CanvasRenderingContext2d, look: NodeLook, side: f64) {
+fn draw_symbol(palette: &Palette, context: &CanvasRenderingContext2d, look: NodeLook, side: f64) {
     let ink: &Ink = context.unchecked_ref();
     let Some(colour) = palette.fill.get(look.tone.place()) else { return };
     ink.set_fill(colour);

@@ -2,7 +2,7 @@
 
 use super::{select, selected};
 use crate::cluster::mark;
-use crate::i18n::{in_crowd, number};
+use crate::i18n::{default_node_name, number};
 use crate::store::Store;
 use crate::ui::elements::tone_class;
 use crate::ui::form::{choices, entered, label};
@@ -20,7 +20,7 @@ pub(super) fn legend(store: &Store, crowd: &Crowd) -> Html {
         <dl class="crowd-legend">
             for (look, count) in rows {
                 <div key={look.says} class="crowd-row">
-                    <dt>{ sign(*look) }{ store.word(look.says) }</dt>
+                    <dt>{ symbol(*look) }{ store.word(look.says) }</dt>
                     <dd>{ number(i64::from(*count)) }</dd>
                 </div>
             }
@@ -35,7 +35,7 @@ pub(super) fn aspects(store: &Store, chosen: &UseStateHandle<usize>) -> Html {
         return Html::default();
     }
     let names = std::iter::once("crowd.look").chain(aspects.iter().map(|aspect| aspect.says));
-    let list = names.enumerate().map(|(place, says)| (place.to_string(), store.word(says))).collect();
+    let list = names.enumerate().map(|(index, key)| (index.to_string(), store.word(key))).collect();
     let onchange = {
         let chosen = chosen.clone();
         Callback::from(move |event: Event| chosen.set(entered(&event).parse().unwrap_or(0)))
@@ -58,11 +58,11 @@ pub(super) fn find(store: &Store, nodes: usize) -> Html {
             number.filter(|number| (1..=nodes).contains(number)).and_then(|number| u16::try_from(number - 1).ok());
         select(store, found.map(ProcessId));
     });
-    let shown = selected(store).map_or_else(String::new, in_crowd);
+    let value = selected(store).map_or_else(String::new, default_node_name);
     html! {
         <label class="crowd-find">
             { store.word("crowd.find") }
-            <input class="input" type="text" size="7" autocomplete="off" placeholder="n1" ~value={shown} {onchange} />
+            <input class="input" type="text" size="7" autocomplete="off" placeholder="n1" ~value={value} {onchange} />
         </label>
     }
 }
@@ -82,7 +82,7 @@ pub(super) fn clients(store: &Store, scene: &Scene) -> Html {
 }
 
 /// Renders the symbol of a look as it appears in the grid.
-fn sign(look: NodeLook) -> Html {
+fn symbol(look: NodeLook) -> Html {
     let shape = match look.sign {
         NodeSign::Gap => "",
         NodeSign::Point => "M5 5h2v2h-2z",

@@ -19,7 +19,7 @@ const FRAME_MAX_MS: f64 = 100.0;
 /// The simulation's time budget per frame, in milliseconds. Beyond it, virtual time lags and the page stays responsive.
 const BUDGET_MS: f64 = 4.0;
 /// The number of events between two checks of the budget. They take a few tenths of a millisecond.
-const SLICE: u32 = 100;
+const EVENTS_PER_BATCH: u32 = 100;
 /// The minimum real time between two renders of the cards, in milliseconds.
 const SCENE_MS: f64 = 30.0;
 /// The minimum real time between two renders of the panels and readouts, in milliseconds.
@@ -116,11 +116,11 @@ impl Clock {
             self.last.set(None);
         }
         self.notify(store, at, playing);
-        let is_at_rest = store.read(|session| session.next_event().is_none()) && self.pace.stop(store).is_none();
-        if playing && is_at_rest {
+        let is_idle = store.read(|session| session.next_event().is_none()) && self.pace.next_pause(store).is_none();
+        if playing && is_idle {
             self.last.set(None);
         }
-        if (playing && !is_at_rest) || self.pending.get() != Topics::NONE {
+        if (playing && !is_idle) || self.pending.get() != Topics::NONE {
             self.request_frame(store);
         }
     }
@@ -132,7 +132,7 @@ impl Clock {
         let real = (at - last).clamp(0.0, FRAME_MAX_MS);
         let (numerator, denominator) = SPEEDS[speed.min(SPEEDS.len() - 1)];
         let chosen = 1000.0 * f64::from(numerator) / f64::from(denominator);
-        let (pace, most) = self.pace.speed(store, chosen);
+        let (pace, limit) = self.pace.speed(store, chosen);
         let exact = real * pace + self.carry.get();
         self.carry.set(exact.fract());
         #[expect(
@@ -140,8 +140,8 @@ impl Clock {
             clippy::cast_sign_loss,
             reason = "between 0 and FRAME_MAX_MS times the highest speed, or a wait"
         )]
-        let gone = exact.floor() as Time;
-        let target = (store.read(|session| session.now()) + gone).min(most);
+        let elapsed = exact.floor() as Time;
+        let target = (store.read(|session| session.now()) + elapsed).min(limit);
         let Some(window) = web_sys::window() else {
             return;
         };
@@ -149,7 +149,7 @@ impl Clock {
         match result {
             Ok(topics) => {
                 self.pending.set(topics);
-                if self.pace.stop(store).is_some_and(|stop| stop <= store.read(|session| session.now())) {
+                if self.pace.next_pause(store).is_some_and(|stop| stop <= store.read(|session| session.now())) {
                     self.pace.pause(store);
                 }
             }
@@ -203,12 +203,12 @@ fn advance(
     let clock = window.performance();
     let started = clock.as_ref().map_or(0.0, web_sys::Performance::now);
     loop {
-        let is_there =
+        let has_arrived =
             store.read(|session| session.now() >= target && session.next_event().is_none_or(|next| next > target));
-        if is_there {
+        if has_arrived {
             return Ok(topics);
         }
-        topics = topics.and(store.advance(target, SLICE)?);
+        topics = topics.and(store.advance(target, EVENTS_PER_BATCH)?);
         let spent = clock.as_ref().map_or(0.0, |clock| clock.now() - started);
         if spent > BUDGET_MS {
             return Ok(topics);

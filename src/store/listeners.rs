@@ -15,13 +15,13 @@ pub(crate) struct Listeners<T> {
 /// Unsubscribes a listener when dropped.
 #[must_use]
 pub(crate) struct Subscription {
-    end: Option<Box<dyn FnOnce()>>,
+    unsubscribe: Option<Box<dyn FnOnce()>>,
 }
 
 impl Drop for Subscription {
     fn drop(&mut self) {
-        if let Some(end) = self.end.take() {
-            end();
+        if let Some(unsubscribe) = self.unsubscribe.take() {
+            unsubscribe();
         }
     }
 }
@@ -39,16 +39,16 @@ impl<T: Copy + 'static> Listeners<T> {
         self.next.set(id.wrapping_add(1));
         self.list.borrow_mut().push((id, Rc::new(listener)));
         let list: Weak<List<T>> = Rc::downgrade(&self.list);
-        let end = move || {
+        let unsubscribe = move || {
             let Some(list) = list.upgrade() else { return };
             // Dropped after the borrow ends: a listener may itself own subscriptions.
-            let _ended = {
+            let _removed = {
                 let mut list = list.borrow_mut();
                 let position = list.iter().position(|(other, _)| *other == id);
                 position.map(|position| list.remove(position))
             };
         };
-        Subscription { end: Some(Box::new(end)) }
+        Subscription { unsubscribe: Some(Box::new(unsubscribe)) }
     }
 
     /// Calls every listener. Does not allocate, because it runs in every frame.

@@ -10,7 +10,7 @@ pub(crate) mod settings;
 pub(crate) mod view;
 
 use crate::browser::url::AddressBar;
-use crate::i18n::{self, in_crowd};
+use crate::i18n::{self, default_node_name};
 use clock::Clock;
 use consistory_kernel::{ProcessId, StepId, Time};
 use consistory_scene::{Arg, Text};
@@ -62,7 +62,7 @@ pub(crate) type EditHandler = Rc<dyn Fn(EditCommand)>;
 
 /// A causal cone, with the selection, branch and number of events that it was computed from.
 struct CachedCone {
-    of: (Selection, u32, usize),
+    key: (Selection, u32, usize),
     cone: Option<Rc<Cone>>,
 }
 
@@ -212,16 +212,16 @@ impl Store {
 
     /// Reads the events of the current branch.
     pub(crate) fn with_spots<R>(&self, read: impl FnOnce(&Spots) -> R) -> R {
-        let mut known = self.0.spots.borrow_mut();
-        let known = &mut *known;
-        let here = StepId(u32::try_from(known.list.len()).unwrap_or(u32::MAX));
+        let mut cached = self.0.spots.borrow_mut();
+        let cached = &mut *cached;
+        let here = StepId(u32::try_from(cached.list.len()).unwrap_or(u32::MAX));
         let new = self.read(|session| session.spots(here));
-        if new.branch == known.branch {
-            known.list.extend(new.list);
+        if new.branch == cached.branch {
+            cached.list.extend(new.list);
         } else {
-            *known = self.read(|session| session.spots(StepId(0)));
+            *cached = self.read(|session| session.spots(StepId(0)));
         }
-        read(known)
+        read(cached)
     }
 
     /// Returns the causal past and future of the hovered or selected event.
@@ -232,9 +232,9 @@ impl Store {
             return None;
         }
         self.with_spots(|spots| {
-            let of = (selection, spots.branch, spots.list.len());
-            if let Some(lit) = self.0.cone.borrow().as_ref().filter(|lit| lit.of == of) {
-                return lit.cone.clone();
+            let key = (selection, spots.branch, spots.list.len());
+            if let Some(cached) = self.0.cone.borrow().as_ref().filter(|cached| cached.key == key) {
+                return cached.cone.clone();
             }
             let processes = self.read(|session| {
                 let scene = session.scene();
@@ -242,7 +242,7 @@ impl Store {
             });
             let step = self.read(|session| session.step_of(selection));
             let cone = step.and_then(|step| Cone::of(&spots.list, step, processes)).map(Rc::new);
-            self.0.cone.replace(Some(CachedCone { of, cone: cone.clone() }));
+            self.0.cone.replace(Some(CachedCone { key, cone: cone.clone() }));
             cone
         })
     }
@@ -250,8 +250,8 @@ impl Store {
     /// Returns the cached cone, which may lack the newest events. A frame has no time to scan all events again.
     pub(crate) fn cached_cone(&self) -> Option<Rc<Cone>> {
         let selection = self.read_view(|view| view.pointed.or(view.selection))?;
-        if let Some(lit) = self.0.cone.borrow().as_ref().filter(|lit| lit.of.0 == selection) {
-            return lit.cone.clone();
+        if let Some(cached) = self.0.cone.borrow().as_ref().filter(|cached| cached.key.0 == selection) {
+            return cached.cone.clone();
         }
         self.cone()
     }
@@ -260,7 +260,7 @@ impl Store {
     pub(crate) fn step_highlight(&self, step: StepId) -> &'static str {
         let Some(cone) = self.cone() else { return "" };
         let process = self.with_spots(|spots| spots.list.get(step.0 as usize).map(|spot| spot.process));
-        process.map_or("", |process| lit_class(cone.relation(step, process)))
+        process.map_or("", |process| highlight_class(cone.relation(step, process)))
     }
 
     /// Returns the CSS class that highlights a process, which is that of the process's last step.
@@ -268,12 +268,12 @@ impl Store {
         // The cluster view calls this during playback, when there is no time to scan all events again.
         let Some(cone) = self.cached_cone() else { return "" };
         let step = self.read(|session| session.step_of(Selection::Process(id)));
-        step.map_or("", |step| lit_class(cone.relation(step, id)))
+        step.map_or("", |step| highlight_class(cone.relation(step, id)))
     }
 
     /// Formats a text in the user's language, with the names of this run's processes.
-    pub(crate) fn text(&self, of: &Text) -> String {
-        i18n::text(self.settings().language, &self.0.names.borrow(), of)
+    pub(crate) fn text(&self, text: &Text) -> String {
+        i18n::text(self.settings().language, &self.0.names.borrow(), text)
     }
 
     /// Returns the string of a key in the user's language.
@@ -299,7 +299,7 @@ impl Store {
         let client = scene.clients.iter().find(|client| client.id == id);
         card.map(|card| card.name.clone())
             .or_else(|| client.map(|client| client.name.clone()))
-            .unwrap_or_else(|| in_crowd(id))
+            .unwrap_or_else(|| default_node_name(id))
     }
 
     /// Returns the user's language.
@@ -419,14 +419,14 @@ impl Store {
     }
 
     fn replace(&self, opened: Opened) {
-        let haste = self.0.session.replace(opened.session).haste();
+        let time_scale = self.0.session.replace(opened.session).haste();
         self.0.clock.pace().reset();
         self.0.run_id.set(self.0.run_id.get().wrapping_add(1));
         self.clear_caches();
         self.update_view(ViewChange::Select(None));
         self.update_view(ViewChange::Pin(None));
         self.update_view(ViewChange::Play(false));
-        self.init_view(opened.view, opened.notice, haste);
+        self.init_view(opened.view, opened.notice, time_scale);
         self.notify_topics(Topics::ALL);
         self.request_frame();
     }
@@ -437,18 +437,18 @@ impl Store {
         self.0.cone.replace(None);
     }
 
-    fn init_view(&self, view: ViewState, notice: Option<Problem>, haste_before: u8) {
+    fn init_view(&self, view: ViewState, notice: Option<Problem>, previous_time_scale: u8) {
         self.cache_names();
         self.publish_link();
         // Panel 0 is the log, and also the default when a URL names no panel. A phone shows only one panel, so it
         // starts with the walkthrough.
-        let is_phone = self.read_view(|known| known.layout) == Layout::Phone;
+        let is_phone = self.read_view(|current| current.layout) == Layout::Phone;
         let panel = if is_phone && view.panel == 0 { Panel::Story } else { Panel::from_number(view.panel) };
         self.update_view(ViewChange::Panel(panel));
         // The user's chosen speed carries over to runs with the same time scale.
-        let haste = self.read(|session| session.haste());
-        if haste != haste_before {
-            self.update_view(ViewChange::Speed(crate::store::view::SPEED_DEFAULT + usize::from(haste)));
+        let time_scale = self.read(|session| session.haste());
+        if time_scale != previous_time_scale {
+            self.update_view(ViewChange::Speed(crate::store::view::SPEED_DEFAULT + usize::from(time_scale)));
         }
         if let Some(speed) = view.speed.checked_sub(1) {
             self.update_view(ViewChange::Speed(usize::from(speed)));
@@ -467,7 +467,7 @@ impl Store {
 }
 
 /// Returns the CSS class for an event's causal relation to the highlighted event.
-fn lit_class(relation: Relation) -> &'static str {
+fn highlight_class(relation: Relation) -> &'static str {
     match relation {
         Relation::Before => "lit-before",
         Relation::After => "lit-after",

@@ -49,13 +49,14 @@ impl Store {
         match open(self) {
             Err(problem) if !problem.lacks.is_empty() => {
                 let store = self.clone();
-                let waiting = store.show_loading_soon();
+                let notice_timer = store.show_loading_soon();
                 spawn_local(async move {
-                    let is_last = || store.0.open_requests.get() == request;
-                    let opened = store.loader().with_protocols(|| if is_last() { open(&store) } else { Ok(()) }).await;
-                    drop(waiting);
+                    let is_latest = || store.0.open_requests.get() == request;
+                    let opened =
+                        store.loader().with_protocols(|| if is_latest() { open(&store) } else { Ok(()) }).await;
+                    drop(notice_timer);
                     store.dismiss_loading();
-                    done(&store, if is_last() { opened } else { Ok(()) });
+                    done(&store, if is_latest() { opened } else { Ok(()) });
                 });
             }
             opened => done(self, opened),
@@ -65,16 +66,16 @@ impl Store {
     /// Shows a loading notice after a delay, unless the returned timeout is dropped first.
     fn show_loading_soon(&self) -> Timeout {
         let store = self.clone();
-        let tell =
+        let show =
             move || store.update_view(ViewChange::Notice(NoticeKind::Info, Problem::new(Text::key("app.loading"))));
-        Timeout::new(SLOW_MS, tell)
+        Timeout::new(SLOW_MS, show)
     }
 
     /// Dismisses the loading notice.
     fn dismiss_loading(&self) {
-        let is_it = |notice: &&Notice| notice.problem.text.key == "app.loading";
-        let told = self.read_view(|view| view.notices.iter().find(is_it).map(|notice| notice.id));
-        if let Some(id) = told {
+        let is_loading = |notice: &&Notice| notice.problem.text.key == "app.loading";
+        let notice_id = self.read_view(|view| view.notices.iter().find(is_loading).map(|notice| notice.id));
+        if let Some(id) = notice_id {
             self.update_view(ViewChange::DismissNotice(id));
         }
     }
@@ -95,9 +96,9 @@ impl Store {
             if store.library().is_none() && (needs_more(&fragment) || url::history_key().is_some()) {
                 store.load_library().await;
             }
-            let waiting = store.show_loading_soon();
+            let notice_timer = store.show_loading_soon();
             let opened = store.loader().with_protocols(|| restore_fragment(&fragment, store.library())).await;
-            drop(waiting);
+            drop(notice_timer);
             store.dismiss_loading();
             if url::fragment() != fragment {
                 return;
@@ -192,7 +193,7 @@ impl Store {
     /// Starts to keep the URL in sync with the run, if the library has been loaded.
     pub(crate) fn start_autosave(&self) {
         let is_new = self.0.autosave.borrow().is_none();
-        if let Some(library) = self.library().filter(|_| is_new && self.0.address.is_free()) {
+        if let Some(library) = self.library().filter(|_| is_new && self.0.address.is_writable()) {
             self.0.autosave.replace(Some((library.autosave)(self)));
         }
     }

@@ -8,7 +8,7 @@ use web_sys::Window;
 
 /// The user's preferences.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[expect(clippy::struct_excessive_bools, reason = "each is a switch of its own")]
+#[expect(clippy::struct_excessive_bools, reason = "the settings are independent")]
 pub(crate) struct Settings {
     /// The language of the interface.
     pub(crate) language: Language,
@@ -32,9 +32,9 @@ pub(crate) enum Welcome {
     /// A one-line description and three first steps.
     Start,
     /// Only the description, because a user who follows a link wants to see the shared run.
-    Line,
+    Summary,
     /// Nothing, because the user has dismissed it or the page is embedded.
-    Over,
+    Hidden,
 }
 
 /// The colour theme.
@@ -86,7 +86,7 @@ const KEY_LANGUAGE: &str = "consistory.language";
 const KEY_THEME: &str = "consistory.theme";
 const KEY_MOTION: &str = "consistory.reduced-motion";
 const KEY_SINGLE_KEYS: &str = "consistory.single-keys";
-const KEY_KNOWN: &str = "consistory.known";
+const KEY_WELCOME_DISMISSED: &str = "consistory.known";
 const KEY_STOPS: &str = "consistory.stop-at-steps";
 
 impl Settings {
@@ -94,25 +94,26 @@ impl Settings {
     /// preferences.
     pub(crate) fn load(window: &Window) -> Self {
         let query = query(window);
-        let asked = |name: &str| query.as_ref().and_then(|query| query.get(name));
-        let either = |name: &str, key: &str| asked(name).or_else(|| storage::get(window, key)).unwrap_or_default();
+        let param = |name: &str| query.as_ref().and_then(|query| query.get(name));
+        let param_or_stored =
+            |name: &str, key: &str| param(name).or_else(|| storage::get(window, key)).unwrap_or_default();
         let device = || window.navigator().language().unwrap_or_default();
-        let embedded = asked("embed").is_some_and(|value| value != "0");
-        let language = asked("lang").or_else(|| storage::get(window, KEY_LANGUAGE)).unwrap_or_else(device);
+        let embedded = param("embed").is_some_and(|value| value != "0");
+        let language = param("lang").or_else(|| storage::get(window, KEY_LANGUAGE)).unwrap_or_else(device);
         Self {
             language: language_of(&language),
-            theme: Theme::from_tag(&either("theme", KEY_THEME)).unwrap_or_default(),
+            theme: Theme::from_tag(&param_or_stored("theme", KEY_THEME)).unwrap_or_default(),
             reduced_motion: storage::get(window, KEY_MOTION)
                 .map_or_else(|| matches_media(window, "(prefers-reduced-motion: reduce)"), |value| value == "true"),
             single_keys: storage::get(window, KEY_SINGLE_KEYS).is_none_or(|value| value == "true"),
             embedded,
-            welcome: match storage::get(window, KEY_KNOWN) {
-                _ if embedded => Welcome::Over,
-                Some(value) if value == "true" => Welcome::Over,
-                _ if is_shared(&fragment()) => Welcome::Line,
+            welcome: match storage::get(window, KEY_WELCOME_DISMISSED) {
+                _ if embedded => Welcome::Hidden,
+                Some(value) if value == "true" => Welcome::Hidden,
+                _ if is_shared(&fragment()) => Welcome::Summary,
                 _ => Welcome::Start,
             },
-            stops: asked("stops")
+            stops: param("stops")
                 .or_else(|| storage::get(window, KEY_STOPS))
                 .is_none_or(|value| value != "false" && value != "0"),
         }
@@ -131,19 +132,19 @@ impl Settings {
             }
             SettingChange::ReducedMotion(reduced) => {
                 self.reduced_motion = reduced;
-                storage::set(window, KEY_MOTION, yes_or_no(reduced));
+                storage::set(window, KEY_MOTION, bool_value(reduced));
             }
             SettingChange::SingleKeys(on) => {
                 self.single_keys = on;
-                storage::set(window, KEY_SINGLE_KEYS, yes_or_no(on));
+                storage::set(window, KEY_SINGLE_KEYS, bool_value(on));
             }
             SettingChange::Welcome(welcome) => {
                 self.welcome = welcome;
-                storage::set(window, KEY_KNOWN, yes_or_no(welcome == Welcome::Over));
+                storage::set(window, KEY_WELCOME_DISMISSED, bool_value(welcome == Welcome::Hidden));
             }
             SettingChange::Stops(on) => {
                 self.stops = on;
-                storage::set(window, KEY_STOPS, yes_or_no(on));
+                storage::set(window, KEY_STOPS, bool_value(on));
             }
         }
         self
@@ -172,6 +173,6 @@ pub(crate) fn language_of(tag: &str) -> Language {
     if tag.to_ascii_lowercase().starts_with("zh") { Language::Chinese } else { Language::English }
 }
 
-fn yes_or_no(value: bool) -> &'static str {
+fn bool_value(value: bool) -> &'static str {
     if value { "true" } else { "false" }
 }

@@ -236,7 +236,7 @@ impl View {
                 view.resumes = false;
                 view.dialog = None;
             }
-            ViewChange::Notice(kind, problem) => view.tell(kind, problem),
+            ViewChange::Notice(kind, problem) => view.push_notice(kind, problem),
             ViewChange::DismissNotice(id) => view.notices.retain(|notice| notice.id != id),
             ViewChange::Layout(layout) => {
                 view.layout = layout;
@@ -246,7 +246,7 @@ impl View {
         view
     }
 
-    fn tell(&mut self, kind: NoticeKind, problem: Problem) {
+    fn push_notice(&mut self, kind: NoticeKind, problem: Problem) {
         self.notices.retain(|notice| notice.problem != problem || notice.kind != kind);
         if self.notices.len() >= NOTICES_MAX {
             self.notices.remove(0);
@@ -269,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn a_dialog_holds_the_run_that_played() {
+    fn a_dialog_suspends_playback() {
         let (open, close) = (ViewChange::Open(Dialog::Help), ViewChange::CloseDialog);
         let play = ViewChange::Play(true);
         assert_eq!(after(&[play.clone(), open.clone()]), (false, true));

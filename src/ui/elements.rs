@@ -14,10 +14,10 @@ pub(crate) fn button(store: &Store, class: &'static str, title: &'static str, on
 pub(crate) fn sentence_button(
     class: &'static str,
     key: &'static str,
-    sentence: String,
+    label: String,
     onclick: Callback<MouseEvent>,
 ) -> Html {
-    html! { <button {key} type="button" {class} {onclick}>{ sentence }</button> }
+    html! { <button {key} type="button" {class} {onclick}>{ label }</button> }
 }
 
 /// Renders a button that shows only a symbol, with `title` as its accessible name and tooltip. `expanded` is set if it
@@ -63,19 +63,19 @@ pub(crate) fn listed_button(
     class: &'static str,
     title: Option<String>,
     pressed: Option<bool>,
-    is_stop: bool,
+    is_tab_stop: bool,
     content: Html,
     onclick: Callback<MouseEvent>,
 ) -> Html {
-    let tabindex = (!is_stop).then_some("-1");
+    let tabindex = (!is_tab_stop).then_some("-1");
     html! {
         <button type="button" {class} {title} {tabindex} aria-pressed={pressed.map(aria_bool)} {onclick}>{ content }</button>
     }
 }
 
 /// Renders an empty-state message.
-pub(crate) fn empty(store: &Store, why: &'static str) -> Html {
-    html! { <p class="empty">{ store.word(why) }</p> }
+pub(crate) fn empty(store: &Store, key: &'static str) -> Html {
+    html! { <p class="empty">{ store.word(key) }</p> }
 }
 
 /// Renders a heading inside a panel.
@@ -84,8 +84,8 @@ pub(crate) fn subtitle(store: &Store, title: &'static str) -> Html {
 }
 
 /// Concatenates nodes into a fragment. Nodes that come and go need keys.
-pub(crate) fn row(pieces: Vec<Html>) -> Html {
-    VList::from(pieces).into()
+pub(crate) fn row(nodes: Vec<Html>) -> Html {
+    VList::from(nodes).into()
 }
 
 /// Returns the class that sets a tone's colours: `--tone`, `--tone-ink` and `--tone-wash`.

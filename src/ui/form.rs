@@ -11,13 +11,13 @@ pub(crate) fn main_button(
     store: &Store,
     title: &'static str,
     enabled: bool,
-    needs: Option<&'static str>,
+    described_by: Option<&'static str>,
     onclick: Callback<MouseEvent>,
 ) -> Html {
     let onclick = if enabled { onclick } else { Callback::noop() };
     let disabled = (!enabled).then_some("true");
     html! {
-        <button type="button" class="button button-primary" aria-disabled={disabled} aria-describedby={needs} {onclick}>
+        <button type="button" class="button button-primary" aria-disabled={disabled} aria-describedby={described_by} {onclick}>
             { store.word(title) }
         </button>
     }
@@ -39,9 +39,9 @@ pub(crate) fn choices(
     chosen: &str,
     onchange: Callback<Event>,
 ) -> Html {
-    let option = |(value, shown): Choice| {
+    let option = |(value, text): Choice| {
         let selected = value == chosen;
-        html! { <option key={value.as_str()} {value} {selected}>{ shown }</option> }
+        html! { <option key={value.as_str()} {value} {selected}>{ text }</option> }
     };
     // An option's `selected` attribute is ignored once the user has made a choice, so the `value` property is set too.
     html! {

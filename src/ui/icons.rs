@@ -38,7 +38,7 @@ pub(crate) enum Icon {
     /// Three dots: the overflow menu.
     More,
     /// Four corners: full screen.
-    Screen,
+    Fullscreen,
 }
 
 impl Icon {
@@ -62,7 +62,7 @@ impl Icon {
             ),
             Self::Dark => ("M13 9.4A5.5 5.5 0 0 1 6.6 3 5.5 5.5 0 1 0 13 9.4z", false),
             Self::Auto => ("M8 2.5a5.5 5.5 0 1 1 0 11 5.5 5.5 0 0 1 0-11zM8 2.5v11M8 5h3.5M8 8h5M8 11h3.5", false),
-            Self::Screen => ("M3 6V3h3M10 3h3v3M13 10v3h-3M6 13H3v-3", false),
+            Self::Fullscreen => ("M3 6V3h3M10 3h3v3M13 10v3h-3M6 13H3v-3", false),
             Self::More => ("M3.5 7.2h1.6v1.6h-1.6zM7.2 7.2h1.6v1.6h-1.6zM10.9 7.2h1.6v1.6h-1.6z", true),
         }
     }
@@ -82,6 +82,6 @@ pub(crate) fn shape(class: &'static str, path: &'static str) -> Html {
 }
 
 /// Renders a button that shows only an icon, with `title` as its accessible name and tooltip.
-pub(crate) fn icon_button(store: &Store, shown: Icon, title: &'static str, onclick: Callback<MouseEvent>) -> Html {
-    symbol_button(store, "button button-icon", title, None, icon(shown), onclick)
+pub(crate) fn icon_button(store: &Store, kind: Icon, title: &'static str, onclick: Callback<MouseEvent>) -> Html {
+    symbol_button(store, "button button-icon", title, None, icon(kind), onclick)
 }

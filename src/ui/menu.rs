@@ -19,26 +19,26 @@ pub(crate) struct MenuButton {
 }
 
 /// Renders a button and its popover.
-pub(crate) fn menu(of: MenuButton, content: Html) -> Html {
-    menu_with(of, None, content)
+pub(crate) fn menu(button: MenuButton, content: Html) -> Html {
+    menu_with(button, None, content)
 }
 
 /// Renders a button and its popover, with an optional click handler for the button.
-pub(crate) fn menu_with(of: MenuButton, onclick: Option<Callback<MouseEvent>>, content: Html) -> Html {
-    let MenuButton { id, title, label, .. } = of;
+pub(crate) fn menu_with(button: MenuButton, onclick: Option<Callback<MouseEvent>>, content: Html) -> Html {
+    let MenuButton { id, title, label, .. } = button;
     let only_icon = title.is_none();
     html! {
         <div class="menu-anchor">
             <button
                 type="button"
-                class={classes!("button", only_icon.then_some("button-icon"), of.class)}
+                class={classes!("button", only_icon.then_some("button-icon"), button.class)}
                 popovertarget={id}
                 aria-label={label.clone()}
                 title={only_icon.then(|| label.clone())}
                 {onclick}
             >
-                if let Some(shown) = of.icon {
-                    { icon(shown) }
+                if let Some(kind) = button.icon {
+                    { icon(kind) }
                 }
                 if let Some(title) = title {
                     <span>{ title }</span>
@@ -58,7 +58,7 @@ pub(crate) fn menu_item(
     key: &str,
     current: bool,
     onclick: Callback<MouseEvent>,
-    words: Html,
+    content: Html,
     protocols: &'static [&'static str],
 ) -> Html {
     let loader = store.loader();
@@ -76,7 +76,7 @@ pub(crate) fn menu_item(
             {onpointerenter}
             {onfocus}
         >
-            { words }
+            { content }
         </button>
     }
 }

@@ -18,7 +18,7 @@ pub(crate) struct TabRow {
 }
 
 /// Returns the index of the tab that a key selects.
-fn moved(key: &str, selected: usize, count: usize) -> Option<usize> {
+fn index_for_key(key: &str, selected: usize, count: usize) -> Option<usize> {
     match key {
         "ArrowRight" => Some((selected + 1) % count),
         "ArrowLeft" => Some((selected + count - 1) % count),
@@ -29,7 +29,7 @@ fn moved(key: &str, selected: usize, count: usize) -> Option<usize> {
 }
 
 /// Returns the tab at `position` in the tab list that received the event.
-fn neighbour(event: &KeyboardEvent, position: usize) -> Option<Element> {
+fn tab_at(event: &KeyboardEvent, position: usize) -> Option<Element> {
     let list = event.target_dyn_into::<Element>()?.closest("[role=tablist]").ok()??;
     list.children().item(u32::try_from(position).ok()?)
 }
@@ -37,12 +37,12 @@ fn neighbour(event: &KeyboardEvent, position: usize) -> Option<Element> {
 fn select_by_key(row: &TabRow, on_select: &Callback<usize>) -> Callback<KeyboardEvent> {
     let (on_select, selected, count) = (on_select.clone(), row.selected, row.titles.len().max(1));
     Callback::from(move |event: KeyboardEvent| {
-        let Some(next) = moved(&event.key(), selected, count) else { return };
+        let Some(next) = index_for_key(&event.key(), selected, count) else { return };
         event.prevent_default();
         // Keep the global shortcuts from also stepping through events.
         event.stop_propagation();
         on_select.emit(next);
-        focus::set(neighbour(&event, next));
+        focus::set(tab_at(&event, next));
     })
 }
 

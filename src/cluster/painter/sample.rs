@@ -1,6 +1,6 @@
 //! Paints a single symbol for the legend, with the cluster view's painter.
 
-use super::{BURSTS, LINE, Painter, PlacedMessage, doom};
+use super::{BURST_FRACTION, Painter, PlacedMessage, STROKE_WIDTH, life_left};
 use crate::cluster::canvas::magnify;
 use crate::cluster::palette::Palette;
 use consistory_kernel::Time;
@@ -40,25 +40,25 @@ impl Sample {
 }
 
 impl Painter {
-    fn prepare(&mut self, density: f64) {
+    fn prepare(&mut self, pixel_ratio: f64) {
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a sample has few pixels")]
-        let pixels = (SIDE * density).round().max(1.0) as u32;
+        let pixels = (SIDE * pixel_ratio).round().max(1.0) as u32;
         self.canvas.set_width(pixels);
         self.canvas.set_height(pixels);
-        magnify(&self.context, density);
+        magnify(&self.context, pixel_ratio);
         self.glyph = GLYPH;
         self.context.set_font(&format!("600 {:.1}px {}", GLYPH * 1.02, self.palette.font));
         self.context.set_text_align("center");
         self.context.set_text_baseline("middle");
-        self.context.set_line_width(LINE);
+        self.context.set_line_width(STROKE_WIDTH);
     }
 
     fn show(&mut self, flight: &Flight, time: Time, place: Point) {
-        let doom = doom(flight, time);
-        let tone = if doom < 1.0 { Tone::Bad } else { flight.tone }.place();
+        let life_left = life_left(flight, time);
+        let tone = if life_left < 1.0 { Tone::Bad } else { flight.tone }.place();
         let text = self.text(flight.letter, flight.sign);
         self.tones[tone] = 1;
-        self.spots.push(PlacedMessage {
+        self.messages.push(PlacedMessage {
             id: flight.id,
             place,
             tail: place,
@@ -67,8 +67,8 @@ impl Painter {
             shape: flight.shape,
             filled: flight.filled,
             held: matches!(flight.fate, Fate::Held { .. }),
-            lit: None,
-            burst: if doom < BURSTS { 1.0 - doom / BURSTS } else { 0.0 },
+            highlight: None,
+            burst: if life_left < BURST_FRACTION { 1.0 - life_left / BURST_FRACTION } else { 0.0 },
             text,
         });
         self.paint_glyphs(true);

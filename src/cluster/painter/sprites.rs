@@ -3,7 +3,7 @@
 //!
 //! Without a GPU, a thousand canvas calls that each paint or copy one glyph take several times as long.
 
-use super::LINE;
+use super::STROKE_WIDTH;
 use crate::cluster::canvas::{Ink, outline};
 use crate::cluster::palette::{Palette, TONES};
 use consistory_scene::Shape;
@@ -13,9 +13,9 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement, ImageData};
 
 const SHAPES: usize = 5;
 /// The number of subpixel positions per axis. Slow messages would jitter if snapped to whole pixels.
-const PLACES: u8 = 2;
+const SUBPIXELS: u8 = 2;
 /// The extent of a glyph with its corners and stroke: a factor of its radius, plus CSS pixels.
-const BEYOND: (f64, f64) = (1.3, 3.0);
+const EXTENT: (f64, f64) = (1.3, 3.0);
 /// Red, green, blue and alpha.
 type Pixel = [u8; 4];
 const CLEAR: Pixel = [0; 4];
@@ -40,9 +40,9 @@ pub(super) struct SpriteLayer {
     /// Indexed by kind and subpixel position. `None` until first used.
     sprites: Vec<Option<Sprite>>,
     radius: f64,
-    density: f64,
+    pixel_ratio: f64,
     width: usize,
-    picture: Vec<Pixel>,
+    image: Vec<Pixel>,
 }
 
 impl SpriteLayer {
@@ -52,42 +52,42 @@ impl SpriteLayer {
     }
 
     /// Sets the glyph radius and the device pixel ratio, and clears the cache if either changed.
-    pub(super) fn fit(&mut self, radius: f64, density: f64) {
-        if (self.radius, self.density) != (radius, density) {
+    pub(super) fn fit(&mut self, radius: f64, pixel_ratio: f64) {
+        if (self.radius, self.pixel_ratio) != (radius, pixel_ratio) {
             self.clear();
-            (self.radius, self.density) = (radius, density);
+            (self.radius, self.pixel_ratio) = (radius, pixel_ratio);
         }
     }
 
     /// Starts an empty image of the given size in device pixels.
     pub(super) fn begin(&mut self, width: u32, height: u32) {
         self.width = width as usize;
-        self.picture.clear();
-        self.picture.resize(width as usize * height as usize, CLEAR);
+        self.image.clear();
+        self.image.resize(width as usize * height as usize, CLEAR);
     }
 
     /// Copies a glyph to a position in CSS pixels.
     pub(super) fn stamp(&mut self, palette: &Palette, kind: Kind, place: Point) {
-        let half = ((self.radius * BEYOND.0 + BEYOND.1) * self.density).ceil();
-        let (x, right) = split(place.x * self.density);
-        let (y, down) = split(place.y * self.density);
-        let number = (kind.tone * SHAPES + kind.shape as usize) * 2 + usize::from(kind.filled);
-        let places = usize::from(PLACES);
-        let number = (number * places + usize::from(right)) * places + usize::from(down);
+        let half = ((self.radius * EXTENT.0 + EXTENT.1) * self.pixel_ratio).ceil();
+        let (x, right) = split(place.x * self.pixel_ratio);
+        let (y, down) = split(place.y * self.pixel_ratio);
+        let index = (kind.tone * SHAPES + kind.shape as usize) * 2 + usize::from(kind.filled);
+        let subpixels = usize::from(SUBPIXELS);
+        let index = (index * subpixels + usize::from(right)) * subpixels + usize::from(down);
         if self.sprites.is_empty() {
-            self.sprites.resize_with(TONES * SHAPES * 2 * places * places, || None);
+            self.sprites.resize_with(TONES * SHAPES * 2 * subpixels * subpixels, || None);
         }
-        let Some(sprite) = self.sprites.get_mut(number) else {
+        let Some(sprite) = self.sprites.get_mut(index) else {
             return;
         };
         if sprite.is_none() {
-            let middle = Point { x: half + part(right), y: half + part(down) };
-            *sprite = paint(palette, kind, self.radius, self.density, half, middle);
+            let middle = Point { x: half + subpixel_offset(right), y: half + subpixel_offset(down) };
+            *sprite = paint(palette, kind, self.radius, self.pixel_ratio, half, middle);
         }
         if let Some(sprite) = sprite {
-            #[expect(clippy::cast_possible_truncation, reason = "a place on the stage is a few thousand pixels away")]
+            #[expect(clippy::cast_possible_truncation, reason = "coordinates are at most a few thousand pixels")]
             let corner = ((x - half) as i32, (y - half) as i32);
-            copy(sprite, corner, &mut self.picture, self.width);
+            copy(sprite, corner, &mut self.image, self.width);
         }
     }
 
@@ -95,28 +95,28 @@ impl SpriteLayer {
     pub(super) fn show(&self, context: &CanvasRenderingContext2d) {
         let width = u32::try_from(self.width).unwrap_or(0);
         // Both calls fail only for an empty image.
-        let picture = ImageData::new_with_u8_clamped_array(Clamped(self.picture.as_flattened()), width);
-        if let Ok(picture) = picture {
-            let _ = context.put_image_data(&picture, 0.0, 0.0);
+        let image = ImageData::new_with_u8_clamped_array(Clamped(self.image.as_flattened()), width);
+        if let Ok(image) = image {
+            let _ = context.put_image_data(&image, 0.0, 0.0);
         }
     }
 }
 
 /// Splits a coordinate into a whole pixel and the nearest subpixel position.
 fn split(length: f64) -> (f64, u8) {
-    let nearest = (length * f64::from(PLACES)).round();
-    let whole = (nearest / f64::from(PLACES)).floor();
-    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a remainder below PLACES")]
-    let place = (nearest - whole * f64::from(PLACES)) as u8;
+    let nearest = (length * f64::from(SUBPIXELS)).round();
+    let whole = (nearest / f64::from(SUBPIXELS)).floor();
+    #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a remainder below SUBPIXELS")]
+    let place = (nearest - whole * f64::from(SUBPIXELS)) as u8;
     (whole, place)
 }
 
-fn part(place: u8) -> f64 {
-    f64::from(place) / f64::from(PLACES)
+fn subpixel_offset(place: u8) -> f64 {
+    f64::from(place) / f64::from(SUBPIXELS)
 }
 
 /// Copies a sprite into an image, clipped to its bounds.
-fn copy(sprite: &Sprite, (left, top): (i32, i32), picture: &mut [Pixel], width: usize) {
+fn copy(sprite: &Sprite, (left, top): (i32, i32), image: &mut [Pixel], width: usize) {
     // The number of columns or rows that lie left of or above the image.
     let skipped = |corner: i32| usize::try_from(-corner).unwrap_or(0);
     let first = |corner: i32| usize::try_from(corner).unwrap_or(0);
@@ -125,23 +125,23 @@ fn copy(sprite: &Sprite, (left, top): (i32, i32), picture: &mut [Pixel], width: 
         return;
     }
     let rows = sprite.pixels.chunks_exact(sprite.side).skip(skipped(top));
-    for (row, below) in rows.zip(picture.chunks_exact_mut(width).skip(first(top))) {
+    for (row, below) in rows.zip(image.chunks_exact_mut(width).skip(first(top))) {
         let (from, to) = (skipped(left), first(left));
         for (upper, lower) in row[from..from + length].iter().zip(&mut below[to..to + length]) {
-            lay(*upper, lower);
+            blend(*upper, lower);
         }
     }
 }
 
 /// Alpha-blends one pixel over another.
-fn lay(upper: Pixel, lower: &mut Pixel) {
+fn blend(upper: Pixel, lower: &mut Pixel) {
     if upper[3] == u8::MAX || lower[3] == 0 && upper[3] > 0 {
         *lower = upper;
     } else if upper[3] > 0 {
-        let opaque = u16::from(upper[3]);
+        let alpha = u16::from(upper[3]);
         // The sum is at most 255 × 255 and fits. The larger of the two alphas is a close enough result at an edge.
         for channel in 0..3 {
-            let sum = u16::from(upper[channel]) * opaque + u16::from(lower[channel]) * (255 - opaque);
+            let sum = u16::from(upper[channel]) * alpha + u16::from(lower[channel]) * (255 - alpha);
             lower[channel] = u8::try_from(sum / 255).unwrap_or(u8::MAX);
         }
         lower[3] = lower[3].max(upper[3]);
@@ -149,7 +149,7 @@ fn lay(upper: Pixel, lower: &mut Pixel) {
 }
 
 /// Rasterises one glyph. Returns `None` if the browser provides no pixel data.
-fn paint(palette: &Palette, kind: Kind, radius: f64, density: f64, half: f64, middle: Point) -> Option<Sprite> {
+fn paint(palette: &Palette, kind: Kind, radius: f64, pixel_ratio: f64, half: f64, middle: Point) -> Option<Sprite> {
     let element = web_sys::window()?.document()?.create_element("canvas").ok()?;
     let canvas: HtmlCanvasElement = element.dyn_into().ok()?;
     #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a glyph has few pixels")]
@@ -160,14 +160,14 @@ fn paint(palette: &Palette, kind: Kind, radius: f64, density: f64, half: f64, mi
     let context: CanvasRenderingContext2d = canvas.get_context("2d").ok()??.dyn_into().ok()?;
     // These calls fail only for invalid numbers. The canvas is new, so there is no transform to reset.
     let _ = context.translate(middle.x, middle.y);
-    let _ = context.scale(density, density);
+    let _ = context.scale(pixel_ratio, pixel_ratio);
     let ink: &Ink = context.unchecked_ref();
     let tone = palette.fill.get(kind.tone)?;
     context.begin_path();
     outline(&context, kind.shape, 0.0, 0.0, radius);
     ink.set_fill(if kind.filled { tone } else { &palette.paper });
     ink.set_stroke(tone);
-    context.set_line_width(LINE);
+    context.set_line_width(STROKE_WIDTH);
     context.fill();
     context.stroke();
     let painted = context.get_image_data(0.0, 0.0, f64::from(side), f64::from(side)).ok()?;
@@ -177,35 +177,35 @@ fn paint(palette: &Palette, kind: Kind, radius: f64, density: f64, half: f64, mi
 
 #[cfg(test)]
 mod tests {
-    use super::{CLEAR, Pixel, Sprite, copy, lay, part, split};
+    use super::{CLEAR, Pixel, Sprite, blend, copy, split, subpixel_offset};
 
     #[test]
-    fn a_sprite_is_at_most_a_quarter_of_a_pixel_from_its_place() {
+    fn subpixel_error_is_at_most_a_quarter_pixel() {
         for hundredths in -300..300 {
             let length = f64::from(hundredths) / 100.0;
             let (whole, place) = split(length);
-            let away = whole + part(place) - length;
+            let away = whole + subpixel_offset(place) - length;
             assert!(away.abs() <= 0.251, "{length}: {whole} and {place}");
             assert!(whole.fract().abs() < f64::EPSILON, "{length}: {whole}");
         }
     }
 
     #[test]
-    fn a_sprite_beyond_an_edge_is_cut_there() {
+    fn sprites_are_clipped_to_the_image() {
         const INK: Pixel = [1, 2, 3, 255];
         let sprite = Sprite { side: 3, pixels: vec![INK; 9] };
         let corners = [((0, 0), 9), ((-1, 0), 6), ((0, -2), 3), ((3, 2), 2), ((4, 0), 0), ((-3, 0), 0), ((0, 9), 0)];
         for (corner, expected) in corners {
-            let mut picture = [CLEAR; 4 * 4];
-            copy(&sprite, corner, &mut picture, 4);
-            assert_eq!(picture.iter().filter(|pixel| **pixel == INK).count(), expected, "{corner:?}");
+            let mut image = [CLEAR; 4 * 4];
+            copy(&sprite, corner, &mut image, 4);
+            assert_eq!(image.iter().filter(|pixel| **pixel == INK).count(), expected, "{corner:?}");
         }
     }
 
     #[test]
-    fn pixels_mix_as_far_as_the_upper_one_is_opaque() {
+    fn pixels_blend_by_the_upper_alpha() {
         let mixed = |upper: Pixel, mut lower: Pixel| {
-            lay(upper, &mut lower);
+            blend(upper, &mut lower);
             lower
         };
         assert_eq!(mixed(CLEAR, [9, 9, 9, 255]), [9, 9, 9, 255]);

@@ -1,6 +1,6 @@
 //! The button that makes the next touch drag draw a partition line instead of scrolling the page.
 
-use super::geometry::Plan;
+use super::geometry::ClusterLayout;
 use super::gesture::Gesture;
 use crate::store::{Dialog, ViewChange};
 use crate::ui::hooks::{Watch, use_store};
@@ -19,7 +19,7 @@ const WIDTHS: [(f64, &str); 2] = [(136.0, "stage.divide"), (64.0, "stage.divide-
 /// The properties of [`PartitionButton`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct PartitionButtonProps {
-    pub(crate) plan: Rc<Plan>,
+    pub(crate) layout: Rc<ClusterLayout>,
     /// Whether the next drag draws a partition line.
     pub(crate) is_drawing: UseStateHandle<bool>,
 }
@@ -27,7 +27,7 @@ pub(crate) struct PartitionButtonProps {
 /// Toggles the drawing of a partition line; Escape cancels it. The button appears if its corner is free, and the style
 /// sheet shows it only on touch screens.
 #[component]
-pub(crate) fn PartitionButton(PartitionButtonProps { plan, is_drawing }: &PartitionButtonProps) -> Html {
+pub(crate) fn PartitionButton(PartitionButtonProps { layout, is_drawing }: &PartitionButtonProps) -> Html {
     let store = &use_store(Watch::SETTINGS);
     let is_on = **is_drawing;
 
@@ -47,10 +47,10 @@ pub(crate) fn PartitionButton(PartitionButtonProps { plan, is_drawing }: &Partit
 
     let is_free = |(width, _): &&(f64, &str)| {
         let room = Rect { centre: Point { x: width / 2.0, y: HEIGHT / 2.0 }, width: *width, height: HEIGHT };
-        plan.boxes().all(|(_, rect)| rect.gap(room.magnified(plan.scale)) >= 0.0)
+        layout.boxes().all(|(_, rect)| rect.gap(room.magnified(layout.scale)) >= 0.0)
     };
     let word = if is_on { Some("stage.divide-now") } else { WIDTHS.iter().find(is_free).map(|(_, word)| *word) };
-    let Some(word) = word.filter(|_| plan.cards.len() > 1) else { return Html::default() };
+    let Some(word) = word.filter(|_| layout.cards.len() > 1) else { return Html::default() };
     let on = is_drawing.setter();
     let onclick = store.callback(move |store, event: MouseEvent| {
         // Keyboard users cannot draw a line, so they get the faults dialog.
